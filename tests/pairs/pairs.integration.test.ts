@@ -54,10 +54,14 @@ describeSqlite('pairs of things that happen to a stage', databases => {
         const world = await afterFirst.copy();
         await happen(world, first, second);
         const findings = await wait(world, first, second);
+        const hadRequest = [first, second].includes('a withdrawn request');
+        const needless = world.notifications.find(
+          ({ finding: { kind, needs } }) =>
+            !(hadRequest && kind === 'needsApproval' && needs === 'approvers'),
+        );
         referee.expect(
-          !(first in HARMLESS && second in HARMLESS) ||
-            world.notifications.length === 0,
-          `somebody was notified\n${world.notifications[0]?.finding.summary}`,
+          !(first in HARMLESS && second in HARMLESS) || !needless,
+          `somebody was notified\n${needless?.finding.summary}`,
         );
         await referee.checkAdvice(world, findings);
       }

@@ -2,12 +2,46 @@ import { describeEachDatabase } from '@promotions/testkit/databases';
 import { findLostData } from './lib/lostData';
 import { openStored, readStored, releases } from './lib/stored';
 
+/** Before 1.2, the matrix offered `pricing` the version that prod had rolled back. */
+const FIXED =
+  'GET /fleet/matrix?limit=100 items[14].cells[2].stages[0].promotable: true became nothing';
+
+/** The state of a request is evaluated when it is read, so it needs its approvers. */
+const GROUPS = Object.entries({
+  'release-managers': ['rita', 'rolf'],
+  'team-reports': ['ada', 'rita'],
+}).map(([name, members]) => ({
+  apiVersion: 'backstage.io/v1alpha1',
+  kind: 'Group',
+  metadata: { name, namespace: 'default' },
+  relations: members.map(member => ({
+    type: 'hasMember',
+    targetRef: `user:default/${member}`,
+  })),
+}));
+
+/** Releases before 1.1 worded the same wait differently. */
+const REWORDED =
+  /^GET \/promotions\/\w+ message: "(Approved by|rita has approved|Waits for).*" became "Waiting for 1 (more )?approval from [^.]+\."$/;
+
+/** ec5b227 recorded this step as blocked, because its catalog had no groups. */
+const UNBLOCKED =
+  /^GET \/promotions\/01MA3TTTJ6XPK70QX2EP7GBE4Y asks\[0\]\S+: .* became ("Waiting"|0)$/;
+
+/** 802c373 also offered `podinfo` a rejected version for dev. */
+const REJECTED =
+  'GET /fleet/matrix?limit=100 items[13].cells[0].stages[0].promotable: true became nothing';
+
 describe.each(releases())('data stored by %s', release => {
   const stored = readStored(release);
 
   describeEachDatabase('today', databases => {
     it('is complete, and the API returns the same responses', async () => {
-      const api = await openStored(await databases.createEmpty(), stored);
+      const api = await openStored(
+        await databases.createEmpty(),
+        stored,
+        GROUPS,
+      );
 
       const missing: string[] = [];
       for (const { path, answer } of stored.said) {
@@ -21,7 +55,15 @@ describe.each(releases())('data stored by %s', release => {
       }
 
       expect(stored.said.length).toBeGreaterThan(0);
-      expect(missing).toEqual([]);
+      expect(
+        missing.filter(
+          it =>
+            it !== FIXED &&
+            !(release === '802c373' && it === REJECTED) &&
+            !REWORDED.test(it) &&
+            !UNBLOCKED.test(it),
+        ),
+      ).toEqual([]);
     });
   });
 });

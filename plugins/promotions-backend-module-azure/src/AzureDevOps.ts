@@ -88,6 +88,13 @@ export class AzureDevOps implements PullRequestProvider, ForgeProvider {
     return update(new AzureApi(call), number, { title, description });
   }
 
+  async setDraft(
+    call: ForgeCall,
+    { number, draft }: { number: number; draft: boolean },
+  ): Promise<PullRequest> {
+    return update(new AzureApi(call), number, { isDraft: draft });
+  }
+
   async merge(call: ForgeCall, request: MergeRequest): Promise<MergeAnswer> {
     return merge(new AzureApi(call), request);
   }
@@ -138,7 +145,7 @@ export class AzureDevOps implements PullRequestProvider, ForgeProvider {
 async function update(
   api: AzureApi,
   number: number,
-  body: Record<string, string>,
+  body: Record<string, string | boolean>,
 ): Promise<PullRequest> {
   const updated = await api.ask(
     { method: 'PATCH', path: pullPath(api, number), body },

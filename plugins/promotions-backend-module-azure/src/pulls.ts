@@ -22,6 +22,7 @@ const pullSchema = z.object({
   sourceRefName: branch,
   targetRefName: branch,
   isDraft: z.boolean().optional(),
+  closedBy: z.object({ displayName: z.string().optional() }).optional(),
   forkSource: z.object({}).optional(),
   mergeStatus: z.string().optional(),
   mergeFailureMessage: z.string().optional(),
@@ -87,6 +88,8 @@ export function toPullRequest(api: AzureApi, pull: AzurePull): PullRequest {
     sourceBranch: pull.sourceRefName,
     targetBranch: pull.targetRefName,
     head: pull.lastMergeSourceCommit?.commitId ?? '',
+    mergedBy: state === 'merged' ? pull.closedBy?.displayName : undefined,
+    draft: pull.isDraft || undefined,
     ...(pull.mergeStatus === 'conflicts' && { conflict: 'confirmed' }),
     ...(pull.mergeStatus === 'queued' && { conflict: 'checking' }),
     ...(state === 'merged' &&

@@ -107,6 +107,13 @@ export class BitbucketCloud implements PullRequestProvider, ForgeProvider {
     return update(this.#api(call), number, () => ({ title, description }));
   }
 
+  async setDraft(
+    call: ForgeCall,
+    { number, draft }: { number: number; draft: boolean },
+  ): Promise<PullRequest> {
+    return update(this.#api(call), number, () => ({ draft }));
+  }
+
   async merge(call: ForgeCall, request: MergeRequest): Promise<MergeAnswer> {
     return merge(this.#api(call), request);
   }
@@ -167,12 +174,18 @@ async function update(
   change: (current: CloudPull) => Record<string, unknown>,
 ): Promise<PullRequest> {
   const current = await readPull(api, number);
-  const { title, summary, reviewers } = current;
+  const { title, summary, reviewers, draft } = current;
   const updated = await api.ask(
     {
       method: 'PUT',
       path: `/pullrequests/${number}`,
-      body: { title, description: summary.raw, reviewers, ...change(current) },
+      body: {
+        title,
+        description: summary.raw,
+        reviewers,
+        draft,
+        ...change(current),
+      },
     },
     { status: 200, schema: pullSchema },
   );

@@ -34,6 +34,7 @@ export const pullSchema = z.object({
   source: endpoint,
   destination: endpoint,
   merge_commit: commit,
+  closed_by: z.object({ display_name: z.string().optional() }).nullish(),
   reviewers: z
     .array(z.object({ uuid: z.string(), account_id: z.string().optional() }))
     .optional(),
@@ -116,6 +117,7 @@ export async function toPullRequest(
     sourceBranch: source.branch.name,
     targetBranch: destination.branch.name,
     head: (head && (await fullHash(api, head))) || head,
-    ...(mergeCommit && { mergeCommit }),
+    draft: pull.draft || undefined,
+    ...(mergeCommit && { mergeCommit, mergedBy: pull.closed_by?.display_name }),
   };
 }

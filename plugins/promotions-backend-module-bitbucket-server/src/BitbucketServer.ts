@@ -88,18 +88,15 @@ export class BitbucketServer implements PullRequestProvider, ForgeProvider {
     call: ForgeCall,
     { number, title, body }: Pick<PullRequest, 'number' | 'title' | 'body'>,
   ): Promise<PullRequest> {
-    const api = this.#api(call);
-    // An update without the reviewers would remove them.
-    const { version, reviewers } = await readPull(api, number);
-    const updated = await api.ask(
-      {
-        method: 'PUT',
-        path: pullPath(api, number),
-        body: { version, reviewers, title, description: markersToLinks(body) },
-      },
-      { status: 200, schema: pullSchema },
-    );
-    return toPullRequest(updated);
+    const description = markersToLinks(body);
+    return update(this.#api(call), number, { title, description });
+  }
+
+  async setDraft(
+    call: ForgeCall,
+    { number, draft }: { number: number; draft: boolean },
+  ): Promise<PullRequest> {
+    return update(this.#api(call), number, { draft });
   }
 
   async merge(call: ForgeCall, request: MergeRequest): Promise<MergeAnswer> {
@@ -163,4 +160,25 @@ export class BitbucketServer implements PullRequestProvider, ForgeProvider {
     const integration = this.integrations.byUrl(call.repository.url);
     return new ServerApi(call, integration?.config);
   }
+}
+
+/** Repeats the fields that an update requires, or would otherwise clear. */
+async function update(
+  api: ServerApi,
+  number: number,
+  change: Record<string, string | boolean>,
+): Promise<PullRequest> {
+  const { version, reviewers, title, description, draft } = await readPull(
+    api,
+    number,
+  );
+  const updated = await api.ask(
+    {
+      method: 'PUT',
+      path: pullPath(api, number),
+      body: { version, reviewers, title, description, draft, ...change },
+    },
+    { status: 200, schema: pullSchema },
+  );
+  return toPullRequest(updated);
 }

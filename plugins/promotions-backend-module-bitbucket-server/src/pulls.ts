@@ -10,6 +10,8 @@ const STATES = { OPEN: 'open', MERGED: 'merged', DECLINED: 'closed' } as const;
 
 const commit = z.object({ id: z.string() }).optional();
 
+const user = z.object({ name: z.string() });
+
 const ref = z.object({
   displayId: z.string(),
   latestCommit: z.string(),
@@ -26,12 +28,12 @@ export const pullSchema = z.object({
   draft: z.boolean().optional(),
   fromRef: ref,
   toRef: ref,
-  reviewers: z.array(z.object({ user: z.object({ name: z.string() }) })),
+  reviewers: z.array(z.object({ user })),
   properties: z.object({ mergeCommit: commit }).optional(),
   links: z.object({ self: z.array(z.object({ href: z.string() })).min(1) }),
 });
 
-export type ServerPull = z.infer<typeof pullSchema>;
+export type ServerPull = z.infer<typeof pullSchema> & { mergedBy?: string };
 
 export function pullPath(api: ServerApi, number: number): string {
   return `${api.pathIn('api')}/pull-requests/${number}`;
@@ -43,17 +45,18 @@ export async function readPull(
 ): Promise<ServerPull> {
   const path = pullPath(api, number);
   const pull = await api.ask({ path }, { status: 200, schema: pullSchema });
-  if (pull.state !== 'MERGED' || pull.properties?.mergeCommit) {
+  if (pull.state !== 'MERGED') {
     return pull;
   }
-  // The property is undocumented, and not part of every response.
   const activities = await api.list(
     { path: `${path}/activities` },
-    z.object({ action: z.string(), commit }),
+    z.object({ action: z.string(), commit, user: user.optional() }),
     MAX_ACTIVITIES,
   );
   const merged = activities.find(({ action }) => action === 'MERGED');
-  return { ...pull, properties: { mergeCommit: merged?.commit } };
+  // The property is undocumented, and not part of every response.
+  const mergeCommit = pull.properties?.mergeCommit ?? merged?.commit;
+  return { ...pull, properties: { mergeCommit }, mergedBy: merged?.user?.name };
 }
 
 export function isFork({ fromRef, toRef }: ServerPull): boolean {
@@ -99,6 +102,7 @@ export function toPullRequest(pull: ServerPull): PullRequest {
     sourceBranch: fromRef.displayId,
     targetBranch: toRef.displayId,
     head: fromRef.latestCommit,
-    ...(mergeCommit && { mergeCommit }),
+    draft: pull.draft || undefined,
+    ...(mergeCommit && { mergeCommit, mergedBy: pull.mergedBy }),
   };
 }

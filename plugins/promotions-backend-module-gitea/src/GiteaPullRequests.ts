@@ -14,7 +14,7 @@ import { Conflicts } from './Conflicts';
 import { GiteaApi } from './GiteaApi';
 import { merge, updateBranch } from './merge';
 import { findPulls, listPulls, readPull, withFinalHead } from './pulls';
-import { pullSchema, toPullRequest } from './responses';
+import { DRAFT_PREFIX, pullSchema, toPullRequest } from './responses';
 import { allowedMethods, readSettings } from './rules';
 import { addLabels, requestReviews } from './triage';
 
@@ -86,6 +86,17 @@ export class GiteaPullRequests implements PullRequestProvider {
     { number, title, body }: Pick<PullRequest, 'number' | 'title' | 'body'>,
   ): Promise<PullRequest> {
     return this.#change(call, number, { title, body });
+  }
+
+  async setDraft(
+    call: ForgeCall,
+    { number, draft }: { number: number; draft: boolean },
+  ): Promise<PullRequest> {
+    const { title } = await readPull(this.#api(call), number);
+    const prefix = draft ? DRAFT_PREFIX : '';
+    return this.#change(call, number, {
+      title: prefix + title.replace(new RegExp(`^${DRAFT_PREFIX}`), ''),
+    });
   }
 
   async mergeMethods(call: ForgeCall): Promise<MergeMethod[]> {

@@ -26,6 +26,7 @@ export const pullSchema = z.object({
   draft: z.boolean().optional(),
   mergeable: z.boolean(),
   merged: z.boolean(),
+  merged_by: z.object({ login: z.string() }).nullish(),
   merge_base: z.string(),
   merge_commit_sha: z.string().nullish(),
   head: branch,
@@ -37,6 +38,9 @@ export const refsSchema = listOf(
 );
 
 export type GiteaPull = z.infer<typeof pullSchema>;
+
+/** Makes a title that of a draft, unless the server has other prefixes. */
+export const DRAFT_PREFIX = 'WIP: ';
 
 /** A draft is never mergeable, and an up-to-date branch cannot conflict. */
 function mayConflict({ state, mergeable, draft, ...pull }: GiteaPull): boolean {
@@ -61,6 +65,8 @@ export function toPullRequest(pull: GiteaPull): PullRequest {
     sourceBranch: head.label,
     targetBranch: base.label,
     head: head.sha,
+    mergedBy: pull.merged_by?.login,
+    draft: pull.draft || title.startsWith(DRAFT_PREFIX) || undefined,
     ...(mayConflict(pull) && { conflict: 'suspected' }),
     ...(merged &&
       pull.merge_commit_sha && { mergeCommit: pull.merge_commit_sha }),

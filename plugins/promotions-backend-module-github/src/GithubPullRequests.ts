@@ -15,7 +15,9 @@ import { z } from 'zod';
 import { mergeMethods } from './branchRules';
 import { listSchema, pullRequestSchema, toPullRequest } from './responses';
 import { GithubApi } from './GithubApi';
+import { sendGraphql } from './graphql';
 import { merge } from './merge';
+import { readQueue } from './mergeQueue';
 
 /** Pagination limit for listing the open pull requests of a branch. */
 const OPEN_PAGE_LIMIT = { pages: 10, perPage: 50 };
@@ -163,6 +165,44 @@ export class GithubPullRequests implements PullRequestProvider {
   ): Promise<PullRequest> {
     const api = GithubApi.of(call, this.options);
     return this.#change(api, number, { title, body });
+  }
+
+  async setDraft(
+    call: ForgeCall,
+    { number, draft }: { number: number; draft: boolean },
+  ): Promise<PullRequest> {
+    const request = await this.get(call, number);
+    if (draft !== Boolean(request.draft)) {
+      const api = GithubApi.of(call, this.options);
+      const mutate = async (name: string, key = 'pullRequestId') => {
+        const query = `mutation ($id: ID!) {
+          ${name}(input: { ${key}: $id }) { clientMutationId }
+        }`;
+        const [error] = (await sendGraphql(api, query, { id: request.id }))
+          .errors;
+        // Some plans have no drafts, and some tokens may not set them.
+        if (
+          error &&
+          !['FORBIDDEN', 'UNPROCESSABLE'].includes(error.type ?? '')
+        ) {
+          throw new Error(api.shown(error.message));
+        }
+        return error ? [api.shown(error.message)] : [];
+      };
+      // The merge queue also merges a draft. The REST API can change neither.
+      const isQueued =
+        draft && (await readQueue(api, request.id))?.isInMergeQueue;
+      const refusals = [
+        ...(isQueued ? await mutate('dequeuePullRequest', 'id') : []),
+        ...(await mutate(
+          draft ? 'convertPullRequestToDraft' : 'markPullRequestReadyForReview',
+        )),
+      ];
+      if (refusals.length > 0) {
+        throw new TerminalError(refusals.join(' '));
+      }
+    }
+    return { ...request, draft: draft || undefined };
   }
 
   async findOpen(

@@ -6,6 +6,7 @@ import {
 import { z } from 'zod';
 import { hasQueueRule } from './branchRules';
 import { GithubApi } from './GithubApi';
+import { sendGraphql } from './graphql';
 import { GithubPullRequest, issueEventsSchema } from './responses';
 
 const { impossible, waiting } = pullRequestAnswers;
@@ -36,19 +37,6 @@ const queueSchema = z.object({
   }),
 });
 
-const responseSchema = z.object({
-  data: z.unknown().optional(),
-  errors: z
-    .array(
-      z.object({
-        type: z.string().optional(),
-        message: z.string(),
-        extensions: z.object({ code: z.string().optional() }).optional(),
-      }),
-    )
-    .default([]),
-});
-
 /**
  * Adds the pull request to the merge queue, and returns undefined if its branch
  * has none. Credentials that may bypass the queue would merge directly without
@@ -58,7 +46,7 @@ export async function enqueueIfRequired(
   api: GithubApi,
   pull: GithubPullRequest,
 ): Promise<MergeAnswer | undefined> {
-  const queue = await readQueue(api, pull);
+  const queue = await readQueue(api, pull.node_id);
   if (!queue) {
     return (await hasQueueRule(api, pull.base.ref))
       ? waiting(
@@ -77,15 +65,13 @@ export async function enqueueIfRequired(
  * Returns undefined if GraphQL is not accessible, or if the version of GitHub
  * Enterprise Server has no merge queues.
  */
-async function readQueue(api: GithubApi, pull: GithubPullRequest) {
-  const response = await send(api, QUEUE_QUERY, { id: pull.node_id }).catch(
-    error => {
-      if (isUnreadable(error)) {
-        return undefined;
-      }
-      throw error;
-    },
-  );
+export async function readQueue(api: GithubApi, id: string) {
+  const response = await sendGraphql(api, QUEUE_QUERY, { id }).catch(error => {
+    if (isUnreadable(error)) {
+      return undefined;
+    }
+    throw error;
+  });
   const [error] = response?.errors ?? [];
   if (
     error &&
@@ -104,7 +90,7 @@ async function enqueue(
   pull: GithubPullRequest,
 ): Promise<MergeAnswer> {
   const variables = { id: pull.node_id, head: pull.head.sha };
-  const { errors } = await send(api, ENQUEUE_MUTATION, variables);
+  const { errors } = await sendGraphql(api, ENQUEUE_MUTATION, variables);
   return errors.length === 0
     ? queued(pull)
     : waiting(
@@ -138,7 +124,7 @@ export async function followQueue(
     return queued(pull);
   }
   // The removal may be an old one, if the newest event is not listed yet.
-  return (await readQueue(api, pull))?.isInMergeQueue
+  return (await readQueue(api, pull.node_id))?.isInMergeQueue
     ? queued(pull)
     : impossible(
         pull,
@@ -152,15 +138,4 @@ function queued(pull: GithubPullRequest): MergeAnswer {
     queued: true,
     unattended: true,
   };
-}
-
-function send(
-  api: GithubApi,
-  query: string,
-  variables: Record<string, string>,
-) {
-  return api.graphql.ask(
-    { method: 'POST', path: '/graphql', body: { query, variables } },
-    { status: 200, schema: responseSchema },
-  );
 }

@@ -17,6 +17,8 @@ export const listedSchema = z.object({
   body: z.string().nullish(),
   draft: z.boolean().optional(),
   merged_at: z.string().nullish(),
+  /** Not included in list responses. */
+  merged_by: z.object({ login: z.string() }).nullish(),
   merge_commit_sha: z.string().nullish(),
   head: branch,
   base: branch,
@@ -144,6 +146,8 @@ export function toPullRequest(response: ListedPullRequest): PullRequest {
     sourceBranch: head.ref,
     targetBranch: base.ref,
     head: head.sha,
+    mergedBy: response.merged_by?.login,
+    draft: response.draft || undefined,
     // Before the merge, this is only a test merge commit.
     ...(merged &&
       response.merge_commit_sha && { mergeCommit: response.merge_commit_sha }),

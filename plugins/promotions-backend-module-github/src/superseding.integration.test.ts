@@ -119,6 +119,15 @@ describe('a newer version', () => {
     expect(states()).toBe('open open');
   });
 
+  it('undoes the draft that a block has set on a reused pull request', async () => {
+    await propose('1.0.0', { branch: 'release' });
+    const [pull] = repo.pulls;
+    pull.draft = true;
+    pull.body = `<!-- Promotion-Blocked: draft -->\n\n${pull.body}`;
+    await propose('2.0.0', { branch: 'release' });
+    expect(repo.pulls).toMatchObject([{ title: '2.0.0', draft: false }]);
+  });
+
   it('reuses the pull request of the same branch', async () => {
     await propose('1.0.0', { branch: 'release' });
     const second = await propose('2.0.0', { branch: 'release' });

@@ -174,6 +174,16 @@ export class GitlabMergeRequests implements PullRequestProvider {
     return this.#change(call, number, { title, description });
   }
 
+  async setDraft(
+    call: ForgeCall,
+    { number, draft }: { number: number; draft: boolean },
+  ): Promise<PullRequest> {
+    const { title } = await readRequest(this.gitlab.api(call), number);
+    return this.#change(call, number, {
+      title: (draft ? 'Draft: ' : '') + title.replace(/^Draft: /, ''),
+    });
+  }
+
   async #list(
     call: ForgeCall,
     filter: Record<string, string>,

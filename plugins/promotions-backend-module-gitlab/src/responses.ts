@@ -24,6 +24,8 @@ export const requestSchema = z.object({
   state: z.enum(['opened', 'locked', 'merged', 'closed']),
   title: z.string(),
   description: z.string().nullable(),
+  draft: z.boolean().optional(),
+  merge_user: userSchema.nullish(),
   source_branch: z.string(),
   target_branch: z.string(),
   source_project_id: z.number().nullable(),
@@ -105,6 +107,10 @@ export function toPullRequest(response: GitlabRequest): PullRequest {
     targetBranch: response.target_branch,
     head: response.sha ?? '',
     conflict: conflictOf(response),
-    ...(state === 'merged' && { mergeCommit: mergeCommitOf(response) }),
+    draft: response.draft || undefined,
+    ...(state === 'merged' && {
+      mergeCommit: mergeCommitOf(response),
+      mergedBy: response.merge_user?.username,
+    }),
   };
 }

@@ -84,6 +84,7 @@ export interface PromotionsEvent extends PromotionsEventPayload {
     | 'promotion.aborted'
     | 'promotion.confirmed'
     | 'promotion.created'
+    | 'promotion.declined'
     | 'promotion.errored'
     | 'promotion.failed'
     | 'promotion.planChanged'

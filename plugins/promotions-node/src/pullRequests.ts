@@ -22,6 +22,10 @@ export interface PullRequest {
   head: string;
   /** The resulting commit on the target branch, once merged. */
   mergeCommit?: string;
+  /** The forge's name for the user who merged it, if the response shows that. */
+  mergedBy?: string;
+  /** Set if it is a draft, which the forge does not merge. */
+  draft?: boolean;
   /**
    * Whether it conflicts with its target branch, if the response shows that.
    * `checking`: the forge has no result yet. `suspected`: the forge does not
@@ -163,6 +167,15 @@ export interface PullRequestProvider {
   edit?(
     call: ForgeCall,
     request: Pick<PullRequest, 'number' | 'title' | 'body'>,
+  ): Promise<PullRequest>;
+  /**
+   * Marks a pull request as a draft, or as ready. Must be idempotent. If not
+   * implemented, or after a `TerminalError`, only the description says that a
+   * freeze or a closed window blocks the merge.
+   */
+  setDraft?(
+    call: ForgeCall,
+    request: { number: number; draft: boolean },
   ): Promise<PullRequest>;
   /**
    * Returns the methods that the repository and the branch's rules allow. If

@@ -1,3 +1,4 @@
+import { MergeBlocker } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Outbound } from './outbound';
 
 /** A file at a commit. */
@@ -126,6 +127,8 @@ export interface PushContext {
    * @throws if the step must not push
    */
   beforePush?(push: PlannedPush): Promise<void>;
+  /** Returns what blocks a merge right now. Absent in tasks and previews. */
+  mergeBlockers?(): Promise<MergeBlocker[]>;
   /** @throws if the change sets another version than the promoted one */
   beforeMerge?(merge: PlannedMerge): Promise<void>;
   /** @throws if the change sets another version than the promoted one */

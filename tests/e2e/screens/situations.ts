@@ -255,6 +255,10 @@ function situationsOf(
       ],
     },
     rollingBack: { promotion: { ...running, ...rollback } },
+    mergeBlocked: pullRequest({
+      reason: 'Blocked',
+      message: 'Frozen until freeze year-end is lifted: Inventory.',
+    }),
     waitingForMerge: pullRequest({}),
     notHealthyYet: {
       ...run({

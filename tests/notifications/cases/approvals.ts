@@ -20,11 +20,6 @@ const wanted = (to: string[], says?: string): Expected => ({
   says,
 });
 
-const wantedByStep = (to: string[], says: string): Expected => ({
-  ...wanted(to, says),
-  title: 'A step of the promotion of 1.0.0 to prod needs approval.',
-});
-
 export const APPROVALS: Case[] = [
   {
     name: 'a request waits for a group and a user',
@@ -90,7 +85,7 @@ export const APPROVALS: Case[] = [
     name: 'a step waits for approval',
     stage: { promotion: { steps: [approvalStep('backup', RELEASE.from)] } },
     when: shop => shop.request('1.0.0'),
-    sends: [wantedByStep(GROUPS.release, 'Is the backup done?')],
+    sends: [wanted(GROUPS.release, 'Is the backup done?')],
   },
   {
     name: 'a step waits for approval after a requirement did',
@@ -100,7 +95,7 @@ export const APPROVALS: Case[] = [
     },
     given: shop => shop.request('1.0.0'),
     when: shop => shop.approve('rita', 'gate-0'),
-    sends: [wantedByStep(['rita'], 'Is the backup done?')],
+    sends: [wanted(['rita'], 'Is the backup done?')],
   },
   {
     name: 'a second step waits for another approver',
@@ -117,7 +112,7 @@ export const APPROVALS: Case[] = [
       await shop.untilAsked('rita');
     },
     when: shop => shop.approve('rita', 'step:backup'),
-    sends: [wantedByStep(['ron'], 'Is the review done?')],
+    sends: [wanted(['ron'], 'Is the review done?')],
   },
   {
     name: 'the plan of a waiting request changes',

@@ -70,7 +70,7 @@ const automaticRollback =
     await world.wait(1.5);
   };
 
-/** Things that need nobody. */
+/** Things that need nobody, apart from the approvers of a request. */
 export const HARMLESS: Record<string, Happening> = {
   'an ordinary release': release(),
   'a node drain': async world => {
@@ -96,6 +96,7 @@ export const HARMLESS: Record<string, Happening> = {
     await world.write(({ engine, id }) => engine.setHold(id, hold, ADA));
   },
   'a freeze': async world => {
+    world.truth.isFrozen = true;
     world.backend.configure({ freezes: [aFreeze('holidays')] });
     await world.write(({ engine, id }) => engine.reconcile(id));
   },

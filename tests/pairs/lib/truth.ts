@@ -67,6 +67,7 @@ export interface Truth {
   /** When each release started, and when its last task ended. */
   releases: Array<{ from: number; to?: number }>;
   backendStartedAt: number;
+  isFrozen?: boolean;
 }
 
 export type Problem =
@@ -154,9 +155,14 @@ export function problemsOf(truth: Truth): Record<string, FindingKind[]> {
     // Pods are not ready in every rollout.
     .filter(fault => fault !== 'notReady' || !isRollingOut(truth))
     .map(fault => [fault, SHOWN_AS[fault]]);
+  const { openPromotion = [] } = problems;
+  const mayBeBlocked =
+    truth.isFrozen && openPromotion.includes('waitingForMerge');
   return {
     ...Object.fromEntries(faults),
     ...problems,
+    // A rollback or an overridden promotion still waits for its merge.
+    ...(mayBeBlocked && { openPromotion: [...openPromotion, 'mergeBlocked'] }),
     ...(isChangedByHand(truth) && { git: ['changedOutside'] }),
   };
 }

@@ -1,4 +1,4 @@
-import { parseEntityRef } from '@backstage/catalog-model';
+import { Entity, parseEntityRef } from '@backstage/catalog-model';
 import { Knex } from 'knex';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -61,14 +61,15 @@ export async function restore(
 export async function openStored(
   database: TestDatabase,
   stored: Omit<Stored, 'said'>,
+  groups: Entity[] = [],
 ): Promise<TestApi> {
   await restore(database.knex, stored);
   const api = await createTestApi(database, {
     pipeline: null,
     // Users see only the pipelines whose entities are in the catalog.
-    entities: stored.rows.pipelines.map(({ entity_ref: ref }) =>
-      component(parseEntityRef(String(ref)).name),
-    ),
+    entities: stored.rows.pipelines
+      .map(({ entity_ref: ref }) => component(parseEntityRef(String(ref)).name))
+      .concat(groups),
   });
   api.state.now = new Date(stored.now);
   return api;

@@ -69,8 +69,9 @@ export async function startCliBackend(
   names: string[],
   {
     features,
+    database,
     config,
-  }: Pick<BackendOptions, 'features'> & {
+  }: Pick<BackendOptions, 'features' | 'database'> & {
     config?: Record<string, object>;
   } = {},
 ) {
@@ -89,6 +90,7 @@ export async function startCliBackend(
   const backend: RunningBackend = await startBackend({
     documents,
     features,
+    database,
     config: {
       ...config,
       promotions: { policies, senders, ...config?.promotions },

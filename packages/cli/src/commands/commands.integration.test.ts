@@ -3,7 +3,7 @@ import { CliBackend, startCliBackend } from '../__testUtils__/cliBackend';
 import { ExitCode } from '../exitCodes';
 
 const MANUAL =
-  'release gated rejected verify broken order undo stop outage race names'.split(
+  'release gated withdraw rejected verify broken order undo stop outage race names'.split(
     ' ',
   );
 const AUTOMATIC = ['auto', 'auto-failing', 'auto-overtaken'];
@@ -16,6 +16,47 @@ afterAll(() => cli.backend.stop());
 
 const create = (pipeline: string, version: string, more = '') =>
   `create-version ${pipeline} --artifact app=${version} ${more}`.trim();
+
+describe('an open promotion', () => {
+  it('is previewed, requested and withdrawn', async () => {
+    await cli.run(create('withdraw', '1.0.0', '--promote-to dev,staging'));
+    const line = 'promote withdraw prod 1.0.0 --dry-run';
+    expect((await cli.run(line)).code).toBe(ExitCode.refused);
+    expect((await cli.run(`${line} --request`)).stdout).toMatch(
+      /^Dry run: It would wait. Waiting for 1 approval/,
+    );
+    expect(await cli.promotions('withdraw', 'prod')).toEqual([]);
+
+    await cli.run('promote withdraw prod 1.0.0 --request');
+    expect((await cli.run('abort withdraw prod')).stderr).toMatch(
+      'prod has no running promotion. To end a pending request, use withdraw.',
+    );
+    expect((await cli.run('withdraw withdraw prod')).stdout).toMatch(
+      /^Withdrew the promotion of 1.0.0.* to prod/,
+    );
+    expect(await cli.promotions('withdraw', 'prod')).toMatchObject([
+      { phase: 'Aborted' },
+    ]);
+  });
+
+  it('is aborted while it runs', async () => {
+    const waits =
+      'uses: wait-for-approval\n            id: hold\n            with: {}\n          - uses: fail';
+    await cli.edit('withdraw', /uses: fail/, waits);
+    await cli.run(create('withdraw', '2.0.0'));
+    await cli.run('promote withdraw dev 2.0.0');
+
+    expect((await cli.run('withdraw withdraw dev')).stderr).toMatch(
+      'use abort',
+    );
+    expect((await cli.run('abort withdraw dev 2.0.0')).code).toBe(0);
+
+    await until(async () => {
+      const [{ phase }] = await cli.promotions('withdraw', 'dev');
+      return phase === 'Aborted';
+    });
+  });
+});
 
 describe('a release', () => {
   it('passes several stages in one line, and is safe to repeat', async () => {

@@ -79,13 +79,32 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .option('--reject', 'reject instead of approving')
     .action(lazy(() => import('./approve')));
 
+  declare(
+    'override',
+    'Let a pull request be merged during a freeze or a closed window.',
+  )
+    .argument('<stage>', 'stage')
+    .requiredOption('--reason <text>', 'reason for the change log')
+    .action(lazy(() => import('./override')));
+
   const rollback = declare('rollback', 'Return a stage to an earlier version.')
     .argument('<stage>', 'stage')
     .argument('[version]', 'defaults to the last good version')
+    .option('--force', 'allow a withdrawn version')
     .action(lazy(() => import('./rollback')));
   withReleaseOptions(
     withWaitOptions(rollback, 'an approval, time or an override'),
   );
+
+  declare('withdraw', 'Withdraw a request that has not started.')
+    .argument('<stage>', 'stage')
+    .argument('[version]', 'required if the stage has several requests')
+    .action(lazy(async () => (await import('./abort')).withdraw));
+
+  declare('abort', 'Abort the running promotion of a stage.')
+    .argument('<stage>', 'stage')
+    .argument('[version]', 'fail if another version is being promoted')
+    .action(lazy(() => import('./abort')));
 
   declare('logs', 'Print the log of a promotion and its tasks.')
     .argument('<stage>', 'stage')
@@ -102,7 +121,8 @@ function withWaitOptions(command: Command, needs: string): Command {
       '--wait',
       'wait for requirements, deployment, verification and tasks',
     )
-    .option('--request', `leave a request if it needs ${needs}`);
+    .option('--request', `leave a request if it needs ${needs}`)
+    .option('--dry-run', 'only say what would happen');
 }
 
 function withReleaseOptions(command: Command): Command {

@@ -10,6 +10,7 @@ interface Options extends CommonOptions {
   request?: boolean;
   reason?: string;
   plan?: string;
+  dryRun?: boolean;
 }
 
 export function run(
@@ -23,6 +24,9 @@ export function run(
   }
   if (targets.length > 1 && options.plan) {
     throw new CliError('usage', '--plan requires a single stage.');
+  }
+  if (targets.length > 1 && options.dryRun) {
+    throw new CliError('usage', '--dry-run requires a single stage.');
   }
   return runSession(pipeline, options, io, async session => {
     const { client } = session;

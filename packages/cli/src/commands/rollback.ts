@@ -5,8 +5,10 @@ import { releaseStages } from '../release/releaseStages';
 import { CommonOptions, findStage, runSession } from './session';
 
 interface Options extends CommonOptions {
+  force?: boolean;
   wait?: boolean;
   request?: boolean;
+  dryRun?: boolean;
   reason?: string;
 }
 
@@ -18,11 +20,11 @@ export function run(
   return runSession(pipeline, options, io, async session => {
     const { client } = session;
     const board = await client.getBoard(pipeline);
-    const { rollback, promotion } = findStage(board, stage);
+    const { rollback, noWayBack, promotion } = findStage(board, stage);
     if (promotion?.problem && !version) {
       throw new CliError(
         'refused',
-        `A rollback would wait for the running promotion to ${stage}, which is ${promotion.problem.kind}. Abort it on the Promotions tab, and then roll back.`,
+        `A rollback would wait for the running promotion to ${stage}, which is ${promotion.problem.kind}. Abort it with the abort command, and then roll back.`,
       );
     }
     const lastGood = rollback ? memberDecisions(rollback) : [];
@@ -30,7 +32,8 @@ export function run(
     if (names.length === 0) {
       throw new CliError(
         'refused',
-        `${stage} has no earlier good version. Specify the version to roll back to. If its first promotion replaced no version (an inherited tag, for example), revert that commit.`,
+        noWayBack?.message ??
+          `${stage} has no earlier good version. Specify the version to roll back to.`,
       );
     }
     const members = await Promise.all(

@@ -1,4 +1,5 @@
 import {
+  CreatePromotionResponse,
   Freight,
   Promotion,
   PromotionRefusedError,
@@ -9,6 +10,7 @@ import {
   entityName,
   failedPhase,
   findingsOf,
+  isLiveRequest,
   isOpen,
   isReleaseInProgress,
   needsOverride,
@@ -49,6 +51,7 @@ export interface ReleaseOptions {
   reason?: string;
   /** The reviewed plan. Confirms a waiting request whose plan has changed. */
   plan?: string;
+  dryRun?: boolean;
 }
 
 /** The message of the command if `done`, and otherwise the current state. */
@@ -68,6 +71,7 @@ export class StageRelease {
     promotionId?: string;
     state?: ReleaseState;
     overwrites?: string;
+    effect?: CreatePromotionResponse['effect'];
   };
   readonly #session: Session;
   readonly #options: ReleaseOptions;
@@ -91,7 +95,7 @@ export class StageRelease {
         const { text, done } = await (promotionId
           ? this.#follow(promotionId)
           : this.#start());
-        if (done || !this.#options.wait) {
+        if (done || !this.#options.wait || this.#options.dryRun) {
           return text;
         }
         if (io.now() >= deadline) {
@@ -114,14 +118,16 @@ export class StageRelease {
     this.#mayRetry ??= hasFailed && mode !== 'observe';
     const existing = await this.#existingPromotion(view);
     if (existing) {
-      const isPending = stage.queue.some(({ id }) => id === existing);
-      if (isPending && this.#options.plan) {
-        return this.#follow(await this.#create(view, views));
+      const pending = stage.queue.find(({ id }) => id === existing);
+      const isObsolete = stage.obsolete?.includes(existing);
+      // Repeating a request can confirm it, or take it over.
+      const mayRenew =
+        pending && !isLiveRequest(pending) && (request || isObsolete);
+      if (pending && mode !== 'observe' && (this.#options.plan || mayRenew)) {
+        return this.#create(view, views);
       }
       const isWaiting =
-        isPending &&
-        decision.verdict !== 'Eligible' &&
-        !stage.obsolete?.includes(existing);
+        pending && decision.verdict !== 'Eligible' && !isObsolete;
       if (isWaiting && !wait && !request) {
         this.summary.promotionId = existing;
         throw refusal(view, decision, explanation.summary, mode === 'rollback');
@@ -156,16 +162,17 @@ export class StageRelease {
       throw obstacle;
     }
     // Policies skip such a version too.
-    const [warning] = views.flatMap(blockingWarnings);
-    if (warning && isChecked) {
-      throw new CliError(
-        'refused',
-        `${warning.message} To release it anyway, use promote --force.`,
-        { decision },
-      );
+    const isRollback = mode === 'rollback';
+    const [warning] = views.flatMap(it => blockingWarnings(it, isRollback));
+    if (warning && !force) {
+      const hint = isRollback
+        ? 'To roll back to it anyway, use rollback --force.'
+        : 'To release it anyway, use promote --force.';
+      throw new CliError('refused', `${warning.message} ${hint}`, { decision });
     }
     if (isChecked && this.#mayRetry && (await this.#rerun(view))) {
-      return { text: `Checking ${this.#version} again in ${stage.name}.` };
+      const verb = this.#options.dryRun ? 'Would check' : 'Checking';
+      return { text: `${verb} ${this.#version} again in ${stage.name}.` };
     }
     // A request would stay pending if the version failed upstream.
     const isUpstream = explanation.causes.some(it => it.stage !== stage.name);
@@ -179,7 +186,7 @@ export class StageRelease {
       throw error;
     });
     // The stage can have changed since it was read.
-    return created ? this.#follow(created) : this.#start(false);
+    return created ?? this.#start(false);
   }
 
   /** Finds a promotion of the version that is still in progress. */
@@ -209,6 +216,9 @@ export class StageRelease {
     const phase = run && failedPhase(run);
     if (!phase || phase === 'deploy') {
       return false;
+    }
+    if (this.#options.dryRun) {
+      return true;
     }
     this.#mayRetry = false;
     const { client } = this.#session;
@@ -248,7 +258,8 @@ export class StageRelease {
         ({ id }) => outsideChangeIn(stage)?.freight.includes(id) === false,
       ) ||
       this.#isRestoring(stage);
-    if (mode !== 'observe' && (force || needsRepair || !isCurrent)) {
+    const isRepeated = force && mode === 'promote';
+    if (mode !== 'observe' && (isRepeated || needsRepair || !isCurrent)) {
       return undefined;
     }
     if (['Unhealthy', 'Drifted'].includes(explanation.status)) {
@@ -276,22 +287,31 @@ export class StageRelease {
     );
   }
 
-  async #create(view: StageView, views: StageView[]): Promise<string> {
+  async #create(view: StageView, views: StageView[]): Promise<Status> {
     const { client, pipeline, progress } = this.#session;
     const { mode, members, wait, request, force, reason } = this.#options;
     const { name, current, promotion, queue } = view.stage;
     const [freight, ...others] = members.map(({ id }) => id);
+    const isRollback = mode === 'rollback';
+    const warnings = views.flatMap(it => it.decision.warnings ?? []);
+    [view.decision.supersedes, ...warnings.map(it => it.message)]
+      .filter(Boolean)
+      .forEach(text => progress.note(`Warning: ${text}`));
     const body = {
       stage: name,
       freight,
       with: others.length > 0 ? others : undefined,
       reason,
       plan: this.#options.plan,
+      dryRun: this.#options.dryRun,
       request: wait || request,
       // Omitted unless needed, because an older backend rejects the field.
       requestOverride:
         views.some(it => this.#requestsOverride(it)) || undefined,
-      rollback: force ? undefined : mode === 'rollback',
+      force:
+        (force && views.some(it => blockingWarnings(it, true).length > 0)) ||
+        undefined,
+      rollback: isRollback || (force ? undefined : false),
       // Joins a promotion that a policy has finished in the meantime.
       seen: [
         ...current.map(entry => entry.freight),
@@ -308,6 +328,16 @@ export class StageRelease {
         const noun = promotionNoun(created.promotion);
         progress.note(`Warning: ${overwrites} This ${noun} overwrites it.`);
       }
+      const { effect, decision } = created;
+      if (created.outcome === 'dryRun') {
+        this.summary.effect = effect;
+        const { message = decision.verdict, kind } = effect ?? {};
+        if (kind === 'refuse') {
+          throw new PromotionRefusedError(message, decision);
+        }
+        const verb = kind === 'wait' ? 'It would wait. ' : '';
+        return { text: `Dry run: ${verb}${message}` };
+      }
       if (created.overriders) {
         const names = created.overriders.map(entityName).join(', ');
         progress.note(
@@ -316,7 +346,7 @@ export class StageRelease {
             : 'Override requested. No contact is configured, so no notification is sent.',
         );
       }
-      return created.promotion!.id;
+      return await this.#follow(created.promotion!.id);
     } catch (error) {
       throw error instanceof PromotionRefusedError
         ? refusal(view, error.decision, error.message, mode === 'rollback')
@@ -348,7 +378,7 @@ export class StageRelease {
     return { text: `${text} ${detail}`.trim() };
   }
 
-  async #whyPending({ id, message = '' }: Promotion): Promise<string> {
+  async #whyPending({ id, request, message = '' }: Promotion): Promise<string> {
     const views = await this.#read();
     const [{ stage }] = views;
     if (!stage.queue.some(pending => pending.id === id)) {
@@ -356,7 +386,7 @@ export class StageRelease {
     }
     const obstacle = stage.obsolete?.includes(id)
       ? new CliError('refused', `The request can no longer start. ${message}`)
-      : this.#finalRefusal(views);
+      : this.#finalRefusal(views, request?.state === 'rejected');
     if (obstacle) {
       throw obstacle;
     }
@@ -371,9 +401,9 @@ export class StageRelease {
     return mode === 'rollback' && request && isBlocked;
   }
 
-  #finalRefusal(views: StageView[]): CliError | undefined {
+  #finalRefusal(views: StageView[], isRejected = false): CliError | undefined {
     return views
-      .filter(view => !this.#requestsOverride(view))
+      .filter(view => isRejected || !this.#requestsOverride(view))
       .map(finalRefusal)
       .find(Boolean);
   }

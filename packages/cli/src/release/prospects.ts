@@ -9,8 +9,10 @@ import {
   ExplainedCause,
   hasDrift,
   needsOverride,
+  objectionsInStatus,
   StageExplanation,
   versionToOverwrite,
+  warningsToForce,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { boardFreight, findStage } from '../commands/session';
 import { CliError } from '../exitCodes';
@@ -40,10 +42,12 @@ export function leastReleased(views: StageView[]): StageView {
 
 /** Whether the stage verified the version, and did not roll it back. */
 export function hasPassed({ freight, stage }: StageView): boolean {
-  const { verifiedIn, rolledBackFrom = {} } = freight.status;
+  const { name } = stage;
   return (
-    Object.hasOwn(verifiedIn, stage.name) &&
-    !Object.hasOwn(rolledBackFrom, stage.name)
+    Object.hasOwn(freight.status.verifiedIn, name) &&
+    !objectionsInStatus({ name }, freight).some(
+      it => it.kind === 'rolledBackHere',
+    )
   );
 }
 
@@ -51,11 +55,14 @@ export function hasPassed({ freight, stage }: StageView): boolean {
  * Returns the warnings that need `--force`. Restoring the current version after
  * an outside change repairs drift, which does not.
  */
-export function blockingWarnings({ stage, freight, decision }: StageView) {
+export function blockingWarnings(
+  { stage, freight, decision }: StageView,
+  isRollback: boolean,
+) {
   const isRestore =
     stage.current.some(entry => entry.freight === freight.id) &&
     (decision.overwrites !== undefined || hasDrift(stage));
-  return (decision.warnings ?? []).filter(
+  return warningsToForce(decision, isRollback ? 'rollBack' : 'promote').filter(
     warning => !isRestore || warning.stage !== stage.name,
   );
 }

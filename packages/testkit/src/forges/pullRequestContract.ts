@@ -13,7 +13,9 @@ export interface ForgeResponse {
 }
 
 type ContractProvider = PullRequestProvider &
-  Required<Pick<PullRequestProvider, 'close' | 'edit' | 'findOpen'>>;
+  Required<
+    Pick<PullRequestProvider, 'close' | 'edit' | 'findOpen' | 'setDraft'>
+  >;
 
 /** A simulated forge with one repository, as the contract tests use it. */
 export interface SimulatedForge {
@@ -111,6 +113,27 @@ export function pullRequestContract(
       const texts = { number: 1, title: 'Three', body: 'Ü <!-- mark -->' };
       await provider.edit(call, texts);
       expect(await get()).toMatchObject(texts);
+    });
+
+    it('marks a draft, which is not merged, and restores the pull request', async () => {
+      const setDraft = (draft: boolean) =>
+        provider.setDraft(call, { number: 1, draft });
+      await setDraft(true);
+      const { title } = await setDraft(true);
+      await provider.edit(call, { number: 1, title, body: 'Frozen' });
+      expect(await get()).toMatchObject({ draft: true });
+      expect(await merge()).toMatchObject({ state: 'waiting' });
+
+      await setDraft(false);
+      expect((await setDraft(false)).title).toBe('Two');
+      const { draft, ...ready } = await get();
+      expect(draft).toBeUndefined();
+      expect(ready).toMatchObject({ title: 'Two', body: 'Frozen' });
+    });
+
+    it('names the user who merged', async () => {
+      await forge.merge(1);
+      expect((await get()).mergedBy).toMatch(/^(ada|admin)$/);
     });
 
     it('merges once and returns the commit, even if the response was lost', async () => {

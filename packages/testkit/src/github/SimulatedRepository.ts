@@ -37,6 +37,8 @@ export class SimulatedRepository {
   mergeMethods: Array<MergeOptions['method']> = ['merge', 'squash', 'rebase'];
   /** Whether branches accept merges only through a merge queue. */
   mergeQueue = false;
+  /** Some of GitHub's plans have no draft pull requests. */
+  hasDrafts = true;
   /** The ruleset rules of every branch, apart from required checks. */
   rules: Array<Schemas['repository-rule']> = [];
   /** Classic protection, which the token cannot read. */

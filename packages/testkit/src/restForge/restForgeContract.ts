@@ -9,7 +9,9 @@ import { pullRequestContract } from '../forges';
 import { RestForge } from './RestForge';
 
 type Provider = PullRequestProvider &
-  Required<Pick<PullRequestProvider, 'close' | 'edit' | 'findOpen'>> &
+  Required<
+    Pick<PullRequestProvider, 'close' | 'edit' | 'findOpen' | 'setDraft'>
+  > &
   Required<Pick<ForgeProvider, 'statuses' | 'webhooks'>>;
 
 const BRANCHES = { sourceBranch: 'change/one', targetBranch: 'main' };

@@ -200,6 +200,9 @@ export class SimulatedCloud extends RestForge {
         repository: { full_name: 'acme/deploy' },
       },
       merge_commit: pull.mergeCommit ? short(pull.mergeCommit) : null,
+      ...(pull.state !== 'open' && {
+        closed_by: { type: 'account', display_name: 'ada' },
+      }),
       reviewers: pull.reviewers.map(() => ADA),
       links: { html: { href } },
     };
@@ -252,14 +255,17 @@ export class SimulatedCloud extends RestForge {
 
   #update(
     pull: StoredPull,
-    { reviewers = [], ...texts }: RouteRequest['body'],
+    { reviewers = [], draft: isDraft, ...texts }: RouteRequest['body'],
   ) {
     const isAda = (user: typeof ADA) =>
       user.uuid === ADA.uuid || user.account_id === ADA.account_id;
     if (!reviewers.every(isAda)) {
       return this.refuse(400, 'reviewers: Malformed reviewers list');
     }
-    Object.assign(pull, texts, { reviewers: reviewers.map(() => 'ada') });
+    Object.assign(pull, texts, {
+      isDraft,
+      reviewers: reviewers.map(() => 'ada'),
+    });
     return ok(this.#json(pull));
   }
 

@@ -71,9 +71,9 @@ export class SimulatedServer extends RestForge {
     },
     this.#write(
       `PUT ${PULL}`,
-      (pull, { title, description, reviewers = [] }) => {
+      (pull, { title, description, draft: isDraft, reviewers = [] }) => {
         const names = reviewers.map(({ user }: any) => user.name);
-        Object.assign(pull, { title, description, reviewers: names });
+        Object.assign(pull, { title, description, isDraft, reviewers: names });
         return ok(this.#json(pull));
       },
     ),
@@ -101,7 +101,10 @@ export class SimulatedServer extends RestForge {
       request: `GET ${PULL}/activities`,
       respond: request => {
         const commit = { id: this.#pull(request).mergeCommit };
-        const activities = [{ action: 'MERGED', commit }, { action: 'OPENED' }];
+        const activities = [
+          { action: 'MERGED', commit, user: { name: 'ada' } },
+          { action: 'OPENED' },
+        ];
         return page(activities, request.query);
       },
     },

@@ -233,7 +233,7 @@ describeEachDatabase('changes outside Promotions', databases => {
     const prod = await shop.stageWhen('prod', it => it.lastPromotion);
     expect(prod.lastPromotion).toMatchObject({
       phase: 'Aborted',
-      message: '2.0.0 was rolled back outside Promotions.',
+      message: expect.stringContaining('was rolled back after this request'),
     });
     expect(prod.autoPromotion.message).toContain('rolled back in staging');
     expect(await remote.file('shop/prod.yaml')).toContain('tag: 1.0.0');

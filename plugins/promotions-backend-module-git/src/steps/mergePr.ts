@@ -17,6 +17,7 @@ import {
 } from '../git/changedPaths';
 import { onlyAddsTarget } from '../git/updatedHead';
 import { leaseBranch, waitingForBranch } from '../push/branchLease';
+import { applyMergeBlock, withoutMark } from './mergeBlock';
 import {
   conditionOf,
   conflictResult,
@@ -125,17 +126,32 @@ async function poll(
   }
   await assertMayMerge(access, request, signal);
   await assertMergesApprovedVersion(access, request, context);
+  const blocked = await applyMergeBlock(forge, context, request, intervalMs);
+  if (blocked) {
+    // The conflict can be resolved before the block ends.
+    const { conditions } =
+      request.conflict === 'confirmed'
+        ? conflictResult(request, context)
+        : blocked;
+    return { ...blocked, conditions };
+  }
   const { targetBranch: branch } = request;
   const lease = await leaseBranch(context, { url: access.url, branch });
   if (!lease) {
-    const unchanged = { ...context.lastOutput, ...outputOf(request) };
+    const unchanged = {
+      ...context.lastOutput,
+      ...outputOf(request),
+      blockedBy: undefined,
+    };
     return { ...waitingForBranch(access.url, branch), output: unchanged };
   }
   const { outcome, method } = await merge(forge, context, request).finally(() =>
     lease.release(),
   );
   if (outcome.state === 'merged') {
-    return finishRequest(access, { ...request, ...outcome }, context);
+    // This attempt may have removed the mark since it read the description.
+    const body = withoutMark(request.body);
+    return finishRequest(access, { ...request, ...outcome, body }, context);
   }
   if (outcome.state === 'impossible') {
     return {

@@ -20,6 +20,7 @@ import {
   assertMergesApprovedVersion,
 } from '../git/changedPaths';
 import { defaultSubject, generatedBranch } from './defaults';
+import { NOTICE_LENGTH, updateMark } from './mergeBlock';
 import {
   conditionOf,
   ERROR_THRESHOLD,
@@ -263,6 +264,8 @@ async function findRequest(
   await assertMergesApprovedVersion(call.repository, context.config, context);
   // An earlier promotion used the same branch, which now contains this version.
   const { title, body } = await newRequest(forge, context);
+  // The new body has no marker, so a draft that a block has set would remain.
+  await updateMark(forge, context, existing);
   return provider.edit(call, { number: existing.number, title, body });
 }
 
@@ -347,7 +350,7 @@ async function newRequest(
   const marked = { sourceBranch, deleteBranch: shouldDeleteBranch(context) };
   const maxLength = Math.min(
     MAX_BODY_LENGTH,
-    maxBodyLength - withMarkers('', context, marked).length,
+    maxBodyLength - NOTICE_LENGTH - withMarkers('', context, marked).length,
   );
   const text = shorten(body ?? defaultBody(context), maxLength);
   const shipped = (listCommits && (await context.shippedChanges?.())) || [];

@@ -114,4 +114,11 @@ export const mergedOutput = z.object({
   commit: z
     .string()
     .describe('Hash of the resulting commit on the target branch'),
+  blockedBy: z
+    .array(z.string())
+    .optional()
+    .describe(
+      'The freezes and closed windows that block the merge, or despite which a user merged',
+    ),
+  mergedBy: z.string().optional().describe("That user's name on the forge"),
 });

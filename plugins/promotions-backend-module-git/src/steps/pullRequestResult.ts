@@ -3,6 +3,7 @@ import {
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Access } from '../git/environment';
+import { ignoredBlockers } from './mergeBlock';
 import { conditionOf, mergedRevisions, outputOf, stateOf } from './pullRequest';
 import { cleanUpBranch } from './pullRequestBranch';
 import { wasMergeMixed } from './renderedTarget';
@@ -16,12 +17,19 @@ export async function finishRequest(
   const isMerged = request.state === 'merged';
   const isMixed = isMerged && (await wasMergeMixed(access, request, context));
   await cleanUpBranch(access, request, context);
+  const { number, mergedBy } = request;
+  const blockedBy = isMerged && (await ignoredBlockers(context, request));
+  const message = blockedBy
+    ? `Pull request #${number} was merged by ${
+        mergedBy ?? 'an unknown user'
+      } despite ${blockedBy.join(', ')}.`
+    : stateOf(request);
   const result = {
-    output: outputOf(request),
+    output: { ...outputOf(request), ...(blockedBy && { blockedBy, mergedBy }) },
     message: isMixed
-      ? `Pull request #${request.number} was merged with other changes to branch "${request.targetBranch}", which now differs from the rendered files. Retry to render them again.`
-      : stateOf(request),
-    conditions: [conditionOf(request, context)],
+      ? `Pull request #${number} was merged with other changes to branch "${request.targetBranch}", which now differs from the rendered files. Retry to render them again.`
+      : message,
+    conditions: [conditionOf(request, context, message)],
     // A mixed merge has changed the branch too.
     ...(isMerged && { left: mergedRevisions(request, access.url) }),
   };

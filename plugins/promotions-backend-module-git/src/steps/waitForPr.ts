@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Forges } from '../forges/Forges';
+import { applyMergeBlock } from './mergeBlock';
 import {
   conditionOf,
   conflictResult,
@@ -58,27 +59,46 @@ export function createWaitForPrRunner(forges: Forges) {
         exists: () => wasSeen(context, number),
         intervalMs: interval,
       };
-      return surviveForgeFaults(context, faults, async () => {
-        const { provider, call } = await forges.connect(context, repository);
-        const request = await provider.get(call, number);
-        if (request.state !== 'open') {
-          return finishRequest(call.repository, request, context);
-        }
-        await assertTargetUnchanged(call.repository, request, context);
-        const conflictAt = conflictTime(request, context);
-        const untilConflict =
-          (conflictAt ?? Infinity) - context.now().getTime();
-        return {
-          status: 'Running',
-          message: `Waiting for pull request #${number} to be merged.`,
-          output: { ...outputOf(request), ...(conflictAt && { conflictAt }) },
-          conditions: [conditionOf(request, context)],
-          waitingFor: 'person',
-          retryAfterMs:
-            untilConflict > 0 ? Math.min(interval, untilConflict) : interval,
-          ...(untilConflict <= 0 && conflictResult(request, context)),
-        };
-      });
+      return surviveForgeFaults<z.infer<typeof output>>(
+        context,
+        faults,
+        async () => {
+          const forge = await forges.connect(context, repository);
+          const { provider, call } = forge;
+          const request = await provider.get(call, number);
+          if (request.state !== 'open') {
+            return finishRequest(call.repository, request, context);
+          }
+          await assertTargetUnchanged(call.repository, request, context);
+          const blocked = await applyMergeBlock(
+            forge,
+            context,
+            request,
+            interval,
+          );
+          const conflictAt = conflictTime(request, context);
+          const untilConflict =
+            (conflictAt ?? Infinity) - context.now().getTime();
+          const conflict =
+            untilConflict <= 0 ? conflictResult(request, context) : undefined;
+          const result = blocked ?? {
+            status: 'Running' as const,
+            message: `Waiting for pull request #${number} to be merged.`,
+            output: outputOf(request),
+            conditions: [conditionOf(request, context)],
+            waitingFor: 'person' as const,
+            ...conflict,
+          };
+          return {
+            ...result,
+            output: { ...result.output, ...(conflictAt && { conflictAt }) },
+            // A block pauses the clocks, but does not hide a conflict.
+            conditions: conflict?.conditions ?? result.conditions,
+            retryAfterMs:
+              untilConflict > 0 ? Math.min(interval, untilConflict) : interval,
+          };
+        },
+      );
     },
   });
 }

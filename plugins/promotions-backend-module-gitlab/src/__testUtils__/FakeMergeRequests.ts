@@ -275,6 +275,7 @@ export class FakeMergeRequests {
     // In the order in which GitLab checks them.
     const statuses = {
       not_open: !open,
+      draft_status: title.startsWith('Draft:'),
       not_approved: this.approvalsLeft > 0,
       conflict,
       need_rebase: behind && this.project.merge_method !== 'merge',
@@ -287,6 +288,8 @@ export class FakeMergeRequests {
     return {
       ...request,
       detailed_merge_status: Object.entries(statuses).find(([, is]) => is)![0],
+      draft: statuses.draft_status,
+      merge_user: request.state === 'merged' ? this.members[1] : null,
       has_conflicts: conflict,
       squash_on_merge: this.#squashes(request),
       prepared_at: '2026-01-02T03:04:05.000Z',

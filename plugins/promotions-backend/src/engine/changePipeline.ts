@@ -193,6 +193,8 @@ interface ChangeOptions extends ReadOptions {
   deferEvents?: boolean;
   /** Starts promotions without polling their registries first. */
   skipRegistries?: boolean;
+  /** Returns the result without writing anything. */
+  dryRun?: boolean;
 }
 
 /**
@@ -209,7 +211,13 @@ export async function changePipeline<T>(
   access: PipelineAccess,
   pipelineId: string,
   decide: Decide<T>,
-  { holder, deferEvents, skipRegistries, ...options }: ChangeOptions = {},
+  {
+    holder,
+    deferEvents,
+    skipRegistries,
+    dryRun,
+    ...options
+  }: ChangeOptions = {},
 ): Promise<T> {
   let isRefreshed = false;
   for (let attempt = 1; ; attempt++) {
@@ -228,6 +236,9 @@ export async function changePipeline<T>(
           { withPass: !isDeferred },
         ),
       );
+    if (dryRun) {
+      return result;
+    }
     const promotions = startedPromotions(changes).map(change => change.after);
     if (promotions.length > 0 && !isRefreshed) {
       isRefreshed = true;

@@ -18,6 +18,7 @@ import { EventIntake, IntakeLimits, isDuplicate } from './events/EventIntake';
 import { getPromotion } from './queries/getPromotion';
 import { getRun, getTask } from './queries/getRun';
 import { inboxOf } from './queries/inbox';
+import { readMergeBlockers } from './queries/mergeBlockers';
 
 /** Callbacks from the engine to the rest of the backend. */
 export interface EngineHooks {
@@ -42,6 +43,7 @@ const CALLS = {
   getRun,
   getTask,
   inboxOf,
+  readMergeBlockers,
 };
 
 type Calls = typeof CALLS;

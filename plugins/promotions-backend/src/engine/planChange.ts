@@ -9,6 +9,7 @@ import { changesBetween } from '../database/snapshots/difference';
 import { EngineSnapshot } from './administration/rules';
 import type { PipelineAccess } from './changePipeline';
 import { readReleasesFor } from './earlierReleases';
+import { withLandings } from './landings';
 import { withRetriesRechecked, withRetryRefused } from './retryPlans';
 import { startedWork } from './startedWork';
 
@@ -18,6 +19,8 @@ export interface Change<T> {
   next?: EngineSnapshot;
   /** Returned to the caller. */
   result: T;
+  /** Replaces `result`, given the snapshot after the pass. If it throws, nothing is written. */
+  complete?(after: EngineSnapshot): T;
 }
 
 export type Decide<T> = (
@@ -37,13 +40,15 @@ export async function planChange<T>(
   const now = access.now();
   // During a rolling upgrade, old replicas store approvals without a plan.
   const bound = withMissingPlans(before);
-  const { next = bound, result } = await decide(bound, now);
+  const change = await decide(bound, now);
+  const { next = bound } = change;
   const pass =
     withPass && before.summary.state !== 'Archived'
       ? await planWithRetries(access, before, next, now)
       : undefined;
   const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
   const after = withRequestsBound(planned);
+  const result = change.complete ? change.complete(after) : change.result;
   const notifications = pass?.notifications ?? [];
   const changes = {
     ...changesBetween(before, after),
@@ -61,7 +66,7 @@ async function planWithRetries(
   snapshot: EngineSnapshot,
   now: Date,
 ): Promise<Pass<EngineSnapshot>> {
-  const pass = await planWithReleases(access, snapshot, now);
+  const pass = await planWithLandings(access, snapshot, now);
   const { next, refused } = await withRetriesRechecked(
     access,
     before,
@@ -76,6 +81,23 @@ async function planWithRetries(
         now,
       )
     : { ...pass, snapshot: next };
+}
+
+/**
+ * Plans a pass. If it stops a running promotion, plans it again with the steps
+ * that show whether that is too late.
+ */
+async function planWithLandings(
+  access: PipelineAccess,
+  snapshot: EngineSnapshot,
+  now: Date,
+): Promise<Pass<EngineSnapshot>> {
+  const pass = await planWithReleases(access, snapshot, now);
+  return pass.changes.promotionsUpdated.some(
+    it => it.abortRequestedBy && !it.phase,
+  )
+    ? planWithReleases(access, await withLandings(access, snapshot), now)
+    : pass;
 }
 
 /**

@@ -1,4 +1,8 @@
-import { APPROVAL_STEP } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  APPROVAL_STEP,
+  STEPS_THAT_WAIT_FOR_MERGE,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { isDeepStrictEqual } from 'node:util';
 import { PipelineChanges } from '../database/Store';
 
 /** Steps that wait for a change in their own pipeline. */
@@ -12,9 +16,18 @@ export const WAITING_STEPS = {
 export function wokenSteps({
   approvals,
   conditions,
+  promotions = [],
   targets,
 }: PipelineChanges): string[] {
+  const hasNewBlockers = promotions.some(
+    ({ before, after }) =>
+      !isDeepStrictEqual(
+        before?.progress?.mergeBlockers,
+        after?.progress?.mergeBlockers,
+      ),
+  );
   return [
+    ...(hasNewBlockers ? STEPS_THAT_WAIT_FOR_MERGE : []),
     ...(approvals ? [WAITING_STEPS.approval] : []),
     ...(conditions ? [WAITING_STEPS.condition] : []),
     ...(targets ? [WAITING_STEPS.deployment] : []),

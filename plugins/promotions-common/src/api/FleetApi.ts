@@ -4,7 +4,7 @@ import {
   Calendar,
   CalendarQuery,
   FreezePreview,
-  RuleReach,
+  PolicyPreview,
 } from './schemas/calendar';
 import { ChangeLogEntry, ChangeLogQuery } from './schemas/changeLog';
 import { CommitHit, CommitQuery } from './schemas/commits';
@@ -50,9 +50,11 @@ export interface FleetApi {
   getCalendar(query?: CalendarQuery): Promise<Calendar>;
   previewFreeze(scope: FreezeScopeRequest): Promise<FreezePreview>;
   /** Optional for implementations. */
+  previewFreezeEnd?(freezeId: string): Promise<FreezePreview>;
+  /** Optional for implementations. */
   previewPolicy?(
     scope: Omit<FreezeScopeRequest, 'selection'>,
-  ): Promise<RuleReach>;
+  ): Promise<PolicyPreview>;
   // Pipeline templates
   listTemplates(): Promise<{ items: TemplateSummary[] }>;
   listTemplateAssignments(): Promise<{ items: TemplateAssignment[] }>;

@@ -24,6 +24,7 @@ import {
   CreatePromotionRequest,
   CreatePromotionResponse,
   Decisions,
+  DeclineRequest,
   EngineHealth,
   EnvironmentRequest,
   FreezeRequest,
@@ -127,6 +128,15 @@ export interface PromotionsApi {
   /** Gets the commits and file changes that a promotion shipped. */
   getPromotionChanges?(promotionId: string): Promise<PromotionChanges>;
   abortPromotion(promotionId: string): Promise<Promotion>;
+  /** Aborts a promotion, unless it has started. */
+  withdrawRequest?(promotionId: string): Promise<Promotion>;
+  /** Confirms a pending rollback although its stage has recovered. */
+  confirmRequest?(promotionId: string): Promise<Promotion>;
+  /** Declines the override that a pending promotion requests. */
+  declineRequest?(
+    promotionId: string,
+    request: DeclineRequest,
+  ): Promise<Promotion>;
   /** Gets what a retry would do, without creating one. */
   previewRetry?(promotionId: string): Promise<RetryPreview>;
   /** Retries a failed, errored or aborted promotion as a new promotion. */

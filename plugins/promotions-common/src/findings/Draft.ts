@@ -12,6 +12,8 @@ export type Draft = Pick<
   dueAt?: number;
   /** The requirement that a version waits for. */
   requirement?: Requirement;
+  /** The ID of the requirement that a request cannot meet. */
+  gate?: string;
 };
 
 /** Looks for one class of findings, without knowing any other check. */

@@ -1,6 +1,5 @@
 import { compareInstants, toMillis } from '../lib/time/instant';
-import { ActionKind, FindingKind } from '../model';
-import { needsOverride } from '../rules/decision';
+import { ActionKind, FindingKind, isLiveRequest } from '../model';
 import { driftedTargets, hasDrift, outsideChangeIn } from '../rules/desired';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
@@ -34,6 +33,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   unhealthyRollout: ['abort'],
   noResponse: whileDown,
   notReady: whileDown,
+  notStopped: ['rollBack'],
   rollbackFailed: ['rollBack', 'retry'],
   failedPartway: afterPartialPromotion,
   notDeployed: ['retry', 'rollBack'],
@@ -46,6 +46,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   tasksFailed: afterFailedTasks('rerunTasks'),
   promotionFailed: ['retry'],
   rollbackRefused: (_, facts) => otherCause(facts) ?? ['investigate'],
+  mergeUnwanted: ['closePullRequest', 'rollBack'],
   mergeConflict: ['resolveConflict', 'abort'],
   rollbackStalled: (finding, facts) => [checkOf(finding, facts), 'abort'],
   stalled: (finding, facts) => [
@@ -69,6 +70,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   healthUnknown: ({ cause }) => [cause.system ? 'fixOutage' : 'fixHealthCheck'],
   originFailing: ({ cause }) => [cause.system ? 'fixOutage' : 'fixOrigin'],
   aborting: ['wait'],
+  mergeBlocked: ['waitForMergeBlock', 'overrideMergeBlock'],
   waitingForMerge: ({ needs }) => [needs === 'nobody' && 'wait', 'merge'],
   rollingBack: ['waitForRollback'],
   promoting: ['wait'],
@@ -84,13 +86,25 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   aborted: [],
   syncWindow: ['waitForWindow'],
   waiting: ({ needs }) => [needs === 'nobody' ? 'wait' : 'waitForPerson'],
-  // A user who may override does so by rolling back.
-  rollbackRequested: ({ needs }, { rollback }) =>
-    rollback && needsOverride(rollback)
-      ? ['override', 'rollBack']
-      : [needs === 'approvers' ? 'approve' : 'waitForRollback'],
+  // Another user's request can make the approval attainable.
+  needsOverride: (finding, facts) => [
+    'override',
+    'decline',
+    isRollbackRequest(finding, facts) && 'rollBack',
+  ],
+  rollbackNeedsApproval: ['approve', 'override'],
+  rollbackRequested: ['waitForRollback'],
   needsApproval: ['approve'],
   queued: ['waitForPromotion'],
+  requestOutdated: ['confirm', 'withdraw'],
+  requestUnattainable: ({ gate }) => [
+    gate !== undefined && gate !== 'origin' && 'addApprovers',
+    'withdraw',
+  ],
+  requestRejected: ({ promotionId }) => [
+    promotionId ? 'withdraw' : 'releaseOther',
+  ],
+  requestDeclined: ['withdraw'],
   setup: ['fixSetup'],
   paused: ({ cause }) => [cause.origin === undefined ? 'promote' : 'resume'],
   manual: ['promote'],
@@ -110,6 +124,7 @@ const ENDED_BY_RELEASE: FindingKind[] = [
   'unhealthy',
   'noResponse',
   'notReady',
+  'notStopped',
   'rollbackFailed',
   'failedPartway',
   'notDeployed',
@@ -152,15 +167,28 @@ export function adviceFor(
 /** The findings that say how far a release has come. */
 const PROGRESS: FindingKind[] = [
   'unhealthyRollout',
+  'mergeUnwanted',
   'mergeConflict',
   'rollbackStalled',
   'stalled',
   'aborting',
+  'mergeBlocked',
   'waitingForMerge',
   'rollingBack',
   'promoting',
   'deploying',
+  'needsOverride',
+  'rollbackNeedsApproval',
   'rollbackRequested',
+  'needsApproval',
+  'queued',
+];
+
+/** Problems that keeping or restoring a version ends. */
+const MISMATCHES: FindingKind[] = [
+  'changedOutside',
+  'changeIneffective',
+  'drifted',
 ];
 
 /** Returns the finding of the release that is on its way to end the problem. */
@@ -173,7 +201,13 @@ function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
       : isOnItsWay(it, problem, facts),
   );
   const { promotionId, runId }: Partial<Draft> = release?.subject ?? {
-    promotionId: facts.queue.find(isRollbackPromotion)?.id,
+    promotionId: facts.queue
+      .filter(isLiveRequest)
+      .find(
+        it =>
+          isRollbackPromotion(it) ||
+          (MISMATCHES.includes(problem.kind) && isInStage(it.freight, facts)),
+      )?.id,
   };
   return all.find(
     it =>
@@ -190,17 +224,25 @@ function isAfter({ since }: Release, problem: Draft): boolean {
 
 /** A pull request can stay open for days, so a red stage waits only for a way back. */
 function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
-  const held = [...currentIds(facts), outsideChangeIn(facts)?.freight].flat();
   return (
     awaitedPullRequests(facts, promotion).length === 0 ||
     promotion.isRollback ||
-    promotion.subject.freight.every(id => held.includes(id)) ||
+    isInStage(promotion.subject.freight, facts) ||
     (problem.tone !== 'danger' && isAfter(promotion, problem))
   );
 }
 
+function isInStage(freight: string[], facts: StageFacts): boolean {
+  const held = [...currentIds(facts), outsideChangeIn(facts)?.freight].flat();
+  return freight.every(id => held.includes(id));
+}
+
+function isRollbackRequest({ promotionId }: Draft, { queue }: StageFacts) {
+  return isRollbackPromotion(queue.find(({ id }) => id === promotionId));
+}
+
 function lastResort({ freight }: Draft, { queue }: StageFacts): Advice {
-  const [request] = queue;
+  const request = queue.find(isLiveRequest);
   return request
     ? { kind: 'waitForPromotion', freight: request.freight }
     : { kind: 'investigate', freight };

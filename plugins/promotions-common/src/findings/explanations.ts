@@ -16,7 +16,12 @@ const PROGRESS: FindingKind[] = [
   'finishing',
 ];
 const STALLED: FindingKind[] = ['stalled', 'rollbackStalled'];
-const PULL_REQUEST: FindingKind[] = ['mergeConflict', 'waitingForMerge'];
+const PULL_REQUEST: FindingKind[] = [
+  'mergeUnwanted',
+  'mergeConflict',
+  'mergeBlocked',
+  'waitingForMerge',
+];
 const PARTWAY: FindingKind[] = [
   'failedPartway',
   'abortedPartway',
@@ -31,7 +36,7 @@ const isAboutPromotion = ({ runId }: Draft) => runId === undefined;
 /** The first row that applies to a finding makes it a detail of another. */
 const EXPLANATIONS: Explanation[] = [
   {
-    by: ['unhealthy', 'unhealthyRollout', 'mergeConflict'],
+    by: ['unhealthy', 'unhealthyRollout', 'mergeConflict', 'mergeUnwanted'],
     explains: STALLED,
     when: isSameRelease,
   },
@@ -68,6 +73,7 @@ const EXPLANATIONS: Explanation[] = [
     by: ['changedOutside', 'changeIneffective', 'deployFailed', ...PARTWAY],
     explains: ['drifted'],
   },
+  { by: ['notStopped'], explains: ['abortedPartway'], when: isSameRelease },
   { by: ['drifted'], explains: ['deploying'] },
   {
     by: ['changedOutside', 'drifted', 'failedPartway', 'abortedPartway'],

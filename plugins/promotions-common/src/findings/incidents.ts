@@ -106,10 +106,14 @@ export function nextIncidents(options: IncidentOptions) {
   };
 }
 
-/** The other owners also hear of a user's rollback, although it needs nobody. */
+/**
+ * The other owners also hear of a user's rollback, although it needs nobody.
+ * Approvers have one incident per wait instead.
+ */
 function isNotifiable(finding: Draft): boolean {
   return (
     released(finding).notification !== undefined &&
+    finding.needs !== 'approvers' &&
     (finding.needs !== 'nobody' || finding.kind === 'rolledBack')
   );
 }
@@ -130,6 +134,12 @@ function occurrenceOf(
     return isFinal && release?.isRerun
       ? { key: DOWNTIME }
       : perRelease(DOWNTIME);
+  }
+  if (released(finding).cause === 'blocked') {
+    // A request can enter a state again without leaving it for a whole pass.
+    const { renewedAt = '' } =
+      facts.queue.find(({ id }) => id === promotionId)?.request ?? {};
+    return { key: `${kind}/${promotionId ?? freight[0]}/${renewedAt}` };
   }
   switch (released(finding).notification) {
     case 'stage-stalled':

@@ -1,4 +1,5 @@
 export { MIN_ALERT_DELAY_MS } from './checks/health';
+export { requestKind } from './checks/requests';
 export { mentionedFreight } from './namesInStage';
 export { wayBack } from './possibleActions';
 export * from './projections';

@@ -1,4 +1,4 @@
-import { ActionKind } from '../model';
+import { ActionKind, isLiveRequest } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
@@ -25,6 +25,9 @@ export function possibleAction(
     ids.length > 0 ? { kind, freight: ids } : undefined;
   switch (kind) {
     case 'rollBack': {
+      if (facts.noWayBack?.freight && !inGit) {
+        return { kind: 'noWayBack', freight: [facts.noWayBack.freight] };
+      }
       const decision = wayBack(facts);
       return about(
         decision ? memberDecisions(decision).map(it => it.freight) : [],
@@ -46,15 +49,21 @@ export function possibleAction(
         freight.length > 0 ? freight : [facts.suggestion?.freight ?? []].flat(),
       );
     case 'retry':
-      // A later promotion has superseded it.
-      return facts.promotion ? undefined : { kind, freight, promotionId };
+      // A later promotion has superseded it, or an objection has stopped it.
+      return facts.promotion ||
+        facts.notStopped?.some(it => it.promotion.id === promotionId)
+        ? undefined
+        : { kind, freight, promotionId };
     case 'abort':
       return promotionId === facts.promotion?.id &&
         facts.promotion?.abortRequestedBy === undefined &&
         runId === undefined
         ? { kind, freight, promotionId }
         : undefined;
+    case 'withdraw':
+      return promotionId ? { kind, freight, promotionId } : undefined;
     case 'merge':
+    case 'closePullRequest':
     case 'resolveConflict':
       return { kind, freight, url: cause.url };
     default:
@@ -76,24 +85,27 @@ const REPEATS: ActionKind[] = [
 export function isRequested({ kind, freight }: Advice, { queue }: StageFacts) {
   return (
     REPEATS.includes(kind) &&
-    queue.some(
-      request =>
-        isRollbackPromotion(request) ||
-        request.freight.some(id => freight.includes(id)),
-    )
+    queue
+      .filter(isLiveRequest)
+      .some(
+        request =>
+          isRollbackPromotion(request) ||
+          request.freight.some(id => freight.includes(id)),
+      )
   );
 }
 
 /**
  * The decision for the version that Roll back returns to. There is none after
  * an outside change, which Restore undoes, or while that version is on its way.
- * A request that needs an override is not on its way.
+ * A request is not on its way if it needs an override, or is not live.
  */
 export function wayBack(
   stage: Pick<StageFacts, 'rollback' | 'promotion' | 'queue'> & InGit,
 ) {
   const { rollback, promotion, queue } = stage;
-  const pending = rollback && needsOverride(rollback) ? [] : queue;
+  const pending =
+    rollback && needsOverride(rollback) ? [] : queue.filter(isLiveRequest);
   return rollback &&
     !replacementInGit(stage) &&
     ![promotion, ...pending].some(it => it?.freight.includes(rollback.freight))

@@ -87,12 +87,15 @@ const CHANGED: Released = {
 const BUSY = { status: 'InProgress', cause: 'inProgress' } as const;
 const STALLED: Released = { ...BUSY, notification: 'stage-stalled' };
 const MERGE: Released = { ...BUSY, notification: 'approval-wanted' };
+const ASKED: Released = { cause: 'blocked', notification: 'approval-wanted' };
+const REFUSED: Released = { cause: 'blocked', notification: 'promotion-ended' };
 
 const RELEASED: Record<FindingKind, Released> = {
   unhealthy: UNHEALTHY,
   unhealthyRollout: { ...UNHEALTHY, ...BUSY },
   noResponse: UNHEALTHY,
   notReady: UNHEALTHY,
+  notStopped: { cause: 'failed', notification: 'stage-failed' },
   rollbackFailed: PROMOTION_FAILED,
   failedPartway: PROMOTION_FAILED,
   notDeployed: PROMOTION_FAILED,
@@ -101,6 +104,7 @@ const RELEASED: Record<FindingKind, Released> = {
   tasksFailed: { ...RUN_FAILED, state: 'tasksFailed' },
   promotionFailed: PROMOTION_FAILED,
   rollbackRefused: { cause: 'failed', notification: 'rolled-back' },
+  mergeUnwanted: { cause: 'failed', notification: 'stage-failed' },
   mergeConflict: MERGE,
   rollbackStalled: STALLED,
   stalled: STALLED,
@@ -114,6 +118,7 @@ const RELEASED: Record<FindingKind, Released> = {
   healthUnknown: { cause: 'waiting', notification: 'stage-unhealthy' },
   originFailing: { cause: 'origin', notification: 'document-broken' },
   aborting: { ...BUSY, state: 'promoting' },
+  mergeBlocked: BUSY,
   waitingForMerge: MERGE,
   rollingBack: { ...BUSY, state: 'promoting' },
   promoting: { ...BUSY, state: 'promoting' },
@@ -130,8 +135,14 @@ const RELEASED: Record<FindingKind, Released> = {
   syncWindow: { cause: 'syncWindow' },
   waiting: { cause: 'waiting' },
   rollbackRequested: { cause: 'blocked' },
-  needsApproval: { cause: 'blocked' },
+  needsOverride: ASKED,
+  rollbackNeedsApproval: ASKED,
+  needsApproval: ASKED,
   queued: { cause: 'blocked' },
+  requestOutdated: ASKED,
+  requestUnattainable: ASKED,
+  requestRejected: REFUSED,
+  requestDeclined: REFUSED,
   setup: { cause: 'setup' },
   paused: { cause: 'paused' },
   manual: { cause: 'manual' },

@@ -1,8 +1,8 @@
 import { promotionOfRun } from '../execution/lifecycle';
-import { STEPS_THAT_WAIT_FOR_MERGE } from '../execution/steps/phase';
+import { isAwaitedByStep } from '../execution/steps/phase';
 import { Condition, Promotion, StageRun } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
-import { StageFacts } from './stageFacts';
+import { isOpenPullRequest, StageFacts } from './stageFacts';
 
 /** A promotion, or the runs that it started. A set is one release. */
 export interface Release extends Pick<StageRun, 'problem'> {
@@ -82,19 +82,26 @@ export function openReleases(facts: StageFacts): Release[] {
 
 /** Returns the open pull requests that a release waits for. */
 export function awaitedPullRequests(
+  facts: StageFacts,
+  release: Release,
+): Condition[] {
+  const { run, since } = release;
+  if (!run) {
+    return facts.conditions.filter(it => isAwaitedByStep(it, since));
+  }
+  return run.deploy === 'Progressing' ? leftOpen(facts, release) : [];
+}
+
+/** Returns the pull requests that have outlived the promotion of a release. */
+export function leftOpen(
   { conditions, promotion }: StageFacts,
-  { run, since, subject }: Release,
+  { subject }: Release,
 ): Condition[] {
   return conditions.filter(
-    ({ type, status, source, observedAt, freight }) =>
-      type === 'PullRequestOpen' &&
-      status === 'True' &&
-      (run
-        ? !promotion &&
-          run.deploy === 'Progressing' &&
-          subject.freight.some(id => id === (freight ?? id))
-        : observedAt >= since &&
-          STEPS_THAT_WAIT_FOR_MERGE.some(it => source === `promotion:${it}`)),
+    it =>
+      isOpenPullRequest(it) &&
+      !promotion &&
+      subject.freight.some(id => id === (it.freight ?? id)),
   );
 }
 

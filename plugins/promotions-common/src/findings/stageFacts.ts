@@ -17,6 +17,8 @@ import {
   Freight,
   Hold,
   isControlFlow,
+  isLiveRequest,
+  NoWayBack,
   OriginNote,
   PipelineSnapshot,
   Promotion,
@@ -26,10 +28,15 @@ import {
   StepRecord,
   TargetState,
   TaskPhase,
-  Wait,
 } from '../model';
 import { desiredStateViews, VersionRecords } from '../rules/desired';
+import {
+  Objection,
+  ObjectionRecords,
+  objectionsSince,
+} from '../rules/objections';
 import { overwrittenFreight } from '../versions';
+import { approvalFacts, BlockedApproval, DatedWait } from './approvalFacts';
 
 /** Everything that the findings of a stage follow from. */
 export interface StageFacts {
@@ -50,15 +57,23 @@ export interface StageFacts {
   runs: Array<StageRun & { rerunnable?: TaskPhase[] }>;
   tasks: StageTask[];
   promotion?: Promotion;
-  waitingSteps: Array<Pick<StepRecord, 'waitingFor' | 'message'>>;
+  waitingSteps: Array<
+    Pick<StepRecord, 'waitingFor' | 'message'> & { uses?: string }
+  >;
+  /** The pending promotions, live ones first. */
   queue: Promotion[];
   /** The last promotion that started or failed. */
   lastAttempt?: Promotion;
   /** The last promotion that ended after it may have changed the stage. */
   lastInterrupted?: Promotion;
   lastSuccess?: Promotion;
-  /** IDs of the freight that waits for an approval or an override. */
+  /** The last promotions that changed the stage after an objection had arisen. */
+  notStopped?: Array<{ promotion: Promotion; objection: Objection }>;
+  /** Objections that would have stopped promotions whose pull requests may outlive them. */
+  lateObjections?: Array<{ promotionId: string; objection: Objection }>;
+  /** IDs of the freight that waits for its approvers. */
   awaitingApproval: string[];
+  blockedApprovals?: BlockedApproval[];
   holds: Hold[];
   originNotes: OriginNote[];
   automationPaused?: boolean;
@@ -71,6 +86,7 @@ export interface StageFacts {
 
   // These take decisions, so callers add them only where they are shown.
   rollback?: Decision;
+  noWayBack?: NoWayBack;
   permissions?: { promote: boolean };
   suggestion?: Decision;
   autoPromotion?: {
@@ -83,14 +99,13 @@ export interface StageFacts {
 
 /** The stored records that facts are collected from. */
 export type FactSource = VersionRecords &
-  Pick<
-    PipelineSnapshot,
-    'pipeline' | 'conditions' | 'runs' | 'promotions' | 'holds'
-  > &
+  ObjectionRecords &
+  Pick<PipelineSnapshot, 'conditions' | 'holds'> &
   Partial<
     Pick<
       PipelineSnapshot,
       | 'tasks'
+      | 'approvals'
       | 'activeSteps'
       | 'originNotes'
       | 'autoPromotion'
@@ -99,7 +114,7 @@ export type FactSource = VersionRecords &
       | 'pausedSince'
       | 'overrideContacts'
     >
-  > & { waits: readonly Wait[] };
+  > & { waits: readonly DatedWait[] };
 
 /** Collects the facts of a stage, for the board, the fleet and the pass. */
 export function stageFacts(source: FactSource, stage: Stage): StageFacts {
@@ -113,6 +128,7 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
   const promotions = inStage(source.promotions);
   const promotion = promotions.find(({ phase }) => phase === 'Running');
   const ended = promotions.filter(it => it.finishedAt).sort(lastToEndFirst);
+  const last = lastOfEachKind(ended);
   return {
     name,
     controlFlow: isControlFlow(stage),
@@ -152,14 +168,23 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     promotion,
     waitingSteps: (source.activeSteps ?? [])
       .filter(({ work, waitingFor }) => work.id === promotion?.id && waitingFor)
-      .map(({ waitingFor, message }) => ({ waitingFor, message })),
+      .map(({ waitingFor, message, uses }) => ({ waitingFor, message, uses })),
     queue: promotions
       .filter(({ phase }) => phase === 'Pending')
-      .sort(comparePending),
-    ...lastOfEachKind(ended),
-    awaitingApproval: inStage(source.waits)
-      .filter(({ kind }) => kind === 'approval')
-      .map(({ freight }) => freight),
+      .sort(comparePending)
+      .sort((a, b) => Number(isLiveRequest(b)) - Number(isLiveRequest(a))),
+    ...last,
+    notStopped: [last.lastSuccess, last.lastInterrupted].flatMap(it =>
+      it ? notStopped(source, it) : [],
+    ),
+    lateObjections: inStage(source.conditions).some(isOpenPullRequest)
+      ? ended.flatMap(it =>
+          objectionsSince(source as FactSource & PipelineSnapshot, it).map(
+            objection => ({ promotionId: it.id, objection }),
+          ),
+        )
+      : undefined,
+    ...approvalFacts(inStage(source.waits), inStage(source.approvals ?? [])),
     holds: inStage(source.holds),
     originNotes: source.originNotes ?? [],
     automationPaused: source.pausedSince !== undefined,
@@ -170,6 +195,20 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
     overrideContacts: source.overrideContacts,
   };
+}
+
+export function isOpenPullRequest({ type, status }: Condition): boolean {
+  return type === 'PullRequestOpen' && status === 'True';
+}
+
+/** A rollback in the stage itself has its own findings. */
+function notStopped(source: FactSource, promotion: Promotion) {
+  const { stage, finishedAt = '' } = promotion;
+  const objection = objectionsSince(
+    source as FactSource & PipelineSnapshot,
+    promotion,
+  ).find(it => it.stage !== stage && compareInstants(it.at!, finishedAt) < 0);
+  return objection ? { promotion, objection } : [];
 }
 
 /** @param ended - finished promotions, the last to end first */

@@ -8,6 +8,9 @@ const PULL_REQUEST = 'https://git.example.com/pull/7';
 const promotion = { id: 'p3', freight: ['v3'], startedAt: at(20) };
 const rollback = { ...promotion, freight: ['v1'], rollback: { from: ['v2'] } };
 const request = { ...promotion, startedAt: undefined, createdAt: at(20) };
+const inState = (state: string, of: object = request, more = {}) => ({
+  queue: [{ ...of, startedAt: undefined, request: { state, ...more } }],
+});
 const ended = (changes: object) => ({
   lastAttempt: { ...promotion, finishedAt: at(30), ...changes },
 });
@@ -78,6 +81,18 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'prod is unhealthy: HTTP 503.',
     'rollBack v1',
     'investigate v2',
+  ],
+  notStopped: [
+    {
+      notStopped: [
+        {
+          promotion: { id: 'p2', freight: ['v2'], finishedAt: at(30) },
+          objection: { kind: 'rolledBack' },
+        },
+      ],
+    },
+    '2.0.0 reached prod before it could be stopped: The version was rolled back after this request.',
+    'rollBack v1',
   ],
   unhealthyRollout: [
     {
@@ -264,6 +279,24 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     '3.0.0 enters prod when its pull request is merged.',
     'merge v3',
   ],
+  mergeBlocked: [
+    { promotion, ...pullRequest({ reason: 'Blocked', message: 'Frozen.' }) },
+    'The pull request of 3.0.0 for prod must not be merged yet: Frozen.',
+    'waitForMergeBlock v3',
+    'overrideMergeBlock v3',
+  ],
+  mergeUnwanted: [
+    {
+      ...run(deploying),
+      ...pullRequest(),
+      lateObjections: [
+        { promotionId: 'p2', objection: { kind: 'rolledBack' } },
+      ],
+    },
+    'The pull request of 2.0.0 for prod must not be merged: The version was rolled back after this request.',
+    'closePullRequest v2',
+    'rollBack v1',
+  ],
   mergeConflict: [
     { promotion, ...pullRequest({ reason: 'Conflict', message: 'Conflict.' }) },
     'The pull request of 3.0.0 for prod cannot be merged: Conflict.',
@@ -319,6 +352,40 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     { queue: [request] },
     '3.0.0 is queued for prod.',
     'waitForPromotion v3',
+  ],
+  needsOverride: [
+    inState('needsOverride', rollback),
+    'The rollback of prod to 1.0.0 needs an override.',
+    'override v1',
+    'decline v1',
+  ],
+  rollbackNeedsApproval: [
+    inState('needsApproval', rollback),
+    'The rollback of prod to 1.0.0 needs approval.',
+    'approve v1',
+    'override v1',
+  ],
+  requestOutdated: [
+    inState('outdated', rollback),
+    'The rollback of prod to 1.0.0 needs confirmation.',
+    'confirm v1',
+    'withdraw v1',
+  ],
+  requestUnattainable: [
+    inState('unattainable', request, { requirements: ['release'] }),
+    'The requirements for the promotion of 3.0.0 to prod cannot be met.',
+    'addApprovers v3',
+    'withdraw v3',
+  ],
+  requestRejected: [
+    inState('rejected'),
+    'The promotion of 3.0.0 to prod was rejected.',
+    'withdraw v3',
+  ],
+  requestDeclined: [
+    inState('declined', rollback),
+    'The override for the rollback of prod to 1.0.0 was declined.',
+    'withdraw v1',
   ],
   setup: [
     { suggestion: { ...ready.suggestion, setupWarning: 'No grant.' } },
@@ -596,9 +663,16 @@ describe('advice follows the cause', () => {
     expect(advice(frozen)).toBe(
       'Roll back prod to 1.0.0, which needs an override.',
     );
-    expect(advice({ ...frozen, ...CASES.rollbackRequested[0] })).toMatch(
+    expect(advice({ ...frozen, ...CASES.needsOverride[0] })).toMatch(
       /^Ask a user with the permission .* to override/,
     );
+  });
+
+  it('leads to the request to keep a version, not to restoring the other', () => {
+    const keep = inState('needsApproval', { ...request, freight: ['v1'] });
+    expect(actionsOf({ ...reverted, ...keep }, 'changedOutside')).toEqual([
+      'approve v1',
+    ]);
   });
 
   it('does not advise keeping a version that has broken the stage', () => {

@@ -13,21 +13,24 @@ import {
   KnownFinding,
 } from '../model';
 import { needsOverride } from '../rules/decision';
+import { promotionPhrase } from '../rules/rollbackMarks';
 import { adviceFor } from './advice';
 import { checkManual, checkPauses, checkSetup } from './checks/automation';
 import { checkHealth } from './checks/health';
 import { checkDrift, checkGit } from './checks/outsideChanges';
 import {
   checkEndedPromotions,
+  checkNotStopped,
   checkRunningPromotion,
 } from './checks/promotions';
+import { checkApprovals, checkRequests } from './checks/requests';
 import { checkAutoRollback, checkRolledBack } from './checks/rollbacks';
 import { atRest, checkRuns } from './checks/runs';
 import { checkOrigins, checkOutages } from './checks/sources';
 import {
   checkExpectedWaits,
   checkPullRequests,
-  checkRequests,
+  checkUnwantedMerges,
   checkStalls,
 } from './checks/waits';
 import { Check, Draft } from './Draft';
@@ -41,10 +44,13 @@ const VERSION_CHECKS: Check[] = [checkHealth, checkRuns, checkGit, checkDrift];
 const OTHER_CHECKS: Check[] = [
   checkRunningPromotion,
   checkEndedPromotions,
+  checkNotStopped,
   checkStalls,
   checkPullRequests,
+  checkUnwantedMerges,
   checkExpectedWaits,
   checkRequests,
+  checkApprovals,
   checkAutoRollback,
   checkRolledBack,
   checkOutages,
@@ -78,17 +84,19 @@ export function completeFinding(
   facts: StageFacts,
   all: Draft[] = [],
 ): KnownFinding {
-  const { requirement, dueAt: _dueAt, ...fields } = finding;
+  const { requirement, gate, dueAt: _dueAt, ...fields } = finding;
   const { kind, freight, cause } = fields;
   const { label, sentence: template } = FINDINGS[kind];
   const { name: stage, overrideContacts = [] } = facts;
   const nameOf = (ids: string[]) => nameInStage(facts, facts.freight, ids);
   const { origin, system } = cause;
+  const request = facts.queue.find(({ id }) => id === fields.promotionId);
   const title = fillIn(template, {
     stage,
     freight: nameOf(freight),
     origin,
     system,
+    request: promotionPhrase(request, nameOf(freight), stage),
   });
   const commits = facts.health.flatMap(it => it.diagnosis?.commits ?? []);
   return {
@@ -104,7 +112,8 @@ export function completeFinding(
         url: action.url ?? 'its pull request',
         commits: formatList([...new Set(commits)].map(it => it.slice(0, 8))),
         obstacle: describeObstacle(facts),
-        requirement: requirement?.id,
+        noWayBack: facts.noWayBack?.message,
+        requirement: requirement?.id ?? gate,
         until: requirement?.until && instantName(requirement.until),
         who:
           formatList(overrideContacts.map(entityName), 'or') ||

@@ -247,7 +247,8 @@ export interface Wait {
   kind: 'approval' | 'lock' | 'dependency';
   /**
    * The lock name, `<entityRef>/<stage>` for a dependency, the plan digest for
-   * stale approvals, or the promotion's ID for an override. Otherwise empty.
+   * stale approvals, `rejected` or `unattainable` for blocked ones, or the
+   * promotion's ID for an override. Otherwise empty.
    */
   key: string;
   stage: string;

@@ -175,10 +175,12 @@ export const memberDecisionFields = {
   warnings: z
     .array(
       z.object({
-        kind: z.enum(['rolledBack', 'withdrawn']),
+        kind: z.enum(['rolledBack', 'withdrawn', 'failedUpstream']),
         stage: text
           .optional()
-          .describe('The stage that was rolled back, if you can read it.'),
+          .describe(
+            'The stage that rolled it back or failed it, if you can read it.',
+          ),
         ineffective: z.boolean().optional().describe('Set if only attempted.'),
         artifacts: z
           .array(text)
@@ -197,6 +199,11 @@ export const memberDecisionFields = {
     .optional()
     .describe(
       'Describes the change made outside Promotions that a promotion would overwrite. It does not change the verdict.',
+    ),
+  supersedes: text
+    .optional()
+    .describe(
+      'Describes the open rollback that a promotion would supersede. It does not change the verdict.',
     ),
   setupWarning: text
     .optional()

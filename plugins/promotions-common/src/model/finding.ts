@@ -78,6 +78,8 @@ export type Incident = {
   freight: string[];
   /** The release for whose whole duration the incident stays open. */
   release?: string;
+  /** For an approval, the users who were notified. Absent before the first time. */
+  notified?: string[];
   startedAt: string;
   /** Only a downtime is stored after its end, for the delivery metrics. */
   endedAt?: string;

@@ -33,6 +33,11 @@ export const FINDINGS = {
   ),
   noResponse: kind('danger', 'Not responding', '{{stage}} is not responding'),
   notReady: kind('danger', 'Not ready', '{{stage}} is not ready'),
+  notStopped: kind(
+    'danger',
+    'Should not have shipped',
+    '{{freight}} reached {{stage}} before it could be stopped',
+  ),
   rollbackFailed: kind(
     'danger',
     'Rollback failed',
@@ -72,6 +77,11 @@ export const FINDINGS = {
     'danger',
     'Not rolled back',
     '{{stage}} could not be rolled back from {{freight}}',
+  ),
+  mergeUnwanted: kind(
+    'warning',
+    'Do not merge',
+    'The pull request of {{freight}} for {{stage}} must not be merged',
   ),
   mergeConflict: kind(
     'warning',
@@ -129,6 +139,11 @@ export const FINDINGS = {
     'info',
     'Aborting',
     'The promotion of {{freight}} to {{stage}} is being aborted',
+  ),
+  mergeBlocked: kind(
+    'waiting',
+    'Merge blocked',
+    'The pull request of {{freight}} for {{stage}} must not be merged yet',
   ),
   waitingForMerge: kind(
     'waiting',
@@ -196,6 +211,16 @@ export const FINDINGS = {
     'Waiting',
     'The release of {{freight}} in {{stage}} is waiting',
   ),
+  needsOverride: kind(
+    'waiting',
+    'Needs override',
+    'The {{request}} needs an override',
+  ),
+  rollbackNeedsApproval: kind(
+    'waiting',
+    'Needs approval',
+    'The {{request}} needs approval',
+  ),
   rollbackRequested: kind(
     'waiting',
     'Rollback requested',
@@ -207,6 +232,22 @@ export const FINDINGS = {
     '{{freight}} needs approval for {{stage}}',
   ),
   queued: kind('waiting', 'Queued', '{{freight}} is queued for {{stage}}'),
+  requestOutdated: kind(
+    'waiting',
+    'Request outdated',
+    'The {{request}} needs confirmation',
+  ),
+  requestUnattainable: kind(
+    'waiting',
+    'Cannot be met',
+    'The requirements for the {{request}} cannot be met',
+  ),
+  requestRejected: kind('waiting', 'Rejected', 'The {{request}} was rejected'),
+  requestDeclined: kind(
+    'waiting',
+    'Declined',
+    'The override for the {{request}} was declined',
+  ),
   setup: kind(
     'waiting',
     'Setup incomplete',
@@ -272,6 +313,7 @@ export function isAtRest(finding: { kind: string }): boolean {
 /** The text of every action that a finding can advise. */
 export const ACTIONS = {
   rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',
+  noWayBack: '{{noWayBack}}',
   keep: 'Promote {{freight}} to {{stage}} to keep it.',
   restore: 'Promote {{freight}} to {{stage}} to restore it.',
   redeploy:
@@ -287,14 +329,19 @@ export const ACTIONS = {
   abort:
     'Abort the promotion of {{freight}} to {{stage}}. Then roll back, if it has changed the stage.',
   merge: 'Review and merge {{url}}',
+  closePullRequest: 'Close {{url}} without merging it.',
   resolveConflict:
     'Resolve the conflict in {{url}}, or abort and promote again.',
   resume:
     'Select Resume automation in the menu of {{stage}} on the Promotions tab, or promote manually.',
   approve: 'An approver can decide on the Approvals page.',
   override:
-    'Ask {{who}} to override the requirement on the Approvals page, or abort the rollback.',
-  review: 'Review the request.',
+    'Ask {{who}} to override the requirement on the Approvals page, or withdraw the request.',
+  decline: 'Decline the request, if you can override but will not.',
+  confirm: 'Confirm the request if it is still needed, or withdraw it.',
+  withdraw: 'Withdraw the request.',
+  overrideMergeBlock:
+    'If it cannot wait, ask {{who}} to override the requirement for {{freight}} in {{stage}}.',
   revertCommit:
     'Revert commit {{commits}}, which no promotion made. Then sync {{stage}}, unless it syncs automatically.',
   removeOverride:
@@ -335,6 +382,8 @@ export const ACTIONS = {
     'The requirement {{requirement}} of {{stage}} needs more approvers, a requester who is not one of them, or an override.',
   resolveRejection:
     'Resolve the rejection under the requirement {{requirement}} of {{stage}}.',
+  releaseOther:
+    'Release another version, or ask the approver to withdraw the rejection.',
   withdrawRejection: 'Withdraw the rejection, or release another version.',
   waitUntil: 'Wait until {{until}}.',
   waitForRequirement:
@@ -347,6 +396,8 @@ export const ACTIONS = {
   wait: 'Wait until {{stage}} has finished.',
   waitForWindow:
     'Wait until the sync window opens. The release then continues.',
+  waitForMergeBlock:
+    'Wait until the freeze ends or the window opens. The promotion then continues.',
   waitForPerson: 'The release continues once that is resolved.',
   waitForPromotion: 'Wait for the promotion, or abort it.',
   waitForRollback: 'Wait for the rollback, or abort it.',

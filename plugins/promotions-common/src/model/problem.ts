@@ -20,12 +20,26 @@ const problem = z.object({
     .describe('The kind of that action.'),
 });
 
+const mergeBlocker = z.object({
+  gate: text.describe('Id of the requirement.'),
+  message: text,
+});
+
+/** A freeze or a closed window that keeps a pull request from being merged. */
+export type MergeBlocker = z.infer<typeof mergeBlocker>;
+
 /** The fields of a promotion or stage run that follow its progress. */
 export const progressFields = {
   progress: z
     .object({
       at: timestamp,
       milestone: text.describe('Such as `verification, 2 deployed`.'),
+      mergeBlockers: z
+        .array(mergeBlocker)
+        .optional()
+        .describe(
+          'The freezes and closed windows that keep its pull request from being merged.',
+        ),
     })
     .optional()
     .describe(

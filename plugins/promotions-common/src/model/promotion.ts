@@ -7,6 +7,7 @@ import { madeByStepsSchema } from './stepResults';
 import { conditionWatchSchema, Stage } from './pipeline';
 import { progressFields } from './problem';
 import { releaseOutcomeSchema } from './release';
+import { requestStatusSchema } from './request';
 import { retryStartSchema } from './retry';
 import { rollbackSchema } from './rollback';
 
@@ -235,6 +236,9 @@ export const promotionFields = {
     .describe(
       'Set if its freight was already current and its steps changed nothing, so that `outcome` shows an earlier verification.',
     ),
+  request: requestStatusSchema
+    .optional()
+    .describe('What it is waiting for. Only set while it is pending.'),
   ...progressFields,
   decision: decisionSchema.describe(
     'The decision that allowed the promotion. For a pending request, the decision at its creation.',

@@ -45,8 +45,21 @@ export type Rollback = Fields<typeof rollbackFields>;
 
 export const rollbackSchema: Schema<Rollback> = z.object(rollbackFields);
 
+/** Why a stage has no version to roll back to. */
+export interface NoWayBack {
+  message: string;
+  /** The earlier freight that is ruled out, if there is one. */
+  freight?: string;
+}
+
 /** @public */
 export const rollbackMarkFields = {
+  kind: z
+    .enum(['user', 'policy', 'git', 'cluster'])
+    .optional()
+    .describe(
+      'Whether a user or a policy requested the rollback, or it was made in git or in the cluster. Absent in responses before 1.2.',
+    ),
   at: timestamp,
   by: text.describe(
     'Entity ref of the requester, `policy:<name>`, the author of a commit, or `target:<name>` for a rollback in the cluster.',
@@ -58,6 +71,11 @@ export const rollbackMarkFields = {
   cause: cause
     .optional()
     .describe("The cause, from the promotion's rollback evidence."),
+  requestedAt: timestamp
+    .optional()
+    .describe(
+      'When the rollback was requested or committed, if it started or was noticed later.',
+    ),
   ineffective: flag
     .optional()
     .describe(

@@ -9,6 +9,7 @@ import {
   Override,
   PeopleDirectory,
   StoredPlanPart,
+  Wait,
 } from './clearance';
 import { Condition } from './condition';
 import { CommitReading, StoredDesiredState } from './desiredState';
@@ -110,6 +111,11 @@ export interface PipelineSnapshot {
    */
   activeSteps?: Array<StepRecord & Pick<ApprovalStep, 'work'>>;
   /**
+   * How far running promotions have landed, by ID. Read only for a pass that
+   * stops one. Defaults to `none`.
+   */
+  landings?: Record<string, 'none' | 'partial' | 'possible' | 'landed'>;
+  /**
    * The defaults of the stages' settings of the same names. Without them, no
    * release is reported as stalled or unhealthy.
    */
@@ -127,6 +133,8 @@ export interface PipelineSnapshot {
   desiredStates?: StoredDesiredState[];
   /** The findings that were notified. Without it, a pass notifies none. */
   incidents?: Incident[];
+  /** The waits of the last pass. Optional. Defaults to none. */
+  waits?: Wait[];
   /** When the backend started. Optional. Defaults to long ago. */
   upSince?: string;
   /** Entity refs of those who can override. Optional. Defaults to none. */

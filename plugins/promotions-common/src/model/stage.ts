@@ -144,6 +144,11 @@ export const stageRunFields = {
   firstSucceededAt: timestamp
     .optional()
     .describe('When it first succeeded, if it was rerun afterwards.'),
+  lastFailedAt: timestamp
+    .optional()
+    .describe(
+      'When the last completed verification before this round failed, in this run or an earlier one. Absent if it passed.',
+    ),
   verifyingSince: timestamp
     .optional()
     .describe(

@@ -88,6 +88,7 @@ export interface TimelineData {
   > & { policy?: string; retryOf?: string; evidence?: RollbackEvidence };
   'promotion.errored': undefined;
   'promotion.failed': undefined;
+  'promotion.declined': { comment?: string };
   'promotion.planChanged': undefined;
   'promotion.started': { decision: Decision };
   'promotion.succeeded': undefined;

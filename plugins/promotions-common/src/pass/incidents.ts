@@ -5,7 +5,8 @@ import { stageFacts } from '../findings/stageFacts';
 import { completeFinding, draftFindings } from '../findings/stageFindings';
 import { Incident, KnownFinding, PipelineSnapshot, Wait } from '../model';
 import { finalStages } from '../rules/finalStages';
-import { suggestRollback } from './rollback';
+import { datedWaits, nextApprovalIncidents } from './approvers';
+import { rollbackOffer } from './rollback';
 
 /**
  * A finding to notify, with the details that it explains.
@@ -16,6 +17,10 @@ export type FindingNotification = {
   stage: string;
   finding: KnownFinding;
   details: KnownFinding[];
+  /** For an approval, the ID of the freight to approve. */
+  member?: string;
+  /** Replaces the recipients that follow from the finding. */
+  to?: string[];
 };
 
 /** The key of the incident that a migration stores, to mark the time of the upgrade. */
@@ -36,7 +41,7 @@ export function planIncidents<S extends PipelineSnapshot>(
   const upgrade = stored.find(({ key }) => key === UPGRADE);
   const incidents: Incident[] = upgrade ? [upgrade] : [];
   const finals = finalStages(pipeline);
-  const source = { ...snapshot, waits };
+  const source = { ...snapshot, waits: datedWaits(snapshot, waits, now) };
   for (const stage of pipeline.stages) {
     const facts = stageFacts(source, stage);
     const findings = draftFindings(facts, now);
@@ -49,7 +54,23 @@ export function planIncidents<S extends PipelineSnapshot>(
       upSince,
       now,
     });
-    incidents.push(...next.incidents);
+    const asked = nextApprovalIncidents(
+      snapshot,
+      stage,
+      { waits, findings },
+      now,
+    );
+    incidents.push(...next.incidents, ...asked.incidents);
+    for (const [member, { finding: draft, to }] of asked.notify) {
+      const finding = completeFinding(draft, facts, findings);
+      notifications.push({
+        stage: stage.name,
+        finding,
+        details: [],
+        member,
+        to,
+      });
+    }
     recheckAt.push(...next.recheckAt);
     for (const finding of next.notify) {
       // Every stage that takes an origin directly has its findings.
@@ -60,13 +81,16 @@ export function planIncidents<S extends PipelineSnapshot>(
       ) {
         continue;
       }
-      const rollback = suggestRollback({ snapshot, stage, now });
+      const offer = rollbackOffer({ snapshot, stage, now });
       const complete = (draft: Draft) =>
-        completeFinding(draft, { ...facts, rollback }, findings);
+        completeFinding(draft, { ...facts, ...offer }, findings);
       notifications.push({
         stage: stage.name,
         finding: complete(finding),
         details: detailsOf(finding, findings).map(complete),
+        ...(finding.kind === 'needsOverride' && {
+          to: snapshot.overrideContacts ?? [],
+        }),
       });
     }
   }

@@ -1,5 +1,5 @@
-import { reintroductions } from '../rules/decision/reintroductions';
-import { SnapshotIndex, snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { isAfterRequest } from '../rules/objections';
+import { snapshotIndex } from '../rules/decision/SnapshotIndex';
 import { compareFreight, versionsIn } from '../versions';
 import {
   ENGINE_ACTOR,
@@ -8,7 +8,7 @@ import {
   Promotion,
 } from '../model';
 import { findCondition } from './state';
-import { isRollbackPromotion, rolledBackBy } from '../rules/rollbackMarks';
+import { rolledBackBy } from '../rules/rollbackMarks';
 import { supersedingActor } from '../execution/steps/superseding';
 import { own } from '../lib/own';
 import { ABORTED_BY_PAUSE, predatesPause } from '../lib/pause';
@@ -46,14 +46,6 @@ export function planOutdated(context: PassContext): PassChanges {
     const ending = [
       paused,
       ...members.map(member => superseded(context, promotion, member)),
-      ...members.map(member => rolledBackSince(promotion, member)),
-      ...members.map(member =>
-        artifactRolledBackSince(index, promotion, member),
-      ),
-      ...members.map(member => withdrawnSince(promotion, member)),
-      ...members.map(member =>
-        rollbackTargetRejected(context, promotion, member),
-      ),
       rollbackCancelled(context, promotion, members),
     ].find(Boolean);
     if (ending) {
@@ -83,8 +75,10 @@ function superseded(
   if (!current || current === member || from.includes(current.id)) {
     return undefined;
   }
+  // A policy that follows its upstream decides in the same pass as the event.
+  const wasKnown = promotion.trigger === 'policy' && !promotion.rollbackOf;
   const isSuperseded =
-    happenedSince(promotion, entry.since) &&
+    isAfterRequest(promotion, entry.since, wasKnown) &&
     (from.length > 0 || compareFreight(current, member) < 0);
   const [version] = versionsIn(snapshot, [current.id, member.id]);
   return isSuperseded
@@ -92,91 +86,6 @@ function superseded(
         abortRequestedBy: supersedingActor({ id: entry.promotionId ?? '' }),
         message: `Superseded by ${version}.`,
       }
-    : undefined;
-}
-
-/** The version was rolled back after the request. */
-function rolledBackSince(
-  promotion: Promotion,
-  { status }: FreightWithStatus,
-): Ending | undefined {
-  const isManualRollback =
-    isRollbackPromotion(promotion) && promotion.trigger !== 'policy';
-  const wasRolledBack = Object.values(status.rolledBackFrom ?? {}).some(
-    ({ at }) => compareInstants(at, promotion.createdAt) > 0,
-  );
-  return wasRolledBack && !isManualRollback
-    ? {
-        abortRequestedBy: ENGINE_ACTOR,
-        message:
-          'The version was rolled back after this request. Request it again if you still want it.',
-      }
-    : undefined;
-}
-
-/**
- * A rollback of the version's artifacts has started. A user who requested the
- * promotion after that rollback has seen the warning.
- */
-function artifactRolledBackSince(
-  index: SnapshotIndex,
-  promotion: Promotion,
-  member: FreightWithStatus,
-): Ending | undefined {
-  const stage = index.stage(promotion.stage);
-  if (!stage || isRollbackPromotion(promotion)) {
-    return undefined;
-  }
-  const isOutdated = reintroductions(index, stage, member).some(mark => {
-    const rollback = index
-      .promotions(mark.stage)
-      .find(({ id }) => id === mark.promotionId);
-    const requestedAt = rollback?.createdAt ?? mark.at;
-    return (
-      rollback?.phase !== 'Pending' &&
-      compareInstants(requestedAt, promotion.createdAt) > 0
-    );
-  });
-  return isOutdated
-    ? {
-        abortRequestedBy: ENGINE_ACTOR,
-        message:
-          'An artifact of the version was rolled back after this request. Request it again if you still want it.',
-      }
-    : undefined;
-}
-
-/**
- * A user who requested it after the withdrawal has seen the warning, and a
- * policy chooses a withdrawn version only to restore what the stage runs.
- */
-function withdrawnSince(
-  promotion: Promotion,
-  { withdrawn }: FreightWithStatus,
-): Ending | undefined {
-  return withdrawn && happenedSince(promotion, withdrawn.at)
-    ? {
-        abortRequestedBy: ENGINE_ACTOR,
-        message: `The version was withdrawn. ${withdrawn.reason}`,
-      }
-    : undefined;
-}
-
-/**
- * Aborts an automatic rollback to a rejected version, so that another is
- * chosen.
- */
-function rollbackTargetRejected(
-  { snapshot }: PassContext,
-  { stage: name, rollbackOf }: Promotion,
-  member: FreightWithStatus,
-): Ending | undefined {
-  const index = snapshotIndex(snapshot);
-  const stage = index.stage(name);
-  return stage &&
-    rollbackOf !== undefined &&
-    index.rejections().find(stage, member)
-    ? { abortRequestedBy: ENGINE_ACTOR, message: 'The version was rejected.' }
     : undefined;
 }
 
@@ -218,13 +127,4 @@ function rollbackCancelled(
   return isFailing
     ? undefined
     : ending(`The rollback is no longer needed: ${name} has recovered.`);
-}
-
-/** A policy that follows its upstream decides in the same pass as the event. */
-function happenedSince(promotion: Promotion, at: string): boolean {
-  const { createdAt, trigger, rollbackOf } = promotion;
-  const order = compareInstants(at, createdAt);
-  return trigger === 'policy' && rollbackOf === undefined
-    ? order > 0
-    : order >= 0;
 }

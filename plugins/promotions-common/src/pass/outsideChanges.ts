@@ -7,7 +7,7 @@ import {
   whyBehindGit,
   whyProtected,
 } from '../rules/desired';
-import { mainOrigins, originName, versionIn } from '../versions';
+import { mainOrigins, originName } from '../versions';
 import {
   CurrentFreight,
   ENGINE_ACTOR,
@@ -18,12 +18,7 @@ import {
   Stage,
 } from '../model';
 import { hasPromotionEnded } from './state';
-import {
-  hasReturned,
-  isRollbackPromotion,
-  OUTSIDE_ROLLBACK,
-  TARGET_ACTOR,
-} from '../rules/rollbackMarks';
+import { hasReturned, isRollbackPromotion } from '../rules/rollbackMarks';
 import { own } from '../lib/own';
 import { compareInstants } from '../lib/time/instant';
 import { noChanges, PassChanges } from './changes';
@@ -125,16 +120,9 @@ function whyStopped(
   const members = isRollbackPromotion(promotion)
     ? []
     : promotion.freight.flatMap(id => index.freight(id) ?? []);
-  const takenOut = members.find(({ status }) =>
-    Object.values(status.rolledBackFrom ?? {}).some(
-      ({ promotionId }) => promotionId === OUTSIDE_ROLLBACK,
-    ),
-  );
   return (
     whyProtected(snapshot, stage) ??
-    members.map(each => whyBehindGit(snapshot, stage, each)).find(Boolean) ??
-    (takenOut &&
-      `${versionIn(snapshot, takenOut.id)} was rolled back outside Promotions.`)
+    members.map(each => whyBehindGit(snapshot, stage, each)).find(Boolean)
   );
 }
 
@@ -165,8 +153,7 @@ function isRestored(
   if (states.some(({ change }) => change?.ineffective?.freight === id)) {
     return false;
   }
-  const isOnTarget = mark.by.startsWith(TARGET_ACTOR);
-  if (mark.promotionId === OUTSIDE_ROLLBACK && !isOnTarget) {
+  if (mark.kind === 'git') {
     return states.some(state => state.freight.includes(id));
   }
   const index = snapshotIndex(snapshot);
@@ -180,7 +167,7 @@ function isRestored(
     );
   return (
     isPromotedAgain ||
-    (isOnTarget &&
+    (mark.kind === 'cluster' &&
       !targetStatesOf(index.stage(stage)!, snapshot.targets).some(it =>
         reportExpecting(it, id),
       ))

@@ -1,7 +1,8 @@
 import { followOrigins, retireOrigins } from './state/origins';
 import { createDecider } from '../rules/decision';
 import { HistoryLookup } from './deployments';
-import { PipelineSnapshot, Stage, Wait } from '../model';
+import { isLiveRequest, PipelineSnapshot, Stage, Wait } from '../model';
+import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { planDueChecks } from './dueChecks';
 import { planAutomatic } from './automatic';
 import {
@@ -18,10 +19,13 @@ import { planControlFlow } from './controlFlow';
 import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
 import { planExpiry } from './expiry';
 import { FindingNotification, planIncidents } from './incidents';
+import { planObjections } from './objections';
+import { planMergeBlocks } from './mergeBlocks';
 import { planOutdated } from './outdated';
 import { planPausedTasks } from './pause';
 import { planOutsideChanges } from './outsideChanges';
 import { planProblems } from './problems';
+import { withRequestStates } from './requests';
 import { planRollback } from './rollback';
 import { planStageRuns } from './stageRuns';
 import { planStarts } from './starts';
@@ -44,6 +48,7 @@ const PLANNERS = [
   planPausedTasks,
   planControlFlow,
   planOutdated,
+  planObjections,
   planRollback,
   planAutomatic,
   planStarts,
@@ -137,15 +142,26 @@ export function planPass<S extends PipelineSnapshot>(options: {
     watched = watchedDecisions(context());
   }
   const { runs } = options.snapshot;
-  const problems = planProblems(snapshot, { runs, watched }, now);
-  const waits = waitsOf(context(), watched);
-  const incidents = planIncidents(problems.snapshot, waits, now);
-  const recheckAt = [...problems.recheckAt, ...incidents.recheckAt];
+  const blocks = planMergeBlocks(snapshot, now);
+  const problems = planProblems(blocks.snapshot, { runs, watched }, now);
+  const assessed = withRequestStates(problems.snapshot, now);
+  // The planners saw the earlier state of a rollback that was or is now inactive.
+  const isReassessed = assessed.promotions.some((after, n) => {
+    const before = problems.snapshot.promotions[n];
+    return (
+      isRollbackPromotion(after) &&
+      after.request?.state !== before.request?.state &&
+      !(isLiveRequest(before) && isLiveRequest(after))
+    );
+  });
+  const waits = waitsOf({ ...context(), snapshot: assessed }, watched);
+  const incidents = planIncidents(assessed, waits, now);
+  const recheckAt = [blocks, problems, incidents].flatMap(it => it.recheckAt);
   return {
     changes,
     snapshot: incidents.snapshot,
     notifications: incidents.notifications,
-    ...(more
+    ...(more || isReassessed
       ? { wakeAt: now.toISOString() }
       : nextWake(context(), watched, recheckAt)),
     waits,

@@ -13,7 +13,9 @@ import {
   promotionOfRun,
   TASK_PHASES,
   tasksOf,
+  verificationFailedAt,
 } from '../execution/lifecycle';
+import { snapshotIndex } from '../rules/decision/SnapshotIndex';
 import { hasFailedTask } from '../execution/lifecycle/tasks';
 import {
   CurrentFreight,
@@ -128,7 +130,7 @@ function planSet(
   const ids = runIds(fresh, context.newId);
   const runs = set.map(
     (entry, n) =>
-      stored[n] ?? startRun(context, entry, ids[fresh.indexOf(entry)]),
+      stored[n] ?? startRun(context, entry, ids[fresh.indexOf(entry)], set),
   );
   const lead = leadingRun({ runs, current: set }, runs[0]);
   const progress = advanceRun(context, {
@@ -165,6 +167,7 @@ function startRun(
   context: PassContext,
   entry: CurrentFreight,
   id: string,
+  set = [entry],
 ): StageRun {
   const { pipeline, promotions, runs } = context.snapshot;
   // A version that a redeployment has restored starts a new stay.
@@ -181,6 +184,14 @@ function startRun(
     (entry.promotionId === undefined
       ? pipeline.stages.find(({ name }) => name === entry.stage)
       : promotions.find(item => item.id === entry.promotionId)) ?? {};
+  // A failure counts until another verification completes. A set shares its state.
+  const index = snapshotIndex(context.snapshot);
+  const [lastFailedAt] = set.flatMap(({ stage, freight }) => {
+    const status = index.freight(freight)?.status;
+    const earlier =
+      status && isVerifiedIn(status, stage) && index.newestRun(stage, freight);
+    return (earlier && verificationFailedAt(earlier)) || [];
+  });
   return {
     id,
     stage: entry.stage,
@@ -193,6 +204,7 @@ function startRun(
     round: 1,
     message: '',
     startedAt: entry.since,
+    ...(lastFailedAt && { lastFailedAt }),
     ...(redeployment && { redeployment }),
     ...(environment !== undefined && { environment }),
   };

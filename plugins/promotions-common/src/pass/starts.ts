@@ -1,26 +1,19 @@
-import { decideTogether, memberDecisions } from '../rules/decision';
-import { localRequirementMessage } from '../rules/decision/redactedMessage';
-import { memberName, namesOfChange } from '../versions/name';
-import {
-  Decision,
-  ENGINE_ACTOR,
-  isControlFlow,
-  PipelineSnapshot,
-  Promotion,
-} from '../model';
-import { PlanToRun, planToRun } from '../rules/releasePlan/pending';
+import { memberDecisions } from '../rules/decision';
+import { isAlternative } from '../versions';
+import { namesOfChange } from '../versions/name';
+import { Decision, ENGINE_ACTOR, PipelineSnapshot, Promotion } from '../model';
 import { planDefinition } from '../rules/releasePlan/releasePlan';
-import { hasPlanChanged } from '../rules/releasePlan/requests';
 import {
   isSuperseding,
   supersedingActor,
 } from '../execution/steps/superseding';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
-import { gateOf, isOpen } from './gates';
-import { promotionNoun, promotionPhrase } from '../rules/rollbackMarks';
+import { gateOf } from './gates';
+import { promotionPhrase } from '../rules/rollbackMarks';
 import { promotionName } from './promotionName';
 import { comparePending } from '../execution/steps/queueOrder';
+import { assessRequest, isObsoleteRequest } from './requests';
 import { holdAfterRollback } from './rollback';
 import { rollbackAtStart } from './rollback/rollbackAtStart';
 
@@ -45,13 +38,13 @@ export function planStarts(context: PassContext): PassChanges {
     for (const promotion of here
       .filter(p => p.phase === 'Pending')
       .sort(comparePending)) {
-      const decision = pendingDecision(context, stage, promotion);
-      const plan =
-        declared &&
-        decision &&
-        planToRun(snapshot, declared, promotion, decision);
-      const obsolete = whyObsolete(snapshot, promotion, plan);
-      if (!taken && !obsolete && decision?.verdict === 'Eligible') {
+      const { request, message, decision, plan } = assessRequest(
+        snapshot,
+        promotion,
+        now,
+      );
+      const isObsolete = isObsoleteRequest(snapshot, { ...promotion, request });
+      if (!taken && !isObsolete && decision?.verdict === 'Eligible') {
         const locks = locksOf(snapshot, stage, decision);
         if (locks.some(lock => locked.has(lock))) {
           // A promotion that just started holds the lock. The next round
@@ -90,7 +83,7 @@ export function planStarts(context: PassContext): PassChanges {
       }
       if (
         running &&
-        !obsolete &&
+        !isObsolete &&
         !superseded &&
         decision?.verdict === 'Eligible' &&
         isSuperseding(snapshot, promotion, running)
@@ -98,12 +91,7 @@ export function planStarts(context: PassContext): PassChanges {
         superseded = true;
         supersede(changes, context, running, promotion);
       }
-      const message = obsolete ?? whyPending(snapshot, stage, decision);
-      if (
-        plan === 'none' &&
-        promotion.message !== message &&
-        !hasStageMoved(snapshot, promotion)
-      ) {
+      if (request.outdatedBy === 'plan' && promotion.message !== message) {
         changes.timeline.push({
           at: now.toISOString(),
           kind: 'promotion.planChanged',
@@ -138,59 +126,6 @@ export function waitsUntil({ verdict, eligibleAt }: Decision): string | null {
 }
 
 /**
- * Returns whether a pending promotion cannot start until it is confirmed or
- * requested again.
- */
-export function isObsolete(
-  snapshot: PipelineSnapshot,
-  promotion: Promotion,
-  now: Date,
-): boolean {
-  const stage = snapshot.pipeline.stages.find(s => s.name === promotion.stage);
-  // The decision is expensive, and only matters if the plan has changed.
-  const decision =
-    stage &&
-    (promotion.planDigest !== planDefinition(stage).digest ||
-      hasPlanChanged(snapshot, promotion))
-      ? pendingDecision({ snapshot, now }, stage.name, promotion)
-      : undefined;
-  const plan =
-    stage && decision && planToRun(snapshot, stage, promotion, decision);
-  return whyObsolete(snapshot, promotion, plan) !== undefined;
-}
-
-/** Explains why a promotion has to be confirmed or requested again, if it has to. */
-function whyObsolete(
-  snapshot: PipelineSnapshot,
-  promotion: Promotion,
-  plan: PlanToRun | undefined,
-): string | undefined {
-  const { stage } = promotion;
-  const since = `since the ${promotionNoun(promotion)} was requested`;
-  if (hasStageMoved(snapshot, promotion)) {
-    return `${stage} has moved to another environment ${since}. Abort it, and request it again.`;
-  }
-  return plan === 'none'
-    ? `The plan of ${stage} has changed ${since}. Review the changes and confirm them, or abort it.`
-    : undefined;
-}
-
-function whyPending(
-  snapshot: PipelineSnapshot,
-  stage: string,
-  decision: Decision | undefined,
-): string {
-  const member =
-    decision?.with && snapshot.freight.find(f => f.id === decision.freight);
-  if (member && decision.verdict !== 'Eligible') {
-    return `${memberName(member)}: ${waitingFor(decision)}`;
-  }
-  return decision
-    ? waitingFor(decision)
-    : `Stage ${stage} no longer accepts promotions. Abort the promotion, or restore the stage.`;
-}
-
-/**
  * Requests an abort. The worker closes the pull request, and then the newer
  * promotion starts.
  */
@@ -206,7 +141,14 @@ function supersede(
     newer.freight,
   );
   const name = promotionPhrase(running, before, running.stage);
-  const message = `Superseded by ${after}.`;
+  const isHotfix = snapshot.freight.some(
+    it => newer.freight.includes(it.id) && isAlternative(snapshot.pipeline, it),
+  );
+  // Unlike a later release, a hotfix does not contain what it has passed.
+  const wayOn = isHotfix
+    ? ` Promote ${before} again if it has the same fix, or else a later version that does.`
+    : '';
+  const message = `Superseded by ${after}.${wayOn}`;
   changes.promotionsUpdated.push({
     id: running.id,
     abortRequestedBy: supersedingActor(newer),
@@ -223,35 +165,6 @@ function supersede(
   });
 }
 
-/**
- * Returns whether the stage has moved to another environment since the
- * promotion was requested. Its plan must not bypass the new environment's
- * rules.
- */
-export function hasStageMoved(
-  snapshot: PipelineSnapshot,
-  { stage: name, environment }: Promotion,
-): boolean {
-  const stage = snapshot.pipeline.stages.find(each => each.name === name);
-  return stage !== undefined && stage.environment !== environment;
-}
-
-/** Undefined if the stage was removed or is now a control-flow stage. */
-export function pendingDecision(
-  { snapshot, now }: Pick<PassContext, 'snapshot' | 'now'>,
-  stageName: string,
-  promotion: Promotion,
-): Decision | undefined {
-  const stage = snapshot.pipeline.stages.find(s => s.name === stageName);
-  const { freight, requestedBy } = promotion;
-  const members = freight.flatMap(
-    id => snapshot.freight.find(f => f.id === id) ?? [],
-  );
-  return stage && !isControlFlow(stage) && members.length === freight.length
-    ? decideTogether({ snapshot, stage, members, now, requestedBy })
-    : undefined;
-}
-
 /** A lock whose gate was overridden is not taken. */
 function locksOf(
   snapshot: PipelineSnapshot,
@@ -265,12 +178,4 @@ function locksOf(
     .filter(({ name }) => name === stageName)
     .flatMap(stage => met.map(({ id }) => gateOf(snapshot, stage, 'lock', id)));
   return [...new Set(locks.flatMap(gate => gate?.lock ?? []))];
-}
-
-/** Explains why a promotion with this decision has not started. */
-export function waitingFor({ requirements }: Decision): string {
-  const open = requirements.find(isOpen);
-  return open
-    ? localRequirementMessage(open)
-    : 'Waiting for the previous promotion to finish.';
 }

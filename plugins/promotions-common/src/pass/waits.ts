@@ -1,9 +1,10 @@
 import { evaluateStepApproval, stepApprovals } from '../rules/decision';
 import { Requirement, Stage, Wait } from '../model';
+import { approvalObstacle } from '../rules/gates/approval/obstacle';
 import { currentPlan } from '../rules/releasePlan/releasePlan';
 import { PassContext } from './context';
 import { gateOf, isOpen } from './gates';
-import { OVERRIDE_WAIT, requestedOverrides } from './overrideRequests';
+import { OVERRIDE_WAIT } from './requests';
 import { Watched } from './watched';
 
 /**
@@ -16,20 +17,23 @@ export function waitsOf(
   watched: readonly Watched[],
 ): Wait[] {
   const waits = new Map<string, Wait>();
-  for (const { stage, freight, decision, next } of watched) {
+  for (const entry of watched) {
+    const { stage, freight, decision, next } = entry;
     for (const requirement of decision.requirements.filter(isOpen)) {
       const at = {
         stage: stage.name,
         freight: freight.id,
         gate: requirement.id,
       };
-      // A new key starts a new wait, which notifies the approvers again.
-      const key = requirement.approval?.ignored.some(({ stale }) => stale)
-        ? currentPlan(context.snapshot, stage, freight).digest
-        : '';
       const found: Wait[] =
         requirement.kind === 'approval'
-          ? [{ kind: 'approval', key, ...at }]
+          ? [
+              {
+                kind: 'approval',
+                key: approvalKey(context, entry, requirement),
+                ...at,
+              },
+            ]
           : externalDependencies(context, stage, requirement).map(on => ({
               ...on,
               ...at,
@@ -56,10 +60,31 @@ export function waitsOf(
   ];
 }
 
+/** A new key starts a new wait, which notifies again. */
+function approvalKey(
+  { snapshot }: PassContext,
+  { stage, freight }: Watched,
+  requirement: Requirement,
+): string {
+  // Without the approvers, no decision counts.
+  const stored = (snapshot.people.unavailable ? snapshot.waits : [])?.find(
+    it =>
+      it.stage === stage.name &&
+      it.freight === freight.id &&
+      it.gate === requirement.id,
+  );
+  const isStale = requirement.approval?.ignored.some(({ stale }) => stale);
+  return (
+    stored?.key ??
+    approvalObstacle(requirement) ??
+    (isStale ? currentPlan(snapshot, stage, freight).digest : '')
+  );
+}
+
 /** Overrides that pending promotions request. They use the approvers' inbox. */
-function overrideWaits({ snapshot, now }: PassContext): Wait[] {
+function overrideWaits({ snapshot }: PassContext): Wait[] {
   return snapshot.promotions
-    .filter(it => requestedOverrides(snapshot, it, now).length > 0)
+    .filter(({ request }) => request?.state === 'needsOverride')
     .map(({ id, stage, freight: [freight] }) => ({
       kind: 'approval',
       key: id,

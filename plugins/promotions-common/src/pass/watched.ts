@@ -1,7 +1,8 @@
 import { assessAvailability } from '../rules/availability/assess';
 import { suggestFreight } from '../rules/candidate';
 import { findHold, whyNotAutomatic } from '../rules/candidate/automation';
-import { whyManualOnly } from '../rules/candidate/manualOnly';
+import { whyManualOnly } from '../rules/candidate/automation';
+import { isSuspect } from '../rules/objections';
 import { nextTogether } from '../rules/candidate/together';
 import { decideTogether, memberDecisions } from '../rules/decision';
 import { snapshotIndex } from '../rules/decision/SnapshotIndex';
@@ -225,7 +226,8 @@ function movingFreight(
   const current = index.currentFreight(stage.name, origin);
   const trusted = requested.filter(
     freight =>
-      !whyManualOnly(snapshot, stage, freight) && !index.isSuspect(freight),
+      !whyManualOnly(snapshot, stage, freight) &&
+      !isSuspect('policy', snapshot, stage, freight),
   );
   if (request.sources.selection === 'MatchUpstream') {
     // Freight never leaves a control-flow stage.
@@ -314,7 +316,7 @@ function newestAvailable(
     )
     .find(
       freight =>
-        !index.isSuspect(freight) &&
+        !isSuspect('suggest', snapshot, stage, freight) &&
         assessAvailability(stage, freight, now.getTime(), index.rejections())
           .available,
     );

@@ -10,18 +10,14 @@ import { rolledBackBy } from '../versions/rollbackPromotion';
 
 export * from '../versions/rollbackPromotion';
 
-/** The `promotionId` of a rollback mark that no promotion caused. */
-export const OUTSIDE_ROLLBACK = '';
-
-/** The prefix of a mark's `by` if it was a target that reported the rollback. */
-export const TARGET_ACTOR = 'target:';
-
 /** Returns the mark that a rollback leaves on the freight. */
 export function markOf(promotion: Promotion): RollbackMark {
   const { id, reason, requestedBy, startedAt, createdAt } = promotion;
   const cause = promotion.rollback?.evidence?.cause;
   return {
+    kind: promotion.trigger === 'policy' ? 'policy' : 'user',
     at: startedAt ?? createdAt,
+    ...(startedAt && startedAt !== createdAt && { requestedAt: createdAt }),
     by: requestedBy,
     promotionId: id,
     ...(reason !== undefined && { reason }),
@@ -60,9 +56,14 @@ export function withMark<S extends PipelineSnapshot>(
   };
 }
 
+/** Whether a person took the version out without a promotion. */
+export function isByHand({ kind }: RollbackMark): boolean {
+  return kind === 'git' || kind === 'cluster';
+}
+
 /** Describes a mark if a person took the version out without a promotion. */
 export function describeRollbackByHand(mark?: RollbackMark) {
-  return mark?.promotionId === OUTSIDE_ROLLBACK && !mark.ineffective
+  return mark && isByHand(mark) && !mark.ineffective
     ? `Rolled back by hand. ${mark.reason}`
     : undefined;
 }

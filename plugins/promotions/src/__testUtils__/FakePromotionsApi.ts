@@ -119,6 +119,9 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
       pipelineId: id,
       reason: request.reason,
       ...(waits && { phase: 'Pending', startedAt: undefined }),
+      ...(overriders && {
+        request: { state: 'needsOverride', since: decision.at },
+      }),
     });
     this.promotions.set(
       promotion.id,

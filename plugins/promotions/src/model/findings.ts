@@ -25,6 +25,7 @@ const BUTTONS = {
   abort: 'abort',
   merge: 'merge',
   resolveConflict: 'merge',
+  overrideMergeBlock: 'allowMerge',
   resume: 'resume',
 } as const satisfies Partial<Record<ActionKind, string>>;
 

@@ -8,6 +8,7 @@ import {
   isOpen,
   jointDecision,
   memberDecisions,
+  warningsToForce,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
@@ -35,10 +36,18 @@ export function membersWithWarnings(decision: Decision): string[] {
     .map(({ freight }) => freight);
 }
 
+/** Returns the `force` field of a rollback whose dialog has shown the decision. */
+export function forceFor(decision: Decision | undefined) {
+  return decision && warningsToForce(decision, 'rollBack').length > 0
+    ? { force: true }
+    : undefined;
+}
+
 /** Whether the user must see a warning before promoting. */
 export function needsConfirmation(decision: Decision): boolean {
   return (
     decision.overwrites !== undefined ||
+    decision.supersedes !== undefined ||
     decision.setupWarning !== undefined ||
     membersWithWarnings(decision).length > 0
   );

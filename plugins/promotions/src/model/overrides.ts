@@ -21,10 +21,14 @@ export interface OverrideOptions {
   availability: Requirement[];
 }
 
-export function overrideOptions(decision: Decision): OverrideOptions {
-  const open = jointRequirements(decision).filter(
-    ({ status }) => status !== 'Met' && status !== 'Overridden',
-  );
+/** @param only - for a running promotion, the gates that block its merge */
+export function overrideOptions(
+  decision: Decision,
+  only?: Array<{ gate: string }>,
+): OverrideOptions {
+  const open = jointRequirements(decision)
+    .filter(({ status }) => status !== 'Met' && status !== 'Overridden')
+    .filter(({ id }) => only?.some(({ gate }) => gate === id) ?? true);
   return {
     choices: open.filter(({ kind }) => !AVAILABILITY_KINDS.includes(kind)),
     availability: open.filter(({ kind }) => AVAILABILITY_KINDS.includes(kind)),

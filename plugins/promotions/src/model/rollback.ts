@@ -5,8 +5,11 @@ import {
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  findEffect,
+  isLiveRequest,
   isRollbackPromotion,
   moveOf,
+  objectionsInStatus,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOlder } from './artifactChanges';
 import { isDecisionFor } from './freightSets';
@@ -20,6 +23,7 @@ export {
 /** Returns the pending request that Roll back would repeat. */
 export function requestedRollback({ queue, rollback, obsolete }: BoardStage) {
   return queue
+    .filter(isLiveRequest)
     .filter(it => isRollbackPromotion(it) && !obsolete?.includes(it.id))
     .find(it => rollback && isDecisionFor(rollback, it.freight));
 }
@@ -35,7 +39,7 @@ export function rollbackAttemptedIn({ status }: FreightWithStatus): string[] {
   return Object.keys(marks).filter(stage => marks[stage].ineffective);
 }
 
-/** Returns the newest withdrawn or rolled-back version, if the stage has no other one to move on to. */
+/** Returns the newest version with an objection, if the stage has no other one to move on to. */
 export function skippedVersion(
   stage: BoardStage,
   freightById: ReadonlyMap<string, FreightWithStatus>,
@@ -50,8 +54,13 @@ export function skippedVersion(
   }
   return [...freightById.values()]
     .filter(freight => {
-      const marks = Object.keys(freight.status.rolledBackFrom ?? {});
-      if (marks.length === 0 && !freight.withdrawn) {
+      if (
+        !findEffect(
+          objectionsInStatus({ name: stage.name }, freight),
+          'suggest',
+          'no',
+        )
+      ) {
         return false;
       }
       const running = currentOf(stage, freight, freightById);

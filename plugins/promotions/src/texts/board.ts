@@ -158,6 +158,7 @@ export const boardTexts = {
   doNotShip: {
     rejected: 'Do not ship: {{freight}} was rejected',
     reintroduces: '{{freight}} contains a rolled-back artifact',
+    failedUpstream: '{{freight}} has since failed verification upstream',
     failed: 'Do not ship: {{freight}} failed here',
     attempted: 'Do not ship: a rollback of {{freight}} was attempted',
     attemptedIn:
@@ -168,6 +169,7 @@ export const boardTexts = {
       withdrawn: 'It is not suggested or promoted automatically.',
       rolledBack: 'It is not suggested or promoted automatically.',
       reintroduces: 'Promote it manually only if it fixes the problem.',
+      failedUpstream: 'It is not promoted automatically.',
       failed: 'It is not promoted here again automatically.',
     },
   },
@@ -265,6 +267,7 @@ export const boardTexts = {
     tagEditedBy: 'Tag edited by {{author}} in',
     setBy: 'Set by {{author}} in',
     setupWarning: 'This promotion may fail',
+    supersedes: 'This supersedes a rollback',
     overwrites: 'This overwrites a change made outside Promotions',
   },
   arrival: {
@@ -306,6 +309,8 @@ export const boardTexts = {
     rerunTasks: 'Rerun tasks',
     rerunTasksIn: 'Rerun tasks in {{stage}}',
     resumeIn: 'Resume automation in {{stage}}',
+    allowMerge: 'Override',
+    allowMergeIn: 'Override for {{freight}} in {{stage}}',
     merge: 'View pull request',
     mayOverride: 'You can override this.',
     needsOverride: 'You can request an override.',

@@ -22,9 +22,29 @@ export const calendarTexts = {
     missed: 'No matching stage in {{names}}',
     skipped: 'Not frozen: {{names}}',
     skippedHelp:
-      'These stages have no environment. Set it in their pipeline documents, or freeze them by stage name.',
+      'These stages have no environment, or another one. Select their environment too, or freeze them by stage name.',
     alsoHits:
       'Also applies to matching stages that are added later or hidden from you.',
+  },
+  ruleEffects: {
+    on: 'on',
+    off: 'off',
+    changed: '{{setting}} turns {{value}} in {{stages}}',
+    unchanged: '{{setting}} is already {{value}} in {{stages}}',
+    overruled:
+      'No effect in {{stages}}: policy {{policy}} decides. {{setting}} stays {{value}}.',
+    manual:
+      'No effect in {{stages}}: the pipeline document allows only manual promotion.',
+    none: 'Nothing starts or stops now.',
+    promote: '{{component}}: {{versions}} is promoted to {{stage}}',
+    rollBack: '{{component}}: {{stage}} is rolled back to {{versions}}',
+    supersede:
+      '{{component}}: the pull request of {{versions}} for {{stage}} is closed as superseded',
+    blockMerge:
+      '{{component}}: the pull request of {{versions}} for {{stage}} is blocked',
+    allowMerge:
+      '{{component}}: the pull request of {{versions}} for {{stage}} can be merged',
+    unchecked: 'Pipelines not checked: {{number}}',
   },
   reach: {
     summary: '{{stages}} of {{pipelines}} in {{environments}}',

@@ -49,6 +49,7 @@ export const changeLogTexts = {
     noApproval: 'No approval',
     approved: 'approved {{gate}}',
     overrode: 'overrode {{gate}}',
+    blockedMerge: '{{by}} merged during {{gates}}',
     details: 'Details',
     changes: 'Changed values',
     blob: 'Git object',

@@ -1,6 +1,7 @@
-import { useState } from 'react';
+import { ReactNode, useState } from 'react';
 import { Button, DialogTrigger, Text } from '@backstage/ui';
 import { useAction } from '../data/useAction';
+import { useLastingError } from '../data/useLastingError';
 import { ActionError } from './ActionError';
 import { Dialog } from './Dialog';
 
@@ -13,6 +14,8 @@ export function ConfirmButton(props: {
   variant?: 'primary' | 'secondary';
   title: string;
   help: string;
+  /** Shown below the help, and mounted only while the dialog is open. */
+  children?: ReactNode;
   keep: string;
   confirm: string;
   failed: string;
@@ -22,6 +25,7 @@ export function ConfirmButton(props: {
 }) {
   const [open, setOpen] = useState(false);
   const { busy, error, run } = useAction();
+  useLastingError(open ? error : undefined);
   const confirm = async () => {
     if (await run(props.act)) {
       setOpen(false);
@@ -52,6 +56,7 @@ export function ConfirmButton(props: {
         }
       >
         <Text as="p">{props.help}</Text>
+        {open && props.children}
         <ActionError error={error} title={props.failed} />
       </Dialog>
     </DialogTrigger>

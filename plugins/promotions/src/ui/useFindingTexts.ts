@@ -5,6 +5,7 @@ import {
 import {
   FindingKind,
   FINDINGS,
+  promotionNoun,
   withCause,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../texts/useTexts';
@@ -39,20 +40,26 @@ export function useFindingLabel() {
 
 /** Translates the sentence of a finding, and adds its cause. */
 export function useFindingSentence(
-  stage: Pick<BoardStage, 'name'>,
+  stage: Pick<BoardStage, 'name' | 'queue'>,
   nameOf: (freight: string) => string,
 ) {
   const t = useTexts();
-  return ({ kind, freight, cause, summary }: Finding): string =>
-    isKnown(kind)
+  return ({ kind, freight, promotionId, cause, summary }: Finding): string => {
+    const names = {
+      stage: stage.name,
+      freight: freight.map(nameOf).join(', '),
+    };
+    const noun = promotionNoun(stage.queue.find(it => it.id === promotionId));
+    return isKnown(kind)
       ? withCause(
           t(`stageSentence.${kind}`, {
-            stage: stage.name,
-            freight: freight.map(nameOf).join(', '),
+            ...names,
+            request: t(`request.${noun}`, names),
             origin: cause.origin ?? '',
             system: cause.system ?? '',
           }),
           cause.message,
         )
       : summary;
+  };
 }

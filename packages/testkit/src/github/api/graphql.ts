@@ -12,8 +12,12 @@ const queryBody = z.strictObject({
   }),
 });
 
-const queueBody = z.strictObject({
-  query: z.string().regex(/isInMergeQueue|enqueuePullRequest/),
+const pullBody = z.strictObject({
+  query: z
+    .string()
+    .regex(
+      /isInMergeQueue|(en|de)queuePullRequest|convertPullRequestToDraft|markPullRequestReadyForReview/,
+    ),
   variables: z.strictObject({ id: z.string(), head: z.string().optional() }),
 });
 
@@ -42,6 +46,27 @@ const enqueue = withPull(async (pull, { repository, params }) => {
   });
 });
 
+const setDraft = (draft: boolean) =>
+  withPull((pull, { repository }) => {
+    if (!repository.hasDrafts) {
+      const message =
+        'bot does not have permission to convert the pull request to draft.';
+      return ok({ errors: [{ type: 'FORBIDDEN', message }] });
+    }
+    pull.draft = draft;
+    return ok({ data: {} });
+  });
+
+const MUTATIONS = {
+  enqueuePullRequest: enqueue,
+  dequeuePullRequest: withPull((pull, { repository }) => {
+    repository.setQueued(pull.number, false);
+    return ok({ data: {} });
+  }),
+  convertPullRequestToDraft: setDraft(true),
+  markPullRequestReadyForReview: setDraft(false),
+};
+
 /** The one query of Backstage's scaffolder: a branch and its open pull requests. */
 const findBranch: Handler = async ({ repository, params }) => {
   const edges = repository.openPulls(params.head).map(({ number }) => ({
@@ -61,14 +86,17 @@ export function graphqlRoute(body: unknown): {
   handler: Handler;
   params: Record<string, string>;
 } {
-  const queue = queueBody.safeParse(body).data;
+  const queue = pullBody.safeParse(body).data;
   if (!queue) {
     return { handler: findBranch, params: queryBody.parse(body).variables };
   }
   const { id, head = '' } = queue.variables;
   const [owner, repo, number] = id.replace('PR_', '').split('/');
   return {
-    handler: queue.query.startsWith('mutation') ? enqueue : readQueue,
+    handler:
+      Object.entries(MUTATIONS).find(([name]) =>
+        queue.query.includes(name),
+      )?.[1] ?? readQueue,
     params: { owner, repo, pull_number: number, head },
   };
 }

@@ -21,7 +21,9 @@ type PullSummary = Pick<
   | 'merge_commit_sha'
 > & { head: Branch; base: Branch };
 type PullDetails = PullSummary &
-  Pick<Schemas['pull-request'], 'merged' | 'mergeable' | 'mergeable_state'>;
+  Pick<Schemas['pull-request'], 'merged' | 'mergeable' | 'mergeable_state'> & {
+    merged_by: Pick<Schemas['simple-user'], 'login'> | null;
+  };
 
 const listQuery = pageQuery.extend({
   state: z.enum(['open', 'closed', 'all']).default('open'),
@@ -159,6 +161,7 @@ async function details(
   return {
     ...common,
     merged: common.merged_at !== null,
+    merged_by: common.merged_at ? { login: 'ada' } : null,
     mergeable: state === 'unknown' ? null : state !== 'dirty',
     mergeable_state: state,
   };

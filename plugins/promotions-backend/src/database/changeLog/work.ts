@@ -14,12 +14,13 @@ import { Knex } from 'knex';
 import { toFreight } from '../freight/freight';
 import { getPromotion } from '../promotions/promotions';
 import { keyIn } from '../sql/dialect';
-import { fromJson } from '../sql/rows';
+import { fromJson, toMillis } from '../sql/rows';
 import { getTask } from '../stageRuns/tasks';
 import { PipelineChanges, WorkRef } from '../types';
 import { addEntries, getEntries, updateEntry } from './entries';
 import { namesOf } from './pipelines';
 import {
+  blockedMerges,
   clearanceOf,
   distinct,
   interruptedCommits,
@@ -139,8 +140,17 @@ export async function saveWork(
   };
   // Earlier results are kept, because a repeated task resets its steps.
   const { commits = [], changeRequests = [], approvals = [] } = entry;
+  const merges = blockedMerges(steps);
   const updated: ChangeLogEntry = {
     ...entry,
+    ...(merges.length > 0 && { blockedMerges: merges }),
+    ...('promotion' in work &&
+      stepChangeRequests(steps).length > 0 && {
+        overrides: distinct([
+          ...(entry.overrides ?? []),
+          ...(await overridesSinceStart(tx, work.promotion)),
+        ]),
+      }),
     commits: distinct(
       [...commits, ...interrupted, ...ownCommits(steps)],
       c => c.commit,
@@ -181,6 +191,26 @@ function outcomeOf(work: LoggedWork): ChangeLogEntry['outcome'] {
 
 function promotionRequest({ requestedBy, reason, decision }: Promotion) {
   return { actor: requestedBy, reason, ...clearanceOf(decision) };
+}
+
+/** Returns the overrides that let a promotion merge, which its decision predates. */
+async function overridesSinceStart(tx: Knex, promotion: Promotion) {
+  const {
+    pipelineId,
+    stage,
+    freight,
+    createdAt,
+    startedAt = createdAt,
+  } = promotion;
+  const rows = await tx('timeline')
+    .where({ pipeline_id: pipelineId, stage, kind: 'gate.overridden' })
+    .where('at', '>=', toMillis(startedAt))
+    .whereIn('freight_id', freight)
+    .select('actor', 'data');
+  return rows.flatMap(({ actor: by, data }) => {
+    const { gates, reason } = fromJson<TimelineData['gate.overridden']>(data);
+    return gates.map(gate => ({ gate, by, reason }));
+  });
 }
 
 /** A task runs on behalf of its promotion, or of the user who reran it. */

@@ -9,6 +9,7 @@ import {
   FULL_COMMIT_HASH,
   GIT_STEP,
   stepCommits,
+  STEPS_THAT_WAIT_FOR_MERGE,
   writesOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
@@ -45,6 +46,21 @@ export function stepApprovers(steps: StepRecord[]): Clearance['approvals'] {
     .flatMap(({ id: gate, output }) =>
       ((output?.approvedBy ?? []) as string[]).map(by => ({ gate, by })),
     );
+}
+
+/** Returns the pull requests that a user merged while a gate blocked them. */
+export function blockedMerges(steps: StepRecord[]) {
+  return steps.flatMap(({ uses, output }) =>
+    STEPS_THAT_WAIT_FOR_MERGE.includes(uses) &&
+    output?.blockedBy &&
+    output.commit
+      ? {
+          url: output.url as string,
+          by: output.mergedBy as string | undefined,
+          gates: output.blockedBy as string[],
+        }
+      : [],
+  );
 }
 
 /** Returns the writes that landed, except those of an earlier promotion. */

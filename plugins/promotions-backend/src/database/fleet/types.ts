@@ -31,6 +31,8 @@ export interface FleetStage
    */
   current: Array<Omit<MatrixCurrent, 'behind'> & Rank>;
   actual?: { version: string; ranks: Rank[] };
+  /** The stage has an arrow for a caller who can view one of these stages. */
+  stagesWithSuggestion?: string[];
 }
 
 /** The position of a version among those of its origin. */

@@ -13,6 +13,7 @@ import {
   rejections,
   rollbackMarks,
   verifications,
+  withKind,
 } from '../tables/freightStatus';
 import { stays } from '../tables/stays';
 import { Row, Table } from '../tables/Table';
@@ -36,7 +37,7 @@ type StatusParts = Record<
  */
 export function selectStatus(
   tx: Knex,
-  pipelineId: string,
+  pipelineId: string | string[],
   freight: string[] | undefined,
 ): StatusParts {
   return {
@@ -51,6 +52,21 @@ export function selectStatus(
     liftedRejections: liftedRejections.of(tx, pipelineId, freight),
     rollbackMarks: rollbackMarks.of(tx, pipelineId, freight),
   };
+}
+
+/** Reads the status of freight in several pipelines. Its rows have `pipeline_id`. */
+export function readStatusRows(
+  tx: Knex,
+  pipelines: string[],
+  freight: string[],
+) {
+  const parts = Object.entries(selectStatus(tx, pipelines, freight)).map(
+    ([name, { columns, rows }]) => [
+      name,
+      { columns: ['pipeline_id', ...columns], rows },
+    ],
+  );
+  return readBatch<StatusParts>(tx, Object.fromEntries(parts));
 }
 
 /** Adds the per-stage status to each freight, in one query. */
@@ -71,10 +87,10 @@ export async function withStatus(
   );
 }
 
-export function* toWithStatus(
-  freight: Freight[],
+export function* toWithStatus<Item extends Freight>(
+  freight: Item[],
   rows: { [Name in keyof StatusParts]: Row[] },
-): Generator<void, FreightWithStatus[]> {
+): Generator<void, Array<Item & FreightWithStatus>> {
   const current = yield* byFreight(stays, rows.stays);
   const verified = yield* byFreight(verifications, rows.verifications);
   const replaced = yield* byFreight(baselines, rows.baselines);
@@ -92,7 +108,7 @@ export function* toWithStatus(
         clearedFor: byStage(cleared.get(item.id)),
         rejections: rejected.get(item.id) ?? [],
         rolledBackFrom: rolledBack.has(item.id)
-          ? byStage(rolledBack.get(item.id))
+          ? byStage(rolledBack.get(item.id)!.map(withKind))
           : undefined,
         baselineOf: replaced.has(item.id)
           ? byStage(replaced.get(item.id))

@@ -175,32 +175,6 @@ describeEachDatabase('the outbox', databases => {
     expect(kinds(await claim(store))).toEqual(['pipeline.archived', 'signal']);
   });
 
-  it('requests approval once per freight that starts waiting', async () => {
-    const { store, change } = await drained(storeWithPipeline(databases));
-    const wait = (gate: string, stage = 'prod') => ({
-      kind: 'approval' as const,
-      key: '',
-      stage,
-      freight: freight(1).id,
-      gate,
-    });
-    const lock = { ...wait('db'), kind: 'lock' as const, key: 'db' };
-    await change({ freightCreated: [freight(1)] });
-    await store.settleOutbox((await claim(store)).map(e => e.id));
-
-    await change({ waits: [wait('release'), wait('security'), lock] });
-    const first = await claim(store);
-    expect(kinds(first)).toEqual(['approval.asked', 'signal']);
-    expect(first[0]).toMatchObject({
-      kind: 'notification',
-      entry: { stage: 'prod', freight: freight(1).id },
-    });
-
-    // The existing wait was already notified.
-    await change({ waits: [wait('security'), wait('release', 'staging')] });
-    expect((await claim(store)).map(e => e.entry?.stage)).toContain('staging');
-  });
-
   it('leases an entry to one worker until the lease expires', async () => {
     const { store, change } = await drained(storeWithPipeline(databases));
     await change({ timeline: [entry('hold.set')] });

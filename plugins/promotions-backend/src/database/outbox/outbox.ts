@@ -2,7 +2,6 @@ import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import {
   FindingNotification,
   promotionOfRun,
-  Wait,
   TypedTimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
@@ -46,8 +45,6 @@ interface Outgoing {
   pipelineId: string;
   /** Entries that were appended to the timeline. */
   entries: TypedTimelineEntry[];
-  /** Waits that the change started. */
-  begun?: Wait[];
   /** Runs that succeeded for the first time since their promotion. */
   released?: StageRun[];
   findings?: FindingNotification[];
@@ -76,7 +73,6 @@ function rowsOf(
   {
     pipelineId,
     entries,
-    begun: startedWaits = [],
     released = [],
     findings = [],
     alerts = [],
@@ -104,7 +100,6 @@ function rowsOf(
       row('timeline', { ...toMessage(entry), hasFindings: true }),
     ),
     ...[
-      ...approvalRequests(startedWaits, now),
       ...releaseSuccesses(released, now),
       ...findings.map(finding => findingAlert(finding, now)),
       ...alerts,
@@ -123,31 +118,11 @@ function findingAlert(
     kind: 'finding',
     actor: 'promotions',
     stage,
-    freight: freight[0],
+    freight: data.member ?? freight[0],
     promotionId,
     message: summary,
     data,
   };
-}
-
-/**
- * Creates one entry per freight and stage, regardless of the number of approval
- * gates.
- */
-function approvalRequests(startedWaits: Wait[], now: Date): Alert[] {
-  const waits = new Map(
-    startedWaits
-      .filter(({ kind }) => kind === 'approval')
-      .map(wait => [JSON.stringify([wait.stage, wait.freight]), wait]),
-  );
-  return [...waits.values()].map(({ stage, freight }) => ({
-    at: now.toISOString(),
-    kind: 'approval.asked',
-    actor: 'promotions',
-    stage,
-    freight,
-    message: '',
-  }));
 }
 
 /**
@@ -170,8 +145,7 @@ function releaseSuccesses(runs: StageRun[], now: Date): Alert[] {
 
 /**
  * Leases unclaimed entries for `leaseMs`, oldest first. Each change writes one
- * entry per timeline entry, one signal, and an `approval.asked` notification
- * for each freight that starts waiting for approval.
+ * entry per timeline entry, one signal, and its notifications.
  *
  * Entries of one pipeline and kind stay in order: a newer entry waits while an
  * older one is leased or deferred. Notifications are exempt. If the batch is

@@ -2,6 +2,8 @@ import { Entity } from '@backstage/catalog-model';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { rolledBackBy } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import { runInSlices } from '../../lib/timeSlices';
+import { readStatusRows, toWithStatus } from '../freight/freightStatus';
 import { keyIn, tableOfRows } from '../sql/dialect';
 import { fromJson } from '../sql/rows';
 import { toCurrent } from '../stageRuns/stays';
@@ -20,6 +22,9 @@ import { readOriginNotes } from './originNotes';
 
 /** The pipeline data that a fleet row is built from. */
 export type RowSource = Awaited<ReturnType<typeof readSources>>[number];
+
+/** Number of each origin's newest freight that a row considers for promotion. */
+const MAX_CANDIDATES = 10;
 
 /** Decisions are large, and no state depends on them. */
 const PROMOTION_COLUMNS = promotions.columns.filter(
@@ -129,14 +134,53 @@ export async function readSources(
       id => [source.id, id],
     );
   });
-  const found = byPipeline(await readFreight(tx, named));
-  return sources.map(source => ({
-    ...source,
-    freight: found(source.id).map(row => ({
-      ...freight.fromRow(row),
-      newer: Number(row.newer),
-    })),
-  }));
+  const newest = await readNewest(tx, ids);
+  const keys = new Map([...named, ...newest].map(key => [key.join(), key]));
+  const freightRows = await readFreight(tx, [...keys.values()]);
+  const found = byPipeline(freightRows);
+  const status = Object.entries(
+    await readStatusRows(
+      tx,
+      ids,
+      freightRows.map(row => String(row.id)),
+    ),
+  ).map(([name, all]) => [name, byPipeline(all)] as const);
+  return Promise.all(
+    sources.map(async source => {
+      const items = found(source.id).map(row => ({
+        ...freight.fromRow(row),
+        newer: Number(row.newer),
+      }));
+      const own = status.map(([name, rowsOf]) => [name, rowsOf(source.id)]);
+      return {
+        ...source,
+        freight: await runInSlices(
+          toWithStatus(items, Object.fromEntries(own)),
+        ),
+      };
+    }),
+  );
+}
+
+/** Reads the keys of the newest freight of each origin that a stage runs. */
+async function readNewest(tx: Knex, ids: string[]): Promise<string[][]> {
+  const origins = tx('stays')
+    .where(keyIn(tx, 'pipeline_id', ids))
+    .whereRaw('is_current')
+    .distinct('pipeline_id', 'origin');
+  const oldest = tx('freight as n')
+    .whereRaw('n.pipeline_id = o.pipeline_id and n.origin = o.origin')
+    .orderBy('n.sort_key', 'desc')
+    .limit(1)
+    .offset(MAX_CANDIDATES - 1)
+    .select('n.sort_key');
+  const rows: Row[] = await tx
+    .from(origins.as('o'))
+    .joinRaw('cross join freight as f')
+    .whereRaw('f.pipeline_id = o.pipeline_id and f.origin = o.origin')
+    .whereRaw("f.sort_key >= coalesce(?, '')", [oldest])
+    .select('f.pipeline_id', 'f.id');
+  return rows.map(row => [String(row.pipeline_id), String(row.id)]);
 }
 
 /**

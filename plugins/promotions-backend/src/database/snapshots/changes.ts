@@ -155,9 +155,6 @@ async function writeChanges(
   const timeline = (appended?.timeline ?? []) as NewTimelineEntry[];
   const entries = await appendTimeline(tx, id, timeline, now);
   await recordOutsideChanges(tx, id, entries);
-  const startedWaits = (changes.waits ?? []).flatMap(
-    ({ after }) => after ?? [],
-  );
   const released = (changes.runs ?? []).flatMap(({ before, after }) =>
     after?.state === 'Succeeded' &&
     before?.state !== 'Succeeded' &&
@@ -171,7 +168,6 @@ async function writeChanges(
       {
         pipelineId: id,
         entries,
-        begun: startedWaits,
         released,
         findings: changes.notifications,
       },

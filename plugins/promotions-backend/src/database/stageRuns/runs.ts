@@ -12,14 +12,16 @@ import { Row } from '../tables/Table';
 import { runs } from '../tables/runs';
 import { listTasks } from './tasks';
 
-/* A literal, so that the planner can use the partial index. */
+/* Literals, so that the planner can use the partial indexes. */
 const FAILED =
   "(state = 'Failed' or deploy = 'Failed' or verification = 'Failed' or promotion_tasks = 'Failed')";
+/** Superseded before the verification that followed a failed one had ended. */
+const UNRESOLVED = "last_failed_at is not null and verification = 'Deprecated'";
 
 /**
  * Selects the runs that decisions need: those of current freight, those in
- * progress, the latest of each stage, and failed runs that are the latest of
- * their stage and freight.
+ * progress, the latest of each stage, and failed or unresolved runs that are
+ * the latest of their stage and freight.
  *
  * @param freight - restricts the failed runs to these freight IDs; defaults to
  * all freight
@@ -42,24 +44,28 @@ export function selectRuns(
       .select('newest.id')
       .as('id'),
   );
-  const failed = failedRuns(tx, pipelineId).select('failed.id');
-  if (freight) {
-    failed.where(keyIn(tx, 'failed.freight_id', freight));
-  }
+  const failed = [FAILED, UNRESOLVED].map(predicate => {
+    const ids = failedRuns(tx, pipelineId, predicate).select('failed.id');
+    return freight ? ids.where(keyIn(tx, 'failed.freight_id', freight)) : ids;
+  });
   return {
     columns: runs.columns,
     rows: tx(runs.name).whereIn(
       'id',
-      openRuns(tx, pipelineId).union([newestOfEach, failed]),
+      openRuns(tx, pipelineId).union([newestOfEach, ...failed]),
     ),
   };
 }
 
 /** Selects the failed runs that are the latest of their stage and freight. */
-export function failedRuns(tx: Knex, pipelineId: string): Knex.QueryBuilder {
+export function failedRuns(
+  tx: Knex,
+  pipelineId: string,
+  predicate = FAILED,
+): Knex.QueryBuilder {
   return tx('stage_runs as failed')
     .where('failed.pipeline_id', pipelineId)
-    .whereRaw(FAILED)
+    .whereRaw(predicate)
     .whereNotExists(
       tx('stage_runs as later')
         .whereRaw(

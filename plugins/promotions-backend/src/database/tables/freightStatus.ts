@@ -63,14 +63,34 @@ export const clearings = new Table<FreightInStage & Clearing>({
   },
 });
 
-export const rollbackMarks = new Table<FreightInStage & RollbackMark>({
+/** The stored `promotionId` of a rollback by hand. */
+export const NO_PROMOTION = '';
+
+type StoredMark = Omit<RollbackMark, 'kind'> & Partial<RollbackMark>;
+
+/** Infers the kind of a mark that was stored by 1.1 or earlier. */
+export function withKind<Mark extends StoredMark>(
+  mark: Mark,
+): Mark & RollbackMark {
+  if (mark.kind) {
+    return { ...mark, kind: mark.kind };
+  }
+  if (mark.promotionId === NO_PROMOTION) {
+    return { ...mark, kind: mark.by.startsWith('target:') ? 'cluster' : 'git' };
+  }
+  return { ...mark, kind: mark.by.startsWith('policy:') ? 'policy' : 'user' };
+}
+
+export const rollbackMarks = new Table<FreightInStage & StoredMark>({
   name: 'rollback_marks',
   key: ['freight', 'stage'],
   liftPermission: promotionCreatePermission,
   columns: {
     freight: text('freight_id'),
     stage: text('stage'),
+    kind: text('kind'),
     at: instant('rolled_back_at'),
+    requestedAt: instant('requested_at'),
     by: text('rolled_back_by'),
     promotionId: text('promotion_id'),
     reason: text('reason'),

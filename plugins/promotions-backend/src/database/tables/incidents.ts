@@ -10,6 +10,7 @@ export const incidents = new Table<Incident>({
     key: text('kind'),
     freight: json('freight'),
     release: text('release_key', ''),
+    notified: json('notified'),
     startedAt: instant('started_at'),
     endedAt: instant('ended_at'),
   },

@@ -39,6 +39,7 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     environment: text('environment'),
     planDigest: text('plan_digest'),
     boundPlan: text('bound_plan'),
+    request: json('request'),
     progress: json('progress'),
     problem: json('problem'),
     decision: json('decision'),

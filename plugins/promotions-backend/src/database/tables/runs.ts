@@ -19,6 +19,7 @@ export const runs = new Table<StageRun>({
     startedAt: instant('started_at'),
     finishedAt: instant('finished_at'),
     firstSucceededAt: instant('first_succeeded_at'),
+    lastFailedAt: instant('last_failed_at'),
     verifyingSince: instant('verifying_since'),
     redeployment: json('redeployment'),
     abortedBy: text('aborted_by'),

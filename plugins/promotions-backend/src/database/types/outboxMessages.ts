@@ -38,10 +38,10 @@ export type ForwardedData = {
 
 /** The data of each kind of message that is not on the timeline. */
 interface AlertData {
-  'approval.asked': undefined;
   finding: Omit<FindingNotification, 'stage'>;
   'release.succeeded': undefined;
-  // Only versions before 1.2 write these four.
+  // Only versions before 1.2 write these five.
+  'approval.asked': undefined;
   'stage.drifted': undefined;
   'stage.rolledBack': undefined;
   'stage.stalled': undefined;

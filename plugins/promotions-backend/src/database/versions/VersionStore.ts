@@ -5,7 +5,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   mayStillRun,
-  OUTSIDE_ROLLBACK,
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
@@ -16,7 +15,7 @@ import { FreightRow, NEWEST_FIRST, toFreight } from '../freight/freight';
 import { BY_NAME, readPage } from '../sql/paging';
 import { fromJson, Millis } from '../sql/rows';
 import { TABLES } from '../tables';
-import { rejections } from '../tables/freightStatus';
+import { NO_PROMOTION, rejections } from '../tables/freightStatus';
 import { Row } from '../tables/Table';
 import { addMissingTerms, withoutTerms } from '../freight/terms';
 
@@ -178,7 +177,7 @@ export class VersionStore {
         .groupBy(Object.values(PLACE))
         .select(PLACE, tx.raw('max(left_at) as since'));
       const reverted: PlaceRow[] = await of('rollback_marks')
-        .where({ promotion_id: OUTSIDE_ROLLBACK })
+        .where({ promotion_id: NO_PROMOTION })
         .whereRaw('ineffective is not true')
         .select({ ...PLACE, since: 'rolled_back_at' });
       const rejected: FreightRow[] = await of(rejections.name);

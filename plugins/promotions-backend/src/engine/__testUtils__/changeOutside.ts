@@ -10,6 +10,8 @@ export function changeOutside(
     target?: string;
     value: string;
     author?: string;
+    /** Defaults to now. */
+    committedAt?: string;
     /** Defaults to the current freight. */
     replaced?: string[];
   },
@@ -20,7 +22,7 @@ export function changeOutside(
     const commit = {
       commit: '4e1c0aa7'.padEnd(40, '0'),
       author,
-      committedAt: now.toISOString(),
+      committedAt: options.committedAt ?? now.toISOString(),
     };
     const replaced =
       options.replaced ??

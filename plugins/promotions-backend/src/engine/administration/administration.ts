@@ -17,6 +17,7 @@ import { parseFreeze, parsePolicy } from './schemas';
 
 export const {
   list: listPolicies,
+  draft: draftPolicy,
   create: createPolicy,
   update: updatePolicy,
   delete: deletePolicy,
@@ -40,6 +41,7 @@ export const {
 
 export const {
   list: listFreezes,
+  draft: draftFreeze,
   create: createFreeze,
   update: updateFreeze,
   delete: deleteFreeze,

@@ -49,18 +49,30 @@ export function ruleCommands<
   Rule extends Policy | Freeze,
   Request extends Precondition,
 >({ kind, sources, parse, summarize }: RuleKind<Rule, Request>) {
-  const read = (
-    access: PipelineAccess,
-    request: Request,
-    audit: AuditFields,
-  ) => {
-    const rule = parse(request, audit, access);
-    assertNameIsFree(rule, sources(access).configured);
-    return rule;
-  };
   const stored = async (access: PipelineAccess, id: string) => {
     assertNotConfigured(id, sources(access).configured, kind);
     return orNotFound(await sources(access).get(id), kind, id);
+  };
+  /** Returns the rule that a request would store, as a new one or in place of `id`. */
+  const draft = async (
+    access: PipelineAccess,
+    request: Request,
+    actor: Actor,
+    id?: string,
+  ) => {
+    const replaced = id === undefined ? undefined : await stored(access, id);
+    const { expectedUpdatedAt: _, ...fields } = request;
+    const now = access.now();
+    const audit = {
+      id: id ?? ulid(now.getTime()),
+      createdBy: replaced ? replaced.createdBy : actor.ref,
+      createdAt: replaced ? replaced.createdAt : now.toISOString(),
+      updatedBy: actor.ref,
+      updatedAt: now.toISOString(),
+    };
+    const rule = parse(replaced ? (fields as Request) : request, audit, access);
+    assertNameIsFree(rule, sources(access).configured);
+    return rule;
   };
   const changeOf = (rule: Rule, now: Date, { ref: actor }: Actor) =>
     [
@@ -79,15 +91,11 @@ export function ruleCommands<
         : page;
     },
 
+    draft,
+
     async create(access: PipelineAccess, request: Request, actor: Actor) {
-      const now = access.now();
-      const rule = read(access, request, {
-        id: ulid(now.getTime()),
-        createdBy: actor.ref,
-        createdAt: now.toISOString(),
-        updatedBy: actor.ref,
-        updatedAt: now.toISOString(),
-      });
+      const rule = await draft(access, request, actor);
+      const now = new Date(rule.updatedAt!);
       await sources(access).create(rule, ...changeOf(rule, now, actor));
       return rule;
     },
@@ -95,18 +103,12 @@ export function ruleCommands<
     async update(
       access: PipelineAccess,
       id: string,
-      { expectedUpdatedAt, ...request }: Request,
+      request: Request,
       actor: Actor,
     ) {
-      const { createdBy, createdAt } = await stored(access, id);
-      const now = access.now();
-      const rule = read(access, request as Request, {
-        id,
-        createdBy,
-        createdAt,
-        updatedBy: actor.ref,
-        updatedAt: now.toISOString(),
-      });
+      const { expectedUpdatedAt } = request;
+      const rule = await draft(access, request, actor, id);
+      const now = new Date(rule.updatedAt!);
       const woken = await sources(access).update(
         { ...rule, expectedUpdatedAt },
         ...changeOf(rule, now, actor),

@@ -50,6 +50,8 @@ export type EngineSnapshot = PipelineSnapshot &
 export interface ConfiguredRules {
   policies: readonly Policy[];
   freezes: readonly Freeze[];
+  /** Set in a preview, whose `policies` and `freezes` include the stored ones. */
+  replacesStored?: boolean;
   environments?: readonly Environment[];
   grants?: ReadonlyArray<{ name: string; environments?: string[] }>;
   chat?: ReadonlyArray<{ name: string; environments?: string[] }>;
@@ -125,11 +127,12 @@ export async function withRules(
   });
   const stored = factsWithCurrentNames(environments, { ...rest, pipeline });
   const { policies, allFreezes, environments: _all, ...snapshot } = stored;
+  const added = <T>(rules: T[]) => (configured.replacesStored ? [] : rules);
   const rulesOf = rulesForEntity({
-    policies: [...configured.policies, ...policies].map(policy =>
+    policies: [...configured.policies, ...added(policies)].map(policy =>
       ruleWithCurrentNames(environments, policy),
     ),
-    freezes: [...configured.freezes, ...allFreezes]
+    freezes: [...configured.freezes, ...added(allFreezes)]
       .filter(freeze => !isFreezeOver(freeze, now))
       .map(freeze => ruleWithCurrentNames(environments, freeze)),
     entity: stored.entity,

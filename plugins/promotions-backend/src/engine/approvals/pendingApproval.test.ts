@@ -88,7 +88,11 @@ describeSqlite('pendingApproval', databases => {
     const { store } = await setUp();
     const entries = await store.claimOutbox('test', new Date(), 1_000, 100);
     expect(entries.filter(({ kind }) => kind === 'notification')).toMatchObject(
-      [{ entry: { kind: 'approval.asked', stage: 'dev' } }],
+      [
+        {
+          entry: { stage: 'dev', data: { finding: { kind: 'needsApproval' } } },
+        },
+      ],
     );
   });
 });

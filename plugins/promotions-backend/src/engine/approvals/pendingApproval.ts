@@ -6,7 +6,6 @@ import {
 import {
   evaluateStepApproval,
   decideForApprovers,
-  requestedOverrides,
   setForApprovers,
   stageGates,
   StepApproval,
@@ -30,8 +29,6 @@ export interface PendingApproval {
    * automatic promotion.
    */
   promotion?: Promotion;
-  /** Present if the promotion also, or only, requests an override. */
-  override?: { requirements: Requirement[]; contacts: string[] };
   /** The other members of its set. */
   with?: Freight[];
   /**
@@ -56,18 +53,17 @@ export async function pendingApproval(
   return queryPipeline(
     access,
     pipelineId,
-    snapshot => pendingIn(access, snapshot, stageName, freightId),
+    snapshot => pendingIn(snapshot, stageName, freightId, access.now()),
     { freight: [freightId] },
   );
 }
 
 function pendingIn(
-  access: PipelineAccess,
   snapshot: EngineSnapshot,
   stageName: string,
   freightId: string,
+  now: Date,
 ): PendingApproval | undefined {
-  const now = access.now();
   const stage = snapshot.pipeline.stages.find(s => s.name === stageName);
   const freight = snapshot.freight.find(f => f.id === freightId);
   if (!stage || !freight || snapshot.summary.state === 'Archived') {
@@ -106,7 +102,8 @@ function pendingIn(
     freight,
     now,
   }).requirements.filter(
-    ({ kind, status }) => kind === 'approval' && status === 'Waiting',
+    ({ status, approval }) =>
+      status === 'Waiting' && approval && !approval.unattainable,
   );
   const excluded = excludedFrom(requirements);
   const selfApproval = stageGates(snapshot, stage).some(
@@ -115,14 +112,9 @@ function pendingIn(
       gate?.kind === 'approval' &&
       !gate.preventSelfApproval,
   );
-  const blocking = promotion && requestedOverrides(snapshot, promotion, now);
-  const contacts = access.configured.contacts?.override ?? [];
   return {
     requirements,
     promotion,
-    override: blocking?.length
-      ? { requirements: blocking, contacts }
-      : undefined,
     with: otherMembers(
       snapshot,
       setForApprovers(snapshot, stage, freightId),

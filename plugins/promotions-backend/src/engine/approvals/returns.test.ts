@@ -224,7 +224,7 @@ describeSqlite('an approval', databases => {
         .items;
 
       expect(requirements.at(-1)).toMatchObject({
-        message: expect.stringContaining('but one created the version'),
+        message: expect.stringContaining('but one of them created the version'),
         approval: { unattainable: true },
       });
     });

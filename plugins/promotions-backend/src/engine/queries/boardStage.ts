@@ -20,7 +20,7 @@ import {
   hasPromotionEnded,
   instantName,
   isControlFlow,
-  isObsolete,
+  isObsoleteRequest,
   isOnlyBaseline,
   isOpen,
   localRequirementMessage,
@@ -31,15 +31,16 @@ import {
   requestFor,
   requireAllFreight,
   returnsTo,
+  rollbackOffer,
   selectCandidates,
   stageFacts,
   stageFailures,
   stageFindings,
   stageGates,
   suggestFreight,
-  suggestRollback,
   targetFacts,
   whyManualOnly,
+  withRequestStates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from '../changePipeline';
 import { withPlanDigest } from '../approvals/reviewedPlans';
@@ -78,17 +79,17 @@ export function buildStage(options: {
   const [last] = inStage(snapshot.promotions)
     .filter(hasPromotionEnded)
     .sort(byEnd);
-  const facts = stageFacts(snapshot, stage);
+  const facts = stageFacts(withRequestStates(snapshot, now, stage.name), stage);
   const { current, queue, overwritten, desired, waitingSteps } = facts;
   const asks = inStage(options.asks);
-  const obsolete = queue.filter(p => isObsolete(snapshot, p, now));
+  const obsolete = queue.filter(it => isObsoleteRequest(snapshot, it));
   const allowed = permissions.stage(stage);
   const suggestion = controlFlow
     ? undefined
     : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;
-  const rollback = controlFlow
+  const offer = controlFlow
     ? undefined
-    : suggestRollback({ snapshot, stage, now, actor: viewer.ref });
+    : rollbackOffer({ snapshot, stage, now, actor: viewer.ref });
   const autoPromotion = controlFlow
     ? passingView({ snapshot, stage, now, hidden })
     : autoPromotionView({ snapshot, stage, now, hidden }, suggestion);
@@ -99,7 +100,7 @@ export function buildStage(options: {
     ...environmentOf(snapshot, stage),
     controlFlow,
     findings: stageFindings(
-      { ...facts, rollback, suggestion, autoPromotion },
+      { ...facts, ...offer, suggestion, autoPromotion },
       now,
     ),
     requests: stage.freight,
@@ -134,7 +135,7 @@ export function buildStage(options: {
     holds: facts.holds,
     overrides: overridesInForce(snapshot, stage, now),
     suggestion: suggestion && withPlanDigest(snapshot, suggestion),
-    ...(!controlFlow && { rollback, ...failuresOf(snapshot, stage) }),
+    ...(!controlFlow && { ...offer, ...failuresOf(snapshot, stage) }),
     permissions: allowed,
   };
 }

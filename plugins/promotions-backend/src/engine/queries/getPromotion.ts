@@ -9,13 +9,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   APPROVAL_STEP,
+  assessRequest,
   changesSinceRequest,
   decideStepApproval,
-  decideTogether,
   continuesOnError,
   isRollbackPromotion,
   plannedWork,
-  planToRun,
   releaseOutcome,
   stepApprovals,
   withoutSealedOutput,
@@ -30,7 +29,6 @@ import { withoutStatus } from '../lookup';
 import { replacedBy } from './replacedBy';
 import { pipelineName } from './getRun';
 import { planOfMembers, withRunningPlan } from '../approvals/reviewedPlans';
-import { needsConfirmation } from '../commands/promotions/confirmPlan';
 
 /**
  * Returns a promotion with its steps, stage run and outcome.
@@ -70,7 +68,7 @@ export async function getPromotion(
     outcome: releaseOutcome({ promotion, run, rollback }),
     ...(asks.length > 0 && { asks }),
     steps: steps.map(withoutSealedOutput),
-    ...(await newerPlan(access, promotion, plan.stage)),
+    ...(await pendingFields(access, promotion, plan.stage)),
     ...(passedOver.length > 0 && { passedOver }),
     pipeline: pipelineName(pipeline),
     ...(run && { run }),
@@ -100,48 +98,49 @@ async function unrecordedRollback(
   return returnedFrom.length > 0 ? { returnedFrom } : {};
 }
 
-type NewerPlan = Partial<Pick<PromotionDetails, 'steps' | 'planChange'>>;
+type PendingFields = Partial<
+  Pick<PromotionDetails, 'steps' | 'planChange' | 'request' | 'message'>
+>;
 
-/** Describes the newer plan that a pending promotion would start with, if any. */
-async function newerPlan(
+/** Returns the current state of a pending promotion, and its newer plan, if any. */
+async function pendingFields(
   access: PipelineAccess,
   promotion: Promotion,
   requested: Stage,
-): Promise<NewerPlan> {
+): Promise<PendingFields> {
   const found =
     promotion.phase === 'Pending' &&
     (await queryPipeline(
       access,
       promotion.pipelineId,
-      snapshot => newerPlanIn(snapshot, promotion, requested, access.now()),
+      snapshot => pendingFieldsIn(snapshot, promotion, requested, access.now()),
       { freight: promotion.freight, forDisplay: true },
     ));
   return found || {};
 }
 
-function newerPlanIn(
+function pendingFieldsIn(
   snapshot: EngineSnapshot,
   promotion: Promotion,
   requested: Stage,
   now: Date,
-): NewerPlan {
+): PendingFields {
   const stage = snapshot.pipeline.stages.find(s => s.name === promotion.stage);
   if (!stage) {
     return {};
   }
   const { steps } = plannedWork(stage);
-  if (needsConfirmation(snapshot, promotion, now)) {
+  const {
+    request,
+    message,
+    plan: toRun,
+  } = assessRequest(snapshot, promotion, now);
+  if (request.outdatedBy === 'plan') {
     const plan = planOfMembers(snapshot, stage, promotion.freight);
     const changes = changesSinceRequest(snapshot, promotion, requested);
-    return { steps, planChange: { plan, changes } };
+    return { request, message, steps, planChange: { plan, changes } };
   }
-  const members = snapshot.freight.filter(f =>
-    promotion.freight.includes(f.id),
-  );
-  const decision = decideTogether({ snapshot, stage, members, now });
-  return planToRun(snapshot, stage, promotion, decision) === 'current'
-    ? { steps }
-    : {};
+  return { request, message, ...(toRun === 'current' && { steps }) };
 }
 
 /** Returns the decisions of the promotion's running approval steps. */

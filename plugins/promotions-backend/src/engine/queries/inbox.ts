@@ -9,11 +9,11 @@ import {
   actualVersionIn,
   decideStepApproval,
   replacedVersion,
-  requestedOverrides,
   setForApprovers,
   stageGates,
   StepApproval,
   stepApprovals,
+  withRequestStates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { refusalOf, stepRefusalOf } from '../approvals/approvalRefusals';
 import {
@@ -41,26 +41,27 @@ export async function inboxOf(
   actor: Actor,
   overrideIn: string[] = [],
 ): Promise<InboxItem[]> {
-  const items = await queryPipeline(access, pipelineId, snapshot =>
-    snapshot.summary.state === 'Archived'
-      ? []
-      : Promise.all(
-          withOverrideRequests(
-            inboxIn(snapshot, stages, actor, access.now()),
+  const items = await queryPipeline(access, pipelineId, stored => {
+    if (stored.summary.state === 'Archived') {
+      return [];
+    }
+    const now = access.now();
+    const snapshot = withRequestStates(stored, now);
+    const approvals = inboxIn(snapshot, stages, actor, now);
+    return Promise.all(
+      withOverrideRequests(approvals, snapshot, overrideIn, now).map(
+        async item => ({
+          ...item,
+          decision: await withRunningPlan(
+            access.store,
             snapshot,
-            overrideIn,
-            access.now(),
-          ).map(async item => ({
-            ...item,
-            decision: await withRunningPlan(
-              access.store,
-              snapshot,
-              item.promotion,
-              item.decision,
-            ),
-          })),
-        ),
-  );
+            item.promotion,
+            item.decision,
+          ),
+        }),
+      ),
+    );
+  });
   return items ?? [];
 }
 
@@ -86,15 +87,12 @@ function withOverrideRequests(
 ): InboxItem[] {
   const items = [...approvals];
   for (const promotion of snapshot.promotions) {
-    const requested = stages.includes(promotion.stage)
-      ? requestedOverrides(snapshot, promotion, now)
-      : [];
-    if (requested.length === 0) {
+    const { state, requirements: overridable } = promotion.request ?? {};
+    if (state !== 'needsOverride' || !stages.includes(promotion.stage)) {
       continue;
     }
     const stage = findStage(snapshot, promotion.stage);
     const freight = findFreight(snapshot, promotion.freight[0]);
-    const overridable = requested.map(({ id }) => id);
     const index = items.findIndex(it => it.promotion?.id === promotion.id);
     if (index >= 0) {
       items[index] = { ...items[index], overridable };

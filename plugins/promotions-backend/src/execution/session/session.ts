@@ -25,6 +25,7 @@ import {
   PlannedMerge,
   PlannedPush,
   PlannedUpdate,
+  PushContext,
   TaggedImage,
   TagTarget,
 } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -66,6 +67,7 @@ export interface WorkHost {
   /** Returns what the pipeline's recent promotions wrote, newest first. */
   promotedRevisions?(pipelineId: string): Promise<PromotedRevision[]>;
   shippedChanges?: StepContext<unknown>['shippedChanges'];
+  mergeBlockers?: PushContext['mergeBlockers'];
   earlierOutput?(step: StepRecord): Promise<StepRecord['output']>;
   /**
    * Returns the secrets that are currently granted to the pipeline's entity.

@@ -249,6 +249,7 @@ export function createStepContext(
       ),
     outbound,
     shippedChanges: host.shippedChanges,
+    mergeBlockers: host.mergeBlockers,
     replacedRevisions: async () =>
       replacedRevisions(
         (await host.promotedRevisions?.(facts.pipeline.id)) ?? [],

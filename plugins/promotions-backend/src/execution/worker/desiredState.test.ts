@@ -1,6 +1,6 @@
 import { JsonObject } from '@backstage/types';
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import { desiredStateAfter } from './desiredState';
+import { desiredStateAfter } from '@promotions/backstage-plugin-promotions-common/engine';
 import { httpRunner } from '../steps/http/http';
 
 type Step = Pick<StepRecord, 'uses'> &

@@ -7,6 +7,7 @@ import {
   abortedBy,
   ENGINE_ACTOR,
   continuesOnError,
+  desiredStateAfter,
   formatList,
   promotionPhase,
   stepCause,
@@ -17,7 +18,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
 import { messageOf } from '../../lib/messageOf';
-import { desiredStateAfter } from './desiredState';
 import { haltOf } from '../halt';
 import { EndPhase, WorkSession, WorkEnd } from '../session/session';
 import { recordMeasurement } from './repeat';

@@ -55,6 +55,7 @@ export interface WorkDependencies {
     Engine,
     | 'finishPromotion'
     | 'finishTask'
+    | 'readMergeBlockers'
     | 'reconcile'
     | 'reportFromStep'
     | 'saveTaskProgress'
@@ -201,6 +202,10 @@ export function workHost(
       shippedChanges: async () =>
         (await dependencies.shippedChanges?.(work.ref.id).catch(endSession)) ??
         [],
+      mergeBlockers: () =>
+        engine
+          .readMergeBlockers(work.pipelineId, work.ref.id)
+          .catch(endSession),
       promotedRevisions: id =>
         store.readPromotedRevisions(id).catch(endSession),
       earlierOutput: step =>

@@ -6,18 +6,20 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  EFFECTS,
   freightVersions,
   heldName,
   holdsExactly,
   isStepApprovalId,
+  kindOfWarning,
   memberDecisions,
   PipelineSnapshot,
   replacedIn,
+  rollbackOffer,
   setName,
   setNameIn,
   stageFailures,
   suggestFreight,
-  suggestRollback,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { inFlightConflict } from '../../engine/commands/preconditions';
@@ -61,20 +63,23 @@ function whyNotInBulk({ snapshot, stage }: StageContext, decision: Decision) {
   if (members.every(own => failures.some(it => it.freight === own.freight))) {
     return "This version failed in this stage. To retry, promote it from the component's tab.";
   }
-  return members.some(({ warnings }) => warnings?.some(it => it.artifacts))
+  // The stage suggests no other version that the table excludes from bulk actions.
+  return members
+    .flatMap(({ warnings = [] }) => warnings)
+    .some(it => EFFECTS[kindOfWarning(it)].bulk === 'no')
     ? "This version contains a rolled-back artifact. If it fixes the problem, promote it from the component's tab."
     : undefined;
 }
 
 /** Proposes the same rollback as the component's tab. */
 export function proposeRollback(context: StageContext): Proposal {
-  const back = suggestRollback(context);
-  return back
-    ? promotion(context, back)
+  const { rollback, noWayBack } = rollbackOffer(context);
+  return rollback
+    ? promotion(context, rollback)
     : {
         stage: context.stage.name,
         offer: 'refused',
-        message: 'No earlier good version in this stage.',
+        message: noWayBack.message,
       };
 }
 

@@ -6,8 +6,11 @@ import {
 import {
   didYouMean,
   fleetEnvironment,
+  formatList,
   isFreezeOver,
   matchingStages,
+  rulesForEntity,
+  StageRules,
   windowWarnings,
   withFormerNames,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -17,6 +20,8 @@ import {
 } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
 import { unknownEnvironmentWarnings } from '../../outbound/environments/unknownNames';
+import { PipelineAccess } from '../../engine/changePipeline';
+import { currentRules } from './currentRules';
 import { RuledPipelines } from './RuledPipelines';
 import { Fleet } from '../scope';
 import { Caller } from '../../permissions/Caller';
@@ -26,7 +31,8 @@ type Rule = Policy | Freeze;
 
 /** The result of comparing rules with the stages that a caller can see. */
 interface Scan {
-  matched: Set<Rule>;
+  /** The rules of each stage that a rule matches. */
+  matched: Map<Rule, StageRules[]>;
   stages: Set<string>;
   /** Environments, and the names of stages that have none. */
   columns: Set<string>;
@@ -40,9 +46,14 @@ interface Scan {
  */
 export class RuleReviewer {
   readonly #pipelines: RuledPipelines;
+  readonly #store: CalendarStore;
 
-  constructor(private readonly fleet: Fleet, private readonly now: () => Date) {
-    this.#pipelines = new RuledPipelines(new CalendarStore(fleet.database));
+  constructor(
+    private readonly fleet: Fleet,
+    private readonly access: Pick<PipelineAccess, 'configured' | 'now'>,
+  ) {
+    this.#store = new CalendarStore(fleet.database);
+    this.#pipelines = new RuledPipelines(this.#store);
   }
 
   /** @param request - Has time zones that are lost when a rule is parsed. */
@@ -59,6 +70,7 @@ export class RuleReviewer {
       const warnings = [
         ...unknownEnvironmentWarnings(environments, environmentsNamedBy(rule)),
         ...scopeWarnings(rule, scan, environments),
+        ...('gates' in rule ? overruledWarnings(rule, scan) : []),
         ...(scan.renames.get(rule) ?? []),
         ...windowWarnings([rule, request]),
       ];
@@ -69,12 +81,12 @@ export class RuleReviewer {
   }
 
   #isOver(rule: Rule): boolean {
-    return 'windows' in rule && isFreezeOver(rule, this.now());
+    return 'windows' in rule && isFreezeOver(rule, this.access.now());
   }
 
   async #scan(caller: Caller, rules: readonly Rule[]): Promise<Scan> {
     const scan: Scan = {
-      matched: new Set(),
+      matched: new Map(rules.map(rule => [rule, []])),
       stages: new Set(),
       columns: new Set(),
       renames: new Map(rules.map(rule => [rule, new Set()])),
@@ -82,6 +94,11 @@ export class RuleReviewer {
     if (rules.length === 0) {
       return scan;
     }
+    const { policies } = await currentRules(
+      this.#store,
+      this.access,
+      await this.fleet.environments.current(),
+    );
     const scope = await this.fleet.scope(caller, {});
     for await (const batch of this.#pipelines.within(scope)) {
       for (const { entity, entityRef, stages } of batch) {
@@ -98,17 +115,32 @@ export class RuleReviewer {
           scan.stages.add(stage.name);
           scan.columns.add(fleetEnvironment(stage));
         }
-        rules
-          .filter(
-            rule =>
-              !scan.matched.has(rule) &&
-              matchingStages(rule, entity, stages).length > 0,
-          )
-          .forEach(rule => scan.matched.add(rule));
+        const rulesOf = rulesForEntity({ policies, freezes: [], entity });
+        for (const [rule, found] of scan.matched) {
+          found.push(...matchingStages(rule, entity, stages).map(rulesOf));
+        }
       }
     }
     return scan;
   }
+}
+
+/** Reports the settings of a policy that other policies decide in all its stages. */
+function overruledWarnings(policy: Policy, { matched }: Scan): string[] {
+  const labels = { autoPromotion: 'promotion', autoRollback: 'rollback' };
+  return (['autoPromotion', 'autoRollback'] as const).flatMap(setting => {
+    const deciders = new Set(
+      matched.get(policy)?.flatMap(it => it[setting].policy ?? []),
+    );
+    return policy[setting] === undefined ||
+      deciders.size === 0 ||
+      deciders.has(policy.name)
+      ? []
+      : `No effect on automatic ${labels[setting]}: policy ${formatList(
+          [...deciders],
+          'or',
+        )} decides.`;
+  });
 }
 
 function scopeWarnings(
@@ -142,6 +174,8 @@ function scopeWarnings(
             columns,
           )}`,
       ),
-    ...(matched.has(rule) ? [] : ['Matches no stage that you can see.']),
+    ...(matched.get(rule)?.length
+      ? []
+      : ['Matches no stage that you can see.']),
   ];
 }

@@ -10,6 +10,8 @@ interface CachedDocument {
   entity: Record<string, unknown>;
   /** Window gates of the document, including those of hidden stages. */
   windows: Array<{ stage: string; gate: WindowGate }>;
+  /** Names of the stages that allow only manual promotion. */
+  manualStages: string[];
 }
 
 /**
@@ -58,7 +60,10 @@ export class RuledPipelines {
       const windows = (pipeline?.stages ?? []).flatMap(({ name, gates }) =>
         gates.filter(isWindow).map(gate => ({ stage: name, gate })),
       );
-      this.#cache.set(id, { declared, entity, windows });
+      const manualStages = (pipeline?.stages ?? [])
+        .filter(it => it.promotion.manual)
+        .map(it => it.name);
+      this.#cache.set(id, { declared, entity, windows, manualStages });
     }
   }
 }

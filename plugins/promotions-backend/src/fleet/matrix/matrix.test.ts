@@ -87,6 +87,28 @@ describeEachDatabase('matrix', databases => {
     expect(found.body.items).toMatchObject([{ freight: [{ withdrawn }] }]);
   });
 
+  it('shows no arrow for a version that only runs in a hidden stage', async () => {
+    const api = await matrixApi(await databases.create(), {
+      pipeline: null,
+      entities: components,
+    });
+    const { id } = await api.declare('cart', components[0], {
+      stages: [
+        declared('dev', []),
+        declared('qa', []),
+        declared('prod', ['qa']),
+      ],
+    });
+    await api.promote(id, 'dev', '1.0');
+    const hasArrow = async () =>
+      (await api.matrix()).items
+        .flatMap(stagesOf)
+        .some(it => it.name === 'prod' && it.promotable);
+    expect(await hasArrow()).toBe(true);
+    api.state.policy = onlyStage('prod');
+    expect(await hasArrow()).toBe(false);
+  });
+
   describe('queries', () => {
     let api: Awaited<ReturnType<typeof setUp>>;
     beforeAll(async () => {
@@ -161,7 +183,7 @@ describeEachDatabase('matrix', databases => {
             .filter(stage => stage.promotable)
             .map(stage => `${row.name}/${stage.name}`),
         );
-      expect(await promotable()).toEqual(['cart/dev', 'cart/prod']);
+      expect(await promotable()).toEqual(['cart/dev', 'cart/prod', 'web/prod']);
       api.state.policy = ({ name }) =>
         name === promotionCreatePermission.name
           ? createPromotionsStageConditionalDecision(

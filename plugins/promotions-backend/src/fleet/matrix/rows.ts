@@ -22,7 +22,11 @@ export async function toRow(
   for (const stage of pipeline.stages) {
     const environment = fleetEnvironment(stage);
     const promotable =
-      hasNewerFreight(stage, pipeline.visibleStages) &&
+      pipeline.visibleStages.some(it =>
+        stage.stagesWithSuggestion?.includes(it.name),
+      ) &&
+      !['promoting', 'passesOn'].includes(stage.state) &&
+      stage.waiting.length === 0 &&
       (await caller.mayInStage(promotionCreatePermission, pipeline, stage));
     byEnvironment.set(environment, [
       ...(byEnvironment.get(environment) ?? []),
@@ -79,34 +83,10 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
     unhealthy,
     rolledBack,
     rolledBackFrom,
-    ...versionsOf(stage, visible),
+    // Compare with every earlier stage, because the first may run a hotfix.
+    ...withBehind(stage, visible.slice(0, visible.indexOf(stage))),
     inGit,
     incoming,
     waiting,
   };
-}
-
-/** Compares with every earlier stage, because the first may run a hotfix. */
-function versionsOf(stage: FleetStage, visible: FleetStage[]) {
-  return withBehind(stage, visible.slice(0, visible.indexOf(stage)));
-}
-
-/**
- * Whether a promotion could bring newer freight: any to the first stage, and
- * that of an earlier stage to the others.
- */
-function hasNewerFreight(stage: FleetStage, visible: FleetStage[]): boolean {
-  const isUnderWay = stage.state === 'promoting' || stage.waiting.length > 0;
-  if (isUnderWay || stage.state === 'passesOn') {
-    return false;
-  }
-  const running = visible.flatMap(other => other.current);
-  return stage.current.length === 0
-    ? running.length > 0
-    : stage.current.some((own, index) => {
-        const first = running.find(({ origin }) => origin === own.origin);
-        return first === own
-          ? own.newer > 0
-          : versionsOf(stage, visible).current[index].behind > 0;
-      });
 }

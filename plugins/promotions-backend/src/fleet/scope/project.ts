@@ -14,6 +14,7 @@ import {
   rolledBackBy,
   rulesForEntity,
   stageFacts,
+  stagesWithSuggestion,
   unpromotedInGit,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
@@ -28,7 +29,7 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 12;
+export const PROJECTION_VERSION = 13;
 
 /** Sorts after every entity reference. */
 const SORT_LAST = '~';
@@ -120,7 +121,7 @@ function projectStage(
   // A pass changes the pipeline when time alone changes a finding.
   const findings = draftFindings(facts, source.updatedAt);
   const fields = matrixFields(findings);
-  const { promotion, lastSuccess, overwritten, awaitingApproval } = facts;
+  const { promotion, lastSuccess, overwritten } = facts;
   const current = facts.current.filter(
     ({ freight }) => !overwritten.includes(freight),
   );
@@ -162,9 +163,14 @@ function projectStage(
             .map(({ origin, newer }) => ({ origin, newer })),
         },
       }),
+    stagesWithSuggestion: stagesWithSuggestion(source, stage),
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
-    waiting: named(awaitingApproval),
+    waiting: named(
+      source.waits
+        .filter(it => it.stage === name && it.kind === 'approval')
+        .map(({ freight }) => freight),
+    ),
   };
 }
 

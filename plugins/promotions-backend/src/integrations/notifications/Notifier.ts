@@ -6,7 +6,7 @@ import { promotionOfRun } from '@promotions/backstage-plugin-promotions-common/e
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { Store } from '../../database/Store';
 import { Audience, MessageContext } from './Audience';
-import { NotificationKind, notificationKind } from './kinds';
+import { asksApprovers, NotificationKind, notificationKind } from './kinds';
 import { messageFor } from './messages';
 import { sendToAll } from './sendToAll';
 import { OutboxMessage } from '../../database/types/outboxMessages';
@@ -84,7 +84,7 @@ export class Notifier {
     kind: NotificationKind,
     entry: OutboxMessage,
   ) {
-    const { kind: entryKind, stage, freight, promotionId } = entry;
+    const { stage, freight, promotionId } = entry;
     const { store, findPendingApproval } = this.options;
     const found = freight && (await store.getFreight(id, freight));
     const promoted = promotionId
@@ -100,7 +100,7 @@ export class Notifier {
     const isReported =
       run?.state === 'Succeeded' && promotionOfRun(run) !== promotionId;
     const approval =
-      entryKind === 'approval.asked' && stage && freight
+      asksApprovers(entry) && stage && freight
         ? await findPendingApproval(id, stage, freight)
         : undefined;
     const ids = promotion?.freight;

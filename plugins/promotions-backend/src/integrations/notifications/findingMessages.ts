@@ -1,12 +1,17 @@
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   fillIn,
   FindingKind,
   FindingNotification,
   FINDINGS,
   isRollbackPromotion,
+  personName,
+  promotionPhrase,
   sentence,
+  memberName,
+  withCause,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
+import { dataOf } from '../../database/types/outboxMessages';
 import {
   MessageDraft,
   promoter,
@@ -15,15 +20,31 @@ import {
   users,
   versionOf,
 } from './Subject';
-import { findingKindOf } from './kinds';
+import { asksApprovers, findingKindOf } from './kinds';
+import { decisionLink } from './links';
+
+const STALE_UNLESS_PENDING: FindingKind[] = [
+  'needsOverride',
+  'requestOutdated',
+];
+
+/** The finding's own action tells the requester whom to ask. */
+const OVERRIDE_ACTION = 'Override or decline it on the Approvals page.';
 
 /** Builds the notification of a finding, with its sentence and its first action. */
-export function findingDraft(subject: Subject): MessageDraft {
+export function findingDraft(subject: Subject): MessageDraft | undefined {
   const { kind, entry, pipeline, promotion, environmentOwners = [] } = subject;
-  const { finding, details } =
-    dataOf(entry, 'finding') ?? ofEarlierVersion(entry, versionOf(subject));
+  const { finding, details, to } =
+    dataOf(entry, 'finding') ?? ofEarlierVersion(subject);
   const { needs, tone, cause, title } = finding;
   const requester = promoter(promotion);
+  // It has started or ended since.
+  if (
+    STALE_UNLESS_PENDING.includes(finding.kind) &&
+    promotion?.phase !== 'Pending'
+  ) {
+    return undefined;
+  }
   const owners = toOwners(subject);
   // The user who rolled back or aborted knows.
   const actor =
@@ -36,7 +57,8 @@ export function findingDraft(subject: Subject): MessageDraft {
     drift: [pipeline.id, `${entry.stage}`],
     'document-broken': [pipeline.id, `${cause.origin}`],
   };
-  return {
+  const action = finding.actions.at(0)?.text;
+  const draft: MessageDraft = {
     ...owners,
     to:
       needs === 'requester' && requester.length > 0
@@ -47,7 +69,7 @@ export function findingDraft(subject: Subject): MessageDraft {
     body: [
       cause.message && sentence(cause.message),
       ...details.filter(it => it.needs !== 'nobody').map(it => it.summary),
-      finding.actions.at(0)?.text,
+      action,
     ],
     severity:
       tone === 'danger' ||
@@ -57,21 +79,91 @@ export function findingDraft(subject: Subject): MessageDraft {
         : 'normal',
     scope: scopes[kind] ?? owners.scope,
   };
+  const link = decisionLink(pipeline.id, entry.stage, entry.freight);
+  if (finding.kind === 'needsOverride') {
+    const body = [requested(promotion), cause.message, OVERRIDE_ACTION];
+    const except = users([promotion?.requestedBy ?? '']);
+    return { ...draft, to: to ?? [], except, body, link, severity: 'high' };
+  }
+  return asksApprovers(entry)
+    ? toApprovers(
+        subject,
+        { ...draft, link, scope: owners.scope },
+        { to, action },
+      )
+    : draft;
+}
+
+/**
+ * Addresses the users whose approval is still missing, if any.
+ *
+ * @param notification - `to` has the new approvers, if the others were notified
+ */
+function toApprovers(
+  { approval, entry, pipeline, members = [] }: Subject,
+  draft: MessageDraft,
+  notification: { to?: string[]; action?: string },
+): MessageDraft | undefined {
+  if (!approval || approval.requirements.length === 0) {
+    return undefined;
+  }
+  const { requirements, step, promotion, except } = approval;
+  const member =
+    members.length > 1 && members.find(it => it.id === entry.freight);
+  const approvers = requirements.flatMap(({ who = [] }) => {
+    // Users with a permission cannot be listed, so fall back to the owners.
+    const people = who.filter(ref => !ref.startsWith('permission:'));
+    return people.length > 0 ? people : [pipeline.entityRef];
+  });
+  return {
+    ...draft,
+    to: notification.to ?? approvers,
+    except,
+    body: [
+      step && withCause(`The step ${step.step} is waiting`, step.message),
+      !step &&
+        member &&
+        `Your decision applies to ${memberName(
+          member,
+        )} only. Its approval also counts with other versions of the rest of its set, or without them.`,
+      requested(promotion),
+      ...requirements.map(({ message }) => message),
+      notification.action,
+    ],
+  };
+}
+
+function requested(promotion: Promotion | undefined): string | undefined {
+  return (
+    promotion &&
+    withCause(
+      `Requested by ${personName(promotion.requestedBy)}`,
+      promotion.reason,
+    )
+  );
 }
 
 /** Before 1.2, the outbox had an event instead of the finding. */
-function ofEarlierVersion(entry: OutboxMessage, freight: string) {
+function ofEarlierVersion(subject: Subject) {
+  const { entry, promotion } = subject;
+  const { stage } = entry;
+  const freight = versionOf(subject);
+  const request = promotionPhrase(promotion, freight, stage);
   const kind: FindingKind = findingKindOf(entry) ?? 'versionFailed';
   const { tone, sentence: template } = FINDINGS[kind];
   return {
     finding: {
       kind,
       tone,
-      title: sentence(fillIn(template, { stage: entry.stage, freight })),
+      title: sentence(fillIn(template, { stage, freight, request })),
       cause: { message: entry.message, origin: undefined },
-      needs: kind === 'promotionFailed' ? 'requester' : 'owners',
+      needs:
+        kind === 'promotionFailed' || kind === 'requestOutdated'
+          ? 'requester'
+          : 'owners',
       actions: [],
     },
+    to: undefined,
     details: [] as FindingNotification['details'],
   };
 }

@@ -12,10 +12,8 @@ export {
 
 type ByMessage<T> = Partial<Record<OutboxMessage['kind'], T>>;
 
-/** Requests, news and the messages of steps. Problems are findings. */
+/** News and the messages of steps. Problems and requests are findings. */
 const EVENT_KINDS: ByMessage<NotificationKind> = {
-  'approval.asked': 'approval-wanted',
-  'promotion.planChanged': 'approval-wanted',
   'promotion.succeeded': 'promotion-ended',
   'promotion.aborted': 'promotion-ended',
   'release.succeeded': 'promotion-ended',
@@ -25,6 +23,8 @@ const EVENT_KINDS: ByMessage<NotificationKind> = {
 
 /** The messages with which versions before 1.2 notified of a finding. */
 const EARLIER_KINDS: ByMessage<FindingKind> = {
+  'approval.asked': 'needsApproval',
+  'promotion.planChanged': 'requestOutdated',
   'promotion.failed': 'promotionFailed',
   'promotion.errored': 'promotionFailed',
   'rollback.refused': 'rollbackRefused',
@@ -53,6 +53,13 @@ export function notificationKind(
     return 'rolled-back';
   }
   return EVENT_KINDS[kind];
+}
+
+export function asksApprovers(message: OutboxMessage): boolean {
+  return (
+    message.kind === 'approval.asked' ||
+    dataOf(message, 'finding')?.finding.needs === 'approvers'
+  );
 }
 
 /** Returns the kind of the finding that an outbox message notifies of, if any. */

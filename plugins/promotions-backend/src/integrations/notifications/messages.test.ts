@@ -213,20 +213,6 @@ describe.each<Partial<Promotion>>([
     ]);
   });
 
-  it('is called a rollback in an approval request', () => {
-    const requirements = [
-      { id: 'a', kind: 'approval', status: 'Waiting', message: '' } as const,
-    ];
-    const approval = {
-      requirements,
-      promotion: promotion(rollback),
-      except: [],
-    };
-    expect(
-      titleOf(build('approval-wanted', entry('approval.asked'), { approval })),
-    ).toBe('The rollback of prod to v1.4.2 needs approval.');
-  });
-
   it('by a policy is not reported as done while it runs or waits', () => {
     const created = entry('promotion.created', { data: { rollbackOf: 'f0' } });
     const payloadOf = (changes: Partial<Promotion>) =>
@@ -291,8 +277,14 @@ describe('an approval notification', () => {
     message: 'Waits for the approval of 1 person of release.',
     who,
   });
+  const needsApproval = found('needsApproval', {
+    tone: 'waiting',
+    needs: 'approvers',
+    title: 'v1.4.2 needs approval for prod.',
+    actions: [{ text: 'An approver can decide on the Approvals page.' }],
+  });
   const asked = (who: string[] | undefined, except: string[] = []) =>
-    build('approval-wanted', entry('approval.asked'), {
+    notify(needsApproval, {
       approval: {
         requirements: [requirement(who)],
         promotion: promotion({ phase: 'Pending', reason: 'Fixes login.' }),
@@ -324,38 +316,14 @@ describe('an approval notification', () => {
     });
   });
 
-  it('names the set and explains that the gate applies to one member', () => {
+  it('explains that the gate applies to one member of a set', () => {
     const actual = build('approval-wanted', entry('approval.asked'), {
       members: [member('app', 'f1'), member('chart')],
       approval: { requirements: [requirement()], except: [] },
     });
-    expect(actual?.payload).toMatchObject({
-      title: 'podinfo: app 1 (with chart 1) needs approval for prod.',
-      description: expect.stringContaining('also counts with other versions'),
-    });
-  });
-
-  it('for an override does not name related entities or their versions', () => {
-    const dependency = {
-      id: 'api',
-      kind: 'dependency' as const,
-      status: 'Unmet' as const,
-      message: 'billing runs 2.0.0 in prod.',
-      details: { relation: 'dependsOn', stage: 'prod' },
-    };
-    const actual = build('approval-wanted', entry('approval.asked'), {
-      approval: {
-        requirements: [],
-        promotion: promotion({ phase: 'Pending' }),
-        except: [],
-        override: {
-          contacts: ['user:default/uma'],
-          requirements: [dependency],
-        },
-      },
-    });
-    expect(actual?.payload.description).toContain('in related entities');
-    expect(actual?.payload.description).not.toContain('billing');
+    expect(actual?.payload.description).toMatch(
+      /applies to app 1 only.*also counts with other versions/,
+    );
   });
 
   it('is skipped if nothing is pending or all approvers are excluded', () => {

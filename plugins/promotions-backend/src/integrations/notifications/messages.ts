@@ -1,43 +1,27 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import {
-  Freight,
   PipelineName,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  ACTIONS,
-  localRequirementMessage,
-  memberName,
-  personName,
   setName,
   supersededBy,
   withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { dataOf } from '../../database/types/outboxMessages';
 import { isTransientFailure } from '../../lib/isTransientFailure';
-import {
-  MessageDraft,
-  promoter,
-  Subject,
-  toOwners,
-  users,
-  versionOf,
-} from './Subject';
+import { MessageDraft, Subject, toOwners, users, versionOf } from './Subject';
 import { withoutTags } from './escape';
 import { findingDraft } from './findingMessages';
 import { findingKindOf, NotificationKind } from './kinds';
-import { decisionLink, promotionLink } from './links';
+import { promotionLink } from './links';
 import {
-  approvalTitle,
   autoRollbackTitle,
   BROKEN_DOCUMENT,
-  confirmationTitle,
   documentErrorsText,
   fitTitle,
   MAX_NAME_LENGTH,
-  overrideTitle,
   promotionEndedTitle,
-  stepApprovalTitle,
   stepTitle,
   TitleTemplate,
 } from './texts';
@@ -48,10 +32,6 @@ const LONG_PROMOTION_MS = 60_000;
 const EVENT_DRAFTS: Partial<
   Record<NotificationKind, (subject: Subject) => MessageDraft | undefined>
 > = {
-  'approval-wanted': subject =>
-    subject.entry.kind === 'promotion.planChanged'
-      ? planChanged(subject)
-      : overrideRequested(subject) ?? approvalRequested(subject),
   'promotion-ended': promotionEnded,
   'rolled-back': autoRollbackRequested,
   'pipeline-message': stepMessage,
@@ -96,69 +76,6 @@ export function messageFor(
       };
 }
 
-function approvalRequested(subject: Subject): MessageDraft | undefined {
-  const { approval, entry, pipeline, members = [] } = subject;
-  if (!approval || approval.requirements.length === 0) {
-    return undefined;
-  }
-  return {
-    to: approval.requirements.flatMap(({ who = [] }) => {
-      // Users with a permission cannot be listed, so fall back to the owners.
-      const people = who.filter(ref => !ref.startsWith('permission:'));
-      return people.length > 0 ? people : [pipeline.entityRef];
-    }),
-    except: approval.except,
-    title: approval.step
-      ? titleFor(stepApprovalTitle(approval.promotion), subject)
-      : titleFor(approvalTitle(approval.promotion), subject, firstWithOthers),
-    body: [
-      approval.step?.message,
-      !approval.step &&
-        members.length > 1 &&
-        `Your decision applies to ${memberName(
-          members[0],
-        )} only. Its approval also counts with other versions of the rest, or without them.`,
-      approval.promotion && requested(approval.promotion),
-      ...approval.requirements.map(({ message }) => message),
-      ACTIONS.approve,
-    ],
-    link: decisionLink(pipeline.id, entry.stage, entry.freight),
-    severity: 'normal',
-    scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
-  };
-}
-
-/** Also goes to the approvers, if the promotion needs them as well. */
-function overrideRequested(subject: Subject): MessageDraft | undefined {
-  const { approval, entry, pipeline } = subject;
-  if (!approval?.override || !approval.promotion) {
-    return undefined;
-  }
-  const { promotion, override } = approval;
-  const requirements = approval.requirements.filter(
-    it => !it.approval?.unattainable,
-  );
-  const toApprovers = approvalRequested({
-    ...subject,
-    approval: { ...approval, requirements },
-  });
-  return {
-    to: [...override.contacts, ...(toApprovers?.to ?? [])],
-    except: users([promotion.requestedBy]),
-    title: titleFor(overrideTitle(promotion, requirements.length > 0), subject),
-    body: [
-      requested(promotion),
-      ...[...override.requirements, ...requirements].map(
-        localRequirementMessage,
-      ),
-      ACTIONS.review,
-    ],
-    link: decisionLink(pipeline.id, entry.stage, promotion.freight[0]),
-    severity: 'high',
-    scope: [pipeline.id, `${entry.stage}`, `${entry.freight}`],
-  };
-}
-
 /** The findings of the rollback follow, such as a pull request to merge. */
 function autoRollbackRequested(subject: Subject): MessageDraft {
   const { entry, promotion } = subject;
@@ -168,21 +85,6 @@ function autoRollbackRequested(subject: Subject): MessageDraft {
     body: [entry.message, !promotion?.startedAt && promotion?.message],
     severity: 'high',
   };
-}
-
-/** Notifies the requester, or the owners if that is not a user. */
-function planChanged(subject: Subject): MessageDraft | undefined {
-  const { promotion, pipeline } = subject;
-  const [requester = pipeline.entityRef] = promoter(promotion);
-  return promotion?.phase === 'Pending'
-    ? {
-        ...toOwners(subject),
-        to: [requester],
-        title: titleFor(confirmationTitle(promotion), subject),
-        severity: 'normal',
-        scope: [promotion.id],
-      }
-    : undefined;
 }
 
 /** Builds a notification that a step of the pipeline requested. */
@@ -218,12 +120,6 @@ function documentBroken(subject: Subject): MessageDraft | undefined {
         scope: [pipeline.id],
       }
     : undefined;
-}
-
-function requested({ requestedBy, reason }: Promotion): string {
-  return `Requested by ${personName(requestedBy)}${
-    reason ? `: ${reason}` : ''
-  }.`.replace(/\.\.$/, '.');
 }
 
 /**
@@ -272,18 +168,10 @@ function hasWaited(
   );
 }
 
-function titleFor(
-  template: TitleTemplate,
-  subject: Subject,
-  nameOf = setName,
-): string {
+function titleFor(template: TitleTemplate, subject: Subject): string {
   const { members = [], entry } = subject;
-  const name = members.length < 2 ? versionOf(subject) : nameOf(members);
+  const name = members.length < 2 ? versionOf(subject) : setName(members);
   return template(name, entry.stage);
-}
-
-function firstWithOthers([first, ...others]: readonly Freight[]): string {
-  return `${memberName(first)} (with ${others.map(memberName).join(', ')})`;
 }
 
 function titleOf({ title, name }: PipelineName): string {

@@ -26,51 +26,18 @@ function about(
     `The ${promotionPhrase(promotion, version, stage)} ${predicate}.`;
 }
 
-function findingTitle(kind: 'rolledBack' | 'needsApproval'): TitleTemplate {
-  return (freight, stage) =>
-    sentence(fillIn(FINDINGS[kind].sentence, { stage, freight }));
-}
-
 export function promotionEndedTitle(promotion: Promotion): TitleTemplate {
   if (promotion.phase !== 'Succeeded') {
     const how = supersededBy(promotion) ? 'superseded' : 'aborted';
     return about(promotion, `was ${how}`);
   }
   if (isRollbackPromotion(promotion)) {
-    return findingTitle('rolledBack');
+    return (freight, stage) =>
+      sentence(fillIn(FINDINGS.rolledBack.sentence, { stage, freight }));
   }
   return promotion.freight.length > 1
     ? about(promotion, 'succeeded')
     : (version, stage) => `${version} was promoted to ${stage}.`;
-}
-
-export function approvalTitle(promotion: Promotion | undefined): TitleTemplate {
-  return isRollbackPromotion(promotion)
-    ? about(promotion, 'needs approval')
-    : findingTitle('needsApproval');
-}
-
-export function overrideTitle(
-  promotion: Promotion,
-  needsApproval: boolean,
-): TitleTemplate {
-  const needs = needsApproval ? 'an override and approval' : 'an override';
-  return about(promotion, `needs ${needs}`);
-}
-
-export function confirmationTitle(promotion: Promotion): TitleTemplate {
-  return about(promotion, 'needs confirmation');
-}
-
-export function stepApprovalTitle(
-  promotion: Promotion | undefined,
-): TitleTemplate {
-  return (version, stage) =>
-    `A step of the ${promotionPhrase(
-      promotion,
-      version,
-      stage,
-    )} needs approval.`;
 }
 
 /** Sent when a policy requests the rollback, which may still have to wait. */

@@ -66,10 +66,9 @@ export class Narrowing {
     if (decision === promotion.decision) {
       return promotion;
     }
-    // The message of a pending promotion is derived from its decision.
     const message = waitingFor(decision);
     const { outcome } = promotion;
-    return promotion.phase === 'Pending'
+    return promotion.phase === 'Pending' && quotesDecision(promotion.request)
       ? {
           ...promotion,
           decision,
@@ -93,11 +92,19 @@ export class Narrowing {
   }
 
   response(response: CreatePromotionResponse): CreatePromotionResponse {
-    const { promotion } = response;
+    const { promotion, effect } = response;
+    const decision = this.decision(response.decision);
+    // The message quotes requirements, which can name a hidden stage.
+    const isQuoted =
+      decision !== response.decision &&
+      decision.verdict !== 'Eligible' &&
+      quotesDecision(effect);
     return {
       ...response,
       ...(promotion && { promotion: this.promotion(promotion) }),
-      decision: this.decision(response.decision),
+      ...(effect &&
+        isQuoted && { effect: { ...effect, message: waitingFor(decision) } }),
+      decision,
     };
   }
 
@@ -126,4 +133,9 @@ export class Narrowing {
       ? mapDecisions(value, decision => this.decision(decision))
       : value;
   }
+}
+
+/** Whether the message of a request in this state is derived from its decision. */
+function quotesDecision({ state }: { state?: string } = {}): boolean {
+  return state !== 'declined' && state !== 'outdated';
 }

@@ -156,6 +156,7 @@ function stageSchema(z: ActionsZod) {
     lastPromotion: promotion.optional(),
     automatic: z.string().describe('Status of automatic promotion'),
     rollbackTo: text.describe('The default version of rollback'),
+    noRollback: text.describe('Why there is no rollbackTo, and what to do'),
     permissions: permissionsSchema(z),
   });
 }
@@ -186,6 +187,7 @@ function describeStage(view: BoardView, stage: BoardStage) {
     promotions: [...(promotion ? [promotion] : []), ...queue].map(withVersion),
     lastPromotion: lastPromotion && withVersion(lastPromotion),
     automatic: stage.autoPromotion.message,
+    noRollback: stage.noWayBack?.message,
     rollbackTo: rollback && view.version(freightOf(rollback)),
   };
 }

@@ -26,6 +26,12 @@ export const rollbackAction = defineAction({
           .describe(
             'The version to return to. Defaults to rollbackTo of get-status',
           ),
+        force: z
+          .boolean()
+          .optional()
+          .describe(
+            'Rolls back to a version that its source has deleted. Ask the user first',
+          ),
         ...submitFields(z),
       }),
     output: submittedSchema,
@@ -50,7 +56,7 @@ async function defaultTarget(
   const { stage } = await loadStage(api, input);
   if (!stage.rollback) {
     throw new ConflictError(
-      `${stage.name} has no earlier verified version to roll back to. Specify a version, or revert the commit of its first promotion if that replaced no version (an inherited tag, for example).`,
+      stage.noWayBack?.message ?? `${stage.name} has no version to roll back.`,
     );
   }
   const [freight, ...others] = freightOf(stage.rollback);

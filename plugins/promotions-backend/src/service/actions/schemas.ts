@@ -210,6 +210,9 @@ export function decisionSchema(z: ActionsZod) {
     overwrites: optionalText().describe(
       'A change made outside Promotions that the promotion overwrites. Show it to the user before promoting',
     ),
+    supersedes: optionalText().describe(
+      'An open rollback that the promotion supersedes. Show it to the user before promoting',
+    ),
     setupWarning: optionalText().describe(
       'Why a step may fail. Show it to the user before promoting',
     ),

@@ -19,7 +19,7 @@ export function submitFields(z: ActionsZod) {
     dryRun: z
       .boolean()
       .optional()
-      .describe('Returns the decision without creating a promotion'),
+      .describe('Returns the effect without creating a promotion'),
     request: z
       .boolean()
       .optional()
@@ -52,6 +52,14 @@ export function submittedSchema(z: ActionsZod) {
         createdAt: z.string(),
       })
       .optional(),
+    effect: z
+      .object({
+        kind: z.enum(['start', 'wait', 'none', 'refuse']),
+        state: z.string().optional().describe('What it waits for'),
+        message: z.string(),
+      })
+      .optional()
+      .describe('What the request does, or would do without dryRun'),
     decision: decisionSchema(z),
     overriders: z
       .array(z.string())
@@ -90,10 +98,11 @@ export async function submitPromotion(
         ? new ConflictError(message)
         : new PromotionRefusedError(message, error.decision);
     });
-  const { outcome, promotion, decision, overriders } = response.body;
+  const { outcome, promotion, effect, decision, overriders } = response.body;
   const view = await BoardView.load(api, id, [decision]);
   return {
     outcome,
+    effect,
     ...(promotion && {
       promotion: { ...promotion, version: view.version(promotion.freight) },
     }),

@@ -5,10 +5,11 @@ import {
   calendarSchema,
   freezePreviewSchema,
   freezeScopeRequestSchema,
+  policyPreviewSchema,
   policyScopeRequestSchema,
-  ruleReachSchema,
 } from '../schemas';
 import { operation } from './operation';
+import { freezeParams } from './parameters';
 
 export const calendarOperations = {
   getCalendar: operation({
@@ -26,7 +27,7 @@ export const calendarOperations = {
     method: 'post',
     path: '/fleet/freeze-preview',
     tag: 'administration',
-    summary: 'Preview the stages that a freeze would apply to',
+    summary: 'Preview the stages and effects of a freeze',
     permission: freezeManagePermission,
     body: freezeScopeRequestSchema,
     result: freezePreviewSchema,
@@ -34,15 +35,28 @@ export const calendarOperations = {
       200: 'The matching stages that you can read. No freeze is created.',
     },
   }),
+  previewFreezeEnd: operation({
+    id: 'previewFreezeEnd',
+    method: 'get',
+    path: '/freezes/{freezeId}/end-preview',
+    tag: 'administration',
+    summary: 'Preview what starts when a freeze is ended',
+    permission: freezeManagePermission,
+    params: freezeParams,
+    result: freezePreviewSchema,
+    success: {
+      200: 'The effects in the stages that you can read. The freeze does not end.',
+    },
+  }),
   previewPolicy: operation({
     id: 'previewPolicy',
     method: 'post',
     path: '/fleet/policy-preview',
     tag: 'administration',
-    summary: 'Preview the stages that a policy would apply to',
+    summary: 'Preview the stages and effects of a policy',
     permission: policyManagePermission,
     body: policyScopeRequestSchema,
-    result: ruleReachSchema,
+    result: policyPreviewSchema,
     success: {
       200: 'The matching stages that you can read. No policy is created.',
     },

@@ -1,12 +1,14 @@
 import { z } from 'zod';
 import { promotionPhaseSchema, promotionSchema } from '../../model';
 import {
+  gateOverridePermission,
   promotionAbortPermission,
   promotionCreatePermission,
 } from '../permissions';
 import {
   createPromotionResponseSchema,
   createPromotionSchema,
+  declineSchema,
   pageFields,
   pageOf,
   previewRequestSchema,
@@ -156,5 +158,45 @@ export const promotionOperations = {
       200: 'The promotion. A running promotion ends after its current step has stopped.',
     },
     refusals: { 409: 'The promotion has already ended.' },
+  }),
+  withdrawRequest: operation({
+    id: 'withdrawRequest',
+    method: 'post',
+    path: '/promotions/{promotionId}/withdraw',
+    tag,
+    summary: 'Abort a promotion, unless it has started',
+    permission: promotionAbortPermission,
+    params: promotionParams,
+    result: promotionSchema,
+    success: { 200: 'The aborted promotion.' },
+    refusals: { 409: 'The promotion has already started or ended.' },
+  }),
+  confirmRequest: operation({
+    id: 'confirmRequest',
+    method: 'post',
+    path: '/promotions/{promotionId}/confirm',
+    tag,
+    summary: 'Confirm a pending rollback although its stage has recovered',
+    description: 'The caller becomes its requester.',
+    permission: promotionCreatePermission,
+    params: promotionParams,
+    result: promotionSchema,
+    success: { 200: 'The promotion, which may have started.' },
+    refusals: { 409: 'The promotion is not outdated by a recovery.' },
+  }),
+  declineRequest: operation({
+    id: 'declineRequest',
+    method: 'post',
+    path: '/promotions/{promotionId}/decline',
+    tag,
+    summary: 'Decline the override that a pending promotion requests',
+    description:
+      'The promotion stays pending, and does not start until a user requests it again.',
+    permission: gateOverridePermission,
+    params: promotionParams,
+    body: declineSchema,
+    result: promotionSchema,
+    success: { 200: 'The promotion.' },
+    refusals: { 409: 'The promotion does not request an override.' },
   }),
 };

@@ -44,7 +44,27 @@ const scopeInput = {
     ),
 };
 
-export const policyScopeRequestSchema = z.strictObject(scopeInput);
+const draft = z
+  .strictObject({
+    replaces: line(apiLimits.reason)
+      .optional()
+      .describe('Id of the rule that is being edited.'),
+    fields: jsonOf<object>({
+      bytes: apiLimits.gates * apiLimits.metadataBytes,
+      depth: apiLimits.metadataDepth + 2,
+    }).describe(
+      'The other fields of the request that would save it. A name and a reason are optional.',
+    ),
+  })
+  .optional()
+  .describe(
+    'The rest of the rule. Without it, or if it is invalid, the preview lists no effects.',
+  );
+
+export const policyScopeRequestSchema = z.strictObject({
+  ...scopeInput,
+  draft,
+});
 
 const expectedUpdatedAt = instant
   .optional()
@@ -188,8 +208,7 @@ export const freezeSelectionInputSchema: Schema<FreezeSelection> =
     environments: selectionList(name, apiLimits.scope),
   });
 
-/** @public */
-export const freezeScopeRequestFields = {
+const freezeScopeInput = {
   ...scopeInput,
   selection: freezeSelectionInputSchema
     .optional()
@@ -197,6 +216,9 @@ export const freezeScopeRequestFields = {
       'Limits the freeze to the `entityRefs` and the entities of the `owners`, in the `environments`. A stage without an environment is matched by its own name.',
     ),
 };
+
+/** @public */
+export const freezeScopeRequestFields = { ...freezeScopeInput, draft };
 
 /**
  * The entities and stages that a freeze applies to.
@@ -215,7 +237,7 @@ export const freezeRequestFields = {
     .optional()
     .describe('Display name, such as `Year end`. Defaults to `name`.'),
   reason: requiredReason,
-  ...freezeScopeRequestFields,
+  ...freezeScopeInput,
   windows: z.array(anyWindow).min(1).max(apiLimits.windows),
   expectedUpdatedAt,
 };

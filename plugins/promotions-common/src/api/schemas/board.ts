@@ -280,6 +280,17 @@ export const boardStageFields = {
     .describe(
       'Decision for the rollback target: the last freight verified in the stage before the current one that has not failed or been rejected there since. After a promotion that stopped partway, it is the current freight. Absent if there is none.',
     ),
+  noWayBack: z
+    .object({
+      message: text.describe('The reason, and what to do.'),
+      freight: text
+        .optional()
+        .describe(
+          'Id of the earlier freight that is ruled out, if there is one.',
+        ),
+    })
+    .optional()
+    .describe('Present instead of `rollback`.'),
   failures: z
     .array(stageFailureSchema)
     .optional()

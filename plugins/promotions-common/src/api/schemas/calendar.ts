@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Fields, Schema, text, timestamp } from '../../model/fields';
+import { Fields, flag, Schema, text, timestamp } from '../../model/fields';
 import { fleetFilterFields } from './fleetFilter';
 import { apiLimits, line } from './text';
 
@@ -30,22 +30,89 @@ export type RuleReach = Fields<typeof ruleReachFields>;
 
 export const ruleReachSchema: Schema<RuleReach> = z.object(ruleReachFields);
 
+const effectFields = {
+  effects: z
+    .array(
+      z.object({
+        kind: z
+          .enum([
+            'promote',
+            'rollBack',
+            'supersede',
+            'blockMerge',
+            'allowMerge',
+          ])
+          .describe(
+            'A promotion or rollback starts, or a pull request is closed, becomes a draft or can be merged.',
+          ),
+        pipelineId: text,
+        entityRef: text,
+        stage: text,
+        versions: z.array(text),
+      }),
+    )
+    .optional()
+    .describe('What happens at once, in the stages that you can read.'),
+  unchecked: z
+    .number()
+    .optional()
+    .describe(
+      'Number of affected pipelines that `effects` omits, because there are too many.',
+    ),
+};
+
+/** @public */
+export const policyPreviewFields = {
+  ...ruleReachFields,
+  ...effectFields,
+  settings: z
+    .array(
+      z.object({
+        setting: z.enum(['autoPromotion', 'autoRollback']),
+        enabled: flag.describe('Its value afterwards.'),
+        outcome: z
+          .enum(['changed', 'unchanged', 'overruled', 'manual'])
+          .describe(
+            '`overruled`: another policy decides. `manual`: the document allows only manual promotion.',
+          ),
+        policy: text.optional().describe('The policy that overrules it.'),
+        stages: z.number(),
+      }),
+    )
+    .optional()
+    .describe('The number of stages with each outcome.'),
+};
+
+/**
+ * The stages that a policy would apply to, and what it would change.
+ *
+ * @public
+ */
+export type PolicyPreview = Fields<typeof policyPreviewFields>;
+
+export const policyPreviewSchema: Schema<PolicyPreview> =
+  z.object(policyPreviewFields);
+
 /** @public */
 export const freezePreviewFields = {
   ...ruleReachFields,
+  ...effectFields,
   missed: z
     .array(text)
     .describe('Selected entities in which no stage would be frozen.'),
   skipped: z
-    .array(z.object({ entityRef: text, stage: text }))
+    .array(
+      z.object({ entityRef: text, stage: text, environment: text.optional() }),
+    )
     .optional()
     .describe(
-      'Stages that are not frozen because they have no environment, although they are named like a selected environment or like a stage in one. At most 100.',
+      'Stages that are not frozen because they have no environment or another one, although they are named like a selected environment or like a stage in one. At most 100.',
     ),
 };
 
 /**
- * The pipelines and stages that a freeze would currently apply to.
+ * The pipelines and stages that a freeze applies to, and the effects of saving
+ * or ending it.
  *
  * @public
  */

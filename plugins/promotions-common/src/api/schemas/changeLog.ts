@@ -61,6 +61,18 @@ export const changeLogEntryFields = {
     .array(z.object({ gate: text, by: text, reason: text.optional() }))
     .optional()
     .describe('Includes clearings, whose gate is `upstream` or `soak`.'),
+  blockedMerges: z
+    .array(
+      z.object({
+        url: text,
+        by: text.optional().describe("The user's name on the forge."),
+        gates: z.array(text),
+      }),
+    )
+    .optional()
+    .describe(
+      'Pull requests that a user merged during a freeze or a closed window, without an override.',
+    ),
   outcome: z.enum([
     'Running',
     'Succeeded',

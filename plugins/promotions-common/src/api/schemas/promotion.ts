@@ -5,6 +5,7 @@ import {
   planChangeSchema,
   promotionFields,
   promotionSchema,
+  requestStatusFields,
   stageRunSchema,
   stageTaskSchema,
   stepRecordSchema,
@@ -44,9 +45,22 @@ export const createPromotionFields = {
     .describe(
       "If true, the promotion is a rollback from the stage's current or incoming freight. If false, it is not, and the request fails if the stage has a newer version. By default, a return to older freight that the stage ran before is a rollback.",
     ),
+  force: flag
+    .optional()
+    .describe(
+      'Required for a rollback, even without `rollback`, if the freight is withdrawn and the stage has no copy of it.',
+    ),
   dryRun: flag
     .optional()
-    .describe('Returns the decision without creating a promotion.'),
+    .describe(
+      'Returns the decision and the `effect` without storing anything.',
+    ),
+  expect: z
+    .enum(['start', 'wait'])
+    .optional()
+    .describe(
+      'The `effect` of the dry run. The request fails if it would now have the other one.',
+    ),
   request: flag
     .optional()
     .describe(
@@ -84,6 +98,20 @@ export const createPromotionResponseFields = {
     ),
   promotion: promotionSchema.optional(),
   decision: decisionSchema,
+  effect: z
+    .object({
+      kind: z
+        .enum(['start', 'wait', 'none', 'refuse'])
+        .describe(
+          '`none`: the promotion exists, and stays as it is. Only a dry run returns `refuse`.',
+        ),
+      state: requestStatusFields.state.optional(),
+      message: text,
+    })
+    .optional()
+    .describe(
+      'What the request does, or would do. A backend before 1.2 omits it.',
+    ),
   overriders: z
     .array(text)
     .optional()
@@ -110,6 +138,17 @@ export type CreatePromotionResponse = Fields<
 /** @public */
 export const createPromotionResponseSchema: Schema<CreatePromotionResponse> =
   z.object(createPromotionResponseFields);
+
+/** @public */
+export const declineFields = {
+  comment: prose(apiLimits.reason).optional(),
+};
+
+/** @public */
+export type DeclineRequest = Fields<typeof declineFields>;
+
+export const declineSchema: Schema<DeclineRequest> =
+  z.strictObject(declineFields);
 
 /** @public */
 export const promotionDetailsFields = {
@@ -155,7 +194,7 @@ export const promotionDetailsFields = {
     ),
   permissions: z.object({
     abort: flag,
-    confirm: flag.optional().describe('Absent without `planChange`.'),
+    confirm: flag.optional().describe('Absent unless it is outdated.'),
     approve: flag.optional().describe('Absent if no approval is requested.'),
   }),
 };

@@ -11,6 +11,7 @@ export const retryPromotionFields = {
   request: createPromotionFields.request,
   requestOverride: createPromotionFields.requestOverride,
   override: createPromotionFields.override,
+  force: createPromotionFields.force,
   plan: createPromotionFields.plan,
 };
 

@@ -83,13 +83,21 @@ export function canRerun(options: {
  * @public
  */
 export function rerunOf(run: StageRun, phase: TaskPhase, now: Date): StageRun {
-  const { finishedAt, abortedBy: _aborted, redeployment, ...rest } = run;
+  const {
+    finishedAt,
+    abortedBy: _aborted,
+    lastFailedAt: _failed,
+    redeployment,
+    ...rest
+  } = run;
+  const lastFailedAt = verificationFailedAt(run);
   const firstSucceededAt =
     run.firstSucceededAt ??
     (run.state === 'Succeeded' ? finishedAt : undefined);
   const next: StageRun = {
     ...rest,
     ...(firstSucceededAt && { firstSucceededAt }),
+    ...(lastFailedAt && { lastFailedAt }),
     // A redeployment ends with its first success.
     ...(redeployment && run.state !== 'Succeeded' && { redeployment }),
     state: 'Progressing',
@@ -104,6 +112,14 @@ export function rerunOf(run: StageRun, phase: TaskPhase, now: Date): StageRun {
         verifyingSince: now.toISOString(),
       }
     : next;
+}
+
+/** When the run's last completed verification failed. An aborted one does not count. */
+export function verificationFailedAt(run: StageRun): string | undefined {
+  if (run.verification === 'Failed' && run.abortedBy === undefined) {
+    return run.finishedAt ?? run.startedAt;
+  }
+  return hasPassed(run.verification) ? undefined : run.lastFailedAt;
 }
 
 /**

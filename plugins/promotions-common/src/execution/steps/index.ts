@@ -3,6 +3,7 @@ export * from './abortSteps';
 export * from './cause';
 export * from './condition';
 export * from './effects';
+export * from './landing';
 export * from './limits';
 export * from './measurements';
 export * from './name';

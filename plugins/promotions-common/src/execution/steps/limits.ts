@@ -1,5 +1,6 @@
 import { StepDefinition, StepRecord } from '../../model';
 import { backoffDelay } from '../../lib/backoff';
+import { STEPS_THAT_WAIT_FOR_MERGE } from './phase';
 
 /**
  * The retry and timeout limits of a step.
@@ -30,15 +31,20 @@ const BACKOFF = { initialMs: 1_000, maxMs: 60_000 };
  * @public
  */
 export function stepLimits(
-  definition: Pick<StepDefinition, 'retry'>,
+  definition: Pick<StepDefinition, 'retry'> & { uses?: string },
   defaults: Partial<StepLimits> = {},
 ): StepLimits {
   const { timeout } = definition.retry;
+  // A freeze must not use up the time for a review.
+  const excludesWindows =
+    timeout === undefined
+      ? defaults.timeout
+      : STEPS_THAT_WAIT_FOR_MERGE.includes(definition.uses ?? '');
   return {
     errorThreshold:
       definition.retry.errorThreshold ?? defaults.errorThreshold ?? 1,
     timeout: timeout ?? defaults.timeout,
-    ...(timeout === undefined && defaults.timeout && { excludesWindows: true }),
+    ...(excludesWindows && { excludesWindows: true }),
   };
 }
 

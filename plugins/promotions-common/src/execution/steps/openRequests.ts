@@ -18,7 +18,9 @@ export function skippableWaits(
   steps: readonly StepRecord[],
 ): StepRecord[] {
   const unfinished = steps.filter(step => !hasEnded(step));
+  // Only the waiting step can mark its draft as ready again.
   const canFinish =
+    !unfinished.some(it => waitsForMerge(it) && it.waitingFor === 'window') &&
     hasEnoughTargets(stage, steps) &&
     unfinished.every(({ target }) => canLeaveOpen(stage, steps, target));
   return canFinish ? unfinished : [];

@@ -1,4 +1,5 @@
 import {
+  Condition,
   PromotionPhase,
   StepDefinition,
   StepRecord,
@@ -21,6 +22,19 @@ export const STEPS_THAT_WAIT_FOR_MERGE: readonly string[] = [
   GIT_STEP.waitForMerge,
   GIT_STEP.merge,
 ];
+
+/** Whether a step has reported since that time that it waits for a merge. */
+export function isAwaitedByStep(
+  { type, status, source, observedAt }: Condition,
+  since: string,
+): boolean {
+  return (
+    type === 'PullRequestOpen' &&
+    status === 'True' &&
+    observedAt >= since &&
+    STEPS_THAT_WAIT_FOR_MERGE.some(uses => source === `promotion:${uses}`)
+  );
+}
 
 /** Unsuccessful results, worst first. */
 const FAILURE_STATES = ['Errored', 'Failed', 'Aborted'] as const;

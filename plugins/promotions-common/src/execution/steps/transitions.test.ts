@@ -49,6 +49,12 @@ describe('stepLimits', () => {
       ),
     ).toEqual({ errorThreshold: 2, timeout: 7 });
   });
+
+  it('excludes a freeze from any timeout of a step that waits for a merge', () => {
+    expect(
+      stepLimits({ uses: 'git-merge-pr', retry: { timeout: 7 } }),
+    ).toMatchObject({ excludesWindows: true });
+  });
 });
 
 describe('retryDelay', () => {

@@ -1,7 +1,8 @@
 import { failureCause } from '../../execution/steps/cause';
 import { supersededBy } from '../../execution/steps/superseding';
-import { FindingKind, Promotion } from '../../model';
+import { ENGINE_ACTOR, FindingKind, Promotion } from '../../model';
 import { driftedTargets, outsideChangeIn } from '../../rules/desired';
+import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
 import { releaseOf } from '../releases';
@@ -35,8 +36,11 @@ export const checkEndedPromotions: Check = facts => {
         Boolean(isRepeated && isUnresolved(facts, interrupted));
       const kind = kindOf(facts, promotion, isPartway);
       const isSettled = kind === 'aborted' || supersededBy(promotion);
-      // The problem that a rollback was to end is still there.
-      const needs = kind === 'rollbackFailed' ? 'owners' : 'requester';
+      // The problem that a rollback or an objection was to end is still there.
+      const isOpen =
+        kind === 'rollbackFailed' ||
+        promotion.abortRequestedBy === ENGINE_ACTOR;
+      const needs = isOpen ? 'owners' : 'requester';
       return kind
         ? draft(kind, {
             ...releaseOf(promotion).subject,
@@ -46,6 +50,31 @@ export const checkEndedPromotions: Check = facts => {
           })
         : [];
     });
+};
+
+/** Reports a version that landed although an objection would have stopped it. */
+export const checkNotStopped: Check = facts => {
+  const { notStopped = [], desired = [] } = facts;
+  const isInStage = (id: string) =>
+    desired.length > 0 && desired.every(({ error }) => !error)
+      ? desired.every(({ freight }) => freight.includes(id))
+      : currentIds(facts).includes(id);
+  return notStopped
+    .filter(({ promotion }) => promotion.freight.every(isInStage))
+    .filter(
+      ({ promotion }) =>
+        promotion === facts.lastSuccess ||
+        (facts.lastSuccess?.id ?? '') < promotion.id,
+    )
+    .slice(0, 1)
+    .map(({ promotion, objection }) =>
+      draft('notStopped', {
+        ...releaseOf(promotion).subject,
+        since: promotion.finishedAt,
+        cause: { message: stopReason(objection) },
+        needs: 'owners',
+      }),
+    );
 };
 
 function kindOf(

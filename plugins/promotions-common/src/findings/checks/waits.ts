@@ -1,8 +1,11 @@
 import { findExpectedWait } from '../../execution/lifecycle';
-import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
+import { stopReason } from '../../rules/objections';
 import { Check, draft } from '../Draft';
 import {
   awaitedPullRequests,
+  currentReleases,
+  leftOpen,
   openReleases,
   Release,
   releaseOf,
@@ -25,23 +28,63 @@ export const checkStalls: Check = facts =>
     },
   );
 
+/** No step can close a pull request once its promotion has ended. */
+export const checkUnwantedMerges: Check = facts =>
+  currentReleases(facts).flatMap(release => {
+    const objection = lateObjection(facts, release);
+    const [open] = leftOpen(facts, release);
+    return objection && open
+      ? draft('mergeUnwanted', {
+          ...release.subject,
+          since: objection.at,
+          cause: { url: open.url, message: stopReason(objection) },
+          needs: 'owners',
+        })
+      : [];
+  });
+
+function lateObjection({ lateObjections }: StageFacts, { subject }: Release) {
+  return lateObjections?.find(it => it.promotionId === subject.promotionId)
+    ?.objection;
+}
+
 export const checkPullRequests: Check = facts =>
   openReleases(facts).flatMap(release => {
     const open = awaitedPullRequests(facts, release);
-    if (open.length === 0 || facts.promotion?.abortRequestedBy) {
+    if (
+      open.length === 0 ||
+      facts.promotion?.abortRequestedBy ||
+      lateObjection(facts, release)
+    ) {
       return [];
     }
+    // After the block has ended, it is a draft until the step has run again.
+    const block =
+      facts.promotion?.progress?.mergeBlockers
+        ?.map(it => it.message)
+        .join(' ') ?? open.find(({ reason }) => reason === 'Blocked')?.message;
+    const blocked = block
+      ? draft('mergeBlocked', {
+          ...release.subject,
+          since: facts.promotion?.progress?.at,
+          cause: { url: open[0].url, message: block },
+        })
+      : [];
     const conflict = open.find(({ reason }) => reason === 'Conflict');
+    if (block && !conflict) {
+      return blocked;
+    }
     // A step merges such a pull request once the forge's checks have passed.
     const forPerson = open.find(({ reason }) => reason !== 'Merging');
     const { url, message, lastTransitionAt } = conflict ?? forPerson ?? open[0];
     const purpose = release.isRollback ? 'It is a rollback' : undefined;
-    return draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
+    const wait = draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
       ...release.subject,
       since: conflict?.observedAt ?? lastTransitionAt,
       cause: { url, message: conflict || !forPerson ? message : purpose },
       needs: forPerson ? 'owners' : 'nobody',
     });
+    return [wait, blocked].flat();
   });
 
 /** Reports sync windows, paused canaries and steps that wait for a known time. */
@@ -51,7 +94,9 @@ export const checkExpectedWaits: Check = facts =>
       awaitedPullRequests(facts, release).length > 0 ||
       release.subject.freight.some(id => facts.awaitingApproval.includes(id));
     const wait = waitsOf(facts, release).find(
-      ({ waitingFor }) => waitingFor !== 'person' || !hasOwnFinding,
+      ({ waitingFor, uses = '' }) =>
+        !STEPS_THAT_WAIT_FOR_MERGE.includes(uses) &&
+        (waitingFor !== 'person' || !hasOwnFinding),
     );
     return wait
       ? draft(wait.waitingFor === 'window' ? 'syncWindow' : 'waiting', {
@@ -62,7 +107,10 @@ export const checkExpectedWaits: Check = facts =>
       : [];
   });
 
-function waitsOf(facts: StageFacts, { run, subject }: Release) {
+function waitsOf(
+  facts: StageFacts,
+  { run, subject }: Release,
+): StageFacts['waitingSteps'] {
   const { promotion, waitingSteps = [], targets, conditions } = facts;
   if (!run) {
     return waitingSteps;
@@ -78,22 +126,3 @@ function waitsOf(facts: StageFacts, { run, subject }: Release) {
     });
   return wait ? [wait] : [];
 }
-
-/** Reports pending promotions, and versions that wait for an approval. */
-export const checkRequests: Check = ({ queue, awaitingApproval }) => {
-  const requests = queue.map(request => {
-    const { subject, since } = releaseOf(request);
-    const isAwaited = request.freight.some(id => awaitingApproval.includes(id));
-    const kind = isAwaited ? 'needsApproval' : 'queued';
-    return draft(isRollbackPromotion(request) ? 'rollbackRequested' : kind, {
-      ...subject,
-      since,
-      cause: { message: request.message },
-      needs: isAwaited ? 'approvers' : 'nobody',
-    });
-  });
-  const others = [...new Set(awaitingApproval)]
-    .filter(id => !queue.some(({ freight }) => freight.includes(id)))
-    .map(id => draft('needsApproval', { freight: [id], needs: 'approvers' }));
-  return [...requests, ...others];
-};

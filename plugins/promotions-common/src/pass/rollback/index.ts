@@ -1,4 +1,5 @@
 export * from './health';
 export * from './incidents';
 export * from './rollback';
-export * from './suggestRollback';
+export { suggestRollback, unfinishedPromotions } from './suggestRollback';
+export * from './wayBack';

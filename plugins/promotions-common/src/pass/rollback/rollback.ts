@@ -6,6 +6,7 @@ import { timelineMembers } from '../../versions/sets';
 import {
   AutoRollback,
   CurrentFreight,
+  ENGINE_ACTOR,
   isControlFlow,
   permissionToLift,
   policyActor,
@@ -21,12 +22,17 @@ import { toInstant, toMillis } from '../../lib/time/instant';
 import { noChanges, PassChanges } from '../changes';
 import { PassContext } from '../context';
 import { newPromotion } from '../promotions';
+import { stopPromotion } from '../stopPromotion';
 import { isObservedSince } from './health';
 import { lastRollback, touches } from './history';
 import { RollbackIncident, incidentsOf } from './incidents';
 import { withReleasedPlan } from './releasedPlan';
 import { newRollbackStatus, rollbackStatus } from './status';
-import { RollbackTarget, chooseRollbackTarget } from './rollbackTarget';
+import {
+  RollbackTarget,
+  chooseRollbackTarget,
+  yieldsToPolicy,
+} from './rollbackTarget';
 
 /** An incident in a stage that a policy rolls back. */
 interface Case {
@@ -121,6 +127,7 @@ function isRollingBack({ snapshot }: PassContext, entry: CurrentFreight) {
     .some(
       promotion =>
         !hasPromotionEnded(promotion) &&
+        !yieldsToPolicy(promotion) &&
         isRollbackPromotion(promotion) &&
         touches(snapshot, promotion, entry),
     );
@@ -196,6 +203,22 @@ function rollBack(
   const created = release ? withReleasedPlan(fresh, release) : fresh;
   const [bad, good] = namesOfChange(snapshot, from, created.promotion.freight);
   const message = `Rolling back ${stage.name} from ${bad} to ${good}. ${evidence.message}`;
+  const replaced = members.flatMap(({ id }) =>
+    snapshotIndex(snapshot).inFlight(stage.name, id),
+  );
+  const ending = {
+    abortRequestedBy: ENGINE_ACTOR,
+    message: 'Superseded by an automatic rollback.',
+  };
+  new Set(replaced).forEach(it =>
+    stopPromotion(
+      context,
+      changes,
+      it,
+      ending,
+      'was aborted before it started',
+    ),
+  );
   changes.promotionsCreated.push(created);
   changes.timeline.push({
     at: now.toISOString(),

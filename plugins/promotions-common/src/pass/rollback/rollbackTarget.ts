@@ -4,7 +4,11 @@ import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
 import { localRequirementMessage } from '../../rules/decision/redactedMessage';
 import { runningOn } from '../../execution/lifecycle/targetReports';
 import { whyProtected } from '../../rules/desired';
-import { withdrawalIn } from '../../rules/withdrawal';
+import {
+  describeObjection,
+  findEffect,
+  objectionsTo,
+} from '../../rules/objections';
 import { freightVersion, originName, versionsIn } from '../../versions';
 import { isVerifiedIn } from '../../execution/lifecycle';
 import {
@@ -12,8 +16,10 @@ import {
   Decision,
   EarlierRelease,
   FreightWithStatus,
+  isLiveRequest,
   isManualHold,
   PipelineSnapshot,
+  Promotion,
   Stage,
 } from '../../model';
 import { compareInstants } from '../../lib/time/instant';
@@ -37,6 +43,17 @@ interface Refusal {
   why: string;
 }
 
+/**
+ * Whether an automatic rollback replaces a request, because that would not
+ * start by itself. A policy does not replace its own, which would never end.
+ */
+export function yieldsToPolicy(promotion: Promotion): boolean {
+  const { phase, rollbackOf } = promotion;
+  return (
+    phase === 'Pending' && rollbackOf === undefined && !isLiveRequest(promotion)
+  );
+}
+
 /** Chooses where a policy rolls back to, or explains why it must not. */
 export function chooseRollbackTarget(
   { snapshot, now }: PassContext,
@@ -50,7 +67,7 @@ export function chooseRollbackTarget(
   }
   const members: FreightWithStatus[] = [];
   for (const entry of incident.entries) {
-    const freight = lastGood(snapshot, incident, entry);
+    const freight = lastGood(snapshot, stage, incident, entry);
     if (!freight) {
       const baseline = goodBaseline(snapshot, stage, entry.origin);
       return {
@@ -68,21 +85,15 @@ export function chooseRollbackTarget(
   const nameOf = (id: string) =>
     versionsIn(snapshot, [id, ...incident.from])[0];
   const index = snapshotIndex(snapshot);
-  // Skipping it would take the stage further back than the failure justifies.
-  const suspect = members.find(
-    member =>
-      (withdrawalIn(snapshot, stage, member) ||
-        index.rollbacks(member).length > 0) &&
-      !isRunning(snapshot, incident, member),
-  );
-  if (suspect) {
-    const what = suspect.withdrawn
-      ? `withdrawn. ${suspect.withdrawn.reason}`
-      : 'rolled back in another stage.';
-    return { why: `${nameOf(suspect.id)} was ${what}` };
+  for (const member of members) {
+    const all = objectionsTo(snapshot, stage, member);
+    const objection = findEffect(all, 'autoRollback', 'no');
+    if (objection && !isRunning(snapshot, incident, member)) {
+      return { why: describeObjection(member, objection) };
+    }
   }
   const waiting = members.find(
-    ({ id }) => index.inFlight(stage.name, id).length > 0,
+    ({ id }) => !index.inFlight(stage.name, id).every(yieldsToPolicy),
   );
   if (waiting) {
     return { why: `A promotion of ${nameOf(waiting.id)} is already pending.` };
@@ -176,6 +187,7 @@ function changedAt(
 /** Never goes below a version that runs, unless that version has failed. */
 function lastGood(
   snapshot: PipelineSnapshot,
+  stage: Stage,
   { from, evidence }: RollbackIncident,
   entry: CurrentFreight,
 ): FreightWithStatus | undefined {
@@ -189,19 +201,21 @@ function lastGood(
     index
       .promotions(entry.stage)
       .some(item => item.phase === 'Succeeded' && item.freight.includes(id));
+  const isCandidate = (freight: FreightWithStatus) =>
+    !from.includes(freight.id) &&
+    !findEffect(objectionsTo(snapshot, stage, freight), 'autoRollback', 'skip');
   const stillRunning = snapshot.targets
-    .filter(({ stage }) => stage === entry.stage)
+    .filter(state => state.stage === entry.stage)
     .flatMap(state => index.freight(runningOn(state, entry.origin) ?? '') ?? [])
     .filter(
       freight =>
         evidence.cause === 'deployment' &&
-        !from.includes(freight.id) &&
+        isCandidate(freight) &&
         wasReleased(freight) &&
-        !hasFailedByItself(index.newestRun(entry.stage, freight.id)) &&
-        !index.rollbacks(freight).some(({ stage }) => stage === entry.stage),
+        !hasFailedByItself(index.newestRun(entry.stage, freight.id)),
     );
   const [newest] = index
     .loaded(entry.origin)
     .filter(freight => stillRunning.includes(freight));
-  return newest ?? verifiedBefore(snapshot, entry, f => !from.includes(f.id));
+  return newest ?? verifiedBefore(snapshot, entry, isCandidate);
 }

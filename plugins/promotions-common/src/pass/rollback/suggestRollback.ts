@@ -13,7 +13,6 @@ import {
   Stage,
 } from '../../model';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
-import { withdrawalIn } from '../../rules/withdrawal';
 import { own } from '../../lib/own';
 import { compareInstants } from '../../lib/time/instant';
 import { isRunOf } from '../../execution/lifecycle/isRunOf';
@@ -23,7 +22,7 @@ import {
   interruptedPromotions,
   touches,
 } from './history';
-import { goodBaseline, verifiedBefore } from './verifiedBefore';
+import { goodBaseline, isWayBack, verifiedBefore } from './verifiedBefore';
 
 /**
  * Returns the decision for the freight that a user would roll a stage back to:
@@ -79,7 +78,7 @@ export function suggestRollback(options: {
       snapshot,
       entry,
       freight =>
-        !withdrawalIn(snapshot, stage, freight) &&
+        isWayBack(snapshot, stage, freight) &&
         precedes(snapshot, freight, entry) &&
         !avoid?.(freight),
     ) ?? baseline(entry);
@@ -101,7 +100,7 @@ export function suggestRollback(options: {
  * Whether freight is older than the current one, or was in the stage first, as
  * a release is before the hotfix of an older release line.
  */
-function precedes(
+export function precedes(
   snapshot: PipelineSnapshot,
   freight: FreightWithStatus,
   { stage, freight: id, since }: CurrentFreight,

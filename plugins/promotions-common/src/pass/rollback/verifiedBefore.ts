@@ -10,11 +10,11 @@ import {
 import { own } from '../../lib/own';
 import { compareInstants } from '../../lib/time/instant';
 import { baselineIn } from '../../rules/baseline';
+import { findEffect, objectionsTo } from '../../rules/objections';
 
 /**
  * Finds the most recently deployed of the other freight that the stage has
- * verified. Leaves out freight that is rejected, has failed there since, or was
- * rolled back there.
+ * verified. Leaves out freight that has failed there since.
  */
 export function verifiedBefore(
   snapshot: PipelineSnapshot,
@@ -32,7 +32,7 @@ export function verifiedBefore(
         freight.origin === entry.origin &&
         freight.id !== entry.freight &&
         lastVerifiedAt(freight) !== '' &&
-        isGoodFor(snapshot, stage, freight),
+        !hasFailedIn(snapshot, stage, freight),
     )
     .sort(
       (a, b) =>
@@ -58,25 +58,23 @@ export function goodBaseline(
     .find(
       freight =>
         baselineIn(stage, freight) &&
-        !freight.withdrawn &&
         freight.id !== index.current(stage.name, origin) &&
-        isGoodFor(snapshot, stage.name, freight),
+        isWayBack(snapshot, stage, freight) &&
+        !hasFailedIn(snapshot, stage.name, freight),
     );
 }
 
-function isGoodFor(
+export function isWayBack(...args: Parameters<typeof objectionsTo>): boolean {
+  return !findEffect(objectionsTo(...args), 'wayBack', 'no');
+}
+
+function hasFailedIn(
   snapshot: PipelineSnapshot,
   stage: string,
   freight: FreightWithStatus,
 ): boolean {
-  const index = snapshotIndex(snapshot);
-  const declared = index.stage(stage);
-  const run = index.newestRun(stage, freight.id);
-  return (
-    !index.rollbacks(freight).some(each => each.stage === stage) &&
-    !(declared && index.rejections().find(declared, freight)) &&
-    !(run && hasRunFailed(run, freight.status))
-  );
+  const run = snapshotIndex(snapshot).newestRun(stage, freight.id);
+  return run !== undefined && hasRunFailed(run, freight.status);
 }
 
 /** Whether the snapshot may omit a release that the stage ran since `at`. */

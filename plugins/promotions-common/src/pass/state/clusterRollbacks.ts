@@ -19,12 +19,7 @@ import {
   namesNewerThan,
   runningInstead,
 } from '../../rules/desired';
-import {
-  hasReturned,
-  OUTSIDE_ROLLBACK,
-  TARGET_ACTOR,
-  withMark,
-} from '../../rules/rollbackMarks';
+import { hasReturned, withMark } from '../../rules/rollbackMarks';
 import { freightVersion } from '../../versions';
 import { appendTimeline } from './appended';
 
@@ -86,12 +81,12 @@ function withRollback<S extends PipelineSnapshot>(
   const version = freightVersion(freight);
   const place =
     stage.targets.length > 1 ? `${stage.name}/${target}` : stage.name;
-  const by = `${TARGET_ACTOR}${target}`;
   return appendTimeline(
     withMark(snapshot, [id], stage.name, {
+      kind: 'cluster',
       at,
-      by,
-      promotionId: OUTSIDE_ROLLBACK,
+      by: `target:${target}`,
+      promotionId: '',
       reason: `Target ${target} was changed to ${value}.`,
     }),
     {

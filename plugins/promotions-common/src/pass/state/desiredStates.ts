@@ -18,9 +18,10 @@ import {
   WritePlace,
 } from '../../model';
 import { own } from '../../lib/own';
+import { compareInstants } from '../../lib/time/instant';
 import { appendTimeline } from './appended';
 import { put } from './lists';
-import { withMark, OUTSIDE_ROLLBACK } from '../../rules/rollbackMarks';
+import { withMark } from '../../rules/rollbackMarks';
 import { requireFreight } from '../../versions';
 
 /** An outside commit, with the versions that it set. */
@@ -103,7 +104,7 @@ function withTakenOut<S extends PipelineSnapshot>(
   state: StoredDesiredState & { change: OutsideChange },
   at: string,
 ): S {
-  const { replaced, ineffective, author, commit } = state.change;
+  const { replaced, ineffective, author, commit, committedAt } = state.change;
   const ids = ineffective ? [ineffective.freight] : replaced;
   requireFreight(snapshot, { freight: ids });
   const takenOut = snapshot.freight
@@ -127,9 +128,11 @@ function withTakenOut<S extends PipelineSnapshot>(
     takenOut.map(({ id }) => id),
     stage.name,
     {
+      kind: 'git',
       at,
+      ...(compareInstants(committedAt, at) < 0 && { requestedAt: committedAt }),
       by: author,
-      promotionId: OUTSIDE_ROLLBACK,
+      promotionId: '',
       reason: `Commit ${commit.slice(0, 8)} changed ${effect}.`,
       ...(ineffective && { ineffective: true }),
     },

@@ -1,7 +1,7 @@
 import { createDecider, Decider } from '../decision';
 import { createEligibility } from '../decision/decide';
 import { SnapshotIndex, snapshotIndex } from '../decision/SnapshotIndex';
-import { freightVersion, isRequestOf } from '../../versions';
+import { isRequestOf } from '../../versions';
 import {
   Decision,
   Freight,
@@ -12,11 +12,15 @@ import {
   FreightRequest,
 } from '../../model';
 import { mayOvertake } from '../../execution/steps/superseding';
-import { formatList } from '../../lib/sentences';
 import { compareInstants, compareText } from '../../lib/time/instant';
 import { replacedByHotfix } from './alternatives';
-import { whyManualOnly } from './manualOnly';
-import { whyWithdrawn } from './whyNot';
+import { whyManualOnly } from './automation';
+import {
+  describeObjection,
+  findEffect,
+  Objection,
+  objectionsTo,
+} from '../objections';
 import { baselineIn, isOnlyBaseline } from '../baseline';
 
 /** Queries for selecting freight for a stage, on one snapshot at one time. */
@@ -97,22 +101,23 @@ export class Selection {
     return whyManualOnly(index.snapshot, stage, freight, promoted);
   }
 
-  /** Explains why only a user can promote the freight, if that is so. */
-  whySuspect(freight: FreightWithStatus): string | undefined {
-    if (freight.withdrawn) {
-      return whyWithdrawn(freight);
-    }
-    if (isOnlyBaseline(freight)) {
-      return `${freightVersion(freight)} predates the first promotion.`;
-    }
-    const stages = this.index
-      .rollbacks(freight)
-      .map(({ stage }) => (this.#hidden?.has(stage) ? 'another stage' : stage));
-    return stages.length > 0
-      ? `${freightVersion(freight)} was rolled back in ${formatList([
-          ...new Set(stages),
-        ])}.`
-      : undefined;
+  objections(freight: FreightWithStatus): Objection[] {
+    return objectionsTo(this.index.snapshot, this.stage, freight);
+  }
+
+  /** Explains why a policy or the suggestion passes over the freight, if that is so. */
+  whySuspect(
+    use: 'policy' | 'suggest',
+    freight: FreightWithStatus,
+  ): string | undefined {
+    const all = this.objections(freight);
+    const objection = findEffect(all, use, 'no');
+    const stages = all
+      .flatMap(({ rollback, stage = '' }) => (rollback ? stage : []))
+      .map(stage => (this.#hidden?.has(stage) ? 'another stage' : stage));
+    return (
+      objection && describeObjection(freight, objection, [...new Set(stages)])
+    );
   }
 
   /**

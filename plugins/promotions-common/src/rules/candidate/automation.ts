@@ -1,6 +1,15 @@
 import { own } from '../../lib/own';
 import { AUTOMATION_PAUSED } from '../../lib/pause';
-import { Hold, PipelineSnapshot, Stage } from '../../model';
+import {
+  Freight,
+  FreightWithStatus,
+  Hold,
+  PipelineSnapshot,
+  Stage,
+} from '../../model';
+import { snapshotIndex } from '../decision/SnapshotIndex';
+import { describeObjection, EFFECTS, objectionsTo } from '../objections';
+import { whyOverChangeLimit } from './changeLimit';
 
 /** Whether a policy promotes to the stage, even if automation is paused now. */
 export function hasAutoPromotion(
@@ -36,6 +45,30 @@ export function whyNotAutomatic(
   return snapshot.unchecked
     ? 'Automatic promotion is paused while this pipeline is compared with others. No action is required.'
     : undefined;
+}
+
+/**
+ * Explains why a policy leaves freight to a user, although the stage suggests
+ * it. Undefined if it does not.
+ *
+ * @param promoted - Freight that a user promotes, and whose objections they accept.
+ */
+export function whyManualOnly(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  freight: FreightWithStatus,
+  promoted?: Freight,
+): string | undefined {
+  const stored = promoted && snapshotIndex(snapshot).freight(promoted.id);
+  const accepted = stored ? objectionsTo(snapshot, stage, stored) : [];
+  const objection = objectionsTo(snapshot, stage, freight).find(
+    ({ kind }) =>
+      EFFECTS[kind].policy === 'manual' &&
+      !accepted.some(it => it.kind === kind),
+  );
+  return objection
+    ? describeObjection(freight, objection)
+    : whyOverChangeLimit(snapshot, stage, freight, promoted);
 }
 
 export function findHold(

@@ -7,6 +7,7 @@ import {
   requireNewerFreight,
 } from '../../versions';
 import { FreightRequest, FreightWithStatus } from '../../model';
+import { isSuspect } from '../objections';
 import { Selection } from './Selection';
 import { openRequirement, upToDate, whyNot } from './whyNot';
 import { changeLimit } from './changeLimit';
@@ -56,15 +57,18 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
   const { index, stage } = selection;
   const current = selection.current(origin);
   const [latest] = selection.newer(origin, request);
-  const newer = selection.newer(origin, request).filter(freight => {
-    const rollbacks = index.rollbacks(freight);
-    return (
-      !index.isSuspect(freight) ||
-      rollbacks.some(each => each.stage === stage.name)
+  const newer = selection
+    .newer(origin, request)
+    .filter(
+      freight =>
+        !isSuspect('policy', index.snapshot, stage, freight) ||
+        selection.objections(freight).some(it => it.kind === 'rolledBackHere'),
     );
-  });
   if (latest && newer.length === 0) {
-    return { freight: current, message: selection.whySuspect(latest) ?? '' };
+    return {
+      freight: current,
+      message: selection.whySuspect('policy', latest) ?? '',
+    };
   }
   const allowed = newer.filter(freight => !selection.whyManualOnly(freight));
   const qualifier = changeLimit(index.snapshot, stage)

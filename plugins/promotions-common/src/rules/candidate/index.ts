@@ -2,7 +2,6 @@ export * from './automation';
 export * from './changeLimit';
 export * from './decideForApprovers';
 export * from './failures';
-export * from './manualOnly';
 export * from './selectCandidates';
 export * from './suggestFreight';
 export * from './whyNot';

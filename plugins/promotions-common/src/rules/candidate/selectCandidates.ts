@@ -266,7 +266,7 @@ function currentOrFailed(
       message: `${version} failed in ${stage.name} and is not retried automatically.`,
     };
   }
-  const suspect = selection.whySuspect(freight);
+  const suspect = selection.whySuspect('policy', freight);
   return suspect === undefined
     ? undefined
     : {

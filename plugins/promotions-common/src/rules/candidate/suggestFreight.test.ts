@@ -157,16 +157,18 @@ describe('suggestFreight', () => {
     expect(suggested(undefined)).toEqual(enters);
   });
 
+  it('does not suggest rejected freight', () => {
+    const stage = aStage('prod');
+    const rejections = [
+      { reason: 'CVE-1', by: 'user:default/ada', at: minutesAgo(1) },
+    ];
+    const snapshot = aSnapshot([stage], {
+      freight: [someFreight('f1', { status: { rejections } })],
+    });
+    expect(suggestFreight({ snapshot, stage, now: NOW })).toBeUndefined();
+  });
+
   it.each<[string, Partial<FreightWithStatus['status']>, string]>([
-    [
-      'was rejected',
-      {
-        rejections: [
-          { reason: 'CVE-1', by: 'user:default/ada', at: minutesAgo(1) },
-        ],
-      },
-      'ada rejected it for the whole pipeline: CVE-1. Blocked until the rejection is withdrawn.',
-    ],
     [
       'is soaking',
       {

@@ -13,6 +13,7 @@ import {
   PipelineSnapshot,
   Stage,
 } from '../../model';
+import { findEffect, ObjectionRecords } from '../objections';
 import { stageFailures } from './failures';
 import { Selection } from './Selection';
 import { nextTogether } from './together';
@@ -98,9 +99,35 @@ export function suggestFreight(options: {
       decision: selection.decide(freight),
       current: true,
       message:
-        (all[0] && selection.whySuspect(all[0])) ?? upToDate(freight, stage),
+        (all[0] && selection.whySuspect('suggest', all[0])) ??
+        upToDate(freight, stage),
     }
   );
+}
+
+/**
+ * Returns the stages that show newer freight that the stage would suggest: the
+ * stage itself if that freight has reached it, and otherwise those that run it.
+ */
+export function stagesWithSuggestion(
+  records: ObjectionRecords,
+  stage: Stage,
+): string[] {
+  // No decision is made, so neither the time nor the other records matter.
+  const snapshot = records as PipelineSnapshot;
+  const selection = new Selection({ snapshot, stage, now: new Date(0) });
+  const reaches = selection.index.reaching(stage);
+  const stages = mainOrigins(stage.freight)
+    .flatMap(origin => selection.newer(origin))
+    .filter(it => isTrusted(selection, it))
+    .flatMap(it =>
+      reaches(it) ? stage.name : Object.keys(it.status.currentlyIn),
+    );
+  return [...new Set(stages)];
+}
+
+function isTrusted(selection: Selection, freight: FreightWithStatus): boolean {
+  return !findEffect(selection.objections(freight), 'suggest', 'no');
 }
 
 /**
@@ -108,15 +135,15 @@ export function suggestFreight(options: {
  * rest has failed or is already in git.
  */
 function suggestible(
-  { index, stage }: Selection,
+  selection: Selection,
   newer: readonly FreightWithStatus[],
 ): (freight: FreightWithStatus) => boolean {
+  const { index, stage } = selection;
   const failed = new Set(
     stageFailures(index.snapshot, stage).map(({ freight }) => freight),
   );
-  const isTrusted = (freight: FreightWithStatus) => !index.isSuspect(freight);
   const isGood = (freight: FreightWithStatus) =>
-    isTrusted(freight) && !failed.has(freight.id);
+    isTrusted(selection, freight) && !failed.has(freight.id);
   const inGit = desiredStatesOf(index.snapshot, stage.name).flatMap(
     state => state.freight,
   );
@@ -124,7 +151,7 @@ function suggestible(
     return isGood;
   }
   requireNewerFreight(index.snapshot, stage.name, stage.freight);
-  return isTrusted;
+  return freight => isTrusted(selection, freight);
 }
 
 /** Maximum number of older freight to evaluate in `requestable`. */

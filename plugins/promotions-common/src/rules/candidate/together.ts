@@ -8,6 +8,7 @@ import {
   requireNewerFreight,
 } from '../../versions';
 import type { FreightWithStatus, PipelineSnapshot, Stage } from '../../model';
+import { isSuspect } from '../objections';
 import { own } from '../../lib/own';
 
 /**
@@ -56,7 +57,7 @@ function newestOfEach(
       return upstream &&
         upstream !== current &&
         !undoesAlternative(upstream, current) &&
-        !index.isSuspect(upstream)
+        !isSuspect('suggest', index.snapshot, stage, upstream)
         ? upstream
         : [];
     }
@@ -64,7 +65,9 @@ function newestOfEach(
       .loaded(origin)
       .find(
         item =>
-          isRequestOf(request, item) && reaches(item) && !index.isSuspect(item),
+          isRequestOf(request, item) &&
+          reaches(item) &&
+          !isSuspect('suggest', index.snapshot, stage, item),
       );
     requireNewerFreight(index.snapshot, stage.name, [request], newest);
     return newest && (!current || compareFreight(newest, current) < 0)

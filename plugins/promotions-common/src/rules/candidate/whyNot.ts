@@ -1,4 +1,5 @@
 import { localRequirementMessage } from '../decision/redactedMessage';
+import { describeObjection } from '../objections';
 import { freightVersion } from '../../versions';
 import { Decision, Freight, Requirement, Stage } from '../../model';
 
@@ -19,14 +20,12 @@ export function whyNot(version: string, decision: Decision): string {
   return `${version} is not ready for ${decision.stage}. ${why}`;
 }
 
-export function whyWithdrawn(freight: Freight): string {
-  const reason = freight.withdrawn?.reason;
-  return `${freightVersion(freight)} was withdrawn. ${reason}`;
-}
-
 export function upToDate(current: Freight, stage: Stage): string {
   if (current.withdrawn) {
-    return `${whyWithdrawn(current)} It stays in ${
+    return `${describeObjection(current, {
+      kind: 'withdrawn',
+      ...current.withdrawn,
+    })} It stays in ${
       stage.name
     }, because a policy never downgrades. Promote an earlier version manually, or publish a newer one.`;
   }

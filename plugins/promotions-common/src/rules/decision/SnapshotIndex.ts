@@ -8,6 +8,7 @@ import {
   DependencyState,
   FreightWithStatus,
   HeldLock,
+  isDismissedRequest,
   Override,
   PipelineSnapshot,
   Promotion,
@@ -27,7 +28,6 @@ import {
   newestByOrigin,
 } from './lists';
 import { groups, StageGroups } from './StageGroups';
-import { isOnlyBaseline } from '../baseline';
 
 /** Lazily built lookup tables for a snapshot. */
 export class SnapshotIndex {
@@ -91,7 +91,9 @@ export class SnapshotIndex {
     );
     this.#waitingRollbacks = once(() =>
       groups(
-        snapshot.promotions.filter(({ phase }) => phase === 'Pending'),
+        snapshot.promotions.filter(
+          it => it.phase === 'Pending' && !isDismissedRequest(it),
+        ),
         rolledBackBy,
       ),
     );
@@ -192,18 +194,6 @@ export class SnapshotIndex {
       ...Object.entries(status.rolledBackFrom ?? {}),
     ]);
     return [...marks].map(([stage, mark]) => ({ ...mark, stage }));
-  }
-
-  /**
-   * Whether the freight is withdrawn or only a baseline, or any stage was rolled
-   * back from it or is about to be. Only a user can promote such freight.
-   */
-  isSuspect(freight: FreightWithStatus): boolean {
-    return (
-      freight.withdrawn !== undefined ||
-      isOnlyBaseline(freight) ||
-      this.rollbacks(freight).length > 0
-    );
   }
 
   /** The latest run of the freight in the stage. */

@@ -12,7 +12,8 @@ import { eligibleAt, nextChange, verdictOf } from './instants';
 import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
 import { overwrittenChange } from '../desired/outsideChanges';
 import { describeSetup, isSetupProblem } from '../gates/setup';
-import { warningsOf } from './warnings';
+import { objectionsTo, toWarnings } from '../objections';
+import { supersededRollback } from './returning';
 
 /**
  * Makes decisions for one snapshot at one time.
@@ -79,6 +80,8 @@ export function createDecider(
     const requirements = evaluator.requirementsAt(at, 'full');
     const verdict = verdictOf(requirements);
     const overwrites = overwrittenChange(snapshot, stage, freight);
+    const warnings = toWarnings(objectionsTo(snapshot, stage, freight));
+    const supersedes = supersededRollback(index, stage, freight);
     const setupWarning = describeSetup(snapshot, stage);
     const decision: Decision = {
       stage: stage.name,
@@ -86,7 +89,8 @@ export function createDecider(
       at: atInstant,
       verdict,
       requirements,
-      ...warningsOf(index, stage, freight),
+      ...(warnings.length > 0 && { warnings }),
+      ...(supersedes && { supersedes }),
       ...(overwrites !== undefined && { overwrites }),
       ...(setupWarning &&
         !requirements.some(isSetupProblem) && { setupWarning }),

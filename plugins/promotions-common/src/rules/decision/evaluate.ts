@@ -2,7 +2,13 @@ import { hotfixStatus, scopedGate } from './hotfix';
 import { assessAvailability } from '../availability/assess';
 import { availabilityRequirements } from '../availability/requirements';
 import { EVALUATION_CLASSES, GateContext } from '../gates/GateRule';
-import { FreightWithStatus, Override, Requirement, Stage } from '../../model';
+import {
+  FreightWithStatus,
+  Override,
+  Requirement,
+  RequirementKind,
+  Stage,
+} from '../../model';
 import { isStale } from '../releasePlan/binding';
 import { GateEvaluator, Purpose } from './GateEvaluator';
 import { withStaleOverrides } from './overrides';
@@ -93,18 +99,24 @@ export class FreightEvaluator {
   readonly #overrides: readonly Override[] | undefined;
   readonly #staleOverrides: readonly Override[] | undefined;
 
-  /** @param requestedBy - Entity ref of the requester. */
+  /**
+   * @param requestedBy - Entity ref of the requester.
+   * @param hasFixedPlan - Selects the overrides that an edit cannot make stale.
+   */
   constructor(
     evaluators: StageEvaluators,
     freight: FreightWithStatus,
     requestedBy: string | undefined,
+    hasFixedPlan?: (override: Override) => boolean,
   ) {
     this.#evaluators = evaluators;
     this.#freight = freight;
     this.#requestedBy = requestedBy;
     const { index, stage } = evaluators;
     const overrides = index.overrides(stage.name)?.get(freight.id);
-    const stale = overrides?.filter(item => isStale(index.snapshot, item));
+    const stale = overrides?.filter(
+      item => !hasFixedPlan?.(item) && isStale(index.snapshot, item),
+    );
     this.#overrides = overrides?.filter(item => !stale?.includes(item));
     this.#staleOverrides = stale;
   }
@@ -158,6 +170,14 @@ export class FreightEvaluator {
       );
     }
     return requirements;
+  }
+
+  /** Evaluates the gates of these kinds, whether or not earlier ones are met. */
+  requirementsOfKinds(kinds: RequirementKind[], now: number): Requirement[] {
+    const context = this.#context(now, Infinity);
+    return this.#evaluators.gates
+      .filter(({ gate }) => kinds.includes(gate.kind))
+      .map(it => it.evaluate(context, this.#overrides, 'full'));
   }
 
   /**

@@ -1,7 +1,7 @@
 import { templateExpressions } from '../../expression';
 import { memberNames } from '../../expression/uses';
 import { Decision, Gate, Requirement } from '../../model';
-import { warningText } from './warnings';
+import { withoutStage } from '../objections/messages';
 
 /** A stage that a requirement or warning of another stage refers to. */
 export interface NamedStage {
@@ -22,9 +22,6 @@ const REDACTED_MESSAGES: Record<Requirement['status'], string> = {
   NotEvaluated: 'Depends on a stage that you cannot view.',
 };
 
-const HIDDEN_ATTEMPT = 'Rollback attempted in a stage that you cannot view.';
-const HIDDEN_ROLLBACK = 'Rolled back in a stage that you cannot view.';
-
 /**
  * Redacts hidden stages from a decision. Requirements that depend on one
  * remain, but do not name it. Returns the same object if nothing is redacted.
@@ -43,15 +40,7 @@ function hideInMember(decision: Decision, isHidden: IsHidden): Decision {
   );
   const warnings = decision.warnings?.map(warning =>
     warning.stage !== undefined && isHidden({ stage: warning.stage })
-      ? {
-          kind: warning.kind,
-          ineffective: warning.ineffective,
-          artifacts: warning.artifacts,
-          message: warningText(
-            warning.artifacts,
-            warning.ineffective ? HIDDEN_ATTEMPT : HIDDEN_ROLLBACK,
-          ),
-        }
+      ? withoutStage(warning)
       : warning,
   );
   const isSame = <T>(visible: T[] = [], all: T[] = []) =>

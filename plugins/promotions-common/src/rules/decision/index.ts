@@ -12,3 +12,4 @@ export * from './stageGates';
 export * from './stepApprovals';
 export * from './stepConditions';
 export * from './together';
+export * from './mergeBlockers';

@@ -1,7 +1,8 @@
-import { compareFreight, isReturn } from '../../versions';
+import { compareFreight, freightVersion, isReturn } from '../../versions';
 import { GateResult } from '../gates/GateRule';
 import {
   FreightWithStatus,
+  isDismissedRequest,
   PipelineSnapshot,
   RequirementKind,
   Stage,
@@ -10,6 +11,9 @@ import { own } from '../../lib/own';
 import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
 import { RuledGate, waived } from './stageGates';
 import { baselineIn } from '../baseline';
+import { isSuspect } from '../objections';
+import { isRollbackPromotion, promotionPhrase } from '../rollbackMarks';
+import { yieldsTo } from '../../execution/steps/superseding';
 
 /** Gates that check whether a version has proved itself elsewhere. */
 const READINESS: RequirementKind[] = [
@@ -90,11 +94,33 @@ export function directionOf(
   const order = compareFreight(freight, current);
   if (
     (order > 0 && !returnsTo(index.snapshot, stage.name, freight)) ||
-    (order < 0 && index.isSuspect(freight))
+    (order < 0 && isSuspect('suggest', index.snapshot, stage, freight))
   ) {
     return 'forward';
   }
   return verified.environment === stage.environment ? 'back' : 'moved';
+}
+
+/** Describes the rollback that ends unfinished if the freight is promoted. */
+export function supersededRollback(
+  index: SnapshotIndex,
+  { name }: Stage,
+  freight: FreightWithStatus,
+): string | undefined {
+  for (const open of index.promotions(name).filter(isRollbackPromotion)) {
+    const mayYield =
+      open.phase === 'Pending'
+        ? !isDismissedRequest(open)
+        : yieldsTo(index.snapshot, open, freight);
+    const target = (mayYield ? open.freight : [])
+      .map(id => index.freight(id))
+      .find(it => it?.origin === freight.origin && it.id !== freight.id);
+    if (target && index.current(name, freight.origin) !== freight.id) {
+      const rollback = promotionPhrase(open, freightVersion(target), name);
+      return `The ${rollback} has not finished. Promoting another version supersedes it.`;
+    }
+  }
+  return undefined;
 }
 
 /** Returns the gate as it applies in that direction. */

@@ -97,7 +97,14 @@ describe('explainStage', () => {
     const { action } = explain({
       ...eligible,
       ...current,
-      queue: [{ id: 'back', freight: ['v1'], rollback: { from: ['v2'] } }],
+      queue: [
+        {
+          id: 'back',
+          freight: ['v1'],
+          rollback: { from: ['v2'] },
+          request: { state: 'needsOverride' },
+        },
+      ],
       failures: [{ freight: 'v2', what: 'rollback' }],
       rollback: { freight: 'v1', verdict: 'Waiting', requirements },
       contacts: { override: ['group:default/admins'] },

@@ -168,7 +168,9 @@ function hinders(finding: KnownFinding, stage: BoardStage, ids: string[]) {
 function explainVersion(subject: Subject): Outcome {
   const { board, stage, decision, ids, version } = subject;
   const hasEntered = ids.every(id => isIn(subject, id));
-  const open = hasEntered ? [] : openCauses(subject);
+  // After the start, a finding reports the requirements that still apply.
+  const hasStarted = ids.every(id => stage.promotion?.freight.includes(id));
+  const open = hasEntered || hasStarted ? [] : openCauses(subject);
   const attempts = ids.flatMap(id => attemptIn(board, stage, id) ?? []);
   // The board of an earlier backend has only the newest run.
   if (hasEntered && !ids.every(id => isVerified(subject, id))) {

@@ -35,7 +35,7 @@ export function EditFreezeDialog(
       onClose={props.onClose}
       onReload={props.onReload}
     >
-      {freeze => <FreezeFields field={freeze} isNew={false} />}
+      {freeze => <FreezeFields field={freeze} ruleId={id} />}
     </FormDialog>
   );
 }

@@ -1,8 +1,10 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { Freeze } from '@promotions/backstage-plugin-promotions-common';
-import { promotionsApiRef } from '../../api';
+import { promotionsApiRef, promotionsFleetApiRef } from '../../api';
+import { usePolling } from '../../data/usePolling';
 import { useTexts } from '../../texts/useTexts';
-import { ConfirmButton } from '../../ui';
+import { ConfirmButton, Loading, Problem } from '../../ui';
+import { RuleEffects } from '../RuleForm/RuleEffects';
 
 /** Button that ends a freeze after confirmation. */
 export function EndFreeze(props: { freeze: Freeze; onEnded(): void }) {
@@ -32,7 +34,25 @@ export function EndFreeze(props: { freeze: Freeze; onEnded(): void }) {
         failed={t('freezes.endFailed')}
         act={end}
         onDone={onEnded}
-      />
+      >
+        <EndEffects freezeId={id} />
+      </ConfirmButton>
     </div>
+  );
+}
+
+function EndEffects({ freezeId }: { freezeId: string }) {
+  const api = useApi(promotionsFleetApiRef);
+  const { data, error, refresh } = usePolling({
+    key: freezeId,
+    load: async () => (await api.previewFreezeEnd?.(freezeId)) ?? null,
+  });
+  if (error) {
+    return <Problem error={error} onRetry={refresh} />;
+  }
+  return data === undefined ? (
+    <Loading heights={[24]} />
+  ) : (
+    data && <RuleEffects preview={data} />
   );
 }

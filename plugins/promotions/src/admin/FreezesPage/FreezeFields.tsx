@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { TimeWindowDocument } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
-import { FreezeDraft } from './createFreeze';
+import { FreezeDraft, withStart } from './createFreeze';
 import { Field, fieldOf, itemsOf } from '../Form/field';
 import { Columns, Rows, TextInput } from '../Form';
 import { ScopeFields, WindowFields } from '../RuleForm';
@@ -9,12 +9,16 @@ import { ScopeFields, WindowFields } from '../RuleForm';
 /** The inputs of a freeze. Lists the windows if it has several. */
 export function FreezeFields(props: {
   field: Field<FreezeDraft>;
-  isNew: boolean;
+  ruleId?: string;
 }) {
   const t = useTexts();
-  const { field, isNew } = props;
+  const { field, ruleId } = props;
   const windows = fieldOf(field, 'windows');
   const [isList] = useState(windows.value.length !== 1);
+  // A start that does not depend on the browser's clock.
+  const fields = {
+    windows: ruleId ? windows.value : withStart(windows.value, new Date(0)),
+  };
   return (
     <Columns
       left={
@@ -45,7 +49,13 @@ export function FreezeFields(props: {
           )}
         </>
       }
-      right={<ScopeFields kind="freeze" field={field} isNew={isNew} />}
+      right={
+        <ScopeFields
+          kind="freeze"
+          field={field}
+          draft={{ replaces: ruleId, fields }}
+        />
+      }
     />
   );
 }

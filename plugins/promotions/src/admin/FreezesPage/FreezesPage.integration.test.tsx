@@ -47,6 +47,22 @@ const fleet = {
     missed: [],
     skipped: [{ entityRef: 'component:default/cart', stage: 'prod' }],
   }),
+  previewFreezeEnd: async () => ({
+    pipelines: 1,
+    stages: 1,
+    environments: [],
+    items: [],
+    missed: [],
+    effects: [
+      {
+        kind: 'rollBack',
+        pipelineId: 'p1',
+        entityRef: 'component:default/cart',
+        stage: 'prod',
+        versions: ['1.0.0'],
+      },
+    ],
+  }),
 } satisfies Partial<FleetApi>;
 
 const open = (api: FakePromotionsApi) =>
@@ -123,6 +139,7 @@ describe('FreezesPage', () => {
       await screen.findByRole('button', { name: 'End freeze year-end' }),
     );
     const dialog = within(await screen.findByRole('dialog'));
+    await dialog.findByText('cart: prod is rolled back to 1.0.0');
     await userEvent.click(dialog.getByRole('button', { name: 'Cancel' }));
     expect(api.freezes).toHaveLength(1);
     await userEvent.click(

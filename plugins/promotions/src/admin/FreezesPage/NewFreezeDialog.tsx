@@ -43,7 +43,7 @@ export function NewFreezeDialog(props: {
       }}
       onClose={props.onClose}
     >
-      {freeze => <FreezeFields field={freeze} isNew />}
+      {freeze => <FreezeFields field={freeze} />}
     </FormDialog>
   );
 }

@@ -23,9 +23,7 @@ export async function createFreeze(
       ...draft,
       name,
       ...(title !== name && { title }),
-      windows: windows.map(window =>
-        'schedule' in window ? window : { from: now.toISOString(), ...window },
-      ),
+      windows: withStart(windows, now),
     });
   try {
     return await create(toName(title) || 'freeze');
@@ -37,4 +35,11 @@ export async function createFreeze(
     const stem = toName(title, apiLimits.name - suffix.length - 1) || 'freeze';
     return create(`${stem}-${suffix}`);
   }
+}
+
+/** Sets the start of the one-time windows that have none. */
+export function withStart(windows: FreezeDraft['windows'], from: Date) {
+  return windows.map(window =>
+    'schedule' in window ? window : { from: from.toISOString(), ...window },
+  );
 }

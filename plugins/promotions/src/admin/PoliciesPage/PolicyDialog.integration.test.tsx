@@ -6,6 +6,7 @@ import { FakeMatrix } from '../../__testUtils__/fake/FakeMatrix';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
 import { renderOnEntity } from '../../__testUtils__/render';
+import { PolicyDraft } from '../RuleForm/ruleRequests';
 import { PoliciesPage } from './PoliciesPage';
 
 /** One gate of each kind, with all of its settings. */
@@ -87,11 +88,22 @@ async function open(button: string, ...policies: Policy[]) {
   renderOnEntity(<PoliciesPage />, api, {
     fleet: {
       getFleetChoices: () => matrix.getFleetChoices(),
-      previewPolicy: async ({ stages = [] }) => ({
+      previewPolicy: async ({ stages = [], draft }) => ({
         pipelines: 3,
         stages: 3 * stages.length,
         environments: stages,
         items: [],
+        settings: (draft?.fields as PolicyDraft).autoRollback
+          ? [
+              {
+                setting: 'autoRollback',
+                enabled: false,
+                outcome: 'overruled',
+                policy: 'all',
+                stages: 3,
+              },
+            ]
+          : [],
       }),
     },
   });
@@ -119,6 +131,9 @@ describe('PolicyDialog', () => {
       within(
         screen.getByRole('radiogroup', { name: 'Automatic rollback' }),
       ).getByLabelText('On'),
+    );
+    await screen.findByText(
+      'No effect in 3 stages: policy all decides. Automatic rollback stays off.',
     );
     await type(/^Grace period/, '5m');
     await click('Add requirement');

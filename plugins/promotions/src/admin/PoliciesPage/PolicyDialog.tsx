@@ -69,7 +69,20 @@ export function PolicyDialog(props: RuleDialogProps<Policy>) {
                 />
               </>
             }
-            right={<ScopeFields kind="policy" field={policy} isNew={!rule} />}
+            right={
+              <ScopeFields
+                kind="policy"
+                field={policy}
+                draft={{
+                  replaces: rule?.id,
+                  fields: {
+                    ...policy.value,
+                    name: policy.value.name || undefined,
+                    description: undefined,
+                  },
+                }}
+              />
+            }
           />
           <GateRows field={orEmpty(fieldOf(policy, 'gates'), [])} />
         </>

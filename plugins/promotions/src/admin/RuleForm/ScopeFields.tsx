@@ -29,15 +29,16 @@ const EVERYTHING: FreezeScopeRequest = {
 export function ScopeFields<T extends FreezeScopeRequest>(props: {
   kind: 'freeze' | 'policy';
   field: Field<T>;
-  isNew: boolean;
+  /** The rest of the rule, for the preview of its effects. */
+  draft: NonNullable<FreezeScopeRequest['draft']>;
 }) {
   const t = useTexts();
-  const { kind, field } = props;
+  const { kind, field, draft } = props;
   const { entities, selection, environments, stages, labels } = field.value;
   const scope = { entities, selection, environments, stages, labels };
   const isNarrowed = narrows(scope);
   const [choice, setChoice] = useState(() => {
-    const otherwise = props.isNew ? null : 'all';
+    const otherwise = draft.replaces ? 'all' : null;
     return isNarrowed ? 'selected' : otherwise;
   });
   const lastSelected = useRef<FreezeScopeRequest>(EVERYTHING);
@@ -84,7 +85,7 @@ export function ScopeFields<T extends FreezeScopeRequest>(props: {
           }}
         />
       )}
-      {isComplete && <ScopePreview kind={kind} scope={scope} />}
+      {isComplete && <ScopePreview kind={kind} scope={{ ...scope, draft }} />}
     </>
   );
 }

@@ -1,9 +1,10 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { Alert, Text } from '@backstage/ui';
 import {
+  FleetApi,
   FreezePreview,
   FreezeScopeRequest,
-  RuleReach,
+  PolicyPreview,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../../api';
 import { useDebouncedQuery } from './useDebouncedQuery';
@@ -13,11 +14,12 @@ import { shortRef } from '../../model/fleetFilter';
 import { fieldErrorsOf } from '../Form/fieldErrors';
 import { Hint, Loading, Problem } from '../../ui';
 import { ReachFold } from '../ScopeFacts';
+import { RuleEffects } from './RuleEffects';
 import styles from './RuleForm.module.css';
 
-type Preview = RuleReach & Partial<FreezePreview>;
+type Preview = PolicyPreview & Partial<FreezePreview>;
 
-/** Previews the stages that a rule would apply to. Never blocks the form. */
+/** Previews the stages and the effects of a rule. Never blocks the form. */
 export function ScopePreview(props: {
   kind: 'freeze' | 'policy';
   scope: FreezeScopeRequest;
@@ -25,7 +27,8 @@ export function ScopePreview(props: {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
   const { kind, scope } = props;
-  const preview = kind === 'freeze' ? api.previewFreeze : api.previewPolicy;
+  const preview: FleetApi['previewPolicy'] =
+    kind === 'freeze' ? api.previewFreeze : api.previewPolicy;
   if (!preview) {
     return null;
   }
@@ -62,7 +65,12 @@ function AffectedStages(props: {
     return <Loading heights={[24, 48]} />;
   }
   const skipped = short(
-    (data.skipped ?? []).map(it => `${shortRef(it.entityRef)} ${it.stage}`),
+    (data.skipped ?? []).map(
+      it =>
+        `${shortRef(it.entityRef)} ${it.stage}${
+          it.environment ? ` (${it.environment})` : ''
+        }`,
+    ),
   );
   if (data.stages === 0 && !skipped) {
     return <Alert status="warning" icon title={t('freezeScope.nothing')} />;
@@ -85,6 +93,7 @@ function AffectedStages(props: {
           description={t('freezeScope.skippedHelp')}
         />
       )}
+      <RuleEffects preview={data} />
       {data.stages > 0 && <ReachFold reach={data} inForm />}
     </>
   );

@@ -129,6 +129,7 @@ function Line(props: {
     (gates && t('bulk.gates', { gates: gates.join(', ') }));
   const warnings = [
     row.decision?.overwrites,
+    row.decision?.supersedes,
     ...(row.decision ? memberDecisions(row.decision) : [])
       .flatMap(own => own.warnings ?? [])
       .map(warning => warning.message),

@@ -97,6 +97,14 @@ export function AllowedBy({ entry }: Props) {
           {note && <Hint>{note}</Hint>}
         </div>
       ))}
+      {entry.blockedMerges?.map(({ url, by, gates }) => (
+        <StatusBadge key={url} plain tone="warning">
+          {t('changeLog.blockedMerge', {
+            by: by ?? t('changeLog.unknownActor'),
+            gates: gates.join(', '),
+          })}
+        </StatusBadge>
+      ))}
       {all.length === 0 && isWrite && <Hint>{t('changeLog.noApproval')}</Hint>}
     </div>
   );

@@ -47,6 +47,10 @@ const COLUMNS: Record<
   'release.problem': ({ release }) => release?.problem,
   'release.failedPhase': ({ release }) => release?.failedPhase,
   'release.message': ({ release }) => release?.message,
+  blockedMerges: entry =>
+    entry.blockedMerges?.map(
+      ({ url, by = 'unknown', gates }) => `${by} (${gates.join(', ')}): ${url}`,
+    ),
 };
 
 export function csvRows(entries: ChangeLogEntry[]): CsvRows {

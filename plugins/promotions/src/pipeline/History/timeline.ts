@@ -13,6 +13,7 @@ const TONES: Partial<Record<TimelineKind, Tone>> = {
   'promotion.errored': 'danger',
   'promotion.aborted': 'warning',
   'promotion.abortRequested': 'warning',
+  'promotion.declined': 'warning',
   'promotion.planChanged': 'warning',
   'stage.verified': 'success',
   'stage.failed': 'danger',

@@ -33,7 +33,8 @@ export function AttentionLine(props: {
       id,
     );
   const stage = 'stage' in attention ? attention.stage : '';
-  const sentenceOf = useFindingSentence({ name: stage }, nameOf);
+  const { queue = [] } = props.board.stages.find(it => it.name === stage) ?? {};
+  const sentenceOf = useFindingSentence({ name: stage, queue }, nameOf);
   const describe = (): [Tone, text: string, advice?: string] => {
     switch (attention.kind) {
       case 'problem': {

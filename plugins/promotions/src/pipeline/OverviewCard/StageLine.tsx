@@ -16,7 +16,7 @@ import { queuedVerdict } from '../board/waiting';
 import { Hint, StatusBadge, useVersion, VersionSwatch } from '../../ui';
 import { DoNotShip } from '../StageGraph/DoNotShip';
 import { NextVerdict } from '../StageGraph/NextVerdict';
-import { Verdict } from '../../promotion/Decision/Verdict';
+import { RequestBadge } from '../../promotion/Requests';
 import { useCardLabel } from '../StageGraph/Findings';
 import styles from './OverviewCard.module.css';
 
@@ -57,7 +57,12 @@ export function StageLine(props: {
         const upcoming = queued
           ? {
               ids: queued.freight,
-              verdict: <Verdict verdict={queuedVerdict(stage, queued)} />,
+              verdict: (
+                <RequestBadge
+                  promotion={queued}
+                  verdict={queuedVerdict(stage, queued)}
+                />
+              ),
             }
           : next &&
             !next.isSecondary && {

@@ -75,7 +75,9 @@ export function promotedTextOf(
     return 'tab.overrideRequested';
   }
   const texts = textsOf(response);
-  if (response?.outcome === 'existing' && !isOverridden) {
+  const isChanged =
+    isOverridden || (response?.effect?.kind ?? 'none') !== 'none';
+  if (response?.outcome === 'existing' && !isChanged) {
     return `${texts}.promotedExisting` as const;
   }
   if (!response) {

@@ -3,6 +3,7 @@ import {
   Decision,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isLiveRequest,
   isOpen,
   isRollbackPromotion,
   needsOverride,
@@ -46,7 +47,8 @@ export function CardActions(
     deadEnd ?? (actions.some(({ kind }) => kind === 'rollBack') && rollback);
   const blocked = !(isRequestListed && obstacle === rollback) && obstacle;
   // A pause says itself who can resume it.
-  const isPromotion = ({ button }: ButtonAction) => button !== 'resume';
+  const isPromotion = ({ button }: ButtonAction) =>
+    button !== 'resume' && button !== 'allowMerge';
   const isForbidden =
     actions.some(isPromotion) &&
     !permitted.some(isPromotion) &&
@@ -78,12 +80,14 @@ export function CardActions(
 }
 
 function isRollingBack({ promotion, queue }: BoardStage): boolean {
-  return [promotion, ...queue].some(isRollbackPromotion);
+  return [promotion, ...queue.filter(isLiveRequest)].some(isRollbackPromotion);
 }
 
 /** Names the requirement that blocks an action, and how to override it. */
 function Obstacle(props: Props & { decision: Decision }) {
-  const { decision } = props;
+  const t = useTexts();
+  const { stage, decision } = props;
+  const advice = overrideAdvice(stage, decision);
   const open = jointRequirements(decision).filter(isOpen);
   const requirement = open.find(({ kind }) => kind !== 'approval') ?? open[0];
   return requirement ? (
@@ -92,23 +96,8 @@ function Obstacle(props: Props & { decision: Decision }) {
         <RequirementTitle decision={decision} requirement={requirement} />{' '}
         <RequirementProgress decision={decision} requirement={requirement} />
       </StatusBadge>
-      <OverrideAdvice {...props} />
+      {advice && <span className={styles.block}>{t(`action.${advice}`)}</span>}
     </p>
-  ) : null;
-}
-
-/** Says who can override the requirements of a decision. */
-export function OverrideAdvice(props: Props & { decision: Decision }) {
-  const t = useTexts();
-  const { stage, decision } = props;
-  const advice = overrideAdvice(stage, decision);
-  return advice ? (
-    <span className={styles.block}>
-      {t(`action.${advice}`)}
-      {advice === 'overrideRequested' && (
-        <Contacts who={stage.contacts?.override} plain={props.isCompact} />
-      )}
-    </span>
   ) : null;
 }
 
@@ -117,11 +106,5 @@ function overrideAdvice(stage: BoardStage, decision: Decision) {
   if (override && canBreakGlass(decision)) {
     return 'mayOverride';
   }
-  if (!needsOverride(decision)) {
-    return undefined;
-  }
-  if (isRollingBack(stage)) {
-    return 'overrideRequested';
-  }
-  return promote ? 'needsOverride' : undefined;
+  return promote && needsOverride(decision) ? 'needsOverride' : undefined;
 }

@@ -4,8 +4,8 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isLiveRequest,
   isRollbackPromotion,
-  needsOverride,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
@@ -15,18 +15,19 @@ import { MembersNotToShip } from './DoNotShip';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import { RequirementChecklist } from './RequirementChecklist';
-import { OverrideAdvice } from './CardActions';
-import { Verdict } from '../../promotion/Decision/Verdict';
+import { Contacts } from './Contacts';
+import { RequestButtons } from './RequestButtons';
+import { RequestBadge } from '../../promotion/Requests';
 import { VersionHeading } from './VersionHeading';
 import { WhyNot } from './WhyNot';
 import styles from './StageCard.module.css';
 
-/** Shows the first requested promotion and the requirements it waits for. */
+/** Shows a request, and the requirements that it waits for. */
 export function QueuedPromotion(
   props: CardPartProps & {
     promotion: Promotion;
     /** The current decision for the promotion's freight, once it is loaded. */
-    decision: Decision | undefined;
+    decision?: Decision;
   },
 ) {
   const t = useTexts();
@@ -34,10 +35,12 @@ export function QueuedPromotion(
   const href = useRunHref()(promotion.id);
   const freight = promotion.freight.map(props.nameOf).join(', ');
   const isRollback = isRollbackPromotion(promotion);
-  const more = stage.queue.length - 1;
+  const isLive = isLiveRequest(promotion);
+  const more = isLive ? stage.queue.filter(isLiveRequest).length - 1 : 0;
   const current = { suggestion: decision, obsolete: stage.obsolete };
   // Otherwise it waits for its turn, or approvals can no longer start it.
   const blocking =
+    isLive &&
     decision?.verdict !== 'Eligible' &&
     waitingOf(current, promotion) &&
     decision;
@@ -48,7 +51,10 @@ export function QueuedPromotion(
         label={t(isRollback ? 'stageCard.rollbackTo' : 'stageCard.next')}
         ids={promotion.freight}
       >
-        <Verdict verdict={queuedVerdict(current, promotion)} />
+        <RequestBadge
+          promotion={promotion}
+          verdict={queuedVerdict(current, promotion)}
+        />
       </VersionHeading>
       {decision && <MembersNotToShip {...props} decision={decision} />}
       {blocking ? (
@@ -60,11 +66,14 @@ export function QueuedPromotion(
       ) : (
         promotion.message && <Message text={promotion.message} />
       )}
-      {isRollback && blocking && needsOverride(blocking) && (
-        <p className={styles.secondary}>
-          <OverrideAdvice {...props} decision={blocking} />
-        </p>
-      )}
+      {promotion.request?.state === 'needsOverride' &&
+        !stage.permissions.override && (
+          <p className={styles.secondary}>
+            {t('action.overrideRequested')}
+            <Contacts who={stage.contacts?.override} plain={isCompact} />
+          </p>
+        )}
+      <RequestButtons {...props} />
       <div className={styles.inline}>
         <span className={styles.secondary}>
           {t('stageCard.requestedBy')}{' '}

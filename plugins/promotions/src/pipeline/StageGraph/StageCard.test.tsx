@@ -7,6 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   diamondBoard,
+  frozenRequirements,
   guardedBoard,
   straightBoard,
 } from '../../__testUtils__/boards';
@@ -31,6 +32,7 @@ import {
   TOM,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { fill } from '../../__testUtils__/fill';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
@@ -369,6 +371,53 @@ describe('promotion', () => {
     expect(
       prod.getByRole('link', { name: /^View pull request/ }),
     ).toHaveAttribute('href', url);
+  });
+
+  describe('during a freeze', () => {
+    const blocked = (...may: Parameters<typeof permissions>) => {
+      const mergeBlockers = [{ gate: 'freeze/year-end', message: 'Frozen.' }];
+      const promotion = makePromotion('prod', 'calm-fox', {
+        startedAt: ago(60),
+        progress: { at: ago(1), milestone: '', mergeBlockers },
+      });
+      const request = makeCondition('prod', 'PullRequestOpen', {
+        source: 'promotion:git-wait-for-pr',
+        url: 'https://git.example.com/pull/7',
+      });
+      const stage = {
+        promotion,
+        conditions: [request],
+        permissions: permissions(...may),
+      };
+      return { promotion, api: apiWith(stage, frozenRequirements()) };
+    };
+
+    it('asks nobody to merge', async () => {
+      const prod = await card(blocked('promote').api);
+      expect(prod.getByText('Merge blocked')).toBeVisible();
+      expect(prod.getByText(/Frozen\./)).toBeVisible();
+      expect(prod.queryByTestId('situation-actions')).toBeNull();
+    });
+
+    it('overrides only what blocks the merge, for this promotion', async () => {
+      const { api, promotion } = blocked('promote', 'override');
+      const override = jest.spyOn(api, 'overrideGates');
+      const prod = await card(api);
+      await userEvent.click(
+        prod.getByRole('button', { name: /^Override for/ }),
+      );
+      const dialog = within(await screen.findByRole('dialog'));
+      await fill(
+        await dialog.findByRole('textbox', { name: /^Reason/ }),
+        'Fix',
+      );
+      expect(dialog.getAllByRole('checkbox')).toHaveLength(1);
+      await userEvent.click(dialog.getByRole('button', { name: 'Override' }));
+      expect(override.mock.calls[0][1]).toMatchObject({
+        gates: ['freeze/year-end'],
+        promotionId: promotion.id,
+      });
+    });
   });
 
   it('shows a failure below the healthy version, and retries it', async () => {

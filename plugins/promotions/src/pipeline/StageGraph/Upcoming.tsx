@@ -1,3 +1,4 @@
+import { isLiveRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useDecisions } from '../board/useDecisions';
 import { useTexts } from '../../texts/useTexts';
 import { isDecisionFor, memberIds } from '../../model/freightSets';
@@ -95,6 +96,11 @@ export function Upcoming(props: CardPartProps) {
           decision={queuedDecision}
         />
       )}
+      {stage.queue
+        .filter(it => it !== queued && !isLiveRequest(it))
+        .map(it => (
+          <QueuedPromotion key={it.id} {...props} promotion={it} />
+        ))}
       {next && <NextVersion {...props} {...next} flags={flags} />}
       {stage.controlFlow && !next && (
         <Message text={stage.autoPromotion.message} />

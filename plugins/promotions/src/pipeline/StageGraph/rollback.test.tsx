@@ -150,6 +150,7 @@ describe('an unhealthy stage', () => {
       const request = makePromotion('prod', 'brave-otter', {
         phase: 'Pending',
         requestedBy,
+        request: { state: 'needsOverride', since: ago(1) },
         rollback: { from: ['id-of-quiet-heron'] },
       });
       const prod = await card(
@@ -166,6 +167,7 @@ describe('an unhealthy stage', () => {
   it('lets an administrator finish a requested rollback', async () => {
     const request = makePromotion('prod', 'brave-otter', {
       phase: 'Pending',
+      request: { state: 'needsOverride', since: ago(1) },
       rollback: { from: ['id-of-quiet-heron'] },
     });
     const api = unhealthy(
@@ -173,7 +175,9 @@ describe('an unhealthy stage', () => {
       [freeze],
     );
     const override = jest.spyOn(api, 'overrideGates');
-    await userEvent.click((await card(api)).getByRole('button', ROLL_BACK));
+    await userEvent.click(
+      (await card(api)).getByRole('button', { name: 'Override' }),
+    );
     await confirm('Override and roll back');
     expect(override.mock.lastCall?.[1]).toMatchObject({
       promotionId: request.id,

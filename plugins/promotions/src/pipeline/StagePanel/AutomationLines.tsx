@@ -5,7 +5,7 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
 import styles from './Now.module.css';
 
-/** Shows whether automatic promotion and rollback are enabled. */
+/** Shows whether automatic promotion and rollback are enabled, and why no rollback is possible. */
 export function AutomationLines(props: { stage: BoardStage }) {
   const t = useTexts();
   const { stage } = props;
@@ -28,6 +28,12 @@ export function AutomationLines(props: { stage: BoardStage }) {
           {message && <span className={styles.block}>{message}</span>}
         </span>
       </p>
+      {stage.noWayBack && stage.current.length > 0 && (
+        <p className={styles.iconLine}>
+          <RestoreIcon aria-hidden fontSize="inherit" />
+          <span>{stage.noWayBack.message}</span>
+        </p>
+      )}
       {autoRollback.enabled && (
         <p className={styles.iconLine}>
           <RestoreIcon aria-hidden fontSize="inherit" />

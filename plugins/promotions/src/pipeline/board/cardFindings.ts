@@ -1,19 +1,12 @@
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
-  FindingKind,
   findingsOf,
   isAtRest,
   isProblemTone,
   KnownFinding,
+  released,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { hasKind, promotionOf } from '../../model/findings';
-
-const PROMOTION_STATES: FindingKind[] = [
-  'promoting',
-  'queued',
-  'needsApproval',
-  'rollbackRequested',
-];
 
 /** Distributes the findings of a stage over the parts of its card. */
 export function cardFindings(stage: BoardStage) {
@@ -33,9 +26,8 @@ export function cardFindings(stage: BoardStage) {
     // The lower half has its own parts for promotions and requests.
     const hasOwnPart =
       finding === promotion ||
-      (hasKind(finding, ...PROMOTION_STATES) &&
-        finding.promotionId &&
-        !finding.runId);
+      (hasKind(finding, 'promoting') && !finding.runId) ||
+      (released(finding).cause === 'blocked' && finding.promotionId);
     if (!hasOwnPart && !isAtRest(finding)) {
       lines.push(finding);
     }

@@ -19,7 +19,7 @@ import { ActionError } from '../../ui';
 export interface Decided {
   item: InboxItem;
   gate: string;
-  choice: Approval['decision'] | 'override';
+  choice: Approval['decision'] | 'override' | 'decline';
   decision: Decision;
 }
 
@@ -27,6 +27,7 @@ const TITLES = {
   approve: 'inbox.approved',
   reject: 'inbox.rejected',
   override: 'tab.passedOver',
+  decline: 'inbox.declined',
 } as const;
 
 /** Confirms a decision, and offers to withdraw an approval or rejection. */
@@ -42,6 +43,13 @@ export function DecidedLine(props: {
   const { item, gate, choice, decision } = props.decided;
   const names = { freight: useInboxItem(item).subject, stage: item.stage };
   const missing = missingApprovals(decision);
+  // Another approver may have decided a moment earlier.
+  const { status, message } =
+    decision.requirements.find(({ id }) => id === gate) ?? {};
+  const stillMissing =
+    missing > 0 ? t('inbox.waitsFor', { count: missing }) : undefined;
+  const consequence =
+    status === 'Unmet' ? message : choice === 'approve' && stillMissing;
   const withdraw = async () => {
     const done = await run(() =>
       api.withdrawApproval(item.pipeline.id, {
@@ -62,11 +70,7 @@ export function DecidedLine(props: {
         status="info"
         icon
         title={t(withdrawn ? 'inbox.takenBack' : TITLES[choice], names)}
-        description={
-          !withdrawn && choice === 'approve' && missing > 0
-            ? t('inbox.waitsFor', { count: missing })
-            : undefined
-        }
+        description={withdrawn ? undefined : consequence}
         customActions={
           <>
             {choice === 'override' && href && (
@@ -74,7 +78,7 @@ export function DecidedLine(props: {
                 {t(`${texts}.followRun`)}
               </ButtonLink>
             )}
-            {choice !== 'override' && !withdrawn && (
+            {gate && !withdrawn && (
               <Button
                 size="small"
                 variant="secondary"

@@ -4,6 +4,7 @@ import { Link, Text } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
 import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isLiveRequest,
   isOpen,
   isRollbackPromotion,
   memberDecisions,
@@ -30,8 +31,8 @@ import {
   DecisionWarnings,
   RequirementList,
   RunningPlan,
-  Verdict,
 } from '../Decision';
+import { RequestBadge } from '../Requests';
 import { Decided } from './DecidedLine';
 import { InboxChanges } from './InboxChanges';
 import { OverrideForm } from './OverrideForm';
@@ -72,7 +73,7 @@ export function InboxCard(props: InboxCardProps) {
               })
             : t('inbox.heading', { freight: names.subject, stage })}
         </Text>
-        <Verdict verdict={decision.verdict} />
+        <RequestBadge promotion={promotion} verdict={decision.verdict} />
       </div>
       <p className={styles.facts}>
         {!hasEntityName && <span>{title}</span>}
@@ -97,6 +98,9 @@ export function InboxCard(props: InboxCardProps) {
       ) : (
         <Hint>{t('inbox.byPolicy')}</Hint>
       )}
+      {promotion && !isLiveRequest(promotion) && (
+        <Hint>{promotion.message}</Hint>
+      )}
       <DecisionWarnings
         decisions={memberDecisions(decision)}
         nameOf={member =>
@@ -115,9 +119,9 @@ export function InboxCard(props: InboxCardProps) {
           item={item}
           promotion={promotion}
           gates={item.overridable}
-          onSettled={isOverridden => {
-            if (isOverridden) {
-              props.onDecided({ item, gate: '', choice: 'override', decision });
+          onSettled={choice => {
+            if (choice) {
+              props.onDecided({ item, gate: '', choice, decision });
             }
             props.onChanged();
           }}

@@ -12,24 +12,28 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
+import { useLastingError } from '../../data/useLastingError';
 import { useTexts } from '../../texts/useTexts';
 import { scopeOfRequest } from '../../model/overrides';
 import { ActionError } from '../../ui';
 import { RequirementList } from '../Decision';
+import { DeclineButton } from '../Requests';
 import shared from '../../ui/shared.module.css';
 import styles from './ApprovalsPage.module.css';
 
-/** Grants the override that a pending promotion requests. */
+/** Grants or declines the override that a pending promotion requests. */
 export function OverrideForm(props: {
   item: InboxItem;
   promotion: Promotion;
   gates: string[];
-  onSettled(isOverridden: boolean): void;
+  /** `choice` is undefined after a failure. */
+  onSettled(choice: 'override' | 'decline' | undefined): void;
 }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const { busy, error, run } = useAction();
+  useLastingError(error);
   const { promotion, gates } = props;
   const { pipeline, stage, freight, decision } = props.item;
   const [reason, setReason] = useState(
@@ -76,10 +80,16 @@ export function OverrideForm(props: {
           destructive
           isPending={busy}
           isDisabled={!reason.trim()}
-          onPress={async () => props.onSettled(await run(override))}
+          onPress={async () =>
+            props.onSettled((await run(override)) ? 'override' : undefined)
+          }
         >
           {t(open.length > requirements.length ? 'dialog.passOnly' : startText)}
         </Button>
+        <DeclineButton
+          promotion={promotion}
+          onDone={() => props.onSettled('decline')}
+        />
       </div>
     </div>
   );

@@ -5,8 +5,8 @@ import { reasonTitle, strongestWarning } from './doNotShip';
 import { Sentence } from '../../ui';
 
 /**
- * One alert for an outside change, one for a setup problem, and one for each
- * version that was withdrawn or rolled back.
+ * One alert each for an outside change, a superseded rollback, a setup problem,
+ * and every version that has an objection.
  */
 export function DecisionWarnings(props: {
   decisions: MemberDecision[];
@@ -16,7 +16,7 @@ export function DecisionWarnings(props: {
   const first = props.decisions.at(0);
   return (
     <>
-      {(['overwrites', 'setupWarning'] as const).map(
+      {(['overwrites', 'supersedes', 'setupWarning'] as const).map(
         key =>
           first?.[key] && (
             <Alert

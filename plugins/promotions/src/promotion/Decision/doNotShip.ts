@@ -3,7 +3,7 @@ import {
   FreightWithStatus,
   MemberDecision,
 } from '@promotions/backstage-plugin-promotions-common';
-import { rollbackAttemptedIn, rolledBackIn } from '../../model/rollback';
+import { objectionsInStatus } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The text that names a version that should not ship, by reason. */
 const DO_NOT_SHIP = {
@@ -11,6 +11,7 @@ const DO_NOT_SHIP = {
   withdrawn: 'freight.withdrawnWarning',
   rolledBack: 'rolledBack.warning',
   reintroduces: 'doNotShip.reintroduces',
+  failedUpstream: 'doNotShip.failedUpstream',
   failed: 'doNotShip.failed',
 } as const;
 
@@ -55,27 +56,27 @@ export function reasonNotToShip(
   const unmet = requirements.find(
     ({ kind, status }) => kind === 'rejected' && status === 'Unmet',
   );
-  const rejection: { reason?: string } | undefined =
-    freight.status.rejections.find(({ stage = name }) => stage === name) ??
-    (unmet && { ...unmet.details });
-  if (rejection) {
-    return { kind: 'rejected', cause: rejection.reason };
+  // The findings of the stage already report what its own version did there.
+  const isOwn =
+    actual?.freight.includes(freight.id) ||
+    current.some(entry => entry.freight === freight.id);
+  const objections = objectionsInStatus({ name }, freight).filter(
+    ({ kind }) => !isOwn || kind !== 'rolledBackHere',
+  );
+  const first = objections.at(0);
+  if (unmet && first?.kind !== 'rejected') {
+    const { reason }: { reason?: string } = { ...unmet.details };
+    return { kind: 'rejected', cause: reason };
   }
-  if (freight.withdrawn) {
-    return { kind: 'withdrawn', cause: freight.withdrawn.reason };
+  if (first?.kind === 'rejected' || first?.kind === 'withdrawn') {
+    return { kind: first.kind, cause: first.reason };
   }
   if (warnings.length > 0) {
     return strongestWarning(warnings);
   }
-  // The situation of the stage already reports what its own version did there.
-  const isOwn =
-    actual?.freight.includes(freight.id) ||
-    current.some(entry => entry.freight === freight.id);
-  const isAttempt = rolledBackIn(freight).length === 0;
-  const marked = isAttempt
-    ? rollbackAttemptedIn(freight)
-    : rolledBackIn(freight);
-  const stages = marked.filter(it => !isOwn || it !== name);
+  const effective = objections.filter(it => !it.rollback?.ineffective);
+  const isAttempt = effective.length === 0;
+  const stages = (isAttempt ? objections : effective).map(it => it.stage!);
   if (stages.length > 0) {
     return { kind: 'rolledBack', stages, isAttempt };
   }

@@ -22,6 +22,7 @@ const ARIA_LABEL_KEYS = {
   again: 'againIn',
   verifyAgain: 'verifyAgainIn',
   rerunTasks: 'rerunTasksIn',
+  allowMerge: 'allowMergeIn',
   resume: 'resumeIn',
 } as const;
 

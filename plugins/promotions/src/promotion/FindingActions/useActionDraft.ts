@@ -36,7 +36,9 @@ export function useActionDraft(
       freight,
       with: others.length > 0 ? others : undefined,
       isRollback: kind === 'rollBack',
-      breakGlass: decision && override && (!promote || needsOverride(decision)),
+      breakGlass:
+        kind === 'overrideMergeBlock' ||
+        (decision && override && (!promote || needsOverride(decision))),
       reason: problem && sentenceOf(problem).slice(0, apiLimits.reason),
       ...snapshotOf(stage),
     };

@@ -3,7 +3,7 @@ import { useCurrentUser } from '../../data/useCurrentUser';
 import { canBreakGlass } from '../../model/overrides';
 import { requestedRollback } from '../../model/rollback';
 
-/** Whether the user can start or unblock a rollback, not just repeat a request. */
+/** Whether the user can start a rollback. A request with a state has its own buttons. */
 export function useMayRollBack(stage: BoardStage | undefined): boolean {
   const { permissions, rollback } = stage ?? {};
   const request = stage && requestedRollback(stage);
@@ -14,6 +14,9 @@ export function useMayRollBack(stage: BoardStage | undefined): boolean {
     !request || (isStuck && user && user.ref !== request.requestedBy);
   return Boolean(
     (permissions?.promote && mayRequest) ||
-      (permissions?.override && rollback && canBreakGlass(rollback)),
+      (permissions?.override &&
+        !request?.request &&
+        rollback &&
+        canBreakGlass(rollback)),
   );
 }

@@ -27,6 +27,7 @@ export function usePermittedActions(
   const may: Partial<Record<ButtonAction['button'], boolean>> = {
     rollback: mayRollBack,
     merge: true,
+    allowMerge: stage?.permissions.override,
     abort: stage?.permissions.abort,
     resume: stage && automationActions(stage).resume.length > 0,
   };

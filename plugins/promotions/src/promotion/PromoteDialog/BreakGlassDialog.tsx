@@ -2,6 +2,7 @@ import { FormEvent, useId, useState } from 'react';
 import { Alert, Button, TextAreaField } from '@backstage/ui';
 import {
   freightVersion,
+  Promotion,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -40,12 +41,15 @@ export function BreakGlassDialog(props: DraftDialogProps) {
   const version = useVersion();
   const formId = useId();
   const { pipelineId, stage, freight, onClose } = props;
-  // Freight passes through a control flow stage automatically.
-  const promote = stage.permissions.promote && !stage.controlFlow;
   const ids = [freight.id, ...(props.with ?? [])];
-  const request = promote
-    ? undefined
-    : stage.queue.find(it => ids.every(id => it.freight.includes(id)));
+  const isSame = (it: Promotion) => ids.every(id => it.freight.includes(id));
+  const running =
+    stage.promotion && isSame(stage.promotion) ? stage.promotion : undefined;
+  const blockers = running?.progress?.mergeBlockers;
+  // Freight passes through a control flow stage automatically.
+  const promote = stage.permissions.promote && !stage.controlFlow && !blockers;
+  const waiting = blockers ? running : stage.queue.find(isSame);
+  const request = promote ? undefined : waiting;
   const needsExpiry = !promote && !request;
   const [chosen, setChosen] = useState<ReadonlySet<string>>();
   const [reason, setReason] = useState(props.reason ?? '');
@@ -60,10 +64,11 @@ export function BreakGlassDialog(props: DraftDialogProps) {
     suggestion: stage.suggestion,
     seen: props.seen,
     rollback: props.isRollback || rollbackIntent(stage, ids, props.freightById),
+    isDeclined: waiting?.request?.declined !== undefined,
     onDone: props.onDone,
   });
   const { decision, busy } = breakGlass;
-  const overridable = decision && overrideOptions(decision);
+  const overridable = decision && overrideOptions(decision, blockers);
   const possible =
     overridable &&
     overridable.availability.length === 0 &&
@@ -96,7 +101,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
     ? 'dialog.passAndRollBack'
     : 'dialog.passAndPromote';
   const promoteText = willWait ? 'dialog.passAndRequest' : startText;
-  const starts = promote || (request && remaining.length === 0);
+  const starts = promote || (request && !blockers && remaining.length === 0);
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -108,7 +113,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
     const scope = expiresAt
       ? { expiresAt }
       : request && scopeOfRequest(request);
-    breakGlass.submit({ gates, reason: reason.trim(), scope });
+    breakGlass.submit({ gates, reason: reason.trim(), scope, willWait });
   };
 
   return (

@@ -15,31 +15,41 @@ import styles from './PromoteDialog.module.css';
 
 /** Shows what blocks a promotion, or a summary if nothing does. */
 export function DecisionPart(props: {
-  promote: Pick<Promote, 'offer' | 'overriders' | 'changed'>;
+  promote: Pick<Promote, 'offer' | 'effect' | 'overriders' | 'changed'>;
   decision: Decision;
   knownFreight: readonly Freight[];
 }) {
   const t = useTexts();
   const { decision } = props;
-  const { offer, overriders, changed } = props.promote;
+  const { offer, effect, overriders, changed } = props.promote;
+  const isBlocked =
+    offer === 'refused' &&
+    effect?.kind !== 'none' &&
+    decision.verdict === 'Blocked';
   return (
     <section aria-label={t('dialog.decision')} className={shared.tightStack}>
-      {(offer === 'refused' || changed) && (
+      {(isBlocked || changed) && (
         <Alert
           role="alert"
           status="warning"
           icon
           title={t(
-            offer === 'refused'
-              ? 'dialog.refusedTitle'
-              : 'dialog.requirementsChanged',
+            isBlocked ? 'dialog.refusedTitle' : 'dialog.requirementsChanged',
           )}
+        />
+      )}
+      {effect && !isBlocked && offer !== 'request' && (
+        <Alert
+          role="status"
+          status={effect.kind === 'refuse' ? 'warning' : 'info'}
+          icon
+          title={effect.message}
         />
       )}
       {offer === 'request' && (
         <WaitingRequirements decision={decision} overriders={overriders} />
       )}
-      {offer === 'refused' && (
+      {isBlocked && (
         <MemberRequirements
           knownFreight={props.knownFreight}
           decision={withOpenRequirements(decision)}

@@ -254,10 +254,9 @@ describe('PromoteDialog', () => {
       await userEvent.click(
         await dialog.findByRole('button', { name: button }),
       );
-      expect(create.mock.lastCall?.[1]).toMatchObject({
-        seen: expect.any(Array),
-        rollback,
-      });
+      const request = create.mock.lastCall?.[1];
+      expect(request?.seen).toEqual(expect.any(Array));
+      expect(request?.rollback).toBe(rollback);
     },
   );
 

@@ -188,10 +188,24 @@ describe('BreakGlassDialog', () => {
     expect(create.mock.lastCall?.[1]).toMatchObject({
       override: ['freeze/year-end'],
       request: true,
+      expect: 'wait',
     });
     expect(
       await screen.findByText(/^Promotion of 6.6.0 to prod requested\./),
     ).toBeInTheDocument();
+  });
+
+  it('requests the override again if the request was declined before it opened', async () => {
+    const declined = { by: 'user:default/root' };
+    const request = { state: 'declined', since: '', declined } as const;
+    const pending = makePromotion('prod', 'calm-fox');
+    const queue = [{ ...pending, phase: 'Pending' as const, request }];
+    const api = apiWith(undefined, { queue });
+    const create = jest.spyOn(api, 'createPromotion');
+    const dialog = await openDialog(api);
+    await giveReason(dialog);
+    await overrideAndPromote(dialog);
+    expect(create.mock.lastCall?.[1].requestOverride).toBe(true);
   });
 
   it("unblocks another user's pending promotion", async () => {

@@ -53,6 +53,22 @@ async function openDialog(freight: string, button: string) {
   return create;
 }
 
+describe('withdrawn version', () => {
+  it('is promoted with force after its warning', async () => {
+    const api = apiWith();
+    api.decisions[0].warnings = [{ kind: 'withdrawn', message: 'It is gone.' }];
+    const create = jest.spyOn(api, 'createPromotion');
+    renderOnEntity(<PromotionsTab />, api, { search: `?freight=${SUSPECT}` });
+    await userEvent.click(
+      await screen.findByLabelText('Promote 6.6.0 to prod'),
+    );
+    const dialog = within(await screen.findByRole('dialog'));
+    expect(await dialog.findByText('It is gone.')).toBeVisible();
+    await userEvent.click(dialog.getByRole('button', { name: /anyway/ }));
+    expect(create.mock.lastCall?.[1]).toMatchObject({ force: true });
+  });
+});
+
 describe('rolled-back version', () => {
   it('is marked in the strip and explained when selected', async () => {
     renderOnEntity(<PromotionsTab />, apiWith(), {

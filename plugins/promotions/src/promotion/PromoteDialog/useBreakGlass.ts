@@ -10,7 +10,11 @@ import { promotionsApiRef } from '../../api';
 import { isConflict, isRefusal } from '../../data/errorKind';
 import { newIdempotencyKey } from '../../data/idempotencyKey';
 import { withRefusal } from '../../model/overrides';
-import { fetchJointDecision, isDecisionFor } from '../../model/freightSets';
+import {
+  fetchJointDecision,
+  forceFor,
+  isDecisionFor,
+} from '../../model/freightSets';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { usePolling } from '../../data/usePolling';
 
@@ -30,6 +34,8 @@ export interface BreakGlass {
 export interface OverrideInput {
   gates: string[];
   reason: string;
+  /** Whether the button promised a request, which then must not start at once. */
+  willWait?: boolean;
   /**
    * If set, creates an override for others to use. Otherwise promotes immediately.
    */
@@ -51,6 +57,8 @@ export function useBreakGlass(options: {
   /** IDs of the stage's current freight as displayed to the user. */
   seen: string[];
   rollback: boolean | undefined;
+  /** Whether the override of the pending request has been declined. */
+  isDeclined: boolean;
   /** `response` is undefined if nothing was promoted. */
   onDone(response: CreatePromotionResponse | undefined): void;
 }): BreakGlass {
@@ -95,8 +103,12 @@ export function useBreakGlass(options: {
     setFirstPlan(latestPlan);
   }
   const plan = (hadConflict ? latestPlan : firstPlan) || undefined;
+  // Likewise, only a user who knows of a decline requests the override again.
+  const [wasDeclined] = useState(options.isDeclined);
+  const isRenewal = hadConflict ? options.isDeclined : wasDeclined;
 
-  const submit: BreakGlass['submit'] = async ({ gates, reason, scope }) => {
+  const submit: BreakGlass['submit'] = async input => {
+    const { gates, reason, scope, willWait } = input;
     const target = { stage, freight, with: others, reason, plan };
     setBusy(true);
     setError(undefined);
@@ -115,8 +127,11 @@ export function useBreakGlass(options: {
               ...target,
               seen,
               rollback: options.rollback,
+              ...forceFor(data),
               override: gates,
               request: true,
+              ...(willWait && { expect: 'wait' }),
+              ...(isRenewal && { requestOverride: true }),
             },
             { idempotencyKey },
           ),

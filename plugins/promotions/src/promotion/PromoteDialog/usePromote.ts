@@ -1,11 +1,14 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { toError } from '@backstage/errors';
 import { useApi } from '@backstage/core-plugin-api';
 import {
+  CreatePromotionRequest,
   CreatePromotionResponse,
   Decision,
+  PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
+import { forceFor } from '../../model/freightSets';
 import { isRefusal } from '../../data/errorKind';
 import { newIdempotencyKey } from '../../data/idempotencyKey';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
@@ -13,11 +16,13 @@ import { useActionAnalytics } from '../../data/useActionAnalytics';
 export interface Promote {
   /** The latest decision from the backend. */
   decision?: Decision;
+  /** What submitting would do. A backend before 1.2 does not report it. */
+  effect?: CreatePromotionResponse['effect'];
   /** The steps that would run. Undefined until the dry run returns. */
   steps?: CreatePromotionResponse['steps'];
   /**
-   * `go`: starts immediately. `request`: is queued until eligible. `refused`:
-   * is blocked. Undefined while loading.
+   * `go`: is eligible. `request`: is queued until eligible. `refused`: is
+   * blocked, or would change nothing. Undefined while loading.
    */
   offer?: 'go' | 'request' | 'refused';
   /** Present if the request asks for an override: who is notified. */
@@ -29,11 +34,40 @@ export interface Promote {
   submit(reason: string): Promise<void>;
 }
 
+type Preview = Pick<Promote, 'decision' | 'effect' | 'steps' | 'overriders'>;
+
 const OFFERS = {
   Eligible: 'go',
   Waiting: 'request',
   Blocked: 'refused',
 } as const;
+
+function offerOf({ decision, effect, overriders }: Preview): Promote['offer'] {
+  if (effect?.kind === 'refuse' || effect?.kind === 'none') {
+    return 'refused';
+  }
+  return decision && (overriders ? 'request' : OFFERS[decision.verdict]);
+}
+
+/** Previews the request with the flags that submitting it would add. */
+async function dryRun(
+  api: PromotionsApi,
+  pipelineId: string,
+  target: CreatePromotionRequest,
+) {
+  const body = {
+    ...target,
+    dryRun: true,
+    request: true,
+    requestOverride: true,
+  };
+  const response = await api.createPromotion(pipelineId, body);
+  const force =
+    response.effect?.kind === 'refuse' && forceFor(response.decision);
+  return force
+    ? api.createPromotion(pipelineId, { ...body, ...force })
+    : response;
+}
 
 /**
  * Dry-runs a promotion, then starts or requests it. All attempts of a dialog
@@ -43,7 +77,7 @@ export function usePromote(options: {
   pipelineId: string;
   stage: string;
   freight: string;
-  /** IDs of the other freight in the set. A new array repeats the dry run. */
+  /** IDs of the other freight in the set. */
   with?: string[];
   /** IDs of the stage's current freight as displayed to the user. */
   seen: string[];
@@ -55,54 +89,42 @@ export function usePromote(options: {
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
-  const [decision, setDecision] = useState<Decision>();
-  const [steps, setSteps] = useState<CreatePromotionResponse['steps']>();
-  const [overriders, setOverriders] = useState<string[]>();
+  const [preview, setPreview] = useState<Preview>({});
+  const [refusals, setRefusals] = useState(0);
   const [changed, setChanged] = useState(false);
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
-  const offer = decision && (overriders ? 'request' : OFFERS[decision.verdict]);
+  const offer = offerOf(preview);
+  // The caller's arrays are new in each render.
+  const key = JSON.stringify({ stage, freight, with: others, seen, rollback });
+  const target = useMemo<CreatePromotionRequest>(() => JSON.parse(key), [key]);
 
+  useEffect(() => setChanged(false), [target]);
   useEffect(() => {
     let cancelled = false;
-    setDecision(undefined);
-    setOverriders(undefined);
+    setPreview(({ steps }) => ({ steps }));
     setError(undefined);
-    setChanged(false);
-    api
-      .createPromotion(pipelineId, {
-        stage,
-        freight,
-        with: others,
-        rollback: rollback || undefined,
-        dryRun: true,
-        request: true,
-      })
-      .then(
-        preview => {
-          if (!cancelled) {
-            setDecision(preview.decision);
-            setOverriders(preview.overriders);
-            setSteps(preview.steps);
-          }
-        },
-        e => {
-          if (cancelled) {
-            return;
-          }
-          if (isRefusal(e)) {
-            setDecision(e.decision);
-          } else {
-            setError(toError(e));
-          }
-        },
-      );
+    dryRun(api, pipelineId, target).then(
+      response => !cancelled && setPreview(response),
+      e => {
+        if (cancelled) {
+          return;
+        }
+        if (isRefusal(e)) {
+          setPreview({ decision: e.decision });
+        } else {
+          setError(toError(e));
+        }
+      },
+    );
     return () => {
       cancelled = true;
     };
-  }, [api, pipelineId, stage, freight, others, rollback]);
+  }, [api, pipelineId, target, refusals]);
 
   const submit = async (reason: string) => {
+    const { effect, overriders, steps } = preview;
+    const expect = effect && (effect.kind === 'start' ? 'start' : 'wait');
     setBusy(true);
     setError(undefined);
     setChanged(false);
@@ -111,15 +133,12 @@ export function usePromote(options: {
         await api.createPromotion(
           pipelineId,
           {
-            stage,
-            freight,
-            with: others,
-            seen,
-            rollback,
+            ...target,
+            ...forceFor(preview.decision),
             reason: reason.trim() || undefined,
-            // An immediate promotion that is no longer eligible must fail, not
-            // queue.
-            ...(offer === 'request' && { request: true }),
+            // The request must fail rather than differ from its preview.
+            expect,
+            ...((expect || offer === 'request') && { request: true }),
             ...(overriders && { requestOverride: true }),
           },
           { idempotencyKey },
@@ -129,8 +148,11 @@ export function usePromote(options: {
       track(rollback ? 'roll-back' : action, { pipelineId, stage });
     } catch (e) {
       if (isRefusal(e)) {
-        setDecision(e.decision);
-        setOverriders(undefined);
+        if (effect) {
+          setRefusals(refusals + 1);
+        } else {
+          setPreview({ decision: e.decision, steps });
+        }
         setChanged(true);
       } else {
         setError(toError(e));
@@ -139,5 +161,5 @@ export function usePromote(options: {
     }
   };
 
-  return { decision, steps, offer, overriders, changed, error, busy, submit };
+  return { ...preview, offer, changed, error, busy, submit };
 }

@@ -19,6 +19,11 @@ import {
 } from '../../model/release';
 import { ENTITY_TAB_PATH } from '../../routes';
 import { StatusBadge, useVersion } from '../../ui';
+import {
+  ConfirmRequestButton,
+  RequestBadge,
+  WithdrawButton,
+} from '../Requests';
 import { AbortButton } from './AbortButton';
 import styles from './PromotionPage.module.css';
 
@@ -52,6 +57,9 @@ export function PromotionHead(props: {
     promotion.permissions.abort &&
     (phase === 'Pending' || phase === 'Running') &&
     !promotion.abortRequestedBy;
+  const mayConfirm =
+    promotion.permissions.confirm &&
+    promotion.request?.outdatedBy === 'recovery';
   return (
     <header className={styles.head}>
       <Link
@@ -74,9 +82,13 @@ export function PromotionHead(props: {
           {title}
         </Text>
         <span role="status">
-          <StatusBadge tone={releaseTone(state)}>
-            {t(releaseLabel(state, isRollback))}
-          </StatusBadge>
+          {promotion.request ? (
+            <RequestBadge promotion={promotion} verdict="Waiting" />
+          ) : (
+            <StatusBadge tone={releaseTone(state)}>
+              {t(releaseLabel(state, isRollback))}
+            </StatusBadge>
+          )}
         </span>
         {isRollback && (
           <Text as="span" variant="body-medium" color="secondary">
@@ -89,13 +101,24 @@ export function PromotionHead(props: {
             })}
           </Text>
         )}
-        {mayAbort && (
+        {(mayAbort || mayConfirm) && (
           <div className={styles.headActions}>
-            <AbortButton
-              promotionId={promotion.id}
-              isRollback={isRollback}
-              onAborted={props.onChanged}
-            />
+            {mayConfirm && (
+              <ConfirmRequestButton
+                promotion={promotion}
+                onDone={props.onChanged}
+              />
+            )}
+            {mayAbort && phase === 'Pending' && (
+              <WithdrawButton promotion={promotion} onDone={props.onChanged} />
+            )}
+            {mayAbort && phase === 'Running' && (
+              <AbortButton
+                promotionId={promotion.id}
+                isRollback={isRollback}
+                onAborted={props.onChanged}
+              />
+            )}
           </div>
         )}
       </div>

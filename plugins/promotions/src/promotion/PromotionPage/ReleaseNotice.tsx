@@ -34,7 +34,10 @@ export function ReleaseNotice(
       ...now.freightById,
     ]),
   );
-  const sentenceOf = useFindingSentence({ name: stage }, nameOf);
+  const sentenceOf = useFindingSentence(
+    { name: stage, queue: now.stage?.queue ?? [] },
+    nameOf,
+  );
   const { finding, isOwn } = findingAbout(promotion, now.stage);
   const advice = finding && adviceBesideButtons(finding);
   const actions = <NextActions {...props} hasFinding={Boolean(finding)} />;

@@ -6,6 +6,7 @@ import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { usePolling } from '../../data/usePolling';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
+import { forceFor } from '../../model/freightSets';
 
 const POLL_INTERVAL_MS = 10_000;
 
@@ -36,7 +37,11 @@ export function useRetry(promotion: Promotion, isPolling = true) {
     await run(async () => {
       // A retry that is no longer eligible must fail, not queue.
       const request = preview?.decision?.verdict !== 'Eligible';
-      const body = { request, requestOverride: preview?.overriders && true };
+      const body = {
+        request,
+        requestOverride: preview?.overriders && true,
+        ...forceFor(preview?.decision),
+      };
       created = (await api.retryPromotion?.(id, body))?.promotion;
       track('retry', { pipelineId, stage });
     });

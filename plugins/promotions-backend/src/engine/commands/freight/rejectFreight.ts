@@ -4,13 +4,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
-  snapshotIndex,
   withRejection,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { findFreight, findStage } from '../../lookup';
-import { abortRejected } from '../promotions/abortRejected';
+import { rejectionNote } from '../../landings';
 
 /** Blocks freight from one stage and its environment, or from all stages. */
 export async function rejectFreight(
@@ -53,23 +52,9 @@ export async function rejectFreight(
         at,
       };
       const after = withRejection(snapshot, freight.id, rejection);
-      const index = snapshotIndex(after);
-      const { next, note } = await abortRejected(
-        access,
-        after,
-        rejection,
-        promotion => {
-          const target = {
-            name: promotion.stage,
-            environment: promotion.environment,
-          };
-          return promotion.freight
-            .flatMap(id => index.freight(id) ?? [])
-            .some(it => index.rejections().find(target, it)?.at === at);
-        },
-      );
+      const note = await rejectionNote(access, after, at);
       return {
-        next: appendTimeline(next, {
+        next: appendTimeline(after, {
           at,
           kind: 'freight.rejected',
           actor: actor.ref,

@@ -10,7 +10,6 @@ import {
   ApproveRequest,
   Decision,
   freightVersion,
-  Promotion,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -18,9 +17,7 @@ import {
   findApproval,
   findStepApproval,
   hasApprovalExpired,
-  memberDecisions,
   setNameIn,
-  snapshotIndex,
   StageGate,
   StepApproval,
   appendTimeline,
@@ -51,7 +48,7 @@ import {
   otherMembers,
 } from '../../lookup';
 import { digestsIn, planChangedError } from '../../approvals/reviewedPlans';
-import { abortRejected } from '../promotions/abortRejected';
+import { rejectionNote } from '../../landings';
 
 /**
  * Approves or rejects freight at an approval gate or a running approval step.
@@ -158,15 +155,8 @@ export async function approve(
         plan ? withPlan(snapshot, plan) : snapshot,
         withEnvironment(snapshot, approval),
       );
-      const { next, note } = await abortRejected(
-        access,
-        after,
-        approval,
-        promotion =>
-          decision === 'reject' &&
-          !stepApproval &&
-          reliesOn(after, promotion, approval),
-      );
+      const note =
+        decision === 'reject' ? await rejectionNote(access, after, at) : '';
       const decided = approvalDecision(
         after,
         stage,
@@ -180,7 +170,7 @@ export async function approve(
       const result = { ...decided, requirements };
       const subject = `${freightVersion(freight)} for ${stage.name}`;
       return {
-        next: appendTimeline(next, {
+        next: appendTimeline(after, {
           at,
           kind: decision === 'approve' ? 'gate.approved' : 'gate.rejected',
           actor: actor.ref,
@@ -199,28 +189,6 @@ export async function approve(
       };
     },
     { freight: [request.freight] },
-  );
-}
-
-/**
- * Whether the promotion was approved at the gate of the rejection. One that
- * overrode or skipped the gate was not.
- */
-function reliesOn(
-  snapshot: EngineSnapshot,
-  { stage, decision }: Promotion,
-  rejection: Approval,
-): boolean {
-  return (
-    memberDecisions(decision)
-      .filter(it => it.freight === rejection.freight)
-      .flatMap(it => it.requirements)
-      .some(
-        it => it.id === rejection.gate && it.status === 'Met' && it.approval,
-      ) &&
-    snapshotIndex(snapshot)
-      .approvals(stage, rejection.freight)
-      .some(it => it.stage === rejection.stage && it.at === rejection.at)
   );
 }
 

@@ -36,7 +36,11 @@ import {
   assertPlanUnchanged,
   AVAILABILITY,
 } from '../../approvals/reviewedPlans';
-import { openPromotion } from '../promotions/existingPromotion';
+import {
+  assertNotDeclined,
+  findPending,
+  openPromotion,
+} from '../promotions/existingPromotion';
 import { gateName } from './gateName';
 
 /**
@@ -46,7 +50,7 @@ import { gateName } from './gateName';
  * @throws InputError for an unknown stage, freight or gate, an availability
  * requirement, or an invalid reason or expiry
  * @throws ConflictError if the plan has changed since the caller reviewed it,
- * or the promotion is not pending
+ * or the promotion is neither pending nor blocked from merging
  */
 export async function overrideGates(
   access: PipelineAccess,
@@ -76,11 +80,18 @@ function assertPending(snapshot: EngineSnapshot, request: OverrideRequest) {
   const { stage, promotionId } = request;
   const freight = [request.freight, ...(request.with ?? [])];
   const open = openPromotion(snapshot, { stage, freight });
-  if (promotionId && (open?.id !== promotionId || open.phase !== 'Pending')) {
+  const isMergeBlocked =
+    open?.id === promotionId && open?.progress?.mergeBlockers;
+  if (!promotionId || isMergeBlocked) {
+    return;
+  }
+  const pending = findPending(snapshot, promotionId);
+  if (open?.id !== promotionId) {
     throw new ConflictError(
-      `Promotion ${promotionId} is not pending for this version in ${stage}. It may have started or ended.`,
+      `Promotion ${promotionId} is not pending for this version in ${stage}.`,
     );
   }
+  assertNotDeclined(pending);
 }
 
 interface OverrideOptions {

@@ -1,4 +1,4 @@
-import { ConflictError, NotFoundError } from '@backstage/errors';
+import { NotFoundError } from '@backstage/errors';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   abortedBy,
@@ -10,17 +10,19 @@ import {
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { endedEntry } from './endedEntry';
+import { notPendingError } from './existingPromotion';
 
 /**
  * Aborts a promotion. A pending one ends immediately, a running one as soon as
  * its step allows.
  *
- * @throws ConflictError if it has already ended
+ * @throws ConflictError if it has already ended, or has started despite `onlyPending`
  */
 export async function abortPromotion(
   access: PipelineAccess,
   promotionId: string,
   actor: Actor,
+  { onlyPending = false } = {},
 ): Promise<Promotion> {
   const found = await access.store.getPromotion(promotionId);
   if (!found) {
@@ -28,8 +30,12 @@ export async function abortPromotion(
   }
   return changePipeline(access, found.promotion.pipelineId, (snapshot, now) => {
     const promotion = snapshot.promotions.find(p => p.id === promotionId);
-    if (!promotion || hasPromotionEnded(promotion)) {
-      throw new ConflictError('The promotion has already ended.');
+    if (
+      !promotion ||
+      hasPromotionEnded(promotion) ||
+      (onlyPending && promotion.phase !== 'Pending')
+    ) {
+      throw notPendingError(promotion);
     }
     if (promotion.abortRequestedBy) {
       return { result: promotion };
@@ -39,7 +45,12 @@ export async function abortPromotion(
     const message = abortedBy(actor.ref);
     const abort: Partial<Promotion> = {
       abortRequestedBy: actor.ref,
-      ...(ends && { phase: 'Aborted', finishedAt: at, message }),
+      ...(ends && {
+        phase: 'Aborted',
+        finishedAt: at,
+        message,
+        request: undefined,
+      }),
     };
     const after = withPromotionUpdates(snapshot, [
       { id: promotionId, ...abort },

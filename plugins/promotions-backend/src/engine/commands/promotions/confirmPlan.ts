@@ -4,28 +4,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
-  hasStageMoved,
-  isObsolete,
-  PipelineSnapshot,
+  assessRequest,
   planDefinition,
   promotionName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { digestsIn, planOfMembers } from '../../approvals/reviewedPlans';
 import { Actor } from '../../callers';
 import { EngineSnapshot } from '../../changePipeline';
-
-/** Whether the promotion waits for a user to confirm its changed plan. */
-export function needsConfirmation(
-  snapshot: PipelineSnapshot,
-  promotion: Promotion,
-  now: Date,
-): boolean {
-  return (
-    promotion.phase === 'Pending' &&
-    !hasStageMoved(snapshot, promotion) &&
-    isObsolete(snapshot, promotion, now)
-  );
-}
 
 /**
  * Moves a waiting promotion to the current plan, if the actor has reviewed that
@@ -36,11 +21,16 @@ export function needsConfirmation(
  */
 export function confirmPlan(
   snapshot: EngineSnapshot,
-  promotion: Promotion,
+  promotionId: string,
   options: { stage: Stage; plan: string | undefined; actor: Actor; now: Date },
 ): EngineSnapshot {
   const { stage, plan, actor, now } = options;
-  if (plan === undefined || !needsConfirmation(snapshot, promotion, now)) {
+  const promotion = snapshot.promotions.find(({ id }) => id === promotionId);
+  if (
+    plan === undefined ||
+    promotion?.phase !== 'Pending' ||
+    assessRequest(snapshot, promotion, now).request.outdatedBy !== 'plan'
+  ) {
     return snapshot;
   }
   const current = digestsIn(planOfMembers(snapshot, stage, promotion.freight));

@@ -10,13 +10,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   decideTogether,
-  isRecovery,
   isRetryable,
   mayNotEnter,
   memberDecisions,
   memberName,
   needsOverride,
   newPromotion,
+  warningsToForce,
   promotionName,
   promotionSteps,
   appendTimeline,
@@ -39,11 +39,12 @@ import {
   namedIn,
 } from '../../lookup';
 import { withOutcomes } from '../../queries/outcomes';
-import { withPlanDigest } from '../../approvals/reviewedPlans';
 import { breakGlass } from './breakGlass';
 import { confirmPlan } from './confirmPlan';
+import { withEffect } from './effect';
 import {
   assertNonePending,
+  assertNotDeclined,
   openPromotion,
   promotionOfId,
   promotionOfKey,
@@ -51,7 +52,7 @@ import {
 import { assertStageUnchanged, fulfillingPromotionId } from '../preconditions';
 import { holdAfter } from '../holds/holds';
 import { asRetry, assertRetryable, rollbackOfRetry } from './retries';
-import { takeOver } from './takeOver';
+import { renewRequest } from './renewRequest';
 import { rollbackIntent } from './rollbackIntent';
 
 /**
@@ -96,6 +97,7 @@ export async function submitPromotion(
   const isRollback = request.rollback || failed?.rollback;
   const response = await changePipeline(access, pipelineId, decideOn, {
     freight: namedIn(request),
+    dryRun: request.dryRun,
     recheckSetup: isRollback ? undefined : { stage: request.stage },
   }).catch(error => {
     if (error instanceof PromotionRefusedError) {
@@ -125,7 +127,8 @@ export async function decidePromotion(
   now: Date,
 ): Promise<Change<CreatePromotionResponse>> {
   // Scope the key to the caller, so that callers cannot collide.
-  const idempotencyKey = callerKey && `${actor.ref} ${callerKey}`;
+  const idempotencyKey =
+    callerKey && !request.dryRun ? `${actor.ref} ${callerKey}` : undefined;
   const stage = findPermittedStage(before, request.stage, actor);
   const members = findMembers(before, stage, request);
   assertHasSteps(stage);
@@ -135,11 +138,10 @@ export async function decidePromotion(
     retryOf: failed?.id,
   };
   const doneBy = fulfillingPromotionId(before, members, request);
-  const repeated = request.dryRun
-    ? undefined
-    : (await promotionOfKey(access, before, target, idempotencyKey)) ??
-      (await promotionOfId(access, doneBy)) ??
-      (failed && (await access.store.findRetry(failed.id)));
+  const repeated =
+    (await promotionOfKey(access, before, target, idempotencyKey)) ??
+    (await promotionOfId(access, doneBy)) ??
+    (failed && (await access.store.findRetry(failed.id)));
   const existing = repeated ?? openPromotion(before, target);
   // A promotion that is still open would be its own `existing`.
   if (failed && !(existing && isRetryable(failed))) {
@@ -147,9 +149,13 @@ export async function decidePromotion(
   }
   const promotionId = existing?.id ?? ulid(now.getTime());
   // A repeated request does not create its overrides again.
-  const snapshot = repeated
+  const overridden = repeated
     ? before
     : breakGlass(access, before, { request, actor, now, promotionId });
+  const { next: snapshot, isConfirmation = false } =
+    existing && !repeated
+      ? renewRequest(overridden, existing, { actor, now, request })
+      : { next: overridden };
   const decision = decideTogether({
     snapshot,
     stage,
@@ -165,85 +171,64 @@ export async function decidePromotion(
     name: step.name,
     target: step.target,
   }));
-  const requestsOverride =
-    needsOverride(decision) &&
-    (existing?.phase ?? 'Pending') === 'Pending' &&
-    isRecovery(
-      snapshot,
-      existing ?? {
-        ...target,
-        // With `false`, it would throw before the verdict is reported.
-        rollback: rollbackIntent(snapshot, members, {
-          ...request,
-          rollback: request.rollback || undefined,
-        }),
-      },
-    );
-  const overriders = requestsOverride
-    ? access.configured.contacts?.override ?? []
-    : undefined;
-  if (request.dryRun) {
-    return {
-      result: {
-        outcome: 'dryRun',
-        decision: withPlanDigest(snapshot, decision),
-        overriders,
-        steps,
-      },
+  const decided = { decision, steps };
+  let assertResponse: ((response: CreatePromotionResponse) => void) | undefined;
+  const assertMayProceed = () => {
+    // Only the pass determines whether the promotion requests an override.
+    assertResponse = ({ overriders }) => {
+      // An override that leaves the promotion blocked is refused, not recorded.
+      if (!(overriders && request.requestOverride && !request.override)) {
+        assertAccepted(members, decision, request);
+      }
     };
-  }
-  if (existing) {
-    const addsOverrides = snapshot !== before && existing.phase === 'Pending';
-    if (addsOverrides) {
+    if (!needsOverride(decision)) {
       assertAccepted(members, decision, request);
     }
-    const decideFor = (requestedBy: string) =>
-      decideTogether({ snapshot, stage, members, requestedBy, now });
-    const isRequest = request.request && !repeated;
-    const own = isRequest
-      ? takeOver(before, existing, { actor, now, decideFor })
-      : before;
-    const next = addsOverrides ? snapshot : own;
+  };
+  const join = async (
+    promotion: Promotion,
+  ): Promise<Change<CreatePromotionResponse>> => {
+    const isChanged = snapshot !== before && promotion.phase === 'Pending';
+    // The caller may not know of the decline, unless it requests the override again.
+    if (isChanged && request.override && !request.requestOverride) {
+      assertNotDeclined(promotion);
+    }
+    if (isChanged && (overridden !== before || isConfirmation)) {
+      assertMayProceed();
+    }
+    const next = isChanged ? snapshot : before;
     const { plan } = request;
     return {
       next: repeated
         ? next
-        : confirmPlan(next, existing, { stage, plan, actor, now }),
-      result: {
-        outcome: 'existing',
-        promotion: existing,
-        decision,
-        overriders,
-        steps,
-      },
+        : confirmPlan(next, promotion.id, { stage, plan, actor, now }),
+      result: { outcome: 'existing', promotion, ...decided },
     };
-  }
-  assertActive(snapshot);
-  assertNonePending(snapshot, stage.name, members);
-  assertStageUnchanged(
-    snapshot,
-    findFreight(snapshot, request.freight),
-    members,
-    request,
-  );
-  // An override that leaves the promotion blocked is refused, not recorded.
-  if (!(requestsOverride && request.requestOverride && !request.override)) {
-    assertAccepted(members, decision, request);
-  }
-  return create(access, {
-    id: promotionId,
-    snapshot,
-    stage,
-    members,
-    decision,
-    overriders,
-    steps,
-    request,
-    actor,
-    idempotencyKey,
-    failed,
-    now,
+  };
+  const add = async () => {
+    assertActive(snapshot);
+    assertNonePending(snapshot, stage.name, members);
+    const named = findFreight(snapshot, request.freight);
+    assertStageUnchanged(snapshot, named, members, request);
+    assertMayProceed();
+    return create(access, {
+      id: promotionId,
+      snapshot,
+      stage,
+      members,
+      ...decided,
+      request,
+      actor,
+      idempotencyKey,
+      failed,
+      now,
+    });
+  };
+  const act = async () => ({
+    ...(await (existing ? join(existing) : add())),
+    assertResponse,
   });
+  return withEffect(act, { before, request, decided, now });
 }
 
 function count({ telemetry }: PipelineAccess, { verdict }: Decision): void {
@@ -258,7 +243,6 @@ async function create(
     stage: Stage;
     members: FreightWithStatus[];
     decision: Decision;
-    overriders?: string[];
     steps: CreatePromotionResponse['steps'];
     request: CreatePromotionRequest;
     actor: Actor;
@@ -269,6 +253,12 @@ async function create(
 ): Promise<Change<CreatePromotionResponse>> {
   const { snapshot, stage, members, decision, actor, failed, now } = options;
   const [freight, ...others] = members;
+  const rollback = failed
+    ? rollbackOfRetry(failed)
+    : rollbackIntent(snapshot, members, options.request);
+  if (options.request.rollback || rollback?.from.length) {
+    assertForced(decision, options.request);
+  }
   const fresh = newPromotion({
     id: options.id,
     pipelineId: snapshot.pipelineId,
@@ -280,9 +270,7 @@ async function create(
     trigger: actor.kind,
     requestedBy: actor.ref,
     reason: options.request.reason,
-    rollback: failed
-      ? rollbackOfRetry(failed)
-      : rollbackIntent(snapshot, members, options.request),
+    rollback,
     now,
   });
   const created = failed
@@ -323,10 +311,23 @@ async function create(
       outcome: 'created',
       promotion: created.promotion,
       decision,
-      overriders: options.overriders,
       steps: options.steps,
     },
   };
+}
+
+/** @throws PromotionRefusedError */
+function assertForced(
+  decision: Decision,
+  { force }: CreatePromotionRequest,
+): void {
+  const [warning] = force ? [] : warningsToForce(decision, 'rollBack');
+  if (warning) {
+    throw new PromotionRefusedError(
+      `The version was withdrawn. ${warning.message} To roll back to it anyway, set force to true.`,
+      decision,
+    );
+  }
 }
 
 /**

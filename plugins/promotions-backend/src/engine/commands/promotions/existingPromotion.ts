@@ -7,6 +7,7 @@ import {
   hasPromotionEnded,
   memberName,
   PipelineSnapshot,
+  promotionNoun,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess } from '../../changePipeline';
 
@@ -60,6 +61,34 @@ export function openPromotion(
   return promotions.find(
     promotion =>
       matchesTarget(promotion, target) && !hasPromotionEnded(promotion),
+  );
+}
+
+/** @throws ConflictError, which says what has become of the promotion */
+export function findPending(
+  snapshot: PipelineSnapshot,
+  promotionId: string,
+): Promotion {
+  const promotion = snapshot.promotions.find(({ id }) => id === promotionId);
+  if (promotion?.phase !== 'Pending') {
+    throw notPendingError(promotion);
+  }
+  return promotion;
+}
+
+/** @throws ConflictError */
+export function assertNotDeclined({ request, message }: Promotion): void {
+  if (request?.declined) {
+    throw new ConflictError(`${message} It must be requested again first.`);
+  }
+}
+
+export function notPendingError(promotion: Promotion | undefined) {
+  const { phase, message = '' } = promotion ?? {};
+  const what = phase === 'Running' ? 'started' : 'ended';
+  const why = phase === 'Aborted' ? message : '';
+  return new ConflictError(
+    `The ${promotionNoun(promotion)} has already ${what}. ${why}`.trim(),
   );
 }
 

@@ -7,9 +7,8 @@ import {
   RetryPreview,
   RetryPromotionRequest,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withMissingPlans } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Actor } from '../../callers';
-import { PipelineAccess, readSnapshot } from '../../changePipeline';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { decidePromotion, submitPromotion } from './createPromotion';
 import { promotionOfId } from './existingPromotion';
 
@@ -45,16 +44,14 @@ export async function previewRetry(
   actor: Actor,
 ): Promise<Omit<RetryPreview, 'permitted'>> {
   const failed = await findPromotion(access, promotionId);
-  const snapshot = await readSnapshot(access, failed.pipelineId, {
-    freight: failed.freight,
-  });
   const request = requestFor(failed, { request: true, requestOverride: true });
   try {
-    const { result } = await decidePromotion(
+    const result = await changePipeline(
       access,
-      withMissingPlans(snapshot),
-      { request, actor, failed },
-      access.now(),
+      failed.pipelineId,
+      (snapshot, now) =>
+        decidePromotion(access, snapshot, { request, actor, failed }, now),
+      { freight: failed.freight, dryRun: true },
     );
     const { outcome, promotion, decision, overriders } = result;
     return outcome === 'existing'

@@ -201,7 +201,7 @@ describeEachDatabase('notify and publish-event', databases => {
     );
     await until(async () => outbox.of('approval-wanted').length > 0);
     expect(outbox.of('approval-wanted')[0].payload.title).toContain(
-      'promotion of app 1.0.0 and chart 1.0.0 to dev needs approval.',
+      'app 1.0.0 and chart 1.0.0 needs approval for dev.',
     );
     const [item] = await testEngine.engine.inboxOf(
       testEngine.id,

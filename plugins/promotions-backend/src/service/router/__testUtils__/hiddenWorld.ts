@@ -111,6 +111,7 @@ function pipeline(): Pipeline {
       },
       { kind: 'noUpstreamFailure', name: 'clean' },
     ],
+    { healthy: ['Healthy'] },
   );
   return {
     name: 'podinfo',
@@ -442,6 +443,7 @@ export async function hiddenWorld(database: TestDatabase) {
     brokenId: broken.id,
     young,
     old,
+    verify,
     /** Promotions that Ben may see. */
     waiting,
     /** The run and task in a stage that Ben may see. */

@@ -36,6 +36,8 @@ export interface Situation {
   after?: (world: SituationWorld) => Promise<unknown>;
   /** Why automatic promotion is skipped although the freight is eligible. */
   skipped?: 'hold';
+  /** The board does not suggest a rejected version. */
+  rejected?: boolean;
 }
 
 const frozen: Freeze = {
@@ -125,11 +127,13 @@ export const situations: Situation[] = [
   {
     name: 'it is rejected for the stage',
     verdict: 'Blocked',
+    rejected: true,
     before: world => world.reject('prod'),
   },
   {
     name: 'it is rejected everywhere, and cleared',
     verdict: 'Blocked',
+    rejected: true,
     unverified: true,
     after: async world => {
       await world.reject();
@@ -328,6 +332,7 @@ export const situations: Situation[] = [
   {
     name: 'several gates of different kinds are unmet',
     verdict: 'Blocked',
+    rejected: true,
     gates: [
       officeHours(18),
       healthy(),

@@ -43,6 +43,7 @@ export function validRequest(
     createPromotion: { stage: 'dev', freight },
     previewPromotion: { stage: 'dev', freight },
     retryPromotion: { reason: 'Because.' },
+    declineRequest: { comment: 'Because.' },
     rerun: { phase: 'promotionTasks' },
     approve: { stage: 'dev', freight, gate: 'release', decision: 'approve' },
     overrideGates: {

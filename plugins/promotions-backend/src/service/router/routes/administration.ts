@@ -11,7 +11,7 @@ export function administrationHandlers({
   fleet,
   changes,
 }: HandlerSources): Handlers {
-  const reviewer = new RuleReviewer(fleet, changes.access.now);
+  const reviewer = new RuleReviewer(fleet, changes.access);
   return {
     async listFreezes({ caller, query: { limit = RULES_PAGE_SIZE, cursor } }) {
       const page = await engine.listFreezes({ limit, cursor });

@@ -5,6 +5,7 @@ import { FleetCalendar } from '../../../fleet/calendar/FleetCalendar';
 import { Delivery } from '../../../fleet/delivery/Delivery';
 import { readChoices } from '../../../fleet/matrix/readChoices';
 import { readMatrix } from '../../../fleet/matrix/readMatrix';
+import { RulePreviews } from '../../../fleet/previews/RulePreviews';
 import { Caller } from '../../../permissions/Caller';
 import { pipelineFilter } from '../../../permissions/visibility';
 import { Handlers, HandlerSources } from '../handlers';
@@ -17,6 +18,7 @@ export function fleetHandlers({
 }: HandlerSources): Handlers {
   const { access } = changes;
   const calendar = new FleetCalendar(fleet, access);
+  const previews = new RulePreviews(fleet, access);
   const delivery = new Delivery(fleet, access.now);
   const withPipelineId = async <Q extends { pipelineId?: string }>(
     caller: Caller,
@@ -48,9 +50,12 @@ export function fleetHandlers({
 
     getCalendar: ({ caller, query }) => calendar.month(caller, query),
 
-    previewFreeze: ({ caller, body }) => calendar.previewFreeze(caller, body),
+    previewFreeze: ({ caller, body }) => previews.freeze(caller, body),
 
-    previewPolicy: ({ caller, body }) => calendar.previewPolicy(caller, body),
+    previewFreezeEnd: ({ caller, params }) =>
+      previews.freezeEnd(caller, params.freezeId),
+
+    previewPolicy: ({ caller, body }) => previews.policy(caller, body),
 
     getDeliveryMetrics: async ({ caller, query }) =>
       delivery.metrics(caller, await withPipelineId(caller, query)),

@@ -1,6 +1,7 @@
 import {
   CreatePromotionResponse,
   gateApprovePermission,
+  Promotion,
   promotionAbortPermission,
   promotionCreatePermission,
   PromotionRefusedError,
@@ -19,6 +20,10 @@ export function promotionHandlers({
   changes,
   previewer,
 }: HandlerSources): Handlers {
+  const respond = async (pipeline: VisiblePipeline, changed: Promotion) => {
+    const [promotion] = await withOutcomes(store, pipeline.id, [changed]);
+    return (await pipeline.narrowing(promotion)).promotion(promotion);
+  };
   return {
     async listPromotions({ pipeline, query }) {
       const page = await store.listPromotions({
@@ -85,12 +90,13 @@ export function promotionHandlers({
         details.asks &&
         (await caller.mayInStage(gateApprovePermission, summary, stage));
       const confirm =
-        details.planChange &&
-        (await caller.mayInStage(
-          promotionCreatePermission,
-          summary,
-          pipeline.stage(stage.name),
-        ));
+        details.request?.state === 'outdated'
+          ? await caller.mayInStage(
+              promotionCreatePermission,
+              summary,
+              pipeline.stage(stage.name),
+            )
+          : undefined;
       const narrow = await pipeline.narrowing(details);
       return {
         ...narrow.details(details),
@@ -112,12 +118,20 @@ export function promotionHandlers({
         : { source };
     },
 
-    async abortPromotion({ pipeline, actor, params }) {
-      const [promotion] = await withOutcomes(store, pipeline.id, [
-        await engine.abortPromotion(params.promotionId, actor),
-      ]);
-      return (await pipeline.narrowing(promotion)).promotion(promotion);
-    },
+    abortPromotion: async ({ pipeline, actor, params }) =>
+      respond(pipeline, await engine.abortPromotion(params.promotionId, actor)),
+
+    withdrawRequest: async ({ pipeline, actor, promotion: { id } }) =>
+      respond(
+        pipeline,
+        await engine.abortPromotion(id, actor, { onlyPending: true }),
+      ),
+
+    confirmRequest: async ({ pipeline, actor, promotion }) =>
+      respond(pipeline, await engine.confirmRequest(promotion, actor)),
+
+    declineRequest: async ({ pipeline, actor, promotion, body }) =>
+      respond(pipeline, await engine.declineRequest(promotion, body, actor)),
   };
 }
 

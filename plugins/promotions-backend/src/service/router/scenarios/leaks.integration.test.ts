@@ -149,6 +149,9 @@ function requestsFor({
       params: { promotionId },
     })),
     abortPromotion: [{ params: { promotionId: waiting.lab } }],
+    withdrawRequest: [{ params: { promotionId: waiting.lab } }],
+    confirmRequest: [{ params: { promotionId: waiting.lab } }],
+    declineRequest: [{ params: { promotionId: waiting.lab }, body: {} }],
     previewRetry: Object.values(waiting).map(promotionId => ({
       params: { promotionId },
     })),
@@ -254,6 +257,7 @@ function requestsFor({
     listFreezes: [{}],
     getCalendar: [{}],
     previewFreeze: [{ body: {} }],
+    previewFreezeEnd: [{ params: { freezeId: 'config:holidays' } }],
     previewPolicy: [{ body: {} }],
     createFreeze: [{ body: freeze }],
     updateFreeze: [{ params: { freezeId: 'config:holidays' }, body: freeze }],
@@ -285,6 +289,70 @@ function requestsFor({
     getOpenApi: [{}],
     getPipelineSchema: [{}],
     getHealth: [{}],
+  };
+}
+
+/**
+ * Requests a rollback of `prod`, whose gates refer to a hidden stage, during a
+ * freeze, and lets the stage recover. Each call leaves the state that the next needs.
+ */
+async function requestsForRollback({
+  api,
+  id,
+  old,
+  young,
+  verify,
+}: HiddenWorld) {
+  const promote = async (body: object) => {
+    api.pass(1000);
+    const response = await api
+      .call('post', `/pipelines/${id}/promotions`, ADA)
+      .send({
+        stage: 'prod',
+        override: ['by-hand', 'health', 'clean'],
+        reason: 'Because.',
+        ...body,
+      });
+    expect(response.body).toMatchObject({ outcome: 'created' });
+    return response.body.promotion.id as string;
+  };
+  const reportHealth = async (status: string) => {
+    api.pass(1000);
+    const params = { id, stage: 'prod', type: 'Healthy' };
+    const { method, path } = operations.reportCondition;
+    await api
+      .call(method, addressOf(path, { params }), ADA)
+      .send({ status })
+      .expect(200);
+    await api.settle();
+  };
+  for (const freight of [old, young]) {
+    await promote({ freight });
+    await api.finish(id, 'prod');
+  }
+  await verify('prod', '1.1.0');
+  await reportHealth('True');
+  const windows = [
+    { from: '2026-01-01T00:00:00Z', to: '2026-12-02T00:00:00Z' },
+  ];
+  await api
+    .call('post', '/freezes', ADA)
+    .send({
+      name: 'now',
+      reason: 'Because.',
+      stages: ['prod', 'vault'],
+      windows,
+    })
+    .expect(201);
+  await reportHealth('False');
+  const params = {
+    promotionId: await promote({ freight: old, rollback: true, request: true }),
+  };
+  await reportHealth('True');
+  return {
+    confirmRequest: [{ params }],
+    declineRequest: [{ params, body: { comment: 'No.' } }],
+    withdrawRequest: [{ params }],
   };
 }
 
@@ -334,36 +402,48 @@ describeSqlite(
     const setUp = async () => hiddenWorld(await databases.create());
 
     it('learns nothing about the others from any operation', async () => {
-      const world = await setUp();
       const leaks: string[] = [];
       const succeeded = new Set<string>();
 
-      for (const [id, calls] of Object.entries(requestsFor(world))) {
-        const operation: Operation = operations[id as OperationId];
-        for (const apiRequest of calls) {
-          for (const answer of await fetchAll(
-            world,
-            operation,
-            apiRequest,
-            BEN,
-          )) {
-            if (answer.status < 300) {
-              succeeded.add(id);
+      const callAll = async (
+        world: HiddenWorld,
+        requests: Record<string, ApiRequest[]>,
+      ) => {
+        for (const [id, calls] of Object.entries(requests)) {
+          const operation: Operation = operations[id as OperationId];
+          for (const apiRequest of calls) {
+            for (const answer of await fetchAll(
+              world,
+              operation,
+              apiRequest,
+              BEN,
+            )) {
+              if (answer.status < 300) {
+                succeeded.add(id);
+              }
+              const text = searchableText(answer);
+              leaks.push(
+                ...world.secrets
+                  .filter(secret => text.includes(secret))
+                  .map(
+                    secret =>
+                      `${id} ${JSON.stringify(
+                        apiRequest,
+                      )} leaks ${secret}: ${text
+                        .split(secret)[0]
+                        .slice(-120)}…`,
+                  ),
+              );
             }
-            const text = searchableText(answer);
-            leaks.push(
-              ...world.secrets
-                .filter(secret => text.includes(secret))
-                .map(
-                  secret =>
-                    `${id} ${JSON.stringify(apiRequest)} leaks ${secret}: ${text
-                      .split(secret)[0]
-                      .slice(-120)}…`,
-                ),
-            );
           }
         }
-      }
+      };
+
+      const first = await setUp();
+      await callAll(first, requestsFor(first));
+      // A rollback would end the requests that the other calls need.
+      const second = await setUp();
+      await callAll(second, await requestsForRollback(second));
 
       expect(leaks).toEqual([]);
       // Errors reveal little, so check that most operations succeeded.
@@ -572,6 +652,21 @@ describeSqlite(
         both(
           'abortPromotion',
           p => ({ params: { promotionId: p } }),
+          promotion,
+        );
+        both(
+          'withdrawRequest',
+          p => ({ params: { promotionId: p } }),
+          promotion,
+        );
+        both(
+          'confirmRequest',
+          p => ({ params: { promotionId: p } }),
+          promotion,
+        );
+        both(
+          'declineRequest',
+          p => ({ params: { promotionId: p }, body: {} }),
           promotion,
         );
         both(

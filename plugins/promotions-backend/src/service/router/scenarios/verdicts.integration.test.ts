@@ -80,7 +80,7 @@ describeSqlite('the board, the API, policies and agents', databases => {
       const agent = await act('promote', {}).catch(refused => refused);
       const kept = await post({ ...request, request: true });
 
-      const expected = normalize(page.suggestion);
+      const expected = normalize(asked.items[0]);
       expect(expected).toMatchObject({
         ...request,
         verdict: situation.verdict,
@@ -88,6 +88,7 @@ describeSqlite('the board, the API, policies and agents', databases => {
       // Only previews carry the digest that an approval refers to.
       const recorded = { ...expected, plan: undefined };
       expect({
+        suggested: normalize(page.suggestion),
         asked: normalize(asked.items),
         dry: normalize(dry.body.decision),
         explained: explained.items.map(withoutExplanation),
@@ -96,6 +97,7 @@ describeSqlite('the board, the API, policies and agents', databases => {
         agent: withoutExplanation(agent.decision),
         kept: normalize(kept.body.decision),
       }).toEqual({
+        suggested: situation.rejected ? null : expected,
         asked: [expected],
         dry: expected,
         explained: [expected],

@@ -10,6 +10,12 @@ import {
 /** A user whose approval would be a self-approval. */
 export type Author = 'requester' | 'creator';
 
+interface NeededAuthor {
+  author: Author;
+  /** Whether a promotion is open. Otherwise, the decision is hypothetical. */
+  isRequested: boolean;
+}
+
 function authorName({ by }: Pick<Approval, 'by'>): string {
   return personName(by);
 }
@@ -25,11 +31,11 @@ export function approvalMessage(
   gate: ApprovalGate,
   progress: ApprovalProgress,
   approvers: Approvers,
-  needed: Author | undefined,
+  needed: NeededAuthor | undefined,
 ): string {
   const { rejections, missing, ignored } = progress;
   if (rejections.length > 0) {
-    return rejected(rejections);
+    return describeRejections(rejections);
   }
   const notes = new Set([
     ...unknownNote(gate, approvers),
@@ -38,15 +44,22 @@ export function approvalMessage(
   if (missing === 0) {
     return [approved(progress), ...unknownNote(gate, approvers)].join(' ');
   }
-  const role =
-    needed === 'creator' ? 'created the version' : 'is the requester';
   const status = needed
-    ? `Cannot be met: all approvers (${approverNames(
-        gate.from,
-        approvers,
-      )}) must approve, but one ${role} and self-approval is not allowed.`
+    ? selfApprovalNeeded(needed, approverNames(gate.from, approvers))
     : waiting(gate, progress, approvers);
   return [status, ...notes].join(' ');
+}
+
+function selfApprovalNeeded(
+  { author, isRequested }: NeededAuthor,
+  names: string,
+) {
+  const rule = `Every approver (${names}) must approve`;
+  const request = isRequested ? 'has requested' : 'would be requesting';
+  const role = author === 'creator' ? 'created the version' : `${request} it`;
+  const cause = `${rule}, but one of them ${role}, and cannot also approve it.`;
+  const remedy = 'Ask a user who is not an approver to request it.';
+  return `${isRequested ? 'Cannot be met: ' : ''}${cause} ${remedy}`;
 }
 
 function ignoredNote({ decision, why }: ApprovalProgress['ignored'][number]) {
@@ -54,7 +67,7 @@ function ignoredNote({ decision, why }: ApprovalProgress['ignored'][number]) {
   return `${subject} does not count. ${why}`;
 }
 
-function rejected(rejections: readonly Approval[]): string {
+export function describeRejections(rejections: readonly Approval[]): string {
   const authors = rejections.map(
     approval => `${authorName(approval)}${parenthetical(approval.comment)}`,
   );

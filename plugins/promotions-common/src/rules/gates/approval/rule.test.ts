@@ -153,13 +153,13 @@ describe('an approval gate', () => {
         evaluate({ from: ['group:default/release'] }, [approve('tom')]),
       ).toMatchObject({
         message:
-          'Waiting for 1 approval from release. An approval does not count. Not from an approver for this requirement.',
+          'Waiting for 1 approval from release. An approval does not count. Its author is no longer an approver.',
         approval: {
           approvals: [],
           ignored: [
             {
               by: 'user:default/tom',
-              why: 'Not from an approver for this requirement.',
+              why: 'Its author is no longer an approver.',
             },
           ],
         },

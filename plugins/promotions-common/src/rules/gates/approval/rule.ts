@@ -104,7 +104,17 @@ function evaluateDecisions(
   const since = (rejections[0] ?? last)?.at;
   return {
     ...status,
-    message: approvalMessage(gate, progress, approvers, excluded),
+    message: approvalMessage(
+      gate,
+      progress,
+      approvers,
+      excluded && {
+        author: excluded,
+        isRequested:
+          context.index.inFlight(context.stage.name, context.freight.id)
+            .length > 0,
+      },
+    ),
     ...(since ? { since } : {}),
     who: approvers.anyone ? [APPROVE_PERMISSION] : approvers.named,
     approval: {
@@ -308,7 +318,7 @@ function whyIgnored(
 ): string | undefined {
   const { index, requestedBy } = context;
   if (!isApprover(index.approvers(gate.from), entry.by)) {
-    return 'Not from an approver for this requirement.';
+    return 'Its author is no longer an approver.';
   }
   if (isSelfApproval(gate, entry, requestedBy)) {
     return 'Requesters cannot approve their own promotion.';

@@ -7,12 +7,12 @@ import {
   someFreight,
 } from '../../__testUtils__/builders';
 import { PipelineSnapshot } from '../../model';
-import { planOutdated } from '../../pass/outdated';
+import { planObjections } from '../../pass/objections';
 import { selectCandidates } from '../candidate';
-import { createDecider, decide } from './decide';
-import { hideStages } from './hideStages';
+import { createDecider, decide } from '../decision/decide';
+import { hideStages } from '../decision/hideStages';
 import { reintroductions } from './reintroductions';
-import { snapshotIndex } from './SnapshotIndex';
+import { snapshotIndex } from '../decision/SnapshotIndex';
 
 const mark = { at: minutesAgo(5), by: 'user:default/ada', promotionId: 'p' };
 
@@ -92,7 +92,9 @@ describe('reintroductions', () => {
   ] as const)(
     'aborts, for a %s rollback of 10 minutes ago, a request of %i minutes ago: %j',
     (phase, age, aborted) => {
-      const rolledBackFrom = { prod: { ...mark, at: minutesAgo(1) } };
+      const rolledBackFrom = {
+        prod: { ...mark, at: minutesAgo(1), requestedAt: minutesAgo(10) },
+      };
       const status =
         phase === 'Running' ? { ...good.status, rolledBackFrom } : good.status;
       const snapshot = snapshotWith('bad', {
@@ -117,7 +119,7 @@ describe('reintroductions', () => {
         ],
       });
       const decider = createDecider(snapshot, NOW);
-      const { promotionsUpdated } = planOutdated({
+      const { promotionsUpdated } = planObjections({
         snapshot,
         now: NOW,
         newId: () => 'id',

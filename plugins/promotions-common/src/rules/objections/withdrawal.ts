@@ -1,7 +1,6 @@
-import { placesNamed } from '../document/referencedPlaces';
-import { own } from '../lib/own';
-import { FreightWithStatus, PipelineSnapshot, Stage } from '../model';
-import { declaredOrigin } from '../versions';
+import { placesNamed } from '../../document/referencedPlaces';
+import { FreightWithStatus, PipelineSnapshot, Stage } from '../../model';
+import { declaredOrigin } from '../../versions';
 
 /** The registry repositories to which a stage copies images and charts. */
 export function copyDestinations(
@@ -14,7 +13,7 @@ export function copyDestinations(
 }
 
 /**
- * Returns the withdrawal that concerns a stage. One that has verified its own
+ * Returns the withdrawal that concerns a stage. One that has its own
  * copy of each artifact no longer depends on the build registry.
  */
 export function withdrawalIn(
@@ -24,12 +23,31 @@ export function withdrawalIn(
 ): FreightWithStatus['withdrawn'] {
   const hasCopy =
     freight.withdrawn &&
-    own(freight.status.verifiedIn, stage.name) &&
+    hasCopied(snapshot, stage, freight) &&
     copiesEachArtifact(snapshot, stage, freight) &&
     snapshot.pipeline.origins
       .find(({ name }) => name === declaredOrigin(freight))
       ?.subscriptions.every(({ uses }) => uses === 'image' || uses === 'chart');
   return hasCopy ? undefined : freight.withdrawn;
+}
+
+/** A running promotion copies before it opens its pull request. */
+function hasCopied(
+  { promotions, left = [] }: PipelineSnapshot,
+  { name }: Stage,
+  { id, status }: FreightWithStatus,
+): boolean {
+  const running = promotions.find(
+    it => it.stage === name && it.phase === 'Running',
+  );
+  return (
+    [status.verifiedIn, status.currentlyIn].some(it =>
+      Object.hasOwn(it, name),
+    ) ||
+    left.some(
+      it => it.promotionId === running?.id && it.freight === id && !it.branch,
+    )
+  );
 }
 
 /** A step's source is known only when it runs, so this counts destinations. */

@@ -1,0 +1,20 @@
+import {
+  MergeBlocker,
+  mergeBlockers,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineAccess, queryPipeline } from '../changePipeline';
+
+/** Evaluates the rules now, because the pass that records them may be late. */
+export async function readMergeBlockers(
+  access: PipelineAccess,
+  pipelineId: string,
+  promotionId: string,
+): Promise<MergeBlocker[]> {
+  const blockers = await queryPipeline(access, pipelineId, snapshot => {
+    const promotion = snapshot.promotions.find(({ id }) => id === promotionId);
+    return (
+      promotion && mergeBlockers(snapshot, promotion, access.now()).blockers
+    );
+  });
+  return blockers ?? [];
+}

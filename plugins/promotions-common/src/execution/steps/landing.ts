@@ -1,0 +1,104 @@
+import { GIT_STEP } from '../../document/gitSteps';
+import { Promotion, StepDefinition, StepRecord } from '../../model';
+import { hasEnded, STEPS_THAT_WAIT_FOR_MERGE } from './phase';
+import { StepWrite, writesOf } from './writes';
+
+type Definitions = ReadonlyArray<Pick<StepDefinition, 'uses' | 'with'>>;
+
+/** Returns what a step's runner declares about its effects. */
+type EffectsOf = (uses: string) =>
+  | {
+      preview?: unknown;
+      pure?: boolean;
+      passive?: boolean;
+      writes?(config: Record<string, unknown>): string | undefined;
+    }
+  | undefined;
+
+/**
+ * How far a running promotion has changed its stage.
+ *
+ * - `none`: no step may have changed any target. An open pull request has not.
+ * - `partial`: a step may have, and a pull request is still to be merged.
+ * - `possible`: a step may have, but no change is known to be published.
+ * - `landed`: the change is published.
+ */
+export type Landing = 'none' | 'partial' | 'possible' | 'landed';
+
+const PUBLISHING = [GIT_STEP.push, ...STEPS_THAT_WAIT_FOR_MERGE];
+
+export function landingOf(
+  steps: StepRecord[],
+  definitions: Definitions,
+  runnerOf: EffectsOf,
+): Landing {
+  // A push checks for an abort just before it writes, so it can still be stopped.
+  const changes = changesOf(steps, definitions, runnerOf).filter(
+    ({ step, result }) =>
+      result === 'landed' || step.uses !== GIT_STEP.push || hasEnded(step),
+  );
+  const remains = (kinds: readonly string[]) =>
+    steps.some(step => !hasEnded(step) && kinds.includes(step.uses));
+  if (changes.length === 0) {
+    return 'none';
+  }
+  if (remains(STEPS_THAT_WAIT_FOR_MERGE)) {
+    return 'partial';
+  }
+  return changes.some(
+    ({ result, branch }) =>
+      result === 'landed' && (branch || !remains(PUBLISHING)),
+  )
+    ? 'landed'
+    : 'possible';
+}
+
+/** Whether the steps of a promotion have changed the stage's desired state. */
+export function desiredStateAfter(
+  steps: StepRecord[],
+  definitions: Definitions,
+  runnerOf: EffectsOf,
+): Promotion['desiredState'] {
+  const changes = changesOf(steps, definitions, runnerOf);
+  if (changes.length === 0) {
+    return undefined;
+  }
+  return changes.some(it => it.result === 'landed') ? 'Changed' : 'Unknown';
+}
+
+/** Returns the writes that may have changed a target. */
+function changesOf(
+  steps: StepRecord[],
+  definitions: Definitions,
+  runnerOf: EffectsOf,
+): StepWrite<StepRecord>[] {
+  const configured = steps.map(step => ({
+    ...step,
+    config: definitions[step.index].with,
+  }));
+  // A tag or a copied image changes nothing before the push or merge that uses it.
+  const isPrepared = ({ index, target }: StepRecord) =>
+    steps.some(
+      later =>
+        later.index > index &&
+        later.target === target &&
+        PUBLISHING.includes(later.uses) &&
+        later.state !== 'Succeeded' &&
+        later.state !== 'Skipped',
+    );
+  return writesOf(configured).filter(({ step, result, branch }) => {
+    const runner = runnerOf(step.uses);
+    const written = runner?.writes?.(step.config);
+    const isArtifact = written === 'artifacts' || step.uses === GIT_STEP.tag;
+    if (isArtifact && !branch && isPrepared(step)) {
+      return false;
+    }
+    const isHarmless =
+      runner?.passive ||
+      runner?.preview ||
+      runner?.pure ||
+      written === 'nothing' ||
+      written === 'files';
+    return result === 'landed' || (result === 'unknown' && !isHarmless);
+  });
+}

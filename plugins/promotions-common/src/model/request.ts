@@ -1,0 +1,61 @@
+import { z } from 'zod';
+import { Fields, flag, Schema, text, timestamp } from './fields';
+
+/** @public */
+export const requestStatusFields = {
+  state: z
+    .enum([
+      'waiting',
+      'needsApproval',
+      'needsOverride',
+      'rejected',
+      'declined',
+      'unattainable',
+      'outdated',
+    ])
+    .describe(
+      '`waiting`: for a time, a check or another stage. The last four do not start unless a user acts.',
+    ),
+  since: timestamp.describe('When it entered the state.'),
+  requirements: z
+    .array(text)
+    .optional()
+    .describe('Ids of the requirements to override, or that cannot be met.'),
+  outdatedBy: z.enum(['plan', 'recovery']).optional(),
+  declined: z.object({ by: text, comment: text.optional() }).optional(),
+  renewedAt: timestamp.optional().describe('When it was requested again.'),
+  hadProblem: flag
+    .optional()
+    .describe('Set if a user rolled back an unhealthy or stalled stage.'),
+  recoveredAt: timestamp.optional().describe('When that problem ended.'),
+};
+
+/**
+ * What a pending promotion is waiting for.
+ *
+ * @public
+ */
+export type RequestStatus = Fields<typeof requestStatusFields>;
+
+export const requestStatusSchema: Schema<RequestStatus> =
+  z.object(requestStatusFields);
+
+export type RequestState = RequestStatus['state'];
+
+const LIVE: RequestState[] = ['waiting', 'needsApproval', 'needsOverride'];
+
+/** Whether a pending promotion starts as soon as its requirements are met. */
+export function isLiveRequest({ request }: { request?: RequestStatus }) {
+  return LIVE.includes(request?.state ?? 'waiting');
+}
+
+/**
+ * Whether a user or a recovery has contradicted the reason for a request. One
+ * that is only stuck still shows what its requester thinks of a version.
+ */
+export function isDismissedRequest({ request }: { request?: RequestStatus }) {
+  const { state, outdatedBy } = request ?? {};
+  return (
+    state === 'declined' || state === 'rejected' || outdatedBy === 'recovery'
+  );
+}

@@ -1,0 +1,90 @@
+import { DatedWait } from '../findings/approvalFacts';
+import { Draft } from '../findings/Draft';
+import { Incident, PipelineSnapshot, Stage, Wait } from '../model';
+import { findStepApproval, stageGates } from '../rules/decision';
+import { snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { APPROVAL_OBSTACLES } from '../rules/gates/approval/obstacle';
+
+function keyOf({ freight, gate }: Wait): string {
+  return `approval/${freight}/${gate}`;
+}
+
+function storedOf({ waits = [], incidents }: PipelineSnapshot, wait: Wait) {
+  const key = keyOf(wait);
+  const incident = incidents?.find(
+    it => it.stage === wait.stage && it.key === key,
+  );
+  const stored = waits.find(it => it.stage === wait.stage && keyOf(it) === key);
+  return {
+    incident,
+    isSameWait: stored?.key === wait.key,
+    // Versions before 1.2 notified when a wait began, and stored no incident.
+    isFromUpgrade: stored !== undefined && !incident,
+  };
+}
+
+/** Dates the waits, except those that an earlier version has begun. */
+export function datedWaits(
+  snapshot: PipelineSnapshot,
+  waits: readonly Wait[],
+  now: Date,
+): DatedWait[] {
+  return waits.map(wait =>
+    storedOf(snapshot, wait).isFromUpgrade
+      ? wait
+      : { ...wait, since: now.toISOString() },
+  );
+}
+
+/**
+ * Selects the approvals to notify, one per version: when a wait begins, and
+ * again to the users who become approvers later. Each wait has an incident.
+ */
+export function nextApprovalIncidents(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  { waits, findings }: { waits: readonly Wait[]; findings: Draft[] },
+  now: Date,
+) {
+  const incidents: Incident[] = [];
+  const notify = new Map<string, { finding: Draft; to?: string[] }>();
+  const atGates = waits.filter(
+    it => it.kind === 'approval' && it.stage === stage.name && it.gate,
+  );
+  for (const wait of atGates) {
+    const { freight } = wait;
+    const { incident, isSameWait, isFromUpgrade } = storedOf(snapshot, wait);
+    const users = approversOf(snapshot, stage, wait);
+    const earlier = isFromUpgrade ? users : incident?.notified;
+    let notified = isSameWait ? earlier : undefined;
+    const finding =
+      !APPROVAL_OBSTACLES.some(it => it === wait.key) &&
+      findings.find(
+        it => it.needs === 'approvers' && it.freight.includes(freight),
+      );
+    const added = users.filter(user => !notified?.includes(user));
+    if (finding && (!notified || added.length > 0)) {
+      const to = notify.has(freight) ? notify.get(freight)?.to : [];
+      notify.set(freight, { finding, to: notified && to?.concat(added) });
+      notified = [...(notified ?? []), ...added];
+    }
+    incidents.push({
+      stage: stage.name,
+      key: keyOf(wait),
+      freight: [freight],
+      startedAt: incident?.startedAt ?? now.toISOString(),
+      ...(notified && { notified }),
+    });
+  }
+  return { incidents, notify };
+}
+
+function approversOf(snapshot: PipelineSnapshot, stage: Stage, wait: Wait) {
+  const { gate } =
+    findStepApproval(snapshot, wait) ??
+    stageGates(snapshot, stage).find(({ id }) => id === wait.gate) ??
+    {};
+  return gate?.kind === 'approval'
+    ? [...snapshotIndex(snapshot).approvers(gate.from).users]
+    : [];
+}

@@ -1,0 +1,46 @@
+import { isAwaitedByStep } from '../execution/steps/phase';
+import { PipelineSnapshot } from '../model';
+import { mergeBlockers } from '../rules/decision';
+
+/**
+ * Records what blocks the merge of each promotion that waits for one, so that
+ * findings show it and a change wakes the waiting step.
+ */
+export function planMergeBlocks<S extends PipelineSnapshot>(
+  snapshot: S,
+  now: Date,
+): { snapshot: S; recheckAt: string[] } {
+  const recheckAt: string[] = [];
+  const promotions = snapshot.promotions.map(promotion => {
+    const { phase, stage, progress, startedAt = '' } = promotion;
+    if (phase !== 'Running') {
+      return promotion;
+    }
+    const isWaiting = snapshot.conditions.some(
+      it => it.stage === stage && isAwaitedByStep(it, startedAt),
+    );
+    const { blockers = [], nextChangeAt = null } = isWaiting
+      ? mergeBlockers(snapshot, promotion, now)
+      : {};
+    recheckAt.push(...(nextChangeAt ? [nextChangeAt] : []));
+    if (
+      JSON.stringify(blockers) === JSON.stringify(progress?.mergeBlockers ?? [])
+    ) {
+      return promotion;
+    }
+    const reset = {
+      at: now.toISOString(),
+      milestone: progress?.milestone ?? '',
+    };
+    return {
+      ...promotion,
+      progress:
+        blockers.length > 0 ? { ...reset, mergeBlockers: blockers } : reset,
+    };
+  });
+  const isSame = promotions.every((it, n) => it === snapshot.promotions[n]);
+  return {
+    snapshot: isSame ? snapshot : { ...snapshot, promotions },
+    recheckAt,
+  };
+}

@@ -1,0 +1,262 @@
+import { withCause, personName } from '../lib/sentences';
+import { compareInstants } from '../lib/time/instant';
+import {
+  Decision,
+  isControlFlow,
+  PipelineSnapshot,
+  Promotion,
+  RequestStatus,
+  Requirement,
+} from '../model';
+import {
+  decideTogether,
+  memberDecisions,
+  requirementsToOverride,
+} from '../rules/decision';
+import { localRequirementMessage } from '../rules/decision/redactedMessage';
+import { approvalObstacle } from '../rules/gates/approval/obstacle';
+import { PlanToRun, planToRun } from '../rules/releasePlan/pending';
+import { isAutomaticPromotion } from '../rules/releasePlan/requests';
+import { promotionNoun } from '../rules/rollbackMarks';
+import { memberName } from '../versions/name';
+import { isOpen } from './gates';
+import { isOutdatedByRecovery, trackRecovery } from './recovery';
+
+/** The `gate` of the wait for an override, which can concern several gates. */
+export const OVERRIDE_WAIT = '';
+
+export interface RequestAssessment {
+  request: RequestStatus;
+  message: string;
+  /** Absent if the stage was removed or is now a control-flow stage. */
+  decision?: Decision;
+  plan?: PlanToRun;
+}
+
+type Verdict = Pick<RequestStatus, 'state' | 'requirements' | 'outdatedBy'> & {
+  message: string;
+};
+
+/** Derives the state of a pending promotion, with its decision for the requester. */
+export function assessRequest(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+  now: Date,
+): RequestAssessment {
+  const { freight, requestedBy, request: stored } = promotion;
+  const stage = snapshot.pipeline.stages.find(s => s.name === promotion.stage);
+  const members = freight.flatMap(
+    id => snapshot.freight.find(f => f.id === id) ?? [],
+  );
+  const decision =
+    stage && !isControlFlow(stage) && members.length === freight.length
+      ? decideTogether({ snapshot, stage, members, now, requestedBy })
+      : undefined;
+  const plan =
+    stage && decision && planToRun(snapshot, stage, promotion, decision);
+  const recovery = trackRecovery(snapshot, promotion, now);
+  const obsolete = whyObsolete(snapshot, promotion, plan, recovery.recoveredAt);
+  const decided = decision
+    ? fromDecision(snapshot, promotion, decision)
+    : unattainable(
+        `Stage ${promotion.stage} no longer accepts promotions. Abort the promotion, or restore the stage.`,
+      );
+  // Confirming a rejected request would not help.
+  const { message, ...verdict } =
+    obsolete && decided.state !== 'rejected' ? obsolete : decided;
+  // A request of an earlier version has no state, and may have had this one for long.
+  const since =
+    stored?.state === verdict.state
+      ? stored.since
+      : (stored && now.toISOString()) ??
+        lastRejectionAt(openIn(decision)) ??
+        promotion.createdAt;
+  const { declined, renewedAt } = stored ?? {};
+  return {
+    request: { ...verdict, since, declined, renewedAt, ...recovery },
+    message,
+    decision,
+    plan,
+  };
+}
+
+/**
+ * Sets `request` and `message` of pending promotions, and clears `request` of
+ * the others.
+ *
+ * @param stage - Optional. Defaults to all stages.
+ */
+export function withRequestStates<S extends PipelineSnapshot>(
+  snapshot: S,
+  now: Date,
+  stage?: string,
+): S {
+  const promotions = snapshot.promotions.map(promotion => {
+    if (promotion.stage !== (stage ?? promotion.stage)) {
+      return promotion;
+    }
+    if (promotion.phase !== 'Pending') {
+      const { request, ...rest } = promotion;
+      return request ? rest : promotion;
+    }
+    const { request, message } = assessRequest(snapshot, promotion, now);
+    return message === promotion.message &&
+      JSON.stringify(request) === JSON.stringify(promotion.request)
+      ? promotion
+      : { ...promotion, request, message };
+  });
+  return promotions.some((it, n) => it !== snapshot.promotions[n])
+    ? { ...snapshot, promotions }
+    : snapshot;
+}
+
+/** Whether an assessed request must be confirmed or repeated, whatever its decision. */
+export function isObsoleteRequest(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+): boolean {
+  const { declined, outdatedBy } = promotion.request ?? {};
+  return Boolean(declined ?? outdatedBy) || hasStageMoved(snapshot, promotion);
+}
+
+function whyObsolete(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+  plan: PlanToRun | undefined,
+  recoveredAt: string | undefined,
+): Verdict | undefined {
+  const { stage, request } = promotion;
+  const since = `since the ${promotionNoun(promotion)} was requested`;
+  if (hasStageMoved(snapshot, promotion)) {
+    return unattainable(
+      `${stage} has moved to another environment ${since}. Abort it, and request it again.`,
+    );
+  }
+  if (request?.declined) {
+    const { by, comment } = request.declined;
+    const message = withCause(`Declined by ${personName(by)}`, comment);
+    return { state: 'declined', message };
+  }
+  if (plan === 'none') {
+    const message = `The plan of ${stage} has changed ${since}. Review the changes and confirm them, or abort it.`;
+    return { state: 'outdated', outdatedBy: 'plan', message };
+  }
+  if (isOutdatedByRecovery(snapshot, promotion, recoveredAt)) {
+    const message = `${stage} has recovered ${since}.`;
+    return { state: 'outdated', outdatedBy: 'recovery', message };
+  }
+  return undefined;
+}
+
+function fromDecision(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+  decision: Decision,
+): Verdict {
+  const { request: stored, createdAt, message = '' } = promotion;
+  const open = openIn(decision);
+  const approvals = open.filter(({ kind }) => kind === 'approval');
+  // Without the approvers, no rejection counts. An outage must not undo one.
+  if (snapshot.people.unavailable && approvals.length > 0 && stored) {
+    const { state, requirements } = stored;
+    if (['rejected', 'unattainable', 'needsOverride'].includes(state)) {
+      return { state, requirements, message };
+    }
+  }
+  const explain = (cause: Requirement | undefined) => {
+    const owner = memberDecisions(decision).find(({ requirements }) =>
+      requirements.some(it => it === cause),
+    );
+    const member =
+      decision.with && snapshot.freight.find(f => f.id === owner?.freight);
+    const text = cause ? localRequirementMessage(cause) : waitingFor(decision);
+    return member ? `${memberName(member)}: ${text}` : text;
+  };
+  const overrides = asksForOverride(snapshot, promotion)
+    ? requirementsToOverride(decision).map(({ id }) => id)
+    : [];
+  const rejection = open.find(
+    it => it.kind === 'rejected' || approvalObstacle(it) === 'rejected',
+  );
+  // A user who knew of the rejection has asked to override it.
+  const isNewlyRejected =
+    compareInstants(
+      lastRejectionAt(open) ?? createdAt,
+      stored?.renewedAt ?? createdAt,
+    ) >= 0;
+  if (rejection && (isNewlyRejected || overrides.length === 0)) {
+    return { state: 'rejected', message: explain(rejection) };
+  }
+  if (overrides.length > 0) {
+    const cause = open.find(({ id }) => overrides.includes(id));
+    const state = 'needsOverride';
+    return { state, requirements: overrides, message: explain(cause) };
+  }
+  const deadEnd = open.find(it => it.kind === 'origin' || approvalObstacle(it));
+  if (deadEnd) {
+    return { ...unattainable(explain(deadEnd)), requirements: [deadEnd.id] };
+  }
+  const state = approvals.length > 0 ? 'needsApproval' : 'waiting';
+  return { state, message: explain(open.at(0)) };
+}
+
+function unattainable(message: string): Verdict {
+  return { state: 'unattainable', message };
+}
+
+function openIn(decision: Decision | undefined): Requirement[] {
+  return (decision ? memberDecisions(decision) : [])
+    .flatMap(({ requirements }) => requirements)
+    .filter(isOpen);
+}
+
+function lastRejectionAt(open: Requirement[]): string | undefined {
+  return open
+    .flatMap(({ kind, since, approval }) =>
+      kind === 'rejected'
+        ? since ?? []
+        : approval?.rejections.map(({ at }) => at) ?? [],
+    )
+    .sort(compareInstants)
+    .at(-1);
+}
+
+/** A new version, or one that a policy promotes, can wait for a freeze to end. */
+function asksForOverride(snapshot: PipelineSnapshot, promotion: Promotion) {
+  return !isAutomaticPromotion(promotion) && isRecovery(snapshot, promotion);
+}
+
+/**
+ * Whether a promotion repairs its stage: it is a rollback or a retry, or it
+ * repeats a version that was promoted to the stage or is in its desired state.
+ */
+function isRecovery(snapshot: PipelineSnapshot, promotion: Promotion): boolean {
+  const { stage: name, freight, rollback, rollbackOf, retryOf } = promotion;
+  const isInStage = (id: string) =>
+    snapshot.current.some(it => it.stage === name && it.freight === id) ||
+    snapshot.desiredStates?.some(
+      it => it.stage === name && it.freight.includes(id),
+    );
+  return Boolean(rollback ?? rollbackOf ?? retryOf) || freight.every(isInStage);
+}
+
+/**
+ * Returns whether the stage has moved to another environment since the
+ * promotion was requested. Its plan must not bypass the new environment's
+ * rules.
+ */
+export function hasStageMoved(
+  snapshot: PipelineSnapshot,
+  { stage: name, environment }: Promotion,
+): boolean {
+  const stage = snapshot.pipeline.stages.find(each => each.name === name);
+  return stage !== undefined && stage.environment !== environment;
+}
+
+/** Explains why a promotion with this decision has not started. */
+export function waitingFor({ requirements }: Decision): string {
+  const open = requirements.find(isOpen);
+  return open
+    ? localRequirementMessage(open)
+    : 'Waiting for the previous promotion to finish.';
+}

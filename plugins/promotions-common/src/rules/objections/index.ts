@@ -1,0 +1,5 @@
+export * from './effects';
+export * from './messages';
+export * from './objections';
+export * from './stopping';
+export { copyDestinations } from './withdrawal';

@@ -1,0 +1,110 @@
+import { formatList, personName, sentence } from '../../lib/sentences';
+import { Decision, Freight } from '../../model';
+import { freightVersion } from '../../versions';
+import { memberDecisions } from '../decision/together';
+import { EFFECTS, ObjectionKind } from './effects';
+import { Objection } from './objections';
+
+export type Warning = NonNullable<Decision['warnings']>[number];
+
+const HIDDEN_STAGE = 'a stage that you cannot view';
+
+/** Returns the objections that a decision shows as warnings. */
+export function toWarnings(objections: Objection[]): Warning[] {
+  return objections
+    .filter(({ kind }) => ['force', 'warn'].includes(EFFECTS[kind].promote))
+    .map(({ kind, stage, reason = '', rollback, artifacts }) => {
+      if (kind === 'withdrawn') {
+        return { kind, message: reason };
+      }
+      const warning: Omit<Warning, 'message'> = {
+        kind: rollback ? 'rolledBack' : 'failedUpstream',
+        stage,
+        ...(rollback?.ineffective && { ineffective: true }),
+        ...(artifacts && { artifacts }),
+      };
+      const where = `${stage}${rollback ? describeRollback(rollback) : ''}`;
+      return { ...warning, message: warningText(warning, where) };
+    });
+}
+
+/** The inverse of {@link toWarnings}, for clients that have only a decision. */
+export function kindOfWarning(warning: Warning): ObjectionKind {
+  return warning.artifacts ? 'rolledBackArtifact' : warning.kind;
+}
+
+/** Returns the warnings of a decision that a caller has to acknowledge with `force`. */
+export function warningsToForce(
+  decision: Decision,
+  use: 'promote' | 'rollBack',
+): Warning[] {
+  return memberDecisions(decision)
+    .flatMap(({ warnings = [] }) => warnings)
+    .filter(warning => EFFECTS[kindOfWarning(warning)][use] === 'force');
+}
+
+/** Returns the warning for a caller who cannot view its stage. */
+export function withoutStage({ stage: _, ...warning }: Warning): Warning {
+  return { ...warning, message: warningText(warning, HIDDEN_STAGE) };
+}
+
+function warningText(
+  { kind, ineffective, artifacts }: Omit<Warning, 'message'>,
+  where: string,
+): string {
+  const rollback = ineffective ? 'Rollback attempted' : 'Rolled back';
+  const what =
+    kind === 'rolledBack' ? rollback : 'Passed, and then failed verification';
+  const contents = artifacts ? `It contains ${formatList(artifacts)}. ` : '';
+  return sentence(`${contents}${what} in ${where}`);
+}
+
+function describeRollback(mark: NonNullable<Objection['rollback']>): string {
+  const { kind, by, reason } = mark;
+  const who = kind === 'cluster' ? 'hand' : personName(by);
+  const how = kind === 'policy' ? 'automatically' : `by ${who}`;
+  return ` ${how}${reason ? `: ${reason}` : ''}`;
+}
+
+/**
+ * Describes an objection to a version.
+ *
+ * @param stages - The stages that rolled it back, as the reader may see them.
+ */
+export function describeObjection(
+  freight: Freight,
+  { kind, reason, artifacts = [] }: Objection,
+  stages = ['another stage'],
+): string {
+  const rolledBack = `was rolled back in ${formatList(stages)}.`;
+  const predicates: Record<ObjectionKind, string> = {
+    rejected: 'was rejected.',
+    withdrawn: `was withdrawn. ${reason}`,
+    rolledBackHere: rolledBack,
+    rolledBack,
+    rolledBackArtifact: `needs a manual promotion: it contains ${formatList(
+      artifacts,
+    )} from a rolled-back version.`,
+    failedUpstream:
+      'needs a manual promotion: it has since failed verification upstream.',
+    baseline: 'predates the first promotion.',
+  };
+  return `${freightVersion(freight)} ${predicates[kind]}`;
+}
+
+/** Says why a promotion stops. Forges show it too, so it names no other stage. */
+export function stopReason({ kind, by = '', reason }: Objection): string {
+  const rolledBack = 'The version was rolled back after this request.';
+  const reasons: Record<ObjectionKind, string> = {
+    rejected: `Rejected by ${personName(by)}.`,
+    withdrawn: `The version was withdrawn. ${reason}`,
+    rolledBackHere: rolledBack,
+    rolledBack,
+    rolledBackArtifact:
+      'An artifact of the version was rolled back after this request.',
+    failedUpstream:
+      'The version failed verification upstream after this request.',
+    baseline: 'The version predates the first promotion.',
+  };
+  return reasons[kind];
+}

@@ -1,0 +1,140 @@
+import {
+  FreightWithStatus,
+  PipelineSnapshot,
+  Rejection,
+  RollbackMark,
+  Stage,
+} from '../../model';
+import { isRejectedFor } from '../availability/rejections';
+import { isOnlyBaseline } from '../baseline';
+import {
+  SnapshotIndex,
+  snapshotIndex,
+  StageRollback,
+} from '../decision/SnapshotIndex';
+import { Effects, EFFECTS, ObjectionKind } from './effects';
+import { reintroductions } from './reintroductions';
+import { upstreamFailures } from './upstreamFailures';
+import { withdrawalIn } from './withdrawal';
+
+/** Something that is known against a version in a stage. */
+export interface Objection {
+  kind: ObjectionKind;
+  /** When it arose. Absent for a baseline, and until a rollback starts. */
+  at?: string;
+  /** Where the version was rolled back or has failed. A reader may not see it. */
+  stage?: string;
+  by?: string;
+  reason?: string;
+  rollback?: RollbackMark;
+  /** Names of the rolled-back artifacts. */
+  artifacts?: string[];
+}
+
+/** The part of a snapshot that objections follow from. The fleet reads no more. */
+export type ObjectionRecords = Pick<
+  PipelineSnapshot,
+  'pipeline' | 'freight' | 'current' | 'targets' | 'runs' | 'promotions'
+>;
+
+/** Lists every objection to a version in a stage, most serious first. */
+export function objectionsTo(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  freight: FreightWithStatus,
+): Objection[] {
+  const index = snapshotIndex(snapshot);
+  const all = recordedObjections(stage, {
+    rejection: index.rejections().find(stage, freight),
+    withdrawal: withdrawalIn(snapshot, stage, freight),
+    rollbacks: index.rollbacks(freight).map(it => ofRollback(index, it)),
+  });
+  for (const rollback of reintroductions(index, stage, freight)) {
+    all.push({ kind: 'rolledBackArtifact', ...ofRollback(index, rollback) });
+  }
+  for (const failure of upstreamFailures(index, stage, freight)) {
+    all.push({ kind: 'failedUpstream', ...failure });
+  }
+  if (isOnlyBaseline(freight)) {
+    all.push({ kind: 'baseline' });
+  }
+  return all;
+}
+
+/** The objections that a client can see in the freight itself, without a decision. */
+export function objectionsInStatus(
+  stage: Pick<Stage, 'name'>,
+  { status, withdrawn }: FreightWithStatus,
+): Objection[] {
+  return recordedObjections(stage, {
+    rejection: status.rejections.find(it => isRejectedFor(stage, it)),
+    withdrawal: withdrawn,
+    rollbacks: Object.entries(status.rolledBackFrom ?? {}).map(
+      ([name, rollback]) => ({ stage: name, rollback }),
+    ),
+  });
+}
+
+function recordedObjections(
+  { name }: Pick<Stage, 'name'>,
+  records: {
+    rejection?: Rejection;
+    withdrawal: FreightWithStatus['withdrawn'];
+    rollbacks: Array<Omit<Objection, 'kind'>>;
+  },
+): Objection[] {
+  const { rejection, withdrawal, rollbacks } = records;
+  const all: Objection[] = [];
+  if (rejection) {
+    const { at, by, reason } = rejection;
+    all.push({ kind: 'rejected', at, by, reason });
+  }
+  if (withdrawal) {
+    all.push({ kind: 'withdrawn', ...withdrawal });
+  }
+  for (const it of rollbacks) {
+    all.push({
+      kind: it.stage === name ? 'rolledBackHere' : 'rolledBack',
+      ...it,
+    });
+  }
+  return all;
+}
+
+/**
+ * A rollback dates from the time when decisions begin to warn of it: its request,
+ * or the observation of its commit.
+ */
+function ofRollback(
+  index: SnapshotIndex,
+  { stage, artifacts, ...rollback }: StageRollback & { artifacts?: string[] },
+): Omit<Objection, 'kind'> {
+  const request = index
+    .promotions(stage)
+    .find(({ id }) => id === rollback.promotionId);
+  const { kind, requestedAt = rollback.at } = rollback;
+  const at = kind === 'git' ? rollback.at : requestedAt;
+  const hasStarted = request?.phase !== 'Pending';
+  return { stage, artifacts, rollback, ...(hasStarted && { at }) };
+}
+
+/** Returns the most serious objection that has the effect on a use. */
+export function findEffect<Use extends keyof Effects>(
+  objections: Objection[],
+  use: Use,
+  effect: Effects[Use],
+): Objection | undefined {
+  return objections.find(({ kind }) => EFFECTS[kind][use] === effect);
+}
+
+/**
+ * Whether a selection passes over the version although its decision may be
+ * Eligible. A rejected one remains selected, so that it blocks its whole set.
+ */
+export function isSuspect(
+  use: 'policy' | 'suggest',
+  ...args: Parameters<typeof objectionsTo>
+): boolean {
+  const others = objectionsTo(...args).filter(it => it.kind !== 'rejected');
+  return findEffect(others, use, 'no') !== undefined;
+}

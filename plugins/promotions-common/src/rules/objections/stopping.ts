@@ -1,0 +1,132 @@
+import { compareInstants } from '../../lib/time/instant';
+import { PipelineSnapshot, Promotion } from '../../model';
+import { snapshotIndex } from '../decision/SnapshotIndex';
+import { memberDecisions } from '../decision/together';
+import { isRollbackPromotion } from '../rollbackMarks';
+import { Effects, EFFECTS } from './effects';
+import { toWarnings } from './messages';
+import { Objection, objectionsTo } from './objections';
+
+const STOPS: Record<Effects['stops'], (promotion: Promotion) => boolean> = {
+  all: () => true,
+  // The policy then chooses another version for a rollback that waits.
+  started: it => it.startedAt !== undefined || it.rollbackOf !== undefined,
+  allButUserRollbacks: it =>
+    !isRollbackPromotion(it) || it.trigger === 'policy',
+  allButRollbacks: it => !isRollbackPromotion(it),
+  automatic: it => !isRollbackPromotion(it) && it.trigger === 'policy',
+  none: () => false,
+};
+
+/**
+ * Whether something happened after a promotion was requested.
+ *
+ * @param wasKnown - Decides if both happened at the same instant, as in one pass.
+ */
+export function isAfterRequest(
+  { createdAt }: Promotion,
+  at: string,
+  wasKnown: boolean,
+): boolean {
+  const order = compareInstants(at, createdAt);
+  return order > 0 || (order === 0 && !wasKnown);
+}
+
+/** Returns the objections that stop a promotion, unless it has landed. */
+export function objectionsSince(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+): Objection[] {
+  const index = snapshotIndex(snapshot);
+  const stage = index.stage(promotion.stage);
+  return promotion.freight
+    .flatMap(id => index.freight(id) ?? [])
+    .flatMap(member => (stage ? objectionsTo(snapshot, stage, member) : []))
+    .filter(
+      it =>
+        it.at !== undefined &&
+        STOPS[EFFECTS[it.kind].stops](promotion) &&
+        isAfterRequest(promotion, it.at, wasWarned(promotion, it)) &&
+        !overwritesEarlierCommit(promotion, it),
+    );
+}
+
+/**
+ * A user may promote over a commit that Promotions has not noticed yet. Other
+ * stages do not rely on its date, which can be long before its push.
+ */
+function overwritesEarlierCommit(
+  promotion: Promotion,
+  { stage, rollback }: Objection,
+): boolean {
+  return (
+    promotion.trigger !== 'policy' &&
+    stage === promotion.stage &&
+    rollback?.kind === 'git' &&
+    !isAfterRequest(promotion, rollback.requestedAt ?? rollback.at, false)
+  );
+}
+
+/** The fleet reads promotions without their decisions. */
+function wasWarned({ decision }: Partial<Promotion>, objection: Objection) {
+  const [own] = toWarnings([objection]);
+  return (decision ? memberDecisions(decision) : [])
+    .flatMap(({ warnings = [] }) => warnings)
+    .some(({ kind, stage }) => kind === own?.kind && stage === own.stage);
+}
+
+/** Returns the objection that stops an open promotion now. */
+export function stoppingObjection(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+): Objection | undefined {
+  const landing = snapshot.landings?.[promotion.id];
+  const objection = firstObjection(snapshot, promotion);
+  // A user who rejects a version wants it stopped even in case of doubt.
+  const isTooLate =
+    landing === 'landed' ||
+    (landing === 'possible' && objection?.kind !== 'rejected');
+  return isTooLate ? undefined : objection;
+}
+
+/** Returns the most serious objection since the request, however far it has landed. */
+export function firstObjection(
+  snapshot: PipelineSnapshot,
+  promotion: Promotion,
+): Objection | undefined {
+  return (
+    rejectionSinceStart(snapshot, promotion) ??
+    objectionsSince(snapshot, promotion)[0]
+  );
+}
+
+/**
+ * A running promotion stays in its environment whatever the document says now,
+ * and relies on its approvals. It does not on one that it overrode or skipped.
+ */
+function rejectionSinceStart(
+  snapshot: PipelineSnapshot,
+  { stage: name, environment, decision, startedAt }: Promotion,
+): Objection | undefined {
+  if (startedAt === undefined) {
+    return undefined;
+  }
+  const index = snapshotIndex(snapshot);
+  const [rejection] = memberDecisions(decision).flatMap<{
+    at: string;
+    by: string;
+  }>(member => {
+    const freight = index.freight(member.freight);
+    const approved = member.requirements
+      .filter(({ status, approval }) => status === 'Met' && approval)
+      .map(({ id }) => id);
+    return (
+      (freight && index.rejections().find({ name, environment }, freight)) ??
+      index
+        .approvals(name, member.freight)
+        .filter(it => it.decision === 'reject' && approved.includes(it.gate))
+        .filter(({ at }) => compareInstants(at, startedAt) >= 0)
+    );
+  });
+  return rejection && { kind: 'rejected', at: rejection.at, by: rejection.by };
+}

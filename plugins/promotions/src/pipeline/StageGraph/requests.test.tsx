@@ -1,0 +1,136 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { ConflictError } from '@backstage/errors';
+import {
+  BoardStage,
+  CreatePromotionResponse,
+  PromotionRefusedError,
+  RequestStatus,
+} from '@promotions/backstage-plugin-promotions-common';
+import { guardedBoard } from '../../__testUtils__/boards';
+import {
+  ago,
+  makeApprovalRequirement,
+  makeCondition,
+  makeDecision,
+  makePromotion,
+  permissions,
+} from '../../__testUtils__/build';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { PromotionsTab } from '../PromotionsTab';
+
+const rollbackIn = (request: Omit<RequestStatus, 'since'>) =>
+  makePromotion('prod', 'brave-otter', {
+    phase: 'Pending',
+    rollback: { from: ['id-of-quiet-heron'] },
+    request: { ...request, since: ago(1) },
+  });
+
+async function render(prod: Partial<BoardStage>) {
+  const rollback = makeDecision('prod', 'brave-otter', [
+    makeApprovalRequirement(),
+  ]);
+  const api = Object.assign(
+    new FakePromotionsApi(
+      guardedBoard({
+        permissions: permissions('promote', 'abort', 'override'),
+        rollback,
+        ...prod,
+      }),
+    ),
+    {
+      withdrawRequest: jest.fn(),
+      declineRequest: jest.fn(),
+      confirmRequest: jest.fn(),
+    },
+  );
+  api.decisions = [rollback];
+  renderOnEntity(<PromotionsTab />, api);
+  const card = within(await screen.findByRole('article', { name: 'prod' }));
+  return { api, card };
+}
+
+const press = async (text: string) =>
+  userEvent.click(await screen.findByText(text));
+
+describe('a request on the card', () => {
+  it.each([
+    ['needsApproval', 'Needs approval', ['Override']],
+    ['needsOverride', 'Needs override', ['Override', 'Decline']],
+    ['rejected', 'Rejected', ['Withdraw']],
+    ['declined', 'Declined', ['Withdraw']],
+    ['unattainable', 'Cannot be met', ['Withdraw']],
+    ['outdated', 'Request outdated', ['Confirm', 'Withdraw']],
+  ] as const)('in the state %s says "%s"', async (state, label, buttons) => {
+    const { card } = await render({ queue: [rollbackIn({ state })] });
+    expect(card.getByText(label)).toBeVisible();
+    expect(
+      card
+        .getAllByText(/^(Override|Decline|Confirm|Withdraw)$/)
+        .map(it => it.textContent),
+    ).toEqual(buttons);
+  });
+
+  it('shows a rejected request after the live one, not in its count', async () => {
+    const live = makePromotion('prod', 'calm-fox', {
+      id: 'live',
+      phase: 'Pending',
+      request: { state: 'needsApproval', since: ago(1) },
+    });
+    const queue = [live, rollbackIn({ state: 'rejected' })];
+    const { card } = await render({ queue });
+    const { textContent } = card.getByTestId('upcoming');
+    expect(textContent).toMatch(/6.6.0Needs approval.*6.5.0Rejected/);
+    expect(textContent).not.toMatch('more queued');
+  });
+
+  it('is declined with a comment', async () => {
+    const request = rollbackIn({ state: 'needsOverride' });
+    const { api } = await render({ queue: [request] });
+    await press('Decline');
+    await userEvent.type(screen.getByLabelText('Comment'), 'No');
+    await press('Decline override');
+    expect(api.declineRequest).toHaveBeenCalledWith(request.id, {
+      comment: 'No',
+    });
+  });
+
+  it('says why it can no longer be withdrawn', async () => {
+    const queue = [rollbackIn({ state: 'outdated' })];
+    const { api } = await render({ queue });
+    const message = 'The rollback has already started.';
+    api.withdrawRequest.mockRejectedValue(new ConflictError(message));
+    await press('Withdraw');
+    await press('Withdraw request');
+    expect(await screen.findByText(message)).toBeVisible();
+  });
+});
+
+it('previews a rollback again if it would no longer do what the dialog said', async () => {
+  const { api } = await render({
+    permissions: permissions('promote'),
+    conditions: [makeCondition('prod', 'Healthy', { status: 'False' })],
+  });
+  const eligible = makeDecision('prod', 'brave-otter');
+  const preview = (
+    decision: typeof eligible,
+    effect: CreatePromotionResponse['effect'],
+  ) => ({ outcome: 'dryRun' as const, decision, effect, steps: [] });
+  const create = jest
+    .spyOn(api, 'createPromotion')
+    .mockResolvedValueOnce(
+      preview(api.decisions[0], { kind: 'wait', message: 'Waiting.' }),
+    )
+    .mockRejectedValueOnce(new PromotionRefusedError('It differs.', eligible))
+    .mockResolvedValueOnce(
+      preview(eligible, { kind: 'start', message: 'The rollback starts now.' }),
+    );
+
+  await press('Roll back to 6.5.0');
+  await press('Request rollback');
+
+  expect(await screen.findByText('The rollback starts now.')).toBeVisible();
+  expect(screen.getByText(/requirements have changed/)).toBeVisible();
+  expect(create.mock.calls[1][1]).toMatchObject({ expect: 'wait' });
+});
