@@ -107,9 +107,9 @@ export {
 /** @internal */
 export { DesiredStateObserver } from './execution/desiredState/DesiredStateObserver';
 /** @internal */
-export { HistorySearch } from './integrations/probes/HistorySearch';
+export { HistorySearch } from './integrations/reportResolver/HistorySearch';
 /** @internal */
-export { createRevisionMatcher } from './integrations/probes/RevisionMatcher';
+export { createRevisionMatcher } from './integrations/reportResolver/RevisionMatcher';
 /** @internal */
 export { type ConfiguredSender } from './integrations/events/Sender';
 /** @internal */

@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Writer } from '../../database/promotions/writers';
 import { Store } from '../../database/Store';
-import { QueryContext } from '../watcher/querySource';
+import { QueryContext } from '../sources/querySource';
 import { recordedWriters } from './recordedWriters';
 import { AttributingPipeline, unrecordedMerges } from './unrecordedMerges';
 

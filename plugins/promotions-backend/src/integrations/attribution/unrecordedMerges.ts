@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../../database/Store';
 import { stagesOf } from '../../outbound';
-import { QueryContext, querySource } from '../watcher/querySource';
+import { QueryContext, querySource } from '../sources/querySource';
 import { hasRepositoryKeyOf } from './recordedWriters';
 
 export type AttributingPipeline = Pick<

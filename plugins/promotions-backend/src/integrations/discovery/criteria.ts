@@ -7,7 +7,7 @@ import {
   evaluateExpression,
   formatList,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { withBuiltFrom } from '../probes/sourceCommits';
+import { withBuiltFrom } from './sourceCommits';
 import { PollResult } from './pollSubscription';
 import { identity, offeredLike } from './tracking';
 

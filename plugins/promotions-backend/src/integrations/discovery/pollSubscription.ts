@@ -23,8 +23,8 @@ import { Mask } from '../../execution/secrets/Mask';
 import { withTimeoutMessage } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';
 import { createAttribution } from '../attribution/createAttribution';
-import { masking } from '../watcher/masking';
-import { QueryContext } from '../watcher/querySource';
+import { masking } from '../sources/masking';
+import { QueryContext } from '../sources/querySource';
 import { listingNotes } from './listingNotes';
 import { identity, isSameLine, newestOffered, track } from './tracking';
 

@@ -6,7 +6,7 @@ import {
 import { Mask } from '../../execution/secrets/Mask';
 import { withTimeoutMessage } from '../../lib/timeout';
 import { stagesOf } from '../../outbound';
-import { masking } from '../watcher/masking';
+import { masking } from '../sources/masking';
 import { DiscoveringPipeline, DiscoveryContext } from './pollSubscription';
 
 /** The creator of a version waits for the registry, and then for the git host. */

@@ -22,7 +22,7 @@ import {
   TagMismatch,
 } from '../../engine/commands/freight/createFreight';
 import { stagesOf } from '../../outbound';
-import { withSourceCommits } from '../probes/sourceCommits';
+import { withSourceCommits } from './sourceCommits';
 import { DiscoveringPipeline, DiscoveryContext } from './pollSubscription';
 import {
   lookUpTag,

@@ -10,7 +10,7 @@ import {
 import { createAllFreight } from '../../engine/commands/freight/createFreight';
 import { runInSlices } from '../../lib/timeSlices';
 import { stagesOf } from '../../outbound';
-import { withSourceCommits } from '../probes/sourceCommits';
+import { withSourceCommits } from './sourceCommits';
 import { matchCriteria, Matches } from './criteria';
 import {
   DiscoveringPipeline,

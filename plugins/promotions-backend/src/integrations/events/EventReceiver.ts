@@ -12,11 +12,14 @@ import {
 import { EventOutcome, EventSender } from '../../engine/callers';
 import { audited } from '../../lib/audit';
 import { rejectUnsafeJson } from '../../lib/http/unsafeJson';
-import type { RevisionMatcher } from '../probes/RevisionMatcher';
+import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 import { EventRefusedError } from './errors';
 import { ValidatedBody, ReadEvent, readFormat, SentEvent } from './formats';
-import { RateLimit } from '../webhooks/RateLimit';
-import { RepeatedReports, RepeatedReportsOptions } from './RepeatedReports';
+import { RateLimit } from '../../lib/RateLimit';
+import {
+  RepeatedReports,
+  RepeatedReportsOptions,
+} from '../reportResolver/RepeatedReports';
 import { EventFormat, ConfiguredSender } from './Sender';
 
 /** Limits on the rate, age and size of events. */

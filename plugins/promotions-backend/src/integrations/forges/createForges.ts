@@ -8,7 +8,7 @@ import { ReportStore } from '../../database/forges/ReportStore';
 import { WaitingStore } from '../../database/forges/WaitingStore';
 import { Watcher } from '../watcher/Watcher';
 import { DeploymentReporter } from './DeploymentReporter';
-import { ForgeWebhooks } from '../webhooks/ForgeWebhooks';
+import { ForgeWebhooks } from './ForgeWebhooks';
 import { ReportOptions } from './ReportRound';
 import { WatchedRepositories } from './WatchedRepositories';
 

@@ -3,7 +3,7 @@ import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { LatestReport } from '../../database/Store';
 import { ObservedDeployments, withReporters } from './ObservedDeployments';
-import { RevisionMatcher } from './RevisionMatcher';
+import { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 
 const watch = {
   type: 'Healthy',

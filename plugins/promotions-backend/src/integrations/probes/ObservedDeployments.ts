@@ -12,11 +12,11 @@ import { parseEvent, SentEvent } from '../events/formats';
 import { sanitizeMessage as eventMessage } from '../events/formats/text';
 import { LatestReport, Store } from '../../database/Store';
 import { messageOf } from '../../lib/messageOf';
-import { QueryContext, querySource } from '../watcher/querySource';
+import { QueryContext, querySource } from '../sources/querySource';
 import { attributeFailure } from './attributeFailure';
 import { StageWatch } from './healthChecks';
 import type { Probe } from './probes';
-import type { RevisionMatcher } from './RevisionMatcher';
+import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 
 interface ProbeResult {
   queriedAt: Date;

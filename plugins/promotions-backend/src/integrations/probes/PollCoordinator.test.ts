@@ -12,7 +12,7 @@ import {
   TestDatabase,
 } from '@promotions/testkit/databases';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
-import { WriteBatcher } from '../watcher/WriteBatcher';
+import { WriteBatcher } from '../../lib/WriteBatcher';
 import { PollCoordinator } from './PollCoordinator';
 import { Watcher } from '../watcher/Watcher';
 

@@ -7,7 +7,7 @@ import {
   ProbeOutcome,
   Store,
 } from '../../database/Store';
-import { WriteBatcher } from '../watcher/WriteBatcher';
+import { WriteBatcher } from '../../lib/WriteBatcher';
 
 /** A poll that any replica can run. */
 export interface SharedPoll extends Omit<ProbeRequest, 'definition'> {

@@ -17,7 +17,7 @@ import {
 } from '../../outbound/environments/Environments';
 import { EnvironmentNames, ReachedBy } from '../../outbound';
 import { Store, WatchedSnapshot } from '../../database/Store';
-import { Requester } from '../watcher/querySource';
+import { Requester } from '../sources/querySource';
 import { currentWatches, StageWatch } from './healthChecks';
 
 /** Parameters of a probe's call to its source. */

@@ -4,7 +4,7 @@ import {
   targetHealth,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
-import type { RevisionMatcher } from './RevisionMatcher';
+import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 
 /** A failure that starts later than this after a change is not blamed on it. */
 const MAX_DELAY_MS = 30 * 60_000;

@@ -21,7 +21,7 @@ import {
 } from '../../engine/changePipeline';
 import { stagesOf } from '../../outbound';
 import { messageOf } from '../../lib/messageOf';
-import { QueryContext, querySource } from '../watcher/querySource';
+import { QueryContext, querySource } from '../sources/querySource';
 
 export interface CheckContext extends QueryContext {
   access: PipelineAccess;

@@ -14,7 +14,7 @@ import {
   CLUSTER,
   createTestEngine,
 } from '@promotions/testkit/engine';
-import { createRevisionMatcher } from './RevisionMatcher';
+import { createRevisionMatcher } from '../reportResolver/RevisionMatcher';
 
 const [OLD, NEW] = ['acme/shop:1.0.0', 'acme/shop:1.1.0'];
 const VERIFIED = '1.1.0 is verified in dev.';

@@ -15,7 +15,7 @@ import {
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Observation } from '../../database/Store';
-import { QueryContext, querySource } from '../watcher/querySource';
+import { QueryContext, querySource } from '../sources/querySource';
 import { withTimelyCommits } from './attributeFailure';
 import { StageWatch } from './healthChecks';
 import { ProbeInput } from './ProbeInputs';

@@ -1,5 +1,5 @@
 import pLimit, { Limit } from 'p-limit';
-import { WriteBatcher } from './WriteBatcher';
+import { WriteBatcher } from '../../lib/WriteBatcher';
 
 /** Polls that can start within this time are claimed in one batch. */
 const BATCH_WINDOW_MS = 500;

@@ -9,7 +9,7 @@ import pLimit from 'p-limit';
 import { Observation, StageHealthChecks } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { runCheck, CheckContext } from '../probes/checks';
-import { WriteBatcher } from './WriteBatcher';
+import { WriteBatcher } from '../../lib/WriteBatcher';
 import { stageWatches } from '../probes/healthChecks';
 import { ProbeInputs } from '../probes/ProbeInputs';
 import { nextProbeIn, Probe, ProbeContext, probeOnce } from '../probes/probes';

@@ -30,7 +30,7 @@ import { Store } from '../../database/Store';
 import { currentBuild } from '../../lib/build';
 import { withCauses } from '../../lib/withCauses';
 import { Telemetry } from '../../lib/telemetry';
-import { HistorySearch } from '../../integrations/probes/HistorySearch';
+import { HistorySearch } from '../../integrations/reportResolver/HistorySearch';
 import { Services } from './services';
 
 /** Callbacks through which the engine notifies the rest of the backend. */

@@ -6,7 +6,7 @@ import { DiscoveryContext } from '../../integrations/discovery/subscriptions';
 import { DesiredStatePoller } from '../../integrations/desiredState/DesiredStatePoller';
 import { createForges } from '../../integrations/forges/createForges';
 import { EventReceiver } from '../../integrations/events/EventReceiver';
-import { createRevisionMatcher } from '../../integrations/probes/RevisionMatcher';
+import { createRevisionMatcher } from '../../integrations/reportResolver/RevisionMatcher';
 import { ObservedDeployments } from '../../integrations/probes/ObservedDeployments';
 import { Watcher } from '../../integrations/watcher/Watcher';
 import { WatchedPipelines } from '../../integrations/watcher/WatchedPipelines';

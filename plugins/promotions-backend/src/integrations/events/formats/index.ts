@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { canonicalRef } from '../../../lib/entityRef';
 import { parseAs } from '../../../lib/http/parse';
-import type { SeenRevisions } from '../../probes/RevisionMatcher';
+import type { SeenRevisions } from '../../reportResolver/RevisionMatcher';
 import { EventFormat, ConfiguredSender } from '../Sender';
 import { readArgoCd } from './argocd';
 import { readFlux } from './flux';

@@ -12,7 +12,7 @@ import express, { Request, Response, Router } from 'express';
 import PromiseRouter from 'express-promise-router';
 import { EventRefusedError } from '../../../integrations/events/errors';
 import { EventReceiver } from '../../../integrations/events/EventReceiver';
-import { RateLimit } from '../../../integrations/webhooks/RateLimit';
+import { RateLimit } from '../../../lib/RateLimit';
 import {
   EventSenders,
   ConfiguredSender,

@@ -13,7 +13,7 @@ import {
 } from '../../engine/changePipeline';
 import { planChange } from '../../engine/planChange';
 import { CommitFields } from '../../execution/desiredState/DesiredStateObserver';
-import { HistorySearch } from '../probes/HistorySearch';
+import { HistorySearch } from './HistorySearch';
 import { TargetFiles } from './CommitFiles';
 
 export interface PlannedRepeat extends Repeat {

@@ -7,9 +7,9 @@ import { PipelineAccess } from '../../engine/changePipeline';
 import { Engine } from '../../engine/createEngine';
 import { pendingEvent } from '../../engine/events/EventIntake';
 import { StageReader } from '../../execution/desiredState/StageReader';
-import { HistorySearch } from '../probes/HistorySearch';
+import { HistorySearch } from './HistorySearch';
 import { CommitFiles } from './CommitFiles';
-import { ReadEvent, SentEvent } from './formats';
+import { ReadEvent, SentEvent } from '../events/formats';
 import { PlannedRepeat, planRepeat } from './planRepeat';
 
 /** Each entry takes about two kilobytes. */

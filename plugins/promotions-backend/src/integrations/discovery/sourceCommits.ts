@@ -11,7 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { Mask } from '../../execution/secrets/Mask';
 import { abortable } from '../../lib/abortable';
-import { masking } from '../watcher/masking';
+import { masking } from '../sources/masking';
 
 type Source = NonNullable<DiscoveredArtifact['builtFrom']>;
 type Details = Pick<CommitArtifact, 'subject' | 'author' | 'createdAt'>;

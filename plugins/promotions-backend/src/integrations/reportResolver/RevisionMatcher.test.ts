@@ -12,7 +12,7 @@ import {
   stage,
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
-import { attributeFailure } from './attributeFailure';
+import { attributeFailure } from '../probes/attributeFailure';
 import { RevisionMatcher } from './RevisionMatcher';
 
 const [OURS, NEXT, LATER, OTHER, QUICK] = [...'abcde'].map(digit =>

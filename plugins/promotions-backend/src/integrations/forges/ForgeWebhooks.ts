@@ -16,9 +16,9 @@ import {
 import { changePipeline, PipelineAccess } from '../../engine/changePipeline';
 import { WaitingStore } from '../../database/forges/WaitingStore';
 import { Watcher } from '../watcher/Watcher';
-import { KeyedThrottle } from '../forges/KeyedThrottle';
-import { queriesCommit, concernsCommit } from '../forges/commitStatus';
-import { WatchedRepositories } from '../forges/WatchedRepositories';
+import { KeyedThrottle } from './KeyedThrottle';
+import { queriesCommit, concernsCommit } from './commitStatus';
+import { WatchedRepositories } from './WatchedRepositories';
 
 /** A build reports many checks in a row, and each poll costs requests. */
 const COOLDOWN_MS = 5_000;
