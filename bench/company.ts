@@ -1,11 +1,13 @@
 /*
  * Runs a company: components with the GitOps recipe's three stages on one
- * branch, in a backend with the real catalog and default Node.js flags.
- * PostgreSQL, the git server and docker-registry are real, and have their own
- * processes. Argo CD is simulated. Needs Linux.
+ * branch, in a backend with the real catalog, the recommended permission policy
+ * and default Node.js flags. PostgreSQL, the git server, docker-registry and the
+ * Kubernetes API server are real, and have their own processes. Argo CD's
+ * controller is simulated. Needs Linux.
  *
  *   yarn bench company [--components 300] [--phases idle,commit,steady,burst]
  *
+ *   --notifications     Argo CD sends events, instead of being watched
  *   --idle 120 --steady 400 --burst 300   seconds of each phase
  *   --every 20          seconds between images; the burst has ten times as many
  *   --catalog 60        seconds for the catalog without Promotions
@@ -14,25 +16,28 @@
  *   --profile <dir>     writes a CPU profile of the backend
  *
  * The first run seeds the company, which takes several minutes. The benchmark
- * uses only the public API, so it can be copied into an earlier checkout. To
- * compare two versions, seed with the older one, and share the snapshots.
+ * uses only the public API, so it can be copied into an earlier checkout, with
+ * the `ApiServer.ts` that it imports. To compare two versions, seed with the
+ * older one, and share the snapshots.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { Company } from './company/Company';
 import { Load } from './company/Load';
-import { catalogAlone, singleComponent } from './company/peers';
+import { Peers, singleComponent, withoutPromotions } from './company/peers';
 import { Phases } from './company/Phases';
-import { heading, row } from './company/report';
+import { heading, printAims, row } from './company/report';
 import { seed } from './company/seed';
 import { run } from './lib/run';
 
+const PROGRAMS = path.join(__dirname, '../scripts/lib/programs.mjs');
 const PHASES = ['idle', 'commit', 'steady', 'burst'];
 
 const { values } = parseArgs({
   options: {
     components: { type: 'string', default: '300' },
+    notifications: { type: 'boolean' },
     phases: { type: 'string', default: PHASES.join() },
     idle: { type: 'string', default: '120' },
     steady: { type: 'string', default: '400' },
@@ -51,6 +56,8 @@ const { values } = parseArgs({
   },
 });
 
+const mode = values.notifications ? 'notified' : 'watched';
+
 function numberOf(option: keyof typeof values, min = 0): number {
   const value = Number(values[option]);
   if (!(value > min)) {
@@ -60,10 +67,10 @@ function numberOf(option: keyof typeof values, min = 0): number {
 }
 
 async function snapshotOf(size: number): Promise<string> {
-  const snapshot = path.resolve(values.snapshots, String(size));
+  const snapshot = path.resolve(values.snapshots, `${mode}-${size}`);
   if (!fs.existsSync(snapshot)) {
     heading(`Seeding ${snapshot}`);
-    await seed(size, snapshot);
+    await seed(size, mode, snapshot);
   }
   return snapshot;
 }
@@ -83,32 +90,37 @@ run(async () => {
     throw new Error(`--phases takes a list of ${PHASES.join(', ')}.`);
   }
 
-  console.log(`${size} components on one branch. Argo CD is simulated.`);
-  const company = await Company.start(size, await snapshotOf(size));
-  const peers = { singleSeconds: NaN, catalogMs: NaN };
-  if (selected.includes('steady')) {
-    const single = await snapshotOf(1);
-    heading('Peers');
-    peers.singleSeconds = await singleComponent(single);
-    row('One component: version to commit, p95', peers.singleSeconds, 's');
-    const { catalogMs, catalogMb } = await catalogAlone(
-      company,
-      seconds.catalog,
-    );
-    peers.catalogMs = catalogMs;
-    row('Without Promotions: catalog response, p99', catalogMs, 'ms');
-    row('Without Promotions: peak memory', catalogMb, 'MB');
-  }
+  const { ensurePrograms } = await import(PROGRAMS);
+  ensurePrograms([
+    'docker-registry',
+    ...(mode === 'watched' ? ['etcd', 'kube-apiserver', 'openssl'] : []),
+  ]);
 
-  heading('Start: every target reports once');
+  console.log(
+    `${size} components on one branch, ${mode}. Argo CD is simulated.`,
+  );
+  const snapshot = await snapshotOf(size);
+  const singleSeconds = selected.includes('steady')
+    ? await singleComponent(mode, await snapshotOf(1))
+    : NaN;
+  const company = await Company.start(size, mode, snapshot);
+  heading('Peers');
+  // Each image causes a commit in dev and one in staging.
+  const alone = await withoutPromotions(company, seconds.catalog, every / 2);
+  const peers: Peers = { ...alone, singleSeconds };
+  row('One component: version to commit, p95', singleSeconds, 's');
+  row('Without Promotions: catalog response, p99', peers.catalogMs, 'ms');
+  row('The same, while the cluster is busy', peers.busyCatalogMs, 'ms');
+  row('Without Promotions: memory', peers.memory.current, 'MB');
+  row('Without Promotions: peak memory', peers.memory.peak, 'MB');
+
   const load = await Load.start(
     company,
     company.components.slice(1),
     values.profile ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`] : [],
   );
-  row('Time to catch up', await load.catchUp(timeout), 's');
-
   const phases = new Phases(company, load, peers, timeout);
+  await phases.start();
   const measurements = {
     idle: () => phases.idle(seconds.idle),
     commit: () => phases.commit(),
@@ -122,6 +134,7 @@ run(async () => {
     }
   }
   await printTotals();
+  printAims();
   await load.argoCd.stop();
   await company.stop();
 });

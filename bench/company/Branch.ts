@@ -7,7 +7,8 @@ const POLL_MS = 10;
 
 export interface Overlay {
   tag: string;
-  digest: string;
+  /** With the tag and the digest. */
+  image: string;
   /** When the git server received it, in epoch milliseconds. */
   at: number;
 }
@@ -15,19 +16,29 @@ export interface Overlay {
 /** Follows the GitOps branch on the server's disk, without requests. */
 export class Branch {
   head = EMPTY_TREE;
-  onPush = () => {};
+  /** Receives the folders whose overlay has changed. */
+  onPush = (_folders: Set<string>) => {};
+  /** When the git server received each head. */
+  readonly #receivedAt = new Map<string, number>();
   readonly #history = new Map<string, Overlay[]>();
   #following?: Promise<void>;
+  /** When the last finished poll started. */
+  #checkedAt = 0;
   #isStopped = false;
 
   constructor(private readonly repositories: Repositories) {}
 
   async follow(): Promise<void> {
+    if (this.#following) {
+      return;
+    }
     await this.#update();
     this.#following = (async () => {
       while (!this.#isStopped) {
         await sleep(POLL_MS);
+        const start = Date.now();
         await this.#update();
+        this.#checkedAt = start;
       }
     })();
   }
@@ -49,17 +60,31 @@ export class Branch {
     )?.at;
   }
 
+  /** Returns the image of an overlay at a commit that was the head. */
+  imageAt(target: { component: string; stage: Stage }, commit: string): string {
+    const receivedAt = this.#receivedAt.get(commit)!;
+    return this.history(target.component, target.stage).findLast(
+      ({ at }) => at <= receivedAt,
+    )!.image;
+  }
+
+  /** Unlike `head`, includes a push that has just ended. */
+  async currentHead(): Promise<string> {
+    const start = Date.now();
+    while (this.#checkedAt <= start && !this.#isStopped) {
+      await sleep(POLL_MS);
+    }
+    return this.head;
+  }
+
   async commitUnrelatedChange(): Promise<void> {
-    const before = this.head;
     await commitIn(this.repositories.directory('gitops'), {
       base: 'main',
       branch: 'main',
       files: { 'README.md': `${Date.now()}\n` },
       message: 'Fix a typo',
     });
-    while (this.head === before) {
-      await sleep(POLL_MS);
-    }
+    await this.currentHead();
   }
 
   async #update(): Promise<void> {
@@ -71,16 +96,21 @@ export class Branch {
     const patch = await git(['diff', '--unified=99', this.head, head], {
       cwd: this.repositories.directory('gitops'),
     });
+    const folders = new Set<string>();
     for (const file of patch.split(/^\+\+\+ b\//m)) {
       const folder = /^(.*)\/kustomization\.yaml/.exec(file)?.[1];
+      const name = /^[+ ] +- name: ["']?([^\s"']+)/m.exec(file)?.[1];
       const tag = /^[+ ] +newTag: ["']?([\d.]+)/m.exec(file)?.[1];
       const digest = /^[+ ] +digest: ["']?([\w:]+)/m.exec(file)?.[1];
       if (folder && tag && digest) {
         const earlier = this.#history.get(folder) ?? [];
-        this.#history.set(folder, [...earlier, { tag, digest, at }]);
+        const image = `${name}:${tag}@${digest}`;
+        this.#history.set(folder, [...earlier, { tag, image, at }]);
+        folders.add(folder);
       }
     }
     this.head = head;
-    this.onPush();
+    this.#receivedAt.set(head, at);
+    this.onPush(folders);
   }
 }

@@ -5,10 +5,11 @@ import path from 'node:path';
 
 type Commands = Record<string, (argument: any) => unknown>;
 
-/** A script of this folder in its own process. Runs one command at a time. */
+/** A script of this folder in its own process. */
 export class Child<C extends Commands> {
   readonly #process: ChildProcess;
   readonly #log: string;
+  #calls = 0;
 
   /** Appends the output to `<script>.log` in the directory. */
   constructor(
@@ -39,11 +40,14 @@ export class Child<C extends Commands> {
       const fail = () =>
         reject(new Error(fs.readFileSync(this.#log, 'utf8').slice(-3_000)));
       this.#process.once('exit', fail);
-      this.#process.once('message', ({ result }: { result: never }) => {
-        this.#process.off('exit', fail);
-        resolve(result);
-      });
-      this.#process.send({ name, argument });
+      const id = ++this.#calls;
+      const receive = (reply: { id: number; result: never }) => {
+        if (reply.id === id) {
+          this.#process.off('exit', fail).off('message', receive);
+          resolve(reply.result);
+        }
+      };
+      this.#process.on('message', receive).send({ id, name, argument });
     });
   }
 
@@ -59,13 +63,19 @@ export class Child<C extends Commands> {
 /** Answers the calls of the parent's `Child`, and exits with the parent. */
 export function serve<C extends Commands>(commands: C): C {
   process.on('disconnect', () => process.exit(0));
-  process.on('message', async (call: { name: string; argument: unknown }) => {
-    try {
-      process.send!({ result: await commands[call.name](call.argument) });
-    } catch (error) {
-      console.error(error);
-      process.exit(1);
-    }
-  });
+  process.on(
+    'message',
+    async (call: { id: number; name: string; argument: unknown }) => {
+      try {
+        process.send!({
+          id: call.id,
+          result: await commands[call.name](call.argument),
+        });
+      } catch (error) {
+        console.error(error);
+        process.exit(1);
+      }
+    },
+  );
   return commands;
 }

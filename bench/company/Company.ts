@@ -6,36 +6,48 @@ import { Repositories } from '@promotions/testkit/git';
 import { freePorts } from '@promotions/testkit/net';
 import { ImageRepository, startRegistry } from '@promotions/testkit/registry';
 import { execFileSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { createPostgresServer } from '../engine/databases';
+import { Application, ApplicationReconciler } from './ApplicationReconciler';
 import type { commands as backendCommands } from './backendProcess';
 import { Branch } from './Branch';
 import { Child } from './Child';
+import { Cluster } from './Cluster';
+import { NotifyingReconciler } from './NotifyingReconciler';
 import { issueTokens } from './identity';
 import { GitCounter } from './processes';
 import {
   catalogConfig,
   componentNames,
+  gitOpsUrl,
+  Mode,
+  PERMISSION_CONFIG,
   promotionsConfig,
   sourceFiles,
   WEBHOOK_SECRET,
 } from './recipe';
 import type { commands as serverCommands } from './serversProcess';
 import { SimulatedArgoCd } from './SimulatedArgoCd';
-import { fetchWithRetry } from './wait';
+import { fetchWithRetry, within } from './wait';
 
 /** The settings that the data of a snapshot depends on. */
 interface Settings {
   host: string;
   password: string;
+  applications: Array<[name: string, Application]>;
 }
+
+const POLL_TASK = 'poll-desired-state';
+const POLL_SECONDS = 600;
+const SERVICE_TOKEN = randomUUID();
 
 /** Preserves the owner, which PostgreSQL checks. */
 const copy = (from: string, to: string) => execFileSync('cp', ['-a', from, to]);
 
-/** The database, git server, registry and backend of a company, each in its own process. */
+/** The database, git server, registry, cluster and backend of a company, each in its own process. */
 export class Company {
   readonly components: string[];
   readonly directory = fs.mkdtempSync(
@@ -58,8 +70,10 @@ export class Company {
   backend!: Child<typeof backendCommands>;
   postgres!: Awaited<ReturnType<typeof createPostgresServer>>;
   #registry!: Awaited<ReturnType<typeof startRegistry>>;
+  #cluster?: Cluster;
+  #applications = new Map<string, Application>();
 
-  private constructor(size: number) {
+  private constructor(size: number, readonly mode: Mode) {
     this.components = componentNames(size);
     process.on('exit', () =>
       fs.rmSync(this.directory, {
@@ -71,8 +85,12 @@ export class Company {
   }
 
   /** Starts everything but the backend, empty or from a copy of a snapshot. */
-  static async start(size: number, snapshot?: string): Promise<Company> {
-    const company = new Company(size);
+  static async start(
+    size: number,
+    mode: Mode,
+    snapshot?: string,
+  ): Promise<Company> {
+    const company = new Company(size, mode);
     const [serversPort, backendPort] = await freePorts(2);
     company.host = `127.0.0.1:${serversPort}`;
     company.url = `http://127.0.0.1:${backendPort}`;
@@ -87,15 +105,13 @@ export class Company {
       host: company.host,
       registryUrl: company.#registry.url,
       keySet: company.tokens.keySet,
+      users: company.tokens.users,
     });
-    await company.serveDocuments();
+    await company.servers.call('setFiles', [
+      ...sourceFiles(company.host, company.components, mode),
+    ]);
+    company.#cluster = mode === 'watched' ? await Cluster.start() : undefined;
     return company;
-  }
-
-  /** @param placeholders - components whose stages only run a step that does nothing */
-  async serveDocuments(placeholders: string[] = []): Promise<void> {
-    const files = sourceFiles(this.host, this.components, placeholders);
-    await this.servers.call('setFiles', [...files]);
   }
 
   async startBackend(options: {
@@ -115,14 +131,25 @@ export class Company {
           listen: { host: '127.0.0.1', port: Number(new URL(url).port) },
           database: { client: 'pg', connection: this.postgres.address },
           reading: { allow: [{ host }] },
+          auth: {
+            externalAccess: [
+              {
+                type: 'static',
+                options: { token: SERVICE_TOKEN, subject: 'bench' },
+              },
+            ],
+          },
         },
         discovery: {
           endpoints: [{ target: `http://${host}/auth`, plugins: ['auth'] }],
         },
         catalog: catalogConfig(host),
+        kubernetes: this.#cluster?.config,
+        permission: PERMISSION_CONFIG,
         promotions: {
+          kubernetes: this.#cluster?.promotionsConfig,
           workingDirectory: path.join(directory, 'work'),
-          ...promotionsConfig(host),
+          ...promotionsConfig(host, this.mode),
           ...options.overrides,
         },
       }),
@@ -136,7 +163,10 @@ export class Company {
         PATH: this.gitProcesses.path,
       },
     });
-    await this.backend.call('start', options.promotions);
+    await this.backend.call('start', {
+      promotions: options.promotions,
+      kubernetes: this.#cluster !== undefined,
+    });
   }
 
   async stopBackend(): Promise<void> {
@@ -157,15 +187,56 @@ export class Company {
     return found;
   }
 
-  startArgoCd(components = this.components): SimulatedArgoCd {
-    const argoCd = new SimulatedArgoCd(
-      `${this.url}/api/promotions`,
-      this.host,
-      this.branch,
-      components,
-    );
-    argoCd.start();
+  /** See `SimulatedArgoCd.start` for the option. */
+  async startArgoCd(options: { onlyChanged?: boolean } = {}) {
+    const { branch, host, url } = this;
+    await branch.follow();
+    const reconciler = this.#cluster
+      ? new ApplicationReconciler(
+          this.#cluster,
+          branch,
+          gitOpsUrl(host),
+          this.#applications,
+        )
+      : new NotifyingReconciler(`${url}/api/promotions`, branch);
+    const argoCd = new SimulatedArgoCd(reconciler, branch, this.components);
+    await argoCd.start(options.onlyChanged);
     return argoCd;
+  }
+
+  /** Runs the periodic poll of the GitOps repository now, and waits until it has ended. */
+  async pollRepository(): Promise<void> {
+    const call = (path: string, method?: string) =>
+      fetchWithRetry(
+        `${this.url}/api/promotions/.backstage/scheduler/v1/tasks${path}`,
+        { method, headers: { authorization: `Bearer ${SERVICE_TOKEN}` } },
+      );
+    const state = async () => {
+      const { tasks } = await (await call('')).json();
+      return tasks.find(
+        ({ taskId }: { taskId: string }) => taskId === POLL_TASK,
+      ).taskState;
+    };
+    const trigger = async () =>
+      (await call(`/${POLL_TASK}/trigger`, 'POST')).ok;
+    const { lastRunEndedAt } = await state();
+    const hasEnded = async () => {
+      const now = await state();
+      return (
+        now.status === 'idle' &&
+        now.lastRunEndedAt !== lastRunEndedAt &&
+        Date.parse(now.startsAt) > Date.now()
+      );
+    };
+    // A poll that is running refuses the trigger.
+    if (
+      !(
+        (await within(POLL_SECONDS, trigger)) &&
+        (await within(POLL_SECONDS, hasEnded))
+      )
+    ) {
+      throw new Error('The poll of the repository did not end in time.');
+    }
   }
 
   /** Bypasses the proxy, so that pushes are not counted. */
@@ -197,6 +268,7 @@ export class Company {
     await this.backend?.stop();
     await this.servers.stop();
     await this.#registry.stop();
+    await this.#cluster?.stop();
     if (snapshot) {
       await this.postgres.stop('SIGINT');
       this.#save(snapshot);
@@ -229,7 +301,11 @@ export class Company {
       copy(folder, path.join(draft, name));
     }
     const { password } = this.postgres.address;
-    const settings: Settings = { host: this.host, password };
+    const settings: Settings = {
+      host: this.host,
+      password,
+      applications: [...this.#applications],
+    };
     fs.writeFileSync(
       path.join(draft, 'settings.json'),
       JSON.stringify(settings),
@@ -242,10 +318,11 @@ export class Company {
       fs.rmSync(folder, { recursive: true, force: true });
       copy(path.join(snapshot, name), folder);
     }
-    const { host, password }: Settings = JSON.parse(
+    const { host, password, applications }: Settings = JSON.parse(
       fs.readFileSync(path.join(snapshot, 'settings.json'), 'utf8'),
     );
     this.host = host;
+    this.#applications = new Map(applications);
     this.postgres.address.password = password;
   }
 }

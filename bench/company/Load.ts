@@ -2,7 +2,7 @@ import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { Company } from './Company';
-import { STAGES, tagOf } from './recipe';
+import { tagOf } from './recipe';
 import { VERSIONS } from './seed';
 import { SimulatedArgoCd } from './SimulatedArgoCd';
 import { forEachLimited, within } from './wait';
@@ -23,14 +23,12 @@ function imageTagOf(freight?: Freight): string | undefined {
 /** The images that CI pushes and the reports of Argo CD, and their results. */
 export class Load {
   readonly releases: Release[] = [];
-  readonly argoCd: SimulatedArgoCd;
 
   private constructor(
     private readonly company: Company,
     private readonly components: string[],
-  ) {
-    this.argoCd = company.startArgoCd();
-  }
+    readonly argoCd: SimulatedArgoCd,
+  ) {}
 
   /**
    * Starts the company's backend, and Argo CD.
@@ -42,10 +40,11 @@ export class Load {
     components: string[],
     nodeFlags?: string[],
   ): Promise<Load> {
+    // Applications exist before the backend starts. Notifications are repeated until it accepts them.
+    const argoCd = await company.startArgoCd();
     await company.startBackend({ promotions: true, nodeFlags });
     await company.findPipelines();
-    await company.branch.follow();
-    return new Load(company, components);
+    return new Load(company, components, argoCd);
   }
 
   /** Pushes the next image, and sends the registry's webhook. */
@@ -145,21 +144,19 @@ export class Load {
   /** Counts the targets whose card lacks their last report or its version. */
   async countStaleTargets(): Promise<number> {
     const { client, components, pipelines, branch } = this.company;
-    const reported = new Map(
-      this.argoCd.applications.map(application => [
-        `${application.component}/${application.stage}`,
-        application.reported,
-      ]),
-    );
     let stale = 0;
     await forEachLimited(components, 4, async component => {
       const board = await client.getBoard(pipelines.get(component)!);
-      STAGES.forEach((stage, index) => {
+      const targets = this.argoCd.targets.filter(
+        it => it.component === component,
+      );
+      targets.forEach((target, index) => {
         const { state } = board.stages[index].targets[0];
         const freight = board.freight.find(({ id }) => id === state?.freight);
         const isCurrent =
-          state?.revision === reported.get(`${component}/${stage}`) &&
-          imageTagOf(freight) === branch.history(component, stage).at(-1)!.tag;
+          state?.revision === this.argoCd.reconciler.revisionOf(target) &&
+          imageTagOf(freight) ===
+            branch.history(component, target.stage).at(-1)!.tag;
         stale += isCurrent ? 0 : 1;
       });
     });
@@ -179,6 +176,8 @@ export class Load {
       isBusy: queues.some(({ name, waiting }) => name !== 'outbox' && waiting),
       outbox: queues.find(({ name }) => name === 'outbox')?.waiting,
       gitProcesses: this.company.gitProcesses.count,
+      reports: this.argoCd.reports,
+      passes: (await this.company.backend.call('counts')).passes,
     };
   }
 

@@ -2,22 +2,22 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { percentile } from '../lib/measure';
 import { Company } from './Company';
 import { Load } from './Load';
-import { catalogP99 } from './peers';
+import { catalogP99, Peers } from './peers';
 import { cpuSeconds, memoryMb } from './processes';
 import { tagOf } from './recipe';
-import { heading, limit, row } from './report';
+import { aim, heading, limit, row } from './report';
 import { VERSIONS } from './seed';
 import { within } from './wait';
 
 const COMMITS = 3;
+/** The memory that Promotions may add to a backend. */
+const MAX_ADDED_MB = 200;
 const BURST_FACTOR = 10;
 /** The share of the burst after which a user rolls back. */
 const ROLLBACK_AT = 0.8;
 
-export interface Peers {
-  catalogMs: number;
-  singleSeconds: number;
-}
+const mean = (values: number[]) =>
+  values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /** The measurements on a running company. Each prints its results. */
 export class Phases {
@@ -34,6 +34,25 @@ export class Phases {
     const sample = () =>
       this.#memoryMb.push(memoryMb(company.backend.pid).current);
     setInterval(sample, 1_000).unref();
+  }
+
+  async start(): Promise<void> {
+    heading('Start');
+    const { company, load } = this;
+    row('Time to catch up', await load.catchUp(this.timeoutSeconds), 's');
+    const { passes, probes } = await company.backend.call('counts');
+    row('Passes', passes);
+    row('Probes', probes);
+    row('Git processes', company.gitProcesses.count);
+    row('CPU of the backend and git', cpuSeconds(company.backend.pid), 's');
+    const { peak } = memoryMb(company.backend.pid);
+    row('Peak memory', peak, 'MB');
+    aim(
+      'Peak memory after the start, above that without Promotions',
+      peak - this.peers.memory.peak,
+      'MB',
+      MAX_ADDED_MB,
+    );
   }
 
   async idle(seconds: number): Promise<void> {
@@ -53,14 +72,18 @@ export class Phases {
       'Requests per document and minute',
       (used.documentRequests / size / used.seconds) * 60,
     );
+    row('Passes', used.passes);
+    row('Git processes', used.gitProcesses);
     row('CPU of the backend and git', this.#idleCpuPerSecond * 100, '%');
     row('CPU of PostgreSQL', (used.databaseCpu / used.seconds) * 100, '%');
   }
 
   /** A periodic poll can coincide with a commit, so this prints medians. */
   async commit(): Promise<void> {
-    const targets = this.load.argoCd.applications.length;
-    heading(`Unrelated commits, each reported by ${targets} targets`);
+    const targets = this.load.argoCd.targets.length;
+    heading(
+      `Unrelated commits, each compared by ${targets} Applications, and then polled`,
+    );
     const first = await this.#measureCommit();
     const later: Usage[] = [];
     while (later.length < COMMITS) {
@@ -71,16 +94,26 @@ export class Phases {
         later.map(used => used[key]),
         50,
       );
-    row('Git processes', median('gitProcesses'), '', limit(10));
+    row('Git processes', median('gitProcesses'));
+    row('Passes', median('passes'));
     row('CPU of the backend and git', median('backendCpu'), 's', {
       name: 'idling as long',
       value: this.#idleCpuPerSecond * median('seconds'),
     });
     row('CPU of PostgreSQL', median('databaseCpu'), 's');
-    row('Time until all reports are processed', median('seconds'), 's');
+    row('Duration of the measurement', median('seconds'), 's');
     row('First commit after the start: git processes', first.gitProcesses);
+    row('Its passes', first.passes);
     row('Its CPU of the backend and git', first.backendCpu, 's');
     row('Its CPU of PostgreSQL', first.databaseCpu, 's');
+    aim('An unrelated commit: git processes', median('gitProcesses'), '', 10);
+    aim('An unrelated commit: passes', median('passes'), '', 0);
+    aim(
+      'CPU of the first commit after the start, to that of a later one',
+      first.backendCpu / median('backendCpu'),
+      '×',
+      3,
+    );
     row('Targets with a stale state', await this.load.countStaleTargets());
     // Like an open tab, that check makes the backend reread each pipeline's inputs.
     await this.load.catchUp(this.timeoutSeconds);
@@ -89,8 +122,11 @@ export class Phases {
   async #measureCommit(): Promise<Usage> {
     const measure = await this.#startMeasuring();
     await this.company.branch.commitUnrelatedChange();
-    const seconds = await this.load.catchUp(this.timeoutSeconds);
-    return { ...(await measure()), seconds };
+    await this.load.catchUp(this.timeoutSeconds, 0);
+    // An Application that has nothing to sync reports nothing, so the poll finds the commit.
+    await this.company.pollRepository();
+    await this.load.catchUp(this.timeoutSeconds);
+    return measure();
   }
 
   async steady(everySeconds: number, seconds: number): Promise<void> {
@@ -116,6 +152,31 @@ export class Phases {
     });
     row('Time to catch up', catchUp, 's');
     this.#printLoad(result.used);
+    const memory = mean(this.#memoryMb.slice(-seconds));
+    aim(
+      'Catalog response, p99, to that without Promotions',
+      ms / peers.catalogMs,
+      '×',
+      3,
+    );
+    aim(
+      'The same, if the cluster is as busy in both',
+      ms / peers.busyCatalogMs,
+      '×',
+      3,
+    );
+    aim(
+      'Known version to commit in dev, p95, to that of one component',
+      percentile(times, 95) / peers.singleSeconds,
+      '×',
+      2,
+    );
+    aim(
+      'Mean memory under load, above that without Promotions',
+      memory - peers.memory.current,
+      'MB',
+      MAX_ADDED_MB,
+    );
   }
 
   async burst(steadyEverySeconds: number, seconds: number): Promise<void> {
@@ -143,7 +204,6 @@ export class Phases {
     row('Images without a version', await load.countMissingVersions());
     row('Releases that are not in staging', load.pending('staging').length);
     row('Targets with a stale state', await load.countStaleTargets());
-    row('Reports that Argo CD had to repeat', load.argoCd.retries);
     this.#printLoad(used);
   }
 
@@ -165,20 +225,14 @@ export class Phases {
 
   #printMemory(): void {
     const size = this.#memoryMb.length / 4;
-    const means = [0, 1, 2, 3].map(n => {
-      const samples = this.#memoryMb.slice(n * size, (n + 1) * size);
-      return samples.reduce((sum, mb) => sum + mb, 0) / samples.length;
-    });
-    row(
-      'Peak memory',
-      memoryMb(this.company.backend.pid).peak,
-      'MB',
-      limit(500),
+    const means = [0, 1, 2, 3].map(n =>
+      mean(this.#memoryMb.slice(n * size, (n + 1) * size)),
     );
-    means.forEach((mean, n) =>
+    row('Peak memory', memoryMb(this.company.backend.pid).peak, 'MB');
+    means.forEach((mb, n) =>
       row(
         `Mean memory in quarter ${n + 1}`,
-        mean,
+        mb,
         'MB',
         n > 0 ? { name: 'the one before', value: means[n - 1] } : undefined,
       ),
@@ -213,6 +267,7 @@ export class Phases {
 
   #printLoad(used: Usage): void {
     row('Reports per second', used.reports / used.seconds);
+    row('Passes per minute', (used.passes / used.seconds) * 60);
     row('Git processes per minute', (used.gitProcesses / used.seconds) * 60);
     row(
       'CPU of the backend and git',
@@ -220,7 +275,7 @@ export class Phases {
       '%',
     );
     row('CPU of PostgreSQL', (used.databaseCpu / used.seconds) * 100, '%');
-    row('Memory', memoryMb(this.company.backend.pid).current, 'MB', limit(500));
+    row('Memory', memoryMb(this.company.backend.pid).current, 'MB');
   }
 
   /** Returns a function that returns the usage since this call. */
@@ -228,6 +283,7 @@ export class Phases {
     const { company, load } = this;
     const read = async () => ({
       ...(await company.servers.call('requests')),
+      ...(await company.backend.call('counts')),
       seconds: process.uptime(),
       backendCpu: cpuSeconds(company.backend.pid),
       databaseCpu: cpuSeconds(company.postgres.child.pid),
@@ -247,6 +303,7 @@ export class Phases {
         backendCpu: end.backendCpu - start.backendCpu,
         databaseCpu: end.databaseCpu - start.databaseCpu,
         gitProcesses: end.gitProcesses - start.gitProcesses,
+        passes: end.passes - start.passes,
         reports: end.reports - start.reports,
         documentRequests: end.documentRequests - start.documentRequests,
         perIdleImage:
@@ -262,6 +319,7 @@ interface Usage {
   backendCpu: number;
   databaseCpu: number;
   gitProcesses: number;
+  passes: number;
   reports: number;
   documentRequests: number;
   /** Registry requests per minute for an image without a new version. */

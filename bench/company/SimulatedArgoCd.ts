@@ -1,48 +1,51 @@
-import { sendEvent } from '@promotions/testkit/http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Branch } from './Branch';
-import { imageOf, SENDER, Stage, STAGES } from './recipe';
+import { Stage, STAGES } from './recipe';
 
 /** Argo CD's default number of status processors. */
 const WORKERS = 20;
-/** Assumed time for one reconciliation. Allows 200 reports per second. */
+/** Assumed time for one reconciliation. Allows 200 per second. */
 const RECONCILE_MS = 100;
-const RETRY_MS = 1_000;
 
-interface Application {
+export interface Target {
+  /** The name of its Application. */
+  name: string;
   component: string;
   stage: Stage;
-  /** Reconciliations of one Application never overlap. */
-  reconciling: Promise<unknown>;
-  sync?: { image: string; revision: string; finishedAt: string };
-  /** The newest commit that the backend accepted a report of. */
-  reported?: string;
 }
 
-/**
- * Simulates Argo CD with automated sync. Each push queues every Application,
- * which then syncs at once and reports the newest commit in a signed event.
- */
+/** How the controller reconciles a target, and makes the result known. */
+export interface Reconciler {
+  /** @param enqueue - requests a reconciliation */
+  start(targets: Target[], enqueue: (target: Target) => void): Promise<void>;
+  /** Returns false if the target must be reconciled again. */
+  reconcile(target: Target): Promise<boolean>;
+  /** The revision that the backend must show for the target. */
+  revisionOf(target: Target): string | undefined;
+  stop(): Promise<void>;
+}
+
+/** Simulates Argo CD's work queue. Each push queues every Application, as a webhook does. */
 export class SimulatedArgoCd {
-  readonly applications: Application[];
+  readonly targets: Target[];
+  /** Number of statuses written, or of notifications sent. */
   reports = 0;
-  /** Requests that failed temporarily and were repeated. */
-  retries = 0;
-  readonly #queue = new Set<Application>();
+  readonly #queue = new Set<Target>();
+  /** Reconciliations of one Application never overlap. */
+  readonly #reconciling = new Map<Target, Promise<unknown>>();
   readonly #workers = new Set<Promise<unknown>>();
   #isStopped = false;
 
   constructor(
-    private readonly apiUrl: string,
-    private readonly host: string,
+    readonly reconciler: Reconciler,
     private readonly branch: Branch,
     components: string[],
   ) {
-    this.applications = components.flatMap(component =>
+    this.targets = components.flatMap(component =>
       STAGES.map(stage => ({
+        name: `${component}-${stage}`,
         component,
         stage,
-        reconciling: Promise.resolve(),
       })),
     );
   }
@@ -51,19 +54,27 @@ export class SimulatedArgoCd {
     return this.#workers.size === 0;
   }
 
-  start(): void {
-    this.branch.onPush = () => this.#refresh();
-    this.#refresh();
+  /** @param onlyChanged - queues only the Applications whose files a push changed, which makes seeding faster */
+  async start(onlyChanged = false): Promise<void> {
+    await this.reconciler.start(this.targets, target => this.#enqueue(target));
+    this.branch.onPush = folders =>
+      this.targets
+        .filter(
+          it => !onlyChanged || folders.has(`${it.component}/${it.stage}`),
+        )
+        .forEach(target => this.#enqueue(target));
+    this.targets.forEach(target => this.#enqueue(target));
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true;
     await Promise.all(this.#workers);
+    await this.reconciler.stop();
   }
 
-  #refresh(): void {
-    this.applications.forEach(application => this.#queue.add(application));
-    while (this.#workers.size < WORKERS) {
+  #enqueue(target: Target): void {
+    this.#queue.add(target);
+    if (this.#workers.size < WORKERS) {
       const worker: Promise<unknown> = this.#work().then(() =>
         this.#workers.delete(worker),
       );
@@ -72,64 +83,21 @@ export class SimulatedArgoCd {
   }
 
   async #work(): Promise<void> {
-    for (const application of this.#queue) {
+    for (const target of this.#queue) {
       if (this.#isStopped) {
         return;
       }
-      this.#queue.delete(application);
-      application.reconciling = application.reconciling.then(() =>
-        Promise.all([this.#report(application), sleep(RECONCILE_MS)]),
+      this.#queue.delete(target);
+      const previous = this.#reconciling.get(target) ?? Promise.resolve();
+      const reconciling = previous.then(() =>
+        Promise.all([this.reconciler.reconcile(target), sleep(RECONCILE_MS)]),
       );
-      await application.reconciling;
-    }
-  }
-
-  async #report(application: Application): Promise<void> {
-    const { head } = this.branch;
-    const event = this.#reconcile(application);
-    const status = await sendEvent(this.apiUrl, SENDER, event).catch(() => 503);
-    if (status === 202) {
+      this.#reconciling.set(target, reconciling);
+      const [isDone] = await reconciling;
       this.reports += 1;
-      application.reported = head;
-    } else if (status === 429 || status === 503) {
-      this.retries += 1;
-      await sleep(RETRY_MS);
-      this.#queue.add(application);
-    } else {
-      throw new Error(`A deployment event was refused with status ${status}.`);
+      if (!isDone) {
+        this.#queue.add(target);
+      }
     }
-  }
-
-  /** Returns the body of the template in `docs/reference/controller-notifications.md`. */
-  #reconcile(application: Application) {
-    const { component, stage } = application;
-    const { head } = this.branch;
-    const { tag, digest } = this.branch.history(component, stage).at(-1)!;
-    const image = `${imageOf(this.host, component)}:${tag}@${digest}`;
-    const at = new Date().toISOString();
-    if (application.sync?.image !== image) {
-      application.sync = { image, revision: head, finishedAt: at };
-    }
-    const { revision, finishedAt } = application.sync;
-    return {
-      application: `${component}-${stage}`,
-      metadata: {
-        'promotions.entityRef': `component:default/${component}`,
-        'promotions.stage': stage,
-        'promotions.target': stage,
-      },
-      at,
-      phase: 'Succeeded',
-      finishedAt,
-      revision,
-      dryRun: false,
-      results: [{ status: 'Synced', images: [image] }],
-      sync: 'Synced',
-      comparedRevisions: [head],
-      reconciledAt: at,
-      health: 'Healthy',
-      healthSince: finishedAt,
-      images: [image],
-    };
   }
 }

@@ -1,5 +1,5 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
-import { GROUP, USERS } from './recipe';
+import { GROUP, OWNER, USERS } from './recipe';
 
 const VALID_SECONDS = 24 * 3600;
 
@@ -17,16 +17,20 @@ export function issueTokens() {
     });
     return `${content}.${signature.toString('base64url')}`;
   };
+  /** The ownership claims by user, which the permission plugin requests. */
+  const users: Record<string, string[]> = {};
   const issue = (name: string, ...groups: string[]) => {
     const iat = Math.floor(Date.now() / 1000);
     const sub = `user:default/${name}`;
     const claims = { sub, iat, exp: iat + VALID_SECONDS };
     const [, , uip] = jwt('vnd.backstage.limited-user', claims).split('.');
-    return jwt('vnd.backstage.user', { ...claims, ent: [sub, ...groups], uip });
+    users[sub] = [sub, ...groups];
+    return jwt('vnd.backstage.user', { ...claims, ent: users[sub], uip });
   };
   return {
-    developer: issue(USERS.developer),
+    developer: issue(USERS.developer, OWNER),
     approver: issue(USERS.approver, GROUP),
+    users,
     keySet: { keys: [{ ...keys.publicKey.export({ format: 'jwk' }), ...key }] },
   };
 }

@@ -5,6 +5,7 @@ import { Child } from './Child';
 import { Company } from './Company';
 import { Load } from './Load';
 import { memoryMb } from './processes';
+import { Mode } from './recipe';
 
 const SINGLE_RELEASES = 10;
 const TIMEOUT_SECONDS = 120;
@@ -28,22 +29,58 @@ export async function catalogP99<T>(company: Company, work: () => Promise<T>) {
   return { ms, result };
 }
 
+/** The same backend without Promotions, and a company of one component. */
+export interface Peers {
+  catalogMs: number;
+  /** The catalog while the controller and the API server have the work of the steady phase. */
+  busyCatalogMs: number;
+  memory: { current: number; peak: number };
+  singleSeconds: number;
+}
+
 /** Measures the same backend without Promotions. */
-export async function catalogAlone(company: Company, seconds: number) {
+export async function withoutPromotions(
+  company: Company,
+  seconds: number,
+  commitEverySeconds: number,
+) {
   await company.startBackend({ promotions: false });
   const { ms } = await catalogP99(company, () => sleep(seconds * 1000));
-  const { peak } = memoryMb(company.backend.pid);
+  const busyCatalogMs =
+    company.mode === 'watched'
+      ? await busyCatalogP99(company, seconds, commitEverySeconds)
+      : ms;
+  const memory = memoryMb(company.backend.pid);
   await company.stopBackend();
-  return { catalogMs: ms, catalogMb: peak };
+  return { catalogMs: ms, busyCatalogMs, memory };
+}
+
+async function busyCatalogP99(
+  company: Company,
+  seconds: number,
+  commitEverySeconds: number,
+) {
+  const argoCd = await company.startArgoCd();
+  const { ms } = await catalogP99(company, async () => {
+    for (let time = 0; time < seconds; time += commitEverySeconds) {
+      await company.branch.commitUnrelatedChange();
+      await sleep(commitEverySeconds * 1000);
+    }
+  });
+  await argoCd.stop();
+  return ms;
 }
 
 /** Returns the 95th percentile of the seconds to dev in a company of one component. */
-export async function singleComponent(snapshot: string): Promise<number> {
-  const company = await Company.start(1, snapshot);
+export async function singleComponent(
+  mode: Mode,
+  snapshot: string,
+): Promise<number> {
+  const company = await Company.start(1, mode, snapshot);
   const load = await Load.start(company, company.components);
   for (let n = 0; n <= SINGLE_RELEASES; n++) {
     await load.pushImage();
-    await load.catchUp(TIMEOUT_SECONDS, 0);
+    await load.catchUp(TIMEOUT_SECONDS);
   }
   // The first release clones the repository.
   const seconds = await load.secondsToDev(load.releases.slice(1));

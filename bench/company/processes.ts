@@ -13,24 +13,35 @@ function readProc(pid: number, file: string): string {
   }
 }
 
+function childrenOf(pid: number): number[] {
+  return (readProc(pid, `task/${pid}/children`).match(/\d+/g) ?? []).map(
+    Number,
+  );
+}
+
 /** CPU time of a process and of its descendants, running or ended. */
 export function cpuSeconds(pid: number): number {
   const fields = readProc(pid, 'stat')
     .replace(/^.*\) /, '')
     .split(' ');
   const ticks = fields.slice(11, 15).map(Number);
-  const children = readProc(pid, `task/${pid}/children`).match(/\d+/g) ?? [];
   return [
     ...ticks.map(count => count / TICKS_PER_SECOND),
-    ...children.map(child => cpuSeconds(Number(child))),
+    ...childrenOf(pid).map(cpuSeconds),
   ].reduce((sum, seconds) => sum + seconds, 0);
 }
 
-/** Current and peak resident memory. */
+/** Current and peak resident memory of a backend and its children, such as the launcher of programs. */
 export function memoryMb(pid: number) {
-  const status = readProc(pid, 'status');
+  // Until it has started its program, a child reports the memory of its parent.
+  const children = childrenOf(pid).filter(
+    it => readProc(it, 'cmdline') !== readProc(pid, 'cmdline'),
+  );
+  const statuses = [pid, ...children].map(it => readProc(it, 'status'));
   const read = (key: string) =>
-    Number(new RegExp(`${key}:\\s+(\\d+)`).exec(status)?.[1]) / 1024;
+    statuses
+      .map(status => new RegExp(`${key}:\\s+(\\d+)`).exec(status)?.[1] ?? 0)
+      .reduce<number>((sum, kb) => sum + Number(kb) / 1024, 0);
   return { current: read('VmRSS'), peak: read('VmHWM') };
 }
 

@@ -1,21 +1,28 @@
 /*
  * The files and the configuration of the GitOps recipe, for many components.
- * Unlike on the page, Argo CD notifies Backstage instead of being watched, an
- * approved promotion to production commits directly, and the grant has no
- * `paths`, which 1.0.0 does not support.
+ * Unlike on the page, an approved promotion to production commits directly, and
+ * all components share one grant.
  */
 import { stringify } from 'yaml';
 
 export const STAGES = ['dev', 'staging', 'prod'] as const;
 export type Stage = (typeof STAGES)[number];
 
+/** How the backend learns the state of Applications. The recipe watches them. */
+export type Mode = 'watched' | 'notified';
+
+export const CLUSTER = 'main';
+export const NAMESPACE = 'argocd';
 export const SENDER = { name: 'argocd', secret: 'the-secret-of-argo-cd' };
 export const WEBHOOK_SECRET = 'the-secret-of-the-registry';
 export const USERS = { developer: 'ada', approver: 'rita' };
 export const GROUP = 'group:default/release';
+export const OWNER = 'group:default/shop';
 
-/** The description of a placeholder, which the recipe replaces after seeding. */
-export const PLACEHOLDER = 'Seeding';
+export const PERMISSION_CONFIG = {
+  enabled: true,
+  promotions: { admins: ['group:default/platform'], releaseManagers: [GROUP] },
+};
 
 export const RELEASE_POLICY = {
   name: 'release',
@@ -35,7 +42,12 @@ export const versionOf = (tag: string) => Number(tag.split('.')[1]);
 export const imageOf = (host: string, component: string) =>
   `${host}/acme/${component}`;
 
-const gitOpsUrl = (host: string) => `http://${host}/git/gitops.git`;
+export const annotationsOf = (target: { component: string; stage: Stage }) => ({
+  'promotions.entityRef': `component:default/${target.component}`,
+  'promotions.stage': target.stage,
+});
+
+export const gitOpsUrl = (host: string) => `http://${host}/git/gitops.git`;
 
 /** Returns a component's Kustomize base and overlays. */
 export function manifests(
@@ -72,16 +84,8 @@ export function manifests(
   };
 }
 
-/**
- * Returns the files of the source repositories, by the path of their URL.
- *
- * @param placeholders - components whose stages only run a step that does nothing
- */
-export function sourceFiles(
-  host: string,
-  components: string[],
-  placeholders: string[],
-) {
+/** Returns the files of the source repositories, by the path of their URL. */
+export function sourceFiles(host: string, components: string[], mode: Mode) {
   const entity = (kind: string, metadata: object, spec: object) =>
     stringify({ apiVersion: 'backstage.io/v1alpha1', kind, metadata, spec });
   const annotations = { 'promotions/pipeline-ref': 'dir:.' };
@@ -90,9 +94,10 @@ export function sourceFiles(
   files.set(
     '/acme/all.yaml',
     [
-      entity('User', { name: USERS.developer }, { memberOf: [] }),
+      entity('User', { name: USERS.developer }, { memberOf: [OWNER] }),
       entity('User', { name: USERS.approver }, { memberOf: [GROUP] }),
       entity('Group', { name: 'release' }, { type: 'team', children: [] }),
+      entity('Group', { name: 'shop' }, { type: 'team', children: [] }),
       entity('Location', { name: 'components' }, { targets }),
     ].join('---\n'),
   );
@@ -102,47 +107,36 @@ export function sourceFiles(
       entity(
         'Component',
         { name, annotations },
-        { type: 'service', owner: GROUP, lifecycle: 'production' },
+        { type: 'service', owner: OWNER, lifecycle: 'production' },
       ),
     );
     files.set(
       `/acme/${name}/promotions.yaml`,
-      pipelineDocument(host, name, placeholders.includes(name)),
+      pipelineDocument(host, name, mode),
     );
   }
   return files;
 }
 
-function pipelineDocument(
-  host: string,
-  component: string,
-  isPlaceholder: boolean,
-): string {
-  const image = `http://${imageOf(host, component)}`;
+function pipelineDocument(host: string, component: string, mode: Mode): string {
+  const isWatched = mode === 'watched';
+  const argocd = { cluster: CLUSTER, name: `${component}-\${{ stage.name }}` };
   return stringify({
     apiVersion: 'promotions/v1alpha1',
     kind: 'Pipeline',
-    metadata: {
-      name: component,
-      description: isPlaceholder ? PLACEHOLDER : undefined,
+    metadata: { name: component },
+    spec: {
+      image: `http://${imageOf(host, component)}`,
+      promotion: {
+        strategy: 'commit',
+        repository: gitOpsUrl(host),
+        kustomize: { path: `${component}/\${{ stage.name }}` },
+        ...(isWatched && { argocd }),
+      },
+      stages: STAGES.map(name =>
+        isWatched ? { name } : { name, targets: [{ name }] },
+      ),
     },
-    spec: isPlaceholder
-      ? {
-          image,
-          stages: STAGES.map(name => ({
-            name,
-            promotion: { steps: [{ uses: 'compose-output', with: { name } }] },
-          })),
-        }
-      : {
-          image,
-          promotion: {
-            strategy: 'commit',
-            repository: gitOpsUrl(host),
-            kustomize: { path: `${component}/\${{ stage.name }}` },
-          },
-          stages: STAGES.map(name => ({ name, targets: [{ name }] })),
-        },
   });
 }
 
@@ -156,13 +150,17 @@ export function catalogConfig(host: string) {
 }
 
 /** Leaves all intervals and limits at their defaults. */
-export function promotionsConfig(host: string) {
+export function promotionsConfig(host: string, mode: Mode) {
+  const applications = { cluster: CLUSTER, namespaces: [NAMESPACE] };
+  const sender = {
+    name: SENDER.name,
+    secrets: [SENDER.secret],
+    format: 'argocd',
+  };
   const url = gitOpsUrl(host);
   const folders = (...paths: string[]) => ({ repositories: [{ url, paths }] });
   return {
-    senders: [
-      { name: SENDER.name, secrets: [SENDER.secret], format: 'argocd' },
-    ],
+    senders: mode === 'notified' ? [sender] : [],
     oci: { webhookSecrets: [WEBHOOK_SECRET] },
     grants: [
       {
@@ -172,11 +170,18 @@ export function promotionsConfig(host: string) {
           { url, allowLoopback: true },
           { url: `http://${host}/acme/*`, allowLoopback: true },
         ],
+        clusters: [applications],
       },
     ],
     environments: [
       { name: 'pre-production', owns: folders('*/dev', '*/staging') },
-      { name: 'production', owns: folders('*/prod', '*/prod-*', '*/base') },
+      {
+        name: 'production',
+        owns: {
+          ...folders('*/prod', '*/prod-*', '*/base'),
+          clusters: [{ ...applications, names: ['*-prod', '*-prod-*'] }],
+        },
+      },
     ],
     policies: [
       {

@@ -32,3 +32,24 @@ export const limit = (value: number) => ({ name: 'the limit', value });
 export function heading(text: string): void {
   console.log(`\n[${process.uptime().toFixed(0)} s] ${text}`);
 }
+
+const aims: string[] = [];
+
+/** Adds a result to the table of aims that ends the run. */
+export function aim(
+  name: string,
+  value: number,
+  unit: string,
+  max: number,
+): void {
+  const verdict = value <= max ? 'met' : 'MISSED';
+  const result = format(value, unit).padStart(13);
+  aims.push(
+    `  ${name.padEnd(64)}${result}   at most ${format(max, unit)}: ${verdict}`,
+  );
+}
+
+export function printAims(): void {
+  heading('Aims');
+  aims.forEach(line => console.log(line));
+}

@@ -2,10 +2,10 @@ import { commitIn } from '@promotions/testkit/git';
 import { Company } from './Company';
 import {
   manifests,
+  Mode,
   RELEASE_POLICY,
   Stage,
   STAGES,
-  PLACEHOLDER,
   tagOf,
 } from './recipe';
 import { forEachLimited, within } from './wait';
@@ -15,10 +15,7 @@ export const VERSIONS = 10;
 
 const NEWEST = VERSIONS - 1;
 const CONCURRENCY = 8;
-const TIMEOUT_SECONDS = 900;
-
-/** Polling would compete with the seeding. */
-const NO_POLLING = { discovery: { interval: { hours: 24 } } };
+const TIMEOUT_SECONDS = 3_600;
 
 async function waitFor(what: string, condition: () => unknown) {
   if (!(await within(TIMEOUT_SECONDS, condition, 2_000))) {
@@ -28,20 +25,20 @@ async function waitFor(what: string, condition: () => unknown) {
 
 /**
  * Creates the snapshot of a company through the public API. Every stage has
- * been promoted to the newest version, which is also in git.
- *
- * Only the first component is released with its real steps, twice, so that it
- * can be rolled back. The others are released with a placeholder step and get
- * the recipe afterwards, which is several times faster.
+ * been promoted to the newest version with its own commit. The first component
+ * is released twice, so that it can be rolled back.
  */
-export async function seed(size: number, snapshot: string): Promise<void> {
-  const company = await Company.start(size);
+export async function seed(
+  size: number,
+  mode: Mode,
+  snapshot: string,
+): Promise<void> {
+  const company = await Company.start(size, mode);
   const [first, ...others] = company.components;
   const tagImage = await fillRegistryAndGit(company);
-  await company.serveDocuments(others);
   await company.startBackend({
     promotions: true,
-    overrides: { ...NO_POLLING, policies: [RELEASE_POLICY] },
+    overrides: { policies: [RELEASE_POLICY] },
   });
   await waitFor(
     'the pipelines',
@@ -50,16 +47,14 @@ export async function seed(size: number, snapshot: string): Promise<void> {
   await addVersions(company, tagImage);
   console.log(`Seeded ${size * VERSIONS} versions.`);
 
-  await company.branch.follow();
-  const argoCd = company.startArgoCd([first]);
+  const argoCd = await company.startArgoCd({ onlyChanged: true });
   await release(company, first, NEWEST - 1);
   await release(company, first, NEWEST);
-  await argoCd.stop();
   await company.stopBackend();
 
-  await releaseWithPlaceholders(company, others);
+  await releaseAutomatically(company, others);
   console.log(`Released ${size} components.`);
-  await switchToRecipe(company);
+  await argoCd.stop();
   await company.stop(snapshot);
 }
 
@@ -83,7 +78,7 @@ async function fillRegistryAndGit(company: Company) {
       headers: { accept: mediaType },
     });
     images.set(component, await response.json());
-    const version = component === components[0] ? NEWEST - 1 : NEWEST;
+    const version = NEWEST - 1;
     const { digest } = await push(component, version);
     Object.assign(
       files,
@@ -122,12 +117,9 @@ async function addVersions(
   await discover(VERSIONS);
 }
 
-async function releaseWithPlaceholders(company: Company, components: string[]) {
+async function releaseAutomatically(company: Company, components: string[]) {
   const policies = [{ name: 'seed', stages: STAGES, autoPromotion: true }];
-  await company.startBackend({
-    promotions: true,
-    overrides: { ...NO_POLLING, policies },
-  });
+  await company.startBackend({ promotions: true, overrides: { policies } });
   for (const component of components) {
     await waitFor(`${component} in prod`, async () => {
       const { items } = await company.client.listPromotions(
@@ -136,30 +128,23 @@ async function releaseWithPlaceholders(company: Company, components: string[]) {
       );
       return items.length > 0;
     });
+    await waitForVerification(company, component, 'prod');
   }
   await company.stopBackend();
 }
 
-/** Also replaces the stored times of the next polls, which are a day away. */
-async function switchToRecipe(company: Company): Promise<void> {
-  const requests = async () =>
-    (await company.servers.call('requests')).registryRequests;
-  const before = await requests();
-  await company.serveDocuments();
-  await company.startBackend({ promotions: true });
-  await waitFor('the documents', async () =>
-    (
-      await company.findPipelines()
-    ).every(({ description }) => description !== PLACEHOLDER),
-  );
-  await forEachLimited(company.components, CONCURRENCY, component =>
-    company.sendRegistryWebhook(component),
-  );
-  await waitFor('a poll of each image', async () => {
-    const now = await requests();
-    return company.components.every(name => now[name] !== before[name]);
+function waitForVerification(
+  company: Company,
+  component: string,
+  stage: Stage,
+) {
+  return waitFor(`the verification of ${component} in ${stage}`, async () => {
+    const id = company.pipelines.get(component)!;
+    const { stages } = await company.client.getBoard(id);
+    return stages[STAGES.indexOf(stage)].conditions.some(
+      ({ type, status }) => type === 'Verified' && status === 'True',
+    );
   });
-  await company.stopBackend();
 }
 
 async function release(company: Company, component: string, version: number) {
@@ -177,12 +162,7 @@ async function release(company: Company, component: string, version: number) {
       }
       return finishedAt;
     });
-    await waitFor(`the verification of ${component} in ${stage}`, async () => {
-      const { stages } = await client.getBoard(id);
-      return stages[STAGES.indexOf(stage)].conditions.some(
-        ({ type, status }) => type === 'Verified' && status === 'True',
-      );
-    });
+    await waitForVerification(company, component, stage);
   };
   await promote('dev');
   await promote('staging');

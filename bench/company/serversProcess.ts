@@ -17,6 +17,7 @@ export const commands = serve({
     host: string;
     registryUrl: string;
     keySet: object;
+    users: Record<string, string[]>;
   }) {
     files.set('/auth/.well-known/jwks.json', JSON.stringify(options.keySet));
     await new GitServer({
@@ -28,6 +29,14 @@ export const commands = serve({
         forward(req, res, options.registryUrl);
       },
       async forge(req, res) {
+        if (req.url === '/auth/v1/userinfo') {
+          const [, payload] = req.headers.authorization!.split('.');
+          const { sub } = JSON.parse(
+            Buffer.from(payload, 'base64url').toString(),
+          );
+          res.end(JSON.stringify({ claims: { sub, ent: options.users[sub] } }));
+          return true;
+        }
         const file = files.get(req.url!);
         if (file === undefined) {
           return false;

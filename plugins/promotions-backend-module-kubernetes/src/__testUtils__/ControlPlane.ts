@@ -1,20 +1,11 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { JsonObject } from '@backstage/types';
-import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import {
-  existsSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { get } from 'node:https';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts } from '@promotions/testkit/net';
 import { Cluster, Clusters, Kind } from '../cluster';
-import { Program } from './Program';
+import { ApiServer } from './ApiServer';
 import { until } from './until';
 
 /**
@@ -37,15 +28,16 @@ export class ControlPlane {
     auth: mockServices.auth(),
     discovery: this.discovery,
   });
-  readonly #folder = mkdtempSync(join(tmpdir(), 'control-plane-'));
-  readonly #programs: Program[] = [];
-  #server?: Program;
+  readonly #server: ApiServer;
   #pluginPort?: string;
 
   private constructor(
-    private readonly ports: Record<'api' | 'etcd' | 'peer', number>,
+    ports: Record<'api' | 'etcd' | 'peer', number>,
     private readonly otherClusters: JsonObject[] = [],
-  ) {}
+  ) {
+    const { test: admin, limited } = this.tokens;
+    this.#server = new ApiServer(ports, { admin, limited });
+  }
 
   static async start(
     options: { controllers?: string[]; otherClusters?: JsonObject[] } = {},
@@ -65,10 +57,10 @@ export class ControlPlane {
   get config(): JsonObject {
     const clusters = Object.entries(this.tokens).map(([name, token]) => ({
       name,
-      url: this.#url,
+      url: this.#server.url,
       authProvider: 'serviceAccount',
       serviceAccountToken: token,
-      caFile: this.#file('cert'),
+      caFile: this.#server.file('cert'),
     }));
     return {
       serviceLocatorMethod: { type: 'multiTenant' },
@@ -81,18 +73,18 @@ export class ControlPlane {
   /** Valid for 127.0.0.1. */
   get tls(): { key: Buffer; cert: Buffer } {
     return {
-      key: readFileSync(this.#file('key')),
-      cert: readFileSync(this.#file('cert')),
+      key: readFileSync(this.#server.file('key')),
+      cert: readFileSync(this.#server.file('cert')),
     };
   }
 
   /** Path of an administrator's kubeconfig file. */
   get kubeconfig(): string {
-    return this.#file('kubeconfig');
+    return this.#server.file('kubeconfig');
   }
 
   get apiPort(): number {
-    return this.ports.api;
+    return this.#server.ports.api;
   }
 
   admin(namespace?: string): Cluster {
@@ -151,69 +143,28 @@ export class ControlPlane {
 
   /** Kills the API server. */
   async down(): Promise<void> {
-    await this.#server?.stop();
+    await this.#server.down();
   }
 
   async up(): Promise<void> {
-    this.#server = this.#run('kube-apiserver', {
-      'etcd-servers': `http://127.0.0.1:${this.ports.etcd}`,
-      'bind-address': '127.0.0.1',
-      'advertise-address': '127.0.0.1',
-      'endpoint-reconciler-type': 'none',
-      'secure-port': this.ports.api,
-      'tls-cert-file': this.#file('cert'),
-      'tls-private-key-file': this.#file('key'),
-      'token-auth-file': this.#file('tokens'),
-      'authorization-mode': 'RBAC',
-      'service-account-issuer': this.#url,
-      'service-account-key-file': this.#file('cert'),
-      'service-account-signing-key-file': this.#file('key'),
-      'service-cluster-ip-range': '10.0.0.0/24',
-      'enable-priority-and-fairness': false,
-    });
-    await until(() => this.#isReady());
+    await this.#server.up();
   }
 
   async stop(): Promise<void> {
-    await Promise.all(this.#programs.map(program => program.stop()));
-    rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 });
+    await this.#server.stop();
   }
 
   async #start(controllers: string[] = []) {
-    execFileSync(
-      'openssl',
-      'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout key -out cert -subj /CN=test -addext subjectAltName=IP:127.0.0.1'.split(
-        ' ',
-      ),
-      { cwd: this.#folder, stdio: 'pipe' },
-    );
-    const { test, limited } = this.tokens;
-    writeFileSync(
-      this.#file('tokens'),
-      `${test},admin,1,system:masters\n${limited},limited,2\n`,
-    );
-    const [clients, peers] = [this.ports.etcd, this.ports.peer].map(
-      port => `http://127.0.0.1:${port}`,
-    );
-    this.#run('etcd', {
-      'data-dir': this.#file('etcd'),
-      'listen-client-urls': clients,
-      'advertise-client-urls': clients,
-      'listen-peer-urls': peers,
-      'initial-advertise-peer-urls': peers,
-      'initial-cluster': `default=${peers}`,
-      'unsafe-no-fsync': true,
-    });
-    const portFile = this.#file('port');
-    this.#run(
+    const portFile = this.#server.file('port');
+    this.#server.run(
       process.execPath,
       { config: JSON.stringify(this.config), portFile },
       [join(__dirname, 'kubernetesPlugin.mjs')],
     );
-    await this.up();
+    await this.#server.start();
     this.#writeKubeconfig();
     if (controllers.length > 0) {
-      this.#run('kube-controller-manager', {
+      this.#server.run('kube-controller-manager', {
         kubeconfig: this.kubeconfig,
         controllers: controllers.join(),
         'leader-elect': false,
@@ -223,7 +174,7 @@ export class ControlPlane {
     }
     this.#pluginPort = await until(
       async () =>
-        (await this.#isReady()) &&
+        (await this.#server.isReady()) &&
         existsSync(portFile) &&
         readFileSync(portFile, 'utf8'),
     );
@@ -242,37 +193,13 @@ export class ControlPlane {
           {
             name,
             cluster: {
-              server: this.#url,
-              'certificate-authority': this.#file('cert'),
+              server: this.#server.url,
+              'certificate-authority': this.#server.file('cert'),
             },
           },
         ],
         users: [{ name, user: { token: this.tokens.test } }],
       }),
     );
-  }
-
-  #run(...call: ConstructorParameters<typeof Program>): Program {
-    const program = new Program(...call);
-    this.#programs.push(program);
-    return program;
-  }
-
-  #isReady(): Promise<boolean> {
-    this.#programs.forEach(program => program.assertRunning());
-    const headers = { authorization: `Bearer ${this.tokens.test}` };
-    return new Promise(resolve => {
-      get(`${this.#url}/readyz`, { ca: this.tls.cert, headers }, response =>
-        resolve(response.resume().statusCode === 200),
-      ).on('error', () => resolve(false));
-    });
-  }
-
-  get #url(): string {
-    return `https://127.0.0.1:${this.ports.api}`;
-  }
-
-  #file(name: string): string {
-    return join(this.#folder, name);
   }
 }
