@@ -1,6 +1,7 @@
 /*
  * Runs two replicas on PostgreSQL for hours, with steady promotions to a real
  * git repository, edits by hand, and one replica killed every few minutes.
+ * Targets report commits, and the caches have a hundredth of their budget.
  * Fails if anything is lost or written twice. Prints the growth of each
  * resource from the second to the last quarter of the run. Needs Linux.
  *
@@ -39,6 +40,9 @@ const [minutes, pipelines, releaseSeconds, killSeconds] = (
 });
 
 const RELEASES_PER_EDIT = 10;
+const REPORTS_PER_RELEASE = 5;
+/** Caches then fill within minutes, so that any later growth is a leak. */
+const CACHE_SHARE = 0.01;
 const SAMPLES = 240;
 const results = path.resolve(__dirname, '../.test-results/soak');
 
@@ -50,6 +54,7 @@ async function main(): Promise<boolean> {
     pipelines,
     leaseMs: 20_000,
     results,
+    cacheShare: CACHE_SHARE,
   });
   try {
     return await soak(cluster);
@@ -75,6 +80,7 @@ async function soak(cluster: TestCluster): Promise<boolean> {
   await Promise.all([
     every(releaseSeconds, () => workload.startRelease()),
     every(releaseSeconds * RELEASES_PER_EDIT, () => workload.startEdit()),
+    every(releaseSeconds / REPORTS_PER_RELEASE, () => workload.startReport()),
     every(killSeconds, async () => {
       kills += 1;
       await killAndRestart(victim);

@@ -1,18 +1,22 @@
-import { commitIn, untilPushed } from '@promotions/testkit/git';
+import { commitIn, git, untilPushed } from '@promotions/testkit/git';
 import {
   checkOutcome,
   EFFECTS,
+  finishJourney,
   Journey,
   Report,
-  runJourney,
+  reportDeployment,
+  startJourney,
   TestCluster,
   until,
+  waitForPromotion,
 } from '@promotions/tests/faults';
+import { randomUUID } from 'node:crypto';
 
 /** Several polls of the repository, and the takeover from a killed replica. */
 const DETECTION_TIMEOUT_MS = 300_000;
 
-/** Releases and edits by hand, each in a pipeline that is otherwise idle. */
+/** Releases, reports and edits by hand, each in a pipeline that is otherwise idle. */
 export class Workload {
   readonly #idle: string[];
   readonly #running = new Set<Promise<void>>();
@@ -39,10 +43,26 @@ export class Workload {
 
   startRelease() {
     this.#start(this.#idle[0], async pipeline => {
-      const journey = await runJourney(this.cluster, pipeline);
+      const journey = await startJourney(this.cluster, pipeline);
+      await waitForPromotion(this.cluster, journey, 'dev');
+      journey.revision = await this.#head();
+      await finishJourney(this.cluster, journey);
       this.#journeys.push(journey);
       this.#latest.set(pipeline, journey);
       return checkOutcome(this.cluster, this.report, journey);
+    });
+  }
+
+  /** Reports the head for a target that it does not change, as a controller does after each push. */
+  startReport() {
+    const released = this.#idle.find(pipeline => this.#latest.has(pipeline));
+    this.#start(released, async pipeline => {
+      await reportDeployment(this.cluster, {
+        ...this.#latest.get(pipeline)!,
+        event: randomUUID(),
+        revision: await this.#head(),
+      });
+      return [];
     });
   }
 
@@ -105,6 +125,12 @@ export class Workload {
         this.#running.delete(done);
       });
     this.#running.add(done);
+  }
+
+  #head(): Promise<string> {
+    return git(['rev-parse', 'main'], { cwd: this.cluster.repository }).then(
+      it => it.trim(),
+    );
   }
 
   async #recordedEdits(pipelineId?: string): Promise<string[]> {

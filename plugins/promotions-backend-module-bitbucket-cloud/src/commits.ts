@@ -1,12 +1,11 @@
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { CloudApi } from './CloudApi';
-
-const MAX_CACHED_HASHES = 10_000;
 
 const commitSchema = z.object({ hash: z.string() });
 
 /** Saves requests, which Bitbucket limits by the hour. */
-const fullHashes = new Map<string, string>();
+const fullHashes = new Cache<string>();
 
 /**
  * Expands the 12 characters that pull requests report.
@@ -22,9 +21,6 @@ export async function fullHash(
   const hash =
     fullHashes.get(key) ??
     (await api.askIfAllowed({ path }, commitSchema))?.hash;
-  if (fullHashes.size >= MAX_CACHED_HASHES) {
-    fullHashes.clear();
-  }
   if (hash) {
     fullHashes.set(key, hash);
   }

@@ -2,8 +2,10 @@ import {
   MergeAnswer,
   MergeRequest,
 } from '@promotions/backstage-plugin-promotions-node';
-import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/engine';
-import { LRUCache } from 'lru-cache';
+import {
+  Cache,
+  pullRequestAnswers as answers,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { hasQueueRule } from './branchRules';
 import { readChecks, requiredChecks } from './checks';
 import { GithubApi } from './GithubApi';
@@ -24,10 +26,7 @@ const METHOD_REFUSED =
  * Refused attempts to merge a blocked pull request. Each one counts against the
  * rate limit, so it is repeated only when the pull request changes, or later.
  */
-const refusals = new LRUCache<string, MergeAnswer>({
-  max: 1_000,
-  ttl: 5 * 60_000,
-});
+const refusals = new Cache<MergeAnswer>({ ttlMs: 5 * 60_000 });
 
 /** Merges a pull request unless GitHub or its checks block it. */
 export async function merge(

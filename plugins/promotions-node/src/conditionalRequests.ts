@@ -1,16 +1,12 @@
-import { LRUCache } from 'lru-cache';
 import { createHash } from 'node:crypto';
+import { Cache } from './Cache';
 import { OutboundResponse } from './outbound';
 
-const MAX_CACHED_CHARACTERS = 16 * 1024 * 1024;
-/** Accounts for the key and the headers of an entry. */
+/** Accounts for the headers of an entry. */
 const ENTRY_OVERHEAD = 2048;
 
 /** Shared by all clients, because each poll creates its own. */
-const responses = new LRUCache<string, OutboundResponse>({
-  maxSize: MAX_CACHED_CHARACTERS,
-  sizeCalculation: ({ body }) => body.length + ENTRY_OVERHEAD,
-});
+const responses = new Cache<OutboundResponse>();
 
 /**
  * Sends a GET request with the ETag of the previous response, and returns that
@@ -33,7 +29,7 @@ export async function conditionalGet(
     return cached;
   }
   if (response.status === 200 && response.headers.etag) {
-    responses.set(key, response);
+    responses.set(key, response, response.body.length + ENTRY_OVERHEAD);
   }
   return response;
 }

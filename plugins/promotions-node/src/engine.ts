@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+export * from './Cache';
 export * from './checkout';
 export * from './collectPages';
 export * from './commentOnce';

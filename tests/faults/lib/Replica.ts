@@ -16,6 +16,8 @@ export interface ReplicaOptions {
   workDir: string;
   logFile: string;
   effectsHost: string;
+  /** Share of the cache budget that the process may use. Defaults to all. */
+  cacheShare?: number;
 }
 
 /** One backend process, which can be killed and restarted. */
@@ -83,6 +85,7 @@ export class Replica {
           FAULTS_REPLICA: name,
           FAULTS_RELEASE: this.release,
           FAULTS_EFFECTS_HOST: effectsHost,
+          FAULTS_CACHE_SHARE: this.options.cacheShare?.toString(),
           FAULTS_CLOCK_OFFSET: String(this.clockOffsetMs),
           // A replacement for a killed process is traced too.
           ...(this.#armed && { FAULTS_ARMED: JSON.stringify(this.#armed) }),

@@ -40,6 +40,8 @@ export interface TestClusterOptions {
   results: string;
   /** Folder of an earlier release that both replicas start with. */
   release?: string;
+  /** See `ReplicaOptions`. */
+  cacheShare?: number;
 }
 
 /** Settings of a case that differ from those of its cluster. */
@@ -274,6 +276,7 @@ export class TestCluster {
           workDir: path.join(directory, `work-${name}`),
           logFile: path.join(options.results, `${options.name}-${name}.log`),
           effectsHost: effects.host,
+          cacheShare: options.cacheShare,
         }),
       );
     }

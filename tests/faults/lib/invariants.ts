@@ -159,7 +159,7 @@ async function checkTimeline(
 async function checkEvent(
   cluster: TestCluster,
   report: Report,
-  { event, version, pipelineId }: Journey,
+  { event, version, revision = version, pipelineId }: Journey,
 ): Promise<string[]> {
   const rows = await cluster
     .database('deployment_events')
@@ -177,7 +177,7 @@ async function checkEvent(
       `the event is ${row ? `not settled, ${JSON.stringify(row)}` : 'missing'}`,
     );
   }
-  if (states.length !== 1 || states[0].revision !== version) {
+  if (states.length !== 1 || states[0].revision !== revision) {
     problems.push(
       `unexpected target state after the event: ${JSON.stringify(states)}`,
     );

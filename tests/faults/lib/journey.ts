@@ -10,6 +10,8 @@ export interface Journey {
   freight: string;
   /** ID of its deployment event. */
   event: string;
+  /** The revision in that event. Defaults to the version. */
+  revision?: string;
 }
 
 /** Longer than any lease or delay in the suite. */
@@ -81,13 +83,18 @@ export async function reportDeployment(
   await cluster.client().send(deployment(journey));
 }
 
-export function deployment({ event, pipelineId, version }: Journey) {
+export function deployment({
+  event,
+  pipelineId,
+  version,
+  revision = version,
+}: Journey) {
   return {
     id: event,
     pipeline: pipelineId,
     stage: 'dev',
     target: 'dev',
-    revision: version,
+    revision,
     phase: 'Succeeded' as const,
   };
 }

@@ -17,6 +17,7 @@ const {
   FAULTS_REPLICA: replica = '',
   FAULTS_EFFECTS_HOST: effectsHost = '',
   FAULTS_ARMED: armedFromStart,
+  FAULTS_CACHE_SHARE: cacheShare,
 } = process.env;
 
 const points = new FaultPoints(replica);
@@ -56,6 +57,13 @@ observeLiveHeap(bytes => send({ kind: 'heap', bytes }));
 process.on('disconnect', () => process.exit(1));
 
 async function start() {
+  if (cacheShare) {
+    // Imported here, because earlier releases have no budget.
+    const { cacheBudget } = await import(
+      '@promotions/backstage-plugin-promotions-node/engine'
+    );
+    cacheBudget.bytes *= Number(cacheShare);
+  }
   const backend = createBackend();
   backend.add(quickRootLogger);
   backend.add(import('@backstage/plugin-catalog-backend'));

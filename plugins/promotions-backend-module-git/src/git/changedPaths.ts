@@ -2,8 +2,10 @@ import {
   StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
-import { LRUCache } from 'lru-cache';
+import {
+  Cache,
+  PushContext,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { commitReader } from './commitReader';
 import { Access } from './environment';
 import { git, GitCall, gitOutput } from './Git';
@@ -17,9 +19,9 @@ const HEAD = 'refs/promotions/head';
 const NAMES = ['--name-only', '--no-renames', '--ignore-submodules=none', '-z'];
 
 /** Cache of the files changed by recently checked pull requests. */
-const mergePathsCache = new LRUCache<string, string[]>({ max: 100 });
+const mergePathsCache = new Cache<string[]>();
 /** Heads whose versions a step has checked, since it polls repeatedly. */
-const checkedHeads = new LRUCache<string, true>({ max: 1_000 });
+const checkedHeads = new Cache<true>();
 
 /**
  * Checks a push of a branch or a tag.
@@ -136,7 +138,9 @@ export async function assertMergesApprovedVersion(
       reader: commitReader(call),
     });
   });
-  checkedHeads.set(key, head ? true : undefined);
+  if (head) {
+    checkedHeads.set(key, true);
+  }
 }
 
 /** Fetches both sides of a merge, and returns their merge bases. */

@@ -4,8 +4,10 @@
  */
 
 import { GrantedRepository } from '@promotions/backstage-plugin-promotions-node';
-import { inheritedEnvironment } from '@promotions/backstage-plugin-promotions-node/engine';
-import { LRUCache } from 'lru-cache';
+import {
+  Cache,
+  inheritedEnvironment,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { networkEnvironment } from './network';
 
 export type Credentials = NonNullable<GrantedRepository['credentials']>;
@@ -54,7 +56,7 @@ const SETTINGS: Record<string, string> = {
 };
 
 /** URLs that their server redirects to the same URL with `.git`, as GitLab does. */
-export const needsGitSuffix = new LRUCache<string, true>({ max: 10_000 });
+export const needsGitSuffix = new Cache<true>();
 
 /**
  * Builds the environment of a git process. Credentials are passed as a header

@@ -1,5 +1,5 @@
 import { PullRequest } from '@promotions/backstage-plugin-promotions-node';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { mergeBases } from './changedPaths';
 import { Access } from './environment';
 import { git, gitOutput } from './Git';
@@ -12,7 +12,7 @@ const REGULAR_FILE = /^100(644|755)$/;
 const NOT_MERGED = Array.from({ length: 255 }, (_, index) => index + 1);
 
 /** A pull request that waits for its checks is polled repeatedly. */
-const accepted = new LRUCache<string, true>({ max: 1_000 });
+const accepted = new Cache<true>();
 
 type Request = Pick<PullRequest, 'head' | 'targetBranch' | 'mergeCommit'>;
 

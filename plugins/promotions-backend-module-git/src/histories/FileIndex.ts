@@ -1,5 +1,7 @@
-import { CommittedFile } from '@promotions/backstage-plugin-promotions-node/engine';
-import { LRUCache } from 'lru-cache';
+import {
+  Cache,
+  CommittedFile,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import {
   BLOB,
   catFile,
@@ -8,30 +10,24 @@ import {
 } from '../git/commitReader';
 import { GitCall } from '../git/Git';
 
-const MAX_PATHS = 50_000;
 /** A path that is not read for this long is no longer looked up in advance. */
 const PATH_TTL_MS = 24 * 3_600_000;
-/** Maximum number of paths, summed over the cached commits of all branches. */
-const MAX_ENTRIES = 200_000;
-const MAX_CACHED_BYTES = 16 * 1024 * 1024;
+/** The targets of a branch report a commit within minutes, and never again. */
+const COMMIT_TTL_MS = 10 * 60_000;
 /** Maximum size of the files that one call reads in advance. */
-const MAX_PREFETCH_BYTES = MAX_CACHED_BYTES / 2;
-/** Memory of a cache entry without its content. */
-const ENTRY_OVERHEAD = 200;
+const MAX_PREFETCH_BYTES = 8 * 1024 * 1024;
+/** Memory of a path and its hash in a map. */
+const PATH_BYTES = 100;
 
 /** Blob hashes by path. Null if the commit has no such file. */
 type Hashes = Map<string, string | null>;
 
 /** Keyed by branch and commit. */
-const commits = new LRUCache<string, Hashes>({
-  maxSize: MAX_ENTRIES,
-  sizeCalculation: hashes => hashes.size + 1,
-});
+const commits = new Cache<Hashes>({ ttlMs: COMMIT_TTL_MS });
 /** Keyed by hash. */
-const blobs = new LRUCache<string, CommittedFile>({
-  maxSize: MAX_CACHED_BYTES,
-  sizeCalculation: ({ text }) => text.length + ENTRY_OVERHEAD,
-});
+const blobs = new Cache<CommittedFile>();
+/** When each path was last read, keyed by branch. */
+const trackedPaths = new Cache<Map<string, number>>();
 
 /**
  * Caches the files of one branch that are in use. Every target on a branch
@@ -39,17 +35,13 @@ const blobs = new LRUCache<string, CommittedFile>({
  * all others with the same process.
  */
 export class FileIndex {
-  readonly #paths = new LRUCache<string, string>({
-    maxSize: MAX_PATHS,
-    sizeCalculation: () => 1,
-    ttl: PATH_TTL_MS,
-  });
-
   constructor(readonly key: string) {}
 
   /** Includes the paths in the next loads. */
   track(paths: string[]): void {
-    paths.filter(isReadablePath).forEach(path => this.#paths.set(path, path));
+    const tracked = trackedPaths.get(this.key) ?? new Map<string, number>();
+    paths.filter(isReadablePath).forEach(path => tracked.set(path, Date.now()));
+    trackedPaths.set(this.key, tracked, tracked.size * PATH_BYTES);
   }
 
   /** Returns undefined unless the commit and all files are cached. */
@@ -63,7 +55,10 @@ export class FileIndex {
     const key = `${this.key} ${commit}`;
     const hashes: Hashes = new Map(commits.get(key));
     const own = new Set(paths.filter(isReadablePath));
-    const others = [...this.#paths.values()].filter(it => !hashes.has(it));
+    const tracked = trackedPaths.get(this.key) ?? new Map<string, number>();
+    const expired = Date.now() - PATH_TTL_MS;
+    tracked.forEach((at, path) => at < expired && tracked.delete(path));
+    const others = [...tracked.keys()].filter(it => !hashes.has(it));
     const all = [...new Set([...own, ...others])];
     const names = [`${commit}^{commit}`, ...all.map(it => `${commit}:${it}`)];
     const [header, ...lines] = await catFile('--batch-check', names, call);
@@ -90,11 +85,11 @@ export class FileIndex {
       if (file) {
         // A slice would retain the whole output.
         const copy = structuredClone(file);
-        blobs.set(copy.hash, copy);
+        blobs.set(copy.hash, copy, copy.text.length);
         files.set(file.hash, file);
       }
     }
-    commits.set(key, hashes);
+    commits.set(key, hashes, hashes.size * PATH_BYTES);
     return filesOf(hashes, paths, files);
   }
 }

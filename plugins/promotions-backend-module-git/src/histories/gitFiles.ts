@@ -1,11 +1,11 @@
 import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
+  Cache,
   Branches,
   BranchQuery,
   HistoryReader,
   RepositoryFiles,
 } from '@promotions/backstage-plugin-promotions-node/engine';
-import { LRUCache } from 'lru-cache';
 import { createHash } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { commitReader } from '../git/commitReader';
@@ -25,9 +25,9 @@ import { FileIndex } from './FileIndex';
 
 /** Number of commits in the first fetch of a branch. Later fetches add to them. */
 const DEPTH = 200;
-const MAX_LISTINGS = 2_000;
 const LISTING_TTL_MS = 60_000;
-const MAX_INDEXES = 10_000;
+/** Assumed memory of a listing, whose branches are not known yet. */
+const LISTING_BYTES = 5_000;
 
 const HASH = /^[0-9a-f]{40,64}$/;
 
@@ -38,18 +38,7 @@ interface Listing {
 
 /** Reads files from shallow copies in the repository cache. */
 export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
-  const listings = new LRUCache<string, Listing>({
-    max: MAX_LISTINGS,
-    ttl: LISTING_TTL_MS,
-  });
-  const indexes = new LRUCache<string, FileIndex>({ max: MAX_INDEXES });
-
-  function indexOf({ repository, branch }: BranchQuery): FileIndex {
-    const key = `${repository} ${branch}`;
-    const index = indexes.get(key) ?? new FileIndex(key);
-    indexes.set(key, index);
-    return index;
-  }
+  const listings = new Cache<Listing>({ ttlMs: LISTING_TTL_MS });
 
   async function openCopy<T>(
     { outbound, repository, branch, head, signal }: BranchQuery,
@@ -84,11 +73,11 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
           return listBranches(access, { cwd: tmpdir(), signal });
         }),
       };
-      listings.set(key, listing);
+      listings.set(key, listing, LISTING_BYTES);
       return listing.result;
     },
     open(query, read) {
-      const index = indexOf(query);
+      const index = new FileIndex(`${query.repository} ${query.branch}`);
       return openCopy(query, reader =>
         read({
           ...reader,
@@ -102,7 +91,7 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
     },
     sharedReader(query) {
       const { outbound, repository, branch, signal } = query;
-      const index = indexOf(query);
+      const index = new FileIndex(`${query.repository} ${query.branch}`);
       const open = <T>(read: (reader: HistoryReader) => Promise<T>) =>
         openCopy(query, read);
       const load = async (commit: string, paths: string[]) => {

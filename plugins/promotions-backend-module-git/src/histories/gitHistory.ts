@@ -3,7 +3,10 @@ import {
   CommitHistory,
   HistoryQuery,
 } from '@promotions/backstage-plugin-promotions-node';
-import { WithFiles } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  ResultCache,
+  WithFiles,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { Access } from '../git/environment';
 import { GitCall, gitOutput } from '../git/Git';
 import { fetchRefs, ignoreUnknownCommit, resolveAccess } from '../git/remote';
@@ -11,27 +14,30 @@ import { COMMIT_FORMAT, parseCommits } from '../sources/commits';
 import { RepositoryCache } from '../sources/RepositoryCache';
 import { compareCommits } from './compareCommits';
 import { createGitFiles } from './gitFiles';
-import { createResultCache } from './resultCache';
 
 /**
  * Maximum history depth. Older commits are unlikely to have been promoted
  * recently.
  */
 const MAX_COMMITS = 20_000;
+/** Many callers query the same commits, at about the same time. */
+const RESULT_TTL_MS = 10 * 60_000;
 
 /** Creates a commit history backed by commit-only clones. */
 export function createGitHistory(
   cache: RepositoryCache,
 ): CommitHistory & WithFiles {
-  const histories = createResultCache<string[]>();
-  const comparisons = createResultCache<CommitComparison>();
+  const histories = new ResultCache<string[]>({ ttlMs: RESULT_TTL_MS });
+  const comparisons = new ResultCache<CommitComparison>({
+    ttlMs: RESULT_TTL_MS,
+  });
   return {
     files: createGitFiles(cache),
     async held(query) {
       const { commit, among, outbound, repository } = query;
       // Check access before reading the cache.
       const access = await resolveAccess(outbound, repository);
-      return histories(JSON.stringify([access.url, commit, among]), () =>
+      return histories.get(JSON.stringify([access.url, commit, among]), () =>
         findHeld(cache, access, query),
       );
     },
@@ -62,7 +68,7 @@ export function createGitHistory(
         signal,
       } = query;
       const access = await resolveAccess(outbound, repository);
-      const found = comparisons(
+      const found = comparisons.get(
         JSON.stringify([access.url, from, to, limit, paths]),
         () =>
           cache.fetchAll(

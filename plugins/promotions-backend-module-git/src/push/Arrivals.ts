@@ -1,4 +1,4 @@
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** A clone that has not reached its push by then waits for something else. */
@@ -12,12 +12,9 @@ const POLL_INTERVAL_MS = 10;
  */
 export class Arrivals {
   /** Repository URLs, by the idempotency key of the clone step. */
-  readonly #expected = new LRUCache<string, string>({
-    max: 1_000,
-    ttl: MAX_AGE_MS,
-  });
+  readonly #expected = new Cache<string>({ ttlMs: MAX_AGE_MS });
   /** Duration of the last push, by repository URL. */
-  readonly #pushMs = new LRUCache<string, number>({ max: 1_000 });
+  readonly #pushMs = new Cache<number>();
 
   expect(clone: string, url: string): void {
     this.#expected.set(clone, url);
@@ -35,7 +32,7 @@ export class Arrivals {
     const deadline = performance.now() + (this.#pushMs.get(url) ?? 0);
     while (
       performance.now() < deadline &&
-      this.#expected.find(other => other === url)
+      [...this.#expected.values()].includes(url)
     ) {
       await sleep(POLL_INTERVAL_MS);
     }

@@ -1,5 +1,5 @@
 import { ResourceLease } from '@promotions/backstage-plugin-promotions-node';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { fetchBranch } from '../git/unpublished';
 import { Arrivals } from './Arrivals';
@@ -32,7 +32,7 @@ export class PushQueue {
   readonly #isolated = new WeakSet<Push>();
   readonly #recent = new RecentChanges();
   /** Former heads of branches. */
-  readonly #outdated = new LRUCache<string, true>({ max: 10_000 });
+  readonly #outdated = new Cache<true>();
 
   /**
    * Waits for the lease on the branch, or for another step to push the commits.

@@ -1,4 +1,4 @@
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { GitCall } from '../git/Git';
 import { WorkRepository } from '../git/WorkRepository';
 
@@ -67,9 +67,7 @@ export function pathsOf(commits: Commit[]): string[] {
 
 /** Caches which paths the recent commits of branches changed. */
 export class RecentChanges {
-  readonly #commits = new LRUCache<string, { parent: string; paths: string[] }>(
-    { maxSize: 100_000, sizeCalculation: ({ paths }) => paths.length + 1 },
-  );
+  readonly #commits = new Cache<{ parent: string; paths: string[] }>();
 
   add(commits: Commit[]): void {
     for (const commit of commits.filter(({ parent }) => parent)) {

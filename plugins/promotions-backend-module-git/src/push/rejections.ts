@@ -2,7 +2,7 @@ import {
   isTerminal,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { GitError } from '../git/Git';
 import { isAccessDeniedError } from '../git/remote';
 
@@ -27,7 +27,7 @@ export function reportingRejections<
   R extends { status: string },
 >(run: (context: C) => Promise<R>) {
   // The last attempt of each step, if all so far have only waited or restarted.
-  const harmless = new LRUCache<string, number>({ max: 10_000 });
+  const harmless = new Cache<number>();
   return async (context: C) => {
     const { attempt, idempotencyKey: key } = context;
     const isUntouched = () =>

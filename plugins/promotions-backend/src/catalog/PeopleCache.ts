@@ -4,7 +4,7 @@ import {
   RELATION_PARENT_OF,
 } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { resultWithin, withTimeoutMessage } from '../lib/timeout';
 import type { CatalogPeopleOptions } from './people';
 
@@ -22,7 +22,6 @@ interface Entry {
 }
 
 const BATCH_SIZE = 200;
-const MAX_ENTRIES = 20_000;
 const MAX_STALE_MS = 10 * 60_000;
 const TIMEOUT_MS = 5_000;
 /** Minimum delay before the catalog is queried again after a failure. */
@@ -39,7 +38,7 @@ const CHILD_RELATIONS = [RELATION_HAS_MEMBER, RELATION_PARENT_OF];
  * retries, so that work that needs no group data is not held up.
  */
 export class PeopleCache {
-  readonly #entries = new LRUCache<string, Entry>({ max: MAX_ENTRIES });
+  readonly #entries = new Cache<Entry>();
   readonly #loading = new Map<string, Promise<void>>();
   /** When the last request failed, in epoch milliseconds. Unset on success. */
   #failedAt: number | undefined;

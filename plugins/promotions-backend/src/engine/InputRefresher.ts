@@ -1,12 +1,11 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { resultWithin } from '../lib/timeout';
 
 const MAX_AGE_MS = 60_000;
 /** After this time the caller continues with stored data, as in an outage. */
 const MAX_WAIT_MS = 3_000;
-const MAX_CACHED_READS = 10_000;
 
 interface Options {
   /** Absent if documents are read at a configured interval. */
@@ -23,9 +22,7 @@ interface Options {
  */
 export class InputRefresher {
   /** By entity or pipeline. Concurrent callers share a read, and a failed one is not repeated at once. */
-  readonly #reads = new LRUCache<string, { at: Date; done: Promise<boolean> }>({
-    max: MAX_CACHED_READS,
-  });
+  readonly #reads = new Cache<{ at: Date; done: Promise<boolean> }>();
 
   constructor(private readonly options: Options) {}
 

@@ -1,5 +1,5 @@
-import { LRUCache } from 'lru-cache';
 import { hash } from 'node:crypto';
+import { Cache } from '../Cache';
 import { Outbound } from '../outbound';
 import { PushAccess, Session } from './Session';
 
@@ -18,10 +18,7 @@ export function basicAuth(username: string, password: string): string {
  * polls.
  */
 export class Registries {
-  readonly #cache = new LRUCache<string, string>({
-    maxSize: 32 * 1024 * 1024,
-    sizeCalculation: (value, key) => value.length + key.length,
-  });
+  readonly #cache = new Cache<string>();
 
   constructor(private readonly login: Login) {}
 

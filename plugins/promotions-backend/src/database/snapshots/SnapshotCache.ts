@@ -3,7 +3,10 @@ import {
   hasFreight,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { LRUCache } from 'lru-cache';
+import {
+  Cache,
+  estimateBytes,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { toSummary } from '../pipelines/pipelines';
 import { readBatch } from '../sql/batchedReads';
 import { toLocks } from '../gates/locks';
@@ -24,11 +27,8 @@ import { StoredSnapshot } from '../types';
 import { TABLES } from '../tables';
 import { selectTasks, toTasks } from '../stageRuns/tasks';
 
-/**
- * Maximum number of cached facts about stages and freight, across all
- * pipelines.
- */
-const MAX_FACTS = 200_000;
+/** Estimated memory of one fact about a stage or freight. */
+const FACT_BYTES = 400;
 
 interface CacheEntry {
   /** See `versionOf`. */
@@ -49,7 +49,7 @@ interface CacheEntry {
  */
 export class SnapshotCache {
   /** Keyed by pipeline ID. */
-  readonly #entries = new LRUCache<string, CacheEntry>({ maxSize: MAX_FACTS });
+  readonly #entries = new Cache<CacheEntry>();
 
   /**
    * Returns the cached snapshot if a single statement can confirm that it is
@@ -120,8 +120,9 @@ export class SnapshotCache {
     // Freeze the lists, so that modifying a shared snapshot throws.
     const lists = Object.values(snapshot).filter(Array.isArray);
     lists.forEach(list => Object.freeze(list));
-    const size = Math.max(1, factsOf(snapshot, lists));
-    this.#entries.set(id, { version, snapshot }, { size });
+    const size =
+      factsOf(snapshot, lists) * FACT_BYTES + estimateBytes(snapshot.pipeline);
+    this.#entries.set(id, { version, snapshot }, size);
   }
 }
 

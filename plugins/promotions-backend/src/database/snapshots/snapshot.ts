@@ -120,7 +120,7 @@ export async function readSnapshot(
   const updatedAt = Math.floor(Number(row.updated_at) / HOUR_MS) * HOUR_MS;
   const first = await readCachedBatch(
     tx,
-    ['state', id, recent, updatedAt],
+    { name: ['state', id, recent], inputs: [updatedAt] },
     () => ({
       current: selectCurrent(tx, id),
       events: selectPendingEvents(tx, id),
@@ -180,7 +180,10 @@ export async function readSnapshot(
     ),
   ];
   const locks = lockNamesOf(gateInputs);
-  const key = ['freight', id, freightIds, stages, stays, locks];
+  const key = {
+    name: ['freight', id, recent],
+    inputs: [freightIds, stages, stays, locks],
+  };
   const rows = await readCachedBatch(tx, key, () => ({
     freight: selectFreightRows(tx, id, freightIds),
     ...selectStatus(tx, id, freightIds),

@@ -1,5 +1,8 @@
 import { Knex } from 'knex';
-import { LRUCache } from 'lru-cache';
+import {
+  Cache,
+  estimateBytes,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { CompiledQuery, isPostgres } from './dialect';
 import { manyRows } from './manyRows';
@@ -26,16 +29,10 @@ interface Batch extends CompiledQuery {
   names: string[];
 }
 
-/** Limited to 10 MB. The bindings repeat parts of the key. */
-const batches = new LRUCache<string, Batch>({
-  maxSize: 10_000_000,
-  sizeCalculation: (_batch, key) => 1_000 + 10 * key.length,
-});
+/** The latest batch of each name. */
+const batches = new Cache<{ inputs: string; batch: Batch }>();
 /** Lets the batches of all pipelines share one copy of their SQL. */
-const sqlTexts = new LRUCache<string, string>({
-  max: 200,
-  memoMethod: sql => sql,
-});
+const sqlTexts = new Cache<string>();
 
 /**
  * Reads several selections in one query, because round trips dominate the cost
@@ -52,18 +49,26 @@ export async function readBatch<
  * Like `readBatch`, but reuses the SQL, because Knex takes longer to build a
  * large batch than the database takes to run it.
  *
- * @param key - everything that the selections depend on
+ * @param key - everything that the selections depend on. New `inputs` replace
+ * the cached batch with that `name`, because earlier ones do not recur.
  */
 export async function readCachedBatch<
   Parts extends { [Name in keyof Parts]: AnySelection },
->(tx: Knex, key: unknown[], select: () => Parts): Promise<RowsOf<Parts>> {
-  const id = JSON.stringify([isPostgres(tx), key]);
-  let batch = batches.get(id);
-  if (!batch) {
-    batch = compileBatch(tx, select());
-    batch.sql = sqlTexts.memo(batch.sql);
-    batches.set(id, batch);
+>(
+  tx: Knex,
+  key: { name: unknown[]; inputs: unknown[] },
+  select: () => Parts,
+): Promise<RowsOf<Parts>> {
+  const name = JSON.stringify([isPostgres(tx), key.name]);
+  const inputs = JSON.stringify(key.inputs);
+  const cached = batches.get(name);
+  if (cached?.inputs === inputs) {
+    return runBatch(tx, cached.batch);
   }
+  const batch = compileBatch(tx, select());
+  batch.sql = sqlTexts.get(batch.sql) ?? batch.sql;
+  sqlTexts.set(batch.sql, batch.sql, 0);
+  batches.set(name, { inputs, batch }, estimateBytes([inputs, batch.bindings]));
   return runBatch(tx, batch);
 }
 

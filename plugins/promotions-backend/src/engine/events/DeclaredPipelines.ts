@@ -3,7 +3,10 @@ import {
   IncomingDeployment,
 } from '@promotions/backstage-plugin-promotions-common';
 import { ReportedPlaces } from '@promotions/backstage-plugin-promotions-common/engine';
-import { LRUCache } from 'lru-cache';
+import {
+  Cache,
+  estimateBytes,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import {
   Environments,
   noEnvironments,
@@ -28,18 +31,13 @@ interface CacheEntry
   allEnvironments: Environments;
 }
 
-/** Each entry takes a few kilobytes. */
-const MAX_CACHE_ENTRIES = 2000;
-
 /**
  * Finds the pipelines that events refer to. Their documents are cached, and
  * revalidated by one query per batch, so that no event is validated against an
  * outdated document.
  */
 export class DeclaredPipelines {
-  readonly #cache = new LRUCache<string, CacheEntry>({
-    max: MAX_CACHE_ENTRIES,
-  });
+  readonly #cache = new Cache<CacheEntry>();
 
   constructor(
     private readonly store: Pick<Store, 'findDeclared' | 'readDeclared'>,
@@ -107,7 +105,7 @@ export class DeclaredPipelines {
         ),
       };
       contents.set(id, content);
-      this.#cache.set(id, content);
+      this.#cache.set(id, content, estimateBytes([entity, content.places]));
     }
     return contents;
   }

@@ -4,8 +4,10 @@ import {
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
-import { CommittedFile } from '@promotions/backstage-plugin-promotions-node/engine';
-import { LRUCache } from 'lru-cache';
+import {
+  Cache,
+  CommittedFile,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { withPathInErrors } from '../steps/files/errors';
 import { parseKey } from '../steps/files/keyPath';
 import { AS_WRITTEN } from '../steps/files/numbers';
@@ -24,17 +26,15 @@ export const WORD = /[^\s"',;()=]+/g;
 /** Excludes URLs, which can contain credentials. */
 const IMAGE_NAME = /^[\w.:-]+(\/[\w.-]+)*$/;
 
-/** Memory of a cache entry without its content, counted in characters. */
-const ENTRY_OVERHEAD = 500;
+const PARSED_BYTES_PER_CHARACTER = 4;
 
 /**
- * Parsed files by hash, limited by their number of characters. Includes invalid
- * files, which would otherwise occupy the YAML worker at every poll.
+ * Parsed files by hash. Includes invalid files, which would otherwise occupy
+ * the YAML worker at every poll.
  */
-const parsed = new LRUCache<string, Promise<unknown[]>>({
-  maxSize: 8_000_000,
+const parsed = new Cache<Promise<unknown[]>>({
   // A file that exceeded the time limit on a busy machine gets another attempt.
-  ttl: 3_600_000,
+  ttlMs: 3_600_000,
 });
 
 /** Removes fields that an earlier one already identifies. */
@@ -96,7 +96,7 @@ export function documentsOf(
             nodeAt(variables, [AS_WRITTEN, 'document']),
           ])
         : readYamlDocuments(text, { asWritten: true });
-      parsed.set(id, documents, { size: text.length + ENTRY_OVERHEAD });
+      parsed.set(id, documents, text.length * PARSED_BYTES_PER_CHARACTER);
       documents.catch(error => {
         if (!(error instanceof TerminalError)) {
           parsed.delete(id);

@@ -1,7 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { EngineSnapshot } from '../../engine/changePipeline';
 import { resultWithin } from '../../lib/timeout';
 import { findProblems, PreflightDependencies, Problems } from './findProblems';
@@ -10,7 +10,8 @@ import { findProblems, PreflightDependencies, Problems } from './findProblems';
 const MAX_AGE_MS = { healthy: 60_000, withProblems: 15_000 };
 /** Longer while blocked, because the cached result would refuse the user. */
 const MAX_WAIT_MS = { ready: 2_000, blocked: 15_000 };
-const MAX_CACHED_STAGES = 50_000;
+/** Estimated memory of a check with its promises. */
+const CHECK_BYTES = 400;
 
 interface Check {
   /** When the checked document took effect. */
@@ -32,7 +33,7 @@ interface Options extends PreflightDependencies {
 
 /** Caches the preflight checks of each stage, and runs them on demand. */
 export class SetupChecker {
-  readonly #checks = new LRUCache<string, Check>({ max: MAX_CACHED_STAGES });
+  readonly #checks = new Cache<Check>();
   /** Keyed by `recheckSetup`, so that the reads of one command share a check. */
   readonly #rechecks = new WeakMap<object, Check>();
   readonly #stopped = new AbortController();
@@ -104,7 +105,11 @@ export class SetupChecker {
       this.#run(check, snapshot, stage),
     );
     check.first = previous?.first ?? check.settledOrTimedOut;
-    this.#checks.set(`${snapshot.pipelineId}/${stage.name}`, check);
+    this.#checks.set(
+      `${snapshot.pipelineId}/${stage.name}`,
+      check,
+      CHECK_BYTES,
+    );
     return check;
   }
 

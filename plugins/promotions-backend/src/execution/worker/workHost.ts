@@ -11,7 +11,7 @@ import {
   StoredDesiredState,
   writesOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Outbounds } from '../../outbound';
 import { ownWrites } from '../../database/changeLog/writes';
 import { Store, WorkLease } from '../../database/Store';
@@ -35,7 +35,7 @@ import { watchesOf } from './watches';
 import { Work, workOf } from '../../engine/work/work';
 
 /** A step that waits reports the same conditions at every poll; warn only once. */
-const warned = new LRUCache<string, true>({ max: 10_000 });
+const warned = new Cache<true>();
 
 /** The backend services that running work depends on. */
 export interface WorkDependencies {

@@ -1,4 +1,4 @@
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { createHash } from 'node:crypto';
 import {
   ClusterPlace,
@@ -65,20 +65,13 @@ export interface EnvironmentReach {
   cluster(place: ClusterPlace): Refusal;
 }
 
-/** Enough for the stages of ten thousand pipelines. */
-const MAX_CACHED_STAGES = 50_000;
-
 /** The environments that administrators have declared. */
 export class Environments {
   /**
    * Cached, because computing it is slower than many engine passes and stages
-   * rarely change. Bounded by `maxSize`, because `max` preallocates for every
-   * instance.
+   * rarely change.
    */
-  readonly #cache = new LRUCache<string, { membership?: Membership }>({
-    maxSize: MAX_CACHED_STAGES,
-    sizeCalculation: () => 1,
-  });
+  readonly #cache = new Cache<{ membership?: Membership }>();
   /** Configured environments come first, regardless of position. */
   readonly #strictestFirst: readonly Environment[];
 
@@ -133,7 +126,8 @@ export class Environments {
     const cache = this.#cache.get(key) ?? {
       membership: this.#find(stage, pipeline),
     };
-    this.#cache.set(key, cache);
+    // The environment itself is shared.
+    this.#cache.set(key, cache, cache.membership?.reason?.length ?? 0);
     return cache.membership;
   }
 

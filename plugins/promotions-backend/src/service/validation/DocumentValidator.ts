@@ -18,7 +18,7 @@ import {
   validateDocument,
   withExcerpts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { LRUCache } from 'lru-cache';
+import { ResultCache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { hash } from 'node:crypto';
 import { DocumentFilesOptions } from '../../catalog/DocumentFiles';
 import { findEntity } from '../../catalog/entities';
@@ -43,9 +43,7 @@ export interface DocumentValidatorOptions
 /** Checks documents with the installed steps and sources. Stores nothing. */
 export class DocumentValidator {
   /** Keyed by a hash of the pipeline's name, its source and what the rules add. */
-  readonly #warnings = new LRUCache<string, Promise<DocumentError[]>>({
-    max: 200,
-  });
+  readonly #warnings = new ResultCache<DocumentError[]>();
   #jsonSchema?: Record<string, unknown>;
 
   constructor(private readonly options: DocumentValidatorOptions) {}
@@ -105,8 +103,7 @@ export class DocumentValidator {
       'sha256',
       `${name}\n${signedStages}\n${[...unowned.keys()]}\n${source}`,
     );
-    const pending =
-      this.#warnings.get(key) ??
+    const warnings = await this.#warnings.get(key, () =>
       runInSlices(
         findWarnings(source, registry, {
           maxBytes,
@@ -114,9 +111,8 @@ export class DocumentValidator {
           signedStages,
           stageWarnings: () => unowned,
         }),
-      );
-    this.#warnings.set(key, pending);
-    const warnings = await pending;
+      ),
+    );
     // The source of a rendered template has no lines that users can see.
     return isTemplateRef(document.ref)
       ? warnings.map(warning => ({ ...warning, line: 0, column: 0 }))
