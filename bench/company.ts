@@ -66,6 +66,16 @@ function numberOf(option: keyof typeof values, min = 0): number {
   return value;
 }
 
+async function installPrograms(): Promise<void> {
+  const { PATH } = process.env;
+  const { ensurePrograms } = await import(PROGRAMS);
+  const cluster =
+    mode === 'watched' ? ['etcd', 'kube-apiserver', 'openssl'] : [];
+  ensurePrograms(['docker-registry', ...cluster]);
+  // The installed packages bring their own git, which must not be the one that is measured.
+  process.env.PATH = [PATH, process.env.PATH].join(path.delimiter);
+}
+
 async function snapshotOf(size: number): Promise<string> {
   const snapshot = path.resolve(values.snapshots, `${mode}-${size}`);
   if (!fs.existsSync(snapshot)) {
@@ -90,12 +100,7 @@ run(async () => {
     throw new Error(`--phases takes a list of ${PHASES.join(', ')}.`);
   }
 
-  const { ensurePrograms } = await import(PROGRAMS);
-  ensurePrograms([
-    'docker-registry',
-    ...(mode === 'watched' ? ['etcd', 'kube-apiserver', 'openssl'] : []),
-  ]);
-
+  await installPrograms();
   console.log(
     `${size} components on one branch, ${mode}. Argo CD is simulated.`,
   );

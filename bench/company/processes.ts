@@ -60,12 +60,12 @@ export class GitCounter {
     fs.writeFileSync(this.#log, '');
     fs.writeFileSync(
       path.join(bin, 'git'),
-      `#!/bin/sh\nprintf . >> '${this.#log}'\nexec '${git}' "$@"\n`,
+      `#!/bin/sh\necho "$1" >> '${this.#log}'\nexec '${git}' "$@"\n`,
       { mode: 0o755 },
     );
   }
 
   get count(): number {
-    return fs.statSync(this.#log).size;
+    return fs.readFileSync(this.#log, 'utf8').split('\n').length - 1;
   }
 }
