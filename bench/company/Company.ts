@@ -41,6 +41,7 @@ interface Settings {
 }
 
 const POLL_TASK = 'poll-desired-state';
+const START_SECONDS = 120;
 const POLL_SECONDS = 600;
 const SERVICE_TOKEN = randomUUID();
 
@@ -167,6 +168,18 @@ export class Company {
       promotions: options.promotions,
       kubernetes: this.#cluster !== undefined,
     });
+    // Plugins can refuse each other's tokens until they have loaded the keys.
+    const route = options.promotions
+      ? 'promotions/pipelines'
+      : 'catalog/entities';
+    const headers = { authorization: `Bearer ${this.tokens.developer}` };
+    await within(
+      START_SECONDS,
+      async () =>
+        (
+          await fetchWithRetry(`${url}/api/${route}?limit=1`, { headers })
+        ).ok,
+    );
   }
 
   async stopBackend(): Promise<void> {
