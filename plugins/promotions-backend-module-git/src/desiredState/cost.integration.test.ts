@@ -63,7 +63,7 @@ describe('the cost of the desired state', () => {
     expect(await costOfPoll()).toEqual(idle);
     await remote.commit('Unrelated', { 'other.yaml': values('2.0.0') });
     const { processes } = await costOfPoll();
-    expect(processes).toBeLessThan(PIPELINES.length * STAGES.length);
+    expect(processes).toBeLessThanOrEqual(10);
     expect(await costOfPoll()).toEqual(idle);
   });
 

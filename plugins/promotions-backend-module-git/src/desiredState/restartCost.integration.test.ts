@@ -24,7 +24,7 @@ describeSqlite('a restart with many stages on one branch', databases => {
       Object.fromEntries(NAMES.map(name => [pathOf(name), values('1.0.0')])),
     );
     cleanUps.push(() => remote.stop());
-    const { database } = await databases.create();
+    const { database, knex } = await databases.create();
     const stages = [valuesStage(remote.url, 'dev')];
     const pipelines = Object.fromEntries(NAMES.map(name => [name, stages]));
     const first = await startOnBranch(remote, { database, pipelines });
@@ -40,6 +40,15 @@ describeSqlite('a restart with many stages on one branch', databases => {
       Object.fromEntries(edited.map(name => [pathOf(name), values('3.0.0')])),
     );
 
+    const reverted = NAMES.at(-3)!;
+    await remote.commit('By hand', { [pathOf(reverted)]: values('3.0.0') });
+    await remote.commit('Revert', { [pathOf(reverted)]: values('2.0.0') });
+    const misread = NAMES.at(-4)!;
+    // As if an earlier release had read the same files differently.
+    await knex('desired_states')
+      .where({ pipeline_id: first.pipeline(misread).id })
+      .update({ value: 'outdated' });
+
     const calls = new GitCalls(remote.dir);
     cleanUps.push(() => calls.stop());
     const second = await startOnBranch(remote, { database, pipelines });
@@ -52,5 +61,27 @@ describeSqlite('a restart with many stages on one branch', databases => {
     }
     const logs = calls.take().filter(command => command === 'log');
     expect(logs.length).toBeLessThan(NAMES.length);
+    const changes = await second.pipeline(reverted).outsideChanges();
+    expect(changes.slice(-2)).toMatchObject([
+      { data: { value: '3.0.0' } },
+      { data: { value: '2.0.0' } },
+    ]);
+
+    // The remaining pipelines are rechecked during these polls.
+    const revisions = () =>
+      knex('pipelines')
+        .whereNot({ name: misread })
+        .orderBy('id')
+        .pluck('revision');
+    const before = await revisions();
+    await remote.commit('Unrelated', { 'README.md': 'First' });
+    calls.take();
+    await second.poll();
+    expect(calls.take().length).toBeLessThanOrEqual(10);
+    await second.poll();
+    await second.poll();
+    expect(await revisions()).toEqual(before);
+    const { desired } = await second.pipeline(misread).stage('dev');
+    expect(desired).toMatchObject([{ value: '2.0.0' }]);
   }, 300_000);
 });

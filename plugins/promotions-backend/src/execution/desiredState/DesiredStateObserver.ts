@@ -34,6 +34,7 @@ import {
   StageReaderOptions,
 } from './StageReader';
 import {
+  areStored,
   isInScope,
   isNews,
   Scope,
@@ -100,7 +101,7 @@ export class DesiredStateObserver {
       const found = await this.#observeAll(
         abandoned ? withoutPromotion(records, abandoned) : records,
         scopes,
-        fresh,
+        { fresh },
       );
       this.reader.signal.throwIfAborted();
       // A push that started meanwhile would look like an outside change.
@@ -118,6 +119,28 @@ export class DesiredStateObserver {
       }
     }
     return false;
+  }
+
+  /**
+   * Checks that the stored states are what the heads hold, from files that all
+   * pipelines share. It searches no history, so it stores no state.
+   */
+  async recheck(pipelineId: string): Promise<boolean> {
+    const records = await this.reader.records(pipelineId);
+    if (!records) {
+      return true;
+    }
+    const found = await this.#observeAll(records, undefined, {
+      fresh: false,
+      isShared: true,
+    });
+    const atStoredCommit = ({ state }: Observation) => {
+      const { commit, searchedCommit } =
+        findDesiredState(records.snapshot, state) ?? {};
+      return { ...state, commit, searchedCommit };
+    };
+    await this.#recordBaselines(records);
+    return areStored(records.snapshot, undefined, found.map(atStoredCommit));
   }
 
   /**
@@ -241,7 +264,7 @@ export class DesiredStateObserver {
   async #observeAll(
     records: Records,
     scopes: Scope[] | undefined,
-    fresh: boolean,
+    { fresh, isShared }: Pick<Source, 'fresh' | 'isShared'>,
   ): Promise<Observation[]> {
     const found: Array<Observation | undefined> = [];
     const listed = new Set<string>();
@@ -262,6 +285,7 @@ export class DesiredStateObserver {
             stage,
             destination,
             fresh: fresh && !listed.has(key),
+            isShared,
           };
           listed.add(key);
           found.push(await this.#observe(source));
@@ -282,7 +306,11 @@ export class DesiredStateObserver {
       const observation = await observePlace({
         reader,
         head,
-        stored,
+        // Only a recheck shares its reads, and it does not search the history.
+        stored:
+          stored && source.isShared
+            ? { ...stored, searchedCommit: head }
+            : stored,
         others: otherWrites(source, place),
         isComplete:
           ids.size < RECENT_PROMOTIONS ||

@@ -197,7 +197,12 @@ async function newOutsideCommits(context: Context): Promise<OutsideCommit[]> {
   const { git, fields, expected, known } = reader;
   const after =
     (isComplete ? stored?.searchedCommit : undefined) ?? expected?.commit;
-  if (!after || fields.length === 0 || !(await git.contains(head, after))) {
+  if (
+    !after ||
+    after === head ||
+    fields.length === 0 ||
+    !(await git.contains(head, after))
+  ) {
     return [];
   }
   const seen = known.writes.findIndex(

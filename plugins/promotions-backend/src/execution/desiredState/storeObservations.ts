@@ -2,6 +2,7 @@ import {
   findDesiredState,
   PipelineSnapshot,
   placeKey,
+  StoredDesiredState,
   withDesiredState,
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -38,6 +39,23 @@ export function isNews(
   );
 }
 
+/** Whether the states are exactly the stored ones of the scopes. */
+export function areStored(
+  snapshot: PipelineSnapshot,
+  scopes: Scope[] | undefined,
+  states: StoredDesiredState[],
+): boolean {
+  const stored =
+    snapshot.desiredStates?.filter(it => isInScope(scopes, it)) ?? [];
+  // Properties that are undefined are not stored.
+  const isStored = (state: StoredDesiredState) =>
+    isDeepStrictEqual(
+      findDesiredState(snapshot, state),
+      JSON.parse(JSON.stringify(state)),
+    );
+  return stored.length === states.length && states.every(isStored);
+}
+
 /**
  * Replaces the desired states of the scopes with the observed ones.
  *
@@ -53,15 +71,12 @@ export async function storeObservations(
 ): Promise<boolean> {
   const inScope = ({ desiredStates = [] }: PipelineSnapshot) =>
     desiredStates.filter(state => isInScope(scopes, state));
-  // Properties that are undefined are not stored.
-  const isStored = ({ state }: Observation) =>
-    isDeepStrictEqual(
-      findDesiredState(basis, state),
-      JSON.parse(JSON.stringify(state)),
-    );
   if (
-    inScope(basis).length === observations.length &&
-    observations.every(isStored)
+    areStored(
+      basis,
+      scopes,
+      observations.map(({ state }) => state),
+    )
   ) {
     return true;
   }

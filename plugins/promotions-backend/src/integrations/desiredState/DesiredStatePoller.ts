@@ -8,13 +8,14 @@ import pLimit from 'p-limit';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { pushesToGit } from '../../execution/desiredState/destinations';
+import { pathsOf } from '../../execution/desiredState/fieldValues';
 import { groupBy } from '../../lib/groupBy';
 import { messageOf } from '../../lib/messageOf';
 import { unaffectedStates } from './unaffectedStates';
 
 /** Number of pipelines that are observed, and repositories polled, at a time. */
 const CONCURRENCY = 3;
-/** Limits the pipelines without a known change that a start or a poll observes. */
+/** Number of pipelines without a known change that a start observes, and that a poll rechecks. */
 const MAX_ROUTINE_OBSERVATIONS = 10;
 /** An unknown state can have a cause outside its repository, such as a grant. */
 const ROUNDS_BETWEEN_RETRIES = 10;
@@ -33,7 +34,7 @@ export class DesiredStatePoller {
   readonly #queued = new Map<string, Promise<boolean>>();
   readonly #observations = pLimit(CONCURRENCY);
   readonly #polls = pLimit(CONCURRENCY);
-  /** Pipelines without a known change, which later polls observe a few at a time. */
+  /** Pipelines that this process has not observed, which polls recheck a few at a time. */
   readonly #postponed = new Set<string>();
   /** The pipelines that had a stored state when this process started. */
   #observedEarlier?: Promise<Set<string>>;
@@ -82,7 +83,7 @@ export class DesiredStatePoller {
       ),
     );
     const next = [...this.#postponed].slice(0, MAX_ROUTINE_OBSERVATIONS);
-    await Promise.all(next.map(id => this.#observe(id)));
+    await Promise.all(next.map(id => this.#recheck(id)));
   }
 
   /** Polls a repository that has received a push. Never throws. */
@@ -125,26 +126,34 @@ export class DesiredStatePoller {
     return this.observer.reader.query(pipeline, first, async query => {
       const { heads } = await files.branches({ ...query, fresh: true });
       const since = (row: Row) =>
-        this.#checked.get(keyOf(row)) ?? (row.error ? '' : row.searchedCommit);
+        this.#checked.get(keyOf(row)) ??
+        (row.error ? '' : row.searchedCommit ?? '');
       const results = [];
       for (const onBranch of groupBy(rows, it => it.branch)) {
         const [{ branch }] = onBranch;
         const head = heads.get(branch) ?? 'missing';
-        const behind = onBranch.filter(row => since(row) !== head);
-        const groups = groupBy(
-          behind.filter(({ error }) => error === undefined),
-          row => since(row) ?? '',
-        )
-          .map(states => ({ after: since(states[0]) ?? '', states }))
-          .filter(({ after }) => /^\w+$/.test(after));
-        const { untouched = [], sameValues = [] } =
-          groups.length > 0 && heads.has(branch)
-            ? await files.open({ ...query, branch, head }, git =>
-                unaffectedStates(git, head, groups),
+        const behind = onBranch.filter(
+          row =>
+            since(row) !== head &&
+            row.error === undefined &&
+            /^\w+$/.test(since(row)),
+        );
+        const branchQuery = { ...query, branch, head };
+        const unaffected = new Set(
+          behind.length > 0 && heads.has(branch)
+            ? await files.open(branchQuery, git =>
+                unaffectedStates(git, head, behind, since),
               )
-            : {};
-        sameValues.forEach(row => this.#postponed.add(row.pipelineId));
-        const unaffected = new Set([...untouched, ...sameValues]);
+            : [],
+        );
+        const postponed = onBranch.filter(row =>
+          this.#postponed.has(row.pipelineId),
+        );
+        if (postponed.length > 0 && heads.has(branch)) {
+          // Loads the files of all their rechecks and reports with one process.
+          const paths = pathsOf(postponed.flatMap(({ fields }) => fields));
+          await files.sharedReader(branchQuery).read([head], paths);
+        }
         results.push(
           ...onBranch.map(row => ({
             row,
@@ -169,6 +178,21 @@ export class DesiredStatePoller {
     ) {
       this.#postponed.add(pipelineId);
     } else {
+      await this.#observe(pipelineId);
+    }
+  }
+
+  /** The document, the grants or the code may have changed since the last observation. */
+  async #recheck(pipelineId: string): Promise<void> {
+    this.#postponed.delete(pipelineId);
+    const isCurrent = () => this.observer.recheck(pipelineId);
+    if (
+      !(await this.#once(
+        `pipeline ${pipelineId} again`,
+        this.#observations,
+        isCurrent,
+      ))
+    ) {
       await this.#observe(pipelineId);
     }
   }

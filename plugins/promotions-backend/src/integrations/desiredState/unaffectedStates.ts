@@ -1,41 +1,42 @@
 import { StoredDesiredState } from '@promotions/backstage-plugin-promotions-common/engine';
-import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  HistoryReader,
+  LoggedCommit,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { pathsOf, withValues } from '../../execution/desiredState/fieldValues';
 
-/** Above this number of new commits, every stage on the branch is observed. */
-const MAX_COMMITS = 1_000;
-/** Number of commits that one poll compares with the head, at two processes each. */
-const MAX_LOGS = 5;
+/** Numbers of commits to list, until the list reaches back far enough. */
+const LOG_LIMITS = [20, 1_000];
 
 /**
- * Finds the desired states of one branch that its new commits leave as they are.
+ * Finds the desired states of one branch that its new commits leave as they
+ * are. One log serves all, at whichever commit each was last read. If that
+ * commit is not in the log, the values at the head must also be the same.
  *
- * After a start or many promotions, each stage may have been read at another
- * commit. The smaller groups are then compared by their values, with one
- * process. Those in `sameValues` can have had a change that was reverted.
- *
- * @param groups - the states, grouped by the commit that they were last read at
+ * @param readAt - returns the commit that a state was last read at
  */
 export async function unaffectedStates<State extends StoredDesiredState>(
   git: HistoryReader,
   head: string,
-  groups: Array<{ after: string; states: State[] }>,
-): Promise<{ untouched: State[]; sameValues: State[] }> {
-  const sorted = [...groups].sort((a, b) => b.states.length - a.states.length);
-  const untouched: State[] = [];
-  const sameValues: State[] = [];
-  for (const { after, states } of sorted.slice(0, MAX_LOGS)) {
-    const changed = await changedPaths(git, after, head);
-    untouched.push(
-      ...states.filter(
-        ({ fields }) => changed && !fields.some(it => changed.has(it.path)),
-      ),
+  states: State[],
+  readAt: (state: State) => string,
+): Promise<State[]> {
+  const log = await logBackTo(git, head, new Set(states.map(readAt)));
+  const positions = new Map(log.map(({ commit }, n) => [commit, n]));
+  const lastChanges = new Map(
+    log.flatMap(({ paths }, n) => paths.map(path => [path, n] as const)),
+  );
+  const untouched = states.filter(state => {
+    const position = positions.get(readAt(state)) ?? -1;
+    return state.fields.every(
+      it => (lastChanges.get(it.path) ?? -1) <= position,
     );
-  }
-  const others = sorted.slice(MAX_LOGS).flatMap(({ states }) => states);
-  const paths = pathsOf(others.flatMap(({ fields }) => fields));
+  });
+  const unaffected = untouched.filter(state => positions.has(readAt(state)));
+  const older = untouched.filter(state => !positions.has(readAt(state)));
+  const paths = pathsOf(older.flatMap(({ fields }) => fields));
   const [files] = await git.read([head], paths);
-  for (const state of others) {
+  for (const state of older) {
     // The observation reports a file that cannot be parsed.
     const read = await withValues(state.fields, files).catch(() => undefined);
     const isSame = read?.every(
@@ -43,19 +44,25 @@ export async function unaffectedStates<State extends StoredDesiredState>(
         value === state.fields[n].value && image === state.fields[n].image,
     );
     if (isSame) {
-      sameValues.push(state);
+      unaffected.push(state);
     }
   }
-  return { untouched, sameValues };
+  return unaffected;
 }
 
-/** Returns undefined if the history is too long, or does not have the commit. */
-async function changedPaths(git: HistoryReader, after: string, head: string) {
-  if (!(await git.contains(head, after))) {
-    return undefined;
+/** Returns the newest commits, oldest first. */
+async function logBackTo(
+  git: HistoryReader,
+  head: string,
+  commits: Set<string>,
+) {
+  let log: LoggedCommit[] = [];
+  for (const limit of LOG_LIMITS) {
+    log = await git.log({ to: head, limit });
+    const found = log.filter(({ commit }) => commits.has(commit));
+    if (log.length < limit || found.length === commits.size) {
+      break;
+    }
   }
-  const log = await git.log({ after, to: head, limit: MAX_COMMITS });
-  return log.length < MAX_COMMITS
-    ? new Set(log.flatMap(({ paths }) => paths))
-    : undefined;
+  return log;
 }
