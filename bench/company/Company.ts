@@ -76,13 +76,21 @@ export class Company {
 
   private constructor(size: number, readonly mode: Mode) {
     this.components = componentNames(size);
-    process.on('exit', () =>
+    process.on('exit', code => {
+      const log = path.join(this.directory, 'backendProcess.log');
+      if (code !== 0 && fs.existsSync(log)) {
+        console.error(
+          `End of the backend's log:\n${fs
+            .readFileSync(log, 'utf8')
+            .slice(-3_000)}`,
+        );
+      }
       fs.rmSync(this.directory, {
         recursive: true,
         force: true,
         maxRetries: 10,
-      }),
-    );
+      });
+    });
   }
 
   /** Starts everything but the backend, empty or from a copy of a snapshot. */

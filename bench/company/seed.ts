@@ -40,10 +40,11 @@ export async function seed(
     promotions: true,
     overrides: { policies: [RELEASE_POLICY] },
   });
-  await waitFor(
-    'the pipelines',
-    async () => (await company.findPipelines()).length === size,
-  );
+  await waitFor('the pipelines', async () => {
+    // A pipeline gets its name when its document has been read.
+    await company.findPipelines();
+    return company.components.every(name => company.pipelines.has(name));
+  });
   await addVersions(company, tagImage);
   console.log(`Seeded ${size * VERSIONS} versions.`);
 
