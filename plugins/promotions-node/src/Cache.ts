@@ -5,8 +5,8 @@ export const cacheBudget = { bytes: 64 * 1024 * 1024 };
 
 /** Memory of an entry without its key and value. */
 const ENTRY_BYTES = 150;
-/** Eviction frees a little more than necessary, so that it runs rarely. */
-const EVICTION_TARGET = 0.95;
+/** Share of the budget that can be added between two evictions. */
+const HEADROOM = 0.05;
 
 type CacheRef = WeakRef<
   Pick<LRUCache<string, {}>, 'ttl' | 'purgeStale' | 'calculatedSize' | 'pop'>
@@ -15,8 +15,7 @@ type CacheRef = WeakRef<
 /** Weak, because a cache lives only as long as its owner. */
 const caches = new Set<CacheRef>();
 const collected = new FinalizationRegistry<CacheRef>(ref => caches.delete(ref));
-/** An upper bound, because deleted entries are subtracted only at the next eviction. */
-let usedBytes = 0;
+let addedBytes = 0;
 
 /** Estimates the memory of plain data, which is about twice its JSON. */
 export function estimateBytes(value: unknown): number {
@@ -66,9 +65,9 @@ export class Cache<Value extends {}> {
     this.#entries.delete(key);
     if (size <= cacheBudget.bytes / 2) {
       this.#entries.set(key, value, { size });
-      usedBytes += size;
+      addedBytes += size;
     }
-    if (usedBytes > cacheBudget.bytes) {
+    if (addedBytes > cacheBudget.bytes * HEADROOM) {
       evict();
     }
   }
@@ -98,11 +97,13 @@ export class ResultCache<Result> {
   }
 }
 
+/** Removes expired entries, and then others until the headroom is free. */
 function evict(): void {
   const all = [...caches].flatMap(ref => ref.deref() ?? []);
   all.forEach(cache => cache.ttl && cache.purgeStale());
-  usedBytes = all.reduce((sum, cache) => sum + cache.calculatedSize, 0);
-  while (usedBytes > cacheBudget.bytes * EVICTION_TARGET) {
+  addedBytes = 0;
+  let usedBytes = all.reduce((sum, cache) => sum + cache.calculatedSize, 0);
+  while (usedBytes > cacheBudget.bytes * (1 - HEADROOM)) {
     const largest = all.reduce((a, b) =>
       b.calculatedSize > a.calculatedSize ? b : a,
     );
