@@ -227,9 +227,9 @@ export class Company {
 
   /** Runs the periodic poll of the GitOps repository now, and waits until it has ended. */
   async pollRepository(): Promise<void> {
-    const call = (path: string, method?: string) =>
+    const call = (route: string, method?: string) =>
       fetchWithRetry(
-        `${this.url}/api/promotions/.backstage/scheduler/v1/tasks${path}`,
+        `${this.url}/api/promotions/.backstage/scheduler/v1/tasks${route}`,
         { method, headers: { authorization: `Bearer ${SERVICE_TOKEN}` } },
       );
     const state = async () => {
