@@ -16,6 +16,21 @@ module.exports = layeredConfig(__dirname, {
     'lib',
   ],
   sublayers: {
+    integrations: [
+      'outbox',
+      'outages',
+      'forges',
+      'comparison',
+      'desiredState',
+      'watcher',
+      'discovery',
+      'attribution',
+      'probes',
+      'events',
+      'reportResolver',
+      'notifications',
+      'sources',
+    ],
     execution: [
       'preview',
       'worker',

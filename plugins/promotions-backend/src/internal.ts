@@ -47,7 +47,7 @@ export {
   createEngine,
 } from './engine/createEngine';
 /** @internal */
-export { type IntakeLimits } from './engine/events/EventIntake';
+export { type IntakeLimits } from './integrations/reportResolver/EventIntake';
 /** @internal */
 export { readHealth } from './engine/queries/health';
 /** @internal */
@@ -102,14 +102,14 @@ export { createRouter } from './service/router/router';
 export {
   type EventLimits,
   EventReceiver,
-  type EventReceiverOptions,
 } from './integrations/events/EventReceiver';
 /** @internal */
 export { DesiredStateObserver } from './execution/desiredState/DesiredStateObserver';
 /** @internal */
-export { HistorySearch } from './integrations/reportResolver/HistorySearch';
-/** @internal */
-export { createRevisionMatcher } from './integrations/reportResolver/RevisionMatcher';
+export {
+  ReportResolver,
+  type ReportResolverOptions,
+} from './integrations/reportResolver/ReportResolver';
 /** @internal */
 export { type ConfiguredSender } from './integrations/events/Sender';
 /** @internal */

@@ -27,6 +27,7 @@ import {
   ADA,
   CLUSTER,
   createTestEngine,
+  createTestResolver,
   singleStagePipeline,
 } from '@promotions/testkit/engine';
 import { MemoryStore } from './MemoryStore';
@@ -129,7 +130,10 @@ export class Backend {
       const events = [{ ...event, sender: CLUSTER.name, receivedAt: at }];
       await this.change(snapshot => ({ ...snapshot, events }));
     } else {
-      await this.engine.acceptEvent({ ...event, pipeline: this.id }, CLUSTER);
+      await createTestResolver(this.access).accept(
+        { ...event, pipeline: this.id },
+        CLUSTER,
+      );
       await this.engine.reconcile(this.id);
     }
   }

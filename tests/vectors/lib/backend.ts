@@ -11,15 +11,12 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { createSqlite } from '@promotions/testkit/databases';
-import {
-  aPolicy,
-  createTestEngine,
-  createTestReceiver,
-} from '@promotions/testkit/engine';
+import { aPolicy, createTestEngine } from '@promotions/testkit/engine';
 import {
   createEventRouter,
   Store,
-  Engine,
+  EventReceiver,
+  ReportResolver,
   ConfiguredSender,
   PipelineAccess,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
@@ -84,6 +81,7 @@ export async function openBackend(options: {
     store,
     access,
     engine,
+    reports,
     clock,
   } = await createTestEngine(
     { knex, database },
@@ -101,7 +99,7 @@ export async function openBackend(options: {
   );
   await seed(store, pipelineId, options);
   access.store = withSoak(store, options.freight);
-  const route = await serve(engine, access);
+  const route = await serve(reports, access);
   return {
     access,
     pipelineId,
@@ -205,18 +203,13 @@ function withSoak(store: Store, freight: FreightWithStatus[]): Store {
 }
 
 /** Serves the real deployment events route. */
-async function serve(engine: Engine, access: PipelineAccess) {
+async function serve(reports: ReportResolver, access: PipelineAccess) {
   const { now } = access;
   const app = express();
   app.use(
     createEventRouter({
       senders: new Map([[SENDER, CLUSTER]]),
-      receiver: createTestReceiver({
-        engine,
-        access,
-        auditor: noopAuditor,
-        logger: silentLogger,
-      }),
+      receiver: new EventReceiver({ reports, now, auditor: noopAuditor }),
       auditor: noopAuditor,
       now,
     }),

@@ -10,6 +10,7 @@ import {
   CatalogPeople,
   createRouter,
   EventLimits,
+  EventReceiver,
   IntakeLimits,
   OperationRunner,
   toStoredEntity,
@@ -23,12 +24,7 @@ import {
 import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import express from 'express';
 import { TestDatabase } from '../databases';
-import {
-  createTestEngine,
-  createTestReceiver,
-  noSecrets,
-  outboundTo,
-} from '../engine';
+import { createTestEngine, noSecrets, outboundTo } from '../engine';
 import { goodDocument } from '../fixtures/records';
 import { AuditEvent, createRecordingAuditor } from './auditor';
 import { ALLOW, createTestAuthorizer, Policy } from './authorization';
@@ -87,7 +83,7 @@ export async function createTestApi(
       },
     },
   });
-  const { id, store, engine, access, registry, knex } = testEngine;
+  const { id, store, engine, reports, access, registry, knex } = testEngine;
   const environments = testEngine.environments!;
 
   const authorizer = await createTestAuthorizer(state, {
@@ -100,11 +96,10 @@ export async function createTestApi(
   const senders = createSenders(options.senders ?? {}, name =>
     state.granted.has(name),
   );
-  const receiver = createTestReceiver({
-    engine,
-    access,
+  const receiver = new EventReceiver({
+    reports,
+    now: access.now,
     auditor,
-    logger,
     limits: options.eventLimits,
   });
   const services = createRouterServices(testEngine, {
@@ -136,6 +131,7 @@ export async function createTestApi(
     fleet: services.fleet,
     store,
     engine,
+    reports,
     access,
     runner,
     authorizer,

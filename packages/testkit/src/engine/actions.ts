@@ -1,6 +1,7 @@
 import {
   Store,
   Engine,
+  ReportResolver,
   WorkRef,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import {
@@ -19,6 +20,7 @@ export function engineActions(parts: {
   id: string;
   store: Store;
   engine: Engine;
+  reports: ReportResolver;
   now: () => Date;
   /** Moves the manual clock, so that records have distinct timestamps. */
   tick: () => void;
@@ -55,7 +57,7 @@ export function engineActions(parts: {
       'id' | 'stage' | 'target' | 'revision' | 'phase' | 'message'
     >,
   ) =>
-    engine.acceptEvent(
+    parts.reports.accept(
       { ...event, at: now().toISOString(), pipeline: id },
       CLUSTER,
     );

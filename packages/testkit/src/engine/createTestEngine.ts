@@ -18,6 +18,7 @@ import {
 import { TestDatabase, TestDatabases } from '../databases';
 import { goodDocument } from '../fixtures/records';
 import { engineActions } from './actions';
+import { createTestResolver } from './createTestResolver';
 import { linearPipeline } from './pipelines';
 import { engineQueries } from './queries';
 import { createRules, RulesOptions } from './rules';
@@ -106,17 +107,18 @@ export async function createTestEngine(
     written: () => {},
     ...options.access,
   };
-  const engine = createEngine(
-    access,
-    {
-      stageTouched: () => {},
-      refreshDocument: async () => {},
-      ...options.hooks,
-    },
-    { intake: options.intake },
-  );
+  const hooks = {
+    stageTouched: () => {},
+    refreshDocument: async () => {},
+    ...options.hooks,
+  };
+  const engine = createEngine(access, hooks);
+  const reports = createTestResolver(access, {
+    intake: options.intake,
+    stageTouched: hooks.stageTouched,
+  });
 
-  const parts = { id, store, engine, access, registry };
+  const parts = { id, store, engine, reports, access, registry };
   const startWorker = (workerOptions: TestWorkerOptions = {}) => {
     const worker = new TestWorker(parts, workerOptions);
     workers.push(worker);

@@ -1,6 +1,6 @@
 export * from './actors';
 export * from './createTestEngine';
-export * from './createTestReceiver';
+export * from './createTestResolver';
 export * from './outbound';
 export * from './pipelines';
 export { boardStages } from './queries';

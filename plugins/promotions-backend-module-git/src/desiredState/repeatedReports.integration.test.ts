@@ -1,4 +1,5 @@
 import { createSqlite } from '@promotions/testkit/databases';
+import { until } from '@promotions/testkit/engine';
 import { BareRemote } from '@promotions/testkit/git';
 import { sendEvent } from '@promotions/testkit/http';
 import {
@@ -18,6 +19,8 @@ const PIPELINES = [
   'undone',
   'late',
   'slow',
+  'stalled',
+  'replaced',
 ];
 
 describe('reports of commits that do not change a target', () => {
@@ -159,6 +162,62 @@ describe('reports of commits that do not change a target', () => {
         state?.revision === revision && state.freight,
     );
     expect(targets[0].state?.phase).toBe('Failed');
+  });
+
+  /** Makes git hang until the work has ended. */
+  async function whileGitStalls(work: () => Promise<unknown>) {
+    let resume = () => {};
+    const resumed = new Promise<void>(resolve => {
+      resume = resolve;
+    });
+    onRequest = () => resumed;
+    await work().finally(resume);
+  }
+
+  it('keep a failure that a newer report replaces while git stalls', async () => {
+    const { pipeline } = await repeating('replaced');
+    const [{ state }] = (await pipeline.stage('dev')).targets;
+    const failed = await unrelatedCommit();
+
+    await whileGitStalls(async () => {
+      await pipeline.send('dev', failed, 'Failed');
+      await pipeline.report('dev', '2.0.0');
+    });
+
+    await until(async () =>
+      (
+        await reportsOnTimeline(pipeline)
+      ).includes(
+        '2.0.0 in dev/eu: Failed. The target has sent a newer report since.',
+      ),
+    );
+    expect((await pipeline.stage('dev')).targets[0].state).toMatchObject({
+      phase: 'Succeeded',
+      freight: state!.freight,
+    });
+  });
+
+  it('fail a release whose failure was reported while git stalled', async () => {
+    const { pipeline } = await repeating('stalled');
+    await pipeline.promote('dev', await pipeline.release('3.0.0'));
+    const [failed, next] = [await unrelatedCommit(), await unrelatedCommit()];
+
+    await whileGitStalls(async () => {
+      await pipeline.send('dev', failed, 'Failed');
+      await pipeline.send('dev', next, 'Started');
+      await pipeline.stageWhen(
+        'dev',
+        it => it.targets[0].state?.revision === next,
+      );
+    });
+
+    await pipeline.stageWhen('dev', it => it.targets[0].state?.freight);
+    const { items } = await pipeline.client.listTimeline(pipeline.id, {
+      limit: 100,
+    });
+    expect(items.map(({ message }) => message)).toContain(
+      '3.0.0 failed in dev. Deployment failed in eu.',
+    );
   });
 
   it('are no drift if they precede the commit that is being released', async () => {

@@ -7,6 +7,7 @@ import {
 } from '../outbound/environments/Environments';
 import * as archive from './history/archive';
 import { saveRepeats } from './events/repeats';
+import * as reports from './events/reports';
 import * as senderPolls from './events/senderPolls';
 import { recordConfiguration } from './administration/recordConfiguration';
 import { listChangeLog } from './changeLog/releases';
@@ -237,7 +238,10 @@ export class Store {
   readDeclared = this.single(declared.readDeclared);
   entitiesOfDocuments = this.single(declared.entitiesOfDocuments);
   findDuplicateEvents = this.single(events.findDuplicateEvents);
-  insertEvents = this.writeWithRetry(events.insertEvents);
+  insertReports = this.writeWithRetry(reports.insertReports);
+  readReports = this.single(reports.readReports);
+  pipelinesWithDueReports = this.single(reports.pipelinesWithDueReports);
+  saveResolutions = this.writeWithRetry(reports.saveResolutions);
   saveRepeats = this.writeWithRetry(saveRepeats);
   readTargetReports = this.single(senderPolls.readTargetReports);
   saveSenderPoll = this.single(senderPolls.saveSenderPoll);

@@ -1,5 +1,6 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
+  insertEvents,
   at,
   ENTITY,
   freight,
@@ -39,7 +40,7 @@ describeEachDatabase('readLag', databases => {
     await change({
       promotionsUpdated: [{ id: 'P1', phase: 'Running', startedAt: at(5) }],
     });
-    await store.insertEvents([pendingEvent(other.id, 4)], when(4));
+    await insertEvents(store, [pendingEvent(other.id, 4)], when(4));
     const lag = await store.readLag(when(10));
     expect(lag).toMatchObject({
       duePipelines: 2,
@@ -55,7 +56,7 @@ describeEachDatabase('readLag', databases => {
 
   it('excludes events of archived pipelines', async () => {
     const { store, id } = await storeWithPipeline(databases);
-    await store.insertEvents([pendingEvent(id, 4)], when(4));
+    await insertEvents(store, [pendingEvent(id, 4)], when(4));
     expect((await store.readLag(when(5))).pendingEvents).toBe(1);
     await store.archivePipelines(ENTITY, [], when(5));
     const lag = await store.readLag(when(6));

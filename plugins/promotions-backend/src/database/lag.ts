@@ -1,5 +1,6 @@
 import { Knex } from 'knex';
 import { pendingEvents } from './events/events';
+import { newReports } from './events/reports';
 import { leaseExpired, WORK } from './leases/leases';
 import { QUIET_DELAY_MS } from './outbox/outbox';
 import { Millis, toOptionalIso } from './sql/rows';
@@ -48,6 +49,7 @@ export async function readLag(
     `created_at + case when is_quiet then ${QUIET_DELAY_MS} else 0 end`,
   );
   const events = await measure(tx, pendingEvents(tx), 'e.received_at');
+  const reports = await measure(tx, newReports(tx), 'e.received_at');
   return {
     duePipelines: pipelines.waiting,
     oldestDueAt: toOptionalIso(pipelines.since),
@@ -55,8 +57,8 @@ export async function readLag(
     oldestClaimableAt: toOptionalIso(earliest([promotions.since, tasks.since])),
     outbox: outbox.waiting,
     oldestOutboxAt: toOptionalIso(outbox.since),
-    pendingEvents: events.waiting,
-    oldestEventAt: toOptionalIso(events.since),
+    pendingEvents: events.waiting + reports.waiting,
+    oldestEventAt: toOptionalIso(earliest([events.since, reports.since])),
   };
 }
 

@@ -75,11 +75,6 @@ export interface PipelineAccess extends RulesAccess {
   written(pipelineId: string, planned: Planned): void;
   /** Returns the cached results of the pipeline's commit lookups. */
   readings?(pipelineId: string): PipelineSnapshot['readings'];
-  /**
-   * Looks up the commits of pending events, so that one pass can store and
-   * resolve them. Does not wait for a slow repository.
-   */
-  withReadings?(snapshot: EngineSnapshot): Promise<EngineSnapshot>;
   refresher?: InputRefresher;
   /** Cached reasons why promotions would fail. */
   setup?: {
@@ -189,8 +184,6 @@ export async function queryPipeline<T>(
 interface ChangeOptions extends ReadOptions {
   /** The lease of the writing worker. Nothing is written once it is lost. */
   holder?: LeaseRef;
-  /** Leaves the whole pass to the queue if events are pending. */
-  deferEvents?: boolean;
   /** Starts promotions without polling their registries first. */
   skipRegistries?: boolean;
   /** Returns the result without writing anything. */
@@ -211,13 +204,7 @@ export async function changePipeline<T>(
   access: PipelineAccess,
   pipelineId: string,
   decide: Decide<T>,
-  {
-    holder,
-    deferEvents,
-    skipRegistries,
-    dryRun,
-    ...options
-  }: ChangeOptions = {},
+  { holder, skipRegistries, dryRun, ...options }: ChangeOptions = {},
 ): Promise<T> {
   let isRefreshed = false;
   for (let attempt = 1; ; attempt++) {
@@ -225,16 +212,9 @@ export async function changePipeline<T>(
       partial: true,
       ...options,
     });
-    // A pass that ignored a pending failure could verify the failed version.
-    const isDeferred = Boolean(deferEvents) && stored.events.length > 0;
     const { before, after, now, isEdited, pass, changes, started, result } =
-      await querySnapshot(access, stored, async snapshot =>
-        planChange(
-          access,
-          (!isDeferred && (await access.withReadings?.(snapshot))) || snapshot,
-          decide,
-          { withPass: !isDeferred },
-        ),
+      await querySnapshot(access, stored, snapshot =>
+        planChange(access, snapshot, decide, { withPass: true }),
       );
     if (dryRun) {
       return result;
@@ -253,10 +233,9 @@ export async function changePipeline<T>(
       }
     }
     access.setup?.refresh(before, pass?.awaitingSetup ?? []);
-    const { wakeAt, restsUntil }: Waking =
-      isDeferred || waitsForOthers(before.waits, changes)
-        ? { wakeAt: now.toISOString() }
-        : pass ?? { wakeAt: null };
+    const { wakeAt, restsUntil }: Waking = waitsForOthers(before.waits, changes)
+      ? { wakeAt: now.toISOString() }
+      : pass ?? { wakeAt: null };
     // Write even if nothing changed, so that a worker learns that it lost its
     // lease.
     const isUnchanged =

@@ -1,20 +1,13 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
 import { ConflictError, NotFoundError } from '@backstage/errors';
-import {
-  IncomingDeployment,
-  PipelineSummary,
-} from '@promotions/backstage-plugin-promotions-common';
-import { Repeat } from '../database/events/repeats';
+import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 import * as administration from './administration/administration';
 import { readBoard } from './queries/board';
-import { EventOutcome, EventSender } from './callers';
 import { changePipeline, PipelineAccess } from './changePipeline';
 import * as commands from './commands';
 import { decisions } from './queries/decisions';
 import * as environments from './administration/environments';
 import { isRetryable } from '@promotions/backstage-plugin-promotions-common/engine';
 import { resultWithin } from '../lib/timeout';
-import { EventIntake, IntakeLimits, isDuplicate } from './events/EventIntake';
 import { getPromotion } from './queries/getPromotion';
 import { getRun, getTask } from './queries/getRun';
 import { inboxOf } from './queries/inbox';
@@ -59,27 +52,14 @@ type Bound<Functions> = {
 };
 
 /**
- * The operations available to the router, workers and event handlers. Callers
+ * The operations available to the router and workers. Callers
  * handle authorization; the engine validates everything else. It throws
  * `NotFoundError` for unknown resources, and `InputError` or `ConflictError`
  * for invalid requests.
  */
 export type Engine = ReturnType<typeof createEngine>;
 
-export function createEngine(
-  access: PipelineAccess,
-  hooks: EngineHooks,
-  options: { intake?: Partial<IntakeLimits>; logger?: LoggerService } = {},
-) {
-  const intake = new EventIntake({
-    store: access.store,
-    environments: access.environments?.current,
-    now: access.now,
-    limits: options.intake,
-    logger: options.logger,
-    onStored: (pipelineId, stages) =>
-      stages.forEach(stage => hooks.stageTouched(pipelineId, stage)),
-  });
+export function createEngine(access: PipelineAccess, hooks: EngineHooks) {
   const calls = Object.fromEntries(
     Object.entries(CALLS).map(([name, call]) => [
       name,
@@ -92,14 +72,6 @@ export function createEngine(
     if (promotion && isRetryable(promotion)) {
       await hooks.observe?.(promotion.pipelineId, promotion.stage);
     }
-  };
-  const countEvent = (outcome: EventOutcome) => {
-    if (outcome.status === 202) {
-      access.telemetry?.count('events', {
-        outcome: isDuplicate(outcome) ? 'repeated' : 'accepted',
-      });
-    }
-    return outcome;
   };
   return {
     ...calls,
@@ -165,36 +137,6 @@ export function createEngine(
       }
       return summary;
     },
-
-    /**
-     * Accepts a deployment event. A 202 result means that it is committed and
-     * that a pass is due to process it.
-     *
-     * @throws ServiceUnavailableError if the sender should retry
-     */
-    acceptEvent: (event: IncomingDeployment, sender: EventSender) =>
-      intake.accept(event, sender).then(countEvent),
-
-    validateEvents: intake.validate.bind(intake),
-
-    /**
-     * Like `acceptEvent`, but stores the given result instead of running a pass.
-     * Returns undefined if the pipeline has changed since that was planned.
-     */
-    async acceptRepeat(
-      event: IncomingDeployment,
-      sender: EventSender,
-      repeat: Repeat,
-    ): Promise<EventOutcome | undefined> {
-      const outcome = await intake.accept(event, sender, repeat);
-      if (outcome?.status === 202 && !isDuplicate(outcome)) {
-        access.telemetry?.count('events', { outcome: 'settled' });
-      }
-      return outcome && countEvent(outcome);
-    },
-
-    /** Resolves when no events are waiting to be stored. */
-    drainEvents: () => intake.drain(),
   };
 }
 

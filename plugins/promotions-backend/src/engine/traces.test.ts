@@ -90,8 +90,8 @@ describeSqlite('the trace of a promotion', databases => {
   });
 
   it('is created for the tasks of freight that arrived without a promotion', async () => {
-    const { engine, store, id, telemetry, clock } = await setUp();
-    await engine.acceptEvent(
+    const { engine, reports, store, id, telemetry, clock } = await setUp();
+    await reports.accept(
       {
         id: 'e1',
         at: clock.now.toISOString(),

@@ -1,3 +1,4 @@
+import { CommitReading } from './desiredState';
 import { TargetPhase, TargetReport } from './stage';
 
 /**
@@ -23,6 +24,16 @@ export interface PendingEvent {
   url?: string;
   message?: string;
 }
+
+/** What the backend's resolver adds to an event. */
+export interface EventResolution {
+  /** What the reported commit contains, unless a promotion recorded it. */
+  reading?: CommitReading;
+  /** Whether the commit could not be read when the event arrived. */
+  isRetry?: boolean;
+}
+
+export type ResolvedEvent = PendingEvent & EventResolution;
 
 /**
  * A deployment event as received, which may lack a revision.

@@ -180,28 +180,6 @@ describe('pending events', () => {
     });
   };
 
-  it('that repeat a deployment are dropped, except the last before each change', () => {
-    const reports = [
-      ['eu', 'Succeeded'],
-      ['eu', 'Succeeded'],
-      ['eu', 'Succeeded'],
-      ['eu', 'Failed'],
-      ['eu', 'Failed'],
-      ['eu', 'Succeeded'],
-      ['eu', 'Succeeded'],
-      ['us', 'Succeeded'],
-      ['eu', 'Succeeded'],
-    ] as const;
-    const events = reports.map(([target, phase], n) =>
-      anEvent('prod', '1.0.0', { target, phase, at: minutesAgo(20 - n) }),
-    );
-    const { changes, snapshot } = pass(twoTargets({ events }));
-    const logged = changes.timeline.flatMap(({ data }) => data?.event ?? []);
-    expect(logged).toEqual([0, 2, 3, 4, 5, 7, 8].map(n => events[n].id));
-    expect(changes.eventsSettled).toHaveLength(events.length);
-    expect(snapshot.events).toEqual([]);
-  });
-
   it('do not replace a stored failure before it is attributed', () => {
     const { id, ...failure } = anEvent('prod', '1.0.0', {
       target: 'eu',

@@ -1,10 +1,8 @@
 import { acceptDeployment, deploymentChanges } from './deployments';
-import { isSameDeployment } from './deployments/repeats';
 import { freeAlias } from '../versions';
-import { PendingEvent, PipelineSnapshot, TargetState } from '../model';
+import { PendingEvent, PipelineSnapshot } from '../model';
 import {
   applyToSnapshot,
-  isEmpty,
   mergeChanges,
   noChanges,
   PassChanges,
@@ -29,10 +27,8 @@ const MAX_WAVES = 100;
  * of the pass, because they may depend on its effects.
  */
 export function planEvents(context: PassContext): PassChanges {
-  let changes = dropReplaced(context);
-  let snapshot = isEmpty(changes)
-    ? context.snapshot
-    : applyToSnapshot(context.snapshot, changes);
+  let changes = noChanges();
+  let { snapshot } = context;
   for (const event of nextWave(snapshot.events)) {
     const planned = planEvent({ ...context, snapshot }, event);
     changes = mergeChanges(changes, planned);
@@ -48,37 +44,6 @@ export function planEvents(context: PassContext): PassChanges {
 export function wavesInPass({ pipeline, freight }: PipelineSnapshot): number {
   const decisions = pipeline.stages.length * Math.max(1, freight.length);
   return Math.max(1, Math.min(MAX_WAVES, Math.floor(PASS_BUDGET / decisions)));
-}
-
-/**
- * Settles the leading events that repeat a finished deployment, except the
- * last of each target. A backlog consists mostly of them.
- */
-function dropReplaced({ snapshot }: PassContext): PassChanges {
-  const { events, targets } = snapshot;
-  const isRepeat = (event: PendingEvent) => {
-    const stored = targets.find(it => isSameTarget(it, event));
-    const options = { snapshot, event, sender: event.sender };
-    const now = new Date(event.receivedAt);
-    return isSameDeployment(
-      stored,
-      acceptDeployment({ ...options, now }).target,
-    );
-  };
-  const changes = noChanges();
-  for (const [index, event] of events.entries()) {
-    const newer = events.find((it, n) => n > index && isSameTarget(it, event));
-    if (!newer || newer.at < event.at || ![event, newer].every(isRepeat)) {
-      break;
-    }
-    const message = 'Event ignored: a newer event reports the same version.';
-    changes.eventsSettled.push({ sender: event.sender, id: event.id, message });
-  }
-  return changes;
-}
-
-function isSameTarget(a: PendingEvent | TargetState, b: PendingEvent): boolean {
-  return a.stage === b.stage && a.target === b.target;
 }
 
 function nextWave(events: PendingEvent[]): PendingEvent[] {

@@ -5,8 +5,8 @@ import {
 } from './deployments/arrived';
 import {
   HistoryLookup,
+  lookupFor,
   promotedRevisionsFor,
-  resolveRevision,
   ReportedPlace,
 } from './deployments/resolveRevision';
 import { resolveReport } from './deployments/resolveReport';
@@ -61,14 +61,11 @@ export function resolvesFailure(context: PassContext): boolean {
 
 /** The commit lookups needed to resolve reports. */
 export function historyLookups(snapshot: PipelineSnapshot): HistoryLookup[] {
-  return placesOf(snapshot).flatMap(place => {
-    const { known } = place;
-    if (!known || known.freight !== undefined) {
-      return [];
-    }
-    const resolved = resolveRevision(snapshot, place, known.revision);
-    return resolved.kind === 'open' ? [resolved.lookup] : [];
-  });
+  return placesOf(snapshot).flatMap(
+    ({ known }) =>
+      (known && known.freight === undefined && lookupFor(snapshot, known)) ||
+      [],
+  );
 }
 
 interface Place extends ReportedPlace {

@@ -1,5 +1,5 @@
 import { describeSqlite } from '@promotions/testkit/databases';
-import { pendingEvent } from '@promotions/testkit/fixtures';
+import { insertEvents, pendingEvent } from '@promotions/testkit/fixtures';
 import { closeAll, setUp } from '../__testUtils__/catalogFixture';
 import { WatchedPipelines } from '../../integrations/watcher/WatchedPipelines';
 import { service, user } from './__testUtils__/service';
@@ -39,7 +39,7 @@ describeSqlite(
       const { id } = await knex('pipelines')
         .whereNotIn('id', await due())
         .first('id');
-      await store.insertEvents([pendingEvent(id, 1)], NOW);
+      await insertEvents(store, [pendingEvent(id, 1)], NOW);
       expect(await due()).toContain(id);
     });
   },

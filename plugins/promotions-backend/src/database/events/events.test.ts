@@ -4,6 +4,7 @@ import {
   describePostgres,
 } from '@promotions/testkit/databases';
 import {
+  insertEvents,
   freight,
   goodDocument,
   pendingEvent,
@@ -20,7 +21,7 @@ describeEachDatabase('deployment events', databases => {
     expect(await store.duePipelines(when(9), 10)).toEqual([]);
 
     const events = [3, 1, 2].map(number => pendingEvent(id, number));
-    expect(await store.insertEvents(events, when(3))).toEqual([
+    expect(await insertEvents(store, events, when(3))).toEqual([
       true,
       true,
       true,
@@ -38,10 +39,11 @@ describeEachDatabase('deployment events', databases => {
     const [first, second] = [1, 2].map(number => pendingEvent(id, number));
     const changed = { ...first, revision: '9.9.9' };
     expect(
-      await store.insertEvents([first, changed, second, first], when(1)),
+      await insertEvents(store, [first, changed, second, first], when(1)),
     ).toEqual([true, false, true, false]);
     expect(
-      await store.insertEvents(
+      await insertEvents(
+        store,
         [changed, { ...first, sender: 'other' }],
         when(2),
       ),
@@ -66,7 +68,7 @@ describeEachDatabase('deployment events', databases => {
   it('do not wake the pipeline when repeated', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const event = pendingEvent(id, 1);
-    await store.insertEvents([event], when(1));
+    await insertEvents(store, [event], when(1));
     await writeChanges(
       store,
       id,
@@ -77,13 +79,14 @@ describeEachDatabase('deployment events', databases => {
       },
       when(2),
     );
-    expect(await store.insertEvents([event], when(3))).toEqual([false]);
+    expect(await insertEvents(store, [event], when(3))).toEqual([false]);
     expect(await store.duePipelines(when(9), 10)).toEqual([]);
   });
 
   it('are settled atomically with the changes of a pass', async () => {
     const { store, id } = await storeWithPipeline(databases);
-    await store.insertEvents(
+    await insertEvents(
+      store,
       [pendingEvent(id, 1), pendingEvent(id, 2)],
       when(1),
     );
@@ -114,7 +117,7 @@ describeEachDatabase('deployment events', databases => {
   it('keep the pipeline due despite concurrent writes', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const { revision } = (await store.readSnapshot(id))!;
-    await store.insertEvents([pendingEvent(id, 1)], when(1));
+    await insertEvents(store, [pendingEvent(id, 1)], when(1));
     await writeChanges(store, id, revision, { wakeAt: null }, when(2));
     expect(await store.duePipelines(when(2), 10)).toEqual([id]);
     await writeChanges(
@@ -132,7 +135,7 @@ describeEachDatabase('deployment events', databases => {
     const many = Array.from({ length: EVENTS_IN_SNAPSHOT + 200 }, (_, n) =>
       pendingEvent(id, n),
     );
-    await store.insertEvents(many, when(1));
+    await insertEvents(store, many, when(1));
     const { events } = (await store.readSnapshot(id))!;
     expect(events).toHaveLength(EVENTS_IN_SNAPSHOT);
     expect(events[0].id).toBe('e-0');
@@ -148,7 +151,8 @@ describeEachDatabase('deployment events', databases => {
         f => f.id,
       );
     expect(await snapshotFreight()).not.toContain(all[0].id);
-    await store.insertEvents(
+    await insertEvents(
+      store,
       [pendingEvent(id, 9, { revision: '1.0.1' })],
       when(2),
     );
@@ -247,9 +251,9 @@ describePostgres('deployment events', databases => {
     const { store, id, database } = await storeWithPipeline(databases);
     await database.knex.transaction(async tx => {
       await tx('pipelines').where({ id }).update({ revision: 2 });
-      expect(await store.insertEvents([pendingEvent(id, 1)], when(1))).toEqual([
-        true,
-      ]);
+      expect(await insertEvents(store, [pendingEvent(id, 1)], when(1))).toEqual(
+        [true],
+      );
     });
     expect(await store.duePipelines(when(1), 10)).toEqual([id]);
   });

@@ -5,8 +5,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { INLINE_LIMIT, keyIn, tableOfRows } from '../sql/dialect';
-import { markDue } from '../scheduling/due';
-import { newId } from '../sql/ids';
 import { fromJson, Millis, toJson } from '../sql/rows';
 import { Selection } from '../sql/batchedReads';
 
@@ -15,92 +13,15 @@ interface EventRow {
   event_id: string;
   pipeline_id: string;
   received_at: Millis;
-  /** JSON. Null once a pass has processed the event. */
+  /** JSON. Set from the report's resolution until a pass has processed it. */
   event: string | null;
   outcome: string | null;
   settled_at: Millis | null;
   position: string | null;
 }
 
-/** Rows per insert. SQLite limits the number of parameters. */
-const BATCH_SIZE = 500;
-
 /** A literal, so that the planner can use the partial index. */
 const PENDING = 'event is not null';
-
-/**
- * Stores events atomically and makes their pipelines due. Returns whether each
- * event is new; duplicates are ignored.
- *
- * Locks no pipeline, so senders never wait for pipeline changes.
- */
-export async function insertEvents(
-  tx: Knex,
-  events: Array<PendingEvent & { pipelineId: string }>,
-  now: Date,
-): Promise<boolean[]> {
-  const fresh = await insertEventRows(tx, events, now);
-  markDue(
-    tx,
-    events
-      .filter((_, index) => fresh[index])
-      .map(({ pipelineId: id }) => ({ kind: 'pipeline', id })),
-  );
-  return fresh;
-}
-
-/**
- * Returns whether each event is new.
- *
- * @param outcome - Optional. Stores the events as already processed.
- */
-export async function insertEventRows(
-  tx: Knex,
-  events: Array<PendingEvent & { pipelineId: string }>,
-  now: Date,
-  outcome?: string,
-): Promise<boolean[]> {
-  const rows = events.map(({ pipelineId, ...event }) => ({
-    sender: event.sender,
-    event_id: event.id,
-    pipeline_id: pipelineId,
-    received_at: Date.parse(event.receivedAt),
-    position: newId(now),
-    ...(outcome
-      ? { outcome, settled_at: now.getTime() }
-      : { event: toJson(event) }),
-  }));
-  const insertedPositions = new Set<string>();
-  // Insert in a fixed order, so that concurrent batches cannot deadlock.
-  const ordered = [...rows].sort(bySenderAndId);
-  for (let start = 0; start < ordered.length; start += BATCH_SIZE) {
-    const inserted = await tx<EventRow>('deployment_events')
-      .insert(ordered.slice(start, start + BATCH_SIZE))
-      .onConflict(['sender', 'event_id'])
-      .ignore()
-      .returning('position');
-    inserted.forEach(({ position }) => insertedPositions.add(position ?? ''));
-  }
-  return rows.map(({ position }) => insertedPositions.has(position));
-}
-
-/** Among events with the same ID, the first received sorts first. */
-function bySenderAndId<
-  T extends Pick<EventRow, 'sender' | 'event_id'> & { position: string },
->(a: T, b: T): number {
-  return compare(
-    [a.sender, a.event_id, a.position],
-    [b.sender, b.event_id, b.position],
-  );
-}
-
-function compare(a: string[], b: string[]): number {
-  const differing = a.findIndex((text, index) => text !== b[index]);
-  if (differing < 0) {
-    return 0;
-  }
-  return a[differing] < b[differing] ? -1 : 1;
-}
 
 /**
  * Selects unprocessed events. A pipeline is due while it has any, even if a

@@ -4,6 +4,7 @@ import {
   TestDatabases,
 } from '@promotions/testkit/databases';
 import {
+  insertEvents,
   pendingEvent,
   storeWithPipeline,
   when,
@@ -31,12 +32,11 @@ async function setUp(databases: TestDatabases) {
     { targets: [stateAt(1)], wakeAt: null },
     when(1),
   );
-  const repeat = (number: number, at = 2) => ({
-    pipelineId: id,
-    revision: at,
-    state: stateAt(number),
-    event: pendingEvent(id, number),
-  });
+  const repeat = async (number: number, at = 2) => {
+    const report = { pipelineId: id, event: pendingEvent(id, number) };
+    await store.insertReports([report], when(number));
+    return { report, revision: at, state: stateAt(number) };
+  };
   const shown = async () =>
     (await store.readSnapshot(id, { forDisplay: true }))?.targets;
   return { store, id, revision, repeat, shown };
@@ -44,45 +44,35 @@ async function setUp(databases: TestDatabases) {
 
 describeEachDatabase('repeated reports', databases => {
   it('update the target, also in cached snapshots, without a pass', async () => {
-    const { store, revision, repeat, shown } = await setUp(databases);
+    const { store, id, revision, repeat, shown } = await setUp(databases);
     expect(await shown()).toEqual([stateAt(1)]);
 
-    expect(await store.saveRepeats([repeat(2)], when(1))).toEqual([true]);
+    expect(await store.saveRepeats([await repeat(2)], when(1))).toEqual([true]);
 
     expect(await shown()).toEqual([stateAt(2)]);
+    expect(await store.readReports([id])).toEqual([[]]);
     expect(await revision()).toBe(2);
     expect(await store.duePipelines(when(9), 10)).toEqual([]);
   });
 
   it('never move a target back', async () => {
     const { store, repeat, shown } = await setUp(databases);
-    await store.saveRepeats([repeat(5), repeat(3)], when(5));
-    await store.saveRepeats([repeat(4)], when(5));
+    await store.saveRepeats([await repeat(5), await repeat(3)], when(5));
+    await store.saveRepeats([await repeat(4)], when(5));
     expect(await shown()).toEqual([stateAt(5)]);
   });
 
-  it('have no effect when they are sent again', async () => {
+  it('stay unresolved if the pipeline has changed or has pending events', async () => {
     const { store, id, repeat, shown } = await setUp(databases);
-    await store.saveRepeats([repeat(2)], when(2));
-
-    const again = { ...repeat(2), state: stateAt(3) };
-    expect(await store.saveRepeats([again], when(3))).toEqual([false]);
-    expect(await store.insertEvents([pendingEvent(id, 2)], when(3))).toEqual([
+    expect(await store.saveRepeats([await repeat(2, 1)], when(2))).toEqual([
       false,
     ]);
-    expect(await shown()).toEqual([stateAt(2)]);
-  });
-
-  it('are not stored if the pipeline has changed or has pending events', async () => {
-    const { store, id, repeat, shown } = await setUp(databases);
-    expect(await store.saveRepeats([repeat(2, 1)], when(2))).toEqual([
-      undefined,
+    await insertEvents(store, [pendingEvent(id, 3)], when(3));
+    expect(await store.saveRepeats([await repeat(4)], when(4))).toEqual([
+      false,
     ]);
-    await store.insertEvents([pendingEvent(id, 3)], when(3));
-    expect(await store.saveRepeats([repeat(4)], when(4))).toEqual([undefined]);
 
     expect(await shown()).toEqual([stateAt(1)]);
-    const refused = [2, 4].map(number => pendingEvent(id, number));
-    expect(await store.insertEvents(refused, when(5))).toEqual([true, true]);
+    expect((await store.readReports([id]))[0]).toHaveLength(2);
   });
 });

@@ -4,12 +4,14 @@ import { Knex } from 'knex';
 import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
 import { Row } from '../tables/Table';
 import { targets } from '../tables/targets';
-import { insertEventRows, pendingEvents } from './events';
+import { StoredReport } from '../types';
+import { pendingEvents } from './events';
+import { saveResolutions } from './reports';
 
-/** The planned result of an event that only repeats a deployment. */
+/** A report that only repeats a deployment, and its target's new state. */
 export interface Repeat {
-  pipelineId: string;
-  /** The revision of the pipeline that it was planned for. */
+  report: StoredReport;
+  /** The revision of the pipeline that it was compared with. */
   revision: number;
   state: TargetState;
 }
@@ -45,34 +47,28 @@ export function repeatedState(
 }
 
 /**
- * Stores events as processed and updates their targets, without a pass. That
- * changes no decision, so the revisions of the pipelines stay the same.
+ * Settles reports and updates their targets, without a pass. That changes no
+ * decision, so the revisions of the pipelines stay the same.
  *
- * @returns whether each event is new, or undefined if it was not stored because
- * its pipeline has changed or is about to
+ * @returns false for each one whose pipeline has changed or is about to
  */
 export async function saveRepeats(
   tx: Knex,
-  repeats: Array<Repeat & { event: PendingEvent & { pipelineId: string } }>,
+  repeats: Repeat[],
   now: Date,
-): Promise<Array<boolean | undefined>> {
-  const ids = repeats.map(it => it.pipelineId);
+): Promise<boolean[]> {
+  const ids = repeats.map(({ report }) => report.pipelineId);
   const revisions = await touchIdlePipelines(tx, ids, now);
-  const valid = repeats.filter(
-    ({ pipelineId, revision, event }) =>
-      event.pipelineId === pipelineId && revisions.get(pipelineId) === revision,
-  );
-  const isNew = await insertEventRows(
+  const isValid = ({ report, revision }: Repeat) =>
+    revisions.get(report.pipelineId) === revision;
+  const valid = repeats.filter(isValid);
+  await saveResolutions(
     tx,
-    valid.map(({ event }) => event),
+    valid.map(({ report }) => ({ report, outcome: OUTCOME })),
     now,
-    OUTCOME,
   );
-  await updateTargets(
-    tx,
-    valid.filter((_, index) => isNew[index]),
-  );
-  return repeats.map(it => isNew[valid.indexOf(it)]);
+  await updateTargets(tx, valid);
+  return repeats.map(isValid);
 }
 
 /**
@@ -100,7 +96,7 @@ async function updateTargets(tx: Knex, repeats: Repeat[]): Promise<void> {
   const newest = new Map(
     [...repeats]
       .sort((a, b) => a.state.at.localeCompare(b.state.at))
-      .map(({ pipelineId, state }) => {
+      .map(({ report: { pipelineId }, state }) => {
         const row: Row = { pipeline_id: pipelineId, ...targets.toRow(state) };
         const key = JSON.stringify(KEY_COLUMNS.map(name => row[name]));
         return [key, COLUMNS.map(name => row[name]?.toString() ?? null)];

@@ -49,7 +49,7 @@ describeEachDatabase('the task authorizations migration', databases => {
         store.savePipelineDocument(goodDocument(changes), clock.now),
       async taskAfter(revision: string) {
         setup.advanceSeconds(1);
-        await engine.acceptEvent(
+        await setup.reports.accept(
           {
             id: revision,
             at: clock.now.toISOString(),

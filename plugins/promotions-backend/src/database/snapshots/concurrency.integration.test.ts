@@ -1,5 +1,6 @@
 import { describePostgres } from '@promotions/testkit/databases';
 import {
+  insertEvents,
   freight,
   goodDocument,
   pendingEvent,
@@ -131,7 +132,8 @@ describePostgres('concurrent replicas', databases => {
     const { store, id, each } = await replicas();
     const { revision } = (await store.getPipeline(id))!;
     const results = await each((replica, n) =>
-      replica.insertEvents(
+      insertEvents(
+        replica,
         // Use both orders.
         (n % 2 ? [1, 2, 3] : [3, 2, 1]).map(number => pendingEvent(id, number)),
         when(1),

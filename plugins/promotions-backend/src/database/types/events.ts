@@ -2,6 +2,35 @@ import {
   Pipeline,
   TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  PendingEvent,
+  ResolvedEvent,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
+
+/** What a controller says about the revisions of a deployment. */
+export type SeenRevisions = Omit<SeenDeployment, 'place'>;
+
+/** A deployment report that is not resolved yet. */
+export interface StoredReport {
+  pipelineId: string;
+  event: PendingEvent;
+  /** Set if the revision to report depends on the stage's promotions. */
+  candidates?: SeenRevisions;
+  /** Set if the report is kept because it could not be resolved in time. */
+  retryAt?: string;
+}
+
+/** What becomes of a stored report. */
+export interface Resolution {
+  report: StoredReport;
+  /** For the next pass. */
+  event?: ResolvedEvent;
+  /** Keeps the report. */
+  retryAt?: string;
+  /** Settles the report without a pass. */
+  outcome?: string;
+}
 
 /**
  * A pipeline's document and entity, used to match events and authorize their

@@ -118,10 +118,10 @@ export class HistoryPlayer {
     stage: string,
     phase: 'Succeeded' | 'Failed' = 'Succeeded',
   ) {
-    const { engine, access } = this.twins.setup;
+    const { reports, access } = this.twins.setup;
     const event = { id: `event-${this.#events++}`, pipeline: this.#id, phase };
     const at = access.now().toISOString();
-    await engine.acceptEvent(
+    await reports.accept(
       { ...event, at, stage, target: stage, revision },
       CLUSTER,
     );

@@ -1,3 +1,4 @@
+import { insertEvents } from '@promotions/testkit/fixtures';
 import {
   describeEachDatabase,
   TestDatabase,
@@ -35,7 +36,8 @@ describeEachDatabase('query counts', databases => {
     const take = async (revision: string, eventCount: number) => {
       setup.advanceSeconds(1);
       const at = setup.clock.now.toISOString();
-      await setup.store.insertEvents(
+      await insertEvents(
+        setup.store,
         Array.from({ length: eventCount }, () => ({
           pipelineId: setup.id,
           id: `event-${++events}`,

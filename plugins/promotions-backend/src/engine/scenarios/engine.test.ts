@@ -468,7 +468,7 @@ describePostgres('two replicas', databases => {
     const setup = await createTestEngine(databases);
     const outcomes = await Promise.all(
       Array.from({ length: 20 }, (_, n) =>
-        setup.engine.acceptEvent(
+        setup.reports.accept(
           {
             id: `e${n % 10}`,
             at: new Date(

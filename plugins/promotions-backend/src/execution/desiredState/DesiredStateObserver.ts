@@ -76,8 +76,7 @@ export class DesiredStateObserver {
    *
    * @param options - `scopes` defaults to all stages. Without `fresh`, recent branch
    * heads are enough as long as they show nothing new. `abandoned` is a promotion
-   * that is about to end without having changed its stage. For `deferEvents`, see
-   * `changePipeline`.
+   * that is about to end without having changed its stage.
    * @returns false if concurrent changes prevented it
    */
   async observe(
@@ -86,11 +85,10 @@ export class DesiredStateObserver {
       scopes?: Scope[];
       fresh?: boolean;
       abandoned?: string;
-      deferEvents?: boolean;
     } = {},
   ): Promise<boolean> {
     const { access } = this.options;
-    const { scopes, abandoned, deferEvents } = options;
+    const { scopes, abandoned } = options;
     let { fresh = true } = options;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++, fresh = true) {
       // Records first: a write that they call complete must be in the head.
@@ -110,9 +108,7 @@ export class DesiredStateObserver {
         (fresh && (await this.reader.areUnchanged(records)));
       if (
         isReliable &&
-        (await storeObservations(access, records.snapshot, scopes, found, {
-          deferEvents,
-        }))
+        (await storeObservations(access, records.snapshot, scopes, found))
       ) {
         await this.#recordBaselines(records);
         return true;
@@ -209,8 +205,6 @@ export class DesiredStateObserver {
       if (![...(readings?.values() ?? [])].every(isStored)) {
         await this.observe(pipelineId, {
           scopes: [{ stage: name, target: destination.target }],
-          // A pass would wait for this read, to resolve the pending report.
-          deferEvents: true,
         });
       }
     }

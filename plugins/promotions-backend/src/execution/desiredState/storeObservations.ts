@@ -67,7 +67,6 @@ export async function storeObservations(
   basis: PipelineSnapshot,
   scopes: Scope[] | undefined,
   observations: Observation[],
-  options?: { deferEvents?: boolean },
 ): Promise<boolean> {
   const inScope = ({ desiredStates = [] }: PipelineSnapshot) =>
     desiredStates.filter(state => isInScope(scopes, state));
@@ -97,5 +96,5 @@ export async function storeObservations(
     }
     return { next, result: true };
   };
-  return changePipeline(access, basis.pipelineId, store, options);
+  return changePipeline(access, basis.pipelineId, store);
 }

@@ -12,6 +12,7 @@ import {
   TestDatabase,
 } from '@promotions/testkit/databases';
 import {
+  insertEvents,
   brokenDocument,
   ENTITY,
   goodDocument,
@@ -65,7 +66,8 @@ async function deploy(
     target: 'prod',
     ...fields,
   };
-  await api.store.insertEvents(
+  await insertEvents(
+    api.store,
     [pendingEvent(api.id, number, event)],
     api.state.now,
   );

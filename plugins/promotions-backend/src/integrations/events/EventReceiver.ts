@@ -12,14 +12,10 @@ import {
 import { EventOutcome, EventSender } from '../../engine/callers';
 import { audited } from '../../lib/audit';
 import { rejectUnsafeJson } from '../../lib/http/unsafeJson';
-import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
+import { ReportResolver } from '../reportResolver/ReportResolver';
 import { EventRefusedError } from './errors';
 import { ValidatedBody, ReadEvent, readFormat, SentEvent } from './formats';
 import { RateLimit } from '../../lib/RateLimit';
-import {
-  RepeatedReports,
-  RepeatedReportsOptions,
-} from '../reportResolver/RepeatedReports';
 import { EventFormat, ConfiguredSender } from './Sender';
 
 /** Limits on the rate, age and size of events. */
@@ -45,13 +41,9 @@ export const DEFAULT_EVENT_LIMITS: EventLimits = {
   bodyBytes: apiLimits.eventBytes,
 };
 
-const NO_MATCH: EventOutcome = {
-  status: 202,
-  message: 'No reported revision matches a promotion.',
-};
-
-export interface EventReceiverOptions extends RepeatedReportsOptions {
-  matcher: Pick<RevisionMatcher, 'select'>;
+export interface EventReceiverOptions {
+  reports: Pick<ReportResolver, 'accept'>;
+  now: () => Date;
   auditor: AuditorService;
   limits?: Partial<EventLimits>;
   /** Called for each rejected event. */
@@ -66,12 +58,10 @@ export class EventReceiver {
   readonly #limits: EventLimits;
   readonly #senderLimit: RateLimit;
   readonly #totalLimit: RateLimit;
-  readonly #repeats: RepeatedReports;
 
   constructor(private readonly options: EventReceiverOptions) {
     this.#limits = { ...DEFAULT_EVENT_LIMITS, ...options.limits };
-    this.#repeats = new RepeatedReports(options);
-    const { now } = options.access;
+    const { now } = options;
     this.#senderLimit = new RateLimit({ ...this.#limits.perSender, now });
     this.#totalLimit = new RateLimit({ ...this.#limits.total, now });
   }
@@ -135,26 +125,6 @@ export class EventReceiver {
     });
   }
 
-  /** Picks the revision of an event that has several candidates. */
-  async resolve(
-    sender: EventSender,
-    { event, candidates }: ReadEvent<SentEvent>,
-  ): Promise<SentEvent | undefined> {
-    if (!candidates) {
-      return event;
-    }
-    const { engine, matcher } = this.options;
-    const [validation] = await engine.validateEvents([event], sender);
-    if (validation.refused) {
-      // The engine rejects it and gives the reason.
-      return event;
-    }
-    const { stage, target } = event;
-    const place = { pipelineId: validation.pipelineId, stage, target };
-    const [selected] = await matcher.select(place, candidates);
-    return selected && { ...event, ...selected };
-  }
-
   /**
    * Processes an event that was polled from a sender's controller. The same
    * rules apply, except that the timestamp is our own and is not checked.
@@ -208,9 +178,7 @@ export class EventReceiver {
   /** @throws AuthenticationError if `at` is outside the allowed clock skew */
   #assertRecent({ at }: SentEvent): void {
     const { skewMs } = this.#limits;
-    if (
-      Math.abs(this.options.access.now().getTime() - Date.parse(at)) > skewMs
-    ) {
+    if (Math.abs(this.options.now().getTime() - Date.parse(at)) > skewMs) {
       throw new AuthenticationError(
         `\`at\` is more than ${formatDuration(
           skewMs,
@@ -221,11 +189,13 @@ export class EventReceiver {
 
   async #accept(
     sender: EventSender,
-    report: ReadEvent<SentEvent>,
+    { event, candidates }: ReadEvent<SentEvent>,
   ): Promise<EventOutcome> {
-    const resolve = () => this.resolve(sender, report);
-    const outcome =
-      (await this.#repeats.accept(sender, report, resolve)) ?? NO_MATCH;
+    const outcome = await this.options.reports.accept(
+      event,
+      sender,
+      candidates,
+    );
     const { status, message } = outcome;
     switch (status) {
       case 202:

@@ -14,7 +14,6 @@ import {
   CLUSTER,
   createTestEngine,
 } from '@promotions/testkit/engine';
-import { createRevisionMatcher } from '../reportResolver/RevisionMatcher';
 
 const [OLD, NEW] = ['acme/shop:1.0.0', 'acme/shop:1.1.0'];
 const VERIFIED = '1.1.0 is verified in dev.';
@@ -94,12 +93,12 @@ describeSqlite('changes in the cluster', databases => {
           phase: deployment!.phase,
           revision: deployment!.revisions[0],
         };
-        const [selected] = await createRevisionMatcher(test.access).select(
+        const [selected] = await test.reports.matcher.select(
           { ...place, pipelineId: id },
           deployment!,
         );
         if (selected) {
-          await engine.acceptEvent({ ...event, ...selected }, CLUSTER);
+          await test.reports.accept({ ...event, ...selected }, CLUSTER);
           await engine.reconcile(id);
         }
         return (await status()).summary;

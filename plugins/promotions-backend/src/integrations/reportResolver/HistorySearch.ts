@@ -13,10 +13,8 @@ import { Outbounds, stagesOf } from '../../outbound';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { EngineSnapshot } from '../../engine/changePipeline';
-import { pushesToGit } from '../../execution/desiredState/destinations';
 import { groupBy } from '../../lib/groupBy';
 import { resultWithin, withTimeoutMessage } from '../../lib/timeout';
-import { unreadReports } from './unreadReports';
 
 /** Maximum number of pipelines with cached results. */
 const MAX_PIPELINES = 10_000;
@@ -25,10 +23,8 @@ const MAX_PIPELINES = 10_000;
  * pending reports.
  */
 const MAX_RESULTS = 100;
-/** How long a pass waits for git before it stores a report as unresolved. */
+/** How long a caller waits for git by default. */
 const MAX_WAIT_MS = 1_000;
-/** The same for a failure, which is lost if a newer report replaces it first. */
-const MAX_FAILURE_WAIT_MS = 10_000;
 
 export interface HistorySearchOptions {
   store: Pick<Store, 'readSnapshot'>;
@@ -77,28 +73,11 @@ export class HistorySearch {
     );
   }
 
-  /** See `PipelineAccess.withReadings`. */
-  async withReadings(snapshot: EngineSnapshot): Promise<EngineSnapshot> {
-    const { pipeline, events } = snapshot;
-    if (events.length === 0) {
-      return snapshot;
-    }
-    const reports = unreadReports(
-      snapshot,
-      pipeline.stages.filter(pushesToGit),
-    );
-    const lookups = reports.map(({ lookup }) => lookup);
-    const isFailure = reports.some(it => it.isReplacedFailure);
-    return lookups.length === 0
-      ? snapshot
-      : this.read(
-          snapshot,
-          lookups,
-          isFailure ? MAX_FAILURE_WAIT_MS : MAX_WAIT_MS,
-        );
+  isSearching(pipelineId: string): boolean {
+    return [...this.#running.keys()].some(key => key.startsWith(pipelineId));
   }
 
-  /** Adds the results of the searches that end in time. The others continue. */
+  /** Adds the results of the searches that end in time. The others continue, and call `onResult`. */
   async read(
     snapshot: EngineSnapshot,
     lookups: HistoryLookup[],
@@ -107,7 +86,7 @@ export class HistorySearch {
     const { pipelineId } = snapshot;
     const searches = this.#start(pipelineId, lookups, snapshot);
     // Measured from the first search of a commit, so that a slow repository
-    // does not delay the pass of every pipeline that reports it.
+    // does not delay every pipeline that reports it.
     const startedAt = Math.min(
       ...lookups.map(({ commit }) => this.#startedAt.get(commit) ?? Infinity),
       Date.now(),
@@ -116,6 +95,9 @@ export class HistorySearch {
       Math.max(0, startedAt + maxWaitMs - Date.now()),
       Promise.all(searches),
     );
+    if (!found) {
+      void this.request(pipelineId, lookups);
+    }
     const cached = this.resultsFor(pipelineId);
     const readings = Object.assign(
       {},
@@ -180,7 +162,7 @@ export class HistorySearch {
       this.#cacheResults(pipelineId, results);
       return results;
     } catch (error) {
-      // The next engine pass retries the search.
+      // The resolver retries the search.
       const commit = commits.at(-1);
       logger.warn(`Failed to read reported commit ${commit}`, error as Error);
       return {};

@@ -12,6 +12,7 @@ import {
   stage,
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
+import { EngineSnapshot } from '../../engine/changePipeline';
 import { attributeFailure } from '../probes/attributeFailure';
 import { RevisionMatcher } from './RevisionMatcher';
 
@@ -46,18 +47,21 @@ describeSqlite('RevisionMatcher', databases => {
       ],
       left: [pushed(NEXT, second), pushed(OURS, first)],
       ...more,
-    } as PipelineSnapshot;
+    } as EngineSnapshot;
     const searched: string[] = [];
     const matcher = new RevisionMatcher({
       query: async (_id, query) => query(snapshot),
-      searchHistory: (_, { commit }) => void searched.push(commit),
-      read: async (unread, lookup) =>
-        lookup.commit === QUICK
-          ? {
-              ...unread,
-              readings: { [lookupKey(lookup)]: { contains: [OURS] } },
-            }
-          : unread,
+      commits: {
+        async read(unread, [lookup]) {
+          if (lookup.commit !== QUICK) {
+            searched.push(lookup.commit);
+            return unread;
+          }
+          const readings = { [lookupKey(lookup)]: { contains: [OURS] } };
+          return { ...unread, readings };
+        },
+        isSearching: () => false,
+      },
       now: () => new Date(minute(minutes)),
     });
     const place = { pipelineId: id, stage: 'dev', target: 'dev' };

@@ -1,25 +1,21 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
-  HistoryLookup,
   isPromotedTo,
   outsideLikeness,
+  PendingEvent,
   PipelineSnapshot,
   ReportedPlace,
   requestFor,
   resolveRevision,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import {
-  DeployedSource,
-  SeenDeployment,
-} from '@promotions/backstage-plugin-promotions-node';
+import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
 import { LRUCache } from 'lru-cache';
 import {
   EngineSnapshot,
   PipelineAccess,
   queryPipeline,
 } from '../../engine/changePipeline';
-import type { SentEvent } from '../events/formats';
-import type { LatestReport } from '../../database/Store';
+import type { LatestReport, SeenRevisions } from '../../database/Store';
 import { findFailedRevision } from './findFailedRevision';
 import type { HistorySearch } from './HistorySearch';
 import { promotedSources } from './promotedSources';
@@ -30,10 +26,8 @@ import {
   relatedImages,
 } from './runningImages';
 
-export type SeenRevisions = Omit<SeenDeployment, 'place'>;
-
 /** A revision to report, with what the running images say about it. */
-type SelectedRevision = Pick<SentEvent, 'expected' | 'imageMatch'> & {
+type SelectedRevision = Pick<PendingEvent, 'expected' | 'imageMatch'> & {
   revision: string;
 };
 
@@ -62,18 +56,9 @@ export class RevisionMatcher {
       /** See `queryPipeline`. */
       query<T>(
         pipelineId: string,
-        query: (snapshot: PipelineSnapshot) => T | Promise<T>,
+        query: (snapshot: EngineSnapshot) => T | Promise<T>,
       ): Promise<T | undefined>;
-      /** Runs a search, whose result appears in later snapshots. */
-      searchHistory(
-        pipelineId: string,
-        lookup: HistoryLookup,
-      ): Promise<void> | void;
-      /** Adds the result of a search to the snapshot, unless it takes long. */
-      read?(
-        snapshot: PipelineSnapshot,
-        lookup: HistoryLookup,
-      ): Promise<PipelineSnapshot>;
+      commits: Pick<HistorySearch, 'read' | 'isSearching'>;
       now(): Date;
     },
   ) {}
@@ -122,9 +107,10 @@ export class RevisionMatcher {
     place: Place,
     listed: ListedImages,
     revision: string,
-    maySearch = true,
+    read?: EngineSnapshot,
   ): Promise<SelectedRevision | undefined> {
-    return this.#query(place, { revision }, async (snapshot, at) => {
+    return this.#query(place, { revision }, async (unread, at) => {
+      const snapshot = { ...unread, readings: (read ?? unread).readings };
       const observed = { snapshot, place, listed, now: this.options.now() };
       const meaning = resolveRevision(snapshot, at, revision);
       const versions =
@@ -134,9 +120,16 @@ export class RevisionMatcher {
       const verdict = checkImages(observed, versions);
       const isDoubtful =
         versions.length === 0 || verdict?.kind === 'contradicted';
-      if (isDoubtful && meaning.kind === 'open' && maySearch) {
-        await this.options.searchHistory(place.pipelineId, meaning.lookup);
-        return this.#withImages(place, listed, revision, false);
+      if (isDoubtful && meaning.kind === 'open') {
+        const { commits } = this.options;
+        if (!read) {
+          const next = await commits.read(snapshot, [meaning.lookup]);
+          return this.#withImages(place, listed, revision, next);
+        }
+        // Once the search has failed, the images alone decide.
+        if (commits.isSearching(place.pipelineId)) {
+          return undefined;
+        }
       }
       if (isDoubtful && meaning.kind !== 'freight') {
         // The commit names no version, as when an overlay inherits its tag.
@@ -206,12 +199,13 @@ export class RevisionMatcher {
         })) {
           let meaning = resolveRevision(snapshot, at, item);
           // Otherwise, every commit to the branch interrupts the health status.
-          if (meaning.kind === 'open' && this.options.read) {
-            const read = await this.options.read(snapshot, meaning.lookup);
+          if (meaning.kind === 'open') {
+            const read = await this.options.commits.read(snapshot, [
+              meaning.lookup,
+            ]);
             meaning = resolveRevision(read, at, item);
           }
           if (meaning.kind === 'open') {
-            void this.options.searchHistory(place.pipelineId, meaning.lookup);
             return undefined;
           }
           const id =
@@ -306,7 +300,7 @@ export class RevisionMatcher {
   async #query<T>(
     { pipelineId, stage: name, target = '' }: Place,
     fallback: T,
-    query: (snapshot: PipelineSnapshot, at: ReportedPlace) => T | Promise<T>,
+    query: (snapshot: EngineSnapshot, at: ReportedPlace) => T | Promise<T>,
   ): Promise<T> {
     let result = fallback;
     await this.options.query(pipelineId, async snapshot => {
@@ -343,16 +337,12 @@ function promotedTo(snapshot: PipelineSnapshot, stage: Stage) {
 
 export function createRevisionMatcher(
   access: PipelineAccess,
-  histories?: Pick<HistorySearch, 'request' | 'read'>,
+  commits: HistorySearch,
 ): RevisionMatcher {
   return new RevisionMatcher({
     query: (id, query) =>
       queryPipeline(access, id, query, { withPublished: true }),
-    searchHistory: (id, lookup) => histories?.request(id, [lookup]),
-    read:
-      histories &&
-      ((snapshot: EngineSnapshot, lookup) =>
-        histories.read(snapshot, [lookup])),
+    commits,
     now: access.now,
   });
 }

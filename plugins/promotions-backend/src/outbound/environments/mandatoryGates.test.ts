@@ -143,7 +143,7 @@ describeEachDatabase('a mandatory gate', databases => {
       await team.release('1.0.0', 'dev');
       await team.request('1.0.0', 'staging');
       await setup.finish('staging');
-      await setup.engine.acceptEvent(
+      await setup.reports.accept(
         {
           id: 'deployed',
           at: setup.access.now().toISOString(),

@@ -14,7 +14,10 @@ import {
   SECOND,
   duration,
 } from './numbers';
-import { DEFAULT_INTAKE, IntakeLimits } from '../../engine/events/EventIntake';
+import {
+  DEFAULT_INTAKE,
+  IntakeLimits,
+} from '../../integrations/reportResolver/EventIntake';
 import {
   DEFAULT_EVENT_LIMITS,
   EventLimits,

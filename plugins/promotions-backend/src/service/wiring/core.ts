@@ -30,7 +30,7 @@ import { Store } from '../../database/Store';
 import { currentBuild } from '../../lib/build';
 import { withCauses } from '../../lib/withCauses';
 import { Telemetry } from '../../lib/telemetry';
-import { HistorySearch } from '../../integrations/reportResolver/HistorySearch';
+import { ReportResolver } from '../../integrations/reportResolver/ReportResolver';
 import { Services } from './services';
 
 /** Callbacks through which the engine notifies the rest of the backend. */
@@ -132,16 +132,6 @@ export async function createCore(
     now,
     logger,
   });
-  const histories: HistorySearch = new HistorySearch({
-    store,
-    // eslint-disable-next-line @typescript-eslint/no-use-before-define -- snapshots have the results of lookups, which read snapshots
-    readCommits: (...args) => observer.readCommits(...args),
-    histories: () => registry.commitHistories,
-    outboundFor: outbounds.outboundFor,
-    onResult: id => queue.wake({ kind: 'pipeline', id }),
-    timeoutMs: config.discovery.timeoutMs,
-    logger,
-  });
   const comparer = new Comparer({
     histories: () => registry.commitHistories,
     outboundFor: outbounds.outboundFor,
@@ -165,23 +155,26 @@ export async function createCore(
     }),
     forges: reporter,
     written: listener.written,
-    readings: pipelineId => histories.resultsFor(pipelineId),
-    withReadings: snapshot => histories.withReadings(snapshot),
   };
-  const createObserver = () =>
-    new DesiredStateObserver({
-      access,
-      histories: () => registry.commitHistories,
-      outboundFor: outbounds.outboundFor,
-      timeoutMs: config.discovery.timeoutMs,
-    });
-  const observer: DesiredStateObserver = createObserver();
-  await bindStoredApprovals(access, logger);
-  await bindStoredTasks(access, logger);
-  const engine = createEngine(access, listener, {
+  const git = {
+    access,
+    histories: () => registry.commitHistories,
+    outboundFor: outbounds.outboundFor,
+    timeoutMs: config.discovery.timeoutMs,
+  };
+  const observer = new DesiredStateObserver(git);
+  const reports = new ReportResolver({
+    ...git,
+    observer,
     intake: config.events.intake,
+    stageTouched: listener.stageTouched,
+    wake: id => queue.wake({ kind: 'pipeline', id }),
     logger,
   });
+  access.readings = id => reports.commits.resultsFor(id);
+  await bindStoredApprovals(access, logger);
+  await bindStoredTasks(access, logger);
+  const engine = createEngine(access, listener);
   registry.addStepRunner(
     ...engineSteps({ access, topicRefusal: outbounds.topicRefusal }),
   );
@@ -210,11 +203,11 @@ export async function createCore(
     integrations,
     outbounds,
     reporter,
-    histories,
+    reports,
     setupChecker,
     observer,
     /** Separate, because it keeps running while steps finish at shutdown. */
-    stepObserver: createObserver(),
+    stepObserver: new DesiredStateObserver(git),
     comparer,
     forgeOf: (repository: string) => integrations.byUrl(repository)?.type,
     access,

@@ -21,7 +21,7 @@ export function createEngineListener(
       if (!parts) {
         return;
       }
-      const { now, queue, histories, outbox, watcher } = parts;
+      const { now, queue, reports, outbox, watcher } = parts;
       // Work that is already due was enqueued by the write itself.
       if (wakeAt !== null && Date.parse(wakeAt) > now().getTime()) {
         queue.schedule(wakeAt);
@@ -30,7 +30,7 @@ export function createEngineListener(
       for (const stage of stagesToProbe) {
         void watcher.probeStage(pipelineId, stage);
       }
-      void histories.request(pipelineId, lookups);
+      void reports.commits.request(pipelineId, lookups);
       outbox.wake();
       void recordSourceChanges(parts, planned);
     },

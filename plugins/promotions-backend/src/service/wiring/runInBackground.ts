@@ -16,14 +16,14 @@ export function runInBackground(
   parts: Core & Workers & Watching & Documents & Api,
 ) {
   const { services, config, logger, now, telemetry, queue } = parts;
-  const { store, fleet, histories, comparer, engine } = parts;
+  const { store, fleet, reports, comparer, engine } = parts;
   const { worker, previewer, outbox, archiver, receiver, watcher } = parts;
   const { forges, watched, templates, pipelines, pushes, authorizer } = parts;
   const { senders, desiredStates, stepObserver } = parts;
   const { auth, lifecycle, scheduler } = services;
   const senderPoller = new SenderPoller({
     store,
-    engine,
+    reports,
     receiver,
     now,
     logger,
@@ -83,6 +83,13 @@ export function runInBackground(
       },
     });
     await scheduler.scheduleTask({
+      id: 'resolve-reports',
+      frequency: { seconds: 5 },
+      timeout: { minutes: 10 },
+      scope: 'local',
+      fn: () => reports.resolveDue(),
+    });
+    await scheduler.scheduleTask({
       id: 'wake-releases',
       frequency: { minutes: 15 },
       timeout: { minutes: 10 },
@@ -133,12 +140,12 @@ export function runInBackground(
     // Stop the outbox first, because the services it sends through are stopping
     // too. Other replicas or the next start deliver the rest.
     const outboxStopped = outbox.stop();
-    histories.stop();
+    const reportsStopped = reports.stop();
     desiredStates.stop();
     previewer.stop();
     parts.setupChecker.stop();
     await forges.stop();
-    await engine.drainEvents();
+    await reportsStopped;
     // Steps use these until they have finished or are halted.
     const stopGitReads = () => {
       stepObserver.stop();

@@ -6,7 +6,6 @@ import { DiscoveryContext } from '../../integrations/discovery/subscriptions';
 import { DesiredStatePoller } from '../../integrations/desiredState/DesiredStatePoller';
 import { createForges } from '../../integrations/forges/createForges';
 import { EventReceiver } from '../../integrations/events/EventReceiver';
-import { createRevisionMatcher } from '../../integrations/reportResolver/RevisionMatcher';
 import { ObservedDeployments } from '../../integrations/probes/ObservedDeployments';
 import { Watcher } from '../../integrations/watcher/Watcher';
 import { WatchedPipelines } from '../../integrations/watcher/WatchedPipelines';
@@ -18,15 +17,10 @@ import { Core } from './core';
  */
 export function createWatching(parts: Core) {
   const { services, registry, config, logger, telemetry, queue } = parts;
-  const { store, outbounds, access, engine } = parts;
-  const matcher = createRevisionMatcher(access, parts.histories);
+  const { store, outbounds, access, reports } = parts;
   const receiver = new EventReceiver({
-    engine,
-    matcher,
-    access,
-    histories: parts.histories,
-    reader: parts.observer.reader,
-    logger,
+    reports,
+    now: access.now,
     auditor: services.auditor,
     limits: config.events.limits,
     refused: () => telemetry.count('events', { outcome: 'refused' }),
@@ -51,7 +45,7 @@ export function createWatching(parts: Core) {
     probes: {
       ...outboundOptions,
       secretsFor: outbounds.secretsFor,
-      deployments: new ObservedDeployments(store, receiver, matcher),
+      deployments: new ObservedDeployments(store, receiver, reports.matcher),
       source: uses => {
         const source = registry.conditionSources.get(uses);
         return source && telemetry.measured(source);

@@ -179,7 +179,13 @@ export function withReport(options: {
   const report = running === undefined ? reported : { ...reported, running };
   const requested = mainOrigins(stage.freight);
   if (requested.length < 2 && origin !== undefined) {
-    return known && isOutdated(known, report) ? undefined : report;
+    if (!known || !isOutdated(known, report)) {
+      return report;
+    }
+    // A newer report that is not resolved yet replaces no version.
+    if (known.freight !== undefined || known.drift) {
+      return undefined;
+    }
   }
   const before = known ? reportsOf(known, options.freight) : [];
   const same = before.find(item => item.origin === origin);
@@ -200,11 +206,14 @@ export function withReport(options: {
 
 /**
  * Whether the report is older than the stored one. If the timestamps are equal,
- * a final phase wins over `Started`.
+ * a final phase wins over `Started`, and then the one that was received later.
  */
 function isOutdated(known: TargetReport, report: TargetReport): boolean {
   return (
     known.at > report.at ||
+    (known.at === report.at &&
+      known.receivedAt > report.receivedAt &&
+      (known.phase !== 'Started' || report.phase === 'Started')) ||
     (known.at === report.at &&
       report.phase === 'Started' &&
       known.revision === report.revision &&

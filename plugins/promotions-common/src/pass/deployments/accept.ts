@@ -1,5 +1,6 @@
 import {
   Artifact,
+  EventResolution,
   IncomingDeployment,
   PipelineSnapshot,
   TargetState,
@@ -45,6 +46,7 @@ export function acceptDeployment(options: {
     return { status: 422, message: problem };
   }
   const { revision = '' } = event;
+  const { reading, isRetry } = event as EventResolution;
   const stage = snapshot.pipeline.stages.find(s => s.name === event.stage)!;
   const previous = snapshot.targets.find(
     target => target.stage === stage.name && target.target === event.target,
@@ -69,6 +71,7 @@ export function acceptDeployment(options: {
       sender: options.sender,
     },
     previous,
+    reading,
   );
   return target
     ? { status: 202, message, target, creates, about: { freight, drift } }
@@ -77,6 +80,7 @@ export function acceptDeployment(options: {
         message: `Event ignored: target ${event.target} has a newer event${
           previous ? `, from ${previous.at}` : ''
         }.`,
+        ...(isRetry && { about: { freight, drift } }),
       };
 }
 

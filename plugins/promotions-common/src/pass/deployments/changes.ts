@@ -2,12 +2,19 @@ import {
   newFreightEntry,
   nextFreightColor,
   originOrder,
+  versionIn,
   withMadeAt,
 } from '../../versions';
-import { Freight, IncomingDeployment, PipelineSnapshot } from '../../model';
+import {
+  EventResolution,
+  Freight,
+  IncomingDeployment,
+  PipelineSnapshot,
+  TargetState,
+} from '../../model';
 import { noChanges, UntypedPassChanges } from '../changes';
 import { DeploymentOutcome, onlyImagesDiffer } from './accept';
-import { isSameDeployment, stateToRepeat } from './repeats';
+import { hasSameStatus, isRepeat } from './repeats';
 
 /**
  * Returns the changes that an accepted event writes. Freight that the event
@@ -33,14 +40,38 @@ export function deploymentChanges(options: {
   const actor = `sender:${options.sender}`;
   const at = now.toISOString();
   const { target, about, creates } = outcome;
-  if (!target || !about) {
-    changes.timeline.push({
-      at,
-      kind: 'event.ignored',
-      actor,
-      stage: event.stage,
-      message: outcome.message,
-    });
+  const { isRetry } = event as EventResolution;
+  const entry = about && {
+    at,
+    actor,
+    stage: event.stage,
+    freight: about.freight,
+    data: {
+      event: event.id,
+      pipeline: snapshot.pipelineId,
+      target: event.target,
+      phase: event.phase,
+      revision: event.revision,
+    },
+  };
+  if (!target || !entry) {
+    if (!isRetry) {
+      changes.timeline.push({
+        at,
+        kind: 'event.ignored',
+        actor,
+        stage: event.stage,
+        message: outcome.message,
+      });
+    } else if (event.phase === 'Failed' && entry?.freight) {
+      changes.timeline.push({
+        ...entry,
+        kind: 'target.reported',
+        message: `${versionIn(snapshot, entry.freight)} in ${event.stage}/${
+          event.target
+        }: Failed. The target has sent a newer report since.`,
+      });
+    }
     return changes;
   }
   if (creates) {
@@ -74,26 +105,19 @@ export function deploymentChanges(options: {
     });
   }
   changes.targets.push(target);
-  if (
-    snapshot.targets.some(state => onlyImagesDiffer(state, event)) ||
-    isSameDeployment(stateToRepeat(snapshot, event), target)
-  ) {
-    return changes;
+  const isLogged = (state: TargetState) =>
+    onlyImagesDiffer(state, event) ||
+    // A pass can resolve the stored report before its retry arrives.
+    (isRetry &&
+      state.stage === target.stage &&
+      state.target === target.target &&
+      hasSameStatus(state, target));
+  if (!snapshot.targets.some(isLogged) && !isRepeat(snapshot, event, target)) {
+    changes.timeline.push({
+      ...entry,
+      kind: about.drift ? 'target.drifted' : 'target.reported',
+      message: outcome.message,
+    });
   }
-  changes.timeline.push({
-    at,
-    kind: about.drift ? 'target.drifted' : 'target.reported',
-    actor,
-    stage: target.stage,
-    freight: about.freight,
-    message: outcome.message,
-    data: {
-      event: event.id,
-      pipeline: snapshot.pipelineId,
-      target: target.target,
-      phase: event.phase,
-      revision: event.revision,
-    },
-  });
   return changes;
 }

@@ -2,5 +2,5 @@ export * from './accept';
 export * from './arrived';
 export * from './changes';
 export * from './impossible';
-export { stateToRepeat } from './repeats';
+export { quietRepeat } from './repeats';
 export * from './resolveRevision';

@@ -1,67 +1,75 @@
 import {
   IncomingDeployment,
+  PendingEvent,
   PipelineSnapshot,
   TargetReport,
   TargetState,
 } from '../../model';
 import { commitOf } from '../../versions';
+import { acceptDeployment } from './accept';
 
 /**
- * Whether two states of a target show the same finished deployment. Each commit
- * to a shared branch causes such a report for every target.
+ * Whether a report only repeats the finished deployment of its target. Each
+ * commit to a shared branch causes such a report for every target. None does
+ * while the stage has a release in progress, which may wait for exactly that
+ * report.
+ *
+ * @param next - the target's state after the report
  */
-export function isSameDeployment(
-  stored: TargetState | undefined,
-  next: TargetState | undefined,
+export function isRepeat(
+  { targets, promotions, runs }: PipelineSnapshot,
+  { stage, target, phase, revision = '' }: IncomingDeployment,
+  next: TargetState,
 ): boolean {
+  const stored = targets.find(it => it.stage === stage && it.target === target);
   return (
-    isResolved(stored) &&
-    !!next &&
-    statusOf(next) === statusOf(stored) &&
+    phase !== 'Started' &&
+    stored?.phase === phase &&
+    (stored.freight ?? stored.value) !== undefined &&
+    commitOf(revision) !== undefined &&
+    hasSameStatus(stored, next) &&
     // For the same commit, it is another attempt that has failed.
     (next.phase === 'Succeeded' ||
-      (next.message === stored.message && next.revision !== stored.revision))
+      (next.message === stored.message && next.revision !== stored.revision)) &&
+    !promotions.some(it => it.stage === stage && it.phase === 'Running') &&
+    !runs.some(it => it.stage === stage && it.state === 'Progressing')
   );
 }
 
 /**
- * Returns the state that the event would repeat if its commit has the same
- * version. Undefined while the stage has a release in progress, which may wait
- * for exactly that report.
+ * Returns the target's state after a repeat that needs no pass. Rules use the
+ * time of a failure, and of a target that has left its promoted version.
  */
-export function stateToRepeat(
-  { targets, promotions, runs }: PipelineSnapshot,
-  { stage, target, phase, revision = '' }: IncomingDeployment,
+export function quietRepeat(
+  snapshot: PipelineSnapshot,
+  event: PendingEvent,
 ): TargetState | undefined {
-  const stored = targets.find(it => it.stage === stage && it.target === target);
-  const isReleasing =
-    promotions.some(it => it.stage === stage && it.phase === 'Running') ||
-    runs.some(it => it.stage === stage && it.state === 'Progressing');
-  return isResolved(stored) &&
-    phase === stored.phase &&
-    commitOf(revision) !== undefined &&
-    !isReleasing
-    ? stored
+  const { sender, receivedAt } = event;
+  const now = new Date(receivedAt);
+  const { target } = acceptDeployment({ snapshot, event, sender, now });
+  return target?.phase === 'Succeeded' &&
+    reportsOf(target).every(({ expected }) => expected === undefined) &&
+    isRepeat(snapshot, event, target)
+    ? target
     : undefined;
 }
 
-function isResolved(state: TargetState | undefined): state is TargetState {
-  return (
-    state?.phase !== 'Started' && (state?.freight ?? state?.value) !== undefined
-  );
+/** Compares two states of a target, except revisions, times and messages. */
+export function hasSameStatus(a: TargetState, b: TargetState): boolean {
+  const statusOf = (state: TargetState) =>
+    JSON.stringify(
+      reportsOf(state).map(it => [
+        it.phase,
+        it.freight,
+        it.value,
+        it.drift,
+        it.expected,
+        it.imageMatch,
+      ]),
+    );
+  return statusOf(a) === statusOf(b);
 }
 
-/** Serializes the status of a target, omitting revisions, times and messages. */
-function statusOf(state: TargetState): string {
-  const reports: TargetReport[] = [state, ...(state.reports ?? [])];
-  return JSON.stringify(
-    reports.map(it => [
-      it.phase,
-      it.freight,
-      it.value,
-      it.drift,
-      it.expected,
-      it.imageMatch,
-    ]),
-  );
+function reportsOf(state: TargetState): TargetReport[] {
+  return [state, ...(state.reports ?? [])];
 }

@@ -6,6 +6,7 @@ import {
 } from '../../versions';
 import {
   Artifact,
+  CommitReading,
   FreightWithStatus,
   PipelineSnapshot,
   Stage,
@@ -57,9 +58,10 @@ export function resolveReport(
   place: ReportedPlace,
   raw: RawReport,
   previous: TargetState | undefined,
+  reading?: CommitReading,
 ): ResolvedReport {
   const { stage } = place;
-  const resolved = resolveRevision(snapshot, place, raw.revision);
+  const resolved = resolveRevision(snapshot, place, raw.revision, reading);
   const add = (
     before: TargetState | undefined,
     about: { id: string; origin: string } | undefined,

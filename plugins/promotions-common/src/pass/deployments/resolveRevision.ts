@@ -14,11 +14,13 @@ import { likenessTo } from '../../versions/revision';
 import { wasPromotedTogether } from '../../versions/sets';
 import {
   Artifact,
+  CommitReading,
   FieldReading,
   FreightWithStatus,
   PipelineSnapshot,
   PromotedRevision,
   Stage,
+  TargetState,
 } from '../../model';
 
 /** The stage and target of a report. */
@@ -69,18 +71,36 @@ export function lookupKey({ commit, among, place }: HistoryLookup): string {
 /**
  * Resolves a revision by the revisions that promotions recorded, then by
  * freight artifacts, then by the contents of the commit.
+ *
+ * @param reading - Optional. Defaults to the snapshot's reading of the commit.
  */
 export function resolveRevision(
   snapshot: PipelineSnapshot,
   place: ReportedPlace,
   revision: string,
+  reading?: CommitReading,
 ): ResolvedRevision {
   const published = promotedRevisionsFor(snapshot, place);
   return (
     byPromotion(snapshot, place.stage, published, revision) ??
     byArtifact(snapshot, place.stage, revision) ??
-    byContents(snapshot, place, published, revision)
+    byContents(snapshot, place, published, revision, reading)
   );
+}
+
+/** Returns the lookup that a report still needs, if any. */
+export function lookupFor(
+  snapshot: PipelineSnapshot,
+  {
+    stage: name,
+    target,
+    revision,
+  }: Pick<TargetState, 'stage' | 'target' | 'revision'>,
+): HistoryLookup | undefined {
+  const stage = snapshot.pipeline.stages.find(it => it.name === name);
+  const resolved =
+    stage && resolveRevision(snapshot, { stage, target }, revision);
+  return resolved?.kind === 'open' ? resolved.lookup : undefined;
 }
 
 /**
@@ -211,6 +231,7 @@ function byContents(
   { stage, target }: ReportedPlace,
   published: PromotedRevision[],
   revision: string,
+  given: CommitReading | undefined,
 ): ResolvedRevision {
   const commit = commitOf(revision);
   const among = [
@@ -227,7 +248,7 @@ function byContents(
     return { kind: 'unknown' };
   }
   const lookup = { commit, among, place: { stage: stage.name, target } };
-  const reading = snapshot.readings?.[lookupKey(lookup)];
+  const reading = given ?? snapshot.readings?.[lookupKey(lookup)];
   if (reading && 'fields' in reading) {
     return byFields(snapshot, stage, reading);
   }

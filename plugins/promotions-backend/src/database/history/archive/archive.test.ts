@@ -4,6 +4,7 @@ import {
   describePostgres,
 } from '@promotions/testkit/databases';
 import {
+  insertEvents,
   at,
   condition,
   freight,
@@ -435,7 +436,7 @@ describeEachDatabase('history', databases => {
   it('archives only processed deployment events', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const event = (n: number) => pendingEvent(id, n);
-    await store.insertEvents([event(1), event(2), event(3)], when(3));
+    await insertEvents(store, [event(1), event(2), event(3)], when(3));
     const settled = (n: number) => ({
       sender: event(n).sender,
       id: event(n).id,
@@ -449,7 +450,7 @@ describeEachDatabase('history', databases => {
       items: [{ kind: 'event', record: { id: 'e-1', outcome: 'Deployed.' } }],
     });
     // The unprocessed event and the newest one are still deduplicated.
-    expect(await store.insertEvents([event(2), event(3)], when(9))).toEqual([
+    expect(await insertEvents(store, [event(2), event(3)], when(9))).toEqual([
       false,
       false,
     ]);
@@ -530,7 +531,7 @@ describeEachDatabase('history', databases => {
   it('omits deployment events when filtered by stage', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     const event = pendingEvent(id, 1);
-    await store.insertEvents([event, pendingEvent(id, 2)], when(2));
+    await insertEvents(store, [event, pendingEvent(id, 2)], when(2));
     await change({
       eventsSettled: [
         {

@@ -115,6 +115,7 @@ export async function moveEvents(
   const old = tx('deployment_events')
     .where({ pipeline_id: pipelineId })
     .whereNull('event')
+    .whereNull('report')
     .where('received_at', '<', Math.min(before, Number(newest.received_at)))
     .orderBy('received_at')
     .limit(limit)

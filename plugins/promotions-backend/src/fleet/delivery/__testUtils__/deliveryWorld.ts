@@ -140,7 +140,7 @@ export async function deliveryWorld(database: TestDatabase) {
         if (run) {
           const at = state.now.toISOString();
           const about = { pipeline: id, stage, target: stage };
-          await engine.acceptEvent(
+          await api.reports.accept(
             {
               ...about,
               id: `e${++events}`,

@@ -4,9 +4,9 @@ import {
   OperationTypes,
   PendingEvent,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { SeenRevisions } from '../../../database/Store';
 import { canonicalRef } from '../../../lib/entityRef';
 import { parseAs } from '../../../lib/http/parse';
-import type { SeenRevisions } from '../../reportResolver/RevisionMatcher';
 import { EventFormat, ConfiguredSender } from '../Sender';
 import { readArgoCd } from './argocd';
 import { readFlux } from './flux';

@@ -1,5 +1,5 @@
-import { Engine } from '../../../engine/createEngine';
 import { LatestReport, Store } from '../../../database/Store';
+import { ReportResolver } from '../../reportResolver/ReportResolver';
 import { SentEvent } from '../formats';
 import { stableId } from '../formats/text';
 import { ConfiguredSender } from '../Sender';
@@ -17,7 +17,7 @@ const BATCH_SIZE = 500;
 export class ChangeDetector {
   constructor(
     private readonly store: Pick<Store, 'readTargetReports'>,
-    private readonly engine: Pick<Engine, 'validateEvents'>,
+    private readonly reports: Pick<ReportResolver, 'validate'>,
   ) {}
 
   /**
@@ -59,7 +59,7 @@ export class ChangeDetector {
     sender: ConfiguredSender,
     events: SentEvent[],
   ): Promise<Compared[]> {
-    const validations = await this.engine.validateEvents(events, sender);
+    const validations = await this.reports.validate(events, sender);
     const possible = validations.flatMap((it, index) =>
       it.refused ? [] : [{ event: events[index], pipelineId: it.pipelineId }],
     );

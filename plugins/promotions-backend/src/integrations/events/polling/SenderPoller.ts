@@ -5,7 +5,7 @@ import { SharedJobs } from '../../../queue/SharedJobs';
 import { Store } from '../../../database/Store';
 import { messageOf } from '../../../lib/messageOf';
 import { EventReceiver } from '../EventReceiver';
-import { Engine } from '../../../engine/createEngine';
+import { ReportResolver } from '../../reportResolver/ReportResolver';
 import { ReadEvent, readFormat, SentEvent } from '../formats';
 import { PollConfig, ConfiguredSender } from '../Sender';
 import { pollArgoCd } from './argocd';
@@ -25,8 +25,8 @@ const CONTROLLERS = { argocd: pollArgoCd, flux: pollFlux };
 
 export interface SenderPollerOptions {
   store: Pick<Store, 'readTargetReports' | 'saveSenderPoll'>;
-  engine: Pick<Engine, 'validateEvents'>;
-  receiver: Pick<EventReceiver, 'observe' | 'resolve'>;
+  reports: Pick<ReportResolver, 'validate' | 'matcher'>;
+  receiver: Pick<EventReceiver, 'observe'>;
   now: () => Date;
   logger: LoggerService;
 }
@@ -40,7 +40,7 @@ export class SenderPoller {
   readonly #changeDetector: ChangeDetector;
 
   constructor(private readonly options: SenderPollerOptions) {
-    this.#changeDetector = new ChangeDetector(options.store, options.engine);
+    this.#changeDetector = new ChangeDetector(options.store, options.reports);
   }
 
   /** Polls immediately and then on a schedule, on one replica at a time. */
@@ -115,7 +115,7 @@ export class SenderPoller {
       }
       const event = read?.isLikely
         ? read.event
-        : read && (await receiver.resolve(sender, read));
+        : read && (await this.#select(sender, read));
       if (event) {
         reported.push(event);
       }
@@ -123,7 +123,7 @@ export class SenderPoller {
     const corrected: SentEvent[] = [];
     const observe = async (event: SentEvent) => {
       const read = likely.get(reportKey(event, event));
-      const resolved = read && (await receiver.resolve(sender, read));
+      const resolved = read && (await this.#select(sender, read));
       if (resolved && reportKey(event, resolved) !== reportKey(event, event)) {
         corrected.push(resolved);
       } else {
@@ -144,6 +144,24 @@ export class SenderPoller {
       }
     }
     return reported.length;
+  }
+
+  /** Picks the revision of an event that has several candidates. */
+  async #select(
+    sender: PolledSender,
+    { event, candidates }: ReadEvent<SentEvent>,
+  ): Promise<SentEvent | undefined> {
+    const { reports } = this.options;
+    const [validation] = candidates
+      ? await reports.validate([event], sender)
+      : [];
+    if (!candidates || validation.refused) {
+      return event;
+    }
+    const { stage, target } = event;
+    const place = { pipelineId: validation.pipelineId, stage, target };
+    const [selected] = await reports.matcher.select(place, candidates);
+    return selected && { ...event, ...selected };
   }
 }
 

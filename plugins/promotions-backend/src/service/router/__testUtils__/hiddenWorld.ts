@@ -233,7 +233,7 @@ export async function hiddenWorld(database: TestDatabase) {
   };
   const verify = async (stageName: string, revision: string) => {
     pass(1000);
-    await engine.acceptEvent(
+    await api.reports.accept(
       {
         id: `${stageName}-${revision}`,
         at: state.now.toISOString(),

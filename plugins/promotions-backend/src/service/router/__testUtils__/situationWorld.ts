@@ -135,7 +135,7 @@ export async function inSituation(
     return freight.id;
   };
   const event = async (stage: string, phase: 'Succeeded' | 'Failed') => {
-    await engine.acceptEvent(
+    await api.reports.accept(
       {
         id: `${stage}-${phase}`,
         at: state.now.toISOString(),

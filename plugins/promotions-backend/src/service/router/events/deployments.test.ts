@@ -385,7 +385,7 @@ describeEachDatabase('a sender', databases => {
 
   it('gets 503 and Retry-After when events cannot be stored', async () => {
     const { send, store } = await setUp();
-    store.insertEvents = async () => {
+    store.insertReports = async () => {
       throw new Error('The database is unavailable.');
     };
     const answer = await send();

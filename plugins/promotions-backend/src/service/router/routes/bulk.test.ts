@@ -2,7 +2,11 @@ import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import { VersionSearch } from '@promotions/backstage-plugin-promotions-common/engine';
 import { approvalGate } from '@promotions/testkit/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { brokenDocument, pendingEvent } from '@promotions/testkit/fixtures';
+import {
+  insertEvents,
+  brokenDocument,
+  pendingEvent,
+} from '@promotions/testkit/fixtures';
 import { ALLOW, BEN, component, DENY } from '@promotions/testkit/api';
 import { Store } from '../../../database/Store';
 import { isPostgres, rowsOf } from '../../../database/sql/dialect';
@@ -127,7 +131,8 @@ describeEachDatabase('version search and bulk actions', databases => {
     await ship(await add('2', 'good', 'b'));
     const at = api.state.now.toISOString();
     const event = { at, receivedAt: at, stage: 'prod', target: 'prod' };
-    await api.store.insertEvents(
+    await insertEvents(
+      api.store,
       [pendingEvent(api.id, 1, { ...event, revision: 'bad' })],
       api.state.now,
     );

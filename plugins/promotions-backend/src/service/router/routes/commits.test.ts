@@ -7,7 +7,7 @@ import {
 import { ADA, ALLOW, BEN, component, DENY } from '@promotions/testkit/api';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { outboundTo } from '@promotions/testkit/engine';
-import { pendingEvent } from '@promotions/testkit/fixtures';
+import { insertEvents, pendingEvent } from '@promotions/testkit/fixtures';
 import { Comparer } from '../../../integrations/comparison/Comparer';
 import { indexCommits } from '../../../integrations/comparison/indexCommits';
 import { bulkWorld } from '../__testUtils__/bulkWorld';
@@ -85,7 +85,8 @@ describeEachDatabase('commit search', databases => {
     await index();
     const at = api.state.now.toISOString();
     const event = { at, receivedAt: at, stage: 'prod', target: 'prod' };
-    await api.store.insertEvents(
+    await insertEvents(
+      api.store,
       [pendingEvent(api.id, 1, { ...event, revision: hashOf(1) })],
       api.state.now,
     );

@@ -82,7 +82,7 @@ describeSqlite('messages about visible stages', databases => {
     await api.finish(id, 'dev');
     const report = async (phase: 'Started' | 'Succeeded', revision: string) => {
       pass(1000);
-      await engine.acceptEvent(
+      await api.reports.accept(
         {
           id: `${phase}-${revision}`,
           at: state.now.toISOString(),

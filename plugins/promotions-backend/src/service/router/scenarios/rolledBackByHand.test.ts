@@ -3,7 +3,7 @@ import { explainStage } from '@promotions/backstage-plugin-promotions-common/eng
 import { createTestApi } from '@promotions/testkit/api';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { linearPipeline } from '@promotions/testkit/engine';
-import { pendingEvent } from '@promotions/testkit/fixtures';
+import { insertEvents, pendingEvent } from '@promotions/testkit/fixtures';
 
 describeEachDatabase('a rollback in the cluster', databases => {
   async function rolledBackInStaging() {
@@ -17,7 +17,8 @@ describeEachDatabase('a rollback in the cluster', databases => {
       api.pass(1000);
       const at = api.state.now.toISOString();
       const event = { at, receivedAt: at, stage, target: stage, revision };
-      await api.store.insertEvents(
+      await insertEvents(
+        api.store,
         [pendingEvent(api.id, ++events, event)],
         api.state.now,
       );

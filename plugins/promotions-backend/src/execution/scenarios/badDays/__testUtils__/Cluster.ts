@@ -74,7 +74,7 @@ export class Cluster {
         `${site.name}/${target.name} v${commit.version}`,
       );
       const id = `event-${++this.#events}`;
-      await engine.acceptEvent(
+      await simulation.backend.reports.accept(
         { ...place, id, at, pipeline, phase, revision: commit.hash },
         CLUSTER,
       );

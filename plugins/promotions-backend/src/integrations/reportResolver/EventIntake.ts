@@ -1,11 +1,13 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import { IncomingDeployment } from '@promotions/backstage-plugin-promotions-common';
-import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  commitOf,
+  PendingEvent,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
-import { Repeat } from '../../database/events/repeats';
-import { Store } from '../../database/Store';
-import { EventOutcome, EventSender } from '../callers';
+import { SeenRevisions, Store, StoredReport } from '../../database/Store';
+import { EventOutcome, EventSender } from '../../engine/callers';
 import { DeclaredPipelines } from './DeclaredPipelines';
 import { EventValidation, validateEvent } from './validateEvent';
 
@@ -28,7 +30,7 @@ export const DEFAULT_INTAKE: IntakeLimits = {
   timeoutMs: 10_000,
 };
 
-/** The delay while repeats arrive concurrently. They are never urgent. */
+/** The delay while many targets report a commit, as on a shared branch. */
 const REPEAT_DELAY_MS = 30;
 
 const ACCEPTED: EventOutcome = {
@@ -41,23 +43,16 @@ const DUPLICATE: EventOutcome = {
   message: 'The event was already accepted. Sending it again has no effect.',
 };
 
-export function isDuplicate(outcome: EventOutcome): boolean {
-  return outcome === DUPLICATE;
-}
+/** With the ID of its pipeline if the event is new. */
+type IntakeOutcome = EventOutcome & { pipelineId?: string };
 
 export interface IntakeOptions {
   store: Pick<
     Store,
-    | 'findDeclared'
-    | 'readDeclared'
-    | 'findDuplicateEvents'
-    | 'insertEvents'
-    | 'saveRepeats'
+    'findDeclared' | 'readDeclared' | 'findDuplicateEvents' | 'insertReports'
   >;
   environments?: () => Promise<Environments>;
   now: () => Date;
-  /** Called after new events for these stages are committed. */
-  onStored(pipelineId: string, stages: string[]): void;
   limits?: Partial<IntakeLimits>;
   logger?: LoggerService;
 }
@@ -65,18 +60,17 @@ export interface IntakeOptions {
 interface Arrival {
   event: IncomingDeployment;
   sender: EventSender;
-  repeat?: Repeat;
+  candidates?: SeenRevisions;
   receivedAt: Date;
   timeout: NodeJS.Timeout;
-  /** Without an outcome if the repeat is outdated. */
-  respond(outcome: EventOutcome | undefined): void;
+  respond(outcome: IntakeOutcome): void;
   fail(error: unknown): void;
 }
 
 /** A valid event, with the request that is waiting for its commit. */
 interface Accepted {
   arrival: Arrival;
-  pending: PendingEvent & { pipelineId: string };
+  report: StoredReport;
 }
 
 /**
@@ -116,21 +110,11 @@ export class EventIntake {
    * @throws ServiceUnavailableError if the queue is full or the write times
    * out; the sender should retry
    */
-  accept(event: IncomingDeployment, sender: EventSender): Promise<EventOutcome>;
-  /**
-   * Stores the repeat instead of making a pass due. Returns undefined if the
-   * pipeline has changed since the repeat was planned.
-   */
-  accept(
-    event: IncomingDeployment,
-    sender: EventSender,
-    repeat: Repeat,
-  ): Promise<EventOutcome | undefined>;
   async accept(
     event: IncomingDeployment,
     sender: EventSender,
-    repeat?: Repeat,
-  ): Promise<EventOutcome | undefined> {
+    candidates?: SeenRevisions,
+  ): Promise<IntakeOutcome> {
     const { waiting, timeoutMs } = this.#limits;
     if (this.#waiting.size >= waiting) {
       throw new ServiceUnavailableError(
@@ -141,7 +125,7 @@ export class EventIntake {
       const arrival: Arrival = {
         event,
         sender,
-        repeat,
+        candidates,
         receivedAt: this.options.now(),
         timeout: setTimeout(() => this.#timeOut(arrival), timeoutMs),
         respond: outcome => {
@@ -203,7 +187,11 @@ export class EventIntake {
   async #writeNext(): Promise<void> {
     const batch = [...this.#waiting].slice(0, this.#limits.batch);
     batch.forEach(arrival => this.#waiting.delete(arrival));
-    this.#hasManyRepeats = batch.filter(it => it.repeat).length > 1;
+    this.#hasManyRepeats =
+      batch.filter(
+        ({ event }) =>
+          event.phase === 'Succeeded' && commitOf(event.revision ?? ''),
+      ).length > 1;
     try {
       await this.#write(batch);
     } catch (error) {
@@ -235,38 +223,16 @@ export class EventIntake {
 
   async #write(batch: Arrival[]): Promise<void> {
     const accepted = await this.#accept(batch);
-    // In this order, so that no repeat overtakes an event of its pipeline.
-    await this.#insert(accepted.filter(({ arrival }) => !arrival.repeat));
-    await this.#saveRepeats(accepted);
-  }
-
-  async #saveRepeats(accepted: Accepted[]): Promise<void> {
-    const { store, now } = this.options;
-    const repeats = accepted.flatMap(({ arrival, pending: event }) =>
-      arrival.repeat ? { ...arrival.repeat, event, arrival } : [],
-    );
-    if (repeats.length === 0) {
-      return;
-    }
-    const fresh = await store.saveRepeats(repeats, now());
-    repeats.forEach(({ arrival }, index) => {
-      const outcome = fresh[index] ? ACCEPTED : DUPLICATE;
-      arrival.respond(fresh[index] === undefined ? undefined : outcome);
-    });
-  }
-
-  async #insert(accepted: Accepted[]): Promise<void> {
-    const { store, now } = this.options;
     if (accepted.length === 0) {
       return;
     }
-    const fresh = await store.insertEvents(
-      accepted.map(({ pending }) => pending),
+    const { store, now } = this.options;
+    const isNew = await store.insertReports(
+      accepted.map(({ report }) => report),
       now(),
     );
-    this.#notify(accepted.filter((_, index) => fresh[index]));
-    accepted.forEach(({ arrival }, index) =>
-      arrival.respond(fresh[index] ? ACCEPTED : DUPLICATE),
+    accepted.forEach(({ arrival, report: { pipelineId } }, index) =>
+      arrival.respond(isNew[index] ? { ...ACCEPTED, pipelineId } : DUPLICATE),
     );
   }
 
@@ -276,11 +242,15 @@ export class EventIntake {
     const accepted: Accepted[] = [];
     const unlessStored: Array<[Arrival, EventOutcome]> = [];
     batch.forEach((arrival, index) => {
-      const { event, sender } = arrival;
+      const { event, sender, candidates } = arrival;
       const validation = validateEvent(event, sender, found[index]);
       if (!validation.refused) {
-        const pending = { ...pendingEvent(arrival), ...validation };
-        accepted.push({ arrival, pending });
+        const report = {
+          ...validation,
+          event: pendingEvent(arrival),
+          candidates,
+        };
+        accepted.push({ arrival, report });
       } else if (validation.unlessTaken) {
         unlessStored.push([arrival, validation.refused]);
       } else {
@@ -300,24 +270,9 @@ export class EventIntake {
     }
     return accepted;
   }
-
-  #notify(fresh: Accepted[]) {
-    const stages = new Map<string, Set<string>>();
-    for (const { pending } of fresh) {
-      const { pipelineId, stage } = pending;
-      stages.set(pipelineId, (stages.get(pipelineId) ?? new Set()).add(stage));
-    }
-    stages.forEach((names, pipelineId) =>
-      this.options.onStored(pipelineId, [...names]),
-    );
-  }
 }
 
-export function pendingEvent({
-  event,
-  sender,
-  receivedAt,
-}: Pick<Arrival, 'event' | 'sender' | 'receivedAt'>): PendingEvent {
+function pendingEvent({ event, sender, receivedAt }: Arrival): PendingEvent {
   const { id, at, stage, target, revision = '', phase, url, message } = event;
   return {
     id,

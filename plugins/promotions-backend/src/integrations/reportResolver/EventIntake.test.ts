@@ -5,6 +5,7 @@ import {
   TestDatabases,
 } from '@promotions/testkit/databases';
 import {
+  insertReports,
   ENTITY,
   goodDocument,
   pipeline,
@@ -12,7 +13,7 @@ import {
   when,
 } from '@promotions/testkit/fixtures';
 import { Store } from '../../database/Store';
-import { EventSender } from '../callers';
+import { EventSender } from '../../engine/callers';
 import { EventIntake, IntakeOptions } from './EventIntake';
 
 const CLUSTER: EventSender = { name: 'cluster', mayReportFor: () => true };
@@ -44,7 +45,6 @@ async function setUp(
   const store = await Store.create(await databases.create());
   const { id } = await store.savePipelineDocument(goodDocument(), when(0));
   const calls: string[] = [];
-  const taken: Array<[string, string[]]> = [];
   const counted: IntakeStore = {
     findDeclared: names => {
       calls.push('findDeclared');
@@ -58,33 +58,31 @@ async function setUp(
       calls.push(`knownEvents ${events.length}`);
       return store.findDuplicateEvents(events);
     },
-    saveRepeats: store.saveRepeats,
-    insertEvents: (events, now) => {
+    insertReports: (events, now) => {
       calls.push(`takeEvents ${events.length}`);
-      return store.insertEvents(events, now);
+      return store.insertReports(events, now);
     },
   };
   const intake = new EventIntake({
     store: { ...counted, ...options.store?.(counted) },
     now: () => when(1),
-    onStored: (pipelineId, stages) => taken.push([pipelineId, stages]),
     limits: options.limits,
   });
   return {
     store,
     id,
     calls,
-    taken,
     intake,
     take: (event: IncomingDeployment, sender = CLUSTER) =>
       intake.accept(event, sender),
-    pending: async () => (await store.readSnapshot(id))?.events ?? [],
+    pending: async () =>
+      (await store.readReports([id]))[0].map(({ event }) => event),
   };
 }
 
 describeEachDatabase('EventIntake', databases => {
   it('writes concurrent events in one transaction, in arrival order', async () => {
-    const { take, calls, pending, taken, id } = await setUp(databases);
+    const { take, calls, pending, id } = await setUp(databases);
     const outcomes = await Promise.all(
       [5, 3, 4].map(number => take(anEvent(number))),
     );
@@ -95,7 +93,7 @@ describeEachDatabase('EventIntake', databases => {
       'e3',
       'e4',
     ]);
-    expect(taken).toEqual([[id, ['dev']]]);
+    expect(outcomes.map(it => it.pipelineId)).toEqual([id, id, id]);
   });
 
   it('responds only after the commit', async () => {
@@ -103,10 +101,10 @@ describeEachDatabase('EventIntake', databases => {
     const committed = new Promise<void>(resolve => {
       commit = resolve;
     });
-    const { take, taken } = await setUp(databases, {
+    const { take } = await setUp(databases, {
       store: real => ({
-        insertEvents: async (events, now) => {
-          const fresh = await real.insertEvents(events, now);
+        insertReports: async (events, now) => {
+          const fresh = await real.insertReports(events, now);
           await committed;
           return fresh;
         },
@@ -115,14 +113,14 @@ describeEachDatabase('EventIntake', databases => {
     const answers: number[] = [];
     const taking = take(anEvent(1)).then(({ status }) => answers.push(status));
     await new Promise(resolve => setTimeout(resolve, 50));
-    expect([answers, taken]).toEqual([[], []]);
+    expect(answers).toEqual([]);
     commit();
     await taking;
     expect(answers).toEqual([202]);
   });
 
   it('stores concurrent duplicates once', async () => {
-    const { take, pending, taken } = await setUp(databases);
+    const { take, pending } = await setUp(databases);
     const outcomes = await Promise.all(
       Array.from({ length: 100 }, () => take(anEvent(1))),
     );
@@ -131,8 +129,7 @@ describeEachDatabase('EventIntake', databases => {
     );
     expect(outcomes.every(({ status }) => status === 202)).toBe(true);
     expect(await pending()).toHaveLength(1);
-    await take(anEvent(1));
-    expect(taken).toHaveLength(1);
+    expect(outcomes.filter(it => it.pipelineId)).toHaveLength(1);
   });
 
   it('validates against the active document, and rereads it only after a change', async () => {
@@ -205,7 +202,7 @@ describeEachDatabase('EventIntake', databases => {
     const stuck = new Promise<never>(() => {});
     const { take } = await setUp(databases, {
       limits: { waiting: 2, batch: 1, timeoutMs: 200 },
-      store: () => ({ insertEvents: () => stuck }),
+      store: () => ({ insertReports: () => stuck }),
     });
     const first = take(anEvent(1));
     await new Promise(resolve => setTimeout(resolve, 50));
@@ -220,11 +217,11 @@ describeEachDatabase('EventIntake', databases => {
     let down = true;
     const { take, pending } = await setUp(databases, {
       store: real => ({
-        insertEvents: (events, now) => {
+        insertReports: (events, now) => {
           if (down) {
             throw new Error('The connection was closed.');
           }
-          return real.insertEvents(events, now);
+          return real.insertReports(events, now);
         },
       }),
     });
@@ -237,11 +234,11 @@ describeEachDatabase('EventIntake', databases => {
   it('stores the rest of a batch when one event is invalid', async () => {
     const { take, pending } = await setUp(databases, {
       store: real => ({
-        insertEvents: (events, now) => {
-          if (events.some(({ message }) => message === 'bad')) {
+        insertReports: (events, now) => {
+          if (events.some(({ event }) => event.message === 'bad')) {
             throw new InputError('Not storable.');
           }
-          return real.insertEvents(events, now);
+          return real.insertReports(events, now);
         },
       }),
     });

@@ -3,7 +3,7 @@ import {
   matchesGlob,
 } from '@promotions/backstage-plugin-promotions-common';
 import { impossibleDeployment } from '@promotions/backstage-plugin-promotions-common/engine';
-import { EventOutcome, EventSender } from '../callers';
+import { EventOutcome, EventSender } from '../../engine/callers';
 import { DeclaredPipeline } from './DeclaredPipelines';
 
 /** The pipeline that an event is accepted for, or the rejection. */

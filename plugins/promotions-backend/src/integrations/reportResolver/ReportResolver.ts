@@ -1,0 +1,203 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { IncomingDeployment } from '@promotions/backstage-plugin-promotions-common';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import DataLoader from 'dataloader';
+import pLimit from 'p-limit';
+import { Resolution, SeenRevisions, StoredReport } from '../../database/Store';
+import { EventOutcome, EventSender } from '../../engine/callers';
+import { PipelineAccess, queryPipeline } from '../../engine/changePipeline';
+import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
+import { resultWithin } from '../../lib/timeout';
+import { EventIntake, IntakeLimits } from './EventIntake';
+import { HistorySearch, HistorySearchOptions } from './HistorySearch';
+import { RepeatedReports } from './RepeatedReports';
+import { readCommits, resolutionOf, selectRevision } from './resolutions';
+import { createRevisionMatcher, RevisionMatcher } from './RevisionMatcher';
+
+/** How long a response waits for its report to reach the engine. */
+const MAX_RESPONSE_WAIT_MS = 5_000;
+/** Maximum number of pipelines whose snapshots are in use at a time. */
+const MAX_CONCURRENT_PIPELINES = 50;
+
+export interface ReportResolverOptions
+  extends Pick<
+    HistorySearchOptions,
+    'histories' | 'outboundFor' | 'timeoutMs'
+  > {
+  access: PipelineAccess;
+  observer: Pick<DesiredStateObserver, 'reader' | 'readCommits'>;
+  intake?: Partial<IntakeLimits>;
+  /** Called after the engine has been given an event of the stage. */
+  stageTouched(pipelineId: string, stage: string): void;
+  /** Requests a pass. */
+  wake(pipelineId: string): void;
+  logger: LoggerService;
+}
+
+/**
+ * Stores deployment reports, whether sent, polled or watched, and then resolves
+ * them in order of arrival. A report that changes its target becomes an event
+ * for the engine, with all that a pass needs from git.
+ */
+export class ReportResolver {
+  readonly commits: HistorySearch;
+  readonly matcher: RevisionMatcher;
+  readonly #intake: EventIntake;
+  readonly #repeats: RepeatedReports;
+  readonly #stored: DataLoader<string, StoredReport[]>;
+  readonly #writes: DataLoader<Resolution, void>;
+  readonly #limit = pLimit(MAX_CONCURRENT_PIPELINES);
+  /** The last run of each pipeline. Callers share one that has not started. */
+  readonly #runs = new Map<string, { done: Promise<void>; started?: true }>();
+  #isStopped = false;
+
+  constructor(private readonly options: ReportResolverOptions) {
+    const { access, observer, logger } = options;
+    const { store, now } = access;
+    this.commits = new HistorySearch({
+      ...options,
+      store,
+      readCommits: (...args) => observer.readCommits(...args),
+      onResult: id => void this.#resolve(id).then(() => options.wake(id)),
+    });
+    this.matcher = createRevisionMatcher(access, this.commits);
+    this.#repeats = new RepeatedReports(access, observer.reader);
+    this.#intake = new EventIntake({
+      store,
+      now,
+      logger,
+      environments: access.environments?.current,
+      limits: options.intake,
+    });
+    this.#stored = new DataLoader(ids => store.readReports(ids), {
+      cache: false,
+    });
+    this.#writes = new DataLoader(
+      async all => {
+        await store.saveResolutions([...all], now());
+        return all.map(() => undefined);
+      },
+      { cache: false },
+    );
+  }
+
+  /** Returns the pipeline of each event, or its rejection. Stores nothing. */
+  validate(events: IncomingDeployment[], sender: EventSender) {
+    return this.#intake.validate(events, sender);
+  }
+
+  /**
+   * Stores a report. A 202 result means that it is committed. It also waits
+   * briefly for the resolution, so that the sender's next request sees it.
+   *
+   * @throws ServiceUnavailableError if the sender should retry
+   */
+  async accept(
+    event: IncomingDeployment,
+    sender: EventSender,
+    candidates?: SeenRevisions,
+  ): Promise<EventOutcome> {
+    const { pipelineId, ...outcome } = await this.#intake.accept(
+      event,
+      sender,
+      candidates,
+    );
+    if (outcome.status === 202) {
+      this.options.access.telemetry?.count('events', {
+        outcome: pipelineId ? 'accepted' : 'repeated',
+      });
+    }
+    if (pipelineId) {
+      await resultWithin(MAX_RESPONSE_WAIT_MS, this.#resolve(pipelineId));
+    }
+    return outcome;
+  }
+
+  /** Retries kept reports, and takes over those that a replica has abandoned. */
+  async resolveDue(): Promise<void> {
+    const { store, now } = this.options.access;
+    const ids = await store.pipelinesWithDueReports(now());
+    await Promise.all(ids.map(id => this.#resolve(id)));
+  }
+
+  /** Ends the reads of git, and waits for the reports in progress. */
+  async stop(): Promise<void> {
+    this.commits.stop();
+    await this.#intake.drain();
+    await Promise.all([...this.#runs.values()].map(({ done }) => done));
+    this.#isStopped = true;
+  }
+
+  /** Never rejects: after an error, the reports stay stored and become due. */
+  #resolve(pipelineId: string): Promise<void> {
+    const last = this.#runs.get(pipelineId);
+    if (last && !last.started) {
+      return last.done;
+    }
+    const run: NonNullable<typeof last> = {
+      done: (last?.done ?? Promise.resolve())
+        .then(() => {
+          run.started = true;
+          return this.#isStopped ? undefined : this.#resolveStored(pipelineId);
+        })
+        .catch(error =>
+          this.options.logger.error(
+            `Failed to resolve the deployment reports of pipeline ${pipelineId}; retrying`,
+            error,
+          ),
+        )
+        .finally(() => {
+          if (this.#runs.get(pipelineId) === run) {
+            this.#runs.delete(pipelineId);
+          }
+        }),
+    };
+    this.#runs.set(pipelineId, run);
+    return run.done;
+  }
+
+  async #resolveStored(pipelineId: string): Promise<void> {
+    const stored = await this.#stored.load(pipelineId);
+    const repeats = await this.#repeats.settleCached(stored);
+    const reports = stored.filter(report => !repeats.includes(report));
+    if (reports.length === 0) {
+      return;
+    }
+    const resolutions = await this.#limit(() =>
+      this.#resolutions(pipelineId, reports),
+    );
+    await Promise.all(resolutions.map(it => this.#writes.load(it)));
+    new Set(resolutions.flatMap(({ event }) => event?.stage ?? [])).forEach(
+      stage => this.options.stageTouched(pipelineId, stage),
+    );
+  }
+
+  async #resolutions(
+    pipelineId: string,
+    reports: StoredReport[],
+  ): Promise<Resolution[]> {
+    const { access } = this.options;
+    const selected = await Promise.all(
+      reports.map(report => selectRevision(this, report)),
+    );
+    const revisions = selected.flatMap(({ event }) => event?.revision ?? []);
+    // The engine resolves any other revision from its own records.
+    const resolutions =
+      (revisions.some(commitOf) || reports.some(it => it.retryAt)) &&
+      (await queryPipeline(
+        access,
+        pipelineId,
+        async snapshot => {
+          const read = await readCommits(this.commits, snapshot, selected);
+          const repeats = await this.#repeats.settle(snapshot, read);
+          return read
+            .filter(({ report }) => !repeats.includes(report))
+            .flatMap(it => resolutionOf(it, snapshot.targets, access.now()));
+        },
+        { withPublished: true, revisions },
+      ));
+    return (
+      resolutions || selected.flatMap(it => resolutionOf(it, [], access.now()))
+    );
+  }
+}

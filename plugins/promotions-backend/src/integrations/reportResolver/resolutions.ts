@@ -1,0 +1,124 @@
+import { TargetState } from '@promotions/backstage-plugin-promotions-common';
+import {
+  lookupFor,
+  lookupKey,
+  PendingEvent,
+  ResolvedEvent,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Resolution, StoredReport } from '../../database/Store';
+import { EngineSnapshot } from '../../engine/changePipeline';
+import {
+  CommitFields,
+  VersionFiles,
+} from '../../execution/desiredState/DesiredStateObserver';
+import { HistorySearch } from './HistorySearch';
+import { RevisionMatcher } from './RevisionMatcher';
+
+/** How long a report waits for git before it is kept for a retry. */
+const MAX_WAIT_MS = 2_000;
+/** A kept report is retried after half its age, within these limits. */
+const RETRY_MS = { min: 5_000, max: 5 * 60_000 };
+const MAX_AGE_MS = 24 * 3_600_000;
+
+/** A report, and what is known about it so far. */
+export interface ReadReport {
+  report: StoredReport;
+  /** Absent if no revision is selected. */
+  event?: ResolvedEvent;
+  /** Whether git has not responded in time. */
+  isPending?: boolean;
+  /** The files that the commit's version was read from. */
+  files?: VersionFiles;
+}
+
+/** Picks the revision of a report that has several candidates. */
+export async function selectRevision(
+  { matcher, commits }: { matcher: RevisionMatcher; commits: HistorySearch },
+  report: StoredReport,
+): Promise<ReadReport> {
+  const { pipelineId, event, candidates } = report;
+  if (!candidates) {
+    return { report, event };
+  }
+  const place = { pipelineId, stage: event.stage, target: event.target };
+  const [selected] = await matcher.select(place, candidates);
+  return selected
+    ? { report, event: { ...event, ...selected } }
+    : { report, isPending: commits.isSearching(pipelineId) };
+}
+
+/** Adds to each event what its commit contains, unless a promotion recorded it. */
+export async function readCommits(
+  commits: Pick<HistorySearch, 'read' | 'request'>,
+  snapshot: EngineSnapshot,
+  reports: ReadReport[],
+): Promise<ReadReport[]> {
+  const unread = { ...snapshot, readings: undefined };
+  const lookups = reports.map(({ event }) => event && lookupFor(unread, event));
+  const lookupsOf = (isKept: boolean) =>
+    lookups.flatMap((it, n) =>
+      it && !!reports[n].report.retryAt === isKept ? it : [],
+    );
+  // Kept reports delay no others.
+  void commits.request(
+    snapshot.pipelineId,
+    lookupsOf(true).filter(it => !snapshot.readings?.[lookupKey(it)]),
+  );
+  const { readings } = await commits.read(
+    snapshot,
+    lookupsOf(false),
+    MAX_WAIT_MS,
+  );
+  return reports.map((it, n) => {
+    const lookup = lookups[n];
+    if (!lookup || !it.event) {
+      return it;
+    }
+    const found = readings?.[lookupKey(lookup)] as CommitFields | undefined;
+    if (!found) {
+      return { ...it, isPending: true };
+    }
+    const { files, freight: _, ...reading } = found;
+    return { ...it, files, event: { ...it.event, reading } };
+  });
+}
+
+/**
+ * Decides what becomes of a report. The first time that its commit cannot be
+ * read, the engine gets it unresolved, so that the stage shows it.
+ */
+export function resolutionOf(
+  { report, event, isPending }: ReadReport,
+  targets: TargetState[],
+  now: Date,
+): Resolution | [] {
+  const age = now.getTime() - Date.parse(report.event.receivedAt);
+  const delay = Math.min(RETRY_MS.max, Math.max(RETRY_MS.min, age / 2));
+  const retryAt = isPending
+    ? new Date(now.getTime() + delay).toISOString()
+    : undefined;
+  if (!event && !isPending) {
+    return { report, outcome: 'No reported revision matches a promotion.' };
+  }
+  if (!report.retryAt) {
+    return { report, event, retryAt };
+  }
+  if (!isPending) {
+    return { report, event: event && { ...event, isRetry: true } };
+  }
+  if (age > MAX_AGE_MS || targets.some(it => supersedes(it, report.event))) {
+    return { report, outcome: 'The reported commit could not be read.' };
+  }
+  return report.retryAt > now.toISOString() ? [] : { report, retryAt };
+}
+
+/** A failure matters even after a newer report, unless that repeats it. */
+function supersedes(state: TargetState, event: PendingEvent): boolean {
+  return (
+    state.stage === event.stage &&
+    state.target === event.target &&
+    state.at > event.at &&
+    (event.phase !== 'Failed' ||
+      (state.phase === 'Failed' && state.revision === event.revision))
+  );
+}
