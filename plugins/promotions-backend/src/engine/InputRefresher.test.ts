@@ -134,6 +134,19 @@ describe('a changed document that no sync has read', () => {
     expect(readUrl).toHaveBeenCalledTimes(1);
   });
 
+  it('delays the start of an automatic promotion, but no pass', async () => {
+    const { client, id, readUrl, version } = await start();
+    readUrl.mockImplementation(() => new Promise<never>(() => {}));
+    const promotions = async () => (await client.listPromotions(id, {})).items;
+    await client.createPolicy({ name: 'automatic', autoPromotion: true });
+    await until(() => readUrl.mock.calls.length > 0);
+
+    await client.updateFreight(id, version.id, { alias: 'first' });
+
+    expect(await promotions()).toEqual([]);
+    await until(async () => (await promotions()).length > 0);
+  });
+
   it('does not delay a hold', async () => {
     const { client, id, readUrl, version } = await start();
     await client.setHold(id, {

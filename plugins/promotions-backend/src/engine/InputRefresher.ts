@@ -5,13 +5,16 @@ import { resultWithin } from '../lib/timeout';
 
 const MAX_AGE_MS = 60_000;
 /** After this time the caller continues with stored data, as in an outage. */
-const MAX_WAIT_MS = 3_000;
+export const MAX_REFRESH_MS = 3_000;
 
 interface Options {
   /** Absent if documents are read at a configured interval. */
   readDocuments?(entityRef: string): Promise<void>;
-  /** Returns whether any registry was last checked before the time. */
-  pollRegistries(pipelineId: string, before: Date): Promise<boolean>;
+  /** Returns undefined if all registries were checked after the time. */
+  pollRegistries(
+    pipelineId: string,
+    before: Date,
+  ): Promise<unknown> | undefined;
   now(): Date;
   logger: LoggerService;
 }
@@ -22,25 +25,32 @@ interface Options {
  */
 export class InputRefresher {
   /** By entity or pipeline. Concurrent callers share a read, and a failed one is not repeated at once. */
-  readonly #reads = new Cache<{ at: Date; done: Promise<boolean> }>();
+  readonly #reads = new Cache<{ at: Date; running?: Promise<void> }>();
 
   constructor(private readonly options: Options) {}
 
-  /** @returns whether the stored pipeline may have changed */
-  async refresh(
+  /**
+   * Starts the reads that are due.
+   *
+   * @returns undefined if none is in progress, or else a promise for their end
+   */
+  refresh(
     summary: PipelineSummary,
     { registries }: { registries: boolean },
-  ): Promise<boolean> {
-    const { now } = this.options;
+  ): Promise<unknown[]> | undefined {
     if (summary.state === 'Archived') {
-      return false;
+      return undefined;
     }
+    const { now, pollRegistries } = this.options;
     const before = new Date(now().getTime() - MAX_AGE_MS);
-    const results = await Promise.all([
+    const running = [
       this.#readDocuments(summary, before),
-      registries && this.#pollRegistries(summary.id, before),
-    ]);
-    return results.includes(true);
+      registries &&
+        this.#shared(summary.id, before, () =>
+          pollRegistries(summary.id, before),
+        ),
+    ].filter(Boolean);
+    return running.length > 0 ? Promise.all(running) : undefined;
   }
 
   #readDocuments({ entityRef, document }: PipelineSummary, before: Date) {
@@ -51,41 +61,34 @@ export class InputRefresher {
       !document.url ||
       new Date(document.readAt ?? 0) >= before
     ) {
-      return false;
+      return undefined;
     }
-    return this.#shared(entityRef, before, () =>
-      readDocuments(entityRef).then(() => true),
-    );
+    return this.#shared(entityRef, before, () => readDocuments(entityRef));
   }
 
-  #pollRegistries(pipelineId: string, before: Date) {
-    return this.#shared(pipelineId, before, async () => {
-      const isPolled = await this.options.pollRegistries(pipelineId, before);
-      if (!isPolled) {
-        // Its last check can expire sooner than this entry.
-        this.#reads.delete(pipelineId);
-      }
-      return isPolled;
-    });
-  }
-
-  #shared(key: string, before: Date, work: () => Promise<boolean>) {
-    let read = this.#reads.get(key);
-    if (!read || read.at < before) {
-      read = { at: this.options.now(), done: this.#waitFor(work()) };
-      this.#reads.set(key, read);
+  #shared(
+    key: string,
+    before: Date,
+    start: () => Promise<unknown> | undefined,
+  ) {
+    const last = this.#reads.get(key);
+    const work = last && last.at >= before ? undefined : start();
+    if (!work) {
+      return last?.running;
     }
-    return read.done;
-  }
-
-  async #waitFor(work: Promise<boolean>): Promise<boolean> {
-    const logged = work.catch(error => {
+    const logged = work.catch(error =>
       this.options.logger.warn(
         'Failed to refresh a pipeline; using stored data',
         error,
-      );
-      return false;
-    });
-    return (await resultWithin(MAX_WAIT_MS, logged)) ?? false;
+      ),
+    );
+    const read: NonNullable<typeof last> = {
+      at: this.options.now(),
+      running: resultWithin(MAX_REFRESH_MS, logged).then(() => {
+        read.running = undefined;
+      }),
+    };
+    this.#reads.set(key, read);
+    return read.running;
   }
 }

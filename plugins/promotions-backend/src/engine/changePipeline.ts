@@ -26,7 +26,7 @@ import {
   withRules,
   ReadOptions,
 } from './administration/rules';
-import { InputRefresher } from './InputRefresher';
+import { InputRefresher, MAX_REFRESH_MS } from './InputRefresher';
 import { Decide, planChange } from './planChange';
 import { startedPromotions } from './startedWork';
 import type { Registry } from './registry';
@@ -53,6 +53,8 @@ export interface Planned extends Pick<Pass, 'wakeAt'> {
   stagesToProbe: string[];
   /** The promotions that the write started. */
   started: Promotion[];
+  /** Set if promotions may start once the pipeline's inputs are reread. */
+  refreshing?: Promise<unknown>;
 }
 
 /** Dependencies for reading and writing a pipeline. */
@@ -88,6 +90,8 @@ export interface PipelineAccess extends RulesAccess {
 /** Maximum number of attempts of a write that hits revision conflicts. */
 const MAX_ATTEMPTS = 25;
 const RETRY_JITTER_MS = 10;
+
+const NEW_FREIGHT_MS = 2 * MAX_REFRESH_MS;
 
 /** After this many reads of more freight, the next one reads all. */
 const MAX_PARTIAL_READS = 5;
@@ -184,8 +188,6 @@ export async function queryPipeline<T>(
 interface ChangeOptions extends ReadOptions {
   /** The lease of the writing worker. Nothing is written once it is lost. */
   holder?: LeaseRef;
-  /** Starts promotions without polling their registries first. */
-  skipRegistries?: boolean;
   /** Returns the result without writing anything. */
   dryRun?: boolean;
 }
@@ -193,8 +195,10 @@ interface ChangeOptions extends ReadOptions {
 /**
  * The only way to change a pipeline: reads a snapshot, computes the desired
  * one, plans the consequences, and writes the difference if the revision is
- * unchanged. On a conflict, it retries from a fresh snapshot. It does the same
- * if a promotion would start from an outdated document or tag listing.
+ * unchanged. On a conflict, it retries from a fresh snapshot.
+ *
+ * It never waits for git or a registry. If a promotion would start from an
+ * outdated document or tag listing, a pass after the refresh starts it.
  *
  * @param decide - must be pure, because it may be called several times
  * @param options - the snapshot is `partial` by default
@@ -204,38 +208,34 @@ export async function changePipeline<T>(
   access: PipelineAccess,
   pipelineId: string,
   decide: Decide<T>,
-  { holder, skipRegistries, dryRun, ...options }: ChangeOptions = {},
+  { holder, dryRun, ...options }: ChangeOptions = {},
 ): Promise<T> {
-  let isRefreshed = false;
   for (let attempt = 1; ; attempt++) {
     const stored = await readSnapshot(access, pipelineId, {
       partial: true,
       ...options,
     });
-    const { before, after, now, isEdited, pass, changes, started, result } =
-      await querySnapshot(access, stored, snapshot =>
-        planChange(access, snapshot, decide, { withPass: true }),
+    const plan = (holdStarts: boolean) =>
+      querySnapshot(access, stored, snapshot =>
+        planChange(access, snapshot, decide, { holdStarts }),
       );
+    const planned = await plan(false);
     if (dryRun) {
-      return result;
+      return planned.result;
     }
-    const promotions = startedPromotions(changes).map(change => change.after);
-    if (promotions.length > 0 && !isRefreshed) {
-      isRefreshed = true;
-      // Freight that this change creates cannot be outdated.
-      const registries =
-        !skipRegistries &&
-        before.freight.some(({ id }) =>
-          promotions.some(({ freight }) => freight.includes(id)),
-        );
-      if (await access.refresher?.refresh(before.summary, { registries })) {
-        continue;
-      }
-    }
+    const refreshing = refreshForStarts(access, planned);
+    const { before, after, now, isEdited, pass, changes, started, result } =
+      refreshing ? await plan(true) : planned;
     access.setup?.refresh(before, pass?.awaitingSetup ?? []);
-    const { wakeAt, restsUntil }: Waking = waitsForOthers(before.waits, changes)
-      ? { wakeAt: now.toISOString() }
-      : pass ?? { wakeAt: null };
+    let waking: Waking = pass ?? { wakeAt: null };
+    if (waitsForOthers(before.waits, changes)) {
+      waking = { wakeAt: now.toISOString() };
+    } else if (refreshing) {
+      // In case this replica stops before the refresh has ended.
+      const end = new Date(now.getTime() + MAX_REFRESH_MS).toISOString();
+      waking = { wakeAt: [end, waking.wakeAt ?? end].sort()[0] };
+    }
+    const { wakeAt, restsUntil } = waking;
     // Write even if nothing changed, so that a worker learns that it lost its
     // lease.
     const isUnchanged =
@@ -275,7 +275,8 @@ export async function changePipeline<T>(
         lookups: pass?.questions ?? [],
         snapshot: after,
         stagesToProbe: stagesWithVersionChanges(changes),
-        started: promotions,
+        started: startedPromotions(changes).map(change => change.after),
+        refreshing,
       });
       return result;
     } catch (error) {
@@ -292,6 +293,23 @@ export async function changePipeline<T>(
       await pauseAfterConflict(attempt);
     }
   }
+}
+
+/** Starts to reread the outdated inputs of the promotions that would start. */
+function refreshForStarts(
+  { refresher }: PipelineAccess,
+  { before, changes, now }: Awaited<ReturnType<typeof planChange>>,
+) {
+  const ids = startedPromotions(changes).flatMap(({ after }) => after.freight);
+  // Freight that was created just before the refresh cannot be outdated.
+  const registries = before.freight.some(
+    ({ id, createdAt }) =>
+      ids.includes(id) &&
+      now.getTime() - Date.parse(createdAt) > NEW_FREIGHT_MS,
+  );
+  return ids.length > 0
+    ? refresher?.refresh(before.summary, { registries })
+    : undefined;
 }
 
 /** Adds jitter, so that the writers that lost do not collide again. */

@@ -33,7 +33,7 @@ export async function planChange<T>(
   access: PipelineAccess,
   before: EngineSnapshot,
   decide: Decide<T>,
-  { withPass }: { withPass: boolean },
+  { holdStarts = false } = {},
 ) {
   // Take the time after the read, which may have waited for the catalog, so
   // that nothing that expired meanwhile counts.
@@ -43,8 +43,8 @@ export async function planChange<T>(
   const change = await decide(bound, now);
   const { next = bound } = change;
   const pass =
-    withPass && before.summary.state !== 'Archived'
-      ? await planWithRetries(access, before, next, now)
+    before.summary.state !== 'Archived'
+      ? await planWithRetries(access, before, next, { now, holdStarts })
       : undefined;
   const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
   const after = withRequestsBound(planned);
@@ -59,26 +59,28 @@ export async function planChange<T>(
   return { before, after, now, isEdited, pass, changes, started, result };
 }
 
+type PassOptions = { now: Date; holdStarts: boolean };
+
 /** Plans a pass. If it starts a refused retry, plans it again without that. */
 async function planWithRetries(
   access: PipelineAccess,
   before: EngineSnapshot,
   snapshot: EngineSnapshot,
-  now: Date,
+  options: PassOptions,
 ): Promise<Pass<EngineSnapshot>> {
-  const pass = await planWithLandings(access, snapshot, now);
+  const pass = await planWithLandings(access, snapshot, options);
   const { next, refused } = await withRetriesRechecked(
     access,
     before,
     pass.snapshot,
-    now,
+    options.now,
   );
   return refused
     ? planWithRetries(
         access,
         before,
-        withRetryRefused(snapshot, refused, now),
-        now,
+        withRetryRefused(snapshot, refused, options.now),
+        options,
       )
     : { ...pass, snapshot: next };
 }
@@ -90,13 +92,13 @@ async function planWithRetries(
 async function planWithLandings(
   access: PipelineAccess,
   snapshot: EngineSnapshot,
-  now: Date,
+  options: PassOptions,
 ): Promise<Pass<EngineSnapshot>> {
-  const pass = await planWithReleases(access, snapshot, now);
+  const pass = await planWithReleases(access, snapshot, options);
   return pass.changes.promotionsUpdated.some(
     it => it.abortRequestedBy && !it.phase,
   )
-    ? planWithReleases(access, await withLandings(access, snapshot), now)
+    ? planWithReleases(access, await withLandings(access, snapshot), options)
     : pass;
 }
 
@@ -107,12 +109,12 @@ async function planWithLandings(
 async function planWithReleases(
   access: PipelineAccess,
   snapshot: EngineSnapshot,
-  now: Date,
+  options: PassOptions,
 ): Promise<Pass<EngineSnapshot>> {
-  const pass = await planWithFreeAliases(access, snapshot, now);
+  const pass = await planWithFreeAliases(access, snapshot, options);
   const releases = await readReleasesFor(access.store, pass.changes);
   return releases
-    ? planWithFreeAliases(access, { ...snapshot, releases }, now)
+    ? planWithFreeAliases(access, { ...snapshot, releases }, options)
     : pass;
 }
 
@@ -124,11 +126,11 @@ async function planWithReleases(
 async function planWithFreeAliases(
   { store }: PipelineAccess,
   snapshot: EngineSnapshot,
-  now: Date,
+  options: PassOptions,
 ): Promise<Pass<EngineSnapshot>> {
   const takenAliases = new Set<string>();
   for (;;) {
-    const pass = planPass({ snapshot, now, newId: ulid, takenAliases });
+    const pass = planPass({ ...options, snapshot, newId: ulid, takenAliases });
     const aliases = pass.changes.freightCreated.map(({ alias }) => alias);
     if (aliases.length === 0) {
       return pass;

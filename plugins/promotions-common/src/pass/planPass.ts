@@ -36,7 +36,7 @@ import { stagesAwaitingSetup, watchedDecisions } from './watched';
 
 /**
  * The planners that run after each wave of events, in order, until none adds
- * changes.
+ * changes. Those that start promotions follow.
  */
 const PLANNERS = [
   planExpiry,
@@ -50,8 +50,6 @@ const PLANNERS = [
   planOutdated,
   planObjections,
   planRollback,
-  planAutomatic,
-  planStarts,
 ];
 
 /** @public */
@@ -81,6 +79,7 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
  *
  * @param options - `newId` generates IDs for promotions and runs.
  * `takenAliases` holds aliases of freight that is too old for the snapshot.
+ * With `holdStarts`, no promotion starts, and no policy requests one.
  *
  * @public
  */
@@ -89,6 +88,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
   now: Date;
   newId: () => string;
   takenAliases?: ReadonlySet<string>;
+  holdStarts?: boolean;
 }): Pass<S> {
   const { now, newId, takenAliases } = options;
   let snapshot = followOrigins(options.snapshot, now.toISOString());
@@ -116,6 +116,9 @@ export function planPass<S extends PipelineSnapshot>(options: {
       const before = snapshot;
       snapshot = retireOrigins(snapshot, now.toISOString());
       PLANNERS.forEach(plan);
+      if (!options.holdStarts) {
+        [planAutomatic, planStarts].forEach(plan);
+      }
       if (snapshot === before) {
         return;
       }

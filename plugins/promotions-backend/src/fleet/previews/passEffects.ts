@@ -19,9 +19,7 @@ export async function passEffects(
 ): Promise<Effect[]> {
   const effects = await queryPipeline(access, pipelineId, async before => {
     const noEdit = () => ({ result: undefined });
-    const { after } = await planChange(access, before, noEdit, {
-      withPass: true,
-    });
+    const { after } = await planChange(access, before, noEdit);
     return after.promotions.flatMap(promotion => {
       const earlier = before.promotions.find(({ id }) => id === promotion.id);
       const kind = kindOf(earlier, promotion, after.promotions);

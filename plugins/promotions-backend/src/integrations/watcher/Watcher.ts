@@ -169,25 +169,26 @@ export class Watcher {
    * Polls the origins with the slower interval, unless this replica has fully
    * checked them since the time. Waits for a poll in progress.
    *
-   * @returns whether there were any
+   * @returns undefined if there are none
    */
-  async pollRegistries(pipelineId: string, before: Date): Promise<boolean> {
+  pollRegistries(
+    pipelineId: string,
+    before: Date,
+  ): Promise<unknown> | undefined {
     const isStale = (origin: Origin) =>
       this.#pollsOf(pipelineId, origin).checkedAt < before.getTime();
     const stale = (this.#origins.get(pipelineId) ?? []).filter(
       origin => this.#slowerInterval(origin) && isStale(origin),
     );
-    await Promise.all(
-      stale.map(origin =>
-        this.#pollsOf(pipelineId, origin).queue(async () => {
-          if (isStale(origin)) {
-            await this.#coordinator.wake(pipelineId, '');
-            await this.#discover(pipelineId, origin, { routine: false });
-          }
-        }),
-      ),
+    const polls = stale.map(origin =>
+      this.#pollsOf(pipelineId, origin).queue(async () => {
+        if (isStale(origin)) {
+          await this.#coordinator.wake(pipelineId, '');
+          await this.#discover(pipelineId, origin, { routine: false });
+        }
+      }),
     );
-    return stale.length > 0;
+    return polls.length > 0 ? Promise.all(polls) : undefined;
   }
 
   async stop() {

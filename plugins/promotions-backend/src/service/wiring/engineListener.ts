@@ -16,7 +16,7 @@ export function createEngineListener(
 ): EngineListener {
   return {
     written: (pipelineId, planned) => {
-      const { wakeAt, checks, lookups, stagesToProbe } = planned;
+      const { wakeAt, checks, lookups, stagesToProbe, refreshing } = planned;
       const parts = getParts();
       if (!parts) {
         return;
@@ -26,6 +26,9 @@ export function createEngineListener(
       if (wakeAt !== null && Date.parse(wakeAt) > now().getTime()) {
         queue.schedule(wakeAt);
       }
+      void refreshing?.then(() =>
+        queue.wake({ kind: 'pipeline', id: pipelineId }),
+      );
       watcher.runCheck(pipelineId, checks);
       for (const stage of stagesToProbe) {
         void watcher.probeStage(pipelineId, stage);

@@ -140,8 +140,8 @@ export async function createAllFreight(
       return { next, result };
     },
     // Freight of any age can be a duplicate, outrank the new freight, or be
-    // withdrawn by `prepare`. The caller may be the registry poll itself.
-    { partial: false, skipRegistries: true },
+    // withdrawn by `prepare`.
+    { partial: false },
   );
 }
 
