@@ -136,11 +136,8 @@ it.concurrent('follows production through reverts and pull requests', () =>
         const { digest } = service.buildOf('1.1.1')!;
         await git.editImage('prod', { newTag: '1.1.1', digest }, head);
         await git.merge('squash');
-        // The target reports only after the promotion has seen the merge.
-        await until(async () => {
-          const { stages } = await client.getBoard(pipelineId);
-          return stages.every(({ promotion }) => !promotion);
-        });
+        // The target reports before the promotion has seen the merge.
+        await world.target.reconcile(world.backend);
       },
       {
         prod: { runs: '1.1.1', label: CHANGED, says },

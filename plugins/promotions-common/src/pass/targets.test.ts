@@ -39,6 +39,32 @@ const world = (more: Partial<PipelineSnapshot>) =>
     ...more,
   });
 
+describe('the merge of an edited pull request', () => {
+  const { repository, branch } = pushed();
+  const desiredStates = [
+    {
+      stage: 'dev',
+      repository: repository!,
+      branch: branch!,
+      commit,
+      fields: [{ path: 'dev.yaml', key: 'tag', value: 'edited' }],
+      freight: ['f0'],
+      change: { commit, committedAt: minutesAgo(2), replaced: ['f1'] },
+    },
+  ];
+
+  it.each([
+    ['before the promotion recorded it', { freight: 'f0', drift: true }],
+    ['before the edit was known', { freight: 'f1' }],
+  ])('has the edited version if it was reported %s', (_, resolved) => {
+    const targets = [aReport({ revision: commit, ...resolved })];
+    const { snapshot } = pass(
+      world({ left: [pushed()], desiredStates, targets }),
+    );
+    expect(snapshot.targets).toMatchObject([{ freight: 'f0', drift: true }]);
+  });
+});
+
 describe('an unresolved report', () => {
   const reported = world({ left: [pushed()], targets: [aReport()] });
 

@@ -4,6 +4,7 @@ import {
   reportsOtherVersion,
 } from './deployments/arrived';
 import {
+  changedOutsideAt,
   HistoryLookup,
   lookupFor,
   promotedRevisionsFor,
@@ -88,7 +89,8 @@ function placesOf({ pipeline, targets }: PipelineSnapshot): Place[] {
 /**
  * Whether to resolve a report again. A controller can report a commit before
  * the step that pushed it has finished, in which case it resolved to older
- * freight.
+ * freight. It can also report the merge of an edited pull request before the
+ * edit is known.
  */
 function needsResolving(
   snapshot: PipelineSnapshot,
@@ -98,6 +100,8 @@ function needsResolving(
   const commit = commitOf(revision);
   return (
     freight === undefined ||
+    changedOutsideAt(snapshot, place, revision)?.freight.includes(freight) ===
+      false ||
     (commit !== undefined &&
       promotedRevisionsFor(snapshot, place).some(
         promoted =>

@@ -69,8 +69,9 @@ export function lookupKey({ commit, among, place }: HistoryLookup): string {
 }
 
 /**
- * Resolves a revision by the revisions that promotions recorded, then by
- * freight artifacts, then by the contents of the commit.
+ * Resolves a revision by the outside change that it made, then by the revisions
+ * that promotions recorded, then by freight artifacts, then by the contents of
+ * the commit.
  *
  * @param reading - Optional. Defaults to the snapshot's reading of the commit.
  */
@@ -80,11 +81,36 @@ export function resolveRevision(
   revision: string,
   reading?: CommitReading,
 ): ResolvedRevision {
+  const changed = changedOutsideAt(snapshot, place, revision);
+  if (changed) {
+    const { fields, freight: written } = changed;
+    return byFields(snapshot, place.stage, { fields, written });
+  }
   const published = promotedRevisionsFor(snapshot, place);
   return (
     byPromotion(snapshot, place.stage, published, revision) ??
     byArtifact(snapshot, place.stage, revision) ??
     byContents(snapshot, place, published, revision, reading)
+  );
+}
+
+/**
+ * Returns the desired state that was read at a commit with an outside change. A
+ * promotion records such a commit as its own if its pull request was edited.
+ */
+export function changedOutsideAt(
+  snapshot: PipelineSnapshot,
+  { stage, target }: ReportedPlace,
+  revision: string,
+) {
+  const commit = commitOf(revision);
+  return desiredStatesOf(snapshot, stage.name).find(
+    it =>
+      commit &&
+      it.change &&
+      !it.error &&
+      (it.target ?? target) === target &&
+      [it.commit, it.change.commit].includes(commit),
   );
 }
 
