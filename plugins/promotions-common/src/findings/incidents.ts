@@ -1,7 +1,7 @@
 import { compareInstants, toInstant, toMillis } from '../lib/time/instant';
 import { FindingKind, Incident } from '../model';
 import { targetHealth } from '../model/targetHealth';
-import { driftedTargets } from '../rules/desired';
+import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { MIN_ALERT_DELAY_MS } from './checks/health';
 import { DOWN, Draft } from './Draft';
 import { detailsOf } from './explanations';
@@ -158,12 +158,17 @@ function occurrenceOf(
   }
 }
 
-/** Whether the running promotion's pull request has been merged or closed. */
-function isPastPullRequest({ promotion, conditions }: StageFacts): boolean {
+/**
+ * Whether the running promotion's pull request has been merged or closed. Git
+ * can show the merge before the promotion has seen it.
+ */
+function isPastPullRequest(facts: StageFacts): boolean {
+  const { promotion, conditions } = facts;
+  const merged = outsideChangeIn(facts)?.change.changeRequest;
   return conditions.some(
-    ({ type, status, observedAt }) =>
+    ({ type, status, observedAt, url }) =>
       type === 'PullRequestOpen' &&
-      status === 'False' &&
+      (status === 'False' || (merged && url?.endsWith(`/${merged}`))) &&
       observedAt > (promotion?.startedAt ?? observedAt),
   );
 }
