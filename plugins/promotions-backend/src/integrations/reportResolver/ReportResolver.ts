@@ -11,7 +11,12 @@ import { resultWithin } from '../../lib/timeout';
 import { EventIntake, IntakeLimits } from './EventIntake';
 import { HistorySearch, HistorySearchOptions } from './HistorySearch';
 import { RepeatedReports } from './RepeatedReports';
-import { readCommits, resolutionOf, selectRevision } from './resolutions';
+import {
+  readCommits,
+  ReadReport,
+  resolutionOf,
+  selectRevision,
+} from './resolutions';
 import { createRevisionMatcher, RevisionMatcher } from './RevisionMatcher';
 
 /** How long a response waits for its report to reach the engine. */
@@ -176,9 +181,15 @@ export class ReportResolver {
     pipelineId: string,
     reports: StoredReport[],
   ): Promise<Resolution[]> {
-    const { access } = this.options;
+    const { access, logger } = this.options;
     const selected = await Promise.all(
-      reports.map(report => selectRevision(this, report)),
+      reports.map(report =>
+        // Keep the report, so that it does not block the later ones.
+        selectRevision(this, report).catch((error): ReadReport => {
+          logger.warn(`Failed to resolve report ${report.event.id}`, error);
+          return { report, isPending: true };
+        }),
+      ),
     );
     const revisions = selected.flatMap(({ event }) => event?.revision ?? []);
     // The engine resolves any other revision from its own records.
