@@ -47,9 +47,14 @@ describe('the merge of an edited pull request', () => {
       repository: repository!,
       branch: branch!,
       commit,
-      fields: [{ path: 'dev.yaml', key: 'tag', value: 'edited' }],
+      fields: [{ path: 'dev.yaml', key: ['tag'], value: 'edited' }],
       freight: ['f0'],
-      change: { commit, committedAt: minutesAgo(2), replaced: ['f1'] },
+      change: {
+        commit,
+        author: 'Ada',
+        committedAt: minutesAgo(2),
+        replaced: ['f1'],
+      },
     },
   ];
 

@@ -5,7 +5,6 @@ import {
   TestDatabases,
 } from '@promotions/testkit/databases';
 import {
-  insertReports,
   ENTITY,
   goodDocument,
   pipeline,
