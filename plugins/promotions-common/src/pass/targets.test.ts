@@ -114,6 +114,14 @@ describe('an unresolved report', () => {
     expect(questions).toEqual([]);
   });
 
+  it('keeps its explanation on a replica that has not read the commit', () => {
+    const targets = [aReport({ drift: true, value: '6.6.6' })];
+    const { conditions } = pass({ ...reported, targets }).snapshot;
+    expect(conditions.find(it => it.type === 'Drifted')?.message).toContain(
+      'It has 6.6.6',
+    );
+  });
+
   it('is also looked up if it arrived before the push', () => {
     const targets = [aReport({ drift: true })];
     expect(pass(world({ targets })).questions).toEqual([]);

@@ -239,10 +239,15 @@ function isReplacedInGit(
 export function whyUnresolved(
   snapshot: PipelineSnapshot,
   place: ReportedPlace,
-  raw: RawReport,
+  state: TargetState,
 ): string | undefined {
-  const resolved = resolveRevision(snapshot, place, raw.revision);
-  return resolved.kind === 'freight' ? undefined : whyUnknown(resolved, raw);
+  const { revision, value } = state;
+  // This replica may not have read the commit.
+  const resolved: ResolvedRevision =
+    value !== undefined && commitOf(revision)
+      ? { kind: 'unknown', value }
+      : resolveRevision(snapshot, place, revision);
+  return resolved.kind === 'freight' ? undefined : whyUnknown(resolved, state);
 }
 
 function whyUnknown(
