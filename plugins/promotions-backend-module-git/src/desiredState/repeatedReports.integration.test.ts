@@ -1,7 +1,13 @@
+import { createBackendModule } from '@backstage/backend-plugin-api';
+import {
+  createConditionSource,
+  promotionsExtensionPoint,
+} from '@promotions/backstage-plugin-promotions-node';
 import { createSqlite } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { BareRemote } from '@promotions/testkit/git';
 import { sendEvent } from '@promotions/testkit/http';
+import { z } from 'zod';
 import {
   ARGO_CD,
   CLUSTER,
@@ -23,6 +29,44 @@ const PIPELINES = [
   'replaced',
 ];
 
+/** A controller's object, and the watch on it. */
+const application = {
+  revisions: [] as string[],
+  images: [] as string[],
+  freshReads: 0,
+  changed: async () => {},
+};
+
+const watchModule = createBackendModule({
+  pluginId: 'promotions',
+  moduleId: 'watch',
+  register: env =>
+    env.registerInit({
+      deps: { promotions: promotionsExtensionPoint },
+      init: async ({ promotions }) =>
+        promotions.addConditionSource(
+          createConditionSource({
+            uses: 'application',
+            description: 'The watched object.',
+            schema: z.object({}),
+            reportsDeployments: true,
+            async probe({ watch }) {
+              application.freshReads += Number(watch!.fresh ?? false);
+              application.changed = () => watch!.changed();
+              const { revisions, images } = application;
+              const deployment = {
+                place: 'eu',
+                phase: 'Succeeded' as const,
+                revisions,
+                images,
+              };
+              return { status: 'True', deployment };
+            },
+          }),
+        ),
+    }),
+});
+
 describe('reports of commits that do not change a target', () => {
   let remote: BareRemote;
   let knex: ReturnType<Awaited<ReturnType<typeof createSqlite>>['connect']>;
@@ -35,14 +79,28 @@ describe('reports of commits that do not change a target', () => {
     remote = await BareRemote.start(
       { forge: async () => (await onRequest?.()) ?? false },
       Object.fromEntries(
-        PIPELINES.map(name => [`${name}/dev.yaml`, values('1.0.0')]),
+        [...PIPELINES, 'watched'].map(name => [
+          `${name}/dev.yaml`,
+          values('1.0.0'),
+        ]),
       ),
     );
     knex = (await createSqlite(true)).connect();
     const dev = valuesStage(remote.url, 'dev', { targets: [{ name: 'eu' }] });
     running = await startOnBranch(remote, {
       database: { getClient: async () => knex },
-      pipelines: Object.fromEntries(PIPELINES.map(name => [name, [dev]])),
+      features: [watchModule],
+      pipelines: {
+        ...Object.fromEntries(PIPELINES.map(name => [name, [dev]])),
+        watched: [
+          {
+            ...dev,
+            conditions: [
+              { type: 'Healthy', uses: 'application', every: '10m' },
+            ],
+          },
+        ],
+      },
     });
   });
 
@@ -107,6 +165,51 @@ describe('reports of commits that do not change a target', () => {
     expect(await reportsOnTimeline(pipeline)).toEqual([
       '2.0.0 in dev/eu: Succeeded.',
     ]);
+  });
+
+  it('need no snapshot and no second read if the target is watched', async () => {
+    const pipeline = running.pipeline('watched');
+    const freight = await pipeline.release('2.0.0');
+    await pipeline.promote('dev', freight);
+    const compare = async () => {
+      const revision = await unrelatedCommit();
+      Object.assign(application, {
+        revisions: [revision],
+        images: ['acme/shop:2.0.0'],
+      });
+      await application.changed();
+      return revision;
+    };
+    const repeat = async () => {
+      const revision = await compare();
+      await until(() => knex('target_states').where({ revision }).first());
+    };
+    await repeat();
+    await until(async () => (await pipeline.status(freight)).verifiedIn.dev);
+    await repeat();
+    await repeat();
+
+    const COMMITS = 5;
+    let snapshots = 0;
+    const count = ({ sql }: { sql: string }) => {
+      snapshots += Number(sql.includes("'inFlight' as name"));
+    };
+    application.freshReads = 0;
+    knex.on('query', count);
+    for (let n = 0; n < COMMITS; n++) {
+      await repeat();
+    }
+    knex.off('query', count);
+    expect(snapshots).toBeLessThan(COMMITS);
+    expect(application.freshReads).toBe(0);
+
+    // The same images, but a commit with another version.
+    await remote.commit('Hotfix', { 'watched/dev.yaml': values('6.6.6') });
+    await compare();
+    await pipeline.stageWhen(
+      'dev',
+      ({ targets: [{ state }] }) => state?.drift && state.value === '6.6.6',
+    );
   });
 
   it('do not hide a commit that changes the version', async () => {

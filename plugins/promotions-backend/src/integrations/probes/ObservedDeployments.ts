@@ -1,7 +1,14 @@
 import { NotAllowedError } from '@backstage/errors';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
-import { aboutOtherVersion } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  aboutOtherVersion,
+  Cache,
+  SeenDeployment,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import DataLoader from 'dataloader';
+import { isDeepStrictEqual } from 'node:util';
 import {
   stampAfterReport,
   isReported,
@@ -106,6 +113,8 @@ export class ObservedDeployments {
    * so the others would otherwise be reported on every probe.
    */
   readonly #lastReported = new Map<string, Record<string, string>>();
+  /** By target, its last deployment if the images confirmed the version of its commit. */
+  readonly #confirmed = new Cache<{ content: string; commit: string }>();
 
   constructor(
     store: Pick<Store, 'readTargetReports'>,
@@ -133,7 +142,7 @@ export class ObservedDeployments {
     runProbe: (fresh: boolean) => Promise<ProbeResult>,
     version?: string,
   ): Promise<ProbeResult> {
-    const reported = await this.#report(probe, runProbe);
+    const reported = await this.#report(probe, runProbe, version);
     const result = await this.#ifCurrent(
       probe,
       await this.#ifSameImages(probe, reported, version),
@@ -188,6 +197,7 @@ export class ObservedDeployments {
   async #report(
     probe: Probe,
     runProbe: (fresh: boolean) => Promise<ProbeResult>,
+    version: string | undefined,
   ): Promise<ProbeResult> {
     const first = await runProbe(false);
     const { pipelineId, stage, reportsFor: target } = probe;
@@ -196,19 +206,23 @@ export class ObservedDeployments {
     }
     const place = { pipelineId, stage, target };
     try {
-      if (!(await this.#findChanges(probe, place, first))) {
+      if (
+        (await this.#reportIfConfirmed(probe, place, first, version)) ||
+        !(await this.#findChanges(probe, place, first, version))
+      ) {
         return first;
       }
       // Bypass this replica's cache, which may be older than another replica's
       // report.
       const confirmed = await runProbe(true);
-      const findChanges = await this.#findChanges(probe, place, confirmed);
+      const findChanges = await this.#findChanges(
+        probe,
+        place,
+        confirmed,
+        version,
+      );
       if (findChanges) {
-        // The source has already passed the pipeline's grant checks.
-        const sender = {
-          name: `${probe.watch.uses}:${findChanges.from}`,
-          mayReportFor: () => true,
-        };
+        const sender = senderOf(probe, findChanges.from);
         for (const { expected, imageMatch, ...event } of findChanges.events) {
           await this.receiver.observe(sender, {
             ...parseEvent(event),
@@ -270,17 +284,80 @@ export class ObservedDeployments {
     return { ...probeResult, outcome: { report: { ...report, deployment } } };
   }
 
+  /**
+   * Handles a deployment that differs from the confirmed one at most in its
+   * commit, as after each push to a shared branch. It needs no snapshot, because
+   * the resolver compares it, and no second read, because the images are the same.
+   *
+   * @returns false for any other deployment
+   */
+  async #reportIfConfirmed(
+    probe: Probe,
+    place: Place,
+    result: ProbeResult,
+    version: string | undefined,
+  ): Promise<boolean> {
+    const report =
+      'report' in result.outcome ? result.outcome.report : undefined;
+    const last = this.#confirmed.get(JSON.stringify(place));
+    if (
+      !report?.deployment ||
+      !last ||
+      last.content !== contentOf(report.deployment, version)
+    ) {
+      return false;
+    }
+    const { place: from, ...candidates } = report.deployment;
+    const sender = senderOf(probe, from);
+    const stored = await this.#reported.load(place);
+    if (
+      stored?.revision !== last.commit ||
+      stored.phase !== 'Succeeded' ||
+      stored.imageMatch !== 'confirmed' ||
+      stored.sender !== sender.name ||
+      stored.reports
+    ) {
+      return false;
+    }
+    const [revision] = candidates.revisions;
+    if (revision !== last.commit) {
+      const event = eventOf(
+        place,
+        report,
+        { revision },
+        stored,
+        result.queriedAt,
+      );
+      await this.receiver.observe(sender, parseEvent(event), candidates);
+      last.commit = revision;
+    }
+    return true;
+  }
+
   async #findChanges(
     { askedBy, watch }: Probe,
     place: Place,
     { outcome, queriedAt }: ProbeResult,
+    version: string | undefined,
   ) {
     if ('error' in outcome || !outcome.report.deployment) {
       return undefined;
     }
     const { pipelineId, stage, target } = place;
-    const { deployment, message = '', url } = outcome.report;
+    const { deployment } = outcome.report;
     const revisions = await this.matcher.select(place, deployment);
+    const content = contentOf(deployment, version);
+    const [commit] = deployment.revisions;
+    if (
+      content &&
+      isDeepStrictEqual(revisions, [
+        { revision: commit, imageMatch: 'confirmed' },
+      ])
+    ) {
+      this.#confirmed.set(JSON.stringify(place), { content, commit });
+    } else {
+      this.#confirmed.delete(JSON.stringify(place));
+    }
     if (revisions.length === 0) {
       return undefined;
     }
@@ -293,24 +370,8 @@ export class ObservedDeployments {
     ) {
       return undefined;
     }
-    const events = revisions.map(
-      (selected): SentEvent =>
-        stampAfterReport(
-          {
-            event: {
-              pipeline: pipelineId,
-              stage,
-              target,
-              ...selected,
-              phase: deployment.phase,
-              message: eventMessage(message) || undefined,
-              url,
-            },
-            pipelineId,
-            stored: reported,
-          },
-          queriedAt,
-        ),
+    const events = revisions.map(selected =>
+      eventOf(place, outcome.report, selected, reported, queriedAt),
     );
     const key = `${stage}/${target}`;
     // Report the same state again if another replica has contradicted it since.
@@ -331,4 +392,36 @@ export class ObservedDeployments {
       ? undefined
       : { events, key, said: reportKey, from: deployment.place };
   }
+}
+
+/** The source has already passed the pipeline's grant checks. */
+function senderOf({ watch }: Probe, from: string) {
+  return { name: `${watch.uses}:${from}`, mayReportFor: () => true };
+}
+
+function eventOf(
+  { pipelineId, stage, target }: Place,
+  { deployment, message = '', url }: ConditionReport,
+  selected: Pick<SentEvent, 'revision' | 'expected' | 'imageMatch'>,
+  stored: LatestReport | undefined,
+  queriedAt: Date,
+): SentEvent {
+  const event = {
+    pipeline: pipelineId,
+    stage,
+    target,
+    ...selected,
+    phase: deployment!.phase,
+    message: eventMessage(message) || undefined,
+    url,
+  };
+  return stampAfterReport({ event, pipelineId, stored }, queriedAt);
+}
+
+/** Serializes the deployment of one commit, except that commit. */
+function contentOf(deployment: SeenDeployment, version: string | undefined) {
+  const [revision, ...others] = deployment.revisions;
+  return others.length === 0 && commitOf(revision ?? '')
+    ? JSON.stringify([deployment, version]).replaceAll(revision, '')
+    : undefined;
 }

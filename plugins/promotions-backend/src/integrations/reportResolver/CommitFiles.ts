@@ -1,4 +1,4 @@
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Store } from '../../database/Store';
 import { VersionFiles } from '../../execution/desiredState/DesiredStateObserver';
 import { StageReader } from '../../execution/desiredState/StageReader';
@@ -6,8 +6,10 @@ import { resultWithin } from '../../lib/timeout';
 
 /** How long the reports of one commit wait for git, in total. */
 const MAX_WAIT_MS = 2_000;
-/** Maximum number of paths, summed over the cached commits. */
-const MAX_PATHS = 50_000;
+/** The targets of a branch report a commit within minutes, and never again. */
+const LOOKUP_TTL_MS = 10 * 60_000;
+/** Estimated memory of a path and its hash. */
+const PATH_BYTES = 100;
 
 /** The version files of a target. */
 export interface TargetFiles extends VersionFiles {
@@ -24,10 +26,7 @@ interface Lookup {
 
 /** Reads the version files of all targets of a branch once per commit. */
 export class CommitFiles {
-  readonly #lookups = new LRUCache<string, Lookup>({
-    maxSize: MAX_PATHS,
-    sizeCalculation: ({ paths }) => paths.size + 1,
-  });
+  readonly #lookups = new Cache<Lookup>({ ttlMs: LOOKUP_TTL_MS });
 
   /** @param targets - lists the targets that may report a commit */
   constructor(
@@ -60,7 +59,7 @@ export class CommitFiles {
         hashes: this.#read(target, commit, paths).catch(() => undefined),
         deadline: Date.now() + MAX_WAIT_MS,
       };
-      this.#lookups.set(key, lookup);
+      this.#lookups.set(key, lookup, paths.length * PATH_BYTES);
     }
     return lookup;
   }

@@ -8,7 +8,7 @@ import {
   CommitHistory,
   isTerminal,
 } from '@promotions/backstage-plugin-promotions-node';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Outbounds, stagesOf } from '../../outbound';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
@@ -16,8 +16,6 @@ import { EngineSnapshot } from '../../engine/changePipeline';
 import { groupBy } from '../../lib/groupBy';
 import { resultWithin, withTimeoutMessage } from '../../lib/timeout';
 
-/** Maximum number of pipelines with cached results. */
-const MAX_PIPELINES = 10_000;
 /**
  * Maximum number of cached results per pipeline. Well above the usual number of
  * pending reports.
@@ -45,9 +43,7 @@ type SearchResults = Record<string, CommitReading>;
  * result stores the outcome, so each replica only caches them in memory.
  */
 export class HistorySearch {
-  readonly #results = new LRUCache<string, SearchResults>({
-    max: MAX_PIPELINES,
-  });
+  readonly #results = new Cache<SearchResults>();
   readonly #running = new Map<string, Promise<SearchResults>>();
   /** By commit, when the first of its running searches started. */
   readonly #startedAt = new Map<string, number>();

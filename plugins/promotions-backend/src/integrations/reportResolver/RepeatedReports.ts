@@ -3,7 +3,7 @@ import {
   quietRepeat,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import DataLoader from 'dataloader';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Repeat, repeatedState } from '../../database/events/repeats';
 import { StoredReport } from '../../database/Store';
 import { EngineSnapshot, PipelineAccess } from '../../engine/changePipeline';
@@ -11,8 +11,8 @@ import { StageReader } from '../../execution/desiredState/StageReader';
 import { CommitFiles, TargetFiles } from './CommitFiles';
 import { ReadReport } from './resolutions';
 
-/** Each entry takes about two kilobytes. */
-const MAX_TARGETS = 30_000;
+/** Estimated memory of a cached repeat. */
+const REPEAT_BYTES = 2_000;
 
 interface CachedRepeat extends Omit<Repeat, 'report'> {
   /** See `contentOf`. */
@@ -28,7 +28,7 @@ interface CachedRepeat extends Omit<Repeat, 'report'> {
  * the target's version files and the rest of the report stay the same.
  */
 export class RepeatedReports {
-  readonly #cache = new LRUCache<string, CachedRepeat>({ max: MAX_TARGETS });
+  readonly #cache = new Cache<CachedRepeat>();
   readonly #files: CommitFiles;
   readonly #writes: DataLoader<Repeat, boolean>;
 
@@ -107,7 +107,7 @@ export class RepeatedReports {
       if (!(await this.#writes.load({ ...repeat, state, report }))) {
         return [];
       }
-      this.#cache.set(key, { ...repeat, state });
+      this.#cache.set(key, { ...repeat, state }, REPEAT_BYTES);
       this.access.telemetry?.count('events', { outcome: 'settled' });
       return report;
     });

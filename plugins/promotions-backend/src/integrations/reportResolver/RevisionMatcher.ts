@@ -9,7 +9,7 @@ import {
   resolveRevision,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
-import { LRUCache } from 'lru-cache';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import {
   EngineSnapshot,
   PipelineAccess,
@@ -40,15 +40,14 @@ interface Place {
 /** Each match reads a snapshot, which is too slow to repeat for every probe. */
 const SOURCES_TTL_MS = 5 * 60_000;
 const CURRENT_TTL_MS = 60_000;
-const MAX_CACHED = 20_000;
 
 /** How long the last sender of a target has to report a new promotion. */
 const SENDER_GRACE_MS = 10 * 60_000;
 
 /** Matches the revisions that a controller reports with a stage's promotions. */
 export class RevisionMatcher {
-  readonly #cache = new LRUCache<string, { value: unknown; expires: number }>({
-    max: MAX_CACHED,
+  readonly #cache = new Cache<{ value: unknown; expires: number }>({
+    ttlMs: SOURCES_TTL_MS,
   });
 
   constructor(
