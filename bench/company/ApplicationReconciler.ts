@@ -22,6 +22,7 @@ export interface Application {
   spec: { source: object; destination: { namespace: string } };
   operation?: Operation;
   status?: {
+    sync?: { status: string; revision: string };
     health: { status: string };
     summary: { images: string[] };
     history: Array<{ id: number; revision: string }>;
@@ -67,7 +68,8 @@ export class ApplicationReconciler implements Reconciler {
   }
 
   revisionOf({ name }: Target) {
-    return this.applications.get(name)?.status?.history.at(-1)?.revision;
+    const { sync, history } = this.applications.get(name)!.status!;
+    return sync?.status === 'Synced' ? sync.revision : history.at(-1)?.revision;
   }
 
   async reconcile(target: Target): Promise<boolean> {

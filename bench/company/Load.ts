@@ -171,13 +171,15 @@ export class Load {
     if (!this.argoCd.isIdle || this.pending('staging').length > 0) {
       return { isBusy: true };
     }
+    const { passes, events } = await this.company.backend.call('counts');
     const { queues } = await this.company.client.getHealth();
     return {
       isBusy: queues.some(({ name, waiting }) => name !== 'outbox' && waiting),
       outbox: queues.find(({ name }) => name === 'outbox')?.waiting,
       gitProcesses: this.company.gitProcesses.count,
       reports: this.argoCd.reports,
-      passes: (await this.company.backend.call('counts')).passes,
+      passes,
+      events,
     };
   }
 

@@ -23,13 +23,15 @@ const allowAllPolicy = createBackendModule({
     }),
 });
 
-/** Number of values that each histogram has recorded. */
+/** Number of values that each histogram and counter has recorded. */
 const recorded: Record<string, number> = {};
 const meter: Meter = Object.create(createNoopMeter());
-meter.createHistogram = name => ({
-  record: () => {
-    recorded[name] = (recorded[name] ?? 0) + 1;
-  },
+const count = (name: string) => () => {
+  recorded[name] = (recorded[name] ?? 0) + 1;
+};
+meter.createHistogram = name => ({ record: count(name) });
+meter.createCounter = name => ({
+  add: (value: number) => value > 0 && count(name)(),
 });
 metrics.setGlobalMeterProvider({ getMeter: () => meter });
 
@@ -70,6 +72,7 @@ export const commands = serve({
   /** Totals since the start. */
   counts: () => ({
     passes: recorded['promotions.pass.duration'] ?? 0,
+    events: recorded['promotions.events'] ?? 0,
     probes: recorded['promotions.probe.duration'] ?? 0,
   }),
   stop: () => backend.stop(),

@@ -146,12 +146,9 @@ export class DesiredStatePoller {
               )
             : [],
         );
-        const postponed = onBranch.filter(row =>
-          this.#postponed.has(row.pipelineId),
-        );
-        if (postponed.length > 0 && heads.has(branch)) {
-          // Loads the files of all their rechecks and reports with one process.
-          const paths = pathsOf(postponed.flatMap(({ fields }) => fields));
+        if (isShared(onBranch) && heads.has(branch)) {
+          // One process loads the files for all rechecks and reports of this commit.
+          const paths = pathsOf(onBranch.flatMap(({ fields }) => fields));
           await files.sharedReader(branchQuery).read([head], paths);
         }
         results.push(
@@ -169,7 +166,13 @@ export class DesiredStatePoller {
   /** At a start, all pipelines are new. Polls keep a stored state current, so most can wait. */
   async #observeFirst(pipelineId: string): Promise<void> {
     this.#observedEarlier ??= this.store.listDesiredStates().then(
-      rows => new Set(rows.map(row => row.pipelineId)),
+      rows => {
+        // The first reports must not wait for the next poll to load their files.
+        groupBy(rows, row => repositoryKey(row.repository))
+          .filter(isShared)
+          .forEach(([{ repository }]) => void this.pushed(repository));
+        return new Set(rows.map(row => row.pipelineId));
+      },
       () => new Set(),
     );
     if (
@@ -225,6 +228,10 @@ export class DesiredStatePoller {
     this.#queued.set(name, queued);
     return queued;
   }
+}
+
+function isShared(rows: Row[]): boolean {
+  return new Set(rows.map(it => it.pipelineId)).size > MAX_ROUTINE_OBSERVATIONS;
 }
 
 /** A new observation makes the result of the last poll obsolete. */
