@@ -16,6 +16,9 @@ const CONNECTION_SECONDS = 30;
 const IDLE_TIMEOUT_MS = 60 * 60_000;
 const MIN_BACKOFF_MS = 500;
 const MAX_BACKOFF_MS = 30_000;
+const NOTIFY_BATCH_SIZE = 25;
+/** Lets the next batch fill, and other work run. */
+const NOTIFY_PAUSE_MS = 50;
 
 interface Entry<T> {
   /** The cached result. Without a `state`, the object does not exist. */
@@ -253,19 +256,15 @@ export class ObjectWatch<T> {
     }
   }
 
-  /**
-   * Notifies sequentially: each notification is a write, and there may be
-   * thousands.
-   */
+  /** Notifies in batches, each of which is one write, because a commit can change thousands of objects. */
   async #notifyAll() {
     this.#isNotifying = true;
-    for (const entry of this.#due) {
-      this.#due.delete(entry);
-      for (const condition of entry.conditions.values()) {
-        if (!this.options.signal.aborted) {
-          await condition.changed();
-        }
-      }
+    while (this.#due.size > 0 && !this.options.signal.aborted) {
+      const batch = [...this.#due].slice(0, NOTIFY_BATCH_SIZE);
+      batch.forEach(entry => this.#due.delete(entry));
+      const conditions = batch.flatMap(it => [...it.conditions.values()]);
+      await Promise.all(conditions.map(condition => condition.changed()));
+      await this.#pause(NOTIFY_PAUSE_MS);
     }
     this.#isNotifying = false;
   }

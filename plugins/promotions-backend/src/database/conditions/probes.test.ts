@@ -82,9 +82,9 @@ describeEachDatabase('probes', databases => {
     const store = await Store.create({ database });
     const probe = await setUp(store);
     const { hold } = expectClaimed(await claim(store, probe, NOW, MINUTE));
-    await store.makeProbesDue(probe.pipelineId, 'other', NOW);
+    await store.makeProbesDue([{ ...probe, stage: 'other' }], NOW);
     expect('hold' in (await claim(store, probe, NOW, MINUTE))).toBe(false);
-    await store.makeProbesDue(probe.pipelineId, 'dev', NOW);
+    await store.makeProbesDue([{ ...probe, stage: 'dev' }], NOW);
     // The probe in progress predates the change, so settling it has no effect.
     await store.settleProbes(
       [{ ...probe, hold, failures: 0, inMs: MINUTE }],

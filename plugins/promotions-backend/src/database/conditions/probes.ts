@@ -176,23 +176,25 @@ function lockClause(tx: Knex): string {
     : '';
 }
 
-/** Makes all probes of a stage due immediately, including those in progress. */
+/** Makes all probes of the stages due immediately, including those in progress. */
 export async function makeProbesDue(
   tx: Knex,
-  pipelineId: string,
-  stage: string,
+  stages: ReadonlyArray<{ pipelineId: string; stage: string }>,
   now: Date,
 ): Promise<void> {
+  const rows = stages.map(({ pipelineId, stage }) => [pipelineId, stage]);
+  const woken = tableOfRows(tx, 'woken', ['pipeline_id', 'stage'], rows);
   const clock = leaseClock(tx, now);
   await tx.raw(
     `with later as (
       select pipeline_id, key from probes
-      where pipeline_id = ? and stage = ? and due_at > ?
+      where (pipeline_id, stage) in (select pipeline_id, stage from ?)
+        and due_at > ?
       ${lockClause(tx)}
     )
     update probes set due_at = ? from later
     where probes.pipeline_id = later.pipeline_id and probes.key = later.key`,
-    [pipelineId, stage, clock, clock],
+    [woken, clock, clock],
   );
 }
 

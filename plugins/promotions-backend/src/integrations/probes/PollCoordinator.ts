@@ -35,6 +35,7 @@ const MAX_BATCH_SIZE = 1_000;
 export class PollCoordinator {
   readonly #claims: DataLoader<ProbeRequest, ProbeClaim>;
   readonly #outcomes: DataLoader<ProbeOutcome, true>;
+  readonly #wakes: DataLoader<{ pipelineId: string; stage: string }, true>;
 
   constructor(
     private readonly options: {
@@ -55,6 +56,10 @@ export class PollCoordinator {
         ),
       shared,
     );
+    this.#wakes = new DataLoader(async stages => {
+      await access.store.makeProbesDue(stages, access.now());
+      return stages.map(() => true);
+    }, shared);
     this.#outcomes = new DataLoader(
       async outcomes => {
         await this.#orRetryLater([], async () => {
@@ -107,9 +112,9 @@ export class PollCoordinator {
 
   /** Makes all polls of the stage due immediately. Never throws. */
   async wake(pipelineId: string, stage: string): Promise<void> {
-    const { access, logger } = this.options;
+    const { logger } = this.options;
     try {
-      await access.store.makeProbesDue(pipelineId, stage, access.now());
+      await this.#wakes.load({ pipelineId, stage });
     } catch (error) {
       logger.warn(
         `Failed to trigger the probes of stage ${stage}; they will run on schedule`,
