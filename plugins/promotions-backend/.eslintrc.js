@@ -78,7 +78,7 @@ module.exports = layeredConfig(__dirname, {
       'identityMatching',
       'delivery',
       'database.ts',
-      'transactionEnvironments.ts',
+      'transactionContext.ts',
       'scheduling',
       'migrations',
       'freight',

@@ -96,6 +96,7 @@ export interface PromotionsEvent extends PromotionsEventPayload {
     | 'stage.changedOutside'
     | 'stage.failed'
     | 'stage.passed'
+    | 'stage.renamed'
     | 'stage.revertedOutside'
     | 'stage.verified'
     | 'stage.warned'

@@ -1,4 +1,3 @@
-import { DatabaseService } from '@backstage/backend-plugin-api';
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import {
@@ -69,9 +68,7 @@ import { listFreightByVersion } from './freight/freightVersions';
 import * as tasks from './stageRuns/tasks';
 import { listTimeline } from './history/timeline';
 import { listConditionTransitions } from './conditions/transitions';
-import { EnvironmentsFrom } from './transactionEnvironments';
 import {
-  Enqueue,
   NewLogLine,
   PipelineChanges,
   StoredSnapshot,
@@ -139,13 +136,12 @@ export class Store {
    * @param options - `enqueue` queues the work that a transaction makes due.
    * Without it, that work is found only by polling.
    */
-  static async create(options: {
-    database: DatabaseService;
-    enqueue?: Enqueue;
-    limits?: StoreLimits;
-    environments?: () => Promise<Environments>;
-    environmentsFrom?: EnvironmentsFrom;
-  }): Promise<Store> {
+  static async create(
+    options: Parameters<typeof Database.connect>[0] & {
+      limits?: StoreLimits;
+      environments?: () => Promise<Environments>;
+    },
+  ): Promise<Store> {
     return new Store(
       await Database.connect(options),
       options.limits ?? DEFAULT_LIMITS,

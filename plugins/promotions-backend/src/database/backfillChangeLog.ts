@@ -12,7 +12,7 @@ import { messageOf } from '../lib/messageOf';
 import { Database } from './database';
 import { TimelineRow, toEntry } from './history/timeline';
 import { fromJson, Millis } from './sql/rows';
-import { environmentsIn } from './transactionEnvironments';
+import { environmentsIn } from './transactionContext';
 import { oldRuleChangeId } from './administration/backfillRules';
 import { addEntries } from './changeLog/entries';
 import { namesOf, stageEnvironments } from './changeLog/pipelines';

@@ -1,4 +1,5 @@
 import { DatabaseService } from '@backstage/backend-plugin-api';
+import { DeclarationsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
 import { Environments } from '../outbound/environments/Environments';
@@ -13,10 +14,7 @@ import {
   enablePreparedStatements,
 } from './sql/preparedStatements';
 import { cacheSqliteStatements } from './sql/sqliteStatements';
-import {
-  EnvironmentsFrom,
-  provideEnvironments,
-} from './transactionEnvironments';
+import { EnvironmentsFrom, provideContext } from './transactionContext';
 import { Enqueue } from './types';
 import { listEnvironments } from './tables/environments';
 
@@ -28,6 +26,7 @@ export class Database {
   private constructor(
     private readonly knex: Knex,
     private readonly environmentsFrom: EnvironmentsFrom,
+    private readonly runnerOf: DeclarationsOf,
     private readonly enqueue?: Enqueue,
   ) {}
 
@@ -36,10 +35,12 @@ export class Database {
     database,
     enqueue,
     environmentsFrom = stored => new Environments(stored),
+    runnerOf = () => undefined,
   }: {
     database: DatabaseService;
     enqueue?: Enqueue;
     environmentsFrom?: EnvironmentsFrom;
+    runnerOf?: DeclarationsOf;
   }): Promise<Database> {
     const knex = await database.getClient();
     assertSupported(knex);
@@ -52,7 +53,7 @@ export class Database {
       await migrate(knex);
     }
     await backfillSortKeys(knex);
-    return new Database(knex, environmentsFrom, enqueue);
+    return new Database(knex, environmentsFrom, runnerOf, enqueue);
   }
 
   /**
@@ -101,9 +102,11 @@ export class Database {
    */
   async write<T>(work: (tx: Knex.Transaction) => Promise<T>): Promise<T> {
     return this.transaction(async tx => {
-      provideEnvironments(tx, async () =>
-        this.environmentsFrom(await listEnvironments(tx)),
-      );
+      provideContext(tx, {
+        environments: async () =>
+          this.environmentsFrom(await listEnvironments(tx)),
+        runnerOf: this.runnerOf,
+      });
       const result = await work(tx);
       const due = takeDue(tx);
       if (due.length > 0) {

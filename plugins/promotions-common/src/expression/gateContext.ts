@@ -65,11 +65,12 @@ export function gateContext(input: {
 export function stageContext(
   stage: Pick<Stage, 'name' | 'description' | 'labels' | 'targets'>,
 ): Record<string, unknown> {
+  const { name, targets } = (stage as Stage).plannedAs ?? stage;
   return {
-    name: stage.name,
+    name,
     description: stage.description ?? '',
     labels: stage.labels,
-    targets: stage.targets,
+    targets,
   };
 }
 

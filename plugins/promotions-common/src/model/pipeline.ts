@@ -269,6 +269,13 @@ export interface Stage {
    * stay valid.
    */
   originalEnvironment?: string;
+  /** Names that the stage had before it was renamed. Their restrictions still apply. */
+  formerNames?: string[];
+  /**
+   * In the copy that a promotion or task stores, what its expressions read if
+   * the stage has been renamed since.
+   */
+  plannedAs?: { name: string; targets: Target[] };
   freight: FreightRequest[];
   targets: Target[];
   /**

@@ -110,6 +110,7 @@ export interface TimelineData {
   };
   'stage.failed': RunData & SetData & { state?: StageStatus };
   'stage.passed': undefined;
+  'stage.renamed': { from: string };
   'stage.revertedOutside': { target: string; value: string };
   'stage.verified': undefined;
   'stage.warned': PhaseData & SetData;

@@ -17,3 +17,4 @@ export * from './stepRecords';
 export * from './taskAuthorization';
 export * from './tasks';
 export * from './wake';
+export * from './stageRename';

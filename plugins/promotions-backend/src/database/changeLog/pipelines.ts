@@ -13,7 +13,7 @@ import { Environments } from '../../outbound/environments/Environments';
 import { isTemplateRef } from '../identityMatching/locations';
 import { newId } from '../sql/ids';
 import { fromJson, fromOptionalJson } from '../sql/rows';
-import { environmentsIn } from '../transactionEnvironments';
+import { environmentsIn } from '../transactionContext';
 import { addEntries, digestOf, entriesOfCommit } from './entries';
 import { describeChange } from './rules';
 import { PipelineRow } from '../tables/pipelines';

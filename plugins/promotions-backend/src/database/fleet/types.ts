@@ -21,7 +21,7 @@ export type FacetValue = [facet: Facet, value: string];
 export type FleetOrder = 'name' | 'owner' | 'system';
 
 export interface FleetStage
-  extends Pick<Stage, 'labels' | 'environment'>,
+  extends Pick<Stage, 'labels' | 'environment' | 'formerNames'>,
     Omit<MatrixStage, 'current' | 'actual' | 'freeze' | 'promotable'> {
   /** IDs of the freezes that cover the stage, whether or not they are active. */
   freezes?: string[];

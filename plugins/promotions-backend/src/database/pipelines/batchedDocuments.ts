@@ -19,6 +19,7 @@ import { writeOutbox } from '../outbox/outbox';
 import { lockEntityLinks, lockPipelines, wakePipelines } from './pipelineLinks';
 import { toSummary } from './pipelines';
 import { saveStages } from './pipelineStages';
+import { followStageRename } from './stageRenames';
 import { fromOptionalJson } from '../sql/rows';
 import { PipelineDocumentUpdate } from '../types';
 import { conditions } from '../tables/conditions';
@@ -75,17 +76,19 @@ export async function saveOnlyDocuments(
       await releaseRef(tx, occupant);
     }
   }
+  const timelines = [];
+  for (const { update, known: existing, row } of readings) {
+    const renamed = await followStageRename(tx, existing, row, now);
+    const entries = [...entriesOf(update, existing, row, now), ...renamed];
+    if (entries.length > 0) {
+      timelines.push({ pipelineId: row.id, entries });
+    }
+  }
   const rows = readings.map(({ row }) => row);
   await tx('pipelines')
     .insert(rows)
     .onConflict('id')
     .merge(Object.keys(rows[0]).filter(column => column !== 'id'));
-  const timelines = readings
-    .map(({ update, known: existing, row }) => ({
-      pipelineId: row.id,
-      entries: entriesOf(update, existing, row, now),
-    }))
-    .filter(({ entries }) => entries.length > 0);
   // Each signal costs a request, and few pipelines of a large wave are open in
   // a browser.
   const isQuiet = wakeAt > now;

@@ -2,6 +2,7 @@ import {
   artifactVersion,
   DependencyGate,
   HeldVersions,
+  Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   DependencyState,
@@ -9,6 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { readSources } from './sources';
+import { HAS_RENAMED_STAGE } from './stageRenames';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
 import { compact, fromJson, Millis, toIso } from '../sql/rows';
@@ -100,6 +102,13 @@ export async function readMissingDependencies(
           ),
       )
       .select('id', 'name', 'entity_ref', 'in_force_since');
+    rows.push(
+      ...(await readRenamed(
+        tx,
+        wanted.map(a => a.entityRef),
+        stage,
+      )),
+    );
     for (const item of wanted) {
       const hasStage = found.some(
         state => state.entityRef === item.entityRef && state.stage === stage,
@@ -115,6 +124,20 @@ export async function readMissingDependencies(
     }
   }
   return states;
+}
+
+/** The promotions of a renamed stage have its new name. */
+async function readRenamed(tx: Knex, entityRefs: string[], stage: string) {
+  const rows = await tx('pipelines')
+    .where(keyIn(tx, 'entity_ref', unique(entityRefs)))
+    .whereNull('replaced_by')
+    .whereRaw(HAS_RENAMED_STAGE)
+    .select('id', 'name', 'entity_ref', 'in_force_since', 'document');
+  return rows.filter(({ document }) =>
+    fromJson<Pipeline>(document).stages.some(it =>
+      it.formerNames?.includes(stage),
+    ),
+  );
 }
 
 /** Returns the distinct combinations of relation, entity and stage. */

@@ -9,6 +9,7 @@ import {
   NewTimelineEntry,
   ByKind,
   TimelineData,
+  withFormerStageNames,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { fileOf, isTemplateRef } from '../identityMatching/locations';
 import { recordDocuments } from '../changeLog/pipelines';
@@ -28,6 +29,7 @@ import {
   toOptionalMillis,
 } from '../sql/rows';
 import { saveStages } from './pipelineStages';
+import { followStageRename } from './stageRenames';
 import { withFormerRefs } from './storedEntity';
 import { DocumentReading, PipelineDocumentUpdate } from '../types';
 import { lockPipelines, lockEntityLinks, wakePipelines } from './pipelineLinks';
@@ -74,6 +76,7 @@ export async function savePipelineDocument(
     await releaseRef(tx, occupant);
   }
   const row = toUpdatedRow(update, existing, now);
+  const renamed = await followStageRename(tx, existing, row, now);
   if (existing) {
     // Omit the ID: updating it makes SQLite check every foreign key that
     // references it.
@@ -85,7 +88,7 @@ export async function savePipelineDocument(
   await appendAndPublish(
     tx,
     row.id,
-    entriesOf(update, existing, row, now),
+    [...entriesOf(update, existing, row, now), ...renamed],
     now,
   );
   if (hasNewRevision(existing, row)) {
@@ -263,7 +266,10 @@ function activateDocument(
   row.title = pipeline?.title ?? null;
   row.description = pipeline?.description ?? null;
   row.source = source ?? null;
-  row.document = toOptionalJson(pipeline);
+  const before = fromOptionalJson<Pipeline>(existing?.document ?? null);
+  row.document = toOptionalJson(
+    pipeline && withFormerStageNames(pipeline, before),
+  );
   if (!existing || !sameJson(existing.document, row.document)) {
     row.in_force_since = now.getTime();
   }

@@ -16,7 +16,7 @@ import {
   writeChanges,
 } from '@promotions/testkit/fixtures';
 import { noEnvironments } from '../../outbound/environments/Environments';
-import { provideEnvironments } from '../transactionEnvironments';
+import { provideEnvironments } from '../transactionContext';
 import { Store } from '../Store';
 import { savePipelineDocument } from './documents';
 

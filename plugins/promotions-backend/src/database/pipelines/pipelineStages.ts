@@ -16,6 +16,7 @@ import { fromJson, toJson } from '../sql/rows';
 import { writeOutbox } from '../outbox/outbox';
 import { DescribeStage } from '../types';
 import { lockRuleLinks, wakePipelines } from './pipelineLinks';
+import { HAS_RENAMED_STAGE } from './stageRenames';
 import { appendTimelines } from '../history/timeline';
 import { PipelineRow } from '../tables/pipelines';
 
@@ -125,30 +126,29 @@ async function readPage(
   environments: Environments,
 ): Promise<{ affected: AffectedPipeline[]; last?: string }> {
   const scopes = [rule.before, rule.after];
-  // Documents are large, so read them only if the stages' environments are
-  // needed.
-  const read = scopes.some(
+  // Documents are large, so read them only if the stages' environments or
+  // former names are needed.
+  const needsDocuments = scopes.some(
     scope => scope?.environments ?? scope?.selection?.environments,
-  )
-    ? (['document'] as const)
-    : [];
-  const limit = read.length > 0 ? DOCUMENT_PAGE_SIZE : PAGE_SIZE;
+  );
+  const limit = needsDocuments ? DOCUMENT_PAGE_SIZE : PAGE_SIZE;
+  const document = needsDocuments
+    ? 'document'
+    : tx.raw(`case when ${HAS_RENAMED_STAGE} then document end as document`);
   const rows = await tx<PipelineRow>('pipelines')
     .where('id', '>', after)
     .whereNull('archived_at')
     .whereNotNull('document')
     .orderBy('id')
     .limit(limit)
-    .select<ScopeRow[]>('id', 'entity', 'entity_ref', ...read);
-  const stages =
-    read.length > 0
-      ? new Map(
-          rows.map(row => [row.id, assignedStages(row, environments)] as const),
-        )
-      : await readStages(
-          tx,
-          rows.map(({ id }) => id),
-        );
+    .select<ScopeRow[]>('id', 'entity', 'entity_ref', document);
+  const stages = await readStages(
+    tx,
+    rows.flatMap(row => (row.document ? [] : row.id)),
+  );
+  for (const row of rows.filter(it => it.document)) {
+    stages.set(row.id, assignedStages(row, environments));
+  }
   // Entities are large, so parse them only if the rule filters by entity.
   const selective = scopes.some(
     scope => (scope?.entities ?? scope?.selection) !== undefined,

@@ -111,7 +111,7 @@ function projectStage(
   source: RowSource & FactSource,
   stage: Stage,
 ): FleetStage {
-  const { name, labels, environment } = stage;
+  const { name, labels, environment, formerNames } = stage;
   const named = (ids: string[]) =>
     source.freight
       .filter(({ id }) => ids.includes(id))
@@ -134,6 +134,7 @@ function projectStage(
     name,
     labels,
     environment,
+    formerNames,
     ...fields,
     findings: findings
       .filter((it, n) => n === 0 || (it.needs !== 'nobody' && !it.detailOf))

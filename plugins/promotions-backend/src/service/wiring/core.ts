@@ -84,6 +84,7 @@ export async function createCore(
     database: services.database,
     environments,
     environmentsFrom: stored => environmentCache.from(stored),
+    runnerOf: uses => registry.steps.get(uses),
     enqueue: queue.enqueue,
     limits: config.limits,
   });

@@ -30,7 +30,10 @@ export interface StageRules {
 }
 
 /** @public */
-export type RuledStage = Pick<Stage, 'name' | 'labels' | 'environment'>;
+export type RuledStage = Pick<
+  Stage,
+  'name' | 'labels' | 'environment' | 'formerNames'
+>;
 
 /**
  * Resolves the policies and freezes that apply to a stage. For automatic
@@ -71,10 +74,12 @@ export function rulesForEntity(options: {
     return {
       autoPromotion: { ...autoPromotionOf(matching), ...optOutOf(matching) },
       autoRollback: autoRollbackOf(matching),
-      mandatoryGates: matching.flatMap(policy =>
-        policy.gates.map(gate => ({ policy: policy.name, gate })),
-      ),
-      freezes: freezes.filter(freeze => coversStage(freeze, stage)),
+      mandatoryGates: policies
+        .filter(policy => restricts(policy, stage))
+        .flatMap(policy =>
+          policy.gates.map(gate => ({ policy: policy.name, gate })),
+        ),
+      freezes: freezes.filter(freeze => restricts(freeze, stage)),
     };
   };
 }
@@ -89,7 +94,7 @@ export function matchingStages<T extends RuledStage>(
   entity: Record<string, unknown>,
   stages: readonly T[],
 ): T[] {
-  const covered = stages.filter(stage => coversStage(scope, stage));
+  const covered = stages.filter(stage => restricts(scope, stage));
   return covered.length > 0 && selects(scope, entity) ? covered : [];
 }
 
@@ -100,6 +105,16 @@ function selects(rule: FreezeScope, entity: Record<string, unknown>): boolean {
   return (
     selectsEntity(scope.selection, entity) &&
     toEntityFilter(predicate as FilterPredicate | undefined)(entity)
+  );
+}
+
+/** Freezes and mandatory gates also match former names, so that a rename sheds none. */
+function restricts(scope: FreezeScope, stage: RuledStage): boolean {
+  return (
+    coversStage(scope, stage) ||
+    (stage.formerNames ?? []).some(name =>
+      coversStage(scope, { ...stage, name }),
+    )
   );
 }
 

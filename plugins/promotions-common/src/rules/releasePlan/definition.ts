@@ -10,7 +10,7 @@ export function definitionOf(stage: Stage): Record<string, unknown> {
   const { promotion, verification, promotionTasks } = stage;
   return {
     environment: stage.originalEnvironment ?? stage.environment,
-    targets: stage.targets,
+    targets: (stage.plannedAs ?? stage).targets,
     forEachTarget: promotion.forEachTarget || undefined,
     vars: promotion.vars,
     ...stepsOf(declaredSteps(stage)),

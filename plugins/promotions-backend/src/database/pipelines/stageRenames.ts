@@ -1,0 +1,151 @@
+import {
+  ConditionWatch,
+  Pipeline,
+  PromotionPlan,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  findStageRename,
+  keepsPlan,
+  NewTimelineEntry,
+  planDefinition,
+  StageRename,
+  withFormerStageNames,
+  withNewName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { fromJson, toJson } from '../sql/rows';
+import { TABLES } from '../tables';
+import { PipelineRow } from '../tables/pipelines';
+import { declarationsIn, environmentsIn } from '../transactionContext';
+
+/** SQL condition: the pipeline has a stage that was renamed. */
+export const HAS_RENAMED_STAGE = `document like '%"formerNames":%'`;
+
+/** The tables with a `stage` column. The change log keeps the names of its time. */
+const STAGE_TABLES = [
+  ...Object.values(TABLES)
+    .filter(({ columns }) => columns.includes('stage'))
+    .map(({ name }) => name),
+  'archive',
+  'condition_transitions',
+  'deployments',
+  'forge_deployments',
+  'forge_stages',
+  'timeline',
+];
+
+const TARGET_TABLES = ['conditions', 'condition_transitions', 'target_states'];
+
+/**
+ * If a new document renames a stage, moves the stage's records to the new name,
+ * and adds the old name to the document in `after`. Call it before storing that.
+ *
+ * @returns the timeline entries to append
+ */
+export async function followStageRename(
+  tx: Knex,
+  before: PipelineRow | undefined,
+  after: PipelineRow,
+  now: Date,
+): Promise<NewTimelineEntry[]> {
+  if (!before?.document || before.declared === after.declared) {
+    return [];
+  }
+  const environments = await environmentsIn(tx);
+  const [earlier, later] = [before, after].map(row => {
+    const identity = { id: row.id, entityRef: row.entity_ref };
+    const { pipeline } = environments.assign(fromJson(row.document!), identity);
+    const entity = fromJson<Record<string, unknown>>(row.entity);
+    return { pipeline: { ...pipeline, ...identity }, entity };
+  });
+  const rename = findStageRename(earlier, later, declarationsIn(tx));
+  // Merging would give the stage the approvals and verifications of another.
+  if (!rename || (await hasRecords(tx, after.id, rename.to.name))) {
+    return [];
+  }
+  await moveRecords(tx, after.id, rename);
+  const document = fromJson<Pipeline>(after.document!);
+  after.document = toJson(withFormerStageNames(document, document, rename));
+  const { from, to } = rename;
+  return [
+    {
+      at: now.toISOString(),
+      kind: 'stage.renamed',
+      actor: 'promotions',
+      stage: to.name,
+      message: `${from.name} was renamed to ${to.name}.`,
+      data: { from: from.name },
+    },
+  ];
+}
+
+async function hasRecords(tx: Knex, pipelineId: string, stage: string) {
+  for (const table of STAGE_TABLES) {
+    if (
+      await tx(table).where({ pipeline_id: pipelineId, stage }).first('stage')
+    ) {
+      return true;
+    }
+  }
+  return false;
+}
+
+async function moveRecords(tx: Knex, pipelineId: string, rename: StageRename) {
+  const [from, to] = [rename.from.name, rename.to.name];
+  const rowsOf = (table: string, stage = to) =>
+    tx(table).where({ pipeline_id: pipelineId, stage });
+  const rewrite = async <T>(
+    rows: Knex.QueryBuilder,
+    { key, column }: { key: string; column: string },
+    change: (value: T) => T,
+  ) => {
+    // One at a time, because plans are large.
+    for (const id of await rows.clone().whereNotNull(column).pluck(key)) {
+      const row = () => rows.clone().where(key, id).whereNotNull(column);
+      const [stored] = await row().pluck(column);
+      await row().update(column, toJson(change(fromJson(stored))));
+    }
+  };
+  for (const table of STAGE_TABLES) {
+    await rowsOf(table, from).update({ stage: to });
+  }
+  for (const table of ['promotions', 'tasks']) {
+    await rewrite<PromotionPlan>(
+      rowsOf(table),
+      { key: 'id', column: 'plan' },
+      plan => ({
+        ...plan,
+        stage: withNewName(plan.stage, rename),
+      }),
+    );
+  }
+  await rewrite<Stage>(
+    rowsOf('task_authorizations'),
+    { key: 'origin', column: 'definition' },
+    stage => withNewName(stage, rename),
+  );
+  if (rename.renamesTarget) {
+    for (const table of TARGET_TABLES) {
+      await rowsOf(table).where({ target: from }).update({ target: to });
+    }
+    await rewrite<ConditionWatch[]>(
+      rowsOf('stays').whereRaw('is_current'),
+      { key: 'origin', column: 'health_checks' },
+      watches =>
+        watches.map(it => (it.target === from ? { ...it, target: to } : it)),
+    );
+  }
+  if (keepsPlan(rename)) {
+    const digests = [rename.from, rename.to].map(
+      it => planDefinition(it).digest,
+    );
+    const rebind = (rows: Knex.QueryBuilder, column: string) =>
+      rows.update(column, tx.raw('replace(??, ?, ?)', [column, ...digests]));
+    const pending = () => rowsOf('promotions').where({ phase: 'Pending' });
+    await rebind(rowsOf('approvals'), 'plan');
+    await rebind(rowsOf('overrides'), 'plan');
+    await rebind(pending(), 'bound_plan');
+    await rebind(pending(), 'plan_digest');
+  }
+}

@@ -1,0 +1,156 @@
+import { GIT_STEP } from '../document/gitSteps';
+import { promotionSteps } from './promotions';
+import { repositoryKey } from '../lib/forges/addresses';
+import { Pipeline, Stage, StepDefinition } from '../model';
+import { canonicalJson, fingerprint } from '../rules/decision/fingerprint';
+import {
+  DeclarationsOf,
+  declaredWrites,
+} from '../rules/desired/declaredWrites';
+import { planDefinition } from '../rules/releasePlan/releasePlan';
+
+/** One stage, before and after it was renamed. */
+export interface StageRename {
+  from: Stage;
+  to: Stage;
+  /** Whether its only target is named after it, and so was renamed too. */
+  renamesTarget: boolean;
+}
+
+/** A version of a pipeline, with its stages assigned to environments. */
+interface Declaration {
+  pipeline: Pipeline & { id: string; entityRef: string };
+  entity: Record<string, unknown>;
+}
+
+const STAGE_NAME = /\$\{\{\s*stage\.name\s*\}\}/g;
+
+/** The keys of steps that describe a release, and select no destination. */
+const TEXT_KEYS = new Map([
+  [GIT_STEP.commit, ['message']],
+  [GIT_STEP.openRequest, ['title', 'description']],
+  ['notify', ['message']],
+]);
+
+/**
+ * A stage is the place that it writes. A rename is exactly one removed and one
+ * added stage, with the same environment and the same, non-empty version fields.
+ */
+export function findStageRename(
+  before: Declaration,
+  after: Declaration,
+  runnerOf: DeclarationsOf,
+): StageRename | undefined {
+  const onlyIn = (one: Declaration, other: Declaration) =>
+    one.pipeline.stages.filter(
+      ({ name }) => !other.pipeline.stages.some(it => it.name === name),
+    );
+  const [removed, added] = [onlyIn(before, after), onlyIn(after, before)];
+  if (removed.length !== 1 || added.length !== 1) {
+    return undefined;
+  }
+  const [[from], [to]] = [removed, added];
+  const fields = fieldsOf(from, before, runnerOf);
+  const isSamePlace =
+    from.environment === to.environment &&
+    fields.length > 0 &&
+    fields.join() === fieldsOf(to, after, runnerOf).join();
+  const renamesTarget = [from, to].every(hasOwnTarget);
+  return isSamePlace ? { from, to, renamesTarget } : undefined;
+}
+
+function fieldsOf(
+  stage: Stage,
+  declaration: Declaration,
+  runnerOf: DeclarationsOf,
+): string[] {
+  const steps = promotionSteps(stage);
+  const options = { ...declaration, stage, steps, images: ['any'], runnerOf };
+  return declaredWrites(options)
+    .flatMap(({ target, destination: to, fields }) =>
+      fields.flatMap(field =>
+        to
+          ? canonicalJson([
+              target,
+              repositoryKey(to.repository),
+              to.branch,
+              field,
+            ])
+          : [],
+      ),
+    )
+    .sort();
+}
+
+function hasOwnTarget({ name, targets }: Stage): boolean {
+  return targets.length === 1 && targets[0].name === name;
+}
+
+/** Whether the plan does the same under the new name, so that approvals still cover it. */
+export function keepsPlan({ from, to, renamesTarget }: StageRename): boolean {
+  const [before, after] = [from, to].map(stage => {
+    const steps = stage.promotion.steps.map(withNeutralLabels);
+    const labeled = { ...stage, promotion: { ...stage.promotion, steps } };
+    // Any other use of the name remains an input of the plan, and so differs.
+    const resolved = JSON.stringify(labeled).replace(STAGE_NAME, stage.name);
+    const { content } = planDefinition(JSON.parse(resolved));
+    const targets = renamesTarget ? stage.targets[0].labels : stage.targets;
+    return fingerprint({ ...content, targets });
+  });
+  return before === after;
+}
+
+/** Removes the stage's name where it only labels the release. */
+function withNeutralLabels(step: StepDefinition): StepDefinition {
+  const entries = Object.entries(step.with).map(([key, value]) =>
+    typeof value === 'string' && isLabel(step.uses, key, value)
+      ? [key, value.replace(STAGE_NAME, '<stage>')]
+      : [key, value],
+  );
+  return { ...step, with: Object.fromEntries(entries) };
+}
+
+function isLabel(uses: string, key: string, value: string): boolean {
+  const isBranch =
+    (uses === GIT_STEP.push && key === 'targetBranch') ||
+    (uses === GIT_STEP.openRequest && key === 'sourceBranch');
+  return isBranch
+    ? value.includes('${{ promotion.id }}')
+    : TEXT_KEYS.get(uses)?.includes(key) ?? false;
+}
+
+/**
+ * Renames the copy of a stage that a promotion or task stores. Its expressions
+ * keep reading the earlier names, so that a rename cannot redirect it.
+ */
+export function withNewName(
+  stage: Stage,
+  { from, to, renamesTarget }: StageRename,
+): Stage {
+  const { name, targets, plannedAs = { name, targets } } = stage;
+  return {
+    ...stage,
+    plannedAs,
+    name: to.name,
+    targets: targets.map(it =>
+      renamesTarget && it.name === from.name ? { ...it, name: to.name } : it,
+    ),
+  };
+}
+
+/** Copies the former names of stages, which no document declares, to its next version. */
+export function withFormerStageNames(
+  pipeline: Pipeline,
+  before: Pipeline | undefined,
+  rename?: StageRename,
+): Pipeline {
+  const stages = pipeline.stages.map(stage => {
+    const earlier =
+      stage.name === rename?.to.name
+        ? [...(rename.from.formerNames ?? []), rename.from.name]
+        : before?.stages.find(it => it.name === stage.name)?.formerNames;
+    const formerNames = earlier?.filter(name => name !== stage.name);
+    return formerNames?.length ? { ...stage, formerNames } : stage;
+  });
+  return { ...pipeline, stages };
+}

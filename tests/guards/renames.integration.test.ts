@@ -1,0 +1,158 @@
+import { until } from '@promotions/testkit/engine';
+import { useCompany } from './lib/Company';
+import { Yaml } from './lib/setUps';
+
+const GATE = 'release/release';
+
+describe('a renamed stage', () => {
+  const company = useCompany({
+    setUp: 'recipe',
+    configure(promotions) {
+      const window = { from: '2020-01-01T00:00:00Z' };
+      promotions.freezes = [
+        {
+          name: 'thaw',
+          reason: 'Audit',
+          stages: ['frozen'],
+          windows: [window],
+        },
+      ];
+    },
+  });
+  const rita = () => company.backend.as('rita');
+  const idOf = async (component: string) =>
+    (await company.pipeline(component)).id;
+
+  /** Declares one stage that writes to the production overlay. */
+  const declare = (component: string, name: string, extra: Yaml = {}) =>
+    company.declare(component, spec => {
+      const kustomize = { path: `${component}/prod` };
+      spec.stages = [
+        { name, ...extra, promotion: { kustomize, ...extra.promotion } },
+      ];
+    });
+
+  const stageOf = async (component: string) =>
+    (await rita().getBoard(await idOf(component))).stages[0];
+
+  async function approve(component: string, stage: string, freight: string) {
+    await company.publish(component, freight);
+    const approval = {
+      stage,
+      freight,
+      gate: GATE,
+      decision: 'approve' as const,
+    };
+    await rita().approve(await idOf(component), approval);
+  }
+
+  async function release(component: string, stage: string, version: string) {
+    await approve(component, stage, version);
+    await company.promote(component, stage, version);
+    await until(
+      async () => (await stageOf(component)).findings![0].kind === 'verified',
+    );
+  }
+
+  async function unmet(component: string, stage: string, freight: string) {
+    const { items } = await rita().getDecisions(await idOf(component), {
+      stage,
+      freight,
+    });
+    return items[0].requirements
+      .filter(({ status }) => status !== 'Met')
+      .map(({ kind }) => kind);
+  }
+
+  it('keeps its version, history, way back, pause, rejections and approvals', async () => {
+    const id = await idOf('orders');
+    await declare('orders', 'prod');
+    await release('orders', 'prod', '1.1.0');
+    await release('orders', 'prod', '1.2.0');
+    await approve('orders', 'prod', '1.3.0');
+    await approve('orders', 'prod', '1.4.0');
+    await rita().rejectFreight(id, {
+      freight: '1.4.0',
+      stage: 'prod',
+      reason: 'Leaks',
+    });
+    await rita().setHold(id, { stage: 'prod', origin: 'default' });
+    const before = await stageOf('orders');
+
+    await declare('orders', 'production');
+
+    const stage = 'production';
+    expect(await stageOf('orders')).toMatchObject({
+      name: stage,
+      findings: expect.arrayContaining([
+        expect.objectContaining({ kind: 'verified' }),
+      ]),
+      actual: before.actual,
+      rollback: { freight: before.rollback!.freight },
+      holds: [{ stage }],
+    });
+    expect((await rita().listPromotions(id, { stage })).items).toHaveLength(2);
+    expect(await unmet('orders', stage, '1.3.0')).toEqual([]);
+    expect(await unmet('orders', stage, '1.4.0')).toEqual(['rejected']);
+    expect(await company.promote('orders', stage, '1.1.0')).toMatchObject({
+      phase: 'Succeeded',
+      rollback: expect.anything(),
+    });
+    const { items } = await rita().listTimeline(id, { limit: 100 });
+    expect(items.map(({ kind }) => kind)).toContain('stage.renamed');
+    expect(items.map(({ kind }) => kind)).not.toContain('stage.changedOutside');
+
+    await declare('orders', 'live');
+    const { status } = await rita().getFreight(id, '1.2.0');
+    expect(Object.keys(status.rolledBackFrom!)).toEqual(['live']);
+  });
+
+  describe('gains nothing', () => {
+    let version = 0;
+    async function approved(name: string, extra?: Yaml) {
+      const freight = `2.${++version}.0`;
+      await declare('payments', name, extra);
+      await approve('payments', name, freight);
+      return freight;
+    }
+
+    it('loses its approvals if the plan changes too', async () => {
+      const freight = await approved('a');
+      await declare('payments', 'b', {
+        promotion: { branch: 'main', vars: { x: 1 } },
+      });
+      expect(await unmet('payments', 'b', freight)).toEqual(['approval']);
+    });
+
+    it.each(['${{ stage.name }}', '${{ stage.name + "" }}'])(
+      'loses its approvals if a task acts on %s',
+      async value => {
+        const extra = {
+          promotionTasks: [{ uses: 'compose-output', with: { value } }],
+        };
+        const freight = await approved(`c${version}`, extra);
+        await declare('payments', `d${version}`, extra);
+        expect(await unmet('payments', `d${version}`, freight)).toEqual([
+          'approval',
+        ]);
+      },
+    );
+
+    it('stays under a freeze of its former name', async () => {
+      const freight = await approved('frozen');
+      await declare('payments', 'thawed');
+      await declare('payments', 'thawed', { description: 'Edited again' });
+      expect(await unmet('payments', 'thawed', freight)).toContain('freeze');
+    });
+
+    it('takes no history from a stage that wrote elsewhere', async () => {
+      const kustomize = { path: 'payments/staging' };
+      await declare('payments', 'rehearsal', { promotion: { kustomize } });
+      await company.publish('payments', '3.0.0');
+      await company.promote('payments', 'rehearsal', '3.0.0');
+      await declare('payments', 'stolen');
+      expect((await stageOf('payments')).current).toEqual([]);
+      expect(await unmet('payments', 'stolen', '3.0.0')).toEqual(['approval']);
+    });
+  });
+});
