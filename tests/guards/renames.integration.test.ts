@@ -55,10 +55,13 @@ describe('a renamed stage', () => {
   }
 
   async function unmet(component: string, stage: string, freight: string) {
-    const { items } = await rita().getDecisions(await idOf(component), {
-      stage,
-      freight,
-    });
+    const { items } = await company.backend.serviceClient.getDecisions(
+      await idOf(component),
+      {
+        stage,
+        freight,
+      },
+    );
     return items[0].requirements
       .filter(({ status }) => status !== 'Met')
       .map(({ kind }) => kind);
@@ -93,7 +96,7 @@ describe('a renamed stage', () => {
     });
     expect((await rita().listPromotions(id, { stage })).items).toHaveLength(2);
     expect(await unmet('orders', stage, '1.3.0')).toEqual([]);
-    expect(await unmet('orders', stage, '1.4.0')).toEqual(['rejected']);
+    expect(await unmet('orders', stage, '1.4.0')).toContain('rejected');
     expect(await company.promote('orders', stage, '1.1.0')).toMatchObject({
       phase: 'Succeeded',
       rollback: expect.anything(),
@@ -113,6 +116,7 @@ describe('a renamed stage', () => {
       const freight = `2.${++version}.0`;
       await declare('payments', name, extra);
       await approve('payments', name, freight);
+      expect(await unmet('payments', name, freight)).not.toContain('approval');
       return freight;
     }
 

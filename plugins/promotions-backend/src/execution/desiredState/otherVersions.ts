@@ -1,14 +1,9 @@
-import {
-  artifactVersion,
-  Freight,
-  ImageArtifact,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareReference,
   imagesIn,
-  likenessOfValue,
+  compareVersion,
   parseReference,
-  selectsVersion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Mention, Role, without } from './mentions';
 
@@ -33,39 +28,8 @@ export interface Versions {
 }
 
 /** Whether a tag, digest or revision is that of the freight, or derived from it. */
-function isVersion(
-  value: string,
-  freight: Freight,
-  known: Freight[] = [],
-): boolean {
-  const { tag, digest } = parseReference(value);
-  const scope = { known: known.flatMap(asImages), mayBeDerived: true };
-  return (
-    (!digest && likenessOfValue(value)(freight) > 0) ||
-    asImages(freight).some(
-      image =>
-        (!digest || image.digest || !isPinned(digest, known)) &&
-        selectsVersion(compareReference({ tag, digest }, image, scope)),
-    )
-  );
-}
-
-function isPinned(digest: string, known: Freight[]): boolean {
-  return imagesIn(known).some(image => image.digest === digest);
-}
-
-/** The version of any artifact can serve as a tag. */
-function asImages({ artifacts }: Freight): ImageArtifact[] {
-  return artifacts.map(it =>
-    it.kind === 'image'
-      ? it
-      : {
-          kind: 'image',
-          name: it.name,
-          repository: `${it.kind} ${it.name}`,
-          tag: artifactVersion(it),
-        },
-  );
+function isVersion(value: string, freight: Freight, known?: Freight[]) {
+  return compareVersion(value, { known, mayBeDerived: true })(freight) > 0;
 }
 
 export function versionOf(value: string, known: Freight[]) {

@@ -1,7 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   fieldId,
-  likenessOfValue,
+  compareVersion,
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CommitReader } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -131,7 +131,7 @@ function originNamedBy(
   { value = '', key = [] }: VersionField,
   members: Freight[],
 ): string | undefined {
-  const named = members.filter(likenessOfValue(value));
+  const named = members.filter(compareVersion(value));
   const isImage = key.some(name => /image|tag/i.test(name));
   const fitting = named.find(
     ({ artifacts }) => artifacts.some(it => it.kind === 'image') === isImage,
@@ -150,7 +150,7 @@ async function changedReferences(
     const file = files.get(path);
     const found = file
       ? await findReferences(path, file, value =>
-          members.some(likenessOfValue(value)),
+          members.some(compareVersion(value)),
         )
       : [];
     const candidates = distinctFields(found.slice(0, MAX_FIELDS));

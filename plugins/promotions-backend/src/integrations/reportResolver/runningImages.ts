@@ -6,8 +6,8 @@ import {
 import {
   compareFreight,
   compareReference,
+  compareVersion,
   desiredStatesOf,
-  freightMatchesRevision,
   imagesIn,
   PipelineSnapshot,
   ReferenceMatch,
@@ -145,7 +145,7 @@ function checkImage(
 function newestImageFirst({ freight }: PipelineSnapshot) {
   return (a: string, b: string) => {
     const [first, second] = [a, b].map(image =>
-      freight.find(item => freightMatchesRevision(item, image)),
+      freight.find(compareVersion(image)),
     );
     return first && second
       ? compareFreight(first, second)
@@ -170,7 +170,12 @@ function comparersOf(
       ({ origin, key = [] }) =>
         origin && key.some(name => /^images?$/i.test(name)),
     );
-    return isImage ? [image => compareByTag(image, freight, versions)] : [];
+    const compare: Comparer = image => {
+      const names = compareVersion(image.split('/').at(-1)!);
+      const other = versions.some(names) ? 'other' : 'unrelated';
+      return names(freight) ? 'same' : other;
+    };
+    return isImage ? [compare] : [];
   }
   const known = imagesIn(versions);
   return artifacts.map(artifact => {
@@ -188,17 +193,4 @@ function comparersOf(
         mayBeDerived: true,
       });
   });
-}
-
-function compareByTag(
-  image: string,
-  freight: Freight,
-  versions: Freight[],
-): ReferenceMatch {
-  if (freightMatchesRevision(freight, image)) {
-    return 'same';
-  }
-  return versions.some(other => freightMatchesRevision(other, image))
-    ? 'other'
-    : 'unrelated';
 }

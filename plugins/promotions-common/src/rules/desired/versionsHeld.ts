@@ -1,16 +1,13 @@
 import {
   compareFreight,
-  compareReference,
-  imagesIn,
+  compareVersion,
   mainOrigins,
-  parseReference,
   readVersion,
   requireFreight,
   revisionNames,
-  selectsVersion,
   Version,
+  wordsOf,
 } from '../../versions';
-import { Likeness, likenessTo } from '../../versions/revision';
 import { versionText } from '../../versions/versionChange';
 import {
   DesiredState,
@@ -31,33 +28,7 @@ export type KnownVersions = Pick<PipelineSnapshot, 'current'> & {
 
 type HeldFields = Pick<DesiredState, 'freight' | 'value' | 'fields' | 'error'>;
 
-/** Separates a version from the rest of a value, such as a URL or a command. */
-const SEPARATORS = /[\s"'=?&,;()/]+/;
-/** Tags such as `sha-1a2b3c4` and `main-1a2b3c4`. */
-const HASH_SUFFIX = /-([0-9a-f]{7,64})$/;
-
 const MAX_SHOWN_VALUES = 3;
-
-function wordsOf(value: string): string[] {
-  const words = [value, ...value.split(SEPARATORS)].filter(Boolean);
-  const hashes = words.flatMap(word => HASH_SUFFIX.exec(word)?.[1] ?? []);
-  return [...new Set([...words, ...hashes])];
-}
-
-/** Scores how well a value in a file names any artifact of a freight. */
-export function likenessOfValue(
-  value: string,
-): (freight: Pick<Freight, 'artifacts'>) => Likeness {
-  const scores = wordsOf(value).map(likenessTo);
-  const reference = parseReference(value);
-  return freight =>
-    reference.digest &&
-    imagesIn([freight]).some(it =>
-      selectsVersion(compareReference(reference, it)),
-    )
-      ? 2
-      : (Math.max(0, ...scores.map(score => score(freight))) as Likeness);
-}
 
 /** Whether the field stands for a whole file. */
 export function isFileHash({ key, linePrefix }: VersionField): boolean {
@@ -116,10 +87,7 @@ function namedFreight(
     if (origin !== undefined && origin !== all[0]?.origin) {
       return [];
     }
-    // A version without a digest must not claim another one's by its tag.
-    const { digest = '' } = parseReference(value);
-    const isPinned = imagesIn(all).some(image => image.digest === digest);
-    const ofField = all.map(likenessOfValue(isPinned ? digest : value));
+    const ofField = all.map(compareVersion(value, { known: all }));
     return origin !== undefined || ofField.some(Boolean) ? [ofField] : [];
   });
   const ranked = all

@@ -1,5 +1,10 @@
-import { Artifact, Freight, Stage } from '../../model';
-import { artifactVersion, compareFreight } from '../../versions';
+import { Artifact, Freight, ImageArtifact, Stage } from '../../model';
+import {
+  artifactVersion,
+  compareFreight,
+  compareReference,
+  selectsVersion,
+} from '../../versions';
 import { artifactKeys } from '../../versions/sameRelease';
 import { actualVersionIn } from '../desired/actualVersion';
 import { desiredStatesOf } from '../desired/outsideChanges';
@@ -126,15 +131,17 @@ function keyedArtifacts(freight: Freight): KeyedArtifact[] {
 
 function missingFrom(freight: Freight[], artifacts: KeyedArtifact[]) {
   const present = freight.flatMap(keyedArtifacts);
-  return artifacts.filter(it => !present.some(other => isSameBuild(it, other)));
+  return artifacts.filter(
+    ({ artifact, keys }) =>
+      !present.some(other =>
+        // A tag that was pushed again can be the fix, so digests decide.
+        isPinned(artifact) && isPinned(other.artifact)
+          ? selectsVersion(compareReference(artifact, other.artifact))
+          : keys.some(key => other.keys.includes(key)),
+      ),
+  );
 }
 
-/** A tag that was pushed again can be the fix, so digests decide if both have one. */
-function isSameBuild(a: KeyedArtifact, b: KeyedArtifact): boolean {
-  const [first, second] = [a, b].map(({ artifact }) =>
-    artifact.kind === 'image' ? artifact.digest?.toLowerCase() : undefined,
-  );
-  return first && second
-    ? first === second
-    : a.keys.some(key => b.keys.includes(key));
+function isPinned(artifact: Artifact): artifact is ImageArtifact {
+  return artifact.kind === 'image' && artifact.digest !== undefined;
 }

@@ -7,7 +7,7 @@ import {
   artifactSlot,
   isFileHash,
   isPublicValue,
-  likenessOfValue,
+  compareVersion,
   parseReference,
   withJoinedDigests,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -36,7 +36,7 @@ export function findReplaced(
   const all = release.artifacts.flatMap(it => replacementOf(it, fields) ?? []);
   const isNamed = ({ artifacts }: Freight) =>
     all.every(({ artifact, replaced }) =>
-      likenessOfValue(replaced)({
+      compareVersion(replaced)({
         artifacts: artifacts.filter(
           it => artifactSlot(it) === artifactSlot(artifact),
         ),
@@ -71,7 +71,7 @@ function replacementOf(
     .filter(
       it =>
         !isFileHash(it) &&
-        likenessOfValue(it.value ?? '')({ artifacts: [artifact] }),
+        compareVersion(it.value ?? '')({ artifacts: [artifact] }),
     );
   const fit = ({ key = [], value }: WrittenField) =>
     2 * Number(/image|tag/i.test(key.join()) === (artifact.kind === 'image')) +
