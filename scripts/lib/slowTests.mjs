@@ -16,4 +16,5 @@ export const SLOW_TESTS = [
   'plugins/promotions-backend-module-kubernetes/src/flux/reconcile',
   'plugins/promotions-common/src/document/budget',
   'tests/import/kargo',
+  'tests/journeys/renames',
 ].map(name => `${name}.integration.test.ts`);

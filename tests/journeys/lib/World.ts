@@ -6,6 +6,7 @@ import {
 import { TestGithub } from '@promotions/testkit/github';
 import { startRegistry } from '@promotions/testkit/registry';
 import { join } from 'node:path';
+import { parse, stringify } from 'yaml';
 import { runCli } from '../../../packages/cli/src/__testUtils__/runCli';
 import { GitOps } from './GitOps';
 import { Layout, manifests } from './manifests';
@@ -27,6 +28,7 @@ export class World<T extends Target = Target> {
   backend!: RunningBackend;
   pipelineId!: string;
   readonly #discovery = createDiscoveryTrigger();
+  readonly #documents: Record<string, string> = {};
   readonly #started: Array<{ stop(): Promise<void> }> = [];
 
   async start({ name, target, ...layout }: WorldOptions<T>): Promise<void> {
@@ -50,6 +52,7 @@ export class World<T extends Target = Target> {
         github,
         connection: this.target.connection,
         features: [this.#discovery.module],
+        documents: this.#documents,
       }),
     );
     this.pipelineId = (await this.backend.pipeline()).id;
@@ -90,6 +93,15 @@ export class World<T extends Target = Target> {
     await this.service.build(version, subjects);
     const discover = await this.#discovery.open(this.client, this.service.name);
     await discover(({ versions }) => versions.includes(version));
+  }
+
+  /** Replaces the first stage of the document. */
+  async declare(stage: object): Promise<void> {
+    const { name } = this.service;
+    const document = parse(this.#documents[name]);
+    document.spec.stages[0] = stage;
+    this.#documents[name] = stringify(document);
+    await this.client.refreshPipeline(this.pipelineId);
   }
 
   /** Approves the request in the approver's inbox. */

@@ -27,13 +27,16 @@ interface RecipeOptions {
   github: TestGithub;
   connection: Target['connection'];
   features: BackendFeature[];
+  /** Receives the document, which can be edited afterwards. */
+  documents: Record<string, string>;
 }
 
 /** Starts a backend with the pipeline and configuration of `docs/guides/gitops-recipe.md`. */
 export async function startRecipe(
   options: RecipeOptions,
 ): Promise<RunningBackend> {
-  const { service, connection, features } = options;
+  const { service, connection, features, documents } = options;
+  documents[service.name] = pipelineDocument(options);
   // The port is known only after the start.
   let baseUrl = '';
   const getBaseUrl = async (plugin: string) =>
@@ -50,10 +53,7 @@ export async function startRecipe(
         getBaseUrl,
         getExternalBaseUrl: getBaseUrl,
       }),
-      provideService(
-        coreServices.urlReader,
-        documentReader({ [service.name]: pipelineDocument(options) }),
-      ),
+      provideService(coreServices.urlReader, documentReader(documents)),
       ...features,
     ],
     entities: [

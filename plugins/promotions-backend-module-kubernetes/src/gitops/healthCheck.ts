@@ -1,4 +1,8 @@
 import {
+  Controller,
+  controllerCheckType,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
   ConditionReport,
   HealthCheck,
   StepContext,
@@ -7,26 +11,16 @@ import { createHash } from 'node:crypto';
 import { KubeObject } from '../cluster';
 import { annotationOf, ObjectLocation } from '../watch/objects';
 
-const MAX_TYPE_NAME_LENGTH = 48;
-const TYPE_PREFIXES = { argocd: 'ArgoCD', flux: 'Flux' };
-
 /** A check of the step's object that verification waits for. */
 export function blockingCheck(
-  uses: keyof typeof TYPE_PREFIXES,
+  uses: Controller,
   object: KubeObject,
   { target, stage }: Pick<StepContext<unknown>, 'target' | 'stage'>,
   config: HealthCheck['with'] & ObjectLocation & { kind?: string },
 ): HealthCheck {
-  const { cluster, namespace, kind, name } = config;
-  // Objects in different clusters often have the same name.
-  const id = digest([cluster, namespace, kind, name].filter(Boolean).join('/'));
   const annotated = annotationOf(object, 'target');
   return {
-    type: [
-      TYPE_PREFIXES[uses],
-      name.slice(0, MAX_TYPE_NAME_LENGTH),
-      id.slice(0, 6),
-    ].join('.'),
+    type: controllerCheckType(uses, config),
     uses,
     with: config,
     target: (target ?? stage.targets.find(item => item.name === annotated))

@@ -22,3 +22,4 @@ export * from './schema/pullRequests';
 export { strategySteps } from './strategies';
 export * from './tagPattern';
 export { formatOfFile } from './updateStep';
+export * from './controllerChecks';

@@ -8,7 +8,6 @@ import {
   MAX_RELEASE_AGE_MS,
   OTHER_CHANGE,
 } from '../execution/lifecycle';
-import { imagesSetByHand } from './checks/health';
 import { currentIds, Draft } from './Draft';
 import {
   Advice,
@@ -266,9 +265,6 @@ function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
     // After a promotion that stopped partway, the way back is the promoted version.
     const isPartway = currentIds(facts).includes(wayBack(facts)?.freight ?? '');
     return [!isSuspect && 'investigate', !isPartway && 'restore', 'rollBack'];
-  }
-  if (imagesSetByHand(facts).length > 0) {
-    return ['restore', 'rollBack'];
   }
   const changes = [facts.lastSuccess, facts.lastInterrupted].flatMap(
     promotion => promotion?.startedAt ?? [],

@@ -473,13 +473,16 @@ describe('health', () => {
     },
   );
 
-  it('blames an image that was set by hand, unless a release is in progress', () => {
+  it('reports a failing image that was set by hand as drift, unless a release is in progress', () => {
     const diagnosis = { unexpectedImages: ['shop:hotfix'] };
-    const edited = health({ ...UNHEALTHY, diagnosis });
-    expect(findings(edited)[0].summary).toContain('Pods use shop:hotfix');
+    const failing = health({ ...UNHEALTHY, diagnosis });
+    const edited = { ...failing, conditions: failing.health };
+    expect(kinds(edited)).toEqual(['unhealthy', 'drifted']);
+    expect(findings(edited)[1].summary).toContain(
+      'unning shop:hotfix, expected 2.0.0',
+    );
     expect(actionsOf(edited)).toEqual(['restore v2', 'rollBack v1']);
-    const [inRelease] = findings({ ...edited, ...run(deploying) });
-    expect(inRelease.summary).not.toContain('shop:hotfix');
+    expect(kinds({ ...edited, ...run(deploying) })).not.toContain('drifted');
   });
 
   it('says that a rollback has to wait for the git host', () => {

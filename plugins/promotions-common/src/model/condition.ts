@@ -22,6 +22,12 @@ const diagnosis = z.object({
   missing: flag
     .optional()
     .describe('Whether a resource that was deployed no longer exists.'),
+  leftovers: z
+    .array(text)
+    .optional()
+    .describe(
+      'Workloads that still run although git no longer has them, such as `Deployment web`.',
+    ),
   unexpectedImages: z
     .array(text)
     .optional()
@@ -49,7 +55,9 @@ export const conditionFields = {
     .describe('While its probe fails, the status that it last reported.'),
   diagnosis: diagnosis
     .optional()
-    .describe('Details from the source about a status other than `True`.'),
+    .describe(
+      'Details from the source. While the status is `True`, only `leftovers`.',
+    ),
   healthyUntil: timestamp
     .optional()
     .describe(

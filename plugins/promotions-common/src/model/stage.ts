@@ -34,10 +34,10 @@ export const targetReportFields = {
       'The promoted freight that the target had received, if it now runs this revision instead.',
     ),
   imageMatch: z
-    .enum(['confirmed', 'mixed', 'unconfirmed'])
+    .enum(['confirmed', 'mixed', 'unconfirmed', 'overridden'])
     .optional()
     .describe(
-      'How the images that the target lists compare with the freight. `mixed`: finished or terminating pods have another version. Absent if it lists none.',
+      'How the images that the target lists compare with the freight. `mixed`: finished or terminating pods have another version. `overridden`: the manifests have this image instead of the expected one, which never ran. Absent if it lists none.',
     ),
   drift: flag.describe(
     'Whether the revision is unknown or was not promoted to this stage. With several origins, whether this is true for any of them.',

@@ -1,3 +1,4 @@
+import { followHealthChecks } from './state/healthChecks';
 import { followOrigins, retireOrigins } from './state/origins';
 import { createDecider } from '../rules/decision';
 import { HistoryLookup } from './deployments';
@@ -91,7 +92,9 @@ export function planPass<S extends PipelineSnapshot>(options: {
   holdStarts?: boolean;
 }): Pass<S> {
   const { now, newId, takenAliases } = options;
-  let snapshot = followOrigins(options.snapshot, now.toISOString());
+  let snapshot = followHealthChecks(
+    followOrigins(options.snapshot, now.toISOString()),
+  );
   let changes = noChanges();
   const context = (): PassContext => ({
     snapshot,

@@ -45,6 +45,8 @@ export interface ArgoCdFacts {
     /** Its sync status. Older notification templates omit it. */
     status?: string | null;
     health?: { status?: string | null; message?: string | null } | null;
+    /** Whether git no longer has it. */
+    requiresPruning?: boolean | null;
   }> | null;
   /** Images of all pods, including finished and terminating ones. */
   images?: string[] | null;
@@ -94,6 +96,7 @@ const applicationSchema = z.object({
       name: text,
       status: text,
       health: optional({ status: text, message: text }),
+      requiresPruning: z.boolean().nullish(),
     }),
     summary: optional({ images: texts }),
     reconciledAt: text,

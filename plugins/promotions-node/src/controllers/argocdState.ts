@@ -10,7 +10,11 @@ import { ArgoCdFacts } from './argocdFacts';
 import { describeResources, unhealthyResources } from './argocdResources';
 import { condenseError } from './condenseError';
 import { isOutage } from './outage';
-import { unexpectedImages, workloadsOf } from './argocdWorkloads';
+import {
+  leftoverWorkloads,
+  unexpectedImages,
+  workloadsOf,
+} from './argocdWorkloads';
 
 /**
  * The health of an Application's workloads and, separately, the outcome of its
@@ -114,7 +118,11 @@ export function argoCdDiagnosis(
 ): Diagnosis | undefined {
   const images = unexpectedImages(facts, deployment);
   const edited = images.length > 0 ? { unexpectedImages: images } : undefined;
-  if (status !== 'Unknown') {
+  const leftovers = leftoverWorkloads(facts).map(it => `${it.kind} ${it.name}`);
+  if (status === 'True') {
+    return leftovers.length > 0 ? { leftovers } : undefined;
+  }
+  if (status === 'False') {
     return facts.health === 'Missing' ? { missing: true } : edited;
   }
   const health = UNDECIDED_HEALTH[facts.health ?? ''];

@@ -21,7 +21,10 @@ export function workloadsOf(
   facts: ArgoCdFacts,
   { applied, isBehind }: Pick<Workloads, 'applied' | 'isBehind'>,
 ): Workloads {
-  const workloads = ofKind(facts, WORKLOAD);
+  const leftovers = leftoverWorkloads(facts);
+  const workloads = ofKind(facts, WORKLOAD).filter(
+    it => !leftovers.includes(it),
+  );
   return {
     applied,
     appliedAt: facts.finishedAt || undefined,
@@ -30,7 +33,20 @@ export function workloadsOf(
       (workloads.length === 0 || workloads.some(it => it.status !== 'Synced')),
     isBehind,
     ...olderPods(facts, applied),
+    ...(leftovers.length > 0 && { hasFinishedPods: true }),
   };
+}
+
+/** Workloads that git no longer has. They keep their image until they are pruned. */
+export function leftoverWorkloads(facts: ArgoCdFacts) {
+  // Older notification templates omit `requiresPruning`.
+  const skipped = facts.results?.filter(it => it.status === 'PruneSkipped');
+  return ofKind(facts, WORKLOAD).filter(
+    ({ kind, name, status, requiresPruning }) =>
+      requiresPruning ??
+      (status !== 'Synced' &&
+        skipped?.some(it => it.name === name && (it.kind ?? kind) === kind)),
+  );
 }
 
 /**
@@ -39,12 +55,20 @@ export function workloadsOf(
  */
 export function unexpectedImages(
   facts: ArgoCdFacts,
-  deployment: Pick<SeenDeployment, 'workloads'> | undefined,
+  deployment?: Pick<SeenDeployment, 'workloads'> & { isIncomplete?: boolean },
 ): string[] {
-  const { applied = [], isOutOfSync } = deployment?.workloads ?? {};
+  const {
+    applied = [],
+    isOutOfSync,
+    hasFinishedPods,
+  } = deployment?.workloads ?? {};
   const isFailing = ['Degraded', 'Progressing'].includes(facts.health ?? '');
   const repositories = applied.map(image => splitImage(image).repository);
-  return isFailing && isOutOfSync && ofKind(facts, AUTOSCALER).length === 0
+  const isExplained =
+    hasFinishedPods ||
+    deployment?.isIncomplete ||
+    ofKind(facts, AUTOSCALER).length > 0;
+  return isFailing && isOutOfSync && !isExplained
     ? (facts.images ?? []).filter(
         image =>
           !applied.includes(image) &&

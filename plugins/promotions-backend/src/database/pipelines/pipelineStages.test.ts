@@ -16,7 +16,7 @@ import {
   writeChanges,
 } from '@promotions/testkit/fixtures';
 import { noEnvironments } from '../../outbound/environments/Environments';
-import { provideEnvironments } from '../transactionContext';
+import { provideContext } from '../transactionContext';
 import { Store } from '../Store';
 import { savePipelineDocument } from './documents';
 
@@ -200,7 +200,10 @@ describePostgres('a policy change', databases => {
     const { store, knex } = await setUp(databases);
     let woken: string[] | undefined;
     const saving = await knex.transaction();
-    provideEnvironments(saving, noEnvironments);
+    provideContext(saving, {
+      environments: noEnvironments,
+      runnerOf: () => undefined,
+    });
     const { id } = await savePipelineDocument(
       saving,
       documentOf('new', [stage('new')]),

@@ -96,6 +96,7 @@ export class PushGuard {
     });
 
     const written = await readWrite(session, push, {
+      target: place.target,
       declared: declared.fields,
       previous,
       staleOrigins,

@@ -64,18 +64,35 @@ export function imageEntriesIn(root: unknown) {
   }));
 }
 
-/** Follows an image without an entry of its name to the one that stands for it. */
-export function withActualEntry(root: unknown, key: string[]): string[] {
+/**
+ * Follows an image without an entry of its name to the one that stands for it.
+ *
+ * @param written - what a promotion wrote there. If given, an image that has
+ * moved is found by this digest, or else by its name in another registry.
+ */
+export function withActualEntry(
+  root: unknown,
+  key: string[],
+  written?: string,
+): string[] {
   if (!isImageEntry(key) || textOf(nodeAt(root, key)) !== undefined) {
     return key;
   }
   const { value: image } = selectorOf(key[1])!;
-  const found = imageEntriesIn(root).filter(
-    ({ entry }) =>
-      textOf(entry) &&
+  const entries = imageEntriesIn(root).filter(({ entry }) => textOf(entry));
+  const found =
+    entries.findLast(({ entry }) =>
       [entry.name, entry.newName].some(it => isSameImage(it, image)),
-  );
-  return found.at(-1)?.key ?? key;
+    ) ??
+    entries.find(({ entry }) => written?.endsWith(`@${entry.digest}`)) ??
+    entries.find(it => written && isMovedEntry(key, it.key));
+  return found?.key ?? key;
+}
+
+/** Whether both keys are image entries whose names differ only in their location. */
+export function isMovedEntry(a: string[] = [], b: string[] = []): boolean {
+  const nameOf = (key: string[]) => key[1].split(/[=/]/).at(-1);
+  return [a, b].every(it => isImageEntry(it)) && nameOf(a) === nameOf(b);
 }
 
 /** Replaces each index with the name of its item, if that name is unique. */

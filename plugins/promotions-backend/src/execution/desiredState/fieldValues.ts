@@ -109,7 +109,7 @@ export function documentsOf(
 
 /** Returns the first document of a file in which a field is set. */
 export async function documentOf(
-  { path, format, document, key = [] }: VersionField,
+  { path, format, document, key = [], value }: VersionField,
   file: CommittedFile,
 ): Promise<unknown> {
   const documents = await documentsOf(path, file, format);
@@ -117,7 +117,7 @@ export async function documentOf(
     documents.find(
       (root, index) =>
         isSelected(root, index, document) &&
-        textAt(root, withActualEntry(root, key)) !== undefined,
+        textAt(root, withActualEntry(root, key, value)) !== undefined,
     ),
   );
 }
@@ -140,7 +140,7 @@ async function readField(
     return { value: line?.slice(linePrefix.length).match(WORD)?.[0] };
   }
   const root = await documentOf(field, file);
-  const key = withActualEntry(root, field.key ?? []);
+  const key = withActualEntry(root, field.key ?? [], field.value);
   return { value: textAt(root, key), image: imageBeside(root, key) };
 }
 

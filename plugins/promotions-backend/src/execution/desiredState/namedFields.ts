@@ -9,6 +9,7 @@ import { formatKey } from '../steps/files/keyPath';
 import {
   imageEntriesIn,
   isImageEntry,
+  isMovedEntry,
   withActualEntry,
   withItemNames,
 } from './fieldKeys';
@@ -26,6 +27,15 @@ export class MovedItemError extends TerminalError {}
 /** Identifies the field as the steps name it. */
 export function declaredId(field: WrittenField): string {
   return fieldId({ ...field, key: field.declaredKey ?? field.key });
+}
+
+/** Whether a written image entry is a declared one in its previous registry. */
+export function isMovedField(written: WrittenField, declared: VersionField) {
+  return (
+    written.path === declared.path &&
+    declaredId(written) !== fieldId(declared) &&
+    isMovedEntry(written.declaredKey ?? written.key, declared.key)
+  );
 }
 
 /**

@@ -1,6 +1,9 @@
 import { PlannedPush } from '@promotions/backstage-plugin-promotions-node/engine';
+import { WrittenField } from '../../database/promotions/versionFields';
 import { messageOf } from '../../lib/messageOf';
 import type { WorkSession } from '../session/session';
+import { selectorOf } from '../steps/files/listItems';
+import { isImageEntry, nodeAt, textOf } from './fieldKeys';
 import { declaredPushes } from './declaredPushes';
 import { MovedItemError } from './namedFields';
 import { Change, recordWrite } from './recordWrite';
@@ -46,12 +49,16 @@ export function declarationOf(
  * @throws MovedItemError
  */
 export async function readWrite(
-  { facts, freight, host }: WorkSession,
+  { facts, freight, host, steps }: WorkSession,
   push: PlannedPush,
   {
+    target,
     staleOrigins = [],
     ...known
-  }: Pick<Change, 'declared' | 'previous'> & { staleOrigins?: string[] },
+  }: Pick<Change, 'declared' | 'previous'> & {
+    target?: string;
+    staleOrigins?: string[];
+  },
 ) {
   const members = facts.freight.filter(({ id }) => freight.includes(id));
   const written = await recordWrite({ ...push, ...known, members }).catch(
@@ -68,13 +75,30 @@ export async function readWrite(
   if (written.refusal) {
     throw new MovedItemError(written.refusal);
   }
-  const fields = written.fields.map(field => {
-    const { origin = members[0].origin } = field;
-    return members.some(it => it.origin === origin)
-      ? { ...field, ineffective: staleOrigins.includes(origin) || undefined }
-      : field;
-  });
+  const outputs = steps.filter(it => it.target === target).map(it => it.output);
+  const fields = written.fields
+    .map(it => withInherited(it, outputs))
+    .map(field => {
+      const { origin = members[0].origin } = field;
+      return members.some(it => it.origin === origin)
+        ? { ...field, ineffective: staleOrigins.includes(origin) || undefined }
+        : field;
+    });
   return { ...written, fields };
+}
+
+/** A new image entry replaces the version that its step found in the bases. */
+function withInherited(field: WrittenField, outputs: unknown[]): WrittenField {
+  const { key = [], path, replaced } = field;
+  const name = isImageEntry(key) && !replaced && selectorOf(key[1])?.value;
+  const [inherited] = outputs.flatMap(output => {
+    const files = nodeAt(output, ['files']);
+    const isSameFile = [files].flat().some(it => `/${it}`.endsWith(`/${path}`));
+    return (
+      (name && isSameFile && textOf(nodeAt(output, ['inherited', name]))) || []
+    );
+  });
+  return inherited ? { ...field, replaced: inherited } : field;
 }
 
 /** Records that a step was stopped before it wrote, so that its end says so. */

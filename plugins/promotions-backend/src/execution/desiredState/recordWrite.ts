@@ -19,6 +19,7 @@ import {
 import { findReferences } from './findReferences';
 import {
   changedImageEntries,
+  isMovedField,
   movedItemMessage,
   namedFields,
 } from './namedFields';
@@ -73,7 +74,8 @@ export async function recordWrite(
     field =>
       !isOfOtherOrigin(field) &&
       field.value !== undefined &&
-      !declaredIds.includes(fieldId(field)),
+      !declaredIds.includes(fieldId(field)) &&
+      !declared.some(it => isMovedField(field, it)),
   );
   const stated = await namedFields(declared, files);
   const named = [
@@ -122,7 +124,9 @@ export async function withReplaced(
   old: Files,
   fields: WrittenField[],
 ): Promise<WrittenField[]> {
-  const before = await withValues(fields, old).catch(() => []);
+  // With its value, a new image entry would pass for one that has moved.
+  const places = fields.map(it => ({ ...it, value: undefined }));
+  const before = await withValues(places, old).catch(() => []);
   return fields.map((it, n) => ({ ...it, replaced: before[n]?.value ?? '' }));
 }
 

@@ -8,7 +8,7 @@ import {
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WritingStep } from '../../database/promotions/versionFields';
-import { declaredId } from './namedFields';
+import { declaredId, isMovedField } from './namedFields';
 import { WrittenValues } from './recordWrite';
 
 /** A completed or pending write to a branch by one promotion. */
@@ -51,7 +51,8 @@ export function writesTo(
         field =>
           !(ids && (field.declared || field.declaredKey)) ||
           ids.has(fieldId(field)) ||
-          ids.has(declaredId(field)),
+          ids.has(declaredId(field)) ||
+          declared.some(it => isMovedField(field, it)),
       ),
     };
     const { revision: commit, unchanged, step } = published ?? {};

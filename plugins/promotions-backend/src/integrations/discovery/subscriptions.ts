@@ -13,6 +13,12 @@ import { stagesOf } from '../../outbound';
 import { withSourceCommits } from './sourceCommits';
 import { matchCriteria, Matches } from './criteria';
 import {
+  findMovedImages,
+  MovedImages,
+  withMovedImages,
+  withMovedTracking,
+} from './movedImages';
+import {
   DiscoveringPipeline,
   DiscoveryContext,
   PollResult,
@@ -38,8 +44,15 @@ export async function discoverOnce(
   const { access } = context;
   const states = await readStates(access.store, snapshot.pipelineId, origin);
   const results: PollResult[] = [];
+  const moved: MovedImages = new Map();
   for (const before of states) {
-    results.push(await pollSubscription(context, snapshot, origin, before));
+    const result = await pollSubscription(context, snapshot, origin, before);
+    const found = await findMovedImages(context, snapshot, origin, {
+      before,
+      result,
+    });
+    found.forEach((image, id) => moved.set(id, image));
+    results.push(withMovedTracking(result, found));
   }
   const matches = await selectSets(origin, results);
   const { sets, unread } = await withSourceCommits(matches.sets, {
@@ -52,7 +65,7 @@ export async function discoverOnce(
       changedArtifacts(states[index].tracked, state.tracked),
     ),
   );
-  if (sets.length > 0 || notes.length > 0 || changed.size > 0) {
+  if (sets.length + notes.length + changed.size + moved.size > 0) {
     const ref = `origin:${origin.name}`;
     const tracked = results.flatMap(({ state }) => state.tracked);
     await createAllFreight(
@@ -70,7 +83,7 @@ export async function discoverOnce(
       (current, at) =>
         markWithdrawals(
           appendTimeline(
-            current,
+            withMovedImages(current, { origin: origin.name, moved, at }),
             ...notes.map(message => ({
               at,
               kind: 'origin.noted' as const,

@@ -41,9 +41,8 @@ export async function attributeFailure(
   if (!isOther) {
     return report;
   }
-  // No commit explains a resource that was deleted or edited in the cluster.
-  const isSuspect =
-    !unchanged && !diagnosis?.missing && !diagnosis?.unexpectedImages;
+  // No commit explains a resource that was deleted.
+  const isSuspect = !unchanged && !diagnosis?.missing;
   return {
     ...report,
     ...(isSuspect && { diagnosis: { ...diagnosis, commits: added } }),

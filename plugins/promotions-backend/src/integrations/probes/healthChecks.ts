@@ -1,8 +1,12 @@
 import {
   ConditionWatch,
   Pipeline,
+  Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  declaredChecks,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { keyOf } from '../../engine/healthChecks';
 import { StageHealthChecks } from '../../database/Store';
 
@@ -24,12 +28,17 @@ export function stageWatches(
   pipeline: Pipeline,
   checks: ReadonlyArray<Pick<StageHealthChecks, 'stage' | 'healthChecks'>>,
 ): StageWatch[] {
-  return pipeline.stages.flatMap(({ name: stage, conditions, targets }) => {
+  return pipeline.stages.flatMap(declared => {
+    const { name: stage, conditions, targets } = declared;
     const byKey = new Map<string, StageWatch>();
-    for (const check of checks) {
-      for (const watch of check.stage === stage ? check.healthChecks : []) {
-        byKey.set(keyOf(watch), { stage, watch, askedBy: 'step' });
-      }
+    const registered = checks.flatMap(it =>
+      it.stage === stage ? it.healthChecks : [],
+    );
+    const early = registered.some(({ blocking }) => blocking)
+      ? []
+      : earlyWatches(pipeline, declared);
+    for (const watch of [...early, ...registered]) {
+      byKey.set(keyOf(watch), { stage, watch, askedBy: 'step' });
     }
     for (const watch of conditions) {
       byKey.set(keyOf(watch), { stage, watch, askedBy: 'probe' });
@@ -40,6 +49,17 @@ export function stageWatches(
         targets.some(({ name }) => name === watch.target),
     );
   });
+}
+
+/** Until a promotion has registered its health checks, the document names them. */
+function earlyWatches({ name }: Pipeline, stage: Stage): ConditionWatch[] {
+  const isNeedless =
+    stage.targets.length === 0 ||
+    stage.conditions.some(({ uses }) => uses === 'argocd');
+  const checks = isNeedless
+    ? []
+    : declaredChecks(stage, { pipeline: { name } });
+  return checks?.flatMap(it => (it.isSelfContained ? it.watch : [])) ?? [];
 }
 
 /** The watches of the stored document and of the current freight. */

@@ -166,7 +166,10 @@ function conditionOf(
     reason,
     message,
     lastKnownStatus,
-    diagnosis: status === 'True' ? undefined : diagnosis,
+    diagnosis:
+      status === 'True'
+        ? diagnosis?.leftovers && { leftovers: diagnosis.leftovers }
+        : diagnosis,
     url,
     source: `${askedBy}:${watch.uses}`,
     observedAt: at,

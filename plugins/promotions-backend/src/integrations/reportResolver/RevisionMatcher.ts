@@ -141,7 +141,7 @@ export class RevisionMatcher {
         return {
           revision: verdict.image,
           expected: verdict.freight,
-          imageMatch: 'confirmed',
+          imageMatch: verdict.isOverridden ? 'overridden' : 'confirmed',
         };
       }
       return verdict?.kind === 'undecided'

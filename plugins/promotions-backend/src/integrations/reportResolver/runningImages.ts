@@ -1,7 +1,6 @@
 import {
   Freight,
   FreightWithStatus,
-  TargetReport,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareFreight,
@@ -23,8 +22,13 @@ export type ListedImages = Pick<SeenDeployment, 'images' | 'workloads'>;
 
 /** The result of comparing the images of a target with a version. */
 export type ImageVerdict =
-  | { kind: 'contradicted'; image: string; freight: string }
-  | { kind: 'undecided' | NonNullable<TargetReport['imageMatch']> };
+  | {
+      kind: 'contradicted';
+      image: string;
+      freight: string;
+      isOverridden?: boolean;
+    }
+  | { kind: 'undecided' | 'confirmed' | 'mixed' | 'unconfirmed' };
 
 /** The first that applies to any image applies to the version. */
 const PRECEDENCE: Array<ImageVerdict['kind']> = [
@@ -106,10 +110,14 @@ function checkImage(
     const withoutPods = staysUndone ? 'undecided' : 'unconfirmed';
     return { kind: isListed ? 'confirmed' : withoutPods };
   }
+  const last = state && reportAbout(state, id);
+  const isOverridden =
+    applied.length > 0 && !isApplied && last?.phase !== 'Succeeded';
   const contradicted = {
     kind: 'contradicted',
     image: other,
     freight: id,
+    ...(isOverridden && { isOverridden }),
   } as const;
   if (!workloads?.isOutOfSync) {
     // The workloads are as git has them, so other images are those of old pods.
@@ -119,7 +127,6 @@ function checkImage(
       ? { kind: isListed ? 'mixed' : 'unconfirmed' }
       : contradicted;
   }
-  const last = state && reportAbout(state, id);
   // An unapplied commit explains OutOfSync, if the images are as they were.
   const kind = isListed ? 'mixed' : 'unconfirmed';
   if (

@@ -1,10 +1,11 @@
 import { mayStillRun } from '../../execution/lifecycle';
 import { compareInstants, toMillis } from '../../lib/time/instant';
-import { formatList, sentence } from '../../lib/sentences';
+import { sentence } from '../../lib/sentences';
 import { Condition } from '../../model';
 import { conditionAt, EXPIRED } from '../../model/conditionAt';
 import { expectedWaitOf } from '../../model/expectedWait';
 import { TargetHealth, targetHealth } from '../../model/targetHealth';
+import { driftedTargets } from '../../rules/desired';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { openReleases, Release, rollout, stallOf } from '../releases';
 import { StageFacts } from '../stageFacts';
@@ -181,30 +182,14 @@ function unhealthyRelease(release: Release): Draft {
   return draft(kindDuring(release), { ...fields, needs: 'owners' });
 }
 
-/** Until a release has succeeded, another image can be that of the previous version. */
-export function imagesSetByHand(
-  facts: StageFacts,
-  conditions = facts.health,
-): string[] {
-  const { promotion, lastAttempt, runs } = facts;
-  const isSettled =
-    !promotion &&
-    !lastAttempt?.desiredState &&
-    runs.every(({ state }) => state === 'Succeeded');
-  return isSettled
-    ? conditions.flatMap(({ diagnosis }) => diagnosis?.unexpectedImages ?? [])
-    : [];
-}
-
 function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
   const { targets } = facts;
   const { type, status, target, message, reason, diagnosis } = condition;
-  const { outage: system, commits } = diagnosis ?? {};
-  const reported = message ?? reason ?? `${type} is ${status}`;
-  const images = formatList(imagesSetByHand(facts, [condition]));
-  const text = images
-    ? `Pods use ${images}, which git does not have. ${reported}`
-    : reported;
+  const system = diagnosis?.outage;
+  // No commit explains a workload that was changed in the cluster.
+  const commits =
+    driftedTargets(facts).length > 0 ? undefined : diagnosis?.commits;
+  const text = message ?? reason ?? `${type} is ${status}`;
   const named = target && targets.length > 1 ? `${target}: ${text}` : text;
   const isNew = status !== 'False' && !condition.healthyUntil;
   return {

@@ -57,7 +57,14 @@ export function atRest(facts: StageFacts): Draft {
   const isUnconfirmed = targets.some(
     ({ state }) => state?.imageMatch === 'unconfirmed',
   );
+  const leftovers = facts.conditions.flatMap(
+    it => it.diagnosis?.leftovers ?? [],
+  );
   const notes = [
+    leftovers.length > 0 &&
+      `${formatList(leftovers)} ${
+        leftovers.length > 1 ? 'are' : 'is'
+      } left over, and not in git`,
     isUnconfirmed && 'no running image confirms it',
     warning && `${warning}, which is only a warning`,
   ];

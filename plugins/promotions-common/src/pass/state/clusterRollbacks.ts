@@ -16,7 +16,7 @@ import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
 import {
   heldName,
   isReplacedOutside,
-  namesNewerThan,
+  namedOrder,
   runningInstead,
 } from '../../rules/desired';
 import { hasReturned, withMark } from '../../rules/rollbackMarks';
@@ -24,8 +24,9 @@ import { freightVersion } from '../../versions';
 import { appendTimeline } from './appended';
 
 /**
- * Marks the versions that a target has left without a promotion or a commit, as
- * with `kubectl rollout undo` or in Argo CD's history.
+ * Marks the versions that a target has left for an earlier one, without a
+ * promotion or a commit, as with `kubectl rollout undo` or in Argo CD's history.
+ * Any other mismatch is only drift.
  *
  * @param reported - the targets that have just changed
  */
@@ -70,9 +71,8 @@ function withRollback<S extends PipelineSnapshot>(
       !report.imageMatch) ||
     // The target only follows a commit.
     isReplacedOutside(snapshot, { stage: stage.name, freight: id }) ||
-    // An unreadable commit may well have the version.
-    (running.freight.length === 0 && running.value === undefined) ||
-    namesNewerThan(snapshot, stage, running, freight)
+    report.imageMatch === 'overridden' ||
+    namedOrder(snapshot, stage, running, freight) !== 'older'
   ) {
     return snapshot;
   }

@@ -4,8 +4,9 @@ import {
   whyProtected,
 } from '../../rules/desired/outsideChanges';
 import {
-  holdsNewerThan,
-  namesNewerThan,
+  heldOrder,
+  isFileHash,
+  namedOrder,
 } from '../../rules/desired/versionsHeld';
 import { repositoryKey } from '../../lib/forges';
 import {
@@ -45,7 +46,7 @@ export function findDesiredState(
 
 /**
  * Stores a desired state, and records the outside commits that led to it. A
- * version that was taken out is marked as rolled back, unless a newer one
+ * version that was taken out is marked as rolled back only if an earlier one
  * replaced it.
  */
 export function withDesiredState<S extends PipelineSnapshot>(
@@ -109,16 +110,14 @@ function withTakenOut<S extends PipelineSnapshot>(
   requireFreight(snapshot, { freight: ids });
   const takenOut = snapshot.freight
     .filter(({ id }) => ids.includes(id))
-    .filter(freight =>
-      ineffective
-        ? !namesNewerThan(
-            snapshot,
-            stage,
-            { freight: [], value: ineffective.tag },
-            freight,
-          )
-        : !holdsNewerThan(snapshot, stage, state, freight),
-    );
+    .filter(freight => {
+      const tag = { freight: [], value: ineffective?.tag };
+      const order = ineffective
+        ? namedOrder(snapshot, stage, tag, freight)
+        : heldOrder(snapshot, stage, state, freight);
+      // A whole file takes a version out only if it has earlier contents.
+      return order ? order === 'older' : state.fields.every(isFileHash);
+    });
   const held = heldName(snapshot, state);
   const effect = ineffective
     ? `the tag to ${ineffective.tag}, but the digest still selects ${held}`

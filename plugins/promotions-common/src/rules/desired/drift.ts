@@ -4,11 +4,13 @@ import {
   versionReported,
 } from '../../execution/lifecycle/targetReports';
 import {
+  Condition,
   CurrentFreight,
   DesiredState,
   HeldVersions,
   OutsideChange,
   Promotion,
+  StageRun,
   TargetReport,
   TargetState,
 } from '../../model';
@@ -21,6 +23,9 @@ interface StageContents {
   desired?: DesiredState[];
   targets: Array<{ name: string; state?: TargetState }>;
   promotion?: Promotion;
+  lastAttempt?: Promotion;
+  runs?: Array<Pick<StageRun, 'state'>>;
+  conditions?: Condition[];
 }
 
 /**
@@ -57,11 +62,12 @@ export function unpromotedInGit(
 }
 
 /** Lists the targets that run something else than the promoted versions. */
-export function driftedTargets({
-  targets,
-  current,
-  promotion,
-}: StageContents): Array<{ name: string; report: TargetReport }> {
+export function driftedTargets(
+  stage: StageContents,
+): Array<{ name: string; report: TargetReport }> {
+  const { current, promotion } = stage;
+  // A stage without targets has only its health.
+  const targets = stage.targets.length > 0 ? stage.targets : [{ name: '' }];
   return targets.flatMap(({ name, state }) => {
     const missed = current
       .flatMap(({ freight }) => reportExpecting(state, freight) ?? [])
@@ -69,16 +75,60 @@ export function driftedTargets({
         ({ drift, freight = '' }) =>
           drift || !promotion?.freight.includes(freight),
       );
-    const report = missed ?? (state && driftOf(state));
+    const report =
+      missed ?? (state && driftOf(state)) ?? failingEdit(stage, name);
     return report ? { name, report } : [];
   });
 }
 
+/**
+ * An image that was set in the cluster and fails is never reported as deployed,
+ * so only the target's health names it.
+ */
+function failingEdit(
+  {
+    promotion,
+    lastAttempt,
+    runs = [],
+    conditions = [],
+    current,
+  }: StageContents,
+  name: string,
+): TargetReport | undefined {
+  const failing = conditions.find(
+    ({ target = name, diagnosis }) =>
+      target === name && diagnosis?.unexpectedImages,
+  );
+  // Until a release has succeeded, another image can be that of the previous version.
+  const isSettled =
+    !promotion &&
+    !lastAttempt?.desiredState &&
+    runs.every(run => run.state === 'Succeeded');
+  if (!failing || !isSettled) {
+    return undefined;
+  }
+  const value = failing.diagnosis!.unexpectedImages!.join(', ');
+  const at = failing.downSince ?? failing.lastTransitionAt;
+  const expected = current.at(0)?.freight;
+  return {
+    revision: value,
+    value,
+    expected,
+    phase: 'Failed',
+    drift: true,
+    at,
+    receivedAt: at,
+  };
+}
+
 /** Whether git or a target has another version than the promoted one. */
-export function hasDrift({ current, desired, targets }: StageContents) {
+export function hasDrift(stage: StageContents) {
+  const { current, targets } = stage;
   return (
-    outsideChangeIn({ current, desired }) !== undefined ||
-    driftedTargets({ current, targets }).length > 0
+    outsideChangeIn(stage) !== undefined ||
+    // Includes targets that the running promotion has yet to reach.
+    driftedTargets({ current, targets }).length > 0 ||
+    driftedTargets(stage).length > 0
   );
 }
 

@@ -11,7 +11,7 @@ import {
   StoredDesiredState,
 } from '../../model';
 import { own } from '../../lib/own';
-import { versionsInGit, holdsNewerThan } from './versionsHeld';
+import { heldOrder, versionsInGit } from './versionsHeld';
 
 export function desiredStatesOf(
   { desiredStates = [] }: Pick<PipelineSnapshot, 'desiredStates'>,
@@ -118,7 +118,7 @@ export function whyBehindGit(
   const state = desiredStatesOf(snapshot, stage.name).find(
     each =>
       (each.change ? !mayOverwrite(snapshot, stage) : isFirst) &&
-      holdsNewerThan(snapshot, stage, each, freight),
+      heldOrder(snapshot, stage, each, freight) === 'newer',
   );
   return (
     state &&

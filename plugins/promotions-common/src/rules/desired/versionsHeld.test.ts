@@ -6,7 +6,7 @@ import {
 } from '../../__testUtils__/builders';
 import { Artifact, DesiredState, VersionField } from '../../model';
 import { MissingFreightError } from '../../versions';
-import { holdsNewerThan, versionsHeld } from './versionsHeld';
+import { heldOrder, versionsHeld } from './versionsHeld';
 
 const DIGEST = `sha256:${'a'.repeat(64)}`;
 const COMMIT = `1a2b3c4${'d'.repeat(33)}`;
@@ -93,7 +93,7 @@ describe('the versions that fields hold', () => {
   });
 });
 
-describe('holdsNewerThan', () => {
+describe('heldOrder', () => {
   it('requires the version in git, if a partial snapshot omits it', () => {
     const partial = {
       ...snapshot,
@@ -107,12 +107,7 @@ describe('holdsNewerThan', () => {
     };
     const state = { freight: ['omitted'], fields: [field(COMMIT, 'app')] };
     expect(() =>
-      holdsNewerThan(
-        partial,
-        stage,
-        state as DesiredState,
-        snapshot.freight[0],
-      ),
+      heldOrder(partial, stage, state as DesiredState, snapshot.freight[0]),
     ).toThrow(MissingFreightError);
   });
 });

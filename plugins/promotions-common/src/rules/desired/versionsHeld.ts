@@ -29,6 +29,7 @@ export type KnownVersions = Pick<PipelineSnapshot, 'current'> & {
 type HeldFields = Pick<DesiredState, 'freight' | 'value' | 'fields' | 'error'>;
 
 const MAX_SHOWN_VALUES = 3;
+const ORDERS = ['newer', 'older'] as const;
 
 /** Whether the field stands for a whole file. */
 export function isFileHash({ key, linePrefix }: VersionField): boolean {
@@ -136,49 +137,57 @@ export function versionsInGit(
 }
 
 /**
- * Whether the desired state has a newer version than the freight, including one
- * that the pipeline does not know.
+ * Says whether the desired state has a newer or an older version than the
+ * freight, including one that the pipeline does not know.
+ *
+ * @returns undefined if it has the freight, or a value that has no order
  */
-export function holdsNewerThan(
+export function heldOrder(
   snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
   state: HeldFields,
   freight: Freight,
-): boolean {
+): 'newer' | 'older' | undefined {
   const ids = versionsInGit(snapshot, stage, state).freight;
   const held = snapshot.freight.find(
     ({ id, origin }) => origin === freight.origin && ids.includes(id),
   );
   if (held || state.error !== undefined) {
-    return held !== undefined && compareFreight(held, freight) < 0;
+    const order = held ? compareFreight(held, freight) : 0;
+    return order === 0 ? undefined : ORDERS[Number(order > 0)];
   }
   const own = freight.artifacts.flatMap(it => comparable(versionText(it)));
   const isOnlyOrigin = mainOrigins(stage.freight).length === 1;
-  return state.fields
+  const versions = state.fields
     .filter(field => !isFileHash(field))
     .filter(({ origin }) => isOnlyOrigin || origin === freight.origin)
     .flatMap(({ value = '' }) => revisionNames(value))
-    .flatMap(comparable)
-    .some(({ line, key }) => {
+    .flatMap(comparable);
+  return ORDERS.find(order =>
+    versions.some(({ line, key }) => {
       const sameLine = own.filter(version => version.line === line);
-      return sameLine.length > 0 && sameLine.every(it => it.key < key);
-    });
+      return (
+        sameLine.length > 0 &&
+        sameLine.every(it => (order === 'newer' ? it.key < key : it.key > key))
+      );
+    }),
+  );
 }
 
-/** Like `holdsNewerThan`, for versions or a value that are not in git. */
-export function namesNewerThan(
+/** Like `heldOrder`, for versions or a value that are not in git. */
+export function namedOrder(
   snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
   held: HeldVersions,
   freight: Freight,
-): boolean {
+) {
   const field = {
     path: '',
     key: [],
     value: held.value,
     origin: freight.origin,
   };
-  return holdsNewerThan(snapshot, stage, { ...held, fields: [field] }, freight);
+  return heldOrder(snapshot, stage, { ...held, fields: [field] }, freight);
 }
 
 /** A build number, such as `4`, is of another line than `1.2.0`. */

@@ -9,6 +9,8 @@ export type Manifest = Record<string, unknown>;
 export interface ImageUse {
   /** Its repository in the manifest, and then after each rename. */
   names: string[];
+  /** Its tag and digest after the entries so far, as in `1.0.0@sha256:…`. */
+  version?: string;
   /** Absent if it is only assumed to exist, or comes from a patch. */
   resource?: { kind: unknown; name: unknown };
   container?: unknown;
@@ -33,10 +35,15 @@ export function usesInManifest(manifest: Manifest): ImageUse[] {
   return usesIn(manifest, '').map(it => ({ ...it, resource: { kind, name } }));
 }
 
+function versionOf(tag: unknown, digest: unknown): string | undefined {
+  return [tag, digest].filter(Boolean).join('@') || undefined;
+}
+
 function usesIn(node: unknown, pointer: string, parent?: Manifest): ImageUse[] {
   if (typeof node === 'string' && IMAGE_FIELD.test(pointer)) {
-    const names = [splitImage(node).repository];
-    return [{ names, container: parent?.name, pointer }];
+    const { repository, tag, digest } = splitImage(node);
+    const version = versionOf(tag, digest);
+    return [{ names: [repository], version, container: parent?.name, pointer }];
   }
   return typeof node === 'object' && node !== null
     ? Object.entries(node).flatMap(([key, child]) =>
@@ -57,7 +64,7 @@ export function applyPatch(
   const patched = isRecord(patch)
     ? usesInManifest(patch)
     : recordsIn(patch).flatMap(({ path, value }) => usesIn(value, `${path}`));
-  return patched.reduce((all, { names, resource, container, pointer }) => {
+  return patched.reduce((all, { resource, container, pointer, ...image }) => {
     const { kind, name } = isRecord(target) ? target : resource ?? {};
     const replaced = all.filter(
       it =>
@@ -68,8 +75,8 @@ export function applyPatch(
     );
     const isCertain = replaced.length === 1 && !hasSelector(target);
     return isCertain
-      ? all.map(it => (it === replaced[0] ? { ...it, names } : it))
-      : [...all.map(it => ({ ...it, pointer: undefined })), { names }];
+      ? all.map(it => (it === replaced[0] ? { ...it, ...image } : it))
+      : [...all.map(it => ({ ...it, pointer: undefined })), image];
   }, uses);
 }
 
@@ -97,7 +104,7 @@ export function applyEntries(
   const traced = uses.map(
     (it): TracedUse => ({ ...it, names: [...it.names], entries: [] }),
   );
-  for (const [index, { name, newName }] of entries.entries()) {
+  for (const [index, { name, newName, newTag, digest }] of entries.entries()) {
     const matches = (use: ImageUse) => use.names.at(-1) === name;
     if (!isComplete && !traced.some(matches)) {
       traced.push({ names: [String(name)], entries: [] });
@@ -105,6 +112,7 @@ export function applyEntries(
     for (const use of traced.filter(matches)) {
       use.entries.push(index);
       use.names.push(String(newName || name));
+      use.version = versionOf(newTag, digest) ?? use.version;
     }
   }
   return traced;

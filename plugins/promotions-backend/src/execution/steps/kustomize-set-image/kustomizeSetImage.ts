@@ -10,7 +10,7 @@ import { FILE_NAMES, findKustomization } from './findKustomization';
 import { freightImages } from './freightImages';
 import { recordsIn } from './imageUses';
 import { OverlayReader } from './OverlayReader';
-import { planChanges } from './planChanges';
+import { inheritedVersions, planChanges } from './planChanges';
 import { readEntries, setImage } from './setImage';
 
 const image = z
@@ -61,6 +61,15 @@ const config = z.strictObject({
     ),
 });
 
+const output = changeOutput.extend({
+  inherited: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe(
+      'By image name, the version that the overlay inherited until now',
+    ),
+});
+
 /**
  * `kustomize-set-image`: works like `kustomize edit set image`, but preserves
  * comments and formatting.
@@ -92,7 +101,7 @@ export const kustomizeSetImageRunner = createStepRunner({
     const files = FILE_NAMES.map(name => `${path}/${name}`);
     return { reads: files, writes: files };
   },
-  schema: { config, output: changeOutput },
+  schema: { config, output },
   buildsWorkDir: true,
   preview: true,
   async run(context) {
@@ -102,6 +111,7 @@ export const kustomizeSetImageRunner = createStepRunner({
     const mayRead = (path: string) =>
       secretFlows.get(context)?.mayRead(path) ?? true;
     const warnings: string[] = [];
+    let inherited = {};
     const result = await transformFile(workDir, file, {
       to: async text => {
         const entries = recordsIn(await readEntries(text, signal));
@@ -115,6 +125,7 @@ export const kustomizeSetImageRunner = createStepRunner({
           ...unused.map(name => `Warning: the overlay does not use ${name}.`),
           ...pinned.map(name => `Skipped ${name}, which pins its own version.`),
         );
+        inherited = inheritedVersions(overlay, entries, changes);
         let changed = text;
         for (const change of changes) {
           changed = await setImage(changed, change, signal);
@@ -124,6 +135,13 @@ export const kustomizeSetImageRunner = createStepRunner({
       done: `Set ${images.map(({ name }) => name).join(', ')} in ${file}.`,
       already: `${file} already has these images.`,
     });
-    return { ...result, message: [result.message, ...warnings].join(' ') };
+    return {
+      ...result,
+      message: [result.message, ...warnings].join(' '),
+      output: {
+        ...result.output,
+        ...(Object.keys(inherited).length > 0 && { inherited }),
+      },
+    };
   },
 });

@@ -69,6 +69,25 @@ export function planChanges(
   return { changes, unused, pinned };
 }
 
+/** Returns the version that each changed entry inherits, unless it sets its own. */
+export function inheritedVersions(
+  { uses, isComplete }: OverlayImages,
+  entries: Manifest[],
+  changes: ImageChange[],
+): Record<string, string> {
+  const traced = applyEntries(uses, entries, true).filter(
+    use => isComplete && !use.entries.some(index => hasVersion(entries[index])),
+  );
+  return Object.fromEntries(
+    changes.flatMap(({ name }) => {
+      const [version, ...others] = new Set(
+        traced.filter(use => use.names.includes(name)).map(it => it.version),
+      );
+      return version && others.length === 0 ? [[name, version]] : [];
+    }),
+  );
+}
+
 function hasName({ names }: TracedUse, wanted: string | undefined): boolean {
   return names.some(name => isSameImage(name, wanted));
 }

@@ -62,6 +62,7 @@ const argoCdEvent = z.looseObject({
         name: text,
         status: text,
         health: z.object({ status: text, message: text }).nullish(),
+        requiresPruning: z.boolean().nullish(),
       }),
     )
     .nullish(),

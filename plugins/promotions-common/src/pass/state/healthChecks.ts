@@ -1,0 +1,63 @@
+import { declaredChecks } from '../../document/controllerChecks';
+import { knownValues } from '../../document/referencedPlaces';
+import { hasPassed, isRunOf } from '../../execution/lifecycle';
+import { ConditionWatch, CurrentFreight, PipelineSnapshot } from '../../model';
+import { withHealthChecks } from './stays';
+
+/**
+ * Points the health checks that a promotion registered to the objects that the
+ * document names now, as after an Application was renamed.
+ */
+export function followHealthChecks<S extends PipelineSnapshot>(snapshot: S): S {
+  return snapshot.current.reduce((next, entry) => {
+    const { healthChecks = [], stage } = entry;
+    const moves = movedChecks(snapshot, entry);
+    if (moves.size === 0) {
+      return next;
+    }
+    const checks = healthChecks.map(check => moves.get(check) ?? check);
+    const types = [...moves.keys()].map(({ type }) => type);
+    return {
+      ...withHealthChecks(next, entry, checks),
+      conditions: next.conditions.filter(
+        it => it.stage !== stage || !types.includes(it.type),
+      ),
+    };
+  }, snapshot);
+}
+
+function movedChecks(snapshot: PipelineSnapshot, entry: CurrentFreight) {
+  const { pipelineId: id, pipeline, entityRef, entity, runs } = snapshot;
+  const moves = new Map<ConditionWatch, ConditionWatch>();
+  const registered = entry.healthChecks?.filter(it => it.blocking) ?? [];
+  const stage = pipeline.stages.find(({ name }) => name === entry.stage);
+  // A release must not be verified by an object that its promotion did not sync.
+  const isDeployed = runs.every(
+    run => !isRunOf(run, entry) || hasPassed(run.deploy),
+  );
+  if (!stage || registered.length === 0 || !isDeployed) {
+    return moves;
+  }
+  const known = knownValues(stage, { ...pipeline, id, entityRef }, entity);
+  const declared = (declaredChecks(stage, known) ?? []).map(it => it.watch);
+  const without = (all: ConditionWatch[], others: ConditionWatch[]) =>
+    all.filter(({ type }) => !others.some(it => it.type === type));
+  const added = without(declared, registered);
+  for (const check of without(registered, declared)) {
+    const index = added.findIndex(
+      ({ uses, target = check.target, config }) =>
+        uses === check.uses &&
+        target === check.target &&
+        config.kind === check.config.kind,
+    );
+    if (index >= 0) {
+      const [{ type, config }] = added.splice(index, 1);
+      moves.set(check, {
+        ...check,
+        type,
+        config: { ...check.config, ...config },
+      });
+    }
+  }
+  return moves;
+}
