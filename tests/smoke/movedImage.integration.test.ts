@@ -8,7 +8,7 @@ import { overlayPath } from '../guards/lib/teams';
 const company = useCompany({
   setUp: 'recipe',
   configure({ grants }, self) {
-    const url = `http://${self.imageOf('moved')}`;
+    const url = `http://${self.imageOf('moved/orders')}`;
     grants.forEach((grant: Yaml) => grant.repositories.push({ url }));
   },
 });
