@@ -2,6 +2,7 @@ import { declaredChecks } from '../../document/controllerChecks';
 import { knownValues } from '../../document/referencedPlaces';
 import { hasPassed, isRunOf } from '../../execution/lifecycle';
 import { ConditionWatch, CurrentFreight, PipelineSnapshot } from '../../model';
+import { taskSteps } from '../../rules/releasePlan/definition';
 import { withHealthChecks } from './stays';
 
 /**
@@ -39,7 +40,10 @@ function movedChecks(snapshot: PipelineSnapshot, entry: CurrentFreight) {
     return moves;
   }
   const known = knownValues(stage, { ...pipeline, id, entityRef }, entity);
-  const declared = (declaredChecks(stage, known) ?? []).map(it => it.watch);
+  // Tasks register health checks too.
+  const steps = [...stage.promotion.steps, ...taskSteps(stage)];
+  const whole = { ...stage, promotion: { ...stage.promotion, steps } };
+  const declared = (declaredChecks(whole, known) ?? []).map(it => it.watch);
   const without = (all: ConditionWatch[], others: ConditionWatch[]) =>
     all.filter(({ type }) => !others.some(it => it.type === type));
   const added = without(declared, registered);
