@@ -33,7 +33,9 @@ async function shows(world: World, row: RegExp) {
   await until(async () => {
     status = await world.cli('status');
     return status.split('\n').some(line => row.test(line));
-  }, TIMEOUT_MS).catch(() => expect(status).toMatch(row));
+  }, TIMEOUT_MS).catch(() => {
+    throw new Error(`No row matches ${row}:\n${status}`);
+  });
 }
 
 async function outsideChanges({ client }: World) {

@@ -24,6 +24,7 @@ import {
   ImageVerdict,
   ListedImages,
   relatedImages,
+  subscribedImages,
 } from './runningImages';
 
 /** A revision to report, with what the running images say about it. */
@@ -134,7 +135,9 @@ export class RevisionMatcher {
         // The commit names no version, as when an overlay inherits its tag.
         const sample =
           versions[0] ?? snapshot.freight.find(it => requestFor(at.stage, it));
-        const images = sample ? relatedImages(observed, sample) : [];
+        const images = sample
+          ? relatedImages(observed, sample)
+          : subscribedImages(observed);
         return { revision: images.length === 1 ? images[0] : revision };
       }
       if (verdict?.kind === 'contradicted') {

@@ -7,6 +7,7 @@ import {
   compareReference,
   compareVersion,
   desiredStatesOf,
+  fullImageName,
   imagesIn,
   PipelineSnapshot,
   ReferenceMatch,
@@ -15,6 +16,7 @@ import {
   requireFreight,
   selectsVersion,
   splitImage,
+  withoutScheme,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
 
@@ -74,6 +76,19 @@ export function relatedImages(observed: Observed, freight: Freight): string[] {
   const comparers = comparersOf(observed, freight);
   return (observed.listed.images ?? []).filter(image =>
     comparers.some(compare => compare(image) !== 'unrelated'),
+  );
+}
+
+/** Like `relatedImages`, for a pipeline that has no version yet. */
+export function subscribedImages({ snapshot, listed }: Observed): string[] {
+  const repositories = snapshot.pipeline.origins
+    .flatMap(({ subscriptions }) => subscriptions)
+    .filter(({ uses }) => uses === 'image')
+    .map(({ config }) =>
+      fullImageName(withoutScheme(String(config.repository))),
+    );
+  return (listed.images ?? []).filter(image =>
+    repositories.includes(fullImageName(splitImage(image).repository)),
   );
 }
 
