@@ -474,7 +474,7 @@ describe('health', () => {
   );
 
   it('reports a failing image that was set by hand as drift, unless a release is in progress', () => {
-    const diagnosis = { unexpectedImages: ['shop:hotfix'] };
+    const diagnosis = { unexpectedImages: ['shop:hotfix'], commits: ['1a2b'] };
     const failing = health({ ...UNHEALTHY, diagnosis });
     const edited = { ...failing, conditions: failing.health };
     expect(kinds(edited)).toEqual(['unhealthy', 'drifted']);

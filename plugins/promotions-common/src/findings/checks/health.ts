@@ -5,7 +5,7 @@ import { Condition } from '../../model';
 import { conditionAt, EXPIRED } from '../../model/conditionAt';
 import { expectedWaitOf } from '../../model/expectedWait';
 import { TargetHealth, targetHealth } from '../../model/targetHealth';
-import { driftedTargets } from '../../rules/desired';
+import { failingEdit } from '../../rules/desired';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { openReleases, Release, rollout, stallOf } from '../releases';
 import { StageFacts } from '../stageFacts';
@@ -186,9 +186,8 @@ function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
   const { targets } = facts;
   const { type, status, target, message, reason, diagnosis } = condition;
   const system = diagnosis?.outage;
-  // No commit explains a workload that was changed in the cluster.
-  const commits =
-    driftedTargets(facts).length > 0 ? undefined : diagnosis?.commits;
+  // No commit explains an image that was set in the cluster.
+  const commits = failingEdit(facts, target) ? undefined : diagnosis?.commits;
   const text = message ?? reason ?? `${type} is ${status}`;
   const named = target && targets.length > 1 ? `${target}: ${text}` : text;
   const isNew = status !== 'False' && !condition.healthyUntil;

@@ -85,7 +85,7 @@ export function driftedTargets(
  * An image that was set in the cluster and fails is never reported as deployed,
  * so only the target's health names it.
  */
-function failingEdit(
+export function failingEdit(
   {
     promotion,
     lastAttempt,
@@ -93,7 +93,7 @@ function failingEdit(
     conditions = [],
     current,
   }: StageContents,
-  name: string,
+  name: string | undefined,
 ): TargetReport | undefined {
   const failing = conditions.find(
     ({ target = name, diagnosis }) =>
