@@ -40,10 +40,12 @@ export class Load {
     components: string[],
     nodeFlags?: string[],
   ): Promise<Load> {
-    // Applications exist before the backend starts. Notifications are repeated until it accepts them.
-    const argoCd = await company.startArgoCd();
+    // Applications exist before the backend starts, but notifications need it.
+    const early =
+      company.mode === 'watched' ? await company.startArgoCd() : undefined;
     await company.startBackend({ promotions: true, nodeFlags });
     await company.findPipelines();
+    const argoCd = early ?? (await company.startArgoCd());
     return new Load(company, components, argoCd);
   }
 
