@@ -1,4 +1,3 @@
-import { DatabaseService } from '@backstage/backend-plugin-api';
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import {
@@ -7,6 +6,7 @@ import {
 } from '../outbound/environments/Environments';
 import * as archive from './history/archive';
 import { saveRepeats } from './events/repeats';
+import * as reports from './events/reports';
 import * as senderPolls from './events/senderPolls';
 import { recordConfiguration } from './administration/recordConfiguration';
 import { listChangeLog } from './changeLog/releases';
@@ -68,9 +68,7 @@ import { listFreightByVersion } from './freight/freightVersions';
 import * as tasks from './stageRuns/tasks';
 import { listTimeline } from './history/timeline';
 import { listConditionTransitions } from './conditions/transitions';
-import { EnvironmentsFrom } from './transactionEnvironments';
 import {
-  Enqueue,
   NewLogLine,
   PipelineChanges,
   StoredSnapshot,
@@ -138,13 +136,12 @@ export class Store {
    * @param options - `enqueue` queues the work that a transaction makes due.
    * Without it, that work is found only by polling.
    */
-  static async create(options: {
-    database: DatabaseService;
-    enqueue?: Enqueue;
-    limits?: StoreLimits;
-    environments?: () => Promise<Environments>;
-    environmentsFrom?: EnvironmentsFrom;
-  }): Promise<Store> {
+  static async create(
+    options: Parameters<typeof Database.connect>[0] & {
+      limits?: StoreLimits;
+      environments?: () => Promise<Environments>;
+    },
+  ): Promise<Store> {
     return new Store(
       await Database.connect(options),
       options.limits ?? DEFAULT_LIMITS,
@@ -237,7 +234,10 @@ export class Store {
   readDeclared = this.single(declared.readDeclared);
   entitiesOfDocuments = this.single(declared.entitiesOfDocuments);
   findDuplicateEvents = this.single(events.findDuplicateEvents);
-  insertEvents = this.writeWithRetry(events.insertEvents);
+  insertReports = this.writeWithRetry(reports.insertReports);
+  readReports = this.single(reports.readReports);
+  pipelinesWithDueReports = this.single(reports.pipelinesWithDueReports);
+  saveResolutions = this.writeWithRetry(reports.saveResolutions);
   saveRepeats = this.writeWithRetry(saveRepeats);
   readTargetReports = this.single(senderPolls.readTargetReports);
   saveSenderPoll = this.single(senderPolls.saveSenderPoll);

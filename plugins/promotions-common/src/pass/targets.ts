@@ -4,9 +4,10 @@ import {
   reportsOtherVersion,
 } from './deployments/arrived';
 import {
+  changedOutsideAt,
   HistoryLookup,
+  lookupFor,
   promotedRevisionsFor,
-  resolveRevision,
   ReportedPlace,
 } from './deployments/resolveRevision';
 import { resolveReport } from './deployments/resolveReport';
@@ -61,14 +62,11 @@ export function resolvesFailure(context: PassContext): boolean {
 
 /** The commit lookups needed to resolve reports. */
 export function historyLookups(snapshot: PipelineSnapshot): HistoryLookup[] {
-  return placesOf(snapshot).flatMap(place => {
-    const { known } = place;
-    if (!known || known.freight !== undefined) {
-      return [];
-    }
-    const resolved = resolveRevision(snapshot, place, known.revision);
-    return resolved.kind === 'open' ? [resolved.lookup] : [];
-  });
+  return placesOf(snapshot).flatMap(
+    ({ known }) =>
+      (known && known.freight === undefined && lookupFor(snapshot, known)) ||
+      [],
+  );
 }
 
 interface Place extends ReportedPlace {
@@ -91,7 +89,8 @@ function placesOf({ pipeline, targets }: PipelineSnapshot): Place[] {
 /**
  * Whether to resolve a report again. A controller can report a commit before
  * the step that pushed it has finished, in which case it resolved to older
- * freight.
+ * freight. It can also report the merge of an edited pull request before the
+ * edit is known.
  */
 function needsResolving(
   snapshot: PipelineSnapshot,
@@ -101,6 +100,8 @@ function needsResolving(
   const commit = commitOf(revision);
   return (
     freight === undefined ||
+    changedOutsideAt(snapshot, place, revision)?.freight.includes(freight) ===
+      false ||
     (commit !== undefined &&
       promotedRevisionsFor(snapshot, place).some(
         promoted =>

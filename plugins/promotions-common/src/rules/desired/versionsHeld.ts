@@ -1,16 +1,13 @@
 import {
   compareFreight,
-  compareReference,
-  imagesIn,
+  compareVersion,
   mainOrigins,
-  parseReference,
   readVersion,
   requireFreight,
   revisionNames,
-  selectsVersion,
   Version,
+  wordsOf,
 } from '../../versions';
-import { Likeness, likenessTo } from '../../versions/revision';
 import { versionText } from '../../versions/versionChange';
 import {
   DesiredState,
@@ -31,33 +28,8 @@ export type KnownVersions = Pick<PipelineSnapshot, 'current'> & {
 
 type HeldFields = Pick<DesiredState, 'freight' | 'value' | 'fields' | 'error'>;
 
-/** Separates a version from the rest of a value, such as a URL or a command. */
-const SEPARATORS = /[\s"'=?&,;()/]+/;
-/** Tags such as `sha-1a2b3c4` and `main-1a2b3c4`. */
-const HASH_SUFFIX = /-([0-9a-f]{7,64})$/;
-
 const MAX_SHOWN_VALUES = 3;
-
-function wordsOf(value: string): string[] {
-  const words = [value, ...value.split(SEPARATORS)].filter(Boolean);
-  const hashes = words.flatMap(word => HASH_SUFFIX.exec(word)?.[1] ?? []);
-  return [...new Set([...words, ...hashes])];
-}
-
-/** Scores how well a value in a file names any artifact of a freight. */
-export function likenessOfValue(
-  value: string,
-): (freight: Pick<Freight, 'artifacts'>) => Likeness {
-  const scores = wordsOf(value).map(likenessTo);
-  const reference = parseReference(value);
-  return freight =>
-    reference.digest &&
-    imagesIn([freight]).some(it =>
-      selectsVersion(compareReference(reference, it)),
-    )
-      ? 2
-      : (Math.max(0, ...scores.map(score => score(freight))) as Likeness);
-}
+const ORDERS = ['newer', 'older'] as const;
 
 /** Whether the field stands for a whole file. */
 export function isFileHash({ key, linePrefix }: VersionField): boolean {
@@ -116,10 +88,7 @@ function namedFreight(
     if (origin !== undefined && origin !== all[0]?.origin) {
       return [];
     }
-    // A version without a digest must not claim another one's by its tag.
-    const { digest = '' } = parseReference(value);
-    const isPinned = imagesIn(all).some(image => image.digest === digest);
-    const ofField = all.map(likenessOfValue(isPinned ? digest : value));
+    const ofField = all.map(compareVersion(value, { known: all }));
     return origin !== undefined || ofField.some(Boolean) ? [ofField] : [];
   });
   const ranked = all
@@ -168,49 +137,57 @@ export function versionsInGit(
 }
 
 /**
- * Whether the desired state has a newer version than the freight, including one
- * that the pipeline does not know.
+ * Says whether the desired state has a newer or an older version than the
+ * freight, including one that the pipeline does not know.
+ *
+ * @returns undefined if it has the freight, or a value that has no order
  */
-export function holdsNewerThan(
+export function heldOrder(
   snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
   state: HeldFields,
   freight: Freight,
-): boolean {
+): 'newer' | 'older' | undefined {
   const ids = versionsInGit(snapshot, stage, state).freight;
   const held = snapshot.freight.find(
     ({ id, origin }) => origin === freight.origin && ids.includes(id),
   );
   if (held || state.error !== undefined) {
-    return held !== undefined && compareFreight(held, freight) < 0;
+    const order = held ? compareFreight(held, freight) : 0;
+    return order === 0 ? undefined : ORDERS[Number(order > 0)];
   }
   const own = freight.artifacts.flatMap(it => comparable(versionText(it)));
   const isOnlyOrigin = mainOrigins(stage.freight).length === 1;
-  return state.fields
+  const versions = state.fields
     .filter(field => !isFileHash(field))
     .filter(({ origin }) => isOnlyOrigin || origin === freight.origin)
     .flatMap(({ value = '' }) => revisionNames(value))
-    .flatMap(comparable)
-    .some(({ line, key }) => {
+    .flatMap(comparable);
+  return ORDERS.find(order =>
+    versions.some(({ line, key }) => {
       const sameLine = own.filter(version => version.line === line);
-      return sameLine.length > 0 && sameLine.every(it => it.key < key);
-    });
+      return (
+        sameLine.length > 0 &&
+        sameLine.every(it => (order === 'newer' ? it.key < key : it.key > key))
+      );
+    }),
+  );
 }
 
-/** Like `holdsNewerThan`, for versions or a value that are not in git. */
-export function namesNewerThan(
+/** Like `heldOrder`, for versions or a value that are not in git. */
+export function namedOrder(
   snapshot: KnownVersions,
   stage: Pick<Stage, 'name' | 'freight'>,
   held: HeldVersions,
   freight: Freight,
-): boolean {
+) {
   const field = {
     path: '',
     key: [],
     value: held.value,
     origin: freight.origin,
   };
-  return holdsNewerThan(snapshot, stage, { ...held, fields: [field] }, freight);
+  return heldOrder(snapshot, stage, { ...held, fields: [field] }, freight);
 }
 
 /** A build number, such as `4`, is of another line than `1.2.0`. */

@@ -1,13 +1,13 @@
 import {
   Freight,
   FreightWithStatus,
-  TargetReport,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareFreight,
   compareReference,
+  compareVersion,
   desiredStatesOf,
-  freightMatchesRevision,
+  fullImageName,
   imagesIn,
   PipelineSnapshot,
   ReferenceMatch,
@@ -16,6 +16,7 @@ import {
   requireFreight,
   selectsVersion,
   splitImage,
+  withoutScheme,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
 
@@ -23,8 +24,13 @@ export type ListedImages = Pick<SeenDeployment, 'images' | 'workloads'>;
 
 /** The result of comparing the images of a target with a version. */
 export type ImageVerdict =
-  | { kind: 'contradicted'; image: string; freight: string }
-  | { kind: 'undecided' | NonNullable<TargetReport['imageMatch']> };
+  | {
+      kind: 'contradicted';
+      image: string;
+      freight: string;
+      isOverridden?: boolean;
+    }
+  | { kind: 'undecided' | 'confirmed' | 'mixed' | 'unconfirmed' };
 
 /** The first that applies to any image applies to the version. */
 const PRECEDENCE: Array<ImageVerdict['kind']> = [
@@ -73,6 +79,19 @@ export function relatedImages(observed: Observed, freight: Freight): string[] {
   );
 }
 
+/** Like `relatedImages`, for a pipeline that has no version yet. */
+export function subscribedImages({ snapshot, listed }: Observed): string[] {
+  const repositories = snapshot.pipeline.origins
+    .flatMap(({ subscriptions }) => subscriptions)
+    .filter(({ uses }) => uses === 'image')
+    .map(({ config }) =>
+      fullImageName(withoutScheme(String(config.repository))),
+    );
+  return (listed.images ?? []).filter(image =>
+    repositories.includes(fullImageName(splitImage(image).repository)),
+  );
+}
+
 function checkImage(
   { snapshot, place, listed: { images = [], workloads }, now }: Observed,
   { id, status }: FreightWithStatus,
@@ -106,10 +125,14 @@ function checkImage(
     const withoutPods = staysUndone ? 'undecided' : 'unconfirmed';
     return { kind: isListed ? 'confirmed' : withoutPods };
   }
+  const last = state && reportAbout(state, id);
+  const isOverridden =
+    applied.length > 0 && !isApplied && last?.phase !== 'Succeeded';
   const contradicted = {
     kind: 'contradicted',
     image: other,
     freight: id,
+    ...(isOverridden && { isOverridden }),
   } as const;
   if (!workloads?.isOutOfSync) {
     // The workloads are as git has them, so other images are those of old pods.
@@ -119,7 +142,6 @@ function checkImage(
       ? { kind: isListed ? 'mixed' : 'unconfirmed' }
       : contradicted;
   }
-  const last = state && reportAbout(state, id);
   // An unapplied commit explains OutOfSync, if the images are as they were.
   const kind = isListed ? 'mixed' : 'unconfirmed';
   if (
@@ -145,7 +167,7 @@ function checkImage(
 function newestImageFirst({ freight }: PipelineSnapshot) {
   return (a: string, b: string) => {
     const [first, second] = [a, b].map(image =>
-      freight.find(item => freightMatchesRevision(item, image)),
+      freight.find(compareVersion(image)),
     );
     return first && second
       ? compareFreight(first, second)
@@ -170,7 +192,12 @@ function comparersOf(
       ({ origin, key = [] }) =>
         origin && key.some(name => /^images?$/i.test(name)),
     );
-    return isImage ? [image => compareByTag(image, freight, versions)] : [];
+    const compare: Comparer = image => {
+      const names = compareVersion(image.split('/').at(-1)!);
+      const other = versions.some(names) ? 'other' : 'unrelated';
+      return names(freight) ? 'same' : other;
+    };
+    return isImage ? [compare] : [];
   }
   const known = imagesIn(versions);
   return artifacts.map(artifact => {
@@ -188,17 +215,4 @@ function comparersOf(
         mayBeDerived: true,
       });
   });
-}
-
-function compareByTag(
-  image: string,
-  freight: Freight,
-  versions: Freight[],
-): ReferenceMatch {
-  if (freightMatchesRevision(freight, image)) {
-    return 'same';
-  }
-  return versions.some(other => freightMatchesRevision(other, image))
-    ? 'other'
-    : 'unrelated';
 }
