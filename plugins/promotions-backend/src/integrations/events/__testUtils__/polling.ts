@@ -5,6 +5,8 @@ import {
   TestServer,
 } from '@promotions/testkit/net';
 import { createTestApi, threeStagePipeline } from '@promotions/testkit/api';
+import { createTestResolver } from '@promotions/testkit/engine';
+import { ReportResolverOptions } from '../../reportResolver/ReportResolver';
 import { SenderPoller } from '../polling/SenderPoller';
 import { PollConfig, ConfiguredSender } from '../Sender';
 import { ALERT } from './bodies';
@@ -147,6 +149,7 @@ export async function createPollingFixture(
   options: {
     ask?: Partial<PollConfig>;
     sender?: Partial<ConfiguredSender>;
+    resolver?: Partial<ReportResolverOptions>;
   } = {},
 ) {
   const server = await TestServer.start(asked => answer(asked));
@@ -172,7 +175,15 @@ export async function createPollingFixture(
     },
   });
   const logger = mockServices.logger.mock();
-  const poller = new SenderPoller({ ...api, now: () => api.state.now, logger });
+  const reports = options.resolver
+    ? createTestResolver(api.access, options.resolver)
+    : api.reports;
+  const poller = new SenderPoller({
+    ...api,
+    reports,
+    now: () => api.state.now,
+    logger,
+  });
   const sender = api.senders.get('cluster')!;
   const target = async () => (await api.store.readSnapshot(api.id))?.targets[0];
   return {

@@ -123,12 +123,16 @@ export class SenderPoller {
     const corrected: SentEvent[] = [];
     const observe = async (event: SentEvent) => {
       const read = likely.get(reportKey(event, event));
-      const resolved = read && (await this.#select(sender, read));
-      if (resolved && reportKey(event, resolved) !== reportKey(event, event)) {
+      const resolved = read ? await this.#select(sender, read) : event;
+      if (!resolved) {
+        // It is not known yet which version runs. The next poll tries again.
+        return;
+      }
+      if (reportKey(event, resolved) !== reportKey(event, event)) {
         corrected.push(resolved);
       } else {
         await receiver.observe(sender, {
-          imageMatch: resolved?.imageMatch,
+          imageMatch: resolved.imageMatch,
           ...event,
         });
       }

@@ -5,9 +5,11 @@ import {
 } from '@promotions/testkit/databases';
 import { ADA } from '@promotions/testkit/engine';
 import { TestResponse } from '@promotions/testkit/net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   application,
   applications,
+  COMMIT,
   createPollingFixture,
   HOUR,
   stopServers,
@@ -127,6 +129,32 @@ describeSqlite('polling Argo CD', databases => {
     api.pass(HOUR);
     await api.ask();
     expect(await api.knex('deployment_events').select('*')).toHaveLength(1);
+  });
+
+  it('does not credit a commit while git is too slow to compare its images', async () => {
+    const { metadata, status } = application(COMMIT);
+    const summary = { images: ['acme/app:1.0.0'] };
+    const commit = 'a'.repeat(40);
+    const held = () => sleep(1_200, [commit]);
+    const api = await argoCd(
+      () => applications({ metadata, status: { ...status, summary } }),
+      { resolver: { histories: () => [{ held }] } },
+    );
+    api.state.configured.policies.push(autoPromotionPolicy('all'));
+    const artifacts = [
+      { kind: 'image' as const, repository: 'acme/app', tag: '2.0.0' },
+      {
+        kind: 'commit' as const,
+        repository: 'https://git.example.com/a',
+        commit,
+      },
+    ];
+    await api.engine.createFreight(api.id, { artifacts }, ADA);
+    await api.settle();
+    await api.finish(api.id, 'dev');
+    expect(await api.ask()).toBeUndefined();
+    await held();
+    expect(await api.ask()).toBe('Succeeded acme/app:1.0.0');
   });
 
   it('does not override a more recent report', async () => {
