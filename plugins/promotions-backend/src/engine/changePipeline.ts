@@ -215,9 +215,9 @@ export async function changePipeline<T>(
       partial: true,
       ...options,
     });
-    const plan = (holdStarts: boolean) =>
+    const plan = (deferStarts: boolean) =>
       querySnapshot(access, stored, snapshot =>
-        planChange(access, snapshot, decide, { holdStarts }),
+        planChange(access, snapshot, decide, { deferStarts }),
       );
     const planned = await plan(false);
     if (dryRun) {

@@ -33,7 +33,7 @@ export async function planChange<T>(
   access: PipelineAccess,
   before: EngineSnapshot,
   decide: Decide<T>,
-  { holdStarts = false } = {},
+  { deferStarts = false } = {},
 ) {
   // Take the time after the read, which may have waited for the catalog, so
   // that nothing that expired meanwhile counts.
@@ -44,7 +44,7 @@ export async function planChange<T>(
   const { next = bound } = change;
   const pass =
     before.summary.state !== 'Archived'
-      ? await planWithRetries(access, before, next, { now, holdStarts })
+      ? await planWithRetries(access, before, next, { now, deferStarts })
       : undefined;
   const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
   const after = withRequestsBound(planned);
@@ -59,7 +59,7 @@ export async function planChange<T>(
   return { before, after, now, isEdited, pass, changes, started, result };
 }
 
-type PassOptions = { now: Date; holdStarts: boolean };
+type PassOptions = { now: Date; deferStarts: boolean };
 
 /** Plans a pass. If it starts a refused retry, plans it again without that. */
 async function planWithRetries(

@@ -23,17 +23,11 @@ export interface PendingEvent {
   imageMatch?: TargetReport['imageMatch'];
   url?: string;
   message?: string;
-}
-
-/** What the backend's resolver adds to an event. */
-export interface EventResolution {
-  /** What the reported commit contains, unless a promotion recorded it. */
+  /** Set by the backend: what the commit contains, unless a promotion recorded it. */
   reading?: CommitReading;
-  /** Whether the commit could not be read when the event arrived. */
+  /** Set by the backend if the commit could not be read when the event arrived. */
   isRetry?: boolean;
 }
-
-export type ResolvedEvent = PendingEvent & EventResolution;
 
 /**
  * A deployment event as received, which may lack a revision.

@@ -79,7 +79,7 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
  *
  * @param options - `newId` generates IDs for promotions and runs.
  * `takenAliases` holds aliases of freight that is too old for the snapshot.
- * With `holdStarts`, no promotion starts, and no policy requests one.
+ * With `deferStarts`, no promotion starts, and no policy requests one.
  *
  * @public
  */
@@ -88,7 +88,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
   now: Date;
   newId: () => string;
   takenAliases?: ReadonlySet<string>;
-  holdStarts?: boolean;
+  deferStarts?: boolean;
 }): Pass<S> {
   const { now, newId, takenAliases } = options;
   let snapshot = followOrigins(options.snapshot, now.toISOString());
@@ -116,7 +116,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
       const before = snapshot;
       snapshot = retireOrigins(snapshot, now.toISOString());
       PLANNERS.forEach(plan);
-      if (!options.holdStarts) {
+      if (!options.deferStarts) {
         [planAutomatic, planStarts].forEach(plan);
       }
       if (snapshot === before) {

@@ -66,7 +66,7 @@ export function newReports(tx: Knex): Knex.QueryBuilder {
 }
 
 /**
- * Omits a kept report until the engine has processed its unresolved event,
+ * Omits a deferred report until the engine has processed its unresolved event,
  * because settling that would discard the resolved one.
  */
 function unresolved(tx: Knex): Knex.QueryBuilder {
@@ -93,7 +93,7 @@ export async function readReports(
   return pipelineIds.map(id => reports.get(id)!);
 }
 
-/** Returns the pipelines with abandoned reports, or kept ones that are due. */
+/** Returns the pipelines with abandoned reports, or deferred ones that are due. */
 export function pipelinesWithDueReports(
   tx: Knex,
   now: Date,
@@ -108,7 +108,7 @@ export function pipelinesWithDueReports(
 
 /**
  * Stores what became of reports, and makes the pipelines with new events due.
- * Skips a report that another replica has resolved or kept since it was read.
+ * Skips a report that another replica has resolved or deferred since it was read.
  */
 export async function saveResolutions(
   tx: Knex,

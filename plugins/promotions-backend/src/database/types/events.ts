@@ -2,10 +2,7 @@ import {
   Pipeline,
   TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  PendingEvent,
-  ResolvedEvent,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/engine';
 import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
 
 /** What a controller says about the revisions of a deployment. */
@@ -17,7 +14,7 @@ export interface StoredReport {
   event: PendingEvent;
   /** Set if the revision to report depends on the stage's promotions. */
   candidates?: SeenRevisions;
-  /** Set if the report is kept because it could not be resolved in time. */
+  /** Set if the report is deferred because it could not be resolved in time. */
   retryAt?: string;
 }
 
@@ -25,8 +22,8 @@ export interface StoredReport {
 export interface Resolution {
   report: StoredReport;
   /** For the next pass. */
-  event?: ResolvedEvent;
-  /** Keeps the report. */
+  event?: PendingEvent;
+  /** Defers the report. */
   retryAt?: string;
   /** Settles the report without a pass. */
   outcome?: string;

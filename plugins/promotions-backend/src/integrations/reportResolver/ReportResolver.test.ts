@@ -56,7 +56,7 @@ describeEachDatabase('a stored report', databases => {
     expect(await events()).toEqual([]);
   });
 
-  it('is kept and retried while its commit cannot be read', async () => {
+  it('is deferred and retried while its commit cannot be read', async () => {
     const test = await createTestEngine(databases);
     const { id, engine, store, access, advanceSeconds } = test;
     const artifacts = [

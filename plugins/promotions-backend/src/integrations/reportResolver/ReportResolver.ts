@@ -118,7 +118,7 @@ export class ReportResolver {
     return outcome;
   }
 
-  /** Retries kept reports, and takes over those that a replica has abandoned. */
+  /** Retries deferred reports, and takes over those that a replica has abandoned. */
   async resolveDue(): Promise<void> {
     const { store, now } = this.options.access;
     const ids = await store.pipelinesWithDueReports(now());
@@ -184,7 +184,7 @@ export class ReportResolver {
     const { access, logger } = this.options;
     const selected = await Promise.all(
       reports.map(report =>
-        // Keep the report, so that it does not block the later ones.
+        // Defer the report, so that it does not block the later ones.
         selectRevision(this, report).catch((error): ReadReport => {
           logger.warn(`Failed to resolve report ${report.event.id}`, error);
           return { report, isPending: true };

@@ -3,7 +3,6 @@ import {
   lookupFor,
   lookupKey,
   PendingEvent,
-  ResolvedEvent,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Resolution, StoredReport } from '../../database/Store';
 import { EngineSnapshot } from '../../engine/changePipeline';
@@ -14,9 +13,9 @@ import {
 import { HistorySearch } from './HistorySearch';
 import { RevisionMatcher } from './RevisionMatcher';
 
-/** How long a report waits for git before it is kept for a retry. */
+/** How long a report waits for git before it is deferred. */
 const MAX_WAIT_MS = 2_000;
-/** A kept report is retried after half its age, within these limits. */
+/** A deferred report is retried after half its age, within these limits. */
 const RETRY_MS = { min: 5_000, max: 5 * 60_000 };
 const MAX_AGE_MS = 24 * 3_600_000;
 
@@ -24,7 +23,7 @@ const MAX_AGE_MS = 24 * 3_600_000;
 export interface ReadReport {
   report: StoredReport;
   /** Absent if no revision is selected. */
-  event?: ResolvedEvent;
+  event?: PendingEvent;
   /** Whether git has not responded in time. */
   isPending?: boolean;
   /** The files that the commit's version was read from. */
@@ -55,11 +54,11 @@ export async function readCommits(
 ): Promise<ReadReport[]> {
   const unread = { ...snapshot, readings: undefined };
   const lookups = reports.map(({ event }) => event && lookupFor(unread, event));
-  const lookupsOf = (isKept: boolean) =>
+  const lookupsOf = (isDeferred: boolean) =>
     lookups.flatMap((it, n) =>
-      it && !!reports[n].report.retryAt === isKept ? it : [],
+      it && !!reports[n].report.retryAt === isDeferred ? it : [],
     );
-  // Kept reports delay no others.
+  // Deferred reports delay no others.
   void commits.request(
     snapshot.pipelineId,
     lookupsOf(true).filter(it => !snapshot.readings?.[lookupKey(it)]),

@@ -1,6 +1,5 @@
 import {
   Artifact,
-  EventResolution,
   IncomingDeployment,
   PipelineSnapshot,
   TargetState,
@@ -46,7 +45,7 @@ export function acceptDeployment(options: {
     return { status: 422, message: problem };
   }
   const { revision = '' } = event;
-  const { reading, isRetry } = event as EventResolution;
+  const { reading, isRetry } = event;
   const stage = snapshot.pipeline.stages.find(s => s.name === event.stage)!;
   const previous = snapshot.targets.find(
     target => target.stage === stage.name && target.target === event.target,

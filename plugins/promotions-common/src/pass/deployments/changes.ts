@@ -6,7 +6,6 @@ import {
   withMadeAt,
 } from '../../versions';
 import {
-  EventResolution,
   Freight,
   IncomingDeployment,
   PipelineSnapshot,
@@ -40,7 +39,7 @@ export function deploymentChanges(options: {
   const actor = `sender:${options.sender}`;
   const at = now.toISOString();
   const { target, about, creates } = outcome;
-  const { isRetry } = event as EventResolution;
+  const { isRetry } = event;
   const entry = about && {
     at,
     actor,
