@@ -126,6 +126,13 @@ export interface PipelineSnapshot {
   taskAuthorizations?: TaskAuthorization[];
   /** Unprocessed deployment events, in order of arrival. */
   events: PendingEvent[];
+  /**
+   * Accepted reports of failures whose version is not known yet. A deferred one
+   * waits for git. Optional. Defaults to none.
+   */
+  unresolvedFailures?: Array<
+    Pick<PendingEvent, 'stage' | 'target' | 'at'> & { isDeferred: boolean }
+  >;
   targets: TargetState[];
   conditions: Condition[];
   holds: Hold[];

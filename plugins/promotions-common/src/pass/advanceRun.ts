@@ -1,6 +1,7 @@
 import {
   declaredTasks,
   evaluateRun,
+  hasPassed,
   RunOutcome,
   tasksOf,
   verificationEndsAt,
@@ -19,6 +20,7 @@ import { TaskUpdate } from './state';
 import { compareInstants } from '../lib/time/instant';
 import { PassChanges } from './changes';
 import { PassContext } from './context';
+import { hasNewFailure } from './deployments/unresolved';
 import { taskSource } from './taskAuthorization';
 import { endUnfinished, newTasks, taskFailed, withUpdates } from './tasks';
 
@@ -78,6 +80,11 @@ export function advanceRun(
       tasks,
       now,
     });
+    const passes =
+      verifiedAt || (hasPassed(run.deploy) && !hasPassed(progress.run.deploy));
+    if (passes && hasNewFailure(snapshot, stage.name)) {
+      break;
+    }
     progress.run = run;
     progress.verifiedAt ??= verifiedAt;
     Object.assign(progress.messages, messages);

@@ -1,6 +1,7 @@
 import { followOrigins, retireOrigins } from './state/origins';
 import { createDecider } from '../rules/decision';
 import { HistoryLookup } from './deployments';
+import { hasNewFailure } from './deployments/unresolved';
 import { isLiveRequest, PipelineSnapshot, Stage, Wait } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { planDueChecks } from './dueChecks';
@@ -116,7 +117,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
       const before = snapshot;
       snapshot = retireOrigins(snapshot, now.toISOString());
       PLANNERS.forEach(plan);
-      if (!options.deferStarts) {
+      if (!options.deferStarts && !hasNewFailure(snapshot)) {
         [planAutomatic, planStarts].forEach(plan);
       }
       if (snapshot === before) {

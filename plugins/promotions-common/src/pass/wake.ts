@@ -9,6 +9,7 @@ import { isControlFlow, Requirement, Stage } from '../model';
 import { compareInstants } from '../lib/time/instant';
 import { checkDueTimes } from './dueChecks';
 import { PassContext } from './context';
+import { hasNewFailure } from './deployments/unresolved';
 import { gateOf, isOpen } from './gates';
 import { gracePeriodEnds } from './rollback';
 import { historyLookups } from './targets';
@@ -20,6 +21,8 @@ const PEOPLE_RETRY_MS = 30_000;
 const MEMBERSHIP_POLL_MS = 5 * 60_000;
 /** Retry interval for commit lookups. */
 const HISTORY_RETRY_MS = 60_000;
+/** Poll interval while a failure is new. It may be settled without an event. */
+const NEW_FAILURE_POLL_MS = 2_000;
 /** Poll interval while a stage's setup blocks its next promotion. */
 const SETUP_POLL_MS = 45_000;
 /** Poll interval for gates whose expression reads `observedAt`. */
@@ -74,6 +77,7 @@ export function nextWake(
     ...reportDeadlines(context),
     ...gracePeriodEnds(context),
     ...historyInstants(context),
+    ...newFailureInstants(context),
     ...observedInstants(context, watched),
     ...stagesAwaitingSetup(watched).map(() =>
       new Date(context.now.getTime() + SETUP_POLL_MS).toISOString(),
@@ -108,6 +112,12 @@ function observedInstants(
 function historyInstants({ snapshot, now }: PassContext): string[] {
   return historyLookups(snapshot).length > 0
     ? [new Date(now.getTime() + HISTORY_RETRY_MS).toISOString()]
+    : [];
+}
+
+function newFailureInstants({ snapshot, now }: PassContext): string[] {
+  return hasNewFailure(snapshot)
+    ? [new Date(now.getTime() + NEW_FAILURE_POLL_MS).toISOString()]
     : [];
 }
 

@@ -1,5 +1,7 @@
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { markDue } from '../scheduling/due';
+import { Selection } from '../sql/batchedReads';
 import { keyIn, tableOfRows } from '../sql/dialect';
 import { newId } from '../sql/ids';
 import {
@@ -91,6 +93,29 @@ export async function readReports(
     });
   }
   return pipelineIds.map(id => reports.get(id)!);
+}
+
+type FailureRow = Pick<ReportRow, 'report' | 'retry_at'>;
+
+export function selectUnresolvedFailures(
+  tx: Knex,
+  pipelineId: string,
+): Selection<FailureRow> {
+  const rows = tx('deployment_events as e')
+    .where({ pipeline_id: pipelineId })
+    .whereRaw(UNRESOLVED)
+    // JSON escapes the quotes in a message, so only the field matches.
+    .whereRaw(`e.report like '%"phase":"Failed"%'`);
+  return { columns: ['report', 'retry_at'], rows };
+}
+
+export function toUnresolvedFailures(
+  rows: FailureRow[],
+): PipelineSnapshot['unresolvedFailures'] {
+  return rows.map(row => {
+    const { stage, target, at } = fromJson<StoredReport>(row.report).event;
+    return { stage, target, at, isDeferred: row.retry_at !== null };
+  });
 }
 
 /** Returns the pipelines with abandoned reports, or deferred ones that are due. */

@@ -5,6 +5,10 @@ import { selectStatus, toWithStatus } from '../freight/freightStatus';
 import { selectNotes } from '../freight/subscriptions';
 import { toOriginNotes } from '../pipelines/originNotes';
 import { selectPendingEvents, toPendingEvents } from '../events/events';
+import {
+  selectUnresolvedFailures,
+  toUnresolvedFailures,
+} from '../events/reports';
 import { freezes, policies as policyTable } from '../administration/rules';
 import { selectOverrides } from '../gates/overrides';
 import { SUMMARY_COLUMNS, toSummary } from '../pipelines/pipelines';
@@ -124,6 +128,7 @@ export async function readSnapshot(
     () => ({
       current: selectCurrent(tx, id),
       events: selectPendingEvents(tx, id),
+      failures: selectUnresolvedFailures(tx, id),
       inFlight: selectInFlight(tx, id),
       targets: TABLES.targets.of(tx, id),
       waits: TABLES.waits.of(tx, id),
@@ -157,6 +162,9 @@ export async function readSnapshot(
     pipeline,
     current,
     events,
+    ...(first.failures.length > 0 && {
+      unresolvedFailures: toUnresolvedFailures(first.failures),
+    }),
     targets,
     waits: TABLES.waits.fromRows(first.waits),
     ...toFacts(first),
