@@ -175,7 +175,7 @@ describe('a condition without a target', () => {
     const query = jest.fn();
     const matcher = new RevisionMatcher({
       query,
-      commits: { read: jest.fn(), isSearching: jest.fn() },
+      commits: { read: jest.fn(), hasFailed: jest.fn() },
       now: () => new Date(0),
     });
     const deployments = new ObservedDeployments(

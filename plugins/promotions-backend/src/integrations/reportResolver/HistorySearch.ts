@@ -23,6 +23,8 @@ const MAX_PIPELINES = 10_000;
  * pending reports.
  */
 const MAX_RESULTS = 100;
+/** Maximum number of cached failed lookups. */
+const MAX_FAILURES = 10_000;
 /** How long a caller waits for git by default. */
 const MAX_WAIT_MS = 1_000;
 
@@ -48,6 +50,7 @@ export class HistorySearch {
   readonly #results = new LRUCache<string, SearchResults>({
     max: MAX_PIPELINES,
   });
+  readonly #failed = new LRUCache<string, true>({ max: MAX_FAILURES });
   readonly #running = new Map<string, Promise<SearchResults>>();
   /** By commit, when the first of its running searches started. */
   readonly #startedAt = new Map<string, number>();
@@ -73,8 +76,9 @@ export class HistorySearch {
     );
   }
 
-  isSearching(pipelineId: string): boolean {
-    return [...this.#running.keys()].some(key => key.startsWith(pipelineId));
+  /** Whether the last search that ended has failed. Another may be running. */
+  hasFailed(pipelineId: string, lookup: HistoryLookup): boolean {
+    return this.#failed.has(searchKey(pipelineId, lookup));
   }
 
   /** Adds the results of the searches that end in time. The others continue, and call `onResult`. */
@@ -118,7 +122,7 @@ export class HistorySearch {
     lookups: readonly HistoryLookup[],
     snapshot?: EngineSnapshot,
   ): Array<Promise<SearchResults>> {
-    const keyOf = (it: HistoryLookup) => `${pipelineId} ${lookupKey(it)}`;
+    const keyOf = (it: HistoryLookup) => searchKey(pipelineId, it);
     const fresh = lookups.filter(it => !this.#running.has(keyOf(it)));
     for (const group of groupBy(fresh, it => JSON.stringify(it.place))) {
       const first = group.filter(it => !this.#startedAt.has(it.commit));
@@ -160,9 +164,15 @@ export class HistorySearch {
         this.#stopped.signal,
       );
       this.#cacheResults(pipelineId, results);
+      lookups.forEach(it => this.#failed.delete(searchKey(pipelineId, it)));
       return results;
     } catch (error) {
       // The resolver retries the search.
+      if (!this.#stopped.signal.aborted) {
+        lookups.forEach(it =>
+          this.#failed.set(searchKey(pipelineId, it), true),
+        );
+      }
       const commit = commits.at(-1);
       logger.warn(`Failed to read reported commit ${commit}`, error as Error);
       return {};
@@ -210,6 +220,10 @@ export class HistorySearch {
     const all = Object.entries({ ...this.resultsFor(pipelineId), ...results });
     this.#results.set(pipelineId, Object.fromEntries(all.slice(-MAX_RESULTS)));
   }
+}
+
+function searchKey(pipelineId: string, lookup: HistoryLookup): string {
+  return `${pipelineId} ${lookupKey(lookup)}`;
 }
 
 /** Treats a repository that is missing or not granted as having no matches. */

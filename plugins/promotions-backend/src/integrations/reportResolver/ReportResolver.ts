@@ -185,7 +185,7 @@ export class ReportResolver {
     const selected = await Promise.all(
       reports.map(report =>
         // Defer the report, so that it does not block the later ones.
-        selectRevision(this, report).catch((error): ReadReport => {
+        selectRevision(this.matcher, report).catch((error): ReadReport => {
           logger.warn(`Failed to resolve report ${report.event.id}`, error);
           return { report, isPending: true };
         }),

@@ -60,7 +60,7 @@ describeSqlite('RevisionMatcher', databases => {
           const readings = { [lookupKey(lookup)]: { contains: [OURS] } };
           return { ...unread, readings };
         },
-        isSearching: () => false,
+        hasFailed: () => true,
       },
       now: () => new Date(minute(minutes)),
     });

@@ -31,6 +31,9 @@ type SelectedRevision = Pick<PendingEvent, 'expected' | 'imageMatch'> & {
   revision: string;
 };
 
+/** Pending while the commit is being read. Undefined if the images leave the version open. */
+type ImageCheck = SelectedRevision | 'pending' | undefined;
+
 interface Place {
   pipelineId: string;
   stage: string;
@@ -58,7 +61,7 @@ export class RevisionMatcher {
         pipelineId: string,
         query: (snapshot: EngineSnapshot) => T | Promise<T>,
       ): Promise<T | undefined>;
-      commits: Pick<HistorySearch, 'read' | 'isSearching'>;
+      commits: Pick<HistorySearch, 'read' | 'hasFailed'>;
       now(): Date;
     },
   ) {}
@@ -71,17 +74,31 @@ export class RevisionMatcher {
     place: Required<Place>,
     seen: SeenRevisions,
   ): Promise<SelectedRevision[]> {
+    return (await this.match(place, seen)).selected;
+  }
+
+  /** Like `select`, but also returns whether a revision waits for git. */
+  async match(
+    place: Required<Place>,
+    seen: SeenRevisions,
+  ): Promise<{ selected: SelectedRevision[]; isPending: boolean }> {
     const selected: SelectedRevision[] = [];
+    let isPending = false;
+    const check = async (revision: string) => {
+      const result = await this.#withImages(place, seen, revision);
+      isPending ||= result === 'pending';
+      return result === 'pending' ? undefined : result;
+    };
     for (const revision of await this.#select(place, seen)) {
       const checked =
         seen.phase === 'Succeeded' && seen.images
           ? await this.#cached([place, seen, revision], CURRENT_TTL_MS, () =>
-              this.#withImages(place, seen, revision),
+              check(revision),
             )
           : { revision };
       selected.push(...(checked ? [checked] : []));
     }
-    return selected;
+    return { selected, isPending };
   }
 
   /**
@@ -102,14 +119,13 @@ export class RevisionMatcher {
     );
   }
 
-  /** Returns undefined while the images leave open which version runs. */
   #withImages(
     place: Place,
     listed: ListedImages,
     revision: string,
     read?: EngineSnapshot,
-  ): Promise<SelectedRevision | undefined> {
-    return this.#query(place, { revision }, async (unread, at) => {
+  ): Promise<ImageCheck> {
+    return this.#query<ImageCheck>(place, { revision }, async (unread, at) => {
       const snapshot = { ...unread, readings: (read ?? unread).readings };
       const observed = { snapshot, place, listed, now: this.options.now() };
       const meaning = resolveRevision(snapshot, at, revision);
@@ -127,8 +143,8 @@ export class RevisionMatcher {
           return this.#withImages(place, listed, revision, next);
         }
         // Once the search has failed, the images alone decide.
-        if (commits.isSearching(place.pipelineId)) {
-          return undefined;
+        if (!commits.hasFailed(place.pipelineId, meaning.lookup)) {
+          return 'pending';
         }
       }
       if (isDoubtful && meaning.kind !== 'freight') {

@@ -32,7 +32,7 @@ export interface ReadReport {
 
 /** Picks the revision of a report that has several candidates. */
 export async function selectRevision(
-  { matcher, commits }: { matcher: RevisionMatcher; commits: HistorySearch },
+  matcher: RevisionMatcher,
   report: StoredReport,
 ): Promise<ReadReport> {
   const { pipelineId, event, candidates } = report;
@@ -40,10 +40,10 @@ export async function selectRevision(
     return { report, event };
   }
   const place = { pipelineId, stage: event.stage, target: event.target };
-  const [selected] = await matcher.select(place, candidates);
-  return selected
-    ? { report, event: { ...event, ...selected } }
-    : { report, isPending: commits.isSearching(pipelineId) };
+  const { selected, isPending } = await matcher.match(place, candidates);
+  return selected.length > 0
+    ? { report, event: { ...event, ...selected[0] } }
+    : { report, isPending };
 }
 
 /** Adds to each event what its commit contains, unless a promotion recorded it. */
