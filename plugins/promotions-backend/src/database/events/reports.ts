@@ -137,9 +137,20 @@ export function pipelinesWithDueReports(
  */
 export async function saveResolutions(
   tx: Knex,
-  resolutions: Resolution[],
+  all: Resolution[],
   now: Date,
 ): Promise<void> {
+  for (const { report } of all.filter(it => it.isUnmatched)) {
+    await tx('deployment_events')
+      .where({
+        sender: report.event.sender,
+        event_id: report.event.id,
+        retry_at: toOptionalMillis(report.retryAt) ?? null,
+      })
+      .whereNotNull('report')
+      .delete();
+  }
+  const resolutions = all.filter(it => !it.isUnmatched);
   if (resolutions.length === 0) {
     return;
   }

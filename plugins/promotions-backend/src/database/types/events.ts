@@ -27,6 +27,8 @@ export interface Resolution {
   retryAt?: string;
   /** Settles the report without a pass. */
   outcome?: string;
+  /** Deletes the report, so that the same ID can match a later promotion. */
+  isUnmatched?: boolean;
 }
 
 /**

@@ -24,6 +24,11 @@ const MAX_RESPONSE_WAIT_MS = 5_000;
 /** Maximum number of pipelines whose snapshots are in use at a time. */
 const MAX_CONCURRENT_PIPELINES = 50;
 
+const NO_MATCH: EventOutcome = {
+  status: 202,
+  message: 'No reported revision matches a promotion.',
+};
+
 export interface ReportResolverOptions
   extends Pick<
     HistorySearchOptions,
@@ -53,7 +58,10 @@ export class ReportResolver {
   readonly #writes: DataLoader<Resolution, void>;
   readonly #limit = pLimit(MAX_CONCURRENT_PIPELINES);
   /** The last run of each pipeline. Callers share one that has not started. */
-  readonly #runs = new Map<string, { done: Promise<void>; started?: true }>();
+  readonly #runs = new Map<
+    string,
+    { done: Promise<Resolution[]>; started?: true }
+  >();
   #isStopped = false;
 
   constructor(private readonly options: ReportResolverOptions) {
@@ -112,10 +120,14 @@ export class ReportResolver {
         outcome: pipelineId ? 'accepted' : 'repeated',
       });
     }
-    if (pipelineId) {
-      await resultWithin(MAX_RESPONSE_WAIT_MS, this.#resolve(pipelineId));
-    }
-    return outcome;
+    const resolutions = pipelineId
+      ? await resultWithin(MAX_RESPONSE_WAIT_MS, this.#resolve(pipelineId))
+      : [];
+    const own = resolutions?.find(
+      ({ report }) =>
+        report.event.sender === sender.name && report.event.id === event.id,
+    );
+    return own?.isUnmatched ? NO_MATCH : outcome;
   }
 
   /** Retries deferred reports, and takes over those that a replica has abandoned. */
@@ -134,23 +146,24 @@ export class ReportResolver {
   }
 
   /** Never rejects: after an error, the reports stay stored and become due. */
-  #resolve(pipelineId: string): Promise<void> {
+  #resolve(pipelineId: string): Promise<Resolution[]> {
     const last = this.#runs.get(pipelineId);
     if (last && !last.started) {
       return last.done;
     }
     const run: NonNullable<typeof last> = {
-      done: (last?.done ?? Promise.resolve())
+      done: Promise.resolve(last?.done)
         .then(() => {
           run.started = true;
-          return this.#isStopped ? undefined : this.#resolveStored(pipelineId);
+          return this.#isStopped ? [] : this.#resolveStored(pipelineId);
         })
-        .catch(error =>
+        .catch(error => {
           this.options.logger.error(
             `Failed to resolve the deployment reports of pipeline ${pipelineId}; retrying`,
             error,
-          ),
-        )
+          );
+          return [];
+        })
         .finally(() => {
           if (this.#runs.get(pipelineId) === run) {
             this.#runs.delete(pipelineId);
@@ -161,12 +174,12 @@ export class ReportResolver {
     return run.done;
   }
 
-  async #resolveStored(pipelineId: string): Promise<void> {
+  async #resolveStored(pipelineId: string): Promise<Resolution[]> {
     const stored = await this.#stored.load(pipelineId);
     const repeats = await this.#repeats.settleCached(stored);
     const reports = stored.filter(report => !repeats.includes(report));
     if (reports.length === 0) {
-      return;
+      return [];
     }
     const resolutions = await this.#limit(() =>
       this.#resolutions(pipelineId, reports),
@@ -175,6 +188,7 @@ export class ReportResolver {
     new Set(resolutions.flatMap(({ event }) => event?.stage ?? [])).forEach(
       stage => this.options.stageTouched(pipelineId, stage),
     );
+    return resolutions;
   }
 
   async #resolutions(

@@ -97,7 +97,7 @@ export function resolutionOf(
     ? new Date(now.getTime() + delay).toISOString()
     : undefined;
   if (!event && !isPending) {
-    return { report, outcome: 'No reported revision matches a promotion.' };
+    return { report, isUnmatched: true };
   }
   if (!report.retryAt) {
     return { report, event, retryAt };
