@@ -45,7 +45,7 @@ export function acceptDeployment(options: {
     return { status: 422, message: problem };
   }
   const { revision = '' } = event;
-  const { reading, isRetry } = event;
+  const { reading } = event;
   const stage = snapshot.pipeline.stages.find(s => s.name === event.stage)!;
   const previous = snapshot.targets.find(
     target => target.stage === stage.name && target.target === event.target,
@@ -79,7 +79,7 @@ export function acceptDeployment(options: {
         message: `Event ignored: target ${event.target} has a newer event${
           previous ? `, from ${previous.at}` : ''
         }.`,
-        ...(isRetry && { about: { freight, drift } }),
+        ...(event.phase === 'Failed' && { about: { freight, drift } }),
       };
 }
 

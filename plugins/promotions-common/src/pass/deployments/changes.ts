@@ -54,21 +54,21 @@ export function deploymentChanges(options: {
     },
   };
   if (!target || !entry) {
-    if (!isRetry) {
-      changes.timeline.push({
-        at,
-        kind: 'event.ignored',
-        actor,
-        stage: event.stage,
-        message: outcome.message,
-      });
-    } else if (event.phase === 'Failed' && entry?.freight) {
+    if (event.phase === 'Failed' && entry?.freight) {
       changes.timeline.push({
         ...entry,
         kind: 'target.reported',
         message: `${versionIn(snapshot, entry.freight)} in ${event.stage}/${
           event.target
         }: Failed. The target has sent a newer report since.`,
+      });
+    } else if (!isRetry) {
+      changes.timeline.push({
+        at,
+        kind: 'event.ignored',
+        actor,
+        stage: event.stage,
+        message: outcome.message,
       });
     }
     return changes;
