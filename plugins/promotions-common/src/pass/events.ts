@@ -8,6 +8,7 @@ import {
   PassChanges,
 } from './changes';
 import { PassContext } from './context';
+import { planLateFailure } from './lateFailure';
 
 /**
  * Maximum number of events in a snapshot. If it is reached, more may be
@@ -90,5 +91,8 @@ function planEvent(context: PassContext, event: PendingEvent): PassChanges {
     id: event.id,
     message: outcome.message,
   });
-  return changes;
+  const { target, about } = outcome;
+  return event.phase === 'Failed' && !target && about?.freight
+    ? mergeChanges(changes, planLateFailure(context, event, about.freight))
+    : changes;
 }
