@@ -217,12 +217,12 @@ export class ReportResolver {
           const repeats = await this.#repeats.settle(snapshot, read);
           return read
             .filter(({ report }) => !repeats.includes(report))
-            .flatMap(it => resolutionOf(it, snapshot.targets, access.now()));
+            .flatMap(it => resolutionOf(it, access.now(), snapshot));
         },
         { withPublished: true, revisions },
       ));
     return (
-      resolutions || selected.flatMap(it => resolutionOf(it, [], access.now()))
+      resolutions || selected.flatMap(it => resolutionOf(it, access.now()))
     );
   }
 }

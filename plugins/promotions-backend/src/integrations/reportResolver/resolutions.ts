@@ -1,5 +1,5 @@
-import { TargetState } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isSuperseded,
   lookupFor,
   lookupKey,
   PendingEvent,
@@ -88,8 +88,8 @@ export async function readCommits(
  */
 export function resolutionOf(
   { report, event, isPending }: ReadReport,
-  targets: TargetState[],
   now: Date,
+  snapshot?: EngineSnapshot,
 ): Resolution | [] {
   const age = now.getTime() - Date.parse(report.event.receivedAt);
   const delay = Math.min(RETRY_MS.max, Math.max(RETRY_MS.min, age / 2));
@@ -105,19 +105,8 @@ export function resolutionOf(
   if (!isPending) {
     return { report, event: event && { ...event, isRetry: true } };
   }
-  if (age > MAX_AGE_MS || targets.some(it => supersedes(it, report.event))) {
+  if (age > MAX_AGE_MS || (snapshot && isSuperseded(snapshot, report.event))) {
     return { report, outcome: 'The reported commit could not be read.' };
   }
   return report.retryAt > now.toISOString() ? [] : { report, retryAt };
-}
-
-/** A failure matters even after a newer report, unless that repeats it. */
-function supersedes(state: TargetState, event: PendingEvent): boolean {
-  return (
-    state.stage === event.stage &&
-    state.target === event.target &&
-    state.at > event.at &&
-    (event.phase !== 'Failed' ||
-      (state.phase === 'Failed' && state.revision === event.revision))
-  );
 }

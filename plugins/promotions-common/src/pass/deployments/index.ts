@@ -4,3 +4,4 @@ export * from './changes';
 export * from './impossible';
 export { quietRepeat } from './repeats';
 export * from './resolveRevision';
+export { isSuperseded } from './unresolved';

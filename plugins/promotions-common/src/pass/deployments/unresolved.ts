@@ -1,4 +1,6 @@
-import { PipelineSnapshot } from '../../model';
+import { withReport } from '../../execution/lifecycle/targetReports';
+import { PendingEvent, PipelineSnapshot } from '../../model';
+import { mainOrigins } from '../../versions';
 
 /**
  * Whether an accepted failure is about to become an event. A pass that ignored
@@ -13,4 +15,29 @@ export function hasNewFailure(
   return unresolvedFailures.some(
     it => !it.isDeferred && it.stage === (stage ?? it.stage),
   );
+}
+
+/**
+ * Whether an event is outdated whichever version it turns out to have. A failure
+ * matters even then, unless the newer report repeats it.
+ */
+export function isSuperseded(
+  { pipeline, targets, freight }: PipelineSnapshot,
+  event: PendingEvent,
+): boolean {
+  const stage = pipeline.stages.find(({ name }) => name === event.stage);
+  const known = targets.find(
+    it => it.stage === event.stage && it.target === event.target,
+  );
+  if (!stage || !known) {
+    return false;
+  }
+  const report = { ...event, drift: false };
+  return event.phase === 'Failed'
+    ? known.phase === 'Failed' &&
+        known.revision === event.revision &&
+        known.at > event.at
+    : mainOrigins(stage.freight).every(
+        origin => !withReport({ stage, freight, known, report, origin }),
+      );
 }
