@@ -11,6 +11,7 @@ import {
   ReportedPlace,
 } from './deployments/resolveRevision';
 import { resolveReport } from './deployments/resolveReport';
+import { awaitsRetry } from './deployments/unresolved';
 import { reportAbout, withReport } from '../execution/lifecycle/targetReports';
 import { commitOf, versionIn } from '../versions';
 import { ENGINE_ACTOR, PipelineSnapshot, TargetState } from '../model';
@@ -120,7 +121,12 @@ function resolveAgain(
   place: Place,
 ): TargetUpdate | undefined {
   const { known } = place;
-  if (!known || !needsResolving(snapshot, place, known)) {
+  // The retry of a failure is logged even after a newer report, so leave it to that.
+  if (
+    !known ||
+    awaitsRetry(snapshot, known) ||
+    !needsResolving(snapshot, place, known)
+  ) {
     return undefined;
   }
   const { freight: before, drift, value, reports: _others, ...raw } = known;

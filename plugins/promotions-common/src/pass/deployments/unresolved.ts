@@ -1,5 +1,5 @@
 import { withReport } from '../../execution/lifecycle/targetReports';
-import { PendingEvent, PipelineSnapshot } from '../../model';
+import { PendingEvent, PipelineSnapshot, TargetState } from '../../model';
 import { mainOrigins } from '../../versions';
 
 /**
@@ -40,4 +40,21 @@ export function isSuperseded(
     : mainOrigins(stage.freight).every(
         origin => !withReport({ stage, freight, known, report, origin }),
       );
+}
+
+/** Whether the backend will retry the report of the target's failure. */
+export function awaitsRetry(
+  { unresolvedFailures = [] }: PipelineSnapshot,
+  { stage, target, phase, at }: TargetState,
+): boolean {
+  return (
+    phase === 'Failed' &&
+    unresolvedFailures.some(
+      it =>
+        it.isDeferred &&
+        it.stage === stage &&
+        it.target === target &&
+        it.at === at,
+    )
+  );
 }
