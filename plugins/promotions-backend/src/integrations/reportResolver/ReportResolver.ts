@@ -62,6 +62,8 @@ export class ReportResolver {
     string,
     { done: Promise<Resolution[]>; started?: true }
   >();
+  /** The pipelines for which git has responded since their last run. */
+  readonly #withResults = new Set<string>();
   #isStopped = false;
 
   constructor(private readonly options: ReportResolverOptions) {
@@ -71,7 +73,10 @@ export class ReportResolver {
       ...options,
       store,
       readCommits: (...args) => observer.readCommits(...args),
-      onResult: id => void this.#resolve(id).then(() => options.wake(id)),
+      onResult: id => {
+        this.#withResults.add(id);
+        void this.#resolve(id).then(() => options.wake(id));
+      },
     });
     this.matcher = createRevisionMatcher(access, this.commits);
     this.#repeats = new RepeatedReports(access, observer.reader);
@@ -175,7 +180,11 @@ export class ReportResolver {
   }
 
   async #resolveStored(pipelineId: string): Promise<Resolution[]> {
-    const stored = await this.#stored.load(pipelineId);
+    const hasResults = this.#withResults.delete(pipelineId);
+    const now = this.options.access.now().toISOString();
+    const stored = (await this.#stored.load(pipelineId)).filter(
+      ({ retryAt = now }) => hasResults || retryAt <= now,
+    );
     const repeats = await this.#repeats.settleCached(stored);
     const reports = stored.filter(report => !repeats.includes(report));
     if (reports.length === 0) {
@@ -214,7 +223,10 @@ export class ReportResolver {
         pipelineId,
         async snapshot => {
           const read = await readCommits(this.commits, snapshot, selected);
-          const repeats = await this.#repeats.settle(snapshot, read);
+          const repeats = await this.#repeats.settle(
+            snapshot,
+            read.filter(it => !(it.isPending && it.report.retryAt)),
+          );
           return read
             .filter(({ report }) => !repeats.includes(report))
             .flatMap(it => resolutionOf(it, access.now(), snapshot));
