@@ -27,6 +27,8 @@ export interface PendingEvent {
   reading?: CommitReading;
   /** Set by the backend if the commit could not be read when the event arrived. */
   isRetry?: boolean;
+  /** Set by the backend if it has stopped retrying. The event is only logged. */
+  isExpired?: boolean;
 }
 
 /**

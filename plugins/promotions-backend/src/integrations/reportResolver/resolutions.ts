@@ -105,8 +105,11 @@ export function resolutionOf(
   if (!isPending) {
     return { report, event: event && { ...event, isRetry: true } };
   }
-  if (age > MAX_AGE_MS || (snapshot && isSuperseded(snapshot, report.event))) {
+  if (snapshot && isSuperseded(snapshot, report.event)) {
     return { report, outcome: 'The reported commit could not be read.' };
+  }
+  if (age > MAX_AGE_MS) {
+    return { report, event: { ...report.event, isExpired: true } };
   }
   return report.retryAt > now.toISOString() ? [] : { report, retryAt };
 }

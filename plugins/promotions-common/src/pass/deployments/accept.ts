@@ -44,8 +44,13 @@ export function acceptDeployment(options: {
   if (problem !== undefined) {
     return { status: 422, message: problem };
   }
-  const { revision = '' } = event;
-  const { reading } = event;
+  const { revision = '', reading } = event;
+  if (event.isExpired) {
+    return {
+      status: 202,
+      message: `Event ignored: revision ${revision} of target ${event.target} (${event.phase}) could not be read.`,
+    };
+  }
   const stage = snapshot.pipeline.stages.find(s => s.name === event.stage)!;
   const previous = snapshot.targets.find(
     target => target.stage === stage.name && target.target === event.target,
