@@ -12,6 +12,7 @@ import { EventIntake, IntakeLimits } from './EventIntake';
 import { HistorySearch, HistorySearchOptions } from './HistorySearch';
 import { RepeatedReports } from './RepeatedReports';
 import {
+  isDue,
   readCommits,
   ReadReport,
   resolutionOf,
@@ -181,15 +182,17 @@ export class ReportResolver {
 
   async #resolveStored(pipelineId: string): Promise<Resolution[]> {
     const hasResults = this.#withResults.delete(pipelineId);
-    const now = this.options.access.now().toISOString();
-    const stored = (await this.#stored.load(pipelineId)).filter(
-      ({ retryAt = now }) => hasResults || retryAt <= now,
-    );
-    const repeats = await this.#repeats.settleCached(stored);
-    const reports = stored.filter(report => !repeats.includes(report));
-    if (reports.length === 0) {
+    const stored = await this.#stored.load(pipelineId);
+    const now = this.options.access.now();
+    const due = stored.filter(it => hasResults || isDue(it, now));
+    const repeats = await this.#repeats.settleCached(due);
+    if (repeats.length === due.length) {
       return [];
     }
+    // An earlier failure goes first if its commit has been read by now.
+    const reports = stored.filter(it =>
+      due.includes(it) ? !repeats.includes(it) : it.event.phase === 'Failed',
+    );
     const resolutions = await this.#limit(() =>
       this.#resolutions(pipelineId, reports),
     );
@@ -222,7 +225,12 @@ export class ReportResolver {
         access,
         pipelineId,
         async snapshot => {
-          const read = await readCommits(this.commits, snapshot, selected);
+          const read = await readCommits(
+            this.commits,
+            snapshot,
+            selected,
+            access.now(),
+          );
           const repeats = await this.#repeats.settle(
             snapshot,
             read.filter(it => !(it.isPending && it.report.retryAt)),

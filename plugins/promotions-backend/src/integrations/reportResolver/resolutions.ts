@@ -30,6 +30,11 @@ export interface ReadReport {
   files?: VersionFiles;
 }
 
+/** Whether the report is new, or its retry is due. */
+export function isDue({ retryAt }: StoredReport, now: Date): boolean {
+  return !retryAt || retryAt <= now.toISOString();
+}
+
 /** Picks the revision of a report that has several candidates. */
 export async function selectRevision(
   matcher: RevisionMatcher,
@@ -51,12 +56,17 @@ export async function readCommits(
   commits: Pick<HistorySearch, 'read' | 'request'>,
   snapshot: EngineSnapshot,
   reports: ReadReport[],
+  now: Date,
 ): Promise<ReadReport[]> {
   const unread = { ...snapshot, readings: undefined };
   const lookups = reports.map(({ event }) => event && lookupFor(unread, event));
   const lookupsOf = (isDeferred: boolean) =>
     lookups.flatMap((it, n) =>
-      it && !!reports[n].report.retryAt === isDeferred ? it : [],
+      it &&
+      isDue(reports[n].report, now) &&
+      !!reports[n].report.retryAt === isDeferred
+        ? it
+        : [],
     );
   // Deferred reports delay no others.
   void commits.request(
@@ -111,5 +121,5 @@ export function resolutionOf(
   if (age > MAX_AGE_MS) {
     return { report, event: { ...report.event, isExpired: true } };
   }
-  return report.retryAt > now.toISOString() ? [] : { report, retryAt };
+  return isDue(report, now) ? { report, retryAt } : [];
 }
