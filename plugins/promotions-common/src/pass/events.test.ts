@@ -152,7 +152,10 @@ describe('pending events', () => {
 
     expect(together.changes.timeline.map(({ kind }) => kind)).toEqual(kinds);
     expect(kinds.filter(kind => kind === 'stage.verified')).toHaveLength(2);
-    expect(kinds.filter(kind => kind === 'event.ignored')).toHaveLength(2);
+    expect(kinds.filter(kind => kind === 'event.ignored')).toHaveLength(1);
+    expect(together.changes.timeline.map(it => it.message)).toContainEqual(
+      expect.stringContaining('Failed. The target has sent a newer report'),
+    );
     expect(together.snapshot.targets).toEqual(single.targets);
     expect(together.snapshot.current).toEqual(single.current);
     expect(
