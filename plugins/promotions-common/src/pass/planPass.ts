@@ -2,6 +2,7 @@ import { followHealthChecks } from './state/healthChecks';
 import { followOrigins, retireOrigins } from './state/origins';
 import { createDecider } from '../rules/decision';
 import { HistoryLookup } from './deployments';
+import { hasNewFailure } from './deployments/unresolved';
 import { isLiveRequest, PipelineSnapshot, Stage, Wait } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { planDueChecks } from './dueChecks';
@@ -80,7 +81,7 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
  *
  * @param options - `newId` generates IDs for promotions and runs.
  * `takenAliases` holds aliases of freight that is too old for the snapshot.
- * With `holdStarts`, no promotion starts, and no policy requests one.
+ * With `deferStarts`, no promotion starts, and no policy requests one.
  *
  * @public
  */
@@ -89,7 +90,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
   now: Date;
   newId: () => string;
   takenAliases?: ReadonlySet<string>;
-  holdStarts?: boolean;
+  deferStarts?: boolean;
 }): Pass<S> {
   const { now, newId, takenAliases } = options;
   let snapshot = followHealthChecks(
@@ -119,7 +120,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
       const before = snapshot;
       snapshot = retireOrigins(snapshot, now.toISOString());
       PLANNERS.forEach(plan);
-      if (!options.holdStarts) {
+      if (!options.deferStarts && !hasNewFailure(snapshot)) {
         [planAutomatic, planStarts].forEach(plan);
       }
       if (snapshot === before) {

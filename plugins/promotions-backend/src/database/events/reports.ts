@@ -1,5 +1,7 @@
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { markDue } from '../scheduling/due';
+import { Selection } from '../sql/batchedReads';
 import { keyIn, tableOfRows } from '../sql/dialect';
 import { newId } from '../sql/ids';
 import {
@@ -66,7 +68,7 @@ export function newReports(tx: Knex): Knex.QueryBuilder {
 }
 
 /**
- * Omits a kept report until the engine has processed its unresolved event,
+ * Omits a deferred report until the engine has processed its unresolved event,
  * because settling that would discard the resolved one.
  */
 function unresolved(tx: Knex): Knex.QueryBuilder {
@@ -93,7 +95,30 @@ export async function readReports(
   return pipelineIds.map(id => reports.get(id)!);
 }
 
-/** Returns the pipelines with abandoned reports, or kept ones that are due. */
+type FailureRow = Pick<ReportRow, 'report' | 'retry_at'>;
+
+export function selectUnresolvedFailures(
+  tx: Knex,
+  pipelineId: string,
+): Selection<FailureRow> {
+  const rows = tx('deployment_events as e')
+    .where({ pipeline_id: pipelineId })
+    .whereRaw(UNRESOLVED)
+    // JSON escapes the quotes in a message, so only the field matches.
+    .whereRaw(`e.report like '%"phase":"Failed"%'`);
+  return { columns: ['report', 'retry_at'], rows };
+}
+
+export function toUnresolvedFailures(
+  rows: FailureRow[],
+): PipelineSnapshot['unresolvedFailures'] {
+  return rows.map(row => {
+    const { stage, target, at } = fromJson<StoredReport>(row.report).event;
+    return { stage, target, at, isDeferred: row.retry_at !== null };
+  });
+}
+
+/** Returns the pipelines with abandoned reports, or deferred ones that are due. */
 export function pipelinesWithDueReports(
   tx: Knex,
   now: Date,
@@ -108,13 +133,24 @@ export function pipelinesWithDueReports(
 
 /**
  * Stores what became of reports, and makes the pipelines with new events due.
- * Skips a report that another replica has resolved or kept since it was read.
+ * Skips a report that another replica has resolved or deferred since it was read.
  */
 export async function saveResolutions(
   tx: Knex,
-  resolutions: Resolution[],
+  all: Resolution[],
   now: Date,
 ): Promise<void> {
+  for (const { report } of all.filter(it => it.isUnmatched)) {
+    await tx('deployment_events')
+      .where({
+        sender: report.event.sender,
+        event_id: report.event.id,
+        retry_at: toOptionalMillis(report.retryAt) ?? null,
+      })
+      .whereNotNull('report')
+      .delete();
+  }
+  const resolutions = all.filter(it => !it.isUnmatched);
   if (resolutions.length === 0) {
     return;
   }

@@ -12,6 +12,7 @@ import { EventIntake, IntakeLimits } from './EventIntake';
 import { HistorySearch, HistorySearchOptions } from './HistorySearch';
 import { RepeatedReports } from './RepeatedReports';
 import {
+  isDue,
   readCommits,
   ReadReport,
   resolutionOf,
@@ -23,6 +24,11 @@ import { createRevisionMatcher, RevisionMatcher } from './RevisionMatcher';
 const MAX_RESPONSE_WAIT_MS = 5_000;
 /** Maximum number of pipelines whose snapshots are in use at a time. */
 const MAX_CONCURRENT_PIPELINES = 50;
+
+const NO_MATCH: EventOutcome = {
+  status: 202,
+  message: 'No reported revision matches a promotion.',
+};
 
 export interface ReportResolverOptions
   extends Pick<
@@ -53,7 +59,12 @@ export class ReportResolver {
   readonly #writes: DataLoader<Resolution, void>;
   readonly #limit = pLimit(MAX_CONCURRENT_PIPELINES);
   /** The last run of each pipeline. Callers share one that has not started. */
-  readonly #runs = new Map<string, { done: Promise<void>; started?: true }>();
+  readonly #runs = new Map<
+    string,
+    { done: Promise<Resolution[]>; started?: true }
+  >();
+  /** The pipelines for which git has responded since their last run. */
+  readonly #withResults = new Set<string>();
   #isStopped = false;
 
   constructor(private readonly options: ReportResolverOptions) {
@@ -63,7 +74,10 @@ export class ReportResolver {
       ...options,
       store,
       readCommits: (...args) => observer.readCommits(...args),
-      onResult: id => void this.#resolve(id).then(() => options.wake(id)),
+      onResult: id => {
+        this.#withResults.add(id);
+        void this.#resolve(id).then(() => options.wake(id));
+      },
     });
     this.matcher = createRevisionMatcher(access, this.commits);
     this.#repeats = new RepeatedReports(access, observer.reader);
@@ -112,13 +126,17 @@ export class ReportResolver {
         outcome: pipelineId ? 'accepted' : 'repeated',
       });
     }
-    if (pipelineId) {
-      await resultWithin(MAX_RESPONSE_WAIT_MS, this.#resolve(pipelineId));
-    }
-    return outcome;
+    const resolutions = pipelineId
+      ? await resultWithin(MAX_RESPONSE_WAIT_MS, this.#resolve(pipelineId))
+      : [];
+    const own = resolutions?.find(
+      ({ report }) =>
+        report.event.sender === sender.name && report.event.id === event.id,
+    );
+    return own?.isUnmatched ? NO_MATCH : outcome;
   }
 
-  /** Retries kept reports, and takes over those that a replica has abandoned. */
+  /** Retries deferred reports, and takes over those that a replica has abandoned. */
   async resolveDue(): Promise<void> {
     const { store, now } = this.options.access;
     const ids = await store.pipelinesWithDueReports(now());
@@ -134,23 +152,24 @@ export class ReportResolver {
   }
 
   /** Never rejects: after an error, the reports stay stored and become due. */
-  #resolve(pipelineId: string): Promise<void> {
+  #resolve(pipelineId: string): Promise<Resolution[]> {
     const last = this.#runs.get(pipelineId);
     if (last && !last.started) {
       return last.done;
     }
     const run: NonNullable<typeof last> = {
-      done: (last?.done ?? Promise.resolve())
+      done: Promise.resolve(last?.done)
         .then(() => {
           run.started = true;
-          return this.#isStopped ? undefined : this.#resolveStored(pipelineId);
+          return this.#isStopped ? [] : this.#resolveStored(pipelineId);
         })
-        .catch(error =>
+        .catch(error => {
           this.options.logger.error(
             `Failed to resolve the deployment reports of pipeline ${pipelineId}; retrying`,
             error,
-          ),
-        )
+          );
+          return [];
+        })
         .finally(() => {
           if (this.#runs.get(pipelineId) === run) {
             this.#runs.delete(pipelineId);
@@ -161,13 +180,19 @@ export class ReportResolver {
     return run.done;
   }
 
-  async #resolveStored(pipelineId: string): Promise<void> {
+  async #resolveStored(pipelineId: string): Promise<Resolution[]> {
+    const hasResults = this.#withResults.delete(pipelineId);
     const stored = await this.#stored.load(pipelineId);
-    const repeats = await this.#repeats.settleCached(stored);
-    const reports = stored.filter(report => !repeats.includes(report));
-    if (reports.length === 0) {
-      return;
+    const now = this.options.access.now();
+    const due = stored.filter(it => hasResults || isDue(it, now));
+    const repeats = await this.#repeats.settleCached(due);
+    if (repeats.length === due.length) {
+      return [];
     }
+    // An earlier failure goes first if its commit has been read by now.
+    const reports = stored.filter(it =>
+      due.includes(it) ? !repeats.includes(it) : it.event.phase === 'Failed',
+    );
     const resolutions = await this.#limit(() =>
       this.#resolutions(pipelineId, reports),
     );
@@ -175,6 +200,7 @@ export class ReportResolver {
     new Set(resolutions.flatMap(({ event }) => event?.stage ?? [])).forEach(
       stage => this.options.stageTouched(pipelineId, stage),
     );
+    return resolutions;
   }
 
   async #resolutions(
@@ -184,8 +210,8 @@ export class ReportResolver {
     const { access, logger } = this.options;
     const selected = await Promise.all(
       reports.map(report =>
-        // Keep the report, so that it does not block the later ones.
-        selectRevision(this, report).catch((error): ReadReport => {
+        // Defer the report, so that it does not block the later ones.
+        selectRevision(this.matcher, report).catch((error): ReadReport => {
           logger.warn(`Failed to resolve report ${report.event.id}`, error);
           return { report, isPending: true };
         }),
@@ -199,16 +225,24 @@ export class ReportResolver {
         access,
         pipelineId,
         async snapshot => {
-          const read = await readCommits(this.commits, snapshot, selected);
-          const repeats = await this.#repeats.settle(snapshot, read);
+          const read = await readCommits(
+            this.commits,
+            snapshot,
+            selected,
+            access.now(),
+          );
+          const repeats = await this.#repeats.settle(
+            snapshot,
+            read.filter(it => !(it.isPending && it.report.retryAt)),
+          );
           return read
             .filter(({ report }) => !repeats.includes(report))
-            .flatMap(it => resolutionOf(it, snapshot.targets, access.now()));
+            .flatMap(it => resolutionOf(it, access.now(), snapshot));
         },
         { withPublished: true, revisions },
       ));
     return (
-      resolutions || selected.flatMap(it => resolutionOf(it, [], access.now()))
+      resolutions || selected.flatMap(it => resolutionOf(it, access.now()))
     );
   }
 }

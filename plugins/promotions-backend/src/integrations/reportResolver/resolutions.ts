@@ -1,9 +1,8 @@
-import { TargetState } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isSuperseded,
   lookupFor,
   lookupKey,
   PendingEvent,
-  ResolvedEvent,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Resolution, StoredReport } from '../../database/Store';
 import { EngineSnapshot } from '../../engine/changePipeline';
@@ -14,9 +13,9 @@ import {
 import { HistorySearch } from './HistorySearch';
 import { RevisionMatcher } from './RevisionMatcher';
 
-/** How long a report waits for git before it is kept for a retry. */
+/** How long a report waits for git before it is deferred. */
 const MAX_WAIT_MS = 2_000;
-/** A kept report is retried after half its age, within these limits. */
+/** A deferred report is retried after half its age, within these limits. */
 const RETRY_MS = { min: 5_000, max: 5 * 60_000 };
 const MAX_AGE_MS = 24 * 3_600_000;
 
@@ -24,16 +23,21 @@ const MAX_AGE_MS = 24 * 3_600_000;
 export interface ReadReport {
   report: StoredReport;
   /** Absent if no revision is selected. */
-  event?: ResolvedEvent;
+  event?: PendingEvent;
   /** Whether git has not responded in time. */
   isPending?: boolean;
   /** The files that the commit's version was read from. */
   files?: VersionFiles;
 }
 
+/** Whether the report is new, or its retry is due. */
+export function isDue({ retryAt }: StoredReport, now: Date): boolean {
+  return !retryAt || retryAt <= now.toISOString();
+}
+
 /** Picks the revision of a report that has several candidates. */
 export async function selectRevision(
-  { matcher, commits }: { matcher: RevisionMatcher; commits: HistorySearch },
+  matcher: RevisionMatcher,
   report: StoredReport,
 ): Promise<ReadReport> {
   const { pipelineId, event, candidates } = report;
@@ -41,10 +45,10 @@ export async function selectRevision(
     return { report, event };
   }
   const place = { pipelineId, stage: event.stage, target: event.target };
-  const [selected] = await matcher.select(place, candidates);
-  return selected
-    ? { report, event: { ...event, ...selected } }
-    : { report, isPending: commits.isSearching(pipelineId) };
+  const { selected, isPending } = await matcher.match(place, candidates);
+  return selected.length > 0
+    ? { report, event: { ...event, ...selected[0] } }
+    : { report, isPending };
 }
 
 /** Adds to each event what its commit contains, unless a promotion recorded it. */
@@ -52,14 +56,19 @@ export async function readCommits(
   commits: Pick<HistorySearch, 'read' | 'request'>,
   snapshot: EngineSnapshot,
   reports: ReadReport[],
+  now: Date,
 ): Promise<ReadReport[]> {
   const unread = { ...snapshot, readings: undefined };
   const lookups = reports.map(({ event }) => event && lookupFor(unread, event));
-  const lookupsOf = (isKept: boolean) =>
+  const lookupsOf = (isDeferred: boolean) =>
     lookups.flatMap((it, n) =>
-      it && !!reports[n].report.retryAt === isKept ? it : [],
+      it &&
+      isDue(reports[n].report, now) &&
+      !!reports[n].report.retryAt === isDeferred
+        ? it
+        : [],
     );
-  // Kept reports delay no others.
+  // Deferred reports delay no others.
   void commits.request(
     snapshot.pipelineId,
     lookupsOf(true).filter(it => !snapshot.readings?.[lookupKey(it)]),
@@ -89,8 +98,8 @@ export async function readCommits(
  */
 export function resolutionOf(
   { report, event, isPending }: ReadReport,
-  targets: TargetState[],
   now: Date,
+  snapshot?: EngineSnapshot,
 ): Resolution | [] {
   const age = now.getTime() - Date.parse(report.event.receivedAt);
   const delay = Math.min(RETRY_MS.max, Math.max(RETRY_MS.min, age / 2));
@@ -98,7 +107,7 @@ export function resolutionOf(
     ? new Date(now.getTime() + delay).toISOString()
     : undefined;
   if (!event && !isPending) {
-    return { report, outcome: 'No reported revision matches a promotion.' };
+    return { report, isUnmatched: true };
   }
   if (!report.retryAt) {
     return { report, event, retryAt };
@@ -106,19 +115,11 @@ export function resolutionOf(
   if (!isPending) {
     return { report, event: event && { ...event, isRetry: true } };
   }
-  if (age > MAX_AGE_MS || targets.some(it => supersedes(it, report.event))) {
+  if (snapshot && isSuperseded(snapshot, report.event)) {
     return { report, outcome: 'The reported commit could not be read.' };
   }
-  return report.retryAt > now.toISOString() ? [] : { report, retryAt };
-}
-
-/** A failure matters even after a newer report, unless that repeats it. */
-function supersedes(state: TargetState, event: PendingEvent): boolean {
-  return (
-    state.stage === event.stage &&
-    state.target === event.target &&
-    state.at > event.at &&
-    (event.phase !== 'Failed' ||
-      (state.phase === 'Failed' && state.revision === event.revision))
-  );
+  if (age > MAX_AGE_MS) {
+    return { report, event: { ...report.event, isExpired: true } };
+  }
+  return isDue(report, now) ? { report, retryAt } : [];
 }

@@ -6,7 +6,6 @@ import {
   withMadeAt,
 } from '../../versions';
 import {
-  EventResolution,
   Freight,
   IncomingDeployment,
   PipelineSnapshot,
@@ -40,7 +39,7 @@ export function deploymentChanges(options: {
   const actor = `sender:${options.sender}`;
   const at = now.toISOString();
   const { target, about, creates } = outcome;
-  const { isRetry } = event as EventResolution;
+  const { isRetry } = event;
   const entry = about && {
     at,
     actor,
@@ -55,21 +54,21 @@ export function deploymentChanges(options: {
     },
   };
   if (!target || !entry) {
-    if (!isRetry) {
-      changes.timeline.push({
-        at,
-        kind: 'event.ignored',
-        actor,
-        stage: event.stage,
-        message: outcome.message,
-      });
-    } else if (event.phase === 'Failed' && entry?.freight) {
+    if (event.phase === 'Failed' && entry?.freight) {
       changes.timeline.push({
         ...entry,
         kind: 'target.reported',
         message: `${versionIn(snapshot, entry.freight)} in ${event.stage}/${
           event.target
         }: Failed. The target has sent a newer report since.`,
+      });
+    } else if (!isRetry) {
+      changes.timeline.push({
+        at,
+        kind: 'event.ignored',
+        actor,
+        stage: event.stage,
+        message: outcome.message,
       });
     }
     return changes;
