@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { ClusterError } from '../cluster';
 import { clusterName } from '../cluster/errors';
-import { checkReport } from '../gitops/healthCheck';
+import { assertMovedCheckOwned, checkReport } from '../gitops/healthCheck';
 import { notFound, ObjectLocation } from '../watch/objects';
 import { Watches } from '../watch/Watches';
 import { APPLICATIONS, REFRESH } from './application';
@@ -65,6 +65,12 @@ async function probeOne(
   watches: Watches,
   context: SourceContext<ReportConfig>,
 ): Promise<Match> {
+  await assertMovedCheckOwned(
+    watches.clusters,
+    context,
+    'Application',
+    APPLICATIONS,
+  );
   const seen = await watches.read(context, WATCHED);
   if (!seen) {
     return { report: notFound('Application', context.config), origin: '' };

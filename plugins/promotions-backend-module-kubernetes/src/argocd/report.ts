@@ -31,6 +31,7 @@ export const reportFields = {
       revisions: z.array(z.string()).optional(),
       sources: z.array(sourceUpdate).optional(),
       reportAs: z.string().optional(),
+      isMoved: z.boolean().optional(),
     })
     .optional()
     .describe(

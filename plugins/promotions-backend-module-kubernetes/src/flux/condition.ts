@@ -9,7 +9,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { clusterName } from '../cluster/errors';
-import { checkReport } from '../gitops/healthCheck';
+import { assertMovedCheckOwned, checkReport } from '../gitops/healthCheck';
 import {
   needsObject,
   notFound,
@@ -33,6 +33,7 @@ const schema = z.strictObject({
     .strictObject({
       revisions: z.array(z.string()).optional(),
       reportAs: z.string().optional(),
+      isMoved: z.boolean().optional(),
     })
     .optional()
     .describe(
@@ -52,6 +53,12 @@ export function fluxCondition(watches: Watches) {
     reportsDeployments: true,
     async probe(context) {
       const { kind } = context.config;
+      await assertMovedCheckOwned(
+        watches.clusters,
+        context,
+        kind,
+        FLUX_KINDS[kind],
+      );
       const state = await watches.read(context, {
         kind: FLUX_KINDS[kind],
         stateOf: object => fluxState(kind, object),

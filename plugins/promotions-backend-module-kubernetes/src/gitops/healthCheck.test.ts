@@ -4,7 +4,10 @@ import {
   ConditionSource,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { createMockSourceContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import {
+  createMockSourceContext,
+  createMockStepContext,
+} from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { ready, synced } from '../__testUtils__/controllers';
 import { argoCdCondition } from '../argocd/condition';
 import { Cluster, Clusters } from '../cluster';
@@ -55,6 +58,27 @@ describe.each([
       await probe(argoCdCondition, config, object),
       await probe(fluxCondition, { ...config, kind }, object),
     ]).toMatchObject([{ status }, { status }]);
+  });
+});
+
+it('a check that followed the document reads only an object of its stage', async () => {
+  const config = { promoted: { isMoved: true } };
+  const foreign = { metadata, status: synced('a', 'Healthy') };
+  await expect(probe(argoCdCondition, config, foreign)).rejects.toThrow(
+    'does not belong to this stage',
+  );
+  await expect(
+    probe(fluxCondition, { ...config, kind: 'Kustomization' }, { metadata }),
+  ).rejects.toThrow('does not belong to this stage');
+
+  const { pipeline, stage } = createMockStepContext({ config });
+  const annotations = {
+    'promotions.entityRef': pipeline.entityRef,
+    'promotions.stage': stage.name,
+  };
+  const owned = { ...foreign, metadata: { ...metadata, annotations } };
+  expect(await probe(argoCdCondition, config, owned)).toMatchObject({
+    status: 'True',
   });
 });
 

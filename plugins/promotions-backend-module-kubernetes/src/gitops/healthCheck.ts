@@ -5,11 +5,16 @@ import {
 import {
   ConditionReport,
   HealthCheck,
+  SourceContext,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import { createHash } from 'node:crypto';
-import { KubeObject } from '../cluster';
-import { annotationOf, ObjectLocation } from '../watch/objects';
+import { Clusters, Kind, KubeObject } from '../cluster';
+import {
+  annotationOf,
+  assertOwnedByStage,
+  ObjectLocation,
+} from '../watch/objects';
 
 /** A check of the step's object that verification waits for. */
 export function blockingCheck(
@@ -37,6 +42,27 @@ export function checkReport(report: ConditionReport): ConditionReport {
   return ['NotFound', 'Deleting'].includes(report.reason ?? '')
     ? { ...report, status: 'Unknown' }
     : report;
+}
+
+/**
+ * No step has checked who owns the object of a check that followed the document.
+ *
+ * @throws TerminalError if the object belongs to another stage
+ */
+export async function assertMovedCheckOwned(
+  clusters: Pick<Clusters, 'connect'>,
+  context: SourceContext<ObjectLocation & { promoted?: { isMoved?: boolean } }>,
+  kindName: string,
+  kind: Kind,
+): Promise<void> {
+  const { config, pipeline, stage } = context;
+  if (config.promoted?.isMoved && stage) {
+    const cluster = await clusters.connect(context, config);
+    const object = await cluster.get<KubeObject>(kind, config.name);
+    if (object) {
+      assertOwnedByStage(kindName, object, { pipeline, stage });
+    }
+  }
 }
 
 export function digest(text: string): string {

@@ -111,7 +111,10 @@ export function assertOwnedByStage(...args: Parameters<typeof findUnassigned>) {
 export function findUnassigned(
   kind: string,
   object: KubeObject,
-  { pipeline, stage }: Pick<StepContext<unknown>, 'pipeline' | 'stage'>,
+  {
+    pipeline,
+    stage,
+  }: Pick<StepContext<unknown>, 'pipeline'> & { stage: { name: string } },
 ): string | undefined {
   const { namespace, name } = object.metadata;
   const annotation = (key: string) => annotationOf(object, key);

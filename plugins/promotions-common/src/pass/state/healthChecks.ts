@@ -1,6 +1,6 @@
 import { declaredChecks } from '../../document/controllerChecks';
 import { knownValues } from '../../document/referencedPlaces';
-import { hasPassed, isRunOf } from '../../execution/lifecycle';
+import { isRunOf } from '../../execution/lifecycle';
 import { ConditionWatch, CurrentFreight, PipelineSnapshot } from '../../model';
 import { taskSteps } from '../../rules/releasePlan/definition';
 import { withHealthChecks } from './stays';
@@ -32,11 +32,11 @@ function movedChecks(snapshot: PipelineSnapshot, entry: CurrentFreight) {
   const moves = new Map<ConditionWatch, ConditionWatch>();
   const registered = entry.healthChecks?.filter(it => it.blocking) ?? [];
   const stage = pipeline.stages.find(({ name }) => name === entry.stage);
-  // A release must not be verified by an object that its promotion did not sync.
-  const isDeployed = runs.every(
-    run => !isRunOf(run, entry) || hasPassed(run.deploy),
+  // Another object must neither verify a release nor hide its failure.
+  const isVerified = runs.every(
+    run => !isRunOf(run, entry) || run.state === 'Succeeded',
   );
-  if (!stage || registered.length === 0 || !isDeployed) {
+  if (!stage || registered.length === 0 || !isVerified) {
     return moves;
   }
   const known = knownValues(stage, { ...pipeline, id, entityRef }, entity);
@@ -54,12 +54,19 @@ function movedChecks(snapshot: PipelineSnapshot, entry: CurrentFreight) {
         target === check.target &&
         config.kind === check.config.kind,
     );
-    if (index >= 0) {
+    const isFailing = snapshot.conditions.some(
+      it =>
+        it.stage === stage.name &&
+        it.type === check.type &&
+        it.status === 'False',
+    );
+    if (index >= 0 && !isFailing) {
       const [{ type, config }] = added.splice(index, 1);
+      const promoted = { ...(check.config.promoted as object), isMoved: true };
       moves.set(check, {
         ...check,
         type,
-        config: { ...check.config, ...config },
+        config: { ...check.config, ...config, promoted },
       });
     }
   }
