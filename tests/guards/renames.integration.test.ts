@@ -7,7 +7,13 @@ const GATE = 'release/release';
 describe('a renamed stage', () => {
   const company = useCompany({
     setUp: 'recipe',
+    automatic: true,
     configure(promotions) {
+      promotions.policies = [
+        { name: 'careful', stages: ['careful'], autoPromotion: false },
+        { name: 'fast', stages: ['careful*'], autoPromotion: true },
+        ...promotions.policies.filter((it: Yaml) => !it.autoPromotion),
+      ];
       const window = { from: '2020-01-01T00:00:00Z' };
       promotions.freezes = [
         {
@@ -147,6 +153,15 @@ describe('a renamed stage', () => {
       await declare('payments', 'thawed');
       await declare('payments', 'thawed', { description: 'Edited again' });
       expect(await unmet('payments', 'thawed', freight)).toContain('freeze');
+    });
+
+    it('is not promoted to automatically if its former name was not', async () => {
+      await declare('payments', 'careful');
+      await declare('payments', 'careful-no-more');
+      expect((await stageOf('payments')).autoPromotion).toMatchObject({
+        enabled: false,
+        policy: 'careful',
+      });
     });
 
     it('takes no history from a stage that wrote elsewhere', async () => {

@@ -39,7 +39,7 @@ export type RuledStage = Pick<
  * Resolves the policies and freezes that apply to a stage. For automatic
  * promotion and automatic rollback, the first matching policy that sets the
  * option wins; both default to off. The gates of all matching policies are
- * mandatory.
+ * mandatory. A renamed stage gets the strictest result of all its names.
  *
  * @param options - `policies` in evaluation order; `entity` holds the stored
  * fields of the entity
@@ -70,10 +70,16 @@ export function rulesForEntity(options: {
   const policies = options.policies.filter(rule => selects(rule, entity));
   const freezes = options.freezes.filter(rule => selects(rule, entity));
   return stage => {
-    const matching = policies.filter(policy => coversStage(policy, stage));
+    const byName = underEveryName(stage).map(named =>
+      policies.filter(policy => coversStage(policy, named)),
+    );
+    const optOuts = byName.map(optOutOf);
     return {
-      autoPromotion: { ...autoPromotionOf(matching), ...optOutOf(matching) },
-      autoRollback: autoRollbackOf(matching),
+      autoPromotion: {
+        ...strictest(byName.map(autoPromotionOf)),
+        ...(optOuts.every(it => it.overwriteOutsideChanges) && optOuts[0]),
+      },
+      autoRollback: strictest(byName.map(autoRollbackOf)),
       mandatoryGates: policies
         .filter(policy => restricts(policy, stage))
         .flatMap(policy =>
@@ -108,13 +114,24 @@ function selects(rule: FreezeScope, entity: Record<string, unknown>): boolean {
   );
 }
 
-/** Freezes and mandatory gates also match former names, so that a rename sheds none. */
+/** The stage, and a copy for each former name. A rename must gain and shed nothing. */
+function underEveryName(stage: RuledStage): RuledStage[] {
+  return [
+    stage,
+    ...(stage.formerNames ?? []).map(name => ({ ...stage, name })),
+  ];
+}
+
 function restricts(scope: FreezeScope, stage: RuledStage): boolean {
+  return underEveryName(stage).some(named => coversStage(scope, named));
+}
+
+function strictest<T extends AutoPromotion>(settings: T[]): T {
   return (
-    coversStage(scope, stage) ||
-    (stage.formerNames ?? []).some(name =>
-      coversStage(scope, { ...stage, name }),
-    )
+    settings.find(it => !it.enabled) ??
+    settings.find(it => it.maxAutoChange === 'patch') ??
+    settings.find(it => it.maxAutoChange) ??
+    settings[0]
   );
 }
 
