@@ -1,5 +1,6 @@
 import { until } from '@promotions/testkit/engine';
 import { useCompany } from './lib/Company';
+import { rejectsExceptIn } from './lib/exceptStages';
 import { Yaml } from './lib/setUps';
 
 const GATE = 'release/release';
@@ -8,6 +9,7 @@ describe('a renamed stage', () => {
   const company = useCompany({
     setUp: 'recipe',
     automatic: true,
+    policy: rejectsExceptIn('user:default/paul', ['reserved']),
     configure(promotions) {
       promotions.policies = [
         { name: 'careful', stages: ['careful'], autoPromotion: false },
@@ -19,7 +21,7 @@ describe('a renamed stage', () => {
         {
           name: 'thaw',
           reason: 'Audit',
-          stages: ['frozen'],
+          stages: ['frozen*'],
           windows: [window],
         },
       ];
@@ -117,6 +119,10 @@ describe('a renamed stage', () => {
   });
 
   describe('gains nothing', () => {
+    const elsewhere = { promotion: { kustomize: { path: 'payments/dev' } } };
+    // Each test starts with a stage that has no former names.
+    beforeEach(() => declare('payments', 'start', elsewhere));
+
     let version = 0;
     async function approved(name: string, extra?: Yaml) {
       const freight = `2.${++version}.0`;
@@ -162,6 +168,36 @@ describe('a renamed stage', () => {
         enabled: false,
         policy: 'careful',
       });
+    });
+
+    it('requires the permissions of its former name', async () => {
+      const id = await idOf('payments');
+      const paul = company.backend.as('paul');
+      const reject = (stage: string, freight: string) =>
+        paul.rejectFreight(id, { stage, freight, reason: 'Leaks' });
+      await reject('open', await approved('open'));
+      const freight = await approved('reserved');
+
+      await declare('payments', 'tmp');
+      await expect(reject('tmp', freight)).rejects.toThrow('also as');
+
+      await declare('payments', 'detour', elsewhere);
+      await declare('payments', 'tmp');
+      await expect(reject('tmp', freight)).rejects.toThrow('also as');
+    });
+
+    it('stays under a freeze if its history cannot follow', async () => {
+      await approved('used');
+      await declare('payments', 'aside', elsewhere);
+      const freight = await approved('frozen-too');
+      await declare('payments', 'used');
+      expect(await unmet('payments', 'used', freight)).toEqual(
+        expect.arrayContaining(['freeze', 'approval']),
+      );
+      const { items } = await rita().listTimeline(await idOf('payments'));
+      expect(items.find(it => it.kind === 'stage.renamed')!.message).toMatch(
+        /^frozen-too was renamed to used. Its history did not follow/,
+      );
     });
 
     it('takes no history from a stage that wrote elsewhere', async () => {

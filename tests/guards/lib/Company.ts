@@ -1,6 +1,10 @@
 import { permissionsServiceFactory } from '@backstage/backend-defaults/permissions';
 import { permissionsRegistryServiceFactory } from '@backstage/backend-defaults/permissionsRegistry';
-import { coreServices, UserInfoService } from '@backstage/backend-plugin-api';
+import {
+  BackendFeature,
+  coreServices,
+  UserInfoService,
+} from '@backstage/backend-plugin-api';
 import { mockServices } from '@backstage/backend-test-utils';
 import { Entity } from '@backstage/catalog-model';
 import permissionPlugin from '@backstage/plugin-permission-backend';
@@ -38,6 +42,8 @@ export interface CompanyOptions {
   automatic?: boolean;
   /** Edits the `promotions` configuration, as an administrator would. */
   configure?(promotions: Yaml, company: Company): void;
+  /** The permission policy. Defaults to the recommended one. */
+  policy?: BackendFeature;
   /** The components in the catalog. Defaults to those of both teams. */
   components?(company: Company): Entity[];
 }
@@ -160,7 +166,10 @@ export class Company {
     return this.github.repo.git('for-each-ref');
   }
 
-  #startBackend(promotions: Yaml, { automatic, components }: CompanyOptions) {
+  #startBackend(
+    promotions: Yaml,
+    { automatic, components, policy: permissionPolicy }: CompanyOptions,
+  ) {
     const policies = promotions.policies.filter(
       (policy: Yaml) => automatic || !policy.autoPromotion,
     );
@@ -186,7 +195,7 @@ export class Company {
         githubModule,
         ociModule,
         permissionPlugin,
-        policyModule,
+        permissionPolicy ?? policyModule,
         actingAuth,
         permissionsServiceFactory,
         permissionsRegistryServiceFactory,

@@ -245,9 +245,10 @@ export class Caller {
     if (!(await this.mayInStage(permission, pipeline, stage))) {
       const environments = await this.#environments();
       const environment = environments.find(stage.environment);
+      const former = stage.formerNames?.join(', ');
       throw this.#denial(
-        `Permission denied: requires ${permission.name} in stage ${
-          stage.name
+        `Permission denied: requires ${permission.name} in stage ${stage.name}${
+          former ? `, also as ${former}` : ''
         }.${environment ? ` ${describeMembership(environment)}` : ''}`,
       );
     }
@@ -329,14 +330,17 @@ export class Caller {
     const resource = await this.#resource(pipeline);
     const decision = await this.#decision(permission);
     const environments = await this.#environments();
-    return ({ name, labels, environment }) =>
+    // Otherwise, a user could rename a stage, act in it, and rename it back.
+    return ({ name: current, formerNames = [], labels, environment }) =>
       resource !== undefined &&
-      this.#sources.appliesToStage(decision, {
-        pipeline: resource,
-        name,
-        labels,
-        environment: environments.find(environment),
-      });
+      [current, ...formerNames].every(name =>
+        this.#sources.appliesToStage(decision, {
+          pipeline: resource,
+          name,
+          labels,
+          environment: environments.find(environment),
+        }),
+      );
   }
 
   async #decision(permission: PromotionsPermission): Promise<PolicyDecision> {

@@ -15,7 +15,10 @@ import { PipelineResource, StageResource } from './resources';
 export type PromotionsPermission = PipelinePermission | StagePermission;
 
 /** The stage fields that permission rules evaluate. */
-export type NamedStage = Pick<Stage, 'name' | 'labels' | 'environment'>;
+export type NamedStage = Pick<
+  Stage,
+  'name' | 'labels' | 'environment' | 'formerNames'
+>;
 
 /** The dependencies of a {@link Caller}. */
 export interface CallerSources {

@@ -142,15 +142,11 @@ export function withNewName(
 export function withFormerStageNames(
   pipeline: Pipeline,
   before: Pipeline | undefined,
-  rename?: StageRename,
 ): Pipeline {
   const stages = pipeline.stages.map(stage => {
-    const earlier =
-      stage.name === rename?.to.name
-        ? [...(rename.from.formerNames ?? []), rename.from.name]
-        : before?.stages.find(it => it.name === stage.name)?.formerNames;
-    const formerNames = earlier?.filter(name => name !== stage.name);
-    return formerNames?.length ? { ...stage, formerNames } : stage;
+    const { formerNames } =
+      before?.stages.find(it => it.name === stage.name) ?? {};
+    return formerNames ? { ...stage, formerNames } : stage;
   });
   return { ...pipeline, stages };
 }

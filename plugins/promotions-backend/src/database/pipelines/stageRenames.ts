@@ -10,7 +10,6 @@ import {
   NewTimelineEntry,
   planDefinition,
   StageRename,
-  withFormerStageNames,
   withNewName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
@@ -52,32 +51,66 @@ export async function followStageRename(
   if (!before?.document || before.declared === after.declared) {
     return [];
   }
-  const environments = await environmentsIn(tx);
-  const [earlier, later] = [before, after].map(row => {
-    const identity = { id: row.id, entityRef: row.entity_ref };
-    const { pipeline } = environments.assign(fromJson(row.document!), identity);
-    const entity = fromJson<Record<string, unknown>>(row.entity);
-    return { pipeline: { ...pipeline, ...identity }, entity };
-  });
-  const rename = findStageRename(earlier, later, declarationsIn(tx));
-  // Merging would give the stage the approvals and verifications of another.
-  if (!rename || (await hasRecords(tx, after.id, rename.to.name))) {
+  const document = fromJson<Pipeline>(after.document!);
+  const { stages } = fromJson<Pipeline>(before.document);
+  const added = document.stages.filter(
+    ({ name }) => !stages.some(it => it.name === name),
+  );
+  if (added.length === 0) {
     return [];
   }
-  await moveRecords(tx, after.id, rename);
-  const document = fromJson<Pipeline>(after.document!);
-  after.document = toJson(withFormerStageNames(document, document, rename));
-  const { from, to } = rename;
+  const rename = await findRename(tx, [before, after]);
+  for (const stage of added) {
+    const names = new Set([
+      ...(await recordedNames(tx, after.id, stage.name)),
+      ...(rename ? [...(rename.from.formerNames ?? []), rename.from.name] : []),
+    ]);
+    names.delete(stage.name);
+    stage.formerNames = names.size > 0 ? [...names] : undefined;
+  }
+  after.document = toJson(document);
+  if (!rename) {
+    return [];
+  }
+  const [from, to] = [rename.from.name, rename.to.name];
+  // Merging would give the stage the approvals and verifications of another.
+  const isTaken = await hasRecords(tx, after.id, to);
+  if (!isTaken) {
+    await moveRecords(tx, after.id, rename);
+  }
+  const note = isTaken
+    ? ` Its history did not follow, because an earlier stage ${to} has left records.`
+    : '';
   return [
     {
       at: now.toISOString(),
       kind: 'stage.renamed',
       actor: 'promotions',
-      stage: to.name,
-      message: `${from.name} was renamed to ${to.name}.`,
-      data: { from: from.name },
+      stage: to,
+      message: `${from} was renamed to ${to}.${note}`,
+      data: { from },
     },
   ];
+}
+
+async function findRename(tx: Knex, rows: PipelineRow[]) {
+  const environments = await environmentsIn(tx);
+  const [earlier, later] = rows.map(row => {
+    const identity = { id: row.id, entityRef: row.entity_ref };
+    const { pipeline } = environments.assign(fromJson(row.document!), identity);
+    const entity = fromJson<Record<string, unknown>>(row.entity);
+    return { pipeline: { ...pipeline, ...identity }, entity };
+  });
+  return findStageRename(earlier, later, declarationsIn(tx));
+}
+
+/** A stage that is removed and added again gets its records back, and so its former names. */
+async function recordedNames(tx: Knex, pipelineId: string, stage: string) {
+  const renames: string[] = await tx('timeline')
+    .where({ pipeline_id: pipelineId, stage, kind: 'stage.renamed' })
+    .orderBy('id')
+    .pluck('data');
+  return renames.map(data => fromJson<{ from: string }>(data).from);
 }
 
 async function hasRecords(tx: Knex, pipelineId: string, stage: string) {

@@ -1,0 +1,50 @@
+import {
+  coreServices,
+  createBackendModule,
+} from '@backstage/backend-plugin-api';
+import {
+  AuthorizeResult,
+  isPermission,
+} from '@backstage/plugin-permission-common';
+import { policyExtensionPoint } from '@backstage/plugin-permission-node/alpha';
+import { freightRejectPermission } from '@promotions/backstage-plugin-promotions-common';
+import { createPromotionsPolicy } from '../../../plugins/promotions-backend/src/permissions/policy/policy';
+import {
+  createPromotionsStageConditionalDecision,
+  promotionsStageConditions,
+} from '../../../plugins/promotions-backend/src/permissions/rules';
+
+/** The recommended policy, in which one user may reject in all but these stages. */
+export function rejectsExceptIn(userRef: string, names: string[]) {
+  return createBackendModule({
+    pluginId: 'permission',
+    moduleId: 'stage-names',
+    register(reg) {
+      reg.registerInit({
+        deps: {
+          config: coreServices.rootConfig,
+          policy: policyExtensionPoint,
+          userInfo: coreServices.userInfo,
+        },
+        async init({ config, policy, userInfo }) {
+          const decide = createPromotionsPolicy({ config, userInfo });
+          policy.setPolicy({
+            async handle(request, user) {
+              const info =
+                user && (await userInfo.getUserInfo(user.credentials));
+              return info?.userEntityRef === userRef &&
+                isPermission(request.permission, freightRejectPermission)
+                ? createPromotionsStageConditionalDecision(
+                    freightRejectPermission,
+                    { not: promotionsStageConditions.hasStage({ names }) },
+                  )
+                : (await decide(request, user)) ?? {
+                    result: AuthorizeResult.ALLOW,
+                  };
+            },
+          });
+        },
+      });
+    },
+  });
+}
