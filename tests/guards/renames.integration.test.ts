@@ -200,6 +200,25 @@ describe('a renamed stage', () => {
       );
     });
 
+    it('takes no history from another service in the same overlay', async () => {
+      const declareFor = (name: string, origin: string) =>
+        company.declare('payments', spec => {
+          const kustomize = { path: 'payments/prod' };
+          const { image } = spec;
+          delete spec.image;
+          spec.origins = { default: { image }, worker: { image } };
+          spec.stages = [
+            { name, freight: [{ origin }], promotion: { kustomize } },
+          ];
+        });
+      await declareFor('web-prod', 'default');
+      const id = await idOf('payments');
+      await rita().setHold(id, { stage: 'web-prod', origin: 'default' });
+      await declareFor('worker-prod', 'worker');
+      const { items } = await rita().listTimeline(id, { stage: 'worker-prod' });
+      expect(items.map(it => it.kind)).toEqual([]);
+    });
+
     it('takes no history from a stage that wrote elsewhere', async () => {
       const kustomize = { path: 'payments/staging' };
       await declare('payments', 'rehearsal', { promotion: { kustomize } });

@@ -8,6 +8,7 @@ import {
   declaredWrites,
 } from '../rules/desired/declaredWrites';
 import { planDefinition } from '../rules/releasePlan/releasePlan';
+import { mainOrigins } from '../versions';
 
 /** One stage, before and after it was renamed. */
 export interface StageRename {
@@ -34,7 +35,7 @@ const TEXT_KEYS = new Map([
 
 /**
  * A stage is the place that it writes. A rename is exactly one removed and one
- * added stage, with the same environment and the same, non-empty version fields.
+ * added stage, with the same environment, origins and non-empty version fields.
  */
 export function findStageRename(
   before: Declaration,
@@ -53,10 +54,16 @@ export function findStageRename(
   const fields = fieldsOf(from, before, runnerOf);
   const isSamePlace =
     from.environment === to.environment &&
+    originsOf(from) === originsOf(to) &&
     fields.length > 0 &&
     fields.join() === fieldsOf(to, after, runnerOf).join();
   const renamesTarget = [from, to].every(hasOwnTarget);
   return isSamePlace ? { from, to, renamesTarget } : undefined;
+}
+
+/** Services that share an overlay differ only in their origins. */
+function originsOf({ freight }: Stage): string {
+  return mainOrigins(freight).sort().join();
 }
 
 function fieldsOf(
