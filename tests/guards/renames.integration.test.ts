@@ -140,19 +140,21 @@ describe('a renamed stage', () => {
       expect(await unmet('payments', 'b', freight)).toEqual(['approval']);
     });
 
-    it.each(['${{ stage.name }}', '${{ stage.name + "" }}'])(
-      'loses its approvals if a task acts on %s',
-      async value => {
-        const extra = {
-          promotionTasks: [{ uses: 'compose-output', with: { value } }],
-        };
-        const freight = await approved(`c${version}`, extra);
-        await declare('payments', `d${version}`, extra);
-        expect(await unmet('payments', `d${version}`, freight)).toEqual([
-          'approval',
-        ]);
-      },
-    );
+    it.each([
+      '${{ stage.name }}',
+      '${{ stage.name + "" }}',
+      'shop-${{ promotion.stage }}',
+      '${{ promotion.stage + "" }}',
+    ])('loses its approvals if a task acts on %s', async value => {
+      const extra = {
+        promotionTasks: [{ uses: 'compose-output', with: { value } }],
+      };
+      const freight = await approved(`c${version}`, extra);
+      await declare('payments', `d${version}`, extra);
+      expect(await unmet('payments', `d${version}`, freight)).toEqual([
+        'approval',
+      ]);
+    });
 
     it('stays under a freeze of its former name', async () => {
       const freight = await approved('frozen');

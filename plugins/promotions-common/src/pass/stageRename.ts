@@ -1,4 +1,5 @@
 import { GIT_STEP } from '../document/gitSteps';
+import { pathsOf } from '../expression/uses';
 import { promotionSteps } from './promotions';
 import { repositoryKey } from '../lib/forges/addresses';
 import { Pipeline, Stage, StepDefinition } from '../model';
@@ -7,6 +8,7 @@ import {
   DeclarationsOf,
   declaredWrites,
 } from '../rules/desired/declaredWrites';
+import { stageExpressions } from '../rules/releasePlan/inputs';
 import { planDefinition } from '../rules/releasePlan/releasePlan';
 import { mainOrigins } from '../versions';
 
@@ -24,7 +26,7 @@ interface Declaration {
   entity: Record<string, unknown>;
 }
 
-const STAGE_NAME = /\$\{\{\s*stage\.name\s*\}\}/g;
+const STAGE_NAME = /\$\{\{\s*(stage\.name|promotion\.stage)\s*\}\}/g;
 
 /** The keys of steps that describe a release, and select no destination. */
 const TEXT_KEYS = new Map([
@@ -100,9 +102,13 @@ export function keepsPlan({ from, to, renamesTarget }: StageRename): boolean {
     const labeled = { ...stage, promotion: { ...stage.promotion, steps } };
     // Any other use of the name remains an input of the plan, and so differs.
     const resolved = JSON.stringify(labeled).replace(STAGE_NAME, stage.name);
-    const { content } = planDefinition(JSON.parse(resolved));
+    const plan: Stage = JSON.parse(resolved);
+    const readsName = stageExpressions(plan)
+      .flatMap(expression => pathsOf(expression, 'promotion'))
+      .some(([member = 'stage']) => member === 'stage');
     const targets = renamesTarget ? stage.targets[0].labels : stage.targets;
-    return fingerprint({ ...content, targets });
+    const name = readsName && stage.name;
+    return fingerprint({ ...planDefinition(plan).content, targets, name });
   });
   return before === after;
 }

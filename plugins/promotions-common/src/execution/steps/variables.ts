@@ -67,17 +67,17 @@ export function promotionVariables(
     stage: stageContext(plan.stage),
     pipeline: pipelineContext(facts.pipeline),
     entity: facts.entity,
-    promotion: promotion ? promotionContext(promotion) : {},
+    promotion: promotion ? promotionContext(promotion, plan.stage) : {},
     ...(target !== undefined && { target: targetContext(plan.stage, target) }),
   };
 }
 
-function promotionContext(promotion: Promotion) {
+function promotionContext(promotion: Promotion, { plannedAs }: Stage) {
   const { id, stage, reason, trigger, requestedBy, createdAt } = promotion;
   const rollback = isRollbackPromotion(promotion);
   return {
     id,
-    stage,
+    stage: plannedAs?.name ?? stage,
     reason: reason ?? '',
     trigger,
     requestedBy,

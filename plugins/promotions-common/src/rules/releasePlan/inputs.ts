@@ -29,13 +29,15 @@ const pathsIn = memoize(MAX_CACHED_EXPRESSIONS, expression =>
  * ends at an object that is used whole or indexed by a computed key.
  */
 export function inputPathsOf(stage: Stage): InputPath[] {
-  const steps = [...declaredSteps(stage), ...taskSteps(stage)];
-  const expressions = new Set([
-    ...expressionsIn(stage.promotion.vars),
-    ...steps.flatMap(stepExpressions),
-  ]);
-  const paths = [...expressions].flatMap(pathsIn);
+  const paths = stageExpressions(stage).flatMap(pathsIn);
   return [...new Map(paths.map(path => [nameOf(path), path])).values()];
+}
+
+/** Returns the distinct expressions of a stage's steps, tasks and vars. */
+export function stageExpressions(stage: Stage): string[] {
+  const steps = [...declaredSteps(stage), ...taskSteps(stage)];
+  const inVars = expressionsIn(stage.promotion.vars);
+  return [...new Set([...inVars, ...steps.flatMap(stepExpressions)])];
 }
 
 /** Whether the stage reads a part of freight that users can edit. */
