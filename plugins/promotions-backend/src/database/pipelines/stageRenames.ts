@@ -144,6 +144,8 @@ async function moveRecords(tx: Knex, pipelineId: string, rename: StageRename) {
     await rowsOf(table, from).update({ stage: to });
   }
   for (const table of ['promotions', 'tasks']) {
+    // Its worker knows the earlier name. Another takes over once the lease expires.
+    await rowsOf(table).whereNotNull('lease_worker').increment('fence');
     await rewrite<PromotionPlan>(
       rowsOf(table),
       { key: 'id', column: 'plan' },
