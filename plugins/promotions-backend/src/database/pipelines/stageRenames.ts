@@ -8,6 +8,7 @@ import {
   findStageRename,
   keepsPlan,
   NewTimelineEntry,
+  PendingEvent,
   planDefinition,
   StageRename,
   withNewName,
@@ -17,6 +18,7 @@ import { fromJson, toJson } from '../sql/rows';
 import { TABLES } from '../tables';
 import { PipelineRow } from '../tables/pipelines';
 import { declarationsIn, environmentsIn } from '../transactionContext';
+import { StoredReport } from '../types';
 
 /** SQL condition: the pipeline has a stage that was renamed. */
 export const HAS_RENAMED_STAGE = `document like '%"formerNames":%'`;
@@ -136,8 +138,10 @@ async function moveRecords(tx: Knex, pipelineId: string, rename: StageRename) {
     // One at a time, because plans are large.
     for (const id of await rows.clone().whereNotNull(column).pluck(key)) {
       const row = () => rows.clone().where(key, id).whereNotNull(column);
-      const [stored] = await row().pluck(column);
-      await row().update(column, toJson(change(fromJson(stored))));
+      // A report can be resolved in the meantime.
+      for (const stored of await row().pluck(column)) {
+        await row().update(column, toJson(change(fromJson(stored))));
+      }
     }
   };
   for (const table of STAGE_TABLES) {
@@ -160,6 +164,18 @@ async function moveRecords(tx: Knex, pipelineId: string, rename: StageRename) {
     { key: 'origin', column: 'definition' },
     stage => withNewName(stage, rename),
   );
+  const events = tx('deployment_events').where({ pipeline_id: pipelineId });
+  const moved = (event: PendingEvent) => {
+    const target =
+      rename.renamesTarget && event.target === from ? to : event.target;
+    return event.stage === from ? { ...event, stage: to, target } : event;
+  };
+  await rewrite<StoredReport>(
+    events,
+    { key: 'position', column: 'report' },
+    report => ({ ...report, event: moved(report.event) }),
+  );
+  await rewrite(events, { key: 'position', column: 'event' }, moved);
   if (rename.renamesTarget) {
     for (const table of TARGET_TABLES) {
       await rowsOf(table).where({ target: from }).update({ target: to });
