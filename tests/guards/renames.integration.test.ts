@@ -206,9 +206,12 @@ describe('a renamed stage', () => {
       const declareFor = (name: string, origin: string) =>
         company.declare('payments', spec => {
           const kustomize = { path: 'payments/prod' };
-          const { image } = spec;
+          const subscriptions = [{ image: { repository: spec.image } }];
           delete spec.image;
-          spec.origins = { default: { image }, worker: { image } };
+          spec.origins = ['default', 'worker'].map(it => ({
+            name: it,
+            subscriptions,
+          }));
           spec.stages = [
             { name, freight: [{ origin }], promotion: { kustomize } },
           ];

@@ -12,7 +12,7 @@ it('a promotion that has started reads the name that its stage had', () => {
   };
   expect(
     promotionVariables({
-      promotion: aPromotion('live', 'F1'),
+      promotion: aPromotion('live', 'F1', 'Running'),
       plan: { stage },
       steps: [],
       facts: { pipeline, entity: {}, freight: [someFreight('F1')] },

@@ -164,7 +164,9 @@ async function moveRecords(tx: Knex, pipelineId: string, rename: StageRename) {
     { key: 'origin', column: 'definition' },
     stage => withNewName(stage, rename),
   );
-  const events = tx('deployment_events').where({ pipeline_id: pipelineId });
+  const events = tx('deployment_events')
+    .where({ pipeline_id: pipelineId })
+    .whereNotNull('position');
   const moved = (event: PendingEvent) => {
     const target =
       rename.renamesTarget && event.target === from ? to : event.target;
