@@ -96,3 +96,41 @@ describe('a version without an image', () => {
     expect(find(versions, images, key)).toBe(expected);
   });
 });
+
+describe('manifests with another image than the promoted one', () => {
+  const artifacts: Artifact[] = [
+    { kind: 'image', name: 'shop', repository: 'acme/shop', tag: '2.0.0' },
+  ];
+  const version = {
+    ...freight(1, { artifacts }),
+    status: emptyFreightStatus(),
+  };
+  const place = { stage: 'dev', target: 'dev' };
+  const ours = { ...place, freight: version.id };
+  const drift = { ...place, phase: 'Succeeded', expected: version.id };
+
+  it.each([
+    ['its first sync', { ...ours, phase: 'Started' }, 'Progressing', true],
+    ['an override', { ...drift, imageMatch: 'overridden' }, 'Failed', true],
+    ['a failed release', { ...ours, phase: 'Failed' }, 'Failed', false],
+    ['a later sync of it', { ...ours, phase: 'Started' }, 'Failed', false],
+    ['a rollback', { ...drift, imageMatch: 'confirmed' }, 'Failed', false],
+  ])('after %s', (_, target, state, isOverridden) => {
+    const snapshot = {
+      freight: [version],
+      targets: [target],
+      runs: [{ ...ours, state }],
+    } as unknown as PipelineSnapshot;
+    const images = ['acme/shop:1.0.0'];
+    const workloads = { applied: images, isOutOfSync: false, isBehind: false };
+    const listed = { images, workloads };
+    expect(
+      checkImages({ snapshot, place, listed, now: new Date() }, [version]),
+    ).toEqual({
+      kind: 'contradicted',
+      image: images[0],
+      freight: version.id,
+      ...(isOverridden && { isOverridden }),
+    });
+  });
+});

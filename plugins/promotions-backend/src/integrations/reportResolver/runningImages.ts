@@ -1,6 +1,7 @@
 import {
   Freight,
   FreightWithStatus,
+  TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareFreight,
@@ -127,7 +128,9 @@ function checkImage(
   }
   const last = state && reportAbout(state, id);
   const isOverridden =
-    applied.length > 0 && !isApplied && last?.phase !== 'Succeeded';
+    applied.length > 0 &&
+    !isApplied &&
+    !wasDeployed(snapshot, state, { stage: place.stage, freight: id });
   const contradicted = {
     kind: 'contradicted',
     image: other,
@@ -161,6 +164,29 @@ function checkImage(
   return now.getTime() < Date.parse(terminatingUntil)
     ? { kind: 'undecided' }
     : contradicted;
+}
+
+/** Whether the target has run the version, even if that failed. */
+function wasDeployed(
+  { runs }: PipelineSnapshot,
+  state: TargetState | undefined,
+  { stage, freight }: { stage: string; freight: string },
+): boolean {
+  const drift = reportExpecting(state, freight);
+  if (drift) {
+    return drift.imageMatch !== 'overridden';
+  }
+  const last = state && reportAbout(state, freight);
+  // The sync of a change by hand replaces the report about the release.
+  return last?.phase === 'Started'
+    ? last.running === freight ||
+        runs.some(
+          it =>
+            it.stage === stage &&
+            it.freight === freight &&
+            it.state === 'Failed',
+        )
+    : last !== undefined;
 }
 
 /** Sorts newest first, because older images more likely belong to finished pods. */
