@@ -1,5 +1,6 @@
 import { fingerprint } from '../../rules/decision/fingerprint';
 import { setName } from '../../versions/name';
+import { imagesIn } from '../../versions/reference';
 import {
   EarlierRelease,
   Freight,
@@ -47,12 +48,23 @@ export function releasedPlan(
   if (destinationOf(found.stage) !== destinationOf(stage)) {
     return refusal('is for another environment or other targets');
   }
+  if (members.some(member => hasMoved(member, found))) {
+    return refusal('deploys images from their previous repository');
+  }
   const facts = releasedFacts(snapshot, found, members);
   const { environment, originalEnvironment } = stage;
   const released = { ...found.stage, environment, originalEnvironment };
   return facts
     ? { release: { ...found, stage: released, facts } }
     : refusal('reads values that were not stored with it');
+}
+
+function hasMoved(member: Freight, { facts }: EarlierRelease): boolean {
+  const pinned = facts?.freight.filter(({ id }) => id === member.id) ?? [];
+  return imagesIn(pinned).some(
+    ({ repository }) =>
+      !imagesIn([member]).some(it => it.repository === repository),
+  );
 }
 
 function destinationOf(stage: Stage): string {
