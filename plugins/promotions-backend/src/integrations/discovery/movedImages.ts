@@ -8,7 +8,6 @@ import {
   changeFreight,
   declaredOrigin,
   imagesIn,
-  isUnlisted,
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -52,22 +51,26 @@ export async function findMovedImages(
   for (const freight of items) {
     for (const image of imagesIn([freight])) {
       const { tag, digest } = image;
-      if (!tag || !isSameLine(image, from) || moved.has(identity(image))) {
+      if (
+        !tag ||
+        !digest ||
+        !isSameLine(image, from) ||
+        moved.has(identity(image))
+      ) {
         continue;
       }
       const found = await lookUpTag(context, snapshot, {
         repository,
         tag,
-        digest: digest ?? '',
+        digest,
       });
-      // A baseline has only the tag that the stage's files had.
-      if (digest ? found?.digest === digest : found && isUnlisted(freight)) {
+      if (found?.digest === digest) {
         const { name, repository: address } = to;
         moved.set(identity(image), { ...image, name, repository: address });
       }
     }
   }
-  return [...moved.values()].some(({ digest }) => digest) ? moved : new Map();
+  return moved;
 }
 
 /** Tracks the moved images in their new repository, which checks them for withdrawals. */

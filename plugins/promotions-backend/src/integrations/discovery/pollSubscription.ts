@@ -73,12 +73,17 @@ export interface PollResult {
   notes: string[];
 }
 
-/** Polls one subscription. A failure changes nothing but its error. */
+/**
+ * Polls one subscription. A failure changes nothing but its error.
+ *
+ * @param complete - further requests, whose failure fails the poll
+ */
 export async function pollSubscription(
   context: DiscoveryContext,
   snapshot: DiscoveringPipeline,
   origin: Origin,
   before: TrackingState,
+  complete: (result: PollResult) => Promise<PollResult>,
 ): Promise<PollResult> {
   const { subscriptions, criteria } = origin;
   const subscription = subscriptions[before.index];
@@ -139,7 +144,9 @@ export async function pollSubscription(
         ),
       }),
     );
-    const result = applyDiscovery(before, masked(found, mask), restarts);
+    const result = await complete(
+      applyDiscovery(before, masked(found, mask), restarts),
+    );
     return {
       ...result,
       state: {

@@ -25,6 +25,7 @@ import {
   pollSubscription,
 } from './pollSubscription';
 import { readStates } from './readStates';
+import { identity } from './tracking';
 import { changedArtifacts, markWithdrawals } from './withdrawals';
 
 export type { DiscoveryContext };
@@ -46,13 +47,17 @@ export async function discoverOnce(
   const results: PollResult[] = [];
   const moved: MovedImages = new Map();
   for (const before of states) {
-    const result = await pollSubscription(context, snapshot, origin, before);
-    const found = await findMovedImages(context, snapshot, origin, {
-      before,
-      result,
-    });
-    found.forEach((image, id) => moved.set(id, image));
-    results.push(withMovedTracking(result, found));
+    const followMoves = async (result: PollResult) => {
+      const found = await findMovedImages(context, snapshot, origin, {
+        before,
+        result,
+      });
+      found.forEach((image, id) => moved.set(id, image));
+      return withMovedTracking(result, found);
+    };
+    results.push(
+      await pollSubscription(context, snapshot, origin, before, followMoves),
+    );
   }
   const matches = await selectSets(origin, results);
   const { sets, unread } = await withSourceCommits(matches.sets, {
@@ -60,12 +65,14 @@ export async function discoverOnce(
     outbound: context.outboundFor(snapshot.entity, { for: stagesOf(snapshot) }),
   });
   const notes = [...results.flatMap(each => each.notes), ...unread];
-  const changed = new Set(
-    results.flatMap(({ state }, index) =>
+  const changed = new Set([
+    ...results.flatMap(({ state }, index) =>
       changedArtifacts(states[index].tracked, state.tracked),
     ),
-  );
-  if (sets.length + notes.length + changed.size + moved.size > 0) {
+    // They may have been withdrawn from the previous repository.
+    ...[...moved.values()].map(identity),
+  ]);
+  if (sets.length + notes.length + changed.size > 0) {
     const ref = `origin:${origin.name}`;
     const tracked = results.flatMap(({ state }) => state.tracked);
     await createAllFreight(
