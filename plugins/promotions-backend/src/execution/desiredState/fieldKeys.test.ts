@@ -1,4 +1,4 @@
-import { withItemNames } from './fieldKeys';
+import { withActualEntry, withItemNames } from './fieldKeys';
 
 describe('withItemNames', () => {
   it.each<[object, string]>([
@@ -16,5 +16,17 @@ describe('withItemNames', () => {
       segment,
       'tag',
     ]);
+  });
+});
+
+describe('withActualEntry', () => {
+  it.each([
+    ['mirror/shop/api', '2.0.0', 'mirror/shop/api'],
+    ['billing/api', '7.1.0', 'shop/api'],
+  ])('among %s:%s selects %s', (name, newTag, selected) => {
+    const root = { images: [{ name, newTag }] };
+    expect(withActualEntry(root, ['images', 'name=shop/api'], '2.0.0')).toEqual(
+      ['images', `name=${selected}`],
+    );
   });
 });

@@ -68,7 +68,7 @@ export function imageEntriesIn(root: unknown) {
  * Follows an image without an entry of its name to the one that stands for it.
  *
  * @param written - what a promotion wrote there. If given, an image that has
- * moved is found by this digest, or else by its name in another registry.
+ * moved is found by this digest, or else by its name and this value.
  */
 export function withActualEntry(
   root: unknown,
@@ -85,7 +85,9 @@ export function withActualEntry(
       [entry.name, entry.newName].some(it => isSameImage(it, image)),
     ) ??
     entries.find(({ entry }) => written?.endsWith(`@${entry.digest}`)) ??
-    entries.find(it => written && isMovedEntry(key, it.key));
+    entries.find(
+      it => textOf(it.entry) === written && isMovedEntry(key, it.key),
+    );
   return found?.key ?? key;
 }
 
