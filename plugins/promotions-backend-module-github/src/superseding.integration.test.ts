@@ -29,6 +29,7 @@ async function propose(
     target?: string;
     origin?: string;
     stage?: string;
+    formerNames?: string[];
     promotion?: string;
     branch?: string;
     alias?: string;
@@ -46,7 +47,7 @@ async function propose(
     {
       alias,
       promotion: { id: promotion, freight: [version] },
-      stage: { name: stage },
+      stage: { name: stage, formerNames: change.formerNames },
       ...(target && { target: { name: target, labels: {} } }),
       freight: [
         {
@@ -90,6 +91,12 @@ describe('a newer version', () => {
     await propose('1.0.0', { origin: 'config', promotion: 'p-config' });
     await propose('2.0.0', { target: 'eu' });
     expect(states()).toBe('open closed open open open');
+  });
+
+  it('closes a pull request from before the stage was renamed', async () => {
+    await propose('1.0.0');
+    await propose('2.0.0', { stage: 'live', formerNames: ['prod'] });
+    expect(states()).toBe('closed open');
   });
 
   it('ignores other pull requests of the same promotion', async () => {

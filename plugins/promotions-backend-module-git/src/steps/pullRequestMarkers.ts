@@ -31,13 +31,21 @@ export function isOwn(
 
 /**
  * Whether a promotion opened the pull request for the same destination: the
- * same stage, target and freight origin.
+ * same stage, under any of its names, target and freight origin.
  */
 export function hasSameDestination(
   { body, sourceBranch }: Pick<PullRequest, 'body' | 'sourceBranch'>,
   context: MarkerContext,
 ): boolean {
-  return body.includes(destinationMarker(context, sourceBranch));
+  const { stage } = context;
+  return [stage.name, ...(stage.formerNames ?? [])].some(name =>
+    body.includes(
+      destinationMarker(
+        { ...context, stage: { ...stage, name } },
+        sourceBranch,
+      ),
+    ),
+  );
 }
 
 /** Whether any step of the same promotion or task opened the pull request. */
