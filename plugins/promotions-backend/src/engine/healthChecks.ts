@@ -1,5 +1,6 @@
 import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { keyOf } from '../database/conditions/stageWatches';
 
 /**
  * Merges the health checks of a successful task into those of its freight in
@@ -75,12 +76,4 @@ export function checksAfter(
     ),
     ...requested,
   ];
-}
-
-/** Within a stage, a condition is identified by its type and target. */
-export function keyOf({
-  type,
-  target,
-}: Pick<ConditionWatch, 'type' | 'target'>): string {
-  return JSON.stringify([type, target]);
 }

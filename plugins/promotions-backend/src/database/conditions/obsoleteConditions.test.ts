@@ -3,6 +3,7 @@ import {
   ConditionWatch,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
+import { controllerCheckType } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   at,
@@ -48,6 +49,27 @@ describeEachDatabase('conditions after a document change', databases => {
       );
     return { ...all, dev, known: listConditions, declare };
   }
+
+  it('are kept for an Application that is watched before its first promotion', async () => {
+    const place = { cluster: 'main', namespace: 'argocd', name: 'shop' };
+    const type = controllerCheckType('argocd', place);
+    const step = {
+      id: 'sync',
+      uses: 'argocd-sync',
+      with: place,
+      continueOnError: false,
+      retry: {},
+    };
+    const { dev, known, declare } = await withConditions(
+      [condition({ stage: 'dev', type, source: 'step:argocd' })],
+      {
+        targets: [{ name: 'dev', labels: {} }],
+        promotion: { vars: {}, steps: [step] },
+      },
+    );
+    await declare([dev]);
+    expect(await known()).toEqual([`dev/${type}`]);
+  });
 
   it('are deleted for a removed stage, regardless of source', async () => {
     const {

@@ -5,6 +5,7 @@ import {
 import { Knex } from 'knex';
 import { fromJson } from '../sql/rows';
 import { conditions, WHOLE_STAGE } from '../tables/conditions';
+import { stageWatches } from './stageWatches';
 
 const WATCHED_SOURCE_PREFIXES = ['probe:', 'step:'];
 
@@ -32,12 +33,11 @@ export async function deleteObsoleteConditions(
     return;
   }
   const stages = new Map(pipeline.stages.map(stage => [stage.name, stage]));
-  const watched = new Set([
-    ...pipeline.stages.flatMap(stage =>
-      stage.conditions.map(watch => keyOf(stage.name, watch)),
+  const watched = new Set(
+    stageWatches(pipeline, await readHealthChecks(tx, pipelineId)).map(
+      ({ stage, watch }) => keyOf(stage, watch),
     ),
-    ...(await readStepWatches(tx, pipelineId)),
-  ]);
+  );
   const isObsolete = ({ stage, target, type, source }: ConditionRow) => {
     const declared = stages.get(stage);
     const hasTarget =
@@ -61,10 +61,7 @@ export async function deleteObsoleteConditions(
  * Returns the watches that steps registered, which last while their freight is
  * current.
  */
-async function readStepWatches(
-  tx: Knex,
-  pipelineId: string,
-): Promise<string[]> {
+async function readHealthChecks(tx: Knex, pipelineId: string) {
   const stays = await tx('stays')
     .where({ pipeline_id: pipelineId })
     .whereRaw('is_current')
@@ -73,9 +70,10 @@ async function readStepWatches(
       'stage',
       'health_checks',
     );
-  return stays.flatMap(({ stage, health_checks: watches }) =>
-    fromJson<ConditionWatch[]>(watches).map(watch => keyOf(stage, watch)),
-  );
+  return stays.map(({ stage, health_checks: watches }) => ({
+    stage,
+    healthChecks: fromJson<ConditionWatch[]>(watches),
+  }));
 }
 
 function keyOf(

@@ -8,7 +8,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { Store } from '../../database/Store';
-import { hasResolved, keyOf } from '../../engine/healthChecks';
+import { keyOf } from '../../database/conditions/stageWatches';
+import { hasResolved } from '../../engine/healthChecks';
 import { createSession, EarlierWork, WorkSession } from '../session/session';
 import { promotionUrl, withdraw } from './withdraw';
 import { ofPromotion, Work } from '../../engine/work/work';

@@ -21,7 +21,7 @@ import { LatestReport, Store } from '../../database/Store';
 import { messageOf } from '../../lib/messageOf';
 import { QueryContext, querySource } from '../sources/querySource';
 import { attributeFailure } from './attributeFailure';
-import { StageWatch } from './healthChecks';
+import { StageWatch } from '../../database/conditions/stageWatches';
 import type { Probe } from './probes';
 import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 

@@ -18,7 +18,8 @@ import {
 import { EnvironmentNames, ReachedBy } from '../../outbound';
 import { Store, WatchedSnapshot } from '../../database/Store';
 import { Requester } from '../sources/querySource';
-import { currentWatches, StageWatch } from './healthChecks';
+import { StageWatch } from '../../database/conditions/stageWatches';
+import { currentWatches } from './healthChecks';
 
 /** Parameters of a probe's call to its source. */
 export interface ProbeInput {

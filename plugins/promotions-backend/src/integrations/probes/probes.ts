@@ -17,7 +17,7 @@ import {
 import { Observation } from '../../database/Store';
 import { QueryContext, querySource } from '../sources/querySource';
 import { withTimelyCommits } from './attributeFailure';
-import { StageWatch } from './healthChecks';
+import { StageWatch } from '../../database/conditions/stageWatches';
 import { ProbeInput } from './ProbeInputs';
 import { ObservedDeployments } from './ObservedDeployments';
 import { WriteContext, writeResult } from './writeResult';

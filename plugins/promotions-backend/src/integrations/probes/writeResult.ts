@@ -18,7 +18,8 @@ import {
 } from '../../engine/changePipeline';
 import { isOver } from '../../engine/healthChecks';
 import { WatchedSnapshot } from '../../database/Store';
-import { isStillWatched, StageWatch } from './healthChecks';
+import { StageWatch } from '../../database/conditions/stageWatches';
+import { isStillWatched } from './healthChecks';
 
 export interface WriteContext {
   access: PipelineAccess;

@@ -10,7 +10,7 @@ import { Observation, StageHealthChecks } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { runCheck, CheckContext } from '../probes/checks';
 import { WriteBatcher } from '../../lib/WriteBatcher';
-import { stageWatches } from '../probes/healthChecks';
+import { stageWatches } from '../../database/conditions/stageWatches';
 import { ProbeInputs } from '../probes/ProbeInputs';
 import { nextProbeIn, Probe, ProbeContext, probeOnce } from '../probes/probes';
 import { withReporters } from '../probes/ObservedDeployments';

@@ -14,7 +14,7 @@ import { configuredEnvironments } from '../../../service/config/rules';
 import { Environments } from '../../../outbound/environments/Environments';
 import { createOutbounds } from '../../../outbound';
 import { httpConditionSource } from '../../../execution/sources/http/http';
-import { StageWatch } from '../../probes/healthChecks';
+import { StageWatch } from '../../../database/conditions/stageWatches';
 import { runProbe } from './runProbe';
 
 export const TOKEN = 'dev-token-4711';
