@@ -106,7 +106,7 @@ export interface SeenDeployment {
     isOutOfSync: boolean;
     /** Whether git has a commit that has not been applied. */
     isBehind: boolean;
-    /** Whether finished pods explain an older image beside the applied one. */
+    /** Whether finished pods or unpruned workloads explain an older image. */
     hasFinishedPods?: boolean;
     /** ISO 8601 time until which terminating pods explain it. */
     terminatingUntil?: string;

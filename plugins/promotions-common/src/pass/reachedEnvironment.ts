@@ -2,7 +2,7 @@ import { matchesGlob } from '../rules/administration/glob';
 import { snapshotIndex } from '../rules/decision/SnapshotIndex';
 import { reportAbout } from '../execution/lifecycle/targetReports';
 import { desiredStatesOf, variablesIn } from '../rules/desired';
-import { compareVersion } from '../versions';
+import { versionScorer } from '../versions';
 import { PipelineSnapshot, StageRun, StepDefinition } from '../model';
 import { own } from '../lib/own';
 import { GIT_STEP } from '../document/gitSteps';
@@ -55,7 +55,7 @@ function namesVersion(snapshot: PipelineSnapshot, run: StageRun): boolean {
       .flatMap(({ fields }) => fields)
       .map(({ value }) => value),
   ];
-  if (freight && values.some(it => it && compareVersion(it)(freight))) {
+  if (freight && values.some(it => it && versionScorer(it)(freight))) {
     return true;
   }
   const readsVersion = ({ with: config }: StepDefinition) =>

@@ -20,4 +20,4 @@ export * from './search/terms';
 export * from './search/VersionSearch';
 export * from './sets';
 export * from './version';
-export * from './compareVersion';
+export * from './versionScorer';

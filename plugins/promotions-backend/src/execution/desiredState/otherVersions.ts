@@ -2,7 +2,7 @@ import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareReference,
   imagesIn,
-  compareVersion,
+  versionScorer,
   parseReference,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Mention, Role, without } from './mentions';
@@ -29,7 +29,7 @@ export interface Versions {
 
 /** Whether a tag, digest or revision is that of the freight, or derived from it. */
 function isVersion(value: string, freight: Freight, known?: Freight[]) {
-  return compareVersion(value, { known, mayBeDerived: true })(freight) > 0;
+  return versionScorer(value, { known, mayBeDerived: true })(freight) > 0;
 }
 
 export function versionOf(value: string, known: Freight[]) {

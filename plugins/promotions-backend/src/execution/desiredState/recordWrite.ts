@@ -1,7 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   fieldId,
-  compareVersion,
+  versionScorer,
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CommitReader } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -135,7 +135,7 @@ function originNamedBy(
   { value = '', key = [] }: VersionField,
   members: Freight[],
 ): string | undefined {
-  const named = members.filter(compareVersion(value));
+  const named = members.filter(versionScorer(value));
   const isImage = key.some(name => /image|tag/i.test(name));
   const fitting = named.find(
     ({ artifacts }) => artifacts.some(it => it.kind === 'image') === isImage,
@@ -154,7 +154,7 @@ async function changedReferences(
     const file = files.get(path);
     const found = file
       ? await findReferences(path, file, value =>
-          members.some(compareVersion(value)),
+          members.some(versionScorer(value)),
         )
       : [];
     const candidates = distinctFields(found.slice(0, MAX_FIELDS));

@@ -6,7 +6,7 @@ import {
 import {
   compareFreight,
   compareReference,
-  compareVersion,
+  versionScorer,
   desiredStatesOf,
   fullImageName,
   imagesIn,
@@ -193,7 +193,7 @@ function wasDeployed(
 function newestImageFirst({ freight }: PipelineSnapshot) {
   return (a: string, b: string) => {
     const [first, second] = [a, b].map(image =>
-      freight.find(compareVersion(image)),
+      freight.find(versionScorer(image)),
     );
     return first && second
       ? compareFreight(first, second)
@@ -219,7 +219,7 @@ function comparersOf(
         origin && key.some(name => /^images?$/i.test(name)),
     );
     const compare: Comparer = image => {
-      const names = compareVersion(image.split('/').at(-1)!);
+      const names = versionScorer(image.split('/').at(-1)!);
       const other = versions.some(names) ? 'other' : 'unrelated';
       return names(freight) ? 'same' : other;
     };

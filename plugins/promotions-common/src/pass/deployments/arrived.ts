@@ -1,6 +1,6 @@
 import { desiredStatesOf } from '../../rules/desired/outsideChanges';
 import { isFileHash } from '../../rules/desired/versionsHeld';
-import { compareVersion } from '../../versions';
+import { versionScorer } from '../../versions';
 import { PipelineSnapshot, PromotedRevision, TargetState } from '../../model';
 import { promotedRevisionsFor } from './resolveRevision';
 import { reportAbout } from '../../execution/lifecycle/targetReports';
@@ -63,6 +63,6 @@ export function reportsOtherVersion(
     .some(
       ({ value = '' }) =>
         !reported ||
-        (reported.origin === origin && !compareVersion(value)(reported)),
+        (reported.origin === origin && !versionScorer(value)(reported)),
     );
 }

@@ -1,6 +1,6 @@
 import {
   compareFreight,
-  compareVersion,
+  versionScorer,
   mainOrigins,
   readVersion,
   requireFreight,
@@ -88,7 +88,7 @@ function namedFreight(
     if (origin !== undefined && origin !== all[0]?.origin) {
       return [];
     }
-    const ofField = all.map(compareVersion(value, { known: all }));
+    const ofField = all.map(versionScorer(value, { known: all }));
     return origin !== undefined || ofField.some(Boolean) ? [ofField] : [];
   });
   const ranked = all

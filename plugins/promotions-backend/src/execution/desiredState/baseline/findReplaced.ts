@@ -7,7 +7,7 @@ import {
   artifactSlot,
   isFileHash,
   isPublicValue,
-  compareVersion,
+  versionScorer,
   parseReference,
   withJoinedDigests,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -36,7 +36,7 @@ export function findReplaced(
   const all = release.artifacts.flatMap(it => replacementOf(it, fields) ?? []);
   const isNamed = ({ artifacts }: Freight) =>
     all.every(({ artifact, replaced }) =>
-      compareVersion(replaced)({
+      versionScorer(replaced)({
         artifacts: artifacts.filter(
           it => artifactSlot(it) === artifactSlot(artifact),
         ),
@@ -71,7 +71,7 @@ function replacementOf(
     .filter(
       it =>
         !isFileHash(it) &&
-        compareVersion(it.value ?? '')({ artifacts: [artifact] }),
+        versionScorer(it.value ?? '')({ artifacts: [artifact] }),
     );
   const fit = ({ key = [], value }: WrittenField) =>
     2 * Number(/image|tag/i.test(key.join()) === (artifact.kind === 'image')) +

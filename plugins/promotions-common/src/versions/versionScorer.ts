@@ -34,7 +34,7 @@ export function wordsOf(value: string): string[] {
  * Compares a value in git or in a cluster with versions, ignoring its
  * repository. Parses it once, and returns the function that scores a version.
  */
-export function compareVersion(
+export function versionScorer(
   value: string,
   { known = [], mayBeDerived }: VersionScope = {},
 ): (version: Version) => Likeness {
