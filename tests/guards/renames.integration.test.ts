@@ -177,15 +177,18 @@ describe('a renamed stage', () => {
       const paul = company.backend.as('paul');
       const reject = (stage: string, freight: string) =>
         paul.rejectFreight(id, { stage, freight, reason: 'Leaks' });
+      const denied = {
+        cause: { message: expect.stringContaining('also as reserved') },
+      };
       await reject('open', await approved('open'));
       const freight = await approved('reserved');
 
       await declare('payments', 'tmp');
-      await expect(reject('tmp', freight)).rejects.toThrow('also as');
+      await expect(reject('tmp', freight)).rejects.toMatchObject(denied);
 
       await declare('payments', 'detour', elsewhere);
       await declare('payments', 'tmp');
-      await expect(reject('tmp', freight)).rejects.toThrow('also as');
+      await expect(reject('tmp', freight)).rejects.toMatchObject(denied);
     });
 
     it('stays under a freeze if its history cannot follow', async () => {

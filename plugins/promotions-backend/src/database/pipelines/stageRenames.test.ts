@@ -1,6 +1,7 @@
 import { StepDefinition } from '@promotions/backstage-plugin-promotions-common';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
+  at,
   freight,
   goodDocument,
   insertEvents,
@@ -50,9 +51,17 @@ describeEachDatabase('a renamed stage', databases => {
   it('ends the lease of its running promotion', async () => {
     const { store, declare, id, revision } = await setUp();
     const version = freight(1);
-    const running = promotion(id, 'P1', 'dev', version, { phase: 'Running' });
-    const changes = { freight: [version], promotions: [running] };
-    await writeChanges(store, id, revision, changes, when(1));
+    await writeChanges(
+      store,
+      id,
+      revision,
+      {
+        freightCreated: [version],
+        promotionsCreated: [promotion(id, 'P1', 'dev', version)],
+        promotionsUpdated: [{ id: 'P1', phase: 'Running', startedAt: at(0) }],
+      },
+      when(1),
+    );
     const work = { kind: 'promotion', id: 'P1' } as const;
     const lease = await store.claimWork(work, 'worker', when(1), 60_000);
 
