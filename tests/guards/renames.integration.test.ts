@@ -178,7 +178,7 @@ describe('a renamed stage', () => {
       const reject = (stage: string, freight: string) =>
         paul.rejectFreight(id, { stage, freight, reason: 'Leaks' });
       const denied = {
-        cause: { message: expect.stringContaining('also as reserved') },
+        cause: { message: expect.stringContaining('also as open, reserved') },
       };
       await reject('open', await approved('open'));
       const freight = await approved('reserved');

@@ -39,12 +39,7 @@ export function hasSameDestination(
 ): boolean {
   const { stage } = context;
   return [stage.name, ...(stage.formerNames ?? [])].some(name =>
-    body.includes(
-      destinationMarker(
-        { ...context, stage: { ...stage, name } },
-        sourceBranch,
-      ),
-    ),
+    body.includes(destinationMarker(context, sourceBranch, name)),
   );
 }
 
@@ -95,12 +90,13 @@ function stepMarker({ idempotencyKey }: MarkerContext): string {
 function destinationMarker(
   context: MarkerContext,
   sourceBranch: string,
+  stageName = context.stage.name,
 ): string {
-  const { pipeline, stage, target, task, freight } = context;
+  const { pipeline, target, task, freight } = context;
   const promoted = stepOwner(context).freight;
   const place = [
     pipeline.id,
-    stage.name,
+    stageName,
     target?.name,
     task?.name,
     // Promoting a single member must not close the pull request of a set.
