@@ -8,11 +8,11 @@ import {
 } from '@backstage/plugin-permission-common';
 import { policyExtensionPoint } from '@backstage/plugin-permission-node/alpha';
 import { freightRejectPermission } from '@promotions/backstage-plugin-promotions-common';
-import { createPromotionsPolicy } from '../../../plugins/promotions-backend/src/permissions/policy/policy';
+import { createPromotionsPolicy } from '@promotions/backstage-plugin-promotions-backend/permission-policy';
 import {
   createPromotionsStageConditionalDecision,
   promotionsStageConditions,
-} from '../../../plugins/promotions-backend/src/permissions/rules';
+} from '@promotions/backstage-plugin-promotions-backend';
 
 /** The recommended policy, in which one user may reject in all but these stages. */
 export function rejectsExceptIn(userRef: string, names: string[]) {
