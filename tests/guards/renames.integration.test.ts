@@ -1,5 +1,6 @@
 import { until } from '@promotions/testkit/engine';
 import { useCompany } from './lib/Company';
+import { rejectsExceptIn } from './lib/exceptStages';
 import { Yaml } from './lib/setUps';
 
 const GATE = 'release/release';
@@ -7,13 +8,20 @@ const GATE = 'release/release';
 describe('a renamed stage', () => {
   const company = useCompany({
     setUp: 'recipe',
+    automatic: true,
+    policy: rejectsExceptIn('user:default/paul', ['reserved']),
     configure(promotions) {
+      promotions.policies = [
+        { name: 'careful', stages: ['careful'], autoPromotion: false },
+        { name: 'fast', stages: ['careful*'], autoPromotion: true },
+        ...promotions.policies.filter((it: Yaml) => !it.autoPromotion),
+      ];
       const window = { from: '2020-01-01T00:00:00Z' };
       promotions.freezes = [
         {
           name: 'thaw',
           reason: 'Audit',
-          stages: ['frozen'],
+          stages: ['frozen*'],
           windows: [window],
         },
       ];
@@ -111,6 +119,10 @@ describe('a renamed stage', () => {
   });
 
   describe('gains nothing', () => {
+    const elsewhere = { promotion: { kustomize: { path: 'payments/dev' } } };
+    // Each test starts with a stage that has no former names.
+    beforeEach(() => declare('payments', 'start', elsewhere));
+
     let version = 0;
     async function approved(name: string, extra?: Yaml) {
       const freight = `2.${++version}.0`;
@@ -128,25 +140,91 @@ describe('a renamed stage', () => {
       expect(await unmet('payments', 'b', freight)).toEqual(['approval']);
     });
 
-    it.each(['${{ stage.name }}', '${{ stage.name + "" }}'])(
-      'loses its approvals if a task acts on %s',
-      async value => {
-        const extra = {
-          promotionTasks: [{ uses: 'compose-output', with: { value } }],
-        };
-        const freight = await approved(`c${version}`, extra);
-        await declare('payments', `d${version}`, extra);
-        expect(await unmet('payments', `d${version}`, freight)).toEqual([
-          'approval',
-        ]);
-      },
-    );
+    it.each([
+      '${{ stage.name }}',
+      '${{ stage.name + "" }}',
+      'shop-${{ promotion.stage }}',
+      '${{ promotion.stage + "" }}',
+    ])('loses its approvals if a task acts on %s', async value => {
+      const extra = {
+        promotionTasks: [{ uses: 'compose-output', with: { value } }],
+      };
+      const freight = await approved(`c${version}`, extra);
+      await declare('payments', `d${version}`, extra);
+      expect(await unmet('payments', `d${version}`, freight)).toEqual([
+        'approval',
+      ]);
+    });
 
     it('stays under a freeze of its former name', async () => {
       const freight = await approved('frozen');
       await declare('payments', 'thawed');
       await declare('payments', 'thawed', { description: 'Edited again' });
       expect(await unmet('payments', 'thawed', freight)).toContain('freeze');
+    });
+
+    it('is not promoted to automatically if its former name was not', async () => {
+      await declare('payments', 'careful');
+      await declare('payments', 'careful-no-more');
+      expect((await stageOf('payments')).autoPromotion).toMatchObject({
+        enabled: false,
+        policy: 'careful',
+      });
+    });
+
+    it('requires the permissions of its former name', async () => {
+      const id = await idOf('payments');
+      const paul = company.backend.as('paul');
+      const reject = (stage: string, freight: string) =>
+        paul.rejectFreight(id, { stage, freight, reason: 'Leaks' });
+      const denied = {
+        cause: { message: expect.stringContaining('also as open, reserved') },
+      };
+      await reject('open', await approved('open'));
+      const freight = await approved('reserved');
+
+      await declare('payments', 'tmp');
+      await expect(reject('tmp', freight)).rejects.toMatchObject(denied);
+
+      await declare('payments', 'detour', elsewhere);
+      await declare('payments', 'tmp');
+      await expect(reject('tmp', freight)).rejects.toMatchObject(denied);
+    });
+
+    it('stays under a freeze if its history cannot follow', async () => {
+      await approved('used');
+      await declare('payments', 'aside', elsewhere);
+      const freight = await approved('frozen-too');
+      await declare('payments', 'used');
+      expect(await unmet('payments', 'used', freight)).toEqual(
+        expect.arrayContaining(['freeze', 'approval']),
+      );
+      const { items } = await rita().listTimeline(await idOf('payments'));
+      expect(items.find(it => it.kind === 'stage.renamed')!.message).toMatch(
+        /^frozen-too was renamed to used. Its history did not follow/,
+      );
+    });
+
+    it('takes no history from another service in the same overlay', async () => {
+      const declareFor = (name: string, origin: string) =>
+        company.declare('payments', spec => {
+          const kustomize = { path: 'payments/prod' };
+          const subscriptions = [{ image: { repository: spec.image } }];
+          delete spec.image;
+          spec.origins = ['default', 'worker'].map(it => ({
+            name: it,
+            subscriptions,
+          }));
+          spec.stages = [
+            { name, freight: [{ origin }], promotion: { kustomize } },
+          ];
+        });
+      await declareFor('web-prod', 'default');
+      const id = await idOf('payments');
+      await rita().setHold(id, { stage: 'web-prod', origin: 'default' });
+      await declareFor('worker-prod', 'worker');
+      const { items } = await rita().listTimeline(id, { stage: 'worker-prod' });
+      expect(items.map(it => it.kind)).toEqual([]);
     });
 
     it('takes no history from a stage that wrote elsewhere', async () => {

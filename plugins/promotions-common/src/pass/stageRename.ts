@@ -1,4 +1,5 @@
 import { GIT_STEP } from '../document/gitSteps';
+import { pathsOf } from '../expression/uses';
 import { promotionSteps } from './promotions';
 import { repositoryKey } from '../lib/forges/addresses';
 import { Pipeline, Stage, StepDefinition } from '../model';
@@ -7,7 +8,9 @@ import {
   DeclarationsOf,
   declaredWrites,
 } from '../rules/desired/declaredWrites';
+import { stageExpressions } from '../rules/releasePlan/inputs';
 import { planDefinition } from '../rules/releasePlan/releasePlan';
+import { mainOrigins } from '../versions';
 
 /** One stage, before and after it was renamed. */
 export interface StageRename {
@@ -23,7 +26,7 @@ interface Declaration {
   entity: Record<string, unknown>;
 }
 
-const STAGE_NAME = /\$\{\{\s*stage\.name\s*\}\}/g;
+const STAGE_NAME = /\$\{\{\s*(stage\.name|promotion\.stage)\s*\}\}/g;
 
 /** The keys of steps that describe a release, and select no destination. */
 const TEXT_KEYS = new Map([
@@ -34,7 +37,7 @@ const TEXT_KEYS = new Map([
 
 /**
  * A stage is the place that it writes. A rename is exactly one removed and one
- * added stage, with the same environment and the same, non-empty version fields.
+ * added stage, with the same environment, origins and non-empty version fields.
  */
 export function findStageRename(
   before: Declaration,
@@ -53,10 +56,16 @@ export function findStageRename(
   const fields = fieldsOf(from, before, runnerOf);
   const isSamePlace =
     from.environment === to.environment &&
+    originsOf(from) === originsOf(to) &&
     fields.length > 0 &&
     fields.join() === fieldsOf(to, after, runnerOf).join();
   const renamesTarget = [from, to].every(hasOwnTarget);
   return isSamePlace ? { from, to, renamesTarget } : undefined;
+}
+
+/** Services that share an overlay differ only in their origins. */
+function originsOf({ freight }: Stage): string {
+  return mainOrigins(freight).sort().join();
 }
 
 function fieldsOf(
@@ -93,9 +102,13 @@ export function keepsPlan({ from, to, renamesTarget }: StageRename): boolean {
     const labeled = { ...stage, promotion: { ...stage.promotion, steps } };
     // Any other use of the name remains an input of the plan, and so differs.
     const resolved = JSON.stringify(labeled).replace(STAGE_NAME, stage.name);
-    const { content } = planDefinition(JSON.parse(resolved));
+    const plan: Stage = JSON.parse(resolved);
+    const readsName = stageExpressions(plan)
+      .flatMap(expression => pathsOf(expression, 'promotion'))
+      .some(([member = 'stage']) => member === 'stage');
     const targets = renamesTarget ? stage.targets[0].labels : stage.targets;
-    return fingerprint({ ...content, targets });
+    const name = readsName && stage.name;
+    return fingerprint({ ...planDefinition(plan).content, targets, name });
   });
   return before === after;
 }
@@ -142,15 +155,11 @@ export function withNewName(
 export function withFormerStageNames(
   pipeline: Pipeline,
   before: Pipeline | undefined,
-  rename?: StageRename,
 ): Pipeline {
   const stages = pipeline.stages.map(stage => {
-    const earlier =
-      stage.name === rename?.to.name
-        ? [...(rename.from.formerNames ?? []), rename.from.name]
-        : before?.stages.find(it => it.name === stage.name)?.formerNames;
-    const formerNames = earlier?.filter(name => name !== stage.name);
-    return formerNames?.length ? { ...stage, formerNames } : stage;
+    const { formerNames } =
+      before?.stages.find(it => it.name === stage.name) ?? {};
+    return formerNames ? { ...stage, formerNames } : stage;
   });
   return { ...pipeline, stages };
 }

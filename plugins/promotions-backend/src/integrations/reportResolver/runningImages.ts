@@ -1,11 +1,12 @@
 import {
   Freight,
   FreightWithStatus,
+  TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareFreight,
   compareReference,
-  compareVersion,
+  versionScorer,
   desiredStatesOf,
   fullImageName,
   imagesIn,
@@ -127,7 +128,9 @@ function checkImage(
   }
   const last = state && reportAbout(state, id);
   const isOverridden =
-    applied.length > 0 && !isApplied && last?.phase !== 'Succeeded';
+    applied.length > 0 &&
+    !isApplied &&
+    !wasDeployed(snapshot, state, { stage: place.stage, freight: id });
   const contradicted = {
     kind: 'contradicted',
     image: other,
@@ -163,11 +166,34 @@ function checkImage(
     : contradicted;
 }
 
+/** Whether the target has run the version, even if that failed. */
+function wasDeployed(
+  { runs }: PipelineSnapshot,
+  state: TargetState | undefined,
+  { stage, freight }: { stage: string; freight: string },
+): boolean {
+  const drift = reportExpecting(state, freight);
+  if (drift) {
+    return drift.imageMatch !== 'overridden';
+  }
+  const last = state && reportAbout(state, freight);
+  // The sync of a change by hand replaces the report about the release.
+  return last?.phase === 'Started'
+    ? last.running === freight ||
+        runs.some(
+          it =>
+            it.stage === stage &&
+            it.freight === freight &&
+            it.state === 'Failed',
+        )
+    : last !== undefined;
+}
+
 /** Sorts newest first, because older images more likely belong to finished pods. */
 function newestImageFirst({ freight }: PipelineSnapshot) {
   return (a: string, b: string) => {
     const [first, second] = [a, b].map(image =>
-      freight.find(compareVersion(image)),
+      freight.find(versionScorer(image)),
     );
     return first && second
       ? compareFreight(first, second)
@@ -193,7 +219,7 @@ function comparersOf(
         origin && key.some(name => /^images?$/i.test(name)),
     );
     const compare: Comparer = image => {
-      const names = compareVersion(image.split('/').at(-1)!);
+      const names = versionScorer(image.split('/').at(-1)!);
       const other = versions.some(names) ? 'other' : 'unrelated';
       return names(freight) ? 'same' : other;
     };
