@@ -1,19 +1,19 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { startBackend } from '@promotions/testkit/backend';
+import { TestServer } from '@promotions/testkit/net';
 import { once } from 'node:events';
 import { createServer, ServerResponse } from 'node:http';
 import { AddressInfo } from 'node:net';
 import { Clusters, PODS } from '.';
 
-const getFrom = (port: number) =>
+const clusterAt = (port: number) =>
   new Clusters({
     auth: mockServices.auth(),
     discovery: mockServices.discovery.mock({
       getBaseUrl: async () => `http://127.0.0.1:${port}/api/kubernetes`,
     }),
-  })
-    .configured({ cluster: 'eu' })
-    .get(PODS, 'a');
+  }).configured({ cluster: 'eu' });
+const getFrom = (port: number) => clusterAt(port).get(PODS, 'a');
 
 it('reports a missing Kubernetes plugin', async () => {
   const backend = await startBackend();
@@ -50,5 +50,19 @@ it.each<[string, (response: ServerResponse) => void, RegExp]>([
       message: expect.stringMatching(message),
     });
     expect(error.message).not.toContain('private');
+  }
+});
+
+it('writes back every digit of the numbers that it has read', async () => {
+  const object = '{"metadata":{"name":"a"},"spec":{"id":1357924680135792469}}';
+  const server = await TestServer.start(({ path }) => ({
+    body: path.endsWith('/clusters') ? '{"items":[]}' : object,
+  }));
+  const cluster = clusterAt(Number(new URL(server.url).port));
+  try {
+    await cluster.patch(PODS, 'a', { ...(await cluster.get(PODS, 'a')) });
+    expect(server.recorded.at(-1)?.body).toBe(object);
+  } finally {
+    await server.stop();
   }
 });

@@ -1,4 +1,5 @@
 import { AuthService, DiscoveryService } from '@backstage/backend-plugin-api';
+import { parseExactJson } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { ClusterAuth, ListedCluster } from './ClusterAuth';
 import { ClusterError, notKubernetes, toClusterError } from './errors';
@@ -192,9 +193,11 @@ function checkSize(cluster: string, text: string): string {
   return text;
 }
 
+/** Long numbers stay raw JSON, because a patch writes whole lists back. */
 export function jsonOrText(text: string): unknown {
+  const { rawJSON } = JSON as JSON & { rawJSON(literal: string): unknown };
   try {
-    return JSON.parse(text);
+    return parseExactJson(text, rawJSON);
   } catch {
     return text;
   }

@@ -4,6 +4,7 @@ import {
   ExpressionScope,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
+import { parseExactJson } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 
 /** Shared by the steps and condition sources that send HTTP requests. */
@@ -106,7 +107,7 @@ function bodyOf({ headers, body }: OutboundResponse): unknown {
     return body;
   }
   try {
-    return JSON.parse(body);
+    return parseExactJson(body);
   } catch {
     return body;
   }

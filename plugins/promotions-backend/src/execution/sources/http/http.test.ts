@@ -38,6 +38,13 @@ async function probe(
 }
 
 describe('http condition source', () => {
+  it('keeps every digit of a number', async () => {
+    const body = '{"build": 1357924680135792469, "count": 2}';
+    expect(await probe({}, { body })).toMatchObject({
+      response: { body: { build: '1357924680135792469', count: 2 } },
+    });
+  });
+
   it('is True for an expected status', async () => {
     expect(await probe({}, { status: 204 })).toEqual({
       status: 'True',

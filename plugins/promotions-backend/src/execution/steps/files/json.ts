@@ -1,7 +1,7 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { Node, ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
 import { formatPosition } from './errors';
-import { ReadNumber } from './numbers';
+import { numberOf, ReadNumber } from './numbers';
 
 /** Allows comments and trailing commas, which many tools write. */
 const OPTIONS = { allowTrailingComma: true, disallowComments: false };
@@ -54,10 +54,7 @@ export function membersOf(node: Node): Array<{ key: string; value?: Node }> {
   }));
 }
 
-/**
- * Returns the value of a node. Unsafe integers become strings to keep all their
- * digits.
- */
+/** Returns the value of a node. */
 export function valueOf(
   text: string,
   node: Node,
@@ -82,11 +79,4 @@ export function valueOf(
     default:
       return node.value;
   }
-}
-
-function numberOf(literal: string): number | string {
-  const number = Number(literal);
-  return Number.isInteger(number) && !Number.isSafeInteger(number)
-    ? literal
-    : number;
 }

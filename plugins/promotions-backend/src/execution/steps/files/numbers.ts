@@ -1,3 +1,5 @@
+import { isExactNumber } from '@promotions/backstage-plugin-promotions-node/engine';
+
 /** Returns what to use for a number, given its value and its text in the file. */
 export type ReadNumber = (value: unknown, written: string) => unknown;
 
@@ -37,4 +39,11 @@ export function fileVariables(
         }
       : undefined,
   };
+}
+
+/** Returns an unsafe integer, or a number that would lose digits, as text. */
+export function numberOf(literal: string): number | string {
+  const number = Number(literal);
+  const isUnsafe = Number.isInteger(number) && !Number.isSafeInteger(number);
+  return isUnsafe || !isExactNumber(literal) ? literal : number;
 }

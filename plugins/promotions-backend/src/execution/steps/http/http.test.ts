@@ -37,6 +37,18 @@ const json = (body: unknown, status = 200): TestResponse => ({
 });
 
 describe('http', () => {
+  it.each(['1357924680135792469', '1357924680135792400', '42'])(
+    'keeps every digit of the ID %s',
+    async id => {
+      const outputs = {
+        id: 'response.body.id',
+        text: 'string(response.body.id)',
+      };
+      const { output } = await run({ outputs }, { body: `{"id": ${id}}` });
+      expect(`${output?.id} ${output?.text}`).toBe(`${id} ${id}`);
+    },
+  );
+
   it('encodes query parameters and appends them to those of the URL', async () => {
     await run({
       query: { 'a b': 'x&y=1+2#é', n: 1.5, 'match[]': ['up', true] },

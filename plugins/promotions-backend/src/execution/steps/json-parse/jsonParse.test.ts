@@ -40,6 +40,13 @@ describe('json-parse', () => {
     });
   });
 
+  it('keeps every digit of a long fraction', async () => {
+    work.write('a.json', '[1712345678.123456789, 0.5]');
+    expect(
+      await work.run({ path: 'a.json', outputs: { x: 'document' } }),
+    ).toMatchObject({ output: { x: ['1712345678.123456789', 0.5] } });
+  });
+
   it('reads a file with a byte-order mark', async () => {
     work.write('a.json', '\uFEFF{ "image": { "tag": "1.9" } }');
     expect(
