@@ -121,6 +121,23 @@ describe.each(FORMATS)('editing %s', format => {
   });
 });
 
+it.each([
+  '6 * 60 # tag = "1" (',
+  '-(1 + 2)',
+  '1 >= 2 ? "a)" : null',
+  '(\n  6 * # )\n  60\n)',
+  '[1 +\n 2, { a = 1 / 2, b = !true }]',
+  '[1, 2][0]',
+  '[for a in ["x"] : "${a}"]',
+  '{\n  for k, v in { tag = "1" } : k => v\n}',
+  '"${true ? "a" : "b"}"',
+  '(<<EOT\ntag = "1" )\nEOT\n)',
+])('sets a tfvars key beside the expression %j', async expression => {
+  const file = (tag: string) =>
+    `keep = ${expression}\napp = {\n  keep = ${expression}\n  tag = "${tag}"\n}\n`;
+  expect(await edit('tfvars', file('1'), 'app.tag', '2')).toBe(file('2'));
+});
+
 it('writes .env values that a shell reads literally', async () => {
   const values = ['$HOME `id`', "it's", 'a "b" #c', 'C:\\dir', '~', 'a;b&c'];
   const lines = await Promise.all(values.map(it => edit('env', 'A=', 'A', it)));
@@ -144,8 +161,11 @@ it.each<[FormatName, string, string, string, Value?]>([
   ['properties', 'a=1\n#---\na=2', 'a', 'and again at line 3'],
   ['properties', '\na\n', 'a', 'at line 2, column 2. It has no value.'],
   ['tfvars', 'a = 1\na = 2', 'a', 'and again at line 2'],
-  ['tfvars', '\na = var.b', 'a', 'expected a literal value at line 2'],
-  ['tfvars', 'a = 1 + 1', 'a', 'expected the end of a literal value at line 1'],
+  ['tfvars', '\na = var.b', 'a', 'at line 2, column 5. It is an expression.'],
+  ['tfvars', 'a = 1 + 1', 'a', 'at line 1, column 5. It is an expression.'],
+  ['tfvars', 'a = 1\nb = (1', 'a', 'expected the end of the value at line 2'],
+  ['tfvars', 'a = 1 b = 2', 'a', 'expected the end of the value at line 1'],
+  ['tfvars', 'a = 1\nb =\n', 'a', 'expected a value at line 2'],
   ['tfvars', 'a = {\n', 'a', 'expected a name at line 2'],
   ['tfvars', `a = ${'['.repeat(200)}`, 'a', 'more than 100 levels'],
   ['tfvars', '\na = [1]', 'a', 'at line 2, column 5. It is a list or map.'],

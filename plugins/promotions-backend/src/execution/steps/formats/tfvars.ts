@@ -1,3 +1,4 @@
+import { numberOf } from '../files/numbers';
 import {
   doubleQuoted,
   FileFormat,
@@ -9,7 +10,7 @@ import {
 
 /*
  * The HCL parsers on npm are WebAssembly builds that convert to JSON, and report
- * no positions. Variable files need only HCL's literals.
+ * no positions. This scanner reads HCL's literals, and skips other expressions.
  */
 
 const SPACE = /(?:[ \t]|\/\*[^]*?\*\/|(?:#|\/\/)[^\r\n]*)*/y;
@@ -18,6 +19,10 @@ const NAME = /[\p{ID_Continue}-]+/uy;
 const STRING = /"((?:[^"\\\r\n]|\\.)*)"/y;
 const HEREDOC = /<<(-?)([\w-]+)\r?\n((?:[^\n]*\n)*?)[ \t]*\2(?=[ \t]*$)/my;
 const LITERAL = /-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y;
+const FOR_EXPRESSION = /(?=[[{]\s*for\s+[\w-]+\s*(?:,|in\s))/y;
+/** Any part of an expression, except a single `=`. */
+const TOKEN = /[=!<>]=|=>|[^="]/y;
+const EXPRESSION_END = /(?=[,)\]}\r\n]|$)/y;
 
 const MAX_DEPTH = 100;
 
@@ -45,9 +50,9 @@ class Scanner {
       this.#take(SPACE);
       this.#expect(depth > 0 ? /[=:]/y : /=/y, '`=`');
       this.#take(SPACE);
-      const node = this.#value(depth + 1);
+      const node = this.#value(depth + 1, SPACE);
       this.#take(SPACE);
-      this.#expect(/,|(?=[\r\n}]|$)/y, 'the end of a literal value');
+      this.#expect(/,|(?=[\r\n}]|$)/y, 'the end of the value');
       return [name, node];
     });
   }
@@ -60,16 +65,47 @@ class Scanner {
     return entries;
   }
 
-  #value(depth: number): FileNode {
+  /** @param gap - what can separate the parts of an expression here */
+  #value(depth: number, gap: RegExp): FileNode {
     if (depth > MAX_DEPTH) {
       throw this.#error(`more than ${MAX_DEPTH} levels of nesting`);
     }
     const start = this.#position;
-    const content = this.#collection(depth) ?? { value: this.#scalar() };
-    return { ...content, start, end: this.#position };
+    const value = this.#scalar();
+    const content = value === undefined ? this.#collection(depth) : { value };
+    const end = this.#position;
+    if (this.#skipExpression(gap)) {
+      const problem = 'It is an expression. Replace it with a literal value.';
+      return { start, end: this.#position, problem };
+    }
+    if (!content) {
+      throw this.#error('expected a value');
+    }
+    return { ...content, start, end };
+  }
+
+  /** @returns whether there was anything to skip */
+  #skipExpression(gap: RegExp): boolean {
+    let open = 0;
+    for (let hasSkipped = false; ; hasSkipped = true) {
+      this.#take(open > 0 ? BLANK : gap);
+      if (open === 0 && this.#take(EXPRESSION_END)) {
+        return hasSkipped;
+      }
+      if (!this.#take(STRING) && !this.#take(HEREDOC)) {
+        const token = this.#expect(
+          open > 0 ? /[^"]/y : TOKEN,
+          'the end of the value',
+        );
+        open += Number('([{'.includes(token)) - Number(')]}'.includes(token));
+      }
+    }
   }
 
   #collection(depth: number): Partial<FileNode> | undefined {
+    if (this.#take(FOR_EXPRESSION)) {
+      return undefined;
+    }
     if (this.#take(/\{/y)) {
       const members = this.members(/\}/y, depth);
       const offset = this.text.lastIndexOf('\n', this.#position - 1) + 1;
@@ -80,7 +116,7 @@ class Scanner {
     return (
       this.#take(/\[/y) && {
         items: this.#sequence(/\]/y, () => {
-          const item = this.#value(depth + 1);
+          const item = this.#value(depth + 1, BLANK);
           this.#take(BLANK);
           this.#expect(/,|(?=\])/y, '`,` or `]`');
           return item;
@@ -98,8 +134,10 @@ class Scanner {
     if (lines !== undefined) {
       return dash ? lines.replace(/^[ \t]+/gm, '') : lines;
     }
-    const literal = this.#expect(LITERAL, 'a literal value');
-    return /\d/.test(literal) ? Number(literal) : JSON.parse(literal);
+    const [literal] = this.#take(LITERAL) ?? [];
+    return (
+      literal && (/\d/.test(literal) ? numberOf(literal) : JSON.parse(literal))
+    );
   }
 
   #take(pattern: RegExp): RegExpExecArray | undefined {
