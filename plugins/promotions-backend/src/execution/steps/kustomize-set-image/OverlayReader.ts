@@ -22,6 +22,8 @@ export interface OverlayImages {
   uses: ImageUse[];
   /** Whether the local files prove that there are no others. */
   isComplete: boolean;
+  /** The entries that Kustomize applies after the kustomization's `images`. */
+  overrides: Manifest[];
 }
 
 /** Keys that can produce or change images in ways that only a build shows. */
@@ -50,22 +52,60 @@ export class OverlayReader {
 
   /** @param file - the kustomization, relative to the working directory */
   async read(file: string): Promise<OverlayImages> {
+    let overrides: Manifest[] = [];
     const uses = await this.#attempt([], async () => {
       const [kustomization, directory] = await this.#open(file);
       // A component or a fragment gets its resources from another kustomization.
       const { kind, resources, bases } = kustomization;
       this.#isComplete =
         kind !== 'Component' && listOf(resources, bases).length > 0;
+      overrides = await this.#overrides(kustomization, directory);
       return this.#inputs(kustomization, directory, []);
     });
-    return { uses, isComplete: this.#isComplete };
+    return { uses, overrides, isComplete: this.#isComplete };
+  }
+
+  /** Returns the entries of the deprecated `imageTags`, and of image transformers. */
+  async #overrides({ imageTags, transformers }: Manifest, directory: string) {
+    const entries = recordsIn(imageTags);
+    for (const source of listOf(transformers).map(String)) {
+      const documents = await this.#attempt([], () =>
+        isInline(source)
+          ? this.#parse(source)
+          : this.#transformers(join(directory, source)),
+      );
+      for (const { kind, imageTag } of recordsIn(documents)) {
+        if (kind === 'ImageTagTransformer' && isRecord(imageTag)) {
+          entries.push(imageTag);
+        }
+      }
+    }
+    return entries;
+  }
+
+  /** Returns the documents of a file, or the resources of a kustomization. */
+  async #transformers(path: string): Promise<unknown[]> {
+    const opened = await this.#openFolder(path);
+    if (!opened) {
+      return this.#documents(path);
+    }
+    const [{ resources }, directory] = opened;
+    const documents: unknown[] = [];
+    for (const resource of listOf(resources)) {
+      documents.push(
+        ...(await this.#transformers(join(directory, String(resource)))),
+      );
+    }
+    return documents;
   }
 
   /** Returns the images before the kustomization's own entries apply. */
   async #inputs(kustomization: Manifest, directory: string, given: ImageUse[]) {
     this.#isComplete &&=
       OPAQUE_KEYS.every(key => listOf(kustomization[key]).length === 0) &&
-      recordsIn(kustomization.images).every(({ name }) => isPlainName(name));
+      recordsIn(listOf(kustomization.images, kustomization.imageTags)).every(
+        ({ name }) => isPlainName(name),
+      );
     const pathOf = (path: unknown) => join(directory, String(path));
     let uses = given;
     for (const path of listOf(kustomization.resources, kustomization.bases)) {
@@ -88,17 +128,26 @@ export class OverlayReader {
 
   /** Returns the images of a file, a base, or a component and its parent. */
   #build(path: string, given: ImageUse[]): Promise<ImageUse[]> {
-    const { workDir } = this.context;
     return this.#attempt(given, async () => {
-      if ((await kindOf(await followLinks(workDir, path))) !== 'folder') {
+      const opened = await this.#openFolder(path);
+      if (!opened) {
         return recordsIn(await this.#documents(path)).flatMap(usesInManifest);
       }
-      const file = await findKustomization(workDir, path);
-      const [kustomization, directory] = await this.#open(file);
+      const [kustomization, directory] = opened;
       const uses = await this.#inputs(kustomization, directory, given);
-      const entries = recordsIn(kustomization.images);
+      const entries = recordsIn(kustomization.images).concat(
+        await this.#overrides(kustomization, directory),
+      );
       return applyEntries(uses, entries, this.#isComplete);
     });
+  }
+
+  /** Opens the kustomization of a folder. Returns undefined for a file. */
+  async #openFolder(path: string) {
+    const { workDir } = this.context;
+    return (await kindOf(await followLinks(workDir, path))) === 'folder'
+      ? this.#open(await findKustomization(workDir, path))
+      : undefined;
   }
 
   /** Returns a kustomization, and the real directory that its paths start at. */
@@ -143,12 +192,17 @@ function listOf(...values: unknown[]): unknown[] {
   return values.flatMap(value => value ?? []);
 }
 
+/** Distinguishes YAML from the path of a file. */
+function isInline(source: string): boolean {
+  return /[\n{]/.test(source);
+}
+
 function patchesOf(kustomization: Manifest): Manifest[] {
   const { patchesStrategicMerge, patches, patchesJson6902 } = kustomization;
   return listOf(patchesStrategicMerge, patches, patchesJson6902).map(patch => {
     if (isRecord(patch)) {
       return patch;
     }
-    return /[\n{]/.test(String(patch)) ? { patch } : { path: patch };
+    return isInline(String(patch)) ? { patch } : { path: patch };
   });
 }

@@ -27,6 +27,16 @@ const jsonPatch = (op: string, path: string, value: unknown) => ({
   ]),
 });
 
+const transformer = (imageTag: object) => ({
+  apiVersion: 'builtin',
+  kind: 'ImageTagTransformer',
+  metadata: { name: 'tag' },
+  imageTag,
+});
+const inline = (imageTag: object) => ({
+  transformers: [JSON.stringify(transformer(imageTag))],
+});
+
 interface Layout {
   /** The images in the base's manifest. */
   manifest: string[];
@@ -42,6 +52,9 @@ function write({ manifest, base, component, overlay }: Layout) {
     'component/kustomization.yaml': { kind: 'Component', ...component },
     'prod/patch.yaml': deployment('mirror/shop:1'),
     'prod/fields.yaml': { images: [{ path: 'spec/image' }] },
+    'prod/tag.yaml': transformer({ name: SHOP, newTag: 'v1' }),
+    'tags/tag.yaml': transformer({ name: SHOP, newTag: 'v1' }),
+    'tags/kustomization.yaml': { resources: ['tag.yaml'] },
     [FILE]: {
       resources: ['../base'],
       components: component && ['../component'],
@@ -276,6 +289,42 @@ describe('kustomize-set-image, checked with kustomize build', () => {
     await run('v2', { name: 'acme/shop/api' }, { name: 'acme/billing/api' });
     expect(built()).toEqual(['acme/shop/api:v2']);
   });
+
+  it.each<object>([
+    { imageTags: [{ name: SHOP, newTag: 'v1' }] },
+    { transformers: ['tag.yaml'] },
+    { transformers: ['../tags'] },
+    inline({ name: SHOP, newTag: 'v1' }),
+  ])('fails if %j overrides the entry', async overlay => {
+    const images = [{ name: SHOP, newTag: 'v2' }];
+    write({ manifest: [SHOP], overlay: { ...overlay, images } });
+    expect(built()).toEqual([`${SHOP}:v1`]);
+    await expect(run('v2')).rejects.toThrow('Move that entry to `images`.');
+    await run('v1');
+  });
+
+  it.each<Partial<Layout>>([
+    { base: { imageTags: [{ name: SHOP, newName: 'mirror/shop' }] } },
+    { base: inline({ name: SHOP, newName: 'mirror/shop', newTag: 'v1' }) },
+    { overlay: inline({ name: SHOP, newName: 'mirror/shop' }) },
+  ])('follows the rename in %j', async layout => {
+    write({ manifest: [SHOP], ...layout });
+    await run('v2');
+    expect(built()).toEqual(['mirror/shop:v2']);
+  });
+
+  it.each(['${TAG}', '${TAG:=1.0}', 'v$(TAG)'])(
+    'reports that Kustomize does not replace the tag %s',
+    async tag => {
+      const cause = `Kustomize does not change \`${SHOP}:${tag}\``;
+      write({ manifest: [`${SHOP}:${tag}`] });
+      await expect(run('v2')).rejects.toThrow(cause);
+
+      write({ manifest: [`${SHOP}:${tag}`, SHOP] });
+      expect((await run('v2')).message).toContain(`Warning: ${cause}`);
+      expect(built()).toEqual([`${SHOP}:${tag}`, `${SHOP}:v2`]);
+    },
+  );
 
   it('keeps an entry that it has renamed', async () => {
     write({ manifest: ['web'], overlay: renames('web', SHOP) });

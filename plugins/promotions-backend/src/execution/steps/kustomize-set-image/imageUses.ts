@@ -7,7 +7,10 @@ export type Manifest = Record<string, unknown>;
 
 /** An image reference that a kustomization's `images` can change. */
 export interface ImageUse {
-  /** Its repository in the manifest, and then after each rename. */
+  /**
+   * Its repository in the manifest, and then after each rename. The whole
+   * reference if no entry can match it.
+   */
   names: string[];
   /** Its tag and digest after the entries so far, as in `1.0.0@sha256:…`. */
   version?: string;
@@ -21,6 +24,14 @@ export interface ImageUse {
 /** Where Kustomize looks for images, unless `configurations` adds fields. */
 const IMAGE_FIELD =
   /\/(?:(?:containers|initContainers)\/[^/]+\/image|volumes\/[^/]+\/image\/reference)$/;
+
+/** Kustomize changes an image only if its tag and digest have these characters. */
+const VERSION = /^(?::[\w.{}-]*)?(?:@[a-z][a-z\d]*:[\w.{}-]*)?$/i;
+
+/** Returns the repository of an image whose tag may be `${TAG:=1.0}`. */
+export function repositoryOf(image: string): string {
+  return splitImage(image.replace(/([:@][^/$]*)\$[^/]*$/, '$1x')).repository;
+}
 
 export function recordsIn(list: unknown): Manifest[] {
   return Array.isArray(list) ? list.filter(isRecord) : [];
@@ -41,9 +52,13 @@ function versionOf(tag: unknown, digest: unknown): string | undefined {
 
 function usesIn(node: unknown, pointer: string, parent?: Manifest): ImageUse[] {
   if (typeof node === 'string' && IMAGE_FIELD.test(pointer)) {
-    const { repository, tag, digest } = splitImage(node);
+    const { tag, digest } = splitImage(node);
+    const repository = repositoryOf(node);
+    const name = VERSION.test(node.slice(repository.length))
+      ? repository
+      : node;
     const version = versionOf(tag, digest);
-    return [{ names: [repository], version, container: parent?.name, pointer }];
+    return [{ names: [name], version, container: parent?.name, pointer }];
   }
   return typeof node === 'object' && node !== null
     ? Object.entries(node).flatMap(([key, child]) =>

@@ -116,15 +116,8 @@ export const kustomizeSetImageRunner = createStepRunner({
       to: async text => {
         const entries = recordsIn(await readEntries(text, signal));
         const overlay = await new OverlayReader(context, mayRead).read(file);
-        const { changes, unused, pinned } = planChanges(
-          overlay,
-          entries,
-          images,
-        );
-        warnings.push(
-          ...unused.map(name => `Warning: the overlay does not use ${name}.`),
-          ...pinned.map(name => `Skipped ${name}, which pins its own version.`),
-        );
+        const { changes, ...plan } = planChanges(overlay, entries, images);
+        warnings.push(...plan.warnings);
         inherited = inheritedVersions(overlay, entries, changes);
         let changed = text;
         for (const change of changes) {

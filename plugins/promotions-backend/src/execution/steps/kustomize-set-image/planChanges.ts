@@ -3,7 +3,7 @@ import {
   fullImageName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
-import { applyEntries, Manifest, TracedUse } from './imageUses';
+import { applyEntries, Manifest, repositoryOf, TracedUse } from './imageUses';
 import { isPlainName, OverlayImages } from './OverlayReader';
 import { ImageChange } from './setImage';
 
@@ -17,16 +17,18 @@ export function isSameImage(a: unknown, b: unknown): boolean {
 }
 
 /**
- * Addresses each image by the entries that decide it. `unused` has the images
- * whose entry certainly has no effect, and `pinned` the skipped entries.
+ * Addresses each image by the entries that decide it. `warnings` names the
+ * images that keep their version.
  *
- * @throws TerminalError if that is all of them, or one seems to have a mirror
+ * @throws TerminalError if no image is used, or one seems to have a mirror or
+ * is overridden
  */
 export function planChanges(
   overlay: OverlayImages,
-  entries: Manifest[],
+  ownEntries: Manifest[],
   images: ImageChange[],
-): { changes: ImageChange[]; unused: string[]; pinned: string[] } {
+): { changes: ImageChange[]; warnings: string[] } {
+  const entries = [...ownEntries, ...overlay.overrides];
   const unused: string[] = [];
   const pins = new Set<string>();
   const changes = images.flatMap(image => {
@@ -41,6 +43,8 @@ export function planChanges(
     );
     return names.length > 0 ? own.map(name => ({ ...image, name })) : image;
   });
+  changes.forEach(change => assertNotOverridden(change, overlay.overrides));
+  const unmatchable = describeUnmatchable(overlay, [...images, ...changes]);
   const traced = applyEntries(overlay.uses, entries, true);
   const deployed = traced.map(it => it.names.at(-1)!);
   // A use of another image of the step is not a mirror.
@@ -62,19 +66,52 @@ export function planChanges(
         missing,
       )} would have no effect, because the overlay uses ${
         formatCodeList(new Set(deployed)) || 'no images'
-      }. Correct \`path\`, or list the overlay's name for the image in \`images\`.`,
+      }. ${
+        unmatchable ??
+        "Correct `path`, or list the overlay's name for the image in `images`."
+      }`,
     );
   }
   const pinned = [...pins].filter(pin => !changes.some(it => it.name === pin));
-  return { changes, unused, pinned };
+  const warnings = [
+    ...unused.map(name => `Warning: the overlay does not use ${name}.`),
+    ...pinned.map(name => `Skipped ${name}, which pins its own version.`),
+    ...(unmatchable ? [`Warning: ${unmatchable}`] : []),
+  ];
+  return { changes, warnings };
+}
+
+function assertNotOverridden(change: ImageChange, overrides: Manifest[]) {
+  const { name, newName = name, tag: newTag, digest } = change;
+  const last = overrides.findLast(it => it.name === newName && hasVersion(it));
+  if (haveDifferentVersions(last, { newTag, digest })) {
+    throw new TerminalError(
+      `Setting \`${name}\` would have no effect, because \`imageTags\` or an ImageTagTransformer overrides it. Move that entry to \`images\`.`,
+    );
+  }
+}
+
+function describeUnmatchable({ uses }: OverlayImages, images: ImageChange[]) {
+  const references = uses
+    .map(({ names: [name] }) => name)
+    .filter(it => it !== repositoryOf(it))
+    .filter(it =>
+      images.some(({ name }) => isSameImage(name, repositoryOf(it))),
+    );
+  return references.length > 0
+    ? `Kustomize does not change ${formatCodeList(
+        new Set(references),
+      )}, because of its tag. Use a literal tag in the manifest, or none.`
+    : undefined;
 }
 
 /** Returns the version that each changed entry inherits, unless it sets its own. */
 export function inheritedVersions(
-  { uses, isComplete }: OverlayImages,
-  entries: Manifest[],
+  { uses, overrides, isComplete }: OverlayImages,
+  ownEntries: Manifest[],
   changes: ImageChange[],
 ): Record<string, string> {
+  const entries = [...ownEntries, ...overrides];
   const traced = applyEntries(uses, entries, true).filter(
     use => isComplete && !use.entries.some(index => hasVersion(entries[index])),
   );
