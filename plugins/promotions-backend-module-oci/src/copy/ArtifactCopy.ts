@@ -83,7 +83,7 @@ export class ArtifactCopy {
     const kept = without(existing ?? [], layers);
     const merged = { ...manifest.content, layers: [...layers, ...kept] };
     await this.#copyBlobs(manifest);
-    await this.destination.putManifest(tag, {
+    await this.destination.putAttachment(tag, {
       mediaType: manifest.mediaType,
       body: kept.length > 0 ? JSON.stringify(merged) : manifest.body,
     });
@@ -109,7 +109,7 @@ export class ArtifactCopy {
       referrer => !descriptors.some(it => it.digest === referrer.digest),
     );
     if (fallbackTag && unlisted.length > 0) {
-      await this.destination.putManifest(fallbackTag, {
+      await this.destination.putAttachment(fallbackTag, {
         mediaType: OCI_INDEX,
         body: JSON.stringify({
           schemaVersion: 2,

@@ -16,6 +16,8 @@ import { Descriptor, Manifest, Repository } from '../registry/Repository';
 const WRITE_TIMEOUT_MS = 60_000;
 /** In practice, the step's timeout ends an upload. */
 const UPLOAD_TIMEOUT_MS = 24 * 60 * 60_000;
+/** How registries refuse to move an immutable tag, such as ECR's 400 and Harbor's 412. */
+const IMMUTABLE_STATUSES = [400, 403, 405, 409, 412];
 
 /** Only the code is shown, because a proxy may echo credentials in the text. */
 const errorsSchema = z.object({
@@ -26,6 +28,8 @@ const errorsSchema = z.object({
 export class Destination extends Repository {
   /** Whether a manifest or tag was written. */
   hasChanged = false;
+  /** The attachment tags that the registry refused to move. */
+  readonly outdatedTags: string[] = [];
 
   constructor(
     session: Session,
@@ -58,6 +62,22 @@ export class Destination extends Repository {
       body,
     });
     this.hasChanged = true;
+  }
+
+  /** Like `putManifest`, but an existing immutable tag keeps its signatures. */
+  async putAttachment(
+    tag: string,
+    manifest: Pick<Manifest, 'mediaType' | 'body'>,
+  ): Promise<void> {
+    try {
+      await this.putManifest(tag, manifest);
+    } catch (error) {
+      const { status = 0 } = error as { status?: number };
+      if (!IMMUTABLE_STATUSES.includes(status) || !(await this.digestOf(tag))) {
+        throw error;
+      }
+      this.outdatedTags.push(tag);
+    }
   }
 
   /** Mounts or streams a blob, unless it is already there. */
@@ -128,10 +148,11 @@ export class Destination extends Repository {
     const advice = [401, 403].includes(status)
       ? "Ask an administrator whether the grant's `credentials` have push access."
       : 'Check that the repository exists, and its rules for quotas and immutable tags.';
-    return new Error(
+    const error = new Error(
       `${this.address.url} rejected the push (HTTP ${status}${
         code ? `, ${code}` : ''
       }). ${advice}`,
     );
+    return Object.assign(error, { status });
   }
 }

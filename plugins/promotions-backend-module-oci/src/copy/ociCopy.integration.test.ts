@@ -231,6 +231,34 @@ it('keeps the signatures that only the destination has', async () => {
   }
 }, 60_000);
 
+it('repeats a copy to immutable tags after a second signature', async () => {
+  const { digest } = await repositoryOf(build, 'frozen').image('1.0.0');
+  const [from, to] = [build, release].map(
+    proxy => `${nameOf(proxy, 'frozen')}@${digest}`,
+  );
+  const sign = (signer: Cosign) =>
+    Promise.all([signer.sign(from, 'tag'), signer.sign(from, 'bundle')]);
+  const refuseSignatureTags = (status: number) => {
+    release.intercept = ({ method, url }) =>
+      method === 'PUT' && url.pathname.includes('/sha256-') && { status };
+  };
+  await sign(cosign);
+  refuseSignatureTags(400);
+  expect((await copyTag('frozen')).message).toContain('rejected the push');
+  release.reset();
+  await copyTag('frozen');
+  await sign(await Cosign.withNewKey(directory.resolve('auditor')));
+
+  refuseSignatureTags(500);
+  expect((await copyTag('frozen')).message).toContain('rejected the push');
+  refuseSignatureTags(400);
+  expect(await copyTag('frozen')).toMatchObject({
+    state: 'Succeeded',
+    message: expect.stringMatching(/Warning: .* move the tag sha256-\w+\.sig/),
+  });
+  await cosign.verify(to, 'tag');
+}, 60_000);
+
 it('copies referrers to and from a registry with the referrers API (simulated)', async () => {
   release.referrersApi = new ReferrersApi();
   const source = repositoryOf(build, 'referred');

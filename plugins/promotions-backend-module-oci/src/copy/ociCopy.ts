@@ -146,15 +146,21 @@ async function copy(registries: Registries, context: Context): Promise<Result> {
     await destination.putManifest(tag, manifest);
   }
   const reference = `${name}@${digest}`;
+  const warnings = destination.outdatedTags
+    .map(
+      it =>
+        ` Warning: newer signatures or attestations were not added, because the registry refused to move the tag ${it}.`,
+    )
+    .join('');
   return {
     status: 'Succeeded',
     output: { repository, tag, digest, reference },
     ...(destination.hasChanged
       ? {
-          message: `Copied to ${reference}.`,
+          message: `Copied to ${reference}.${warnings}`,
           left: [{ revision: digest, repository: destination.address.url }],
         }
-      : { message: `${reference} is up to date.`, ...unchanged }),
+      : { message: `${reference} is up to date.${warnings}`, ...unchanged }),
   };
 }
 

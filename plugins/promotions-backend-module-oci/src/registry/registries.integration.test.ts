@@ -56,6 +56,19 @@ it.each([
   expect(proxy.requests.length).toBeLessThanOrEqual(10_000 / size + 4);
 });
 
+it('ends the list if ECR rejects the request after exactly 1,000 tags', async () => {
+  let status = 405;
+  proxy.intercept = ({ url }) =>
+    url.pathname.endsWith('/list') &&
+    (url.searchParams.has('last')
+      ? { status }
+      : { body: { tags: [...versions(999), '2.0.0'] } });
+  expect(await subscribe()()).toMatchObject(found);
+
+  status = 500;
+  await expect(subscribe()()).rejects.toThrow('HTTP 500');
+});
+
 it('stops if a registry repeats a page', async () => {
   proxy.intercept = ({ url }) =>
     url.pathname.endsWith('/list') && {

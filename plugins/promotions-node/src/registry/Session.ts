@@ -132,15 +132,25 @@ export class Session {
     pollOptions: Pick<OutboundRequest, 'maxBytes' | 'timeoutMs'> & {
       read(response: OutboundResponse): T;
       isCacheable?(value: T): boolean;
+      /** The result if the registry rejects the query as invalid. */
+      ifRejected?: T;
     },
   ): Promise<T> {
-    const { read, isCacheable = () => true, ...limits } = pollOptions;
+    const {
+      read,
+      isCacheable = () => true,
+      ifRejected,
+      ...limits
+    } = pollOptions;
     const cached = this.cache.get<{ etag: string; value: T }>(url);
-    const response = await this.find(url, {
+    const response = await this.send(url, {
       ...limits,
       headers: cached ? { 'if-none-match': cached.etag } : {},
     });
-    if (!response) {
+    if (ifRejected && [400, 405].includes(response.status)) {
+      return ifRejected;
+    }
+    if (!this.found(response)) {
       throw statusError({ status: 404, headers: {} });
     }
     if (cached && response.status === 304) {

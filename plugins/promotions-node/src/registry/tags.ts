@@ -20,6 +20,7 @@ export async function listTags(
   const all = new Set<string>();
   const requested = new Set<string>();
   let query: string | undefined = `?n=${PAGE_SIZE}`;
+  let isGuess = false;
   while (query && !requested.has(query)) {
     if (requested.size === MAX_PAGES || all.size > MAX_TAGS) {
       throw new Error(
@@ -31,12 +32,15 @@ export async function listTags(
       // Google returns all tags at once, with the details of every manifest.
       maxBytes: 32 * 1024 * 1024,
       read: readPage,
+      // ECR accepts only its own tokens as `last`.
+      ifRejected: isGuess ? { tags: [] } : undefined,
       // Do not cache a last page that may be full: its ETag does not change
       // when another page is added.
       isCacheable: ({ tags, next }) => Boolean(next) || tags.length % 50 !== 0,
     });
     page.tags.forEach(tag => all.add(tag));
-    query = page.next;
+    isGuess = !page.next;
+    query = page.next ?? queryAfter(page.tags);
   }
   return [...all].filter(tag => TAG.test(tag));
 }
@@ -48,11 +52,14 @@ interface Page {
 
 function readPage(response: OutboundResponse): Page {
   const tags = readJson(response, list, 'tags').tags ?? [];
-  const after =
-    tags.length === PAGE_SIZE
-      ? `?n=${PAGE_SIZE}&last=${encodeURIComponent(tags[PAGE_SIZE - 1])}`
-      : undefined;
-  return { tags, next: nextPageQuery(response) ?? after };
+  return { tags, next: nextPageQuery(response) };
+}
+
+/** Some registries do not link from a full page to the next one. */
+function queryAfter(tags: string[]): string | undefined {
+  return tags.length === PAGE_SIZE
+    ? `?n=${PAGE_SIZE}&last=${encodeURIComponent(tags[PAGE_SIZE - 1])}`
+    : undefined;
 }
 
 /**
