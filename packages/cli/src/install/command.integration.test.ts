@@ -227,6 +227,40 @@ describe('in a current app', () => {
     expect(read(DOCKERFILE)).not.toContain('vendor');
   });
 
+  it('edits each stage of a multi-stage Dockerfile that needs it', async () => {
+    const apt = 'RUN apt-get install -y libsqlite3-dev';
+    const dockerfile = (copy = '', git = '') => `FROM node:24-slim AS packages
+COPY backstage.json package.json yarn.lock ./
+# Before yarn install
+FROM node:24-slim AS build
+${apt} git
+COPY --from=packages --chown=node:node /app/backstage.json  ./${copy}
+RUN yarn install --immutable
+FROM node:24-slim
+${apt}${git}
+COPY --from=build --chown=node:node /app/backstage.json ./${copy}
+RUN yarn workspaces focus --all --production
+`;
+    fs.writeFileSync(join(root, 'Dockerfile'), dockerfile());
+
+    expect((await install()).stdout).not.toMatch(/In \S*Dockerfile/);
+    expect(read('Dockerfile')).toBe(
+      dockerfile(
+        '\nCOPY --chown=node:node vendor/promotions ./vendor/promotions',
+        ' git ca-certificates',
+      ),
+    );
+    expect((await install()).stdout).toMatch(/^No files need/);
+  });
+
+  it('lists what the image needs if it finds no Dockerfile', async () => {
+    fs.rmSync(join(root, DOCKERFILE));
+
+    expect((await install()).stdout).toMatch(
+      /Dockerfile, install git .*, and copy vendor\/promotions/,
+    );
+  });
+
   it('never takes the command line from another source than the plugin', async () => {
     edit('package.json', '"resolutions": {', `$& "${BACKEND}": "git:a",`);
     const { stdout } = await install('--no-vendor');

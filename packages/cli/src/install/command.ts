@@ -13,7 +13,7 @@ import {
   Roles,
   ROLES,
 } from './configuration';
-import { updateDockerfile } from './dockerfile';
+import { updateDockerfiles } from './dockerfile';
 import { addToFrontend } from './frontend';
 import {
   addCommandLine,
@@ -67,7 +67,7 @@ export async function run(
       configurePolicy(app, roles);
     }
     includeOwnConfig(app);
-    updateDockerfile(app, options.vendor);
+    updateDockerfiles(app, options.vendor);
   } catch (error) {
     if (!(error instanceof UnknownAppError)) {
       throw error;
