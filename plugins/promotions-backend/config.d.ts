@@ -482,7 +482,8 @@ export interface Config {
       refreshInterval?: HumanDuration | string;
     };
     /**
-     * Working directory for promotions. Default: `backstage-promotions` in the
+     * Directory for all files that the plugin writes. Default:
+     * `backstage-promotions` in `backend.workingDirectory`, or else in the
      * temporary directory.
      */
     workingDirectory?: string;

@@ -53,7 +53,7 @@ function apiReports() {
 
 const installation = (...args) => ({
   command: typescript('tests/installation/run.ts', ...args),
-  programs: ['chromium', 'git'],
+  programs: ['chromium', 'git', 'kustomize', 'openssl', 'tinyproxy', 'unshare'],
 });
 
 const e2e = (...args) => ({

@@ -12,6 +12,7 @@
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { AppKind, APPS } from './apps';
+import { promoteInContainer } from './container/promoteInContainer';
 import { expectSharedCopies } from './copies';
 import { GettingStarted } from './GettingStarted';
 import { GitSource } from './GitSource';
@@ -42,6 +43,29 @@ async function selectSource(): Promise<PackageSource> {
   return process.argv.includes('--registry')
     ? RegistrySource.serve(root)
     : fileSource;
+}
+
+/** Builds the backend, and installs its bundle as the app's Dockerfile does. */
+async function testImage(app: NewApp) {
+  await app.shell(`
+    yarn build:backend
+    mkdir ../image
+    cp -r .yarn .yarnrc.yml backstage.json package.json yarn.lock app-config*.yaml ../image
+    if [ -d vendor ]; then cp -r vendor ../image; fi
+    dist=$PWD/packages/backend/dist
+    cd ../image
+    tar xzf "$dist/skeleton.tar.gz"
+    yarn workspaces focus --all --production
+    tar xzf "$dist/bundle.tar.gz"`);
+  await promoteInContainer(
+    path.join(app.folder, '../image'),
+    [
+      'packages/backend',
+      '--config',
+      path.join(app.folder, '../image/app-config.yaml'),
+    ],
+    app.environment,
+  );
 }
 
 async function testApp(kind: AppKind, source: PackageSource) {
@@ -76,6 +100,8 @@ async function testApp(kind: AppKind, source: PackageSource) {
     // The oldest app needs Jest types that current packages no longer include.
     if (!kind.isOlder) {
       await app.shell('yarn tsc');
+      await testImage(app);
+      console.log('✓ the bundle promotes in a locked-down container');
     }
   } catch (error) {
     console.error(app.log());

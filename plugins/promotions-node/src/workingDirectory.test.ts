@@ -21,6 +21,23 @@ describe('the working directory', () => {
     );
   });
 
+  it("is inside Backstage's working directory by default", () => {
+    const config = {
+      getOptionalString: (key: string) =>
+        key === 'backend.workingDirectory' ? base : undefined,
+    };
+    expect(workingDirectory(config)).toBe(
+      path.join(base, 'backstage-promotions'),
+    );
+  });
+
+  it('names the configuration keys if it cannot be created', async () => {
+    await fs.writeFile(path.join(base, 'file'), '');
+    await expect(
+      ensurePrivateDirectory(path.join(base, 'file/work')),
+    ).rejects.toThrow('(ENOTDIR). Set backend.workingDirectory or');
+  });
+
   it('is created private and idempotently', async () => {
     const directory = path.join(base, 'work');
     await ensurePrivateDirectory(directory);

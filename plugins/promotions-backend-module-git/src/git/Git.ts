@@ -3,9 +3,12 @@ import {
   runProgram,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { HostError } from '@promotions/backstage-plugin-promotions-node/engine';
-import { tmpdir } from 'node:os';
-import { dirname } from 'node:path';
+import {
+  HostError,
+  temporaryDirectory,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { Access, gitEnvironment, needsGitSuffix, redact } from './environment';
 import {
   describeNetworkFailure,
@@ -111,7 +114,7 @@ export async function redirectTarget(
   const { stderr } = await run(
     ['ls-remote', '--quiet', '--', access.url, 'HEAD'],
     {
-      cwd: tmpdir(),
+      cwd: temporaryDirectory(),
       access,
       signal,
       env: {
@@ -143,6 +146,8 @@ async function run(args: string[], call: GitCall): Promise<ProgramResult> {
       ...gitEnvironment(call.access),
       // Prevent git from discovering an enclosing repository.
       GIT_CEILING_DIRECTORIES: dirname(call.cwd),
+      // Git does not discover bare repositories. See `safe.bareRepository`.
+      ...(isBare(call.cwd) && { GIT_DIR: resolve(call.cwd) }),
       ...call.env,
     },
     input: call.input,
@@ -159,6 +164,11 @@ async function run(args: string[], call: GitCall): Promise<ProgramResult> {
     throw new GitError(args[args[0] === '-c' ? 2 : 0], stderr, call.access);
   }
   return result;
+}
+
+function isBare(directory: string): boolean {
+  const has = (name: string) => existsSync(join(directory, name));
+  return !has('.git') && has('HEAD');
 }
 
 /** Like `git`, but returns only the trimmed standard output. */
@@ -181,7 +191,7 @@ function requireVersion(): Promise<void> {
 }
 
 async function checkVersion(): Promise<void> {
-  const { stdout } = await run(['--version'], { cwd: tmpdir() });
+  const { stdout } = await run(['--version'], { cwd: temporaryDirectory() });
   const [major, minor] = (/(\d+)\.(\d+)/.exec(stdout) ?? [])
     .slice(1)
     .map(Number);

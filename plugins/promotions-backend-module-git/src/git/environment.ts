@@ -7,6 +7,7 @@ import { GrantedRepository } from '@promotions/backstage-plugin-promotions-node'
 import {
   Cache,
   inheritedEnvironment,
+  temporaryDirectory,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { networkEnvironment } from './network';
 
@@ -22,7 +23,7 @@ export interface Access {
 }
 
 // Variables for locating programs and temporary files.
-const INHERITED = ['PATH', 'SystemRoot', 'TEMP', 'TMP', 'TMPDIR'];
+const INHERITED = ['PATH', 'SystemRoot', 'TEMP', 'TMP'];
 
 const SETTINGS: Record<string, string> = {
   'advice.detachedHead': 'false',
@@ -51,6 +52,8 @@ const SETTINGS: Record<string, string> = {
   'protocol.file.allow': 'never',
   'push.gpgSign': 'false',
   'rerere.enabled': 'false',
+  // The default of git 3, so that all versions behave alike.
+  'safe.bareRepository': 'explicit',
   'submodule.recurse': 'false',
   'user.useConfigOnly': 'true',
 };
@@ -81,6 +84,7 @@ export function gitEnvironment(access?: Access): Record<string, string> {
   }
   const environment: Record<string, string> = {
     LC_ALL: 'C',
+    TMPDIR: temporaryDirectory(),
     // Not a directory, so that nothing can be read from it.
     HOME: '/dev/null',
     GIT_CONFIG_NOSYSTEM: '1',

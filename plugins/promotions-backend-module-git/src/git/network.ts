@@ -10,11 +10,12 @@ import {
   proxyCredentials,
   proxyFor,
   readCertificates,
+  temporaryDirectory,
   trustedCertificates,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { rootCertificates } from 'node:tls';
 
 export const UNAUTHENTICATED =
   /could not read (Username|Password)|Authentication failed/;
@@ -111,13 +112,13 @@ let written: { certificates: string; file: string } | undefined;
  * that git would trust otherwise.
  */
 function caBundle(): string | undefined {
-  const certificates = trustedCertificates();
+  const certificates = trustedCertificates() ?? fallbackCertificates();
   if (!certificates) {
     return undefined;
   }
   // A cleanup job may have deleted the temporary file.
   if (written?.certificates !== certificates || !existsSync(written.file)) {
-    const directory = mkdtempSync(join(tmpdir(), 'promotions-ca-'));
+    const directory = mkdtempSync(join(temporaryDirectory(), 'promotions-ca-'));
     process.once('exit', () =>
       rmSync(directory, { recursive: true, force: true }),
     );
@@ -129,4 +130,13 @@ function caBundle(): string | undefined {
     written = { certificates, file };
   }
   return written.file;
+}
+
+/** The CAs of Node.js, if git has none, as in a slim container image. */
+function fallbackCertificates(): string | undefined {
+  const hasOwn =
+    process.platform !== 'linux' ||
+    INHERITED.some(name => process.env[name]) ||
+    SYSTEM_BUNDLES.some(existsSync);
+  return hasOwn ? undefined : rootCertificates.join('\n');
 }

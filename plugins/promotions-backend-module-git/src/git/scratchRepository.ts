@@ -1,5 +1,5 @@
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { git } from './Git';
 
@@ -13,7 +13,7 @@ export async function inScratchRepository<T>(
   signal: AbortSignal,
   action: (call: ScratchCall) => Promise<T>,
 ): Promise<T> {
-  const cwd = await mkdtemp(join(tmpdir(), 'promotions-merge-'));
+  const cwd = await mkdtemp(join(temporaryDirectory(), 'promotions-merge-'));
   try {
     const call = { cwd, signal };
     await git(['init', '--quiet', '--bare', cwd], call);

@@ -1,13 +1,13 @@
 import { changeRequestIn } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
-  Cache,
   Branches,
   BranchQuery,
+  Cache,
   HistoryReader,
   RepositoryFiles,
+  temporaryDirectory,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { createHash } from 'node:crypto';
-import { tmpdir } from 'node:os';
 import { commitReader } from '../git/commitReader';
 import { Access } from '../git/environment';
 import { git, GitCall } from '../git/Git';
@@ -70,7 +70,7 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
         isStarted: false,
         result: Promise.allSettled([last?.result]).then(() => {
           listing.isStarted = true;
-          return listBranches(access, { cwd: tmpdir(), signal });
+          return listBranches(access, { cwd: temporaryDirectory(), signal });
         }),
       };
       listings.set(key, listing, LISTING_BYTES);

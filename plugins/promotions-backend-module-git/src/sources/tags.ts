@@ -5,7 +5,7 @@ import {
   rankTags,
   readVersion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { tmpdir } from 'node:os';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Access } from '../git/environment';
 import { listingSignal, listRemote } from '../git/remote';
 import { TagFilter } from './config';
@@ -27,7 +27,7 @@ export async function listTags(
         access,
         [`refs/tags/${names}`, `refs/tags/${names}^{}`],
         {
-          cwd: tmpdir(),
+          cwd: temporaryDirectory(),
           signal: listingSignal(signal),
         },
       ),

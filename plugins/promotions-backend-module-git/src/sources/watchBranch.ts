@@ -1,7 +1,7 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
 import { groupLeftOut } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Discovery } from '@promotions/backstage-plugin-promotions-node';
-import { tmpdir } from 'node:os';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { selectCommits, skippedNotes } from '../filters/selectCommits';
 import { checkBranch } from '../git/arguments';
@@ -39,7 +39,7 @@ export async function watchBranch(
 ): Promise<Discovery> {
   const { paths, limit } = context.config;
   const { signal } = context;
-  const call = { cwd: tmpdir(), signal: listingSignal(signal) };
+  const call = { cwd: temporaryDirectory(), signal: listingSignal(signal) };
   const branch = context.config.branch
     ? checkBranch(context.config.branch)
     : await defaultBranch(access, call);

@@ -3,7 +3,7 @@ import {
   OutsideRevision,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
-import { tmpdir } from 'node:os';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
 import { pathsOfMerge } from '../git/changedPaths';
 import { Access } from '../git/environment';
 import { listRemote } from '../git/remote';
@@ -31,7 +31,10 @@ export async function findEmptyProposal(
     return undefined;
   }
   const refs = [sourceBranch, targetBranch].map(name => `refs/heads/${name}`);
-  const found = await listRemote(access, refs, { cwd: tmpdir(), signal });
+  const found = await listRemote(access, refs, {
+    cwd: temporaryDirectory(),
+    signal,
+  });
   const [head, revision] = refs.map(ref => found.get(ref));
   if (!revision || sourceBranch === targetBranch) {
     // The forge explains what is wrong.

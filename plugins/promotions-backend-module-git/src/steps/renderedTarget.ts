@@ -4,7 +4,7 @@ import {
   StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { tmpdir } from 'node:os';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { Access } from '../git/environment';
 import { gitOutput } from '../git/Git';
@@ -34,7 +34,10 @@ export async function assertTargetUnchanged(
   const { base, paths } = cleared;
   const { signal } = context;
   const ref = `refs/heads/${targetBranch}`;
-  const refs = await listRemote(access, [ref], { cwd: tmpdir(), signal });
+  const refs = await listRemote(access, [ref], {
+    cwd: temporaryDirectory(),
+    signal,
+  });
   const tip = refs.get(ref) ?? base;
   if (
     (await haveSameFiles(access, [base, tip], paths, signal)) ||

@@ -4,8 +4,8 @@ import {
   StepContext,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
+import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
 import { mkdir, mkdtemp, realpath, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isolatedEnvironment } from './environment';
 import { messageOf } from './message';
@@ -65,7 +65,7 @@ export async function withSandbox<T>(
   const { workDir, signal, logger } = context;
   // Resolve symlinks, because the programs' messages use the real path.
   const folder = await realpath(
-    await mkdtemp(join(tmpdir(), 'promotions-helm-')),
+    await mkdtemp(join(temporaryDirectory(), 'promotions-helm-')),
   );
   try {
     await mkdir(join(folder, 'home'));

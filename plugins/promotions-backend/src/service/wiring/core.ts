@@ -1,5 +1,6 @@
 import { ScmIntegrations } from '@backstage/integration';
 import { ensurePrivateDirectory } from '@promotions/backstage-plugin-promotions-node';
+import { setTemporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
 import { CatalogPeople } from '../../catalog/people';
 import { Comparer } from '../../integrations/comparison/Comparer';
 import {
@@ -63,6 +64,7 @@ export async function createCore(
     );
   }
   await ensurePrivateDirectory(config.workingDirectory);
+  setTemporaryDirectory(config.workingDirectory);
   const now = () => new Date();
   const telemetry = new Telemetry(services);
   const queue = await createQueue({
