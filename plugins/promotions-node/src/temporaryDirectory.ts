@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 let configured: string | undefined;
 
 /** Sets the directory for temporary files in this process, for all modules. */
-export function setTemporaryDirectory(directory: string): void {
+export function setTemporaryDirectory(directory: string | undefined): void {
   configured = directory;
 }
 

@@ -16,6 +16,7 @@ import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { JsonObject } from '@backstage/types';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
+import { setTemporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -74,6 +75,8 @@ export async function startBackend(options: BackendOptions = {}) {
   const workingDirectory = await mkdtemp(join(tmpdir(), 'promotions-'));
   const inMemory = createMemoryDatabases();
   const cleanUp = async () => {
+    // Later test files share the loaded modules.
+    setTemporaryDirectory(undefined);
     await inMemory.close();
     // A cancelled git read can still be writing to its cache.
     await rm(workingDirectory, { recursive: true, force: true, maxRetries: 5 });
