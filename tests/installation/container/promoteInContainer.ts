@@ -5,7 +5,6 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { pipelineComponent } from '@promotions/testkit/backend';
 import { startPostgres } from '@promotions/testkit/databases';
 import { BareRemote } from '@promotions/testkit/git';
 import {
@@ -19,6 +18,14 @@ import { killGroup, spawnGroup } from '../processes';
 import { lockDown } from './lockDown';
 
 const TOKEN = 'a-token-of-the-container-test';
+
+const component = (document: string) => `apiVersion: backstage.io/v1alpha1
+kind: Component
+metadata:
+  name: shop
+  annotations: { promotions/pipeline-ref: 'url:${document}' }
+spec: { type: service, lifecycle: production, owner: guests }
+`;
 
 /** Rendering needs a clone, a scratch repository and a sandbox for Kustomize. */
 const files = (repository: string) => ({
@@ -106,10 +113,7 @@ export async function promoteInContainer(
     };
     fs.mkdirSync(writable);
     fs.writeFileSync(config, JSON.stringify(settings));
-    fs.writeFileSync(
-      catalog,
-      JSON.stringify(pipelineComponent('shop', document)),
-    );
+    fs.writeFileSync(catalog, component(document));
     const output = fs.openSync(log, 'a');
     const command = [process.execPath, ...args, '--config', config];
     backend = spawnGroup('unshare', lockDown(writable, command), {
