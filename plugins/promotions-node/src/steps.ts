@@ -54,6 +54,13 @@ export interface StepContext<TConfig> {
    * freight to the stage, if that is among its last 200.
    */
   earlierOutput?(): Promise<Record<string, unknown> | undefined>;
+  /**
+   * Returns the fields in git to which the stage writes the version, for this
+   * target or for all targets.
+   *
+   * @internal
+   */
+  versionFields?(): Array<{ repository: string; path: string; key?: string[] }>;
   /** ID of this step within its promotion. */
   alias: string;
   pipeline: { id: string; name: string; entityRef: string };
@@ -416,7 +423,8 @@ export interface StepRunner<
    * before a promotion, and only if the resources in `needs` are known by then.
    *
    * @returns a problem that an earlier step could resolve, such as a missing
-   * object or permission. It blocks only if the step is the first.
+   * object or permission. It blocks only if the step is the first. A `warning`
+   * never blocks.
    * @throws a terminal error for any other problem. Other errors count as an
    * outage, and are ignored.
    * @internal
@@ -424,9 +432,9 @@ export interface StepRunner<
   preflight?(
     context: Pick<
       StepContext<TConfig>,
-      'config' | 'pipeline' | 'stage' | 'outbound' | 'signal'
+      'config' | 'pipeline' | 'stage' | 'outbound' | 'signal' | 'versionFields'
     >,
-  ): Promise<string | void>;
+  ): Promise<string | { warning: string } | void>;
   /**
    * @throws any error: counts towards the error threshold, unless terminal.
    */

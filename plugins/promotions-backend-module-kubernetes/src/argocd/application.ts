@@ -86,6 +86,7 @@ export interface Application extends KubeObject {
     summary?: { images?: string[] };
     conditions?: Array<{ type: string; message?: string }>;
     resources?: Array<{ hook?: boolean; requiresPruning?: boolean }>;
+    controllerNamespace?: string;
     reconciledAt?: string;
     operationState?: OperationState;
     /** Complete syncs that succeeded, oldest first. */

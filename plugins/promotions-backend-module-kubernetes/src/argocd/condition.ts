@@ -97,7 +97,10 @@ async function withSyncWindow(
   if (!state.unsynced || config.promoted) {
     return state;
   }
-  const cluster = await clusters.connect(context, config);
+  // Reading the Application needed a grant. Argo CD's own namespace needs none,
+  // because the report reveals only whether that Application's window is closed.
+  const namespace = state.unsynced.controllerNamespace || config.namespace;
+  const cluster = clusters.configured({ ...config, namespace }, context.signal);
   const isClosed = await isWindowClosed(cluster, state.unsynced).catch(
     error => {
       // Conditions must also work with a role that cannot read AppProjects.

@@ -129,7 +129,12 @@ function unsyncedSubject(application: Application, applied?: AppliedSync) {
     !operation &&
     status?.sync?.status === 'OutOfSync' &&
     !isDeepStrictEqual(revisionsOf(status.sync), applied?.revisions)
-    ? { name: metadata.name, project, destination }
+    ? {
+        name: metadata.name,
+        project,
+        destination,
+        controllerNamespace: status.controllerNamespace,
+      }
     : undefined;
 }
 

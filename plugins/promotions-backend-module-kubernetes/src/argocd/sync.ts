@@ -25,7 +25,7 @@ import { healthCheckOf, updateRevision } from './healthCheck';
 import { attemptSchema, cancellation, nextAction, Progress } from './operation';
 import { assertMatches, findMismatch, Selection } from './selection';
 import { isSyncingPromoted, termination } from './termination';
-import { hasUpdates, updatedSpec } from './update';
+import { findUpdateRefusal, hasUpdates, updatedSpec } from './update';
 
 export const syncOutput = z.object({
   revisions: z
@@ -200,18 +200,29 @@ async function syncAll(
   };
 }
 
-/** Checks that the selected Applications exist, and belong to the stage. */
+/** Checks that the selected Applications exist, and that the stage may change them. */
 export async function preflight(
   clusters: Clusters,
-  context: PreflightContext<Selection>,
+  context: PreflightContext<SyncContext['config']>,
 ) {
+  const { config } = context;
   const { applications } = await select(clusters, context);
-  return (
-    findMismatch(context.config, applications.length) ??
+  const problem =
+    findMismatch(config, applications.length) ??
     applications
-      .map(it => findUnassigned('Application', it, context))
-      .find(Boolean)
-  );
+      .map(
+        it =>
+          findUnassigned('Application', it, context) ??
+          (config.sources && findUpdateRefusal(it)),
+      )
+      .find(Boolean);
+  for (const { metadata } of problem ? [] : applications) {
+    const { name } = metadata;
+    const place = { ...config, name, selector: undefined };
+    const cluster = await clusters.connect(context, place);
+    await cluster.assertPatchable(APPLICATIONS, name);
+  }
+  return problem;
 }
 
 async function select(

@@ -26,6 +26,13 @@ it.each<[string, object[], boolean]>([
   ['another Application', [{ ...deny, ...cart }], false],
   ['no selector', [{ ...active, kind: 'deny', andOperator: true }], false],
   ['its cluster', [{ ...deny, ...cart, clusters: ['https://eu.*'] }], true],
+  ['alternatives', [{ ...deny, applications: ['{cart,shop}'] }], true],
+  ['other alternatives', [{ ...deny, applications: ['{cart,pay}'] }], false],
+  ['a character class', [{ ...deny, applications: ['[!c]ho?'] }], true],
+  ['a leading !', [{ ...deny, applications: ['!cart'] }], false],
+  ['a * across slashes', [{ ...deny, ...cart, clusters: ['*.com'] }], true],
+  ['a ? in its schedule', [{ ...deny, schedule: '0 12 ? * SAT' }], true],
+  ['a ? and another day', [{ ...deny, schedule: '0 12 ? * MON' }], false],
   ['its namespace', [{ ...deny, ...cart, namespaces: ['prod'] }], true],
   [
     'a partial match',
@@ -33,7 +40,33 @@ it.each<[string, object[], boolean]>([
     false,
   ],
 ])('with %s', async (_, syncWindows, isClosed) => {
-  const cluster = { get: async () => ({ spec: { syncWindows } }) };
+  const cluster = {
+    get: async () => ({ metadata: {}, spec: { syncWindows } }),
+  };
+  expect(await isWindowClosed(cluster as unknown as Cluster, subject)).toBe(
+    isClosed,
+  );
+});
+
+it.each([
+  ['{}', true],
+  ['{ matchLabels: { tier: prod } }', true],
+  ['{ matchLabels: { tier: dev } }', false],
+  ['{ matchExpressions: [{ key: tier, operator: In, values: [prod] }] }', true],
+  [
+    '{ matchExpressions: [{ key: tier, operator: NotIn, values: [prod] }] }',
+    false,
+  ],
+  ['{ matchExpressions: [{ key: team, operator: Exists }] }', false],
+  ['{ matchExpressions: [{ key: team, operator: DoesNotExist }] }', true],
+])('with a global project that selects %s', async (selector, isClosed) => {
+  const globalProjects = `[{ projectName: all, labelSelector: ${selector} }]`;
+  const objects: Record<string, object> = {
+    shops: { metadata: { labels: { tier: 'prod' } } },
+    all: { spec: { syncWindows: [deny] } },
+    'argocd-cm': { data: { globalProjects } },
+  };
+  const cluster = { get: async (_: unknown, name: string) => objects[name] };
   expect(await isWindowClosed(cluster as unknown as Cluster, subject)).toBe(
     isClosed,
   );

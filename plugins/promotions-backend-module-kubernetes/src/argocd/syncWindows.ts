@@ -1,14 +1,10 @@
 import {
   evaluateWindows,
-  matchesGlob,
   parseDuration,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Cluster, Kind, KubeObject } from '../cluster';
-
-const PROJECTS: Kind = {
-  apiVersion: 'argoproj.io/v1alpha1',
-  plural: 'appprojects',
-};
+import { minimatch } from 'minimatch';
+import { Cluster } from '../cluster';
+import { readProjects } from './projects';
 
 interface SyncWindow {
   kind: string;
@@ -25,12 +21,14 @@ interface SyncWindow {
 export interface WindowSubject {
   name: string;
   project: string;
+  /** The namespace of Argo CD, which has the projects of all Applications. */
+  controllerNamespace?: string;
   destination?: { name?: string; server?: string; namespace?: string };
 }
 
 /**
  * Whether a sync window blocks the automated sync. Argo CD records this only in
- * its log, so the windows are read from the AppProject.
+ * its log, so the windows are read from the AppProjects.
  *
  * @throws if the AppProject is unreadable, or a window is invalid
  */
@@ -38,14 +36,16 @@ export async function isWindowClosed(
   cluster: Cluster,
   subject: WindowSubject,
 ): Promise<boolean> {
-  const project = await cluster.get<
-    KubeObject & { spec?: { syncWindows?: SyncWindow[] } }
-  >(PROJECTS, subject.project);
+  const projects = await readProjects<{ syncWindows?: SyncWindow[] }>(
+    cluster,
+    subject.project,
+  );
   const windowsOf = (kind: string) =>
-    (project?.spec?.syncWindows ?? [])
+    projects
+      .flatMap(({ spec }) => spec?.syncWindows ?? [])
       .filter(window => window.kind === kind && applies(window, subject))
       .map(({ schedule, duration, timeZone }) => ({
-        schedule,
+        schedule: schedule.replaceAll('?', '*'),
         duration: parseDuration(duration),
         timeZone: timeZone || 'UTC',
       }));
@@ -54,16 +54,24 @@ export async function isWindowClosed(
 }
 
 function applies(window: SyncWindow, { name, destination }: WindowSubject) {
-  const match = (patterns?: string[], ...values: Array<string | undefined>) =>
+  const { namespace = '', name: cluster, server } = destination ?? {};
+  const match = (patterns: string[] | undefined, values: string[]) =>
     patterns?.length
-      ? [patterns.some(glob => values.some(it => it && matchesGlob(glob, it)))]
+      ? [patterns.some(glob => values.some(it => matches(glob, it)))]
       : [];
   const results = [
-    ...match(window.applications, name),
-    ...match(window.clusters, destination?.name, destination?.server),
-    ...match(window.namespaces, destination?.namespace),
+    ...match(window.applications, [name]),
+    ...match(window.clusters, [cluster || [], server || []].flat()),
+    ...match(window.namespaces, [namespace]),
   ];
   return (
     results.includes(true) && !(window.andOperator && results.includes(false))
   );
+}
+
+/** Argo CD's patterns have no separator, so `*` also matches the slashes of a URL. */
+function matches(pattern: string, value: string): boolean {
+  const flat = (text: string) => text.replaceAll('/', '\0');
+  const options = { dot: true, nocomment: true, noext: true, nonegate: true };
+  return pattern === '*' || minimatch(flat(value), flat(pattern), options);
 }

@@ -51,25 +51,30 @@ export const sourceUpdate = z
 
 export type SourceUpdate = z.output<typeof sourceUpdate>;
 
+/** Describes an Application whose sources no step may change. */
+export function findUpdateRefusal({ metadata, spec }: Application) {
+  // Changing sources bypasses review in git, so it needs a separate opt-in.
+  if (metadata.annotations?.['promotions.update'] !== 'true') {
+    return `Application ${metadata.name} does not allow changes to its sources. To allow them, annotate it with "promotions.update: 'true'".`;
+  }
+  return spec?.sourceHydrator
+    ? `Application ${metadata.name} uses the source hydrator. Push to its dry source and use argocd-sync instead.`
+    : undefined;
+}
+
 /**
  * Returns the spec's sources with the updates applied.
  *
  * @throws TerminalError if an update is not allowed or invalid
  */
 export function updatedSpec(
-  { metadata, spec = {} }: Application,
+  application: Application,
   updates: SourceUpdate[],
 ): Application['spec'] {
-  // Changing sources bypasses review in git, so it needs a separate opt-in.
-  if (metadata.annotations?.['promotions.update'] !== 'true') {
-    throw new TerminalError(
-      `Application ${metadata.name} does not allow changes to its sources. To allow them, annotate it with "promotions.update: 'true'".`,
-    );
-  }
-  if (spec.sourceHydrator) {
-    throw new TerminalError(
-      `Application ${metadata.name} uses the source hydrator. Push to its dry source and use argocd-sync instead.`,
-    );
+  const { metadata, spec = {} } = application;
+  const refusal = findUpdateRefusal(application);
+  if (refusal) {
+    throw new TerminalError(refusal);
   }
   const sources = [...sourcesOf(spec)];
   for (const update of updates) {

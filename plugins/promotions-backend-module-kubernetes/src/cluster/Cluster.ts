@@ -82,6 +82,19 @@ export class Cluster {
     });
   }
 
+  /** Throws if a patch would be refused. Changes nothing. */
+  async assertPatchable(kind: Kind, name: string): Promise<void> {
+    await this.#json({
+      ...this.#at(kind, name),
+      query: { dryRun: 'All' },
+      change: {
+        method: 'PATCH',
+        body: {},
+        type: 'application/merge-patch+json',
+      },
+    });
+  }
+
   /**
    * Also deletes dependents. By default, deleting a Job would orphan its pods.
    */

@@ -63,7 +63,7 @@ export class Clusters {
   }
 
   /**
-   * Skips the grant check. Only for locations configured by an administrator.
+   * Skips the grant check. Never for a location that a pipeline chooses.
    */
   configured(
     { cluster, namespace }: { cluster: string; namespace?: string },

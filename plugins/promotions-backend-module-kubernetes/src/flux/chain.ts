@@ -3,9 +3,9 @@ import {
   isTerminal,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Cluster, Clusters } from '../cluster';
-import { assertOwnedByStage, notFound } from '../watch/objects';
-import { ReconcileContext } from './context';
+import { Cluster, ClusterError, Clusters } from '../cluster';
+import { findUnassigned, notFound } from '../watch/objects';
+import { ChainContext } from './context';
 import { FLUX_KINDS, FluxObject, Reference } from './objects';
 
 /** One object in the chain to reconcile. */
@@ -22,16 +22,19 @@ const MAX_DEPTH = 6;
 /**
  * Returns the step's object, preceded by its sources.
  *
- * @throws TerminalError if any of them cannot be reconciled
+ * @throws a terminal error if any of them cannot be reconciled
  */
 export async function chainOf(
   clusters: Clusters,
-  context: ReconcileContext,
+  context: ChainContext,
 ): Promise<Link[]> {
   const { config } = context;
   const link = await read(clusters, context, config);
   assertActive(link);
-  assertOwnedByStage(config.kind, link.object, context);
+  const unassigned = findUnassigned(config.kind, link.object, context);
+  if (unassigned) {
+    throw unusable(unassigned);
+  }
   const sources = config.source
     ? await sourcesOf([link], async (reference, consumer) => {
         try {
@@ -39,27 +42,35 @@ export async function chainOf(
           assertActive(source);
           return source;
         } catch (error) {
-          throw isTerminal(error)
-            ? new TerminalError(
-                `${(error as Error).message} It is the source of ${
-                  consumer.label
-                }; set "source: false" to skip it.`,
-              )
-            : error;
+          if (isTerminal(error)) {
+            const message = `${(error as Error).message} It is the source of ${
+              consumer.label
+            }; set "source: false" to skip it.`;
+            throw error instanceof ClusterError
+              ? unusable(message)
+              : new TerminalError(message);
+          }
+          throw error;
         }
       })
     : [];
   return [...sources, link];
 }
 
+/** Unlike a missing grant, the state of a cluster can change with an earlier step. */
+function unusable(message: string): ClusterError {
+  return new ClusterError(message, { terminal: true });
+}
+
 /** The sources of an object that the stage may read, each after its own sources. */
 export function readSources(
   clusters: Clusters,
-  context: ReconcileContext,
+  context: ChainContext,
   link: Link,
+  onError: (error: unknown) => undefined = ignoreTerminal,
 ): Promise<Link[]> {
   return sourcesOf([link], reference =>
-    read(clusters, context, reference).catch(ignoreTerminal),
+    read(clusters, context, reference).catch(onError),
   );
 }
 
@@ -82,29 +93,29 @@ async function sourcesOf(
   return found;
 }
 
-/** The Kustomization that applies an object, if there is one that the stage may read. */
+/**
+ * Returns the Kustomization that applies an object, if there is one.
+ *
+ * @throws a terminal error if the stage may not read it
+ */
 export async function readOwner(
   clusters: Clusters,
-  context: ReconcileContext,
+  context: ChainContext,
   { metadata: { labels = {} } }: FluxObject,
 ): Promise<Link | undefined> {
   const name = labels['kustomize.toolkit.fluxcd.io/name'];
   const namespace = labels['kustomize.toolkit.fluxcd.io/namespace'];
   return name && namespace
-    ? read(clusters, context, { kind: 'Kustomization', namespace, name }).catch(
-        ignoreTerminal,
-      )
+    ? read(clusters, context, { kind: 'Kustomization', namespace, name })
     : undefined;
 }
 
-/** @throws TerminalError if Flux would ignore a request to reconcile it */
+/** @throws a terminal error if Flux would ignore a request to reconcile it */
 export function assertActive({ label, object }: Link) {
   const mode =
     object.metadata.annotations?.['source.extensions.fluxcd.io/reconcile'];
   if (object.spec?.suspend || mode?.toLowerCase() === 'disabled') {
-    throw new TerminalError(
-      `${label} is suspended. Resume it, and promote again.`,
-    );
+    throw unusable(`${label} is suspended. Resume it, and promote again.`);
   }
 }
 
@@ -117,20 +128,18 @@ export function ignoreTerminal(error: unknown): undefined {
 
 async function read(
   clusters: Clusters,
-  context: ReconcileContext,
+  context: ChainContext,
   { kind, namespace, name }: Required<Reference>,
 ): Promise<Link> {
   const label = `${kind} ${namespace}/${name}`;
   if (!isKnown(kind)) {
-    throw new TerminalError(
-      `${label} does not support on-demand reconciliation.`,
-    );
+    throw unusable(`${label} does not support on-demand reconciliation.`);
   }
   const place = { cluster: context.config.cluster, namespace, name };
   const cluster = await clusters.connect(context, place);
   const object = await cluster.get<FluxObject>(FLUX_KINDS[kind], name);
   if (!object || object.metadata.deletionTimestamp) {
-    throw new TerminalError(notFound(kind, place).message);
+    throw unusable(notFound(kind, place).message);
   }
   return { kind, label, object, cluster };
 }

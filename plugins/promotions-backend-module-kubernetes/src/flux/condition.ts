@@ -142,6 +142,7 @@ export function promotedReport(
           status: 'True',
           reason: 'LaterRevisionFailed',
           message: `${applied.revision} is still running. ${report.message}`,
+          diagnosis: report.diagnosis,
         }
       : report),
     deployment: {

@@ -1,5 +1,6 @@
 import { StepContext } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
+import { PreflightContext } from '../gitops/preflight';
 import { fluxFields } from './objects';
 
 export const reconcileConfig = z.strictObject({
@@ -23,3 +24,6 @@ export const reconcileConfig = z.strictObject({
 });
 
 export type ReconcileContext = StepContext<z.output<typeof reconcileConfig>>;
+
+/** The part of the context that the setup check also has. */
+export type ChainContext = PreflightContext<ReconcileContext['config']>;

@@ -46,6 +46,7 @@ export interface FluxCondition extends KubeCondition {
 }
 
 interface HelmAction {
+  disableWait?: boolean;
   remediation?: { retries?: number };
   strategy?: { name?: string };
 }
@@ -54,6 +55,12 @@ interface HelmAction {
 export interface FluxObject extends KubeObject {
   spec?: {
     suspend?: boolean;
+    wait?: boolean;
+    healthChecks?: unknown[];
+    /** In a HelmChart, its name or its path in the source. */
+    chart?: unknown;
+    valuesFiles?: string[];
+    reconcileStrategy?: string;
     type?: string;
     url?: string;
     ref?: { tag?: string; semver?: string; digest?: string };
@@ -74,8 +81,10 @@ export interface FluxObject extends KubeObject {
     lastAppliedOriginRevision?: string;
     artifact?: {
       revision?: string;
+      lastUpdateTime?: string;
       metadata?: Partial<Record<string, string>>;
     };
+    observedSourceArtifactRevision?: string;
     lastAttemptedConfigDigest?: string;
     lastAttemptedReleaseAction?: 'install' | 'upgrade';
     failures?: number;

@@ -5,7 +5,7 @@ import {
 import { z } from 'zod';
 import { Clusters, retryWhileUnavailable } from '../cluster';
 import { describeRefusal } from '../gitops/preflight';
-import { findUnassigned, needsObject, notFound } from '../watch/objects';
+import { needsObject } from '../watch/objects';
 import {
   assertActive,
   chainOf,
@@ -22,7 +22,8 @@ import {
   findOwnerBlocker,
   findSourceBlocker,
 } from './blockers';
-import { FLUX_KINDS } from './objects';
+import { findChartBlocker } from './gitChart';
+import { preflight } from './preflight';
 import { objectCheckOf, repositoryCheckOf, sourceCheckOf } from './promoted';
 import { request, retry } from './requests';
 import { fluxState } from './state';
@@ -56,19 +57,7 @@ export function fluxReconcile(clusters: Clusters) {
     schema: { config: reconcileConfig, output },
     defaults: { timeout: 30 * 60_000 },
     needs: place => needsObject(place),
-    async preflight(context) {
-      const { kind, ...place } = context.config;
-      const cluster = await clusters.connect(context, place);
-      return cluster
-        .get(FLUX_KINDS[kind], place.name)
-        .then(
-          object =>
-            object
-              ? findUnassigned(kind, object, context)
-              : notFound(kind, place).message,
-          describeRefusal,
-        );
-    },
+    preflight: context => preflight(clusters, context).catch(describeRefusal),
     run: context =>
       retryWhileUnavailable(context, () => reconcile(clusters, context)),
   });
@@ -96,22 +85,30 @@ async function reconcile(
       return result;
     }
   }
-  const blocked = await reconcileInOrder(chain, context, progress, link => {
-    if (link === last) {
-      return findDeploymentBlocker(kind, link, findMissing, {
-        source,
-        isFetched: chain.length > 1,
-      });
-    }
-    const isOwnArtifact =
-      kind === 'Kustomization' &&
-      link === source &&
-      link.kind === 'ExternalArtifact';
-    return findSourceBlocker(
-      link,
-      isOwnArtifact ? findMissing : sourceCheckOf(link, context),
-    );
-  });
+  const blocked = await reconcileInOrder(
+    chain,
+    context,
+    progress,
+    async link => {
+      if (link === last) {
+        return findDeploymentBlocker(kind, link, findMissing, {
+          source,
+          isFetched: chain.length > 1,
+        });
+      }
+      const isOwnArtifact =
+        kind === 'Kustomization' &&
+        link === source &&
+        link.kind === 'ExternalArtifact';
+      const check = isOwnArtifact ? findMissing : sourceCheckOf(link, context);
+      return (
+        (await findSourceBlocker(link, check)) ??
+        (link.kind === 'HelmChart'
+          ? findChartBlocker(chain, context)
+          : undefined)
+      );
+    },
+  );
   if (blocked) {
     return resultOf(...blocked, progress);
   }
@@ -178,7 +175,9 @@ async function awaitOwner(
   if (context.config.revision !== undefined || !context.left?.length) {
     return undefined;
   }
-  const owner = await readOwner(clusters, context, edited.object);
+  const owner = await readOwner(clusters, context, edited.object).catch(
+    ignoreTerminal,
+  );
   const sources = owner ? await readSources(clusters, context, owner) : [];
   const findMissing = repositoryCheckOf(sources, context);
   if (!owner || !findMissing) {

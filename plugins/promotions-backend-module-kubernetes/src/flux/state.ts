@@ -75,12 +75,13 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
   };
   const isShared = sharedWith(object).length > 0;
   const health = HEALTH[meaning] ? undefined : attemptHealth(object, reason);
+  const unchecked = describeUnchecked(kind, object);
   return {
     report: {
       status: HEALTH[meaning] ?? 'Unknown',
       reason: isShared && meaning === 'unhealthy' ? OTHER_CHANGE : reason,
       message: `${label}: ${controllerText(message)}`,
-      ...(health && { diagnosis: { health } }),
+      ...((health || unchecked) && { diagnosis: { health, unchecked } }),
       // Flux reconciles at each interval, which must not interrupt a period of health.
       provisional: meaning === 'progressing' || meaning === 'transient',
     },
@@ -93,6 +94,20 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       BEFORE_APPLY.includes(reason) &&
       (currentCondition(object, 'Healthy')?.status ?? 'True') === 'True',
   };
+}
+
+/** Describes an object that is ready as soon as Flux has applied it. */
+export function describeUnchecked(
+  kind: DeployingKind,
+  { metadata, spec = {} }: FluxObject,
+): string | undefined {
+  const [isChecked, fix] =
+    kind === 'Kustomization'
+      ? [spec.wait || spec.healthChecks?.length, 'Set "wait: true" in']
+      : [!spec.upgrade?.disableWait, 'Remove "upgrade.disableWait" from'];
+  return isChecked
+    ? undefined
+    : `Flux checks no workload of ${kind} ${metadata.name}, so it is ready even if the pods crash. ${fix} its spec.`;
 }
 
 /** The health of a revision that Flux has applied, but not found ready. */

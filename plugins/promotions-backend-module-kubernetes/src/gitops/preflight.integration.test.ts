@@ -15,6 +15,10 @@ import kubernetesModule from '..';
 
 const PLACE = { cluster: 'main', namespace: 'apps', name: 'shop' };
 const SYNC = { uses: 'argocd-sync', with: PLACE };
+const UPDATE = {
+  uses: 'argocd-update',
+  with: { ...PLACE, sources: [{ targetRevision: '1.0.0' }] },
+};
 const RECONCILE = {
   uses: 'flux-reconcile',
   with: { ...PLACE, kind: 'Kustomization' },
@@ -143,6 +147,7 @@ describe.each([
   ['a wrong annotation', SYNC, objectOf('prod'), '"promotions.stage: dev"'],
   ['an absent Flux object', RECONCILE, ABSENT, 'Kustomization apps/shop not'],
   ['a Flux annotation', RECONCILE, objectOf('prod'), '"promotions.stage: dev"'],
+  ['an update without opt-in', UPDATE, objectOf('dev'), 'promotions.update'],
   ['a missing RoleBinding', JOB, FORBIDDEN, 'Forbidden'],
   ['a 404 from an ingress', SYNC, { status: 404, body: 'nginx' }, 'not serve'],
 ])('%s', (_, step, found, text) => {
@@ -206,19 +211,21 @@ it("warns of a file that the grant's paths omit", async () => {
 });
 
 it.each([
-  ['a correct setup', SYNC, objectOf('dev')],
-  ['an outage', SYNC, { status: 502 }],
-  ['a cluster that hangs', SYNC, undefined],
-  ['a step that may be skipped', { ...SYNC, if: 'false' }, ABSENT],
-])('is ready with %s, and calls the cluster once', async (_, step, found) => {
+  ['a correct setup', SYNC, objectOf('dev'), ['GET', 'PATCH']],
+  ['an outage', SYNC, { status: 502 }, ['GET']],
+  ['a cluster that hangs', SYNC, undefined, ['GET']],
+  ['a step that may be skipped', { ...SYNC, if: 'false' }, ABSENT, []],
+])('is ready with %s, and checks once', async (_, step, found, methods) => {
   response = found;
   await start([step]);
   await why();
 
   expect(await why()).toMatchObject({ status: 'Ready', causes: [] });
   expect(
-    plugin.recorded.filter(({ path }) => path.includes('/proxy')),
-  ).toHaveLength('if' in step ? 0 : 1);
+    plugin.recorded
+      .filter(({ path }) => path.includes('/proxy'))
+      .map(({ method }) => method),
+  ).toEqual(methods);
 });
 
 it.each([

@@ -80,6 +80,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   passesOn: [],
   rolledBack: ({ needs }) => [needs !== 'nobody' && 'releaseFixAndResume'],
   aborted: [],
+  workloadsUnchecked: ['checkWorkloads'],
   syncWindow: ['waitForWindow'],
   waiting: ({ needs }) => [needs === 'nobody' ? 'wait' : 'waitForPerson'],
   // Another user's request can make the approval attainable.

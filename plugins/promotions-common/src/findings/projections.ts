@@ -132,6 +132,7 @@ const RELEASED: Record<FindingKind, Released> = {
   passesOn: { state: 'passesOn' },
   rolledBack: { notification: 'rolled-back' },
   aborted: {},
+  workloadsUnchecked: {},
   syncWindow: { cause: 'syncWindow' },
   waiting: { cause: 'waiting' },
   rollbackRequested: { cause: 'blocked' },

@@ -324,6 +324,11 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     { controlFlow: true },
     'Versions pass through prod when its requirements are met.',
   ],
+  workloadsUnchecked: [
+    health({ status: 'True', diagnosis: { unchecked: 'Set wait.' } }),
+    'A health check of prod ignores its workloads: Set wait.',
+    'checkWorkloads',
+  ],
   syncWindow: [
     { promotion, waitingSteps: [{ waitingFor: 'window' }] },
     'The release of 3.0.0 in prod is waiting for a sync window.',

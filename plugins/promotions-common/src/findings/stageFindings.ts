@@ -16,7 +16,7 @@ import { needsOverride } from '../rules/decision';
 import { promotionPhrase } from '../rules/rollbackMarks';
 import { adviceFor } from './advice';
 import { checkManual, checkPauses, checkSetup } from './checks/automation';
-import { checkHealth } from './checks/health';
+import { checkHealth, checkUncheckedWorkloads } from './checks/health';
 import { checkDrift, checkGit } from './checks/outsideChanges';
 import {
   checkEndedPromotions,
@@ -58,6 +58,7 @@ const OTHER_CHECKS: Check[] = [
   checkPauses,
   checkManual,
   checkSetup,
+  checkUncheckedWorkloads,
 ];
 
 /** Returns every finding of a stage, most urgent first. There is at least one. */

@@ -34,6 +34,11 @@ const diagnosis = z.object({
     .describe(
       'Images that a failing workload uses, but that were not applied.',
     ),
+  unchecked: text
+    .optional()
+    .describe(
+      'Why `True` says nothing about the workloads, and how to change that.',
+    ),
 });
 
 /** @public */
@@ -56,7 +61,7 @@ export const conditionFields = {
   diagnosis: diagnosis
     .optional()
     .describe(
-      'Details from the source. While the status is `True`, only `leftovers`.',
+      'Details from the source. While the status is `True`, only `leftovers` and `unchecked`.',
     ),
   healthyUntil: timestamp
     .optional()

@@ -201,6 +201,11 @@ export const FINDINGS = {
     'Aborted',
     '{{freight}} was stopped before it changed {{stage}}',
   ),
+  workloadsUnchecked: kind(
+    'neutral',
+    'Workloads not checked',
+    'A health check of {{stage}} ignores its workloads',
+  ),
   syncWindow: kind(
     'waiting',
     'Waiting for the sync window',
@@ -354,6 +359,8 @@ export const ACTIONS = {
     'Release a fixed version. Then resume automation in {{stage}}.',
   fixHealthCheck:
     'Check the health source of {{stage}}, and that Promotions can read it.',
+  checkWorkloads:
+    'Make the deployment tool wait for the workloads of {{stage}}.',
   fixOutage:
     'Check the connection and the credentials. Promotions keeps retrying.',
   fixOrigin:

@@ -27,6 +27,18 @@ export function pushesToGit(stage: Stage): boolean {
   );
 }
 
+/** See `StepContext.versionFields`. */
+export function versionFieldsIn(
+  destinations: Array<Partial<Destination>>,
+  target: string | undefined,
+) {
+  return destinations
+    .filter(it => !it.target || !target || it.target === target)
+    .flatMap(({ repository, declared = [] }) =>
+      repository ? declared.map(field => ({ ...field, repository })) : [],
+    );
+}
+
 /** Lists the branches in which a stage has, or may have, version fields. */
 export function destinationsOf(
   runnerOf: DeclarationsOf,

@@ -13,7 +13,7 @@ import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { Registry } from '../../engine/registry';
 import { messageOf } from '../../lib/messageOf';
 import { Outbounds, stagesOf } from '../../outbound';
-import { destinationsOf } from '../desiredState/destinations';
+import { destinationsOf, versionFieldsIn } from '../desiredState/destinations';
 
 export interface PreflightDependencies extends Pick<Registry, 'steps'> {
   outbounds: Pick<Outbounds, 'outboundFor' | 'reachFor'>;
@@ -45,6 +45,12 @@ export async function findProblems(
     snapshot.pipeline.stages.map(it => [it.name, it.targets.map(t => t.name)]),
   );
   const place = { stage: stage.name, stages, task: false };
+  const destinations = destinationsOf(
+    uses => steps.get(uses),
+    snapshot,
+    stage,
+    [],
+  );
 
   async function check(known: KnownStep): Promise<Problems | undefined> {
     const { step } = known;
@@ -76,7 +82,11 @@ export async function findProblems(
         stage,
         outbound,
         signal,
+        versionFields: () => versionFieldsIn(destinations, step.target),
       });
+      if (typeof message === 'object') {
+        return [{ message: message.warning, blocks: false }];
+      }
       // Any earlier step may resolve it: even a new version can generate an object.
       return message ? [{ message, blocks: known === all[0] }] : [];
     } catch (error) {
@@ -89,12 +99,7 @@ export async function findProblems(
   );
   // A step can declare several candidates for its file, so one granted is enough.
   // Only a warning, because the push itself is refused before it changes anything.
-  const unwritable = destinationsOf(
-    uses => steps.get(uses),
-    snapshot,
-    stage,
-    [],
-  )
+  const unwritable = destinations
     .map(({ repository, declared }) =>
       declared.map(({ path }) => reach.file?.(repository, path)),
     )

@@ -23,6 +23,8 @@ import {
   PushContext,
   withLinkTargets,
 } from '@promotions/backstage-plugin-promotions-node/engine';
+import { declaredPushes } from '../desiredState/declaredPushes';
+import { versionFieldsIn } from '../desiredState/destinations';
 import { RenderError } from '../RenderError';
 import { formatIssues } from '../../lib/plainJson';
 import { replacedRevisions } from './replacedRevisions';
@@ -257,6 +259,20 @@ export function createStepContext(
         step.target,
       ),
     earlierOutput: async () => host.earlierOutput?.(step),
+    versionFields: () =>
+      versionFieldsIn(
+        declaredPushes(
+          uses => host.runner(uses),
+          stage,
+          stage.promotion.steps,
+          facts,
+        ).map(it => ({
+          ...it.destination,
+          target: it.target,
+          declared: it.fields,
+        })),
+        step.target,
+      ),
     commitsIn: async query => {
       const { signal, logger } = context;
       const found = await Promise.all(

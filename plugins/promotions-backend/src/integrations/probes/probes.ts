@@ -157,6 +157,11 @@ function conditionOf(
   { queriedAt, version }: { queriedAt: Date; version: string | undefined },
 ): Condition {
   const at = queriedAt.toISOString();
+  const { leftovers, unchecked } = diagnosis ?? {};
+  const whileTrue =
+    leftovers || unchecked
+      ? { ...(leftovers && { leftovers }), ...(unchecked && { unchecked }) }
+      : undefined;
   return {
     type: watch.type,
     stage,
@@ -166,10 +171,7 @@ function conditionOf(
     reason,
     message,
     lastKnownStatus,
-    diagnosis:
-      status === 'True'
-        ? diagnosis?.leftovers && { leftovers: diagnosis.leftovers }
-        : diagnosis,
+    diagnosis: status === 'True' ? whileTrue : diagnosis,
     url,
     source: `${askedBy}:${watch.uses}`,
     observedAt: at,

@@ -50,6 +50,16 @@ export const checkHealth: Check = (facts, now) => {
   ];
 };
 
+/** Reports a health condition that would also be `True` while the pods crash. */
+export const checkUncheckedWorkloads: Check = facts => {
+  const message = whyUnchecked(facts);
+  return message ? [draft('workloadsUnchecked', { cause: { message } })] : [];
+};
+
+export function whyUnchecked({ health }: StageFacts): string | undefined {
+  return health.map(it => it.diagnosis?.unchecked).find(Boolean);
+}
+
 /** Joins the findings of one kind. The first to need a person describes them. */
 function merged(findings: Draft[]): Draft[] {
   const dueAt = (it: Draft) => it.dueAt ?? Number.MAX_SAFE_INTEGER;

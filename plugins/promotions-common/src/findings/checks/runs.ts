@@ -7,6 +7,7 @@ import { unpromotedInGit } from '../../rules/desired';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { currentReleases } from '../releases';
 import { StageFacts } from '../stageFacts';
+import { whyUnchecked } from './health';
 
 const IN_PROGRESS = {
   deploy: 'deploying',
@@ -72,7 +73,7 @@ export function atRest(facts: StageFacts): Draft {
     freight: currentIds(facts),
     since: run?.finishedAt,
     // Its health says nothing about a workload.
-    ...(isUnconfirmed && { tone: 'neutral' }),
+    ...((isUnconfirmed || whyUnchecked(facts)) && { tone: 'neutral' }),
     cause: { message: notes.filter(Boolean).join('; ') || undefined },
   });
 }

@@ -40,7 +40,12 @@ export function adviceOf(finding: Finding): string | undefined {
 }
 
 /** The findings under which the results of a run say nothing about what runs now. */
-const DOUBTS: FindingKind[] = [...DOWN, 'notHealthyYet', 'healthUnknown'];
+const DOUBTS: FindingKind[] = [
+  ...DOWN,
+  'notHealthyYet',
+  'healthUnknown',
+  'workloadsUnchecked',
+];
 
 /** Returns whether the results of the stage's last run still describe what runs. */
 export function standingOfRun(stage: BoardStage) {
