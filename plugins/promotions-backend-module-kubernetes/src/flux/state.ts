@@ -81,7 +81,12 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       status: HEALTH[meaning] ?? 'Unknown',
       reason: isShared && meaning === 'unhealthy' ? OTHER_CHANGE : reason,
       message: `${label}: ${controllerText(message)}`,
-      ...((health || unchecked) && { diagnosis: { health, unchecked } }),
+      ...((health || unchecked) && {
+        diagnosis: {
+          ...(health && { health }),
+          ...(unchecked && { unchecked }),
+        },
+      }),
       // Flux reconciles at each interval, which must not interrupt a period of health.
       provisional: meaning === 'progressing' || meaning === 'transient',
     },

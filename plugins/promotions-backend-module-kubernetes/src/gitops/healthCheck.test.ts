@@ -384,6 +384,7 @@ describe('the diagnosis', () => {
       const { conditions, ...rest } = ready(status, reason);
       const object = {
         metadata: { ...metadata, generation: 1 },
+        spec: { wait: true },
         status: {
           ...rest,
           conditions: [
