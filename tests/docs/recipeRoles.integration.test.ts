@@ -177,6 +177,8 @@ const prodWhen = (isMet: (stage: BoardStage) => unknown) =>
     const stage = await prod();
     return isMet(stage) ? stage : undefined;
   });
+const isVerified = ({ conditions }: BoardStage) =>
+  conditions.some(it => it.type === 'Verified' && it.status === 'True');
 const setupProblem = async () =>
   (
     await prodWhen(it => it.findings?.some(({ kind }) => kind === 'setup'))
@@ -207,7 +209,7 @@ describe('a Kustomization', () => {
     const { suggestion } = await prod();
     await promote();
     await orders.handle(applied(await fetchPushed(git)));
-    const { findings } = await prodWhen(({ state }) => state === 'verified');
+    const { findings } = await prodWhen(isVerified);
     return { warning: suggestion?.setupWarning, findings };
   }
 
@@ -306,7 +308,7 @@ describe('a HelmRelease with its chart in git', () => {
     expect((await prod()).suggestion?.setupWarning).toBeUndefined();
     await build();
     await orders.handle(released('1.4.0'));
-    await prodWhen(({ state }) => state === 'verified');
+    await prodWhen(isVerified);
   });
 
   it('fails, also when repeated, if Flux ignores the edit of the chart', async () => {
