@@ -57,16 +57,14 @@ let backend: RunningBackend;
 const created: Array<() => Promise<void>> = [];
 
 async function bind(binding: object, namespace: string) {
-  await plane
-    .admin(await plane.namespace(namespace))
-    .create(
-      { apiVersion: RBAC, plural: 'rolebindings' },
-      {
-        ...binding,
-        metadata: { name: 'promotions' },
-        subjects: [{ kind: 'User', name: 'limited' }],
-      },
-    );
+  await plane.admin(await plane.namespace(namespace)).create(
+    { apiVersion: RBAC, plural: 'rolebindings' },
+    {
+      ...binding,
+      metadata: { name: 'promotions' },
+      subjects: [{ kind: 'User', name: 'limited' }],
+    },
+  );
 }
 
 beforeAll(async () => {
