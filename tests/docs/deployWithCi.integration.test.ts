@@ -220,6 +220,51 @@ describeEachDatabase('deploying through a CI job', databases => {
   });
 
   it.each([
+    ['gitlab-ci', { isManual: true }, 'The job "deploy" did not run'],
+    [
+      'jenkins',
+      { parameters: { VERSION: 'latest' } },
+      'Jenkins ignored the input "version"',
+    ],
+  ] as const)(
+    'fails if %s succeeds without deploying, and retries with a new job',
+    async (name, setup, message) => {
+      const ci = await start(databases, name);
+      Object.assign(ci.jobs, setup, { startsAs: 'succeeded' });
+      const promotion = await ci.promote('1.4.2');
+      expect(await ci.ended(promotion)).toMatchObject({
+        phase: 'Failed',
+        message: expect.stringContaining(message),
+      });
+
+      Object.assign(ci.jobs, { isManual: false, parameters: { version: '' } });
+      expect(await ci.ended(await ci.retry(promotion))).toMatchObject({
+        phase: 'Succeeded',
+      });
+      expect(ci.jobs.all).toHaveLength(2);
+    },
+  );
+
+  it('compares Jenkins parameters as text', async () => {
+    const ci = await start(databases, 'jenkins', text =>
+      text.replace(
+        'inputs: { version',
+        'inputs: { force: true, replicas: 3, version',
+      ),
+    );
+    ci.jobs.startsAs = 'succeeded';
+    ci.jobs.parameters = {
+      version: '',
+      force: false,
+      replicas: '1',
+      other: '',
+    };
+    expect(await ci.ended(await ci.promote('1.4.2'))).toMatchObject({
+      phase: 'Succeeded',
+    });
+  });
+
+  it.each([
     ['queued', 'canceled'],
     ['running', 'stopping'],
   ] as const)(

@@ -214,6 +214,7 @@ describe('a pull request is not merged', () => {
     failed();
     repo.mergeableState = 'blocked';
     repo.requiredChecks = { protection: ['lint'], ruleset: [] };
+    repo.statuses.push({ context: 'lint', state: 'success' });
     expect(await merge()).toEqual({
       state: 'waiting',
       message:

@@ -18,6 +18,7 @@ import { GithubApi } from './GithubApi';
 import { sendGraphql } from './graphql';
 import { merge } from './merge';
 import { readQueue } from './mergeQueue';
+import { signSourceBranch } from './signatures';
 
 /** Pagination limit for listing the open pull requests of a branch. */
 const OPEN_PAGE_LIMIT = { pages: 10, perPage: 50 };
@@ -63,7 +64,9 @@ export class GithubPullRequests implements PullRequestProvider {
 
   async open(call: ForgeCall, request: NewPullRequest): Promise<PullRequest> {
     const { sourceBranch, targetBranch, title, body } = request;
-    const opened = await GithubApi.of(call, this.options).ask(
+    const api = GithubApi.of(call, this.options);
+    await signSourceBranch(api, request);
+    const opened = await api.ask(
       {
         method: 'POST',
         path: '/pulls',

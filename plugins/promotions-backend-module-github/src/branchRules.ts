@@ -1,16 +1,16 @@
 import { MergeMethod } from '@promotions/backstage-plugin-promotions-node';
+import { ignoreUnreadable } from './errors';
 import { GithubApi } from './GithubApi';
 import { branchRulesSchema, repositorySchema } from './responses';
 
+const RULE_PAGE_LIMIT = { pages: 10, perPage: 100 };
+
 /** Returns the rules of the branch's rulesets, if the credentials can read them. */
 export function readRules(api: GithubApi, branch: string) {
-  return api.askIfAllowed(
-    {
-      path: `/rules/branches/${encodeURIComponent(branch)}`,
-      query: { per_page: '100' },
-    },
-    branchRulesSchema,
-  );
+  const path = `/rules/branches/${encodeURIComponent(branch)}`;
+  return api
+    .pages({ path }, branchRulesSchema, RULE_PAGE_LIMIT)
+    .catch(ignoreUnreadable);
 }
 
 /**
@@ -39,7 +39,7 @@ export async function mergeMethods(
   );
 }
 
-export async function hasQueueRule(api: GithubApi, branch: string) {
+export async function hasRule(api: GithubApi, branch: string, type: string) {
   const rules = (await readRules(api, branch)) ?? [];
-  return rules.some(({ type }) => type === 'merge_queue');
+  return rules.some(rule => rule.type === type);
 }

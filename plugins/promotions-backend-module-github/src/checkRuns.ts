@@ -25,7 +25,7 @@ export async function currentChecks(
   api: GithubApi,
   runs: CheckRun[],
 ): Promise<CommitStatus[]> {
-  const workflows = await readWorkflowRuns(api, runs);
+  const workflows = await relevantWorkflowRuns(api, runs);
   const workflowOf = ({ check_suite: suite }: CheckRun) =>
     workflows.find(({ check_suite_id: id }) => id && id === suite?.id);
 
@@ -72,26 +72,27 @@ export async function currentChecks(
   });
 }
 
-function isAction({ app }: CheckRun): boolean {
+export function isAction({ app }: CheckRun): boolean {
   return app?.slug === 'github-actions';
 }
 
 /** Only a run without success can make the workflows matter. */
-async function readWorkflowRuns(api: GithubApi, runs: CheckRun[]) {
+async function relevantWorkflowRuns(api: GithubApi, runs: CheckRun[]) {
   const unsuccessful = runs.find(
     run =>
       isAction(run) &&
       stateOf(run.conclusion) === 'failed' &&
       run.status === 'completed',
   );
-  const found =
-    unsuccessful &&
-    (await api.askIfAllowed(
-      {
-        path: '/actions/runs',
-        query: { head_sha: unsuccessful.head_sha ?? '', per_page: '100' },
-      },
-      workflowRunsSchema,
-    ));
-  return found?.workflow_runs ?? [];
+  const commit = unsuccessful?.head_sha;
+  return (commit && (await readWorkflowRuns(api, commit))) || [];
+}
+
+/** Returns undefined if the credentials cannot read actions. */
+export async function readWorkflowRuns(api: GithubApi, commit: string) {
+  const found = await api.askIfAllowed(
+    { path: '/actions/runs', query: { head_sha: commit, per_page: '100' } },
+    workflowRunsSchema,
+  );
+  return found?.workflow_runs;
 }

@@ -2,7 +2,10 @@ import {
   OutboundResponse,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { forgeRefusal } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  forgeRefusal,
+  isUnreadable,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { errorSchema } from './responses';
 
 /**
@@ -51,6 +54,13 @@ export function refusalOf(
     required: `credentials with ${purpose.access}`,
     resource: purpose.resource,
   });
+}
+
+/** Rethrows any error other than that the credentials cannot read a resource. */
+export function ignoreUnreadable(error: unknown): undefined {
+  if (!isUnreadable(error)) {
+    throw error;
+  }
 }
 
 /** Extracts the error message from a response body. */

@@ -4,21 +4,23 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/engine';
 import { LRUCache } from 'lru-cache';
-import { hasQueueRule } from './branchRules';
+import { hasRule, readRules } from './branchRules';
 import { readChecks, requiredChecks } from './checks';
 import { GithubApi } from './GithubApi';
 import { enqueueIfRequired, followQueue } from './mergeQueue';
+import { openRequirements, Requirement } from './requirements';
 import {
   GithubPullRequest,
   mergedSchema,
   pullRequestSchema,
   toPullRequest,
 } from './responses';
+import { findUnverified } from './signatures';
 
 const { impossible, retrySoon, unattended, waiting } = answers;
 
 const METHOD_REFUSED =
-  /(merges|merge commits) are not allowed|must not contain merge commits|can't be rebased/i;
+  /(merges|merge commits) are not allowed|must not contain merge commits|can't be rebased|cannot be automatically signed/i;
 
 /**
  * Refused attempts to merge a blocked pull request. Each one counts against the
@@ -94,6 +96,9 @@ async function attempt(
       methodRefused: true,
     };
   }
+  if (/must have verified signatures/i.test(errorText)) {
+    return unsigned(pull, errorText);
+  }
   if (/base branch was modified/i.test(errorText)) {
     return retrySoon(pull, 'lost to a concurrent merge.');
   }
@@ -142,29 +147,43 @@ async function blocked(
   pull: GithubPullRequest,
   { bypass }: MergeRequest,
 ): Promise<MergeAnswer | undefined> {
-  const checks = await readChecks(api, pull.head.sha);
+  const { base, head } = pull;
+  const unverified = !bypass && (await findUnverified(api, base.ref, head.sha));
+  if (unverified) {
+    const { sha, commit } = unverified;
+    const reason = commit.verification?.reason ?? 'unsigned';
+    return unsigned(pull, `${sha.slice(0, 12)}: ${reason}`);
+  }
+  const checks = await readChecks(api, head.sha);
   const { failed, reported, incomplete } = checks;
-  const required =
-    failed.length > 0 || bypass || incomplete
-      ? await requiredChecks(api, pull.base.ref)
-      : undefined;
-  const failedRequired = failed.filter(name => required?.includes(name));
+  const required = await requiredChecks(api, base.ref);
+  const rules = (await readRules(api, base.ref)) ?? [];
+  const open = await openRequirements(rules, { api, pull, checks });
+  const named = (...states: Array<Requirement['state']>) =>
+    open.filter(({ state }) => states.includes(state)).map(({ name }) => name);
+
+  const failedRequired = [
+    ...failed.filter(name => required?.includes(name)),
+    ...named('failed'),
+  ];
   if (failedRequired.length > 0) {
     return impossible(
       pull,
       `cannot be merged: ${list(failedRequired)} failed.`,
     );
   }
-  if (checks.pending.length > 0) {
-    return pending(pull, checks.pending);
+  const running = pending(pull, [...checks.pending, ...named('pending')]);
+  if (running) {
+    return running;
   }
   if (failed.length > 0 && !required) {
     return waitingForRule(
       pull,
+      [],
       ` Another possible cause: ${list(failed)} failed.`,
     );
   }
-  if (!bypass && (await hasQueueRule(api, pull.base.ref))) {
+  if (!bypass && (await hasRule(api, base.ref, 'merge_queue'))) {
     return undefined;
   }
   const missing = required?.filter(name => !reported.includes(name));
@@ -174,25 +193,43 @@ async function blocked(
       : 'a check';
     return waiting(pull, `is blocked, possibly by ${names}. ${incomplete}`);
   }
+  if (missing?.length) {
+    return waiting(pull, `is waiting for ${list(missing)} to start.`);
+  }
+  const causes = named('unconfirmed', 'bypassable');
   if (!bypass) {
-    return waitingForRule(pull);
+    return waitingForRule(pull, causes);
   }
   // GitHub would bypass the checks as well.
-  if (!missing) {
-    return waitingForRule(
-      pull,
-      ' It is not bypassed, because the credentials cannot read the required checks.',
-    );
-  }
-  return missing.length > 0
-    ? waiting(pull, `is waiting for ${list(missing)} to start.`)
+  const unconfirmed = missing ? named('unconfirmed') : ['the required checks'];
+  return unconfirmed.length > 0
+    ? waitingForRule(
+        pull,
+        causes,
+        ` It is not bypassed, because Promotions cannot confirm ${list(
+          unconfirmed,
+        )}.`,
+      )
     : undefined;
 }
 
-function waitingForRule(pull: GithubPullRequest, hint = ''): MergeAnswer {
+/** GitHub does not report which rule blocks, and classic protection is unreadable. */
+function waitingForRule(
+  pull: GithubPullRequest,
+  causes: string[] = [],
+  hint = '',
+): MergeAnswer {
+  const examples = [...new Set(causes)].join(', or ') || 'a review';
   return waiting(
     pull,
-    `is waiting for a requirement of branch "${pull.base.ref}", such as a review.${hint}`,
+    `is waiting for a requirement of branch "${pull.base.ref}", such as ${examples}.${hint}`,
+  );
+}
+
+function unsigned(pull: GithubPullRequest, detail: string): MergeAnswer {
+  return impossible(
+    pull,
+    `cannot be merged: branch "${pull.base.ref}" requires signed commits (${detail}). Ask an administrator for a GitHub App, or for a key in \`promotions.git.signing\` that GitHub verifies.`,
   );
 }
 
@@ -206,5 +243,5 @@ function pending(
 }
 
 function list(names: string[]): string {
-  return names.slice(0, 10).join(', ');
+  return [...new Set(names)].slice(0, 10).join(', ');
 }

@@ -1,10 +1,8 @@
 import { MergeAnswer } from '@promotions/backstage-plugin-promotions-node';
-import {
-  isUnreadable,
-  pullRequestAnswers,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+import { pullRequestAnswers } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
-import { hasQueueRule } from './branchRules';
+import { hasRule } from './branchRules';
+import { ignoreUnreadable } from './errors';
 import { GithubApi } from './GithubApi';
 import { sendGraphql } from './graphql';
 import { GithubPullRequest, issueEventsSchema } from './responses';
@@ -48,7 +46,7 @@ export async function enqueueIfRequired(
 ): Promise<MergeAnswer | undefined> {
   const queue = await readQueue(api, pull.node_id);
   if (!queue) {
-    return (await hasQueueRule(api, pull.base.ref))
+    return (await hasRule(api, pull.base.ref, 'merge_queue'))
       ? waiting(
           pull,
           `must go through the merge queue of branch "${pull.base.ref}", which the credentials cannot access. Add it to the queue.`,
@@ -66,12 +64,9 @@ export async function enqueueIfRequired(
  * Enterprise Server has no merge queues.
  */
 export async function readQueue(api: GithubApi, id: string) {
-  const response = await sendGraphql(api, QUEUE_QUERY, { id }).catch(error => {
-    if (isUnreadable(error)) {
-      return undefined;
-    }
-    throw error;
-  });
+  const response = await sendGraphql(api, QUEUE_QUERY, { id }).catch(
+    ignoreUnreadable,
+  );
   const [error] = response?.errors ?? [];
   if (
     error &&

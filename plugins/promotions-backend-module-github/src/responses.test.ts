@@ -5,6 +5,8 @@ import {
   branchSchema,
   checkRunsSchema,
   combinedStatusSchema,
+  comparisonSchema,
+  createdCommitSchema,
   deploymentSchema,
   deploymentStatusSchema,
   issueEventsSchema,
@@ -34,14 +36,21 @@ describe('GitHub response schemas', () => {
     accepts<Schemas['combined-commit-status']>()(combinedStatusSchema, true);
     accepts<{ check_runs: Schemas['check-run'][] }>()(checkRunsSchema, true);
     accepts<Schemas['branch-with-protection']>()(branchSchema, true);
-    accepts<Schemas['repository-rule-required-status-checks'][]>()(
-      branchRulesSchema,
-      true,
-    );
-    accepts<Schemas['repository-rule-pull-request'][]>()(
-      branchRulesSchema,
-      true,
-    );
+    accepts<
+      Exclude<
+        Schemas['repository-rule'],
+        {
+          type:
+            | 'update'
+            | 'merge_queue'
+            | 'copilot_code_review'
+            | `file_${string}`
+            | `max_${string}`;
+        }
+      >[]
+    >()(branchRulesSchema, true);
+    accepts<Schemas['commit-comparison']>()(comparisonSchema, true);
+    accepts<Schemas['git-commit']>()(createdCommitSchema, true);
     accepts<Schemas['full-repository']>()(repositorySchema, true);
     accepts<Schemas['issue-event'][]>()(issueEventsSchema, true);
     accepts<{ workflow_runs: Schemas['workflow-run'][] }>()(

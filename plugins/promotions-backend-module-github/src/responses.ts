@@ -59,6 +59,9 @@ export const workflowRunsSchema = z.object({
       workflow_id: id,
       event: z.string(),
       status: z.string().nullable(),
+      conclusion: z.string().nullish(),
+      path: z.string().optional(),
+      workflow_url: z.string().optional(),
     }),
   ),
 });
@@ -101,11 +104,21 @@ export const branchRulesSchema = z.array(
     type: z.string(),
     parameters: z
       .object({
-        required_status_checks: z
-          .array(z.object({ context: z.string() }))
-          .optional(),
-        allowed_merge_methods: z.array(z.string()).optional(),
+        required_status_checks: z.array(z.object({ context: z.string() })),
+        allowed_merge_methods: z.array(z.string()),
+        required_approving_review_count: z.number(),
+        require_code_owner_review: z.boolean(),
+        required_reviewers: z.array(z.unknown()),
+        require_last_push_approval: z.boolean(),
+        required_review_thread_resolution: z.boolean(),
+        workflows: z.array(z.object({ path: z.string() })),
+        code_scanning_tools: z.array(z.object({ tool: z.string() })),
+        required_deployment_environments: z.array(z.string()),
+        negate: z.boolean(),
+        operator: z.string(),
+        pattern: z.string(),
       })
+      .partial()
       .optional(),
   }),
 );
@@ -113,6 +126,27 @@ export const branchRulesSchema = z.array(
 export const deploymentSchema = z.object({ id, payload: z.unknown() });
 
 export const deploymentStatusSchema = z.object({ id, state: z.string() });
+
+const object = z.object({ sha: z.string() });
+
+const verification = z.object({ verified: z.boolean(), reason: z.string() });
+
+export const comparisonSchema = z.object({
+  commits: z.array(
+    object.extend({
+      parents: z.array(object),
+      commit: z.object({
+        message: z.string(),
+        tree: object,
+        verification: verification.optional(),
+      }),
+    }),
+  ),
+});
+
+export const createdCommitSchema = object.extend({ verification });
+
+export const repositoryIdSchema = z.object({ node_id: z.string() });
 
 export const errorSchema = z.object({
   message: z.string().optional(),
@@ -127,6 +161,7 @@ export const errorSchema = z.object({
     .catch(undefined),
 });
 
+export type BranchRule = z.infer<typeof branchRulesSchema>[number];
 export type CheckRun = z.infer<typeof checkRunsSchema>['check_runs'][number];
 export type ListedPullRequest = z.infer<typeof listedSchema>;
 export type GithubPullRequest = z.infer<typeof pullRequestSchema>;

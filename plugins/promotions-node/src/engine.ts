@@ -30,7 +30,7 @@ export * from './files/linkTargets';
 export { openTextFile } from './files/textFile';
 export * from './forgeRefusal';
 export type { CommitStatus, CommitStatuses } from './forges';
-export { forgeStatusOf, isUnreadable } from './forgeStatus';
+export * from './forgeStatus';
 export * from './forgeUrls';
 export * from './inheritedEnvironment';
 export * from './markers';

@@ -40,6 +40,11 @@ export interface NewPullRequest {
   targetBranch: string;
   title: string;
   body: string;
+  /**
+   * Hashes of the commits that the promotion created. If the source branch adds
+   * no others, `open` may replace them with signed copies.
+   */
+  replaceableCommits?: string[];
 }
 
 /** @public */

@@ -28,6 +28,10 @@ export class Jobs {
   url = '';
   /** The state of the next job. */
   startsAs: Job['state'] = 'running';
+  /** On GitLab, whether the job `deploy` has `when: manual`. */
+  isManual = false;
+  /** On Jenkins, the parameters that the job declares, with their defaults. */
+  parameters: Record<string, string | boolean> = { version: 'latest' };
 
   start(inputs: unknown): number {
     return FIRST_ID + this.all.push({ state: this.startsAs, inputs }) - 1;
@@ -138,6 +142,14 @@ const gitlab: CiService = {
         ? json(pipeline(`${ci.start(inputs)}`), 201)
         : { status: 400 };
     }
+    if (match(request, `GET ${project}/pipelines/{id}/jobs`)) {
+      const scope = new URL(request.path, ci.url).searchParams.get('scope');
+      const jobs = [
+        { name: 'deploy', status: ci.isManual ? 'manual' : 'success' },
+        { name: 'build', status: 'success' },
+      ];
+      return json(jobs.filter(({ status }) => !scope || status === scope));
+    }
     const canceled = match(request, `POST ${project}/pipelines/{id}/cancel`);
     if (canceled) {
       ci.cancel(canceled);
@@ -196,8 +208,22 @@ const jenkins: CiService = {
       failed: 'FAILURE',
       canceled: 'ABORTED',
     };
-    const result = id && results[ci.get(id).state];
-    return id ? json({ building: !result, result: result ?? null }) : undefined;
+    if (!id) {
+      return undefined;
+    }
+    const { state, inputs } = ci.get(id);
+    const parameters = Object.entries(ci.parameters).map(([name, fallback]) => {
+      const value = (inputs as Record<string, string>)[name] ?? fallback;
+      const isBoolean = typeof fallback === 'boolean';
+      return { name, value: isBoolean ? `${value}` === 'true' : value };
+    });
+    return json({
+      building: !results[state],
+      result: results[state] ?? null,
+      ...(searchParams.get('tree')?.includes('actions[parameters[') && {
+        actions: [{ _class: 'hudson.model.CauseAction' }, {}, { parameters }],
+      }),
+    });
   },
 };
 

@@ -4,10 +4,11 @@ import { Block, ROOT } from './pages';
 
 /**
  * A call of the command line, and its arguments up to a pipe or redirection.
- * Another program can provide its input.
+ * Another program can provide its input. `npx` must name a registry, because
+ * the package's name in the public one is not ours.
  */
 const CALL =
-  /^(?:[^|]+\|\s*)?(?:(?:yarn )?promotions|yarn cli|npx (?:--yes )?@promotions\/cli\S*) ([^|>]+)/;
+  /^(?:[^|]+\|\s*)?(?:(?:yarn )?promotions|yarn cli|npx (?:--yes )?--registry=\S+ @promotions\/cli\S*) ([^|>]+)/;
 
 /** Returns the command line's program, with actions that do nothing. */
 export function cliProgram(): Command {

@@ -17,7 +17,10 @@ type CheckRun = Pick<Schemas['check-run'], 'name' | 'status' | 'conclusion'> &
 type WorkflowRun = Pick<
   Schemas['workflow-run'],
   'id' | 'check_suite_id' | 'workflow_id' | 'event' | 'status'
->;
+> &
+  Partial<
+    Pick<Schemas['workflow-run'], 'conclusion' | 'path' | 'workflow_url'>
+  >;
 type Status = Pick<Schemas['simple-commit-status'], 'context' | 'state'>;
 
 /** A real bare repository, and the data that GitHub stores about it. */
@@ -45,6 +48,10 @@ export class SimulatedRepository {
   protection = { upToDate: false, linearHistory: false };
   /** Whether the token may merge past all rules. */
   mayBypass = false;
+  /** Whether the token is that of an App, for which GitHub signs commits. */
+  isApp = false;
+  /** Hashes of the commits with a verified signature. */
+  readonly verified = new Set<string>();
   /** Users and team slugs that can review. */
   collaborators: string[] = [];
   /** The `mergeable_state` of pull requests without conflicts. */
@@ -139,7 +146,25 @@ export class SimulatedRepository {
     if (this.protection.upToDate && (await this.isBehind(pull))) {
       return 'behind';
     }
-    return pull.draft ? 'draft' : this.mergeableState;
+    if (pull.draft) {
+      return 'draft';
+    }
+    return (await this.lacksSignatures(pull)) ? 'blocked' : this.mergeableState;
+  }
+
+  async lacksSignatures({ base, head }: StoredPull): Promise<boolean> {
+    return (
+      this.rules.some(({ type }) => type === 'required_signatures') &&
+      (await this.commitsBetween(base, head)).some(
+        sha => !this.verified.has(sha),
+      )
+    );
+  }
+
+  /** Oldest first. */
+  async commitsBetween(base: string, head: string): Promise<string[]> {
+    const hashes = await this.git('rev-list', '--reverse', `${base}..${head}`);
+    return hashes.split('\n').filter(Boolean);
   }
 
   async isBehind(pull: StoredPull): Promise<boolean> {

@@ -267,7 +267,7 @@ export async function translateErrors<T>(
     const reason =
       error instanceof GitError &&
       ((await reasonOfRedirect(access, error.stderr)) ??
-        reasonOf(error.stderr));
+        reasonOf(access, error.stderr));
     throw reason
       ? new TerminalError(`${repositoryName(access.url)} ${reason}`, {
           cause: error,
@@ -332,8 +332,15 @@ export function isHashMismatchError(error: unknown): boolean {
   return cause instanceof GitError && HASH_MISMATCH.test(cause.stderr);
 }
 
-function reasonOf(stderr: string): string | undefined {
+function reasonOf(access: Access, stderr: string): string | undefined {
   if (UNAUTHENTICATED.test(stderr)) {
+    // Backstage returns no token if the owner has not installed the App.
+    if (
+      !access.credentials &&
+      /github|\.ghe\.com$/.test(new URL(access.url).host)
+    ) {
+      return "requires credentials, and there are none. Ask an administrator to install the GitHub App for the repository's owner, or to add a token to the integration or the grant.";
+    }
     return "requires credentials, and the grant's are missing or invalid. Ask an administrator to add valid credentials to the grant.";
   }
   if (FORBIDDEN.test(stderr)) {

@@ -30,7 +30,12 @@ import {
   requestFields,
   stateOf,
 } from './pullRequest';
-import { cleanUpBranch, deleteBranch, isSingleUse } from './pullRequestBranch';
+import {
+  cleanUpBranch,
+  deleteBranch,
+  isSingleUse,
+  replaceableCommits,
+} from './pullRequestBranch';
 import { EmptyProposal, findEmptyProposal } from './pullRequestChanges';
 import { surviveForgeFaults } from './pullRequestFaults';
 import { addLabelsAndReviewers } from './pullRequestLabels';
@@ -276,7 +281,14 @@ async function open(
   const { repository } = forge.call;
   await assertMayPropose(repository, context.config, context.signal);
   await assertMergesApprovedVersion(repository, context.config, context);
-  const request = await newRequest(forge, context);
+  const request = {
+    ...(await newRequest(forge, context)),
+    replaceableCommits: replaceableCommits(
+      repository,
+      context.config.sourceBranch,
+      context,
+    ),
+  };
   await context.beforeEffect();
   try {
     return await forge.provider.open(forge.call, request);

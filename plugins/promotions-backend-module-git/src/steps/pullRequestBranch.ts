@@ -40,6 +40,22 @@ export function branchRefusal(
   );
 }
 
+/** Returns the commits of the `git-commit` steps, if the branch may be rewritten. */
+export function replaceableCommits(
+  access: Access,
+  branch: string,
+  context: StepContext<unknown>,
+): string[] {
+  return isSingleUse(branch, context) &&
+    branchRefusal(access, branch) === undefined
+    ? Object.values(context.state).flatMap(output =>
+        output?.changed === true && typeof output.commit === 'string'
+          ? [output.commit]
+          : [],
+      )
+    : [];
+}
+
 type CleanupContext = Pick<StepContext<unknown>, 'logger' | 'signal'> &
   Partial<Pick<StepContext<unknown>, 'beforeEffect'>>;
 

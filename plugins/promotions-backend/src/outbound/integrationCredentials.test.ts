@@ -1,6 +1,9 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { JsonObject } from '@backstage/types';
+import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
+import { TestServer } from '@promotions/testkit/net';
+import { generateKeyPairSync } from 'node:crypto';
 import { codeCommitCredentials } from './codeCommitCredentials';
 import { integrationCredentials } from './integrationCredentials';
 
@@ -144,5 +147,45 @@ describe('integrationCredentials', () => {
     expect(
       codeCommitCredentials(url, { ...config, roleArn: 'role' }),
     ).toBeUndefined();
+  });
+});
+
+describe('a GitHub App', () => {
+  const privateKey = generateKeyPairSync('rsa', { modulusLength: 2048 })
+    .privateKey.export({ type: 'pkcs8', format: 'pem' })
+    .toString();
+
+  it.each([
+    ['is not installed on https://git.corp.test/acme/gitops', 200, null, true],
+    ['is suspended', 200, { login: 'ada' }, true],
+    ['Unavailable', 503, null, false],
+  ])('reports "%s"', async (message, status, suspendedBy, terminal) => {
+    const bodies: Record<string, object> = {
+      '/app/installations': [
+        { id: 1, account: { login: 'acme' }, suspended_by: suspendedBy },
+      ],
+      '/app/installations/1/access_tokens': {
+        token: 'secret',
+        expires_at: '2099-01-01T00:00:00Z',
+        repository_selection: 'selected',
+      },
+      '/installation/repositories': {
+        total_count: 1,
+        repositories: [{ name: 'shop' }],
+      },
+    };
+    const server = await TestServer.start(({ path }) => ({
+      status,
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(status === 200 ? bodies[path] : { message }),
+    }));
+    const app = { appId: 1, privateKey, clientId: 'a', clientSecret: 'b' };
+    const error = await credentialsFor(`https://${host}/acme/gitops`, {
+      github: [{ host, apiBaseUrl: server.url, apps: [app] }],
+    })
+      .catch(caught => caught)
+      .finally(() => server.stop());
+    expect(error.message).toContain(message);
+    expect(isTerminal(error)).toBe(terminal);
   });
 });

@@ -7,7 +7,11 @@ import {
   getBitbucketCloudOAuthToken,
   ScmIntegrationRegistry,
 } from '@backstage/integration';
-import { GrantedRepository } from '@promotions/backstage-plugin-promotions-node';
+import {
+  GrantedRepository,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
+import { withForgeStatus } from '@promotions/backstage-plugin-promotions-node/engine';
 import { codeCommitCredentials } from './codeCommitCredentials';
 import { isBelow } from './forgeApi';
 
@@ -41,8 +45,12 @@ export function integrationCredentials(
   let { azure } = tokens;
 
   const byType: Record<string, CredentialsProvider> = {
-    github: async ({ href: url }) =>
-      basic('x-access-token', (await github.getCredentials({ url })).token),
+    github: async ({ href: url }) => {
+      const { token } = await github.getCredentials({ url }).catch(error => {
+        throw githubAppRefusal(error, url) ?? error;
+      });
+      return basic('x-access-token', token);
+    },
     gitlab: async ({ href: url }) =>
       basic('oauth2', (await gitlab.getCredentials({ url })).token),
     async gitea(url) {
@@ -79,6 +87,18 @@ export function integrationCredentials(
       ? (await byType[integrations.byUrl(url)?.type ?? '']?.(url)) ??
         byCloneHost(integrations, url)
       : undefined;
+}
+
+/** Backstage reports these as plain errors, which would be retried as an outage. */
+function githubAppRefusal({ message }: Error, url: string): Error | undefined {
+  const problem = /does not have access to a repository/.test(message)
+    ? `is not installed on ${url}. Ask an administrator to add the repository to its installation. Backstage caches that list for up to an hour.`
+    : /application for \S+ is suspended/.test(message) &&
+      `is suspended for ${url}. Ask an administrator to unsuspend it.`;
+  // As denied access, it does not close a pull request that is in review.
+  return problem
+    ? withForgeStatus(new TerminalError(`The GitHub App ${problem}`), 403)
+    : undefined;
 }
 
 /** Integrations that may serve git from another host than their web pages. */

@@ -13,7 +13,11 @@ export const checkRoutes: Routes = {
       head_sha: params.ref,
       ...run,
     }));
-    return ok({ check_runs: pageOf(runs, pageQuery.parse(query)) });
+    const { check_name: name, ...page } = pageQuery
+      .extend({ check_name: z.string().optional() })
+      .parse(query);
+    const found = runs.filter(run => !name || run.name === name);
+    return ok({ check_runs: pageOf(found, page) });
   },
   'GET /repos/{owner}/{repo}/actions/runs': ({ repository, query }) => {
     const page = pageQuery

@@ -5,6 +5,7 @@ import { ApiRequest, Routes } from './routes';
 
 type Repository = Pick<
   Schemas['full-repository'],
+  | 'node_id'
   | 'default_branch'
   | 'permissions'
   | 'allow_merge_commit'
@@ -25,8 +26,9 @@ const commitsQuery = z.strictObject({
 }) satisfies z.ZodType<Query<'repos/list-commits'>>;
 
 export const contentRoutes: Routes = {
-  'GET /repos/{owner}/{repo}': ({ repository: { mergeMethods } }) =>
+  'GET /repos/{owner}/{repo}': ({ repository: { mergeMethods }, params }) =>
     ok<Repository>({
+      node_id: `R_${params.owner}/${params.repo}`,
       default_branch: 'main',
       permissions: { admin: false, pull: true, push: true },
       allow_merge_commit: mergeMethods.includes('merge'),

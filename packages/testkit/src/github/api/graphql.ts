@@ -21,6 +21,26 @@ const pullBody = z.strictObject({
   variables: z.strictObject({ id: z.string(), head: z.string().optional() }),
 });
 
+const updateRefsBody = z.strictObject({
+  query: z.string().includes('updateRefs'),
+  variables: z.strictObject({
+    id: z.string(),
+    ref: z.string(),
+    before: z.string(),
+    after: z.string(),
+  }),
+});
+
+const updateRefs: Handler = ({ repository, params: { ref, before, after } }) =>
+  repository.git('update-ref', ref, after, before).then(
+    () => ok({ data: { updateRefs: { clientMutationId: null } } }),
+    () =>
+      ok({
+        data: { updateRefs: null },
+        errors: [{ message: 'The ref has moved' }],
+      }),
+  );
+
 const readQueue = withPull((pull, { repository }) => {
   const node = {
     isMergeQueueEnabled: repository.mergeQueue,
@@ -86,6 +106,11 @@ export function graphqlRoute(body: unknown): {
   handler: Handler;
   params: Record<string, string>;
 } {
+  const update = updateRefsBody.safeParse(body).data?.variables;
+  if (update) {
+    const [owner, repo] = update.id.replace('R_', '').split('/');
+    return { handler: updateRefs, params: { owner, repo, ...update } };
+  }
   const queue = pullBody.safeParse(body).data;
   if (!queue) {
     return { handler: findBranch, params: queryBody.parse(body).variables };

@@ -45,6 +45,12 @@ async function merge(pull: StoredPull, { repository, body }: ApiRequest) {
       'Repository rule violations found\n\nChanges must be made through the merge queue\n\n',
     );
   }
+  if (!repository.mayBypass && (await repository.lacksSignatures(pull))) {
+    return refuse(
+      405,
+      'Repository rule violations found\n\nCommits must have verified signatures.\n\n',
+    );
+  }
   const state = await repository.mergeability(pull);
   const isBlocked =
     ['blocked', 'behind'].includes(state) && !repository.mayBypass;
