@@ -14,6 +14,7 @@ import { commentOnce } from '@promotions/backstage-plugin-promotions-node/engine
 import { z } from 'zod';
 import { mergeMethods } from './branchRules';
 import { listSchema, pullRequestSchema, toPullRequest } from './responses';
+import { ignoreUnreadable } from './errors';
 import { GithubApi } from './GithubApi';
 import { sendGraphql } from './graphql';
 import { merge } from './merge';
@@ -65,7 +66,7 @@ export class GithubPullRequests implements PullRequestProvider {
   async open(call: ForgeCall, request: NewPullRequest): Promise<PullRequest> {
     const { sourceBranch, targetBranch, title, body } = request;
     const api = GithubApi.of(call, this.options);
-    await signSourceBranch(api, request);
+    await signSourceBranch(api, request).catch(ignoreUnreadable);
     const opened = await api.ask(
       {
         method: 'POST',

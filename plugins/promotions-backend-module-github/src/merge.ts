@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { pullRequestAnswers as answers } from '@promotions/backstage-plugin-promotions-node/engine';
 import { LRUCache } from 'lru-cache';
-import { hasRule, readRules } from './branchRules';
+import { readRules } from './branchRules';
 import { readChecks, requiredChecks } from './checks';
 import { GithubApi } from './GithubApi';
 import { enqueueIfRequired, followQueue } from './mergeQueue';
@@ -148,7 +148,12 @@ async function blocked(
   { bypass }: MergeRequest,
 ): Promise<MergeAnswer | undefined> {
   const { base, head } = pull;
-  const unverified = !bypass && (await findUnverified(api, base.ref, head.sha));
+  const rules = (await readRules(api, base.ref)) ?? [];
+  const has = (type: string) => rules.some(rule => rule.type === type);
+  const unverified =
+    !bypass &&
+    has('required_signatures') &&
+    (await findUnverified(api, pull.number));
   if (unverified) {
     const { sha, commit } = unverified;
     const reason = commit.verification?.reason ?? 'unsigned';
@@ -157,7 +162,6 @@ async function blocked(
   const checks = await readChecks(api, head.sha);
   const { failed, reported, incomplete } = checks;
   const required = await requiredChecks(api, base.ref);
-  const rules = (await readRules(api, base.ref)) ?? [];
   const open = await openRequirements(rules, { api, pull, checks });
   const named = (...states: Array<Requirement['state']>) =>
     open.filter(({ state }) => states.includes(state)).map(({ name }) => name);
@@ -183,7 +187,7 @@ async function blocked(
       ` Another possible cause: ${list(failed)} failed.`,
     );
   }
-  if (!bypass && (await hasRule(api, base.ref, 'merge_queue'))) {
+  if (!bypass && has('merge_queue')) {
     return undefined;
   }
   const missing = required?.filter(name => !reported.includes(name));

@@ -5,7 +5,7 @@ import {
   branchSchema,
   checkRunsSchema,
   combinedStatusSchema,
-  comparisonSchema,
+  commitsSchema,
   createdCommitSchema,
   deploymentSchema,
   deploymentStatusSchema,
@@ -49,7 +49,7 @@ describe('GitHub response schemas', () => {
         }
       >[]
     >()(branchRulesSchema, true);
-    accepts<Schemas['commit-comparison']>()(comparisonSchema, true);
+    accepts<Schemas['commit'][]>()(commitsSchema, true);
     accepts<Schemas['git-commit']>()(createdCommitSchema, true);
     accepts<Schemas['full-repository']>()(repositorySchema, true);
     accepts<Schemas['issue-event'][]>()(issueEventsSchema, true);

@@ -131,18 +131,16 @@ const object = z.object({ sha: z.string() });
 
 const verification = z.object({ verified: z.boolean(), reason: z.string() });
 
-export const comparisonSchema = z.object({
-  commits: z.array(
-    object.extend({
-      parents: z.array(object),
-      commit: z.object({
-        message: z.string(),
-        tree: object,
-        verification: verification.optional(),
-      }),
+export const commitsSchema = z.array(
+  object.extend({
+    parents: z.array(object),
+    commit: z.object({
+      message: z.string(),
+      tree: object,
+      verification: verification.optional(),
     }),
-  ),
-});
+  }),
+);
 
 export const createdCommitSchema = object.extend({ verification });
 

@@ -1,4 +1,3 @@
-import { validate } from '@octokit/graphql-schema';
 import {
   refuse,
   Schemas,
@@ -248,6 +247,7 @@ describe('the steps', () => {
       async path => {
         github.intercept = (moment, route) =>
           moment === 'after' && route.endsWith(path) ? 'cut' : undefined;
+        const { validate } = await import('@octokit/graphql-schema');
         await expect(open()).rejects.toThrow();
         github.intercept = () => undefined;
         await open();

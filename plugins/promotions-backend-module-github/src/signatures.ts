@@ -3,7 +3,7 @@ import { hasRule } from './branchRules';
 import { GithubApi } from './GithubApi';
 import { sendGraphql } from './graphql';
 import {
-  comparisonSchema,
+  commitsSchema,
   createdCommitSchema,
   repositoryIdSchema,
 } from './responses';
@@ -15,46 +15,44 @@ const REPLACE_MUTATION = `mutation ($id: ID!, $ref: GitRefname!, $before: GitObj
   }
 }`;
 
-/** Returns the commits that must be signed to enter `base`, oldest first. */
-async function commitsToVerify(api: GithubApi, base: string, head: string) {
-  const range = [base, head].map(encodeURIComponent).join('...');
-  const found = (await hasRule(api, base, 'required_signatures'))
-    ? await api.askIfAllowed({ path: `/compare/${range}` }, comparisonSchema)
-    : undefined;
-  return found?.commits ?? [];
-}
-
-/** Returns a commit that the branch refuses for its missing or invalid signature. */
-export async function findUnverified(
-  api: GithubApi,
-  base: string,
-  head: string,
-) {
-  const commits = await commitsToVerify(api, base, head);
-  return commits.find(({ commit }) => !commit.verification?.verified);
+/** Returns a commit of a pull request whose signature is missing or invalid. */
+export async function findUnverified(api: GithubApi, number: number) {
+  const commits = await api.askIfAllowed(
+    { path: `/pulls/${number}/commits`, query: { per_page: '100' } },
+    commitsSchema,
+  );
+  return commits?.find(({ commit }) => !commit.verification?.verified);
 }
 
 /**
- * Replaces the commits of the source branch with copies that GitHub signs, if
- * the target branch requires that. The branch changes in one final request, so
- * this can be repeated after a crash. If GitHub does not sign or refuses the
- * update, the branch stays as it is, and the merge names the rule.
+ * Replaces the promotion's commits with copies that GitHub signs, if the target
+ * branch requires that. The branch changes in one final request, so this can be
+ * repeated after a crash. If GitHub does not sign or refuses the update, the
+ * branch stays as it is, and the merge names the rule.
  */
 export async function signSourceBranch(
   api: GithubApi,
   { sourceBranch, targetBranch, replaceableCommits = [] }: NewPullRequest,
 ): Promise<void> {
-  const commits =
-    replaceableCommits.length > 0
-      ? await commitsToVerify(api, targetBranch, sourceBranch)
-      : [];
   if (
-    commits.every(({ commit }) => commit.verification?.verified) ||
-    // Never vouch for a commit that another user has pushed.
-    commits.some(({ sha }) => !replaceableCommits.includes(sha))
+    replaceableCommits.length === 0 ||
+    !(await hasRule(api, targetBranch, 'required_signatures'))
   ) {
     return;
   }
+  const newestFirst = await api.ask(
+    { path: '/commits', query: { sha: sourceBranch } },
+    { status: 200, schema: commitsSchema },
+  );
+  // Never vouch for a commit that another user has pushed.
+  const end = newestFirst.findIndex(
+    ({ sha, commit }) =>
+      !replaceableCommits.includes(sha) || commit.verification?.verified,
+  );
+  if (end <= 0) {
+    return;
+  }
+  const commits = newestFirst.slice(0, end).reverse();
   let parents = commits[0].parents.map(({ sha }) => sha);
   for (const { commit } of commits) {
     // GitHub signs only for an App, and only without an author or a committer.
@@ -75,7 +73,7 @@ export async function signSourceBranch(
   await sendGraphql(api, REPLACE_MUTATION, {
     id,
     ref: `refs/heads/${sourceBranch}`,
-    before: commits[commits.length - 1].sha,
+    before: newestFirst[0].sha,
     after: parents[0],
   });
 }

@@ -41,8 +41,8 @@ export interface NewPullRequest {
   title: string;
   body: string;
   /**
-   * Hashes of the commits that the promotion created. If the source branch adds
-   * no others, `open` may replace them with signed copies.
+   * Hashes of the commits that the promotion created. `open` may replace those
+   * at the head of the source branch with signed copies.
    */
   replaceableCommits?: string[];
 }

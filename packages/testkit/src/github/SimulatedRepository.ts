@@ -161,6 +161,13 @@ export class SimulatedRepository {
     );
   }
 
+  verification(
+    sha: string,
+  ): Pick<Schemas['verification'], 'verified' | 'reason'> {
+    const verified = this.verified.has(sha);
+    return { verified, reason: verified ? 'valid' : 'unsigned' };
+  }
+
   /** Oldest first. */
   async commitsBetween(base: string, head: string): Promise<string[]> {
     const hashes = await this.git('rev-list', '--reverse', `${base}..${head}`);

@@ -85,6 +85,18 @@ describe('access of the git steps', () => {
     expect([cloned.status, pushed.status]).toEqual(['Succeeded', 'Succeeded']);
   });
 
+  it('suggests installing the App if there is no token for GitHub', async () => {
+    const url = remote.url.replace('localhost', 'github.example.invalid');
+    const repository = async () => ({ url, addresses: ['127.0.0.1'] });
+    const outbound = { ...openOutbound(), repository };
+    await expect(
+      runStep('git-clone', { url }, { workDir, outbound }),
+    ).rejects.toMatchObject({
+      message: expect.stringContaining('install the GitHub App'),
+      terminal: true,
+    });
+  });
+
   it('fails with missing or wrong credentials', async () => {
     for (const outbound of [
       openOutbound(),

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Query, Schemas } from '../types';
+import { withPull } from './pulls';
 import { notFound, ok } from './responses';
 import { ApiRequest, Routes } from './routes';
 
@@ -12,9 +13,6 @@ type Repository = Pick<
   | 'allow_squash_merge'
   | 'allow_rebase_merge'
 >;
-type Commit = Pick<Schemas['commit'], 'sha'> & {
-  commit: { tree: Pick<Schemas['commit']['commit']['tree'], 'sha'> };
-};
 
 const contentQuery = z.strictObject({
   ref: z.string().default('main'),
@@ -37,6 +35,10 @@ export const contentRoutes: Routes = {
     }),
   'GET /repos/{owner}/{repo}/contents/{path}': getContent,
   'GET /repos/{owner}/{repo}/commits': listCommits,
+  'GET /repos/{owner}/{repo}/pulls/{pull_number}/commits': withPull(
+    async ({ base, head }, { repository }) =>
+      ok(await log(repository, '--reverse', `${base}..${head}`)),
+  ),
 };
 
 /** Supports only the raw media type, which Backstage's URL reader requests. */
@@ -51,11 +53,30 @@ async function listCommits({ repository, query }: ApiRequest) {
   if (!head) {
     return notFound();
   }
-  const log = await repository.git('log', `-${limit}`, '--format=%H %T', head);
-  return ok(
-    log.split('\n').map((line): Commit => {
-      const [sha, tree] = line.split(' ');
-      return { sha, commit: { tree: { sha: tree } } };
-    }),
+  return ok(await log(repository, `-${limit}`, head));
+}
+
+async function log(repository: ApiRequest['repository'], ...range: string[]) {
+  const text = await repository.git(
+    'log',
+    '-z',
+    '--format=%H %T %P%n%B',
+    ...range,
   );
+  return text
+    .split('\0')
+    .filter(Boolean)
+    .map(entry => {
+      const [hashes, ...lines] = entry.trimEnd().split('\n');
+      const [sha, tree, ...parents] = hashes.trim().split(' ');
+      return {
+        sha,
+        parents: parents.map(parent => ({ sha: parent })),
+        commit: {
+          message: lines.join('\n'),
+          tree: { sha: tree },
+          verification: repository.verification(sha),
+        },
+      };
+    });
 }

@@ -45,7 +45,6 @@ const updateRefBody = z.strictObject({
 }) satisfies z.ZodType<Body<'git/update-ref'>>;
 
 export const gitDatabaseRoutes: Routes = {
-  'GET /repos/{owner}/{repo}/compare/{basehead}': compare,
   'POST /repos/{owner}/{repo}/git/blobs': createBlob,
   'POST /repos/{owner}/{repo}/git/trees': createTree,
   'POST /repos/{owner}/{repo}/git/commits': createCommit,
@@ -91,34 +90,7 @@ async function createCommit({ repository, body }: ApiRequest) {
   if (repository.isApp && !isCustom) {
     repository.verified.add(sha);
   }
-  return created({ sha, verification: verificationOf(repository, sha) });
-}
-
-function verificationOf(
-  repository: ApiRequest['repository'],
-  sha: string,
-): Pick<Schemas['verification'], 'verified' | 'reason'> {
-  const verified = repository.verified.has(sha);
-  return { verified, reason: verified ? 'valid' : 'unsigned' };
-}
-
-async function compare({ repository, params }: ApiRequest) {
-  const [base, head] = params.basehead.split('...');
-  const commits = [];
-  for (const sha of await repository.commitsBetween(base, head)) {
-    const text = await repository.git('show', '-s', '--format=%T%n%P%n%B', sha);
-    const [tree, parents, ...lines] = text.split('\n');
-    commits.push({
-      sha,
-      parents: parents.split(' ').map(parent => ({ sha: parent })),
-      commit: {
-        message: lines.join('\n'),
-        tree: { sha: tree },
-        verification: verificationOf(repository, sha),
-      },
-    });
-  }
-  return ok({ commits });
+  return created({ sha, verification: repository.verification(sha) });
 }
 
 async function createRef({ repository, body }: ApiRequest) {
