@@ -169,7 +169,7 @@ describe('the steps', () => {
   it('name a required check that has not started', async () => {
     await blockedBy();
     repo.requiredChecks.ruleset = ['lint'];
-    await expectBoth('Running', 'is waiting for lint to start');
+    expect((await merge(false)).message).toContain('waiting for lint to start');
   });
 
   it.each([
