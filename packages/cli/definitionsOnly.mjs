@@ -8,7 +8,7 @@ const BACKEND_FILE = /plugins[\\/]promotions-(backend[\w-]*|node)[\\/]src[\\/]/;
 const FACTORY = /\bcreate(StepRunner|ConditionSource|FreightSource)\b/;
 
 /** The steps that `init` runs to try its pipeline. */
-const COMPLETE = /[\\/](kustomizeSetImage|yamlUpdate)\.ts$/;
+const COMPLETE = /[\\/](formatUpdate|kustomizeSetImage|yamlUpdate)\.ts$/;
 
 /** The members that validation uses. */
 const DEFINITION = [

@@ -43,7 +43,7 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
     .option('--image <repository>', "the component's image")
     .option(
       '--stage <name=path>',
-      'stage and its overlay or file, in order',
+      'stage and its overlay or file, in order. Append :key to name the value',
       collect,
     )
     .option('--repository <url>', 'HTTPS URL. Defaults to the remote origin')

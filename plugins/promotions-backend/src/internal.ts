@@ -128,6 +128,8 @@ export { engineSteps } from './execution/steps/engineSteps';
 /** @internal */
 export { parseKey } from './execution/steps/files/keyPath';
 /** @internal */
+export { isFormat, readFormat } from './execution/steps/formats/formats';
+/** @internal */
 export { editJson } from './execution/steps/json-update/editJson';
 /** @internal */
 export { type StepServices } from './execution/steps/services';

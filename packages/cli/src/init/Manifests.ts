@@ -1,4 +1,11 @@
-import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isFormat,
+  readFormat,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
+import {
+  formatOfFile,
+  isRecord,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { posix } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { InputFile } from '../generate/readInputs';
@@ -6,7 +13,7 @@ import { InputFile } from '../generate/readInputs';
 export type Key = (string | number)[];
 export type Fields = Record<string, unknown>;
 
-/** One YAML document. `file` is relative to the root of the repository. */
+/** One YAML document, or a file in another format. `file` is relative to the root of the repository. */
 export interface Manifest {
   file: string;
   /** Position in the file, from zero. */
@@ -25,6 +32,8 @@ export function textAt(value: unknown, ...key: Key): string | undefined {
   const found = valueAt(value, ...key);
   return typeof found === 'string' && found !== '' ? found : undefined;
 }
+
+export const nameIn = (object: unknown) => textAt(object, 'metadata', 'name');
 
 export function listAt(value: unknown, ...key: Key): unknown[] {
   const found = valueAt(value, ...key);
@@ -82,7 +91,13 @@ function parse(file: string, text: string): Manifest[] {
   }
   // The failsafe schema keeps the tag `1.10` from becoming the number 1.1.
   const options = { schema: 'failsafe', merge: true, logLevel: 'silent' };
+  const format = formatOfFile(file);
   try {
+    if (isFormat(format)) {
+      const read = readFormat({ format, text, withAsWritten: false });
+      const { document } = read.lossless ?? read.variables;
+      return [{ file, index: 0, value: document as Fields }];
+    }
     return parseAllDocuments(text, options as { schema: string }).flatMap(
       (document, index) => {
         const value = document.errors.length === 0 && document.toJS();

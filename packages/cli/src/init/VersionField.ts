@@ -1,4 +1,4 @@
-import { ImageValue, isPlaceholder } from './imageValues';
+import { ImageValue, isPlaceholder, lastSegment } from './imageValues';
 import { Manifest } from './Manifests';
 
 /** A place in the repository where a promotion can write a version. */
@@ -11,25 +11,30 @@ export interface VersionField extends ImageValue {
   manifest?: Manifest;
   /** The name of the image in the overlay's resources. */
   overlayImage?: string;
+  /** The tags of the overlay's containers, which can differ. */
+  tags?: string[];
   /** The name of the chart, if the value is a chart's version. */
   chart?: string;
   /** Whether the value comes from a base or from the chart's defaults. */
   isInherited?: boolean;
+  /** Whether it only looks like a version, under a key of no known meaning. */
+  isLoose?: boolean;
+}
+
+/** Identifies an artifact. Environments can pull one image from different registries. */
+export function nameOf(field: VersionField): string {
+  const image = field.overlayImage ?? field.repository;
+  const name = image ? lastSegment(image) : field.key.join('.');
+  return field.chart ? `chart ${field.chart}` : name;
 }
 
 /** Whether the image is only a name that a tool such as Skaffold replaces. */
 export function isAlias(field: VersionField): boolean {
-  const {
-    repository = '',
-    prefix,
-    overlayImage,
-    digest,
-    tag = 'latest',
-  } = field;
+  const { repository = '', tag = 'latest' } = field;
   return (
-    Boolean(prefix ?? overlayImage) &&
+    Boolean(field.prefix ?? field.overlayImage) &&
     /^[^/]+$|[A-Z]/.test(repository) &&
-    !digest &&
+    !field.digest &&
     (tag === 'latest' || isPlaceholder(tag))
   );
 }

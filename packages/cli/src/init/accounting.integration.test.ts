@@ -50,7 +50,7 @@ describe('branches that are named for environments', () => {
     }
     const { stdout } = await run([...args, '--stage', 'dev=shop/web.yaml']);
     expect(stdout).toMatch(
-      /on branch eu-dev\n +Proven[^]*No stage is production[^]*left out.*: eu-prod\./,
+      /on branch eu-dev\n +Rendered[^]*No stage is production[^]*left out.*\n +eu-prod is a branch/,
     );
     expect(stdout).not.toContain('feature');
   });

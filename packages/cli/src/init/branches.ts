@@ -6,7 +6,15 @@ import {
 } from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { gitIn } from './checkout';
-import { Draft } from './pipeline';
+import { Checkout, Draft, Stage } from './model';
+
+/** Hashes and version tags, to which no promotion can push. */
+const PINNED = /^([0-9a-f]{7,64}|v?\d+\.\d+.*)$|^refs\/tags\/|[*{]/;
+
+export function branchOf({ controllers }: Stage, { branch }: Checkout) {
+  const revision = controllers.find(it => it.revision)?.revision;
+  return revision && !PINNED.test(revision) ? revision : branch;
+}
 
 /** The word of a branch's name that names an environment, such as `dev`. */
 export function environmentIn(branch: string): string | undefined {
@@ -30,13 +38,8 @@ export async function otherBranches({ checkout, stages }: Draft) {
   const files = stages.flatMap(({ fields }) => fields.map(it => it.file));
   const refs = await git('branch', '--all', '--format=%(refname)');
   // Other branches, such as `fix-prod-login`, are for work in progress.
-  const forms = [
-    '',
-    'env',
-    'deploy',
-    'release',
-    ...stages.map(it => withoutEnvironment(it.branch)),
-  ];
+  const own = stages.map(it => withoutEnvironment(it.branch));
+  const forms = ['', 'env', 'deploy', 'release', ...own];
   const found = [];
   for (const ref of refs?.split('\n') ?? []) {
     const [, branch = ''] =
@@ -50,5 +53,6 @@ export async function otherBranches({ checkout, stages }: Draft) {
       found.push(...(names ? [branch] : []));
     }
   }
-  return unique(found);
+  const reason = "is a branch with a stage's file";
+  return unique(found).map(path => ({ path, reason }));
 }

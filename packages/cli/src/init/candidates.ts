@@ -1,63 +1,67 @@
 import { posix } from 'node:path';
-import { Controller } from './controllers';
-import { Environment, environmentOf } from '../generate/environmentNames';
+import { environmentOf, rankOf, wordsOf } from '../generate/environmentNames';
 import { unique } from '../generate/lists';
+import { Controller } from './controllers';
 import { isInside } from './Manifests';
+import { Checkout, NamedStage, Place } from './model';
+import { overlayAt } from './overlays';
 import { VersionField } from './VersionField';
-import { Repository } from './versionFields';
 
-/** A version field, and the objects that deploy it. */
-export interface Place {
-  field: VersionField;
+/** A place in one environment, with the controllers of that environment. */
+export interface Candidate {
+  field: Place;
   controllers: Controller[];
-}
-
-/** A place that belongs to one environment. */
-export interface Candidate extends Place {
-  environment: Environment;
-}
-
-/** A stage as `--stage` gives it. */
-export interface NamedStage {
-  name: string;
-  path: string;
-}
-
-export function toPlace(field: VersionField, repository: Repository): Place {
-  const controllers = repository.controllers.filter(controller =>
-    deploys(controller, field, repository),
-  );
-  return { field, controllers };
+  rank: number;
+  words: string[];
+  /** The path before the segment that names the environment, and the segments after it. */
+  parent?: string;
+  rest?: string[];
 }
 
 /**
- * Assigns fields to environments: to the given stages, or else by the words in
+ * Assigns places to environments: to the given stages, or else by the words in
  * their paths or in the names of their controllers.
  */
 export function toCandidates(
   places: Place[],
-  { component, stages }: { component: string; stages: NamedStage[] },
-): Candidate[] {
-  const names = unique(stages.map(({ name }) => name));
-  const innerFirst = [...stages].sort((a, b) => b.path.length - a.path.length);
-  return places.flatMap(({ field, controllers }): Candidate[] => {
-    if (stages.length > 0) {
-      const { name = '' } =
-        innerFirst.find(({ path }) => isInside(field.file, path)) ?? {};
-      const rank = names.indexOf(name);
-      const environment = { rank, words: [name], parent: '', rest: [] };
-      return rank < 0 ? [] : [{ field, environment, controllers }];
+  named: NamedStage[],
+  component: string,
+) {
+  const names = unique(named.map(({ name }) => name));
+  const innerFirst = [...named].sort((a, b) => b.path.length - a.path.length);
+  const environmentFor = ({ name, namespace, revision }: Controller) =>
+    [name, namespace, revision]
+      .map(text => environmentOf(text ?? '', component))
+      .find(Boolean);
+  return places.flatMap((field): Candidate[] => {
+    const { controllers, namedBy } = field;
+    if (named.length > 0) {
+      const around = innerFirst.filter(
+        it => !it.key && isInside(field.file, it.path),
+      );
+      const own =
+        namedBy ??
+        around.filter(it => it.path === around[0].path).map(it => it.name);
+      return own.map(name => ({
+        field,
+        rank: names.indexOf(name),
+        words: [name],
+        // Stages that share a path are deployed from different branches.
+        controllers: controllers.filter(
+          it =>
+            own.length === 1 ||
+            environmentFor(it)?.rank === rankOf(wordsOf(name)),
+        ),
+      }));
     }
     const byPath = environmentOf(field.path, component);
     if (byPath) {
-      return [{ field, environment: byPath, controllers }];
+      return [{ field, controllers, ...byPath }];
     }
     // A field that two objects read from one branch is a shared default.
     return controllers.flatMap(controller => {
       const { name, namespace, revision } = controller;
-      const environment = [name, namespace, revision]
-        .map(text => environmentOf(text ?? '', component))
-        .find(Boolean);
+      const environment = environmentFor(controller);
       const isShared = controllers.some(
         other =>
           other.kind === controller.kind &&
@@ -65,23 +69,19 @@ export function toCandidates(
           (other.name !== name || other.namespace !== namespace),
       );
       return environment && !isShared && layerOf(controller, field) >= 0
-        ? [{ field, environment, controllers: [controller] }]
+        ? [{ field, controllers: [controller], ...environment }]
         : [];
     });
   });
 }
 
-/** Removes the fields whose values never reach a cluster. */
-export function withoutOverridden(
-  all: Candidate[],
-  { overlays }: Repository,
-): Candidate[] {
-  const overlayOf = ({ field }: Candidate) =>
-    overlays.find(({ folder }) => folder === field.path);
+/** Removes the fields whose values never reach a cluster, unless a key names them. */
+export function withoutOverridden(all: Candidate[], { overlays }: Checkout) {
+  const overlayOf = ({ field }: Candidate) => overlayAt(field.path, overlays);
   const hasBase = (outer: Candidate, inner: Candidate) =>
     overlayOf(outer)?.bases.includes(inner.field.path);
   const includes = (outer: Candidate, inner: Candidate) =>
-    outer.environment.rank === inner.environment.rank && hasBase(outer, inner);
+    outer.rank === inner.rank && hasBase(outer, inner);
   // A stage's folder can contain the base of other stages.
   const candidates = all.filter(
     base =>
@@ -102,45 +102,36 @@ export function withoutOverridden(
         ))
     );
   };
-  const isUnlisted = ({ field }: Candidate, other: Candidate) =>
-    field.manifest?.value.kind &&
-    other.field.path === posix.dirname(field.path) &&
-    !overlays.some(it => it.files.includes(field.file));
-  const winsIn = (
-    controller: Controller,
-    { field, environment }: Candidate,
-  ) => {
-    const layers = candidates
-      .filter(other => other.environment.rank === environment.rank)
-      .map(other => other.field)
-      .filter(other => layerOf(controller, other) >= 0)
-      .sort((a, b) => layerOf(controller, a) - layerOf(controller, b));
-    const winner = layers.findLast(it => !it.isInherited) ?? layers[0];
-    return layerOf(controller, winner) === layerOf(controller, field);
-  };
-  return candidates.filter(candidate => {
-    const { field, environment, controllers } = candidate;
+  const isEffective = (candidate: Candidate) => {
+    const { field, rank, controllers } = candidate;
+    const peers = candidates.filter(it => it.rank === rank).map(it => it.field);
+    const winsIn = (reader: Controller) => {
+      const layers = peers
+        .filter(it => layerOf(reader, it) >= 0)
+        .sort((a, b) => layerOf(reader, a) - layerOf(reader, b));
+      const winner = layers.findLast(it => !it.isInherited) ?? layers[0];
+      return layerOf(reader, winner) === layerOf(reader, field);
+    };
     const readers = controllers.filter(it => layerOf(it, field) >= 0);
     const isStray =
       field.isInherited &&
-      readers.length === 0 &&
       !field.overlayImage &&
-      candidates.some(
-        other =>
-          !other.field.isInherited &&
-          other.environment.rank === environment.rank,
-      );
+      peers.some(it => !it.isInherited);
+    const isUnlisted =
+      field.manifest?.value.kind &&
+      peers.some(it => it.path === posix.dirname(field.path)) &&
+      !overlays.some(it => it.files.includes(field.file));
     return (
-      !isStray &&
-      (readers.length === 0 || readers.some(it => winsIn(it, candidate))) &&
+      (readers.length > 0 ? readers.some(winsIn) : !isStray) &&
+      !isUnlisted &&
       !candidates.some(
         other =>
-          isUnlisted(candidate, other) ||
           (includes(other, candidate) && overrides(other)) ||
           (includes(candidate, other) && !overrides(candidate)),
       )
     );
-  });
+  };
+  return candidates.filter(it => it.field.namedBy ?? isEffective(it));
 }
 
 /** The precedence of a field among a controller's own inputs, or -1. */
@@ -151,28 +142,25 @@ function layerOf(controller: Controller, field: VersionField): number {
     : paths.lastIndexOf(field.path);
 }
 
-function deploys(
-  controller: Controller,
-  field: VersionField,
-  { overlays }: Repository,
-): boolean {
-  return (
-    layerOf(controller, field) >= 0 ||
-    controller.folders.some(folder => {
-      const overlay = overlays.find(it => it.folder === folder);
-      if (overlay) {
-        return (
-          overlay.bases.includes(field.path) ||
-          overlay.manifests.some(manifest => manifest === field.manifest)
-        );
-      }
-      if (!field.manifest?.value.kind && !field.overlayImage) {
-        return false;
-      }
-      // Only Flux reads subfolders by default.
-      return controller.kind === 'Kustomization'
-        ? isInside(field.path, folder)
-        : posix.dirname(field.path) === folder;
-    })
+/** Returns the objects that deploy a field. */
+export function controllersOf(field: VersionField, checkout: Checkout) {
+  const { path, file, manifest } = field;
+  const includes = (folder: string, { kind }: Controller) => {
+    const overlay = overlayAt(folder, checkout.overlays);
+    if (overlay) {
+      return (
+        overlay.bases.includes(path) || overlay.manifests.includes(manifest!)
+      );
+    }
+    if (manifest && !manifest.value.kind) {
+      return /^(values|Chart)\.yaml$/.test(posix.relative(folder, file));
+    }
+    // Only Flux reads subfolders by default.
+    return kind === 'Kustomization'
+      ? isInside(path, folder)
+      : posix.dirname(path) === folder;
+  };
+  return checkout.controllers.filter(
+    it => layerOf(it, field) >= 0 || it.folders.some(f => includes(f, it)),
   );
 }

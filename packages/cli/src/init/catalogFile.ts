@@ -7,8 +7,7 @@ import { InputFile, readIfExists, readInputs } from '../generate/readInputs';
 import { toYaml } from '../generate/toYaml';
 import { OutputFile } from '../generate/writeFiles';
 import { Io } from '../io';
-import { AppSettings } from './appSettings';
-import { Checkout } from './checkout';
+import { Request } from './model';
 
 const CATALOG_FILE = 'catalog-info.yaml';
 const DOCUMENT = 'promotions.yaml';
@@ -22,28 +21,29 @@ export interface CatalogFile extends OutputFile {
 
 /** Annotates the component in its catalog file, or writes a new file. */
 export async function catalogFile(
-  component: string,
-  { manifests, root }: Checkout,
-  {
-    catalog,
-    output = '.',
-    app,
-  }: { catalog?: string; output?: string; app: AppSettings },
+  request: Request & { catalog?: string; output?: string },
   io: Io,
 ): Promise<CatalogFile> {
+  const { component, checkout, app, catalog, output = '.' } = request;
   const exists = (file: string) => existsSync(resolve(io.cwd, file));
   const usual = join(output, CATALOG_FILE);
   const separate = join(output, 'catalog', component, CATALOG_FILE);
-  const inCheckout = manifests
+  const inCheckout = checkout.manifests
     .ofKind('Component', 'backstage.io')
-    .map(({ file }) => relative(io.cwd, resolve(root, file)));
-  const found = catalog
-    ? await readComponent(component, catalog, io)
-    : await findComponent(
-        component,
-        [...app.catalogFiles, ...inCheckout, usual, separate],
-        io,
-      );
+    .map(({ file }) => relative(io.cwd, resolve(checkout.root, file)));
+  const files = [...app.catalogFiles, ...inCheckout, usual, separate];
+  const inputs = catalog
+    ? await readInputs([catalog], io)
+    : await Promise.all(files.map(file => readIfExists(file, io)));
+  const [found] = inputs.flatMap(
+    it => (it && componentIn(it, component)) ?? [],
+  );
+  if (catalog && !found) {
+    throw new CliError(
+      'usage',
+      `${catalog} has no Component named ${component}. Use the name from the catalog, or set --catalog to another file.`,
+    );
+  }
   const file = found?.file ?? (exists(usual) ? separate : usual);
   // The usual document may belong to another component in the same folder.
   const isTaken =
@@ -67,34 +67,7 @@ interface ComponentFile extends InputFile {
   metadata: YAMLMap;
 }
 
-async function findComponent(name: string, files: string[], io: Io) {
-  for (const file of new Set(files)) {
-    const input = await readIfExists(file, io);
-    const found = input && componentIn(input, name);
-    if (found) {
-      return found;
-    }
-  }
-  return undefined;
-}
-
-async function readComponent(name: string, file: string, io: Io) {
-  const [found] = (await readInputs([file], io)).flatMap(
-    input => componentIn(input, name) ?? [],
-  );
-  if (!found) {
-    throw new CliError(
-      'usage',
-      `${file} has no Component named ${name}. Use the name from the catalog, or set --catalog to another file.`,
-    );
-  }
-  return found;
-}
-
-function componentIn(
-  input: InputFile,
-  name: string,
-): ComponentFile | undefined {
+function componentIn(input: InputFile, name: string) {
   const metadata = parseAllDocuments(input.text)
     .find(
       document =>

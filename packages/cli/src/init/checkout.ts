@@ -6,22 +6,12 @@ import { promisify } from 'node:util';
 import { CliError } from '../exitCodes';
 import { readInputs } from '../generate/readInputs';
 import { Io } from '../io';
+import { findControllers } from './controllers';
 import { joinPath, Manifests } from './Manifests';
+import { Checkout } from './model';
+import { findOverlays } from './overlays';
 
-const YAML_FILE = /\.ya?ml(\.gotmpl)?$/;
-
-export interface Checkout {
-  root: string;
-  /** The folder that the user named, relative to the root. */
-  folder: string;
-  /** The HTTP or HTTPS URL of the repository. */
-  url: string;
-  /** The remote's default branch, or else the current one. */
-  branch: string;
-  /** The files that git tracks, except links to anything else. */
-  files: string[];
-  manifests: Manifests;
-}
+const YAML_FILE = /\.(ya?ml(\.gotmpl)?|tmpl)$/;
 
 /** Runs git in a folder. The result is undefined if git fails. */
 export function gitIn(cwd: string) {
@@ -35,7 +25,7 @@ export function gitIn(cwd: string) {
 /**
  * Reads the whole git repository that contains a folder.
  *
- * @param names - of files to read as YAML, whatever their extension
+ * @param names - of files to read, whatever their extension
  */
 export async function readCheckout(
   folder: string,
@@ -73,6 +63,7 @@ export async function readCheckout(
     .filter(file => YAML_FILE.test(file) || names.includes(basename(file)))
     // The manifests that install Flux.
     .filter(file => !file.endsWith('gotk-components.yaml'));
+  const manifests = new Manifests(await readInputs(yaml, { ...io, cwd: root }));
   return {
     root,
     folder: joinPath((await git('rev-parse', '--show-prefix')) ?? ''),
@@ -82,6 +73,8 @@ export async function readCheckout(
       (await git('branch', '--show-current')) ||
       'main',
     files,
-    manifests: new Manifests(await readInputs(yaml, { ...io, cwd: root })),
+    manifests,
+    controllers: findControllers(manifests, httpUrl),
+    overlays: findOverlays(manifests),
   };
 }

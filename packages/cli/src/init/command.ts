@@ -1,4 +1,3 @@
-import { NAME_PATTERN } from '@promotions/backstage-plugin-promotions-common';
 import { relative, resolve } from 'node:path';
 import { CliError, ExitCode } from '../exitCodes';
 import { administratorsFile } from '../generate/administration';
@@ -13,12 +12,12 @@ import { Io, print, printJson } from '../io';
 import { parseMembers } from '../members';
 import { validateOffline } from '../validate/validateOffline';
 import { AppSettings, readAppSettings } from './appSettings';
-import { NamedStage } from './candidates';
 import { catalogFile } from './catalogFile';
 import { checkedPipeline } from './checkedPipeline';
-import { Checkout, readCheckout } from './checkout';
-import { parseReference } from './imageValues';
-import { joinPath } from './Manifests';
+import { readCheckout } from './checkout';
+import { lastSegment, parseReference } from './imageValues';
+import { Checkout } from './model';
+import { parseStage } from './namedStages';
 import { prompt, Question } from './question';
 import { remainingSteps } from './remainingSteps';
 import { describeReport, Report, summarizeStage } from './report';
@@ -46,25 +45,17 @@ export async function run(
   io: Io,
 ): Promise<number> {
   const [subject, folder = '.'] = args;
-  const { component } = parseSubject(subject, options.image);
+  const names = (options.stage ?? []).flatMap(text => text.split(/[=/#:]/));
+  names.push(parseSubject(subject, options.image).component);
+  const checkout = await readCheckout(folder, options.repository, names, io);
   for (let answered = options; ; ) {
-    const names = (answered.stage ?? []).map(text =>
-      text.replace(/.*[=/]/, ''),
-    );
-    const checkout = await readCheckout(
-      folder,
-      options.repository,
-      [component, ...names],
-      io,
-    );
     try {
       return await initialize(subject, checkout, answered, io);
     } catch (error) {
       if (!(error instanceof Question)) {
         throw error;
       }
-      const call = { ...checkout, args, options: answered };
-      answered = await prompt(error, call, io);
+      answered = await prompt(error, args, answered, checkout, io);
     }
   }
 }
@@ -82,22 +73,21 @@ async function initialize(
   const app = await readAppSettings({ file, existing }, io);
   const request = {
     ...options,
+    checkout,
     app,
     component,
     image,
-    stages: (options.stage ?? []).map(text => parseStage(text, checkout)),
+    named: (options.stage ?? []).map(text => parseStage(text, checkout)),
     approvers: options.approvers ? parseMembers(options.approvers) : undefined,
   };
-  const { document, needs, stages, checks, leftOut, guesses } =
-    await checkedPipeline(checkout, request, io);
-  const catalog = await catalogFile(
-    component,
-    checkout,
-    { ...options, app },
+  const { document, draft, checks, ...found } = await checkedPipeline(
+    request,
     io,
   );
+  const { stages, needs, guesses } = draft;
+  const catalog = await catalogFile(request, io);
   if (!catalog.isUpdate) {
-    guesses.push(
+    guesses.add(
       `${component} is not in the catalog yet. Set its owner in ${catalog.file}, because owners promote. Or use --catalog to annotate an existing file.`,
     );
   }
@@ -107,7 +97,7 @@ async function initialize(
     ? [locationIn(options.location)]
     : await guessLocations(catalog.file, app, io);
   if (locations.length > 0 && !options.location) {
-    guesses.push(
+    guesses.add(
       `The grant applies only if the catalog reads ${component} from a location that starts with ${locations.join(
         ' or ',
       )}. To name its repository, use --location.`,
@@ -132,8 +122,8 @@ async function initialize(
     entityRef: `component:${namespace}/${component}`,
     pipeline: document.metadata.name,
     stages: stages.map((stage, index) => summarizeStage(stage, checks[index])),
-    leftOut,
-    guesses,
+    ...found,
+    guesses: [...guesses],
     files: {
       document: catalog.document,
       catalog: catalog.file,
@@ -142,13 +132,8 @@ async function initialize(
     missingLocation: missingLocation(catalog.file, app, io),
     prerequisites: prerequisitesOf([text]),
   };
-  const generated = {
-    report: result,
-    stages,
-    url: checkout.url,
-    configuration,
-  };
-  const report = { ...result, nextSteps: remainingSteps(generated, app) };
+  const nextSteps = remainingSteps({ ...draft, report: result, configuration });
+  const report = { ...result, nextSteps };
   if (options.json) {
     printJson(io.stdout, report);
   } else {
@@ -189,7 +174,7 @@ function missingLocation(file: string, app: AppSettings, { cwd }: Io) {
 function parseSubject(subject: string, option: string | undefined) {
   const reference = option ?? (subject.includes('/') ? subject : undefined);
   const image = parseReference(reference)?.repository;
-  const component = option || !image ? subject : image.split('/').at(-1)!;
+  const component = option || !image ? subject : lastSegment(image);
   if (reference !== undefined && !image) {
     throw new CliError(
       'usage',
@@ -203,15 +188,4 @@ function parseSubject(subject: string, option: string | undefined) {
     );
   }
   return { component, image };
-}
-
-function parseStage(text: string, { folder }: Checkout): NamedStage {
-  const [, name = '', path] = /^([^=]*)=(.+)$/.exec(text) ?? [];
-  if (!NAME_PATTERN.test(name)) {
-    throw new CliError(
-      'usage',
-      `--stage must be a name and a path, such as dev=overlays/dev, not \`${text}\`.`,
-    );
-  }
-  return { name, path: joinPath(folder, path) };
 }

@@ -1,13 +1,13 @@
 import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
 import { posix } from 'node:path';
 import { generatedApplications } from './applicationSets';
-import { Checkout } from './checkout';
 import {
   Fields,
   joinPath,
   listAt,
   Manifest,
   Manifests,
+  nameIn,
   textAt,
   valueAt,
 } from './Manifests';
@@ -26,33 +26,41 @@ export interface Controller {
   /** Helm values in the object itself, as maps or YAML texts. */
   values: unknown[];
   /** Helm parameters, as `name=value`. */
-  parameters: string[];
+  parameters?: string[];
   /** The branch, tag or commit that it follows, unless that is `HEAD`. */
   revision?: string;
   /** Another repository that it reads those paths from. */
   otherRepository?: string;
 }
 
-export function findControllers({
-  manifests,
-  url,
-}: Pick<Checkout, 'manifests' | 'url'>): Controller[] {
-  const common = (manifest: Manifest, value = manifest.value) => ({
+function common(
+  kind: Controller['kind'],
+  manifest: Manifest,
+  value = manifest.value,
+): Controller {
+  return {
+    kind,
     manifest,
-    values: [valueAt(value, 'spec', 'values') ?? []].flat(),
-    parameters: [],
-    name: textAt(value, 'metadata', 'name') ?? '',
+    name: nameIn(value) ?? '',
     namespace: textAt(value, 'metadata', 'namespace'),
-  });
-  const application = (manifest: Manifest, value: Fields): Controller => ({
-    kind: 'Application',
-    ...common(manifest, value),
+    folders: [],
+    valueFiles: [],
+    values: [valueAt(value, 'spec', 'values') ?? []].flat(),
+  };
+}
+
+export function findControllers(
+  manifests: Manifests,
+  url: string,
+): Controller[] {
+  const application = (manifest: Manifest, value = manifest.value) => ({
+    ...common('Application', manifest, value),
     ...applicationPaths(value, url),
   });
   return [
     ...manifests
       .ofKind('Application', 'argoproj.io')
-      .map(manifest => application(manifest, manifest.value)),
+      .map(manifest => application(manifest)),
     ...manifests
       .ofKind('ApplicationSet', 'argoproj.io')
       .flatMap(manifest =>
@@ -61,9 +69,7 @@ export function findControllers({
         ),
       ),
     ...manifests.ofKind('Kustomization', 'fluxcd.io').map(manifest => ({
-      kind: 'Kustomization' as const,
-      ...common(manifest),
-      valueFiles: [],
+      ...common('Kustomization', manifest),
       ...fluxSource(manifest, manifests, url),
     })),
     ...manifests.ofKind('HelmRelease', 'fluxcd.io').map(manifest => {
@@ -72,8 +78,7 @@ export function findControllers({
       const paths = (list: unknown[]) =>
         isInGit ? list.map(path => joinPath(`${path}`)) : [];
       return {
-        kind: 'HelmRelease' as const,
-        ...common(manifest),
+        ...common('HelmRelease', manifest),
         folders: paths([textAt(chart, 'chart')]),
         valueFiles: paths(listAt(chart, 'valuesFiles')),
       };
@@ -98,7 +103,7 @@ function fluxSource(
     .filter(
       it =>
         it.value.kind === textAt(source, 'kind') &&
-        textAt(it.value, 'metadata', 'name') === textAt(source, 'name') &&
+        nameIn(it.value) === textAt(source, 'name') &&
         (textAt(it.value, 'metadata', 'namespace') ?? namespace) === namespace,
     )
     .sort((a, b) => distance(a) - distance(b));

@@ -1,91 +1,105 @@
-import { groupBy } from '../generate/lists';
+import { unique } from '../generate/lists';
 import { Controller } from './controllers';
 import { textAt } from './Manifests';
-import { Stage } from './stages';
-import { Repository } from './versionFields';
+import { Checkout, Draft, PipelineStage } from './model';
 
-/** The Argo CD or Flux object that a stage syncs and watches. */
-export interface DeployingObject {
-  controller: Controller;
-  cluster: string;
-  namespace: string;
-  /** The keys of `promotion` that name it. */
-  keys: object;
-}
-
-/** Chooses the object that deploys each stage, or says why there is none. */
-export function controllersOf(
-  stages: Stage[],
-  guess: (text: string) => void,
-): (Controller | undefined)[] {
-  const choices = stages.map(stage => ({ stage, ...choose(stage) }));
-  for (const group of groupBy(choices, ({ problem = '' }) => problem)) {
-    const [{ problem }] = group;
-    const names = group.map(({ stage }) => stage.name).join(', ');
-    if (problem) {
-      guess(
-        `A push counts as a deployment in ${names}, because ${problem}. Set \`argocd\` or \`flux\` to wait for the rollout.`,
+/** Gives each stage the object that deploys it, or says why there is none. */
+export function addObjects(draft: Draft) {
+  const { stages, cluster, checkout, guesses, needs } = draft;
+  if (cluster === undefined && stages.some(it => it.controllers.length > 0)) {
+    guesses.add(
+      "A push counts as a deployment. To sync Argo CD or Flux and wait for the rollout, set --cluster to their cluster in Backstage's Kubernetes plugin.",
+    );
+  }
+  if (!cluster) {
+    return;
+  }
+  for (const stage of stages) {
+    const it = choose(stage, draft);
+    stage.object = it && {
+      ...it,
+      cluster,
+      namespace: namespaceOf(it, checkout),
+    };
+  }
+  const objects = stages.flatMap(it => it.object ?? []);
+  // Objects with the same name must be in different clusters.
+  if (
+    unique(objects.map(it => `${it.namespace}/${it.name}`)).length <
+    objects.length
+  ) {
+    stages.forEach(({ name, object }) => object && (object.cluster = name));
+    guesses.add(
+      "Each stage has a cluster with its name in Backstage's Kubernetes plugin, because their objects have the same name.",
+    );
+  }
+  for (const object of objects) {
+    const grant = { type: 'cluster' as const, cluster: object.cluster };
+    if (object.otherRepository) {
+      guesses.add(
+        `Applications that name ${object.otherRepository} deploy this repository.`,
+      );
+    }
+    if (object.kind === 'Application') {
+      needs.add({
+        ...grant,
+        namespace: object.namespace,
+        names: [object.name],
+      });
+      continue;
+    }
+    for (const namespace of [object.namespace, 'flux-system']) {
+      needs.add({ ...grant, namespace, names: ['*'] });
+      guesses.add(
+        `The grant allows every object in the namespace ${namespace} of ${object.cluster} (\`names: ['*']\`), because a Flux step also reconciles sources and parents. To narrow it, list their names.`,
       );
     }
   }
-  for (const { controller } of choices) {
-    if (controller?.otherRepository) {
-      guess(
-        `Applications that name ${controller.otherRepository} deploy this repository.`,
-      );
-    }
-  }
-  return choices.map(({ controller }) => controller);
 }
 
-function choose({ controllers, fields: [field] }: Stage) {
+function choose({ name, controllers, fields }: PipelineStage, draft: Draft) {
   const releases = controllers.filter(it => it.kind === 'HelmRelease');
-  const distinct = groupBy(
-    releases.length > 0 ? releases : controllers,
-    it => `${it.kind} ${it.name}`,
-  ).map(([first]) => first);
-  const [controller] = distinct;
+  const choices = releases.length > 0 ? releases : controllers;
+  const names = unique(choices.map(it => `${it.kind} ${it.name}`));
+  const [controller] = choices;
   const problem = [
-    distinct.length === 0 && 'no Application or Flux object was found',
-    `${field.manifest?.value.kind}`.startsWith('Application') &&
+    !controller && 'no Application or Flux object was found',
+    `${fields[0].manifest?.value.kind}`.startsWith('Application') &&
       'the version is in the Application itself, which another one applies',
-    distinct.length > 1 &&
-      `several objects deploy it (${distinct.map(it => it.name).join(', ')})`,
-    controller?.name.includes('{{') &&
-      `an ApplicationSet generates the name ${controller.name}`,
-    `${controller?.namespace}/${controller?.name}`.includes('${') &&
+    names.length > 1 && `several objects deploy it (${names.join(', ')})`,
+    /\{\{|\$\{/.test(`${controller?.namespace}/${controller?.name}`) &&
       `a variable is part of the name or namespace of ${controller.name}`,
-  ].find(text => typeof text === 'string');
-  return { problem, controller: problem ? undefined : controller };
+  ].find(Boolean);
+  if (problem) {
+    draft.guesses.add(
+      `A push counts as a deployment in ${name}, because ${problem}. Set \`argocd\` or \`flux\` to wait for the rollout.`,
+    );
+  }
+  return problem ? undefined : controller;
 }
 
-export function namespaceOf(controller: Controller, { overlays }: Repository) {
+const usualNamespace = ({ kind }: Controller) =>
+  kind === 'Application' ? 'argocd' : 'flux-system';
+
+function namespaceOf(controller: Controller, { overlays }: Checkout) {
   const fromOverlay = overlays
     .filter(({ manifests }) => manifests.includes(controller.manifest))
     .map(({ kustomization }) => textAt(kustomization.value, 'namespace'))
     .findLast(Boolean);
-  const fallback = controller.kind === 'Application' ? 'argocd' : 'flux-system';
-  return fromOverlay ?? controller.namespace ?? fallback;
+  return fromOverlay ?? controller.namespace ?? usualNamespace(controller);
 }
 
-export function deployingObject(
-  controller: Controller,
-  cluster: string,
-  namespace: string,
-): DeployingObject {
-  const { kind, name } = controller;
-  const unless = (value: string, usual: string) =>
-    value === usual ? undefined : value;
-  const keys =
-    kind === 'Application'
-      ? { argocd: { cluster, namespace: unless(namespace, 'argocd'), name } }
-      : {
-          flux: {
-            cluster,
-            namespace: unless(namespace, 'flux-system'),
-            kind: unless(kind, 'Kustomization'),
-            name,
-          },
-        };
-  return { controller, cluster, namespace, keys };
+/** The keys of `promotion` that name a stage's object. */
+export function objectKeys({ object }: PipelineStage) {
+  if (!object) {
+    return {};
+  }
+  const { cluster, namespace, kind, name } = object;
+  const keys = {
+    cluster,
+    ...(namespace !== usualNamespace(object) && { namespace }),
+    ...(kind === 'HelmRelease' && { kind }),
+    name,
+  };
+  return kind === 'Application' ? { argocd: keys } : { flux: keys };
 }

@@ -12,8 +12,11 @@ import {
   textsOf,
   URL,
 } from './__testUtils__/repositories';
-import { draftPipeline, Request } from './draftPipeline';
+import { findControllers } from './controllers';
+import { draftPipeline } from './draftPipeline';
 import { Manifests } from './Manifests';
+import { Request } from './model';
+import { findOverlays } from './overlays';
 import { Question } from './question';
 
 const VERSION = '${{ freight.version }}';
@@ -23,23 +26,24 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
   const manifests = new Manifests(
     Object.entries(textsOf(files)).map(([file, text]) => ({ file, text })),
   );
-  const { document, guesses, needs } = draftPipeline(
-    {
+  const { document, draft: drafted } = draftPipeline({
+    checkout: {
       root: '/',
       folder,
       url: URL,
       branch: 'main',
       files: Object.keys(files),
       manifests,
+      controllers: findControllers(manifests, URL),
+      overlays: findOverlays(manifests),
     },
-    {
-      component: 'shop',
-      stages: [],
-      cluster: 'main',
-      app: { environment: 'production', catalogFiles: [] },
-      ...request,
-    },
-  );
+    component: 'shop',
+    named: [],
+    cluster: 'main',
+    app: { environment: 'production', catalogFiles: [] },
+    ...request,
+  });
+  const { guesses, needs } = drafted;
   expect(validateOffline(toYaml(document, []))).toEqual({
     errors: [],
     warnings: [],
@@ -49,7 +53,7 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
     spec,
     names: document.spec.stages.map(({ name }) => name),
     prod: spec.stages.at(-1).promotion,
-    guesses: guesses.join('\n'),
+    guesses: [...guesses].join('\n'),
     granted: needs.ofType('repository')[0].paths,
     production: needs.ofType('environment')[0],
   };
@@ -61,8 +65,7 @@ function answersTo(...args: Parameters<typeof draft>) {
     return draft(...args);
   } catch (error) {
     return (error as Question).answers.map(
-      ({ image, stages }) =>
-        image ?? stages?.map(({ name, path }) => `${name}=${path}`).join(' '),
+      ({ options }) => options.image ?? options.stage.join(' '),
     );
   }
 }
@@ -103,7 +106,9 @@ describe('overlays', () => {
   it('assumes no cluster', () => {
     const files = {
       ...overlays(BOTH),
-      'argocd.yaml': application('shop', { path: 'overlays/prod' }),
+      'argocd.yaml': BOTH.map(it =>
+        application(it, { path: `overlays/${it}` }),
+      ),
     };
     const { prod, guesses } = draft(files, { cluster: undefined });
     expect(prod).toEqual({ kustomize: { path: 'overlays/prod' } });
@@ -113,7 +118,9 @@ describe('overlays', () => {
   it('names no object whose name has a variable', () => {
     const { prod, guesses } = draft({
       ...overlays(BOTH),
-      'argocd.yaml': application('${APP}', { path: 'overlays/prod' }),
+      'argocd.yaml': BOTH.map(it =>
+        application('${APP}', { path: `overlays/${it}` }),
+      ),
     });
     expect(prod.argocd).toBeUndefined();
     expect(guesses).toContain('a variable is part of the name');
@@ -553,7 +560,7 @@ describe('doubts', () => {
   it("stops at the name's only use if the component's files have other images", () => {
     const files = {
       'prod/shop/web.yaml': deployment('web', 'acme/store:1'),
-      'prod/experiment/web.yaml': deployment('web', 'someone/shop:1'),
+      'prod/experiment/web.yaml': deployment('web', 'someone/shop:2'),
     };
     expect(answersTo(files)).toEqual(['acme/store', 'someone/shop']);
   });
@@ -586,7 +593,9 @@ describe('doubts', () => {
     }));
     const stages = BOTH.map(name => ({ name, path: `${name}.yaml` }));
     expect(() => draft(files)).toThrow('If CI passes the version');
-    expect(() => draft(files, { stages })).toThrow('If CI passes the version');
+    expect(() => draft(files, { named: stages })).toThrow(
+      'If CI passes the version',
+    );
     expect(answersTo(files, { component: 'gitops' })).toEqual(['acme/redis']);
     expect(draft(files, { image: 'acme/redis' }).names).toEqual(BOTH);
   });
@@ -600,12 +609,12 @@ describe('doubts', () => {
     expect(answersTo(files)).toEqual(['acme/cart']);
   });
 
-  it("does not take a word of another chart's name for an environment", () => {
+  it("asks if the only environment is a word of another chart's name", () => {
     const files = forEach(['shop', 'staging-manager'], name => ({
       [`${name}/Chart.yaml`]: { name },
       [`${name}/values.yaml`]: { image: 'acme/unset' },
     }));
-    expect(() => draft(files)).toThrow('No environment found');
+    expect(() => draft(files)).toThrow('may be stages: shop/values.yaml');
   });
 
   it("proposes a chart's defaults as production, if no stage is", () => {
@@ -650,7 +659,8 @@ describe('doubts', () => {
 
   it('asks for an image whose name is a placeholder, and sets only its tag', () => {
     const image = { name: 'tool_replace_me', tag: '1.0.0' };
-    const files = { 'prod.yaml': { shop: { image }, cart: { image } } };
+    const cart = { image: { ...image, tag: '2.0.0' } };
+    const files = { 'prod.yaml': { shop: { image }, cart } };
     expect(answersTo(files)).toEqual(['<image>']);
     expect(JSON.stringify(draft(files, { image: IMAGE }).prod)).not.toContain(
       'cart',
@@ -671,14 +681,14 @@ describe('doubts', () => {
     expect(answersTo(files)).toEqual([
       'blue=overlays/blue green=overlays/green',
     ]);
-    expect(draft(files, { stages })).toMatchObject({
+    expect(draft(files, { named: stages })).toMatchObject({
       names: ['green', 'blue'],
       production: {
         owns: { repositories: [{ paths: ['overlays/blue', 'base'] }] },
       },
     });
     expect(() =>
-      draft(files, { stages: [...stages, { name: 'red', path: 'red' }] }),
+      draft(files, { named: [...stages, { name: 'red', path: 'red' }] }),
     ).toThrow(`red sets no version of ${IMAGE}`);
   });
 
@@ -701,7 +711,7 @@ describe('doubts', () => {
       },
     }));
     expect(() => draft(files)).toThrow(
-      "dev/shop.yaml sets image.tag, but not the image's repository",
+      "dev/shop.yaml does not name the image's repository",
     );
     expect(draft(files, { image: IMAGE }).prod.update.path).toBe(
       'prod/shop.yaml',

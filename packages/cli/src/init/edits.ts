@@ -1,54 +1,67 @@
-import { fullImageName } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  formatOfFile,
+  fullImageName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { posix } from 'node:path';
+import { CliError } from '../exitCodes';
 import { keyPath } from '../generate/keyPath';
 import { groupBy, unique } from '../generate/lists';
-import { Artifact, lastSegment } from './chooseArtifact';
-import { Manifest, Manifests, textAt, valueAt } from './Manifests';
-import { Draft } from './pipeline';
-import { Stage } from './stages';
-import { isAlias, VersionField } from './VersionField';
+import { lastSegment } from './imageValues';
+import { Manifest, nameIn, textAt } from './Manifests';
+import { Artifact, Checkout, Draft, Place, Stage } from './model';
+import { isAlias } from './VersionField';
 
 const VERSION = '${{ freight.version }}';
 
-const digestOf = ({ repository }: Artifact) =>
-  `\${{ freight.images['${lastSegment(repository)}'].digest }}`;
+/** The other images that keys name, which get the same tag. */
+function siblingsIn({ fields }: Stage, { repository }: Artifact) {
+  const others = fields
+    .filter(it => it.namedBy && it.repository && !isAlias(it))
+    .filter(it => lastSegment(it.repository!) !== lastSegment(repository));
+  return others.length < fields.length ? others : [];
+}
 
 /** The repositories that a stage pulls from, other than the subscribed one and its proxies. */
-export function otherRepositories({ fields }: Stage, artifact: Artifact) {
-  const source = fullImageName(artifact.repository);
-  return unique(
-    fields
-      .filter(it => !isAlias(it))
-      .flatMap(({ repository, chart }) =>
-        !chart &&
-        repository &&
-        !`/${fullImageName(repository)}`.endsWith(`/${source}`)
-          ? repository
-          : [],
-      ),
-  );
+export function otherRepositories(stage: Stage, artifact: Artifact) {
+  const siblings = siblingsIn(stage, artifact);
+  const source = `/${fullImageName(artifact.repository)}`;
+  const repositories = stage.fields
+    .filter(it => !it.chart && !isAlias(it) && !siblings.includes(it))
+    .flatMap(it => it.repository ?? [])
+    .filter(it => !`/${fullImageName(it)}`.endsWith(source));
+  return unique(repositories);
 }
 
 /** The lock file and the archives that must change with a chart's dependency. */
-export function lockedFiles({ file }: VersionField, files: string[]) {
+export function lockedFiles({ file, chart }: Place, files: string[]) {
   const [lock, archives] = ['Chart.lock', 'charts'].map(name =>
     posix.join(file, '..', name),
   );
-  return posix.basename(file) === 'Chart.yaml' && files.includes(lock)
+  return chart && posix.basename(file) === 'Chart.yaml' && files.includes(lock)
     ? [lock, archives]
     : [];
 }
 
 /** Returns the steps that write a version, one for each document. */
-export function editsOf({ fields }: Stage, draft: Draft) {
-  return groupBy(fields, it => `${it.file} ${it.manifest?.index}`).map(group =>
-    edit(group, draft),
+export function editsOf(stage: Stage, draft: Draft) {
+  const pinned = siblingsIn(stage, draft.artifact).find(it => it.digest);
+  if (pinned) {
+    throw new CliError(
+      'usage',
+      `${pinned.path} would lose the digest of ${pinned.repository}. Leave that image out, and then add its subscription and its edit by hand.`,
+    );
+  }
+  const groups = groupBy(
+    stage.fields,
+    it => `${it.file} ${it.manifest?.index}`,
   );
+  return groups.map(fields => edit(fields, draft));
 }
 
-function edit(fields: VersionField[], { artifact, checkout }: Draft) {
+function edit(fields: Place[], { artifact, checkout }: Draft) {
   const [{ path, file, manifest, chart, repository }] = fields;
-  const digest = digestOf(artifact);
+  const image = lastSegment(artifact.repository);
+  const digest = `\${{ freight.images['${image}'].digest }}`;
   if (!manifest) {
     const images = fields.map(field => ({
       name: field.overlayImage!,
@@ -81,10 +94,10 @@ function edit(fields: VersionField[], { artifact, checkout }: Draft) {
     ];
   });
   return {
-    uses: 'yaml-update',
+    uses: `${formatOfFile(file)}-update`,
     with: {
       path: file,
-      document: documentSelector(manifest, checkout.manifests),
+      document: documentSelector(manifest, checkout),
       set: Object.fromEntries(values),
       create: fields.some(({ isInherited }) => isInherited) || undefined,
     },
@@ -94,19 +107,18 @@ function edit(fields: VersionField[], { artifact, checkout }: Draft) {
 /** Prefers names to a position, which changes when a document is added. */
 function documentSelector(
   { file, value, index }: Manifest,
-  manifests: Manifests,
+  checkout: Checkout,
 ) {
-  const documents = manifests.inFile(file);
+  const documents = checkout.manifests.inFile(file);
   if (documents.length === 1) {
     return undefined;
   }
   const identity = (document: unknown) => ({
     kind: textAt(document, 'kind') ?? '',
-    'metadata.name': textAt(document, 'metadata', 'name') ?? '',
+    'metadata.name': nameIn(document) ?? '',
   });
   const identities = documents.map(it => JSON.stringify(identity(it.value)));
-  return valueAt(value, 'kind') &&
-    unique(identities).length === documents.length
+  return value.kind && unique(identities).length === documents.length
     ? identity(value)
     : index;
 }

@@ -2,7 +2,7 @@ import {
   isRecord,
   splitImage,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Fields, Key, textAt } from './Manifests';
+import { Fields, Key, textAt, valueAt } from './Manifests';
 
 /** A YAML value that contains the tag of an image. */
 export interface ImageValue {
@@ -20,6 +20,11 @@ export interface ImageValue {
 const REPOSITORY = /^[a-z0-9][\w.-]*(:\d+(?=\/))?(\/[\w.-]+)*$/i;
 const TAG_KEY = /^(\w*image_?(tag|version))$/i;
 
+/** Stands for an image that only the user knows. */
+export const IMAGE_PLACEHOLDER = '<image>';
+
+export const lastSegment = (path: string) => path.split('/').at(-1)!;
+
 /** A tag that CI or a controller replaces, such as `__TAG__`, `IMAGE_TAG` or `${TAG}`. */
 export function isPlaceholder(tag = ''): boolean {
   return /^__.+__$|^[A-Z][A-Z_-]+$|[${]|^(placeholder|(app|image)_(version|tag)|(replace|change)[_-]?me)$/.test(
@@ -33,6 +38,34 @@ export function parseReference(text = '') {
   return REPOSITORY.test(repository) && /^[\w.-]*$/.test(tag ?? '')
     ? { repository, tag, digest }
     : undefined;
+}
+
+/** Reads the tag or the whole reference at a key of any name. */
+export function scalarValue(document: unknown, key: Key): ImageValue[] {
+  const value = valueAt(document, ...key);
+  const text = `${value}`;
+  const isReference = /^[^@]*[:/]/.test(text);
+  const image = parseReference(isReference ? text : `image:${text || '_'}`);
+  if (!image || !/^(string|number)$/.test(typeof value)) {
+    return [];
+  }
+  return isReference
+    ? [{ key, ...image, prefix: `${image.repository}:` }]
+    : [{ key, tag: text && image.tag, digest: image.digest }];
+}
+
+/** Finds the values that look like versions, under keys of any name. */
+export function versionScalars(document: unknown, key: Key = []): ImageValue[] {
+  const value = valueAt(document, ...key);
+  if (value && typeof value === 'object') {
+    return Object.keys(value).flatMap(name =>
+      versionScalars(document, [...key, Array.isArray(value) ? +name : name]),
+    );
+  }
+  const isVersionKey = /(?<!api)(tag|version|image)$/i.test(`${key.at(-1)}`);
+  return scalarValue(document, key).filter(
+    ({ tag = '' }) => isVersionKey || /^v?\d+\.\d|^[0-9a-f]{7,40}$/.test(tag),
+  );
 }
 
 /** Finds images in a manifest or in Helm values, by the usual key names. */

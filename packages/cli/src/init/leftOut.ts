@@ -1,15 +1,14 @@
 import { fullImageName } from '@promotions/backstage-plugin-promotions-common/engine';
+import { posix } from 'node:path';
 import {
   environmentOf,
   withoutEnvironment,
 } from '../generate/environmentNames';
-import { unique } from '../generate/lists';
-import { Place } from './candidates';
+import { groupBy } from '../generate/lists';
 import { gitIn } from './checkout';
-import { imageValues } from './imageValues';
-import { Draft } from './pipeline';
-import { wrappersOf } from './trial/targets';
-import { Repository } from './versionFields';
+import { Checkout, Draft, Place, Stage } from './model';
+import { overlayAt } from './overlays';
+import { outerTargets } from './trial/targets';
 
 /** A path that has the component's image or chart, but is not a stage. */
 export interface LeftOut {
@@ -17,84 +16,81 @@ export interface LeftOut {
   reason: string;
 }
 
-/** Documentation, CI workflows and Flux's image scans deploy nothing. */
-export const IGNORED = [':!*.md', ':!*.rst', ':!*.adoc', ':!.*'];
+/** Documentation and CI workflows deploy nothing. */
+const IGNORED = [':!*.md', ':!*.rst', ':!*.adoc', ':!.*'];
 
-/**
- * Lists the other places, and the files that only a text search finds.
- *
- * @param places - all that have the version, of which `others` are in no stage
- */
-export async function findLeftOut(
-  { name: component, checkout, artifact, stages }: Draft,
-  repository: Repository,
-  { places, others }: { places: Place[]; others: Place[] },
-): Promise<LeftOut[]> {
-  const { overlays, manifests } = repository;
-  const describe = ({ field }: Place): LeftOut[] => {
-    const { path, isInherited, tag, digest } = field;
-    const inputs = overlays.find(it => it.folder === path)?.files ?? [];
-    const base = stages.find(it =>
-      it.fields.some(f => inputs.includes(f.file)),
-    );
-    if (!base || !isInherited) {
-      return [{ path, reason: `has ${tag ?? digest ?? 'no version'}` }];
-    }
-    // The stage's verdict covers its own outer overlays.
-    const rest = stages.filter(it => it !== base);
-    return wrappersOf(base, rest, repository, component).some(
-      it => it.isOwn && it.target.path === path,
+/** The other files that a place includes or overrides. */
+export function inputsOf(place: Place, { overlays }: Checkout): string[] {
+  const { path, file, manifest, controllers } = place;
+  const filesOf = (folder: string) => overlayAt(folder, overlays)?.files ?? [];
+  return [
+    ...filesOf(path),
+    ...overlays
+      .filter(it => path === file && it.files.includes(file))
+      .flatMap(({ files }) => files.slice(0, files.indexOf(file))),
+    ...controllers
+      .filter(it => it.valueFiles.includes(file) || it.manifest === manifest)
+      .flatMap(it => [...it.valueFiles, ...it.folders.flatMap(filesOf)]),
+  ].filter(it => it !== file);
+}
+
+/** The places that are neither a stage, nor a default of another place. */
+export function otherPlaces(all: Place[], stages: Stage[], checkout: Checkout) {
+  const covered = new Set([
+    ...stages.flatMap(({ fields }) => fields.map(it => it.file)),
+    ...all.flatMap(it => inputsOf(it, checkout)),
+    ...checkout.files
+      .filter(file => posix.basename(file) === 'Chart.yaml')
+      .map(file => posix.join(file, '../values.yaml')),
+  ]);
+  return all.filter(it => !covered.has(it.file));
+}
+
+/** Lists the other places, and the files that only their text or name points to. */
+export async function findLeftOut(places: Place[], draft: Draft) {
+  const { component, checkout, artifact, stages } = draft;
+  const { manifests, root } = checkout;
+  // The trial covers the outer overlays of a stage.
+  const tried = stages
+    .flatMap(it => outerTargets(it, draft))
+    .filter(it => it.isOwn);
+  const others = otherPlaces(places, stages, checkout)
+    .filter(
+      it => !it.isInherited || !tried.some(({ path }) => path === it.path),
     )
-      ? []
-      : [{ path, reason: `inherits its version from ${base.name}` }];
-  };
+    .map(place => {
+      const { path, isInherited, tag, digest } = place;
+      const inputs = isInherited ? inputsOf(place, checkout) : [];
+      const base = stages.find(it => inputs.includes(it.fields[0].file));
+      const reason = base
+        ? `inherits its version from ${base.name}`
+        : `has ${tag ?? digest ?? 'no version'}`;
+      return { path, reason };
+    });
   const name = fullImageName(artifact.repository).replace(
     /^docker\.io\/(library\/)?/,
     '',
   );
   const pattern = `${name.replaceAll('.', '\\.')}([^[:alnum:]_./-]|$)`;
-  const found = artifact.chart
-    ? undefined
-    : await gitIn(checkout.root)(
-        'grep',
-        '-zlIE',
-        '-e',
-        pattern,
-        '--',
-        ...IGNORED,
-      );
-  const known = new Set(places.map(({ field }) => field.file));
-  const isInput = (file: string) =>
-    overlays.some(
-      it => known.has(it.kustomization.file) && it.files.includes(file),
-    ) &&
-    manifests
-      .inFile(file)
-      .some(({ value }) =>
-        imageValues(value).some(it => it.repository?.endsWith(name)),
-      );
-  const isScan = (file: string) =>
-    manifests.inFile(file).some(it => it.value.kind === 'ImageRepository');
+  const grep = ['grep', '-zlIE', '-e', pattern, '--', ...IGNORED];
+  const found = artifact.chart ? '' : await gitIn(root)(...grep);
+  const known = new Set([
+    ...places.flatMap(it => [it.file, ...inputsOf(it, checkout)]),
+    ...manifests.ofKind('ImageRepository', 'fluxcd.io').map(it => it.file),
+  ]);
   const mentions = (found ?? '')
     .split('\0')
-    .filter(file => file && !known.has(file) && !isInput(file) && !isScan(file))
+    .filter(file => file && !known.has(file))
     .map(path => ({ path, reason: 'mentions the image' }));
   // An environment can set its version in a way that is not read.
-  const siblings = manifests.files.flatMap(path => {
-    const like = stages.find(({ fields }) =>
-      fields.some(
-        it => withoutEnvironment(it.file) === withoutEnvironment(path),
-      ),
-    );
-    return like && !known.has(path) && environmentOf(path, component)
-      ? {
-          path,
-          reason: `is like the file of ${like.name}, but has no readable version`,
-        }
-      : [];
-  });
-  const all = [...others.flatMap(describe), ...mentions, ...siblings];
-  return unique(all.map(({ path }) => path)).map(
-    path => all.find(it => it.path === path)!,
-  );
+  const forms = stages.map(it => withoutEnvironment(it.fields[0].file));
+  const unread = manifests.files
+    .filter(path => forms.includes(withoutEnvironment(path)))
+    .filter(path => !known.has(path) && environmentOf(path, component))
+    .map(path => ({
+      path,
+      reason: "is like a stage's file, but has no readable version",
+    }));
+  const all: LeftOut[] = [...others, ...mentions, ...unread];
+  return groupBy(all, it => it.path).map(([first]) => first);
 }

@@ -1,10 +1,13 @@
 import { posix } from 'node:path';
-import { imageValues } from './imageValues';
+import { keyPath } from '../generate/keyPath';
+import { nonEmpty, unique } from '../generate/lists';
+import { ImageValue, imageValues } from './imageValues';
 import {
   joinPath,
   listAt,
   Manifest,
   Manifests,
+  nameIn,
   textAt,
   valueAt,
 } from './Manifests';
@@ -26,6 +29,8 @@ const OPEN_FIELDS = [
   'patchesJson6902',
 ];
 
+type Container = ImageValue & { manifest: Manifest };
+
 /** A kustomization with its resolved bases, documents and images. */
 export interface Overlay {
   folder: string;
@@ -37,18 +42,21 @@ export interface Overlay {
   /** The files of `manifests`, and the kustomizations. */
   files: string[];
   /** The images that it renders. */
-  images: { repository: string; tag?: string; digest?: string }[];
+  images: Container[];
   /** The images of its containers, including those of bases. */
-  containers: { repository?: string; manifest: Manifest }[];
+  containers: Container[];
   /** Whether it can render documents that `manifests` lacks. */
   isOpen: boolean;
   fields: VersionField[];
 }
 
+export const overlayAt = (folder: string, overlays: Overlay[]) =>
+  overlays.find(it => it.folder === folder);
+
 export function findOverlays(manifests: Manifests): Overlay[] {
   const overlays = new Map<string, Overlay | undefined>();
 
-  function overlayAt(folder: string): Overlay | undefined {
+  function resolve(folder: string): Overlay | undefined {
     const kustomization = manifests.kustomization(folder);
     if (kustomization && !overlays.has(folder)) {
       // Ends a cycle of bases.
@@ -56,7 +64,7 @@ export function findOverlays(manifests: Manifests): Overlay[] {
       const paths = INCLUDES.flatMap(key => listAt(kustomization.value, key))
         .flatMap(entry => textAt(entry) ?? textAt(entry, 'path') ?? [])
         .map(path => joinPath(folder, path));
-      const bases = paths.flatMap(path => overlayAt(path) ?? []);
+      const bases = paths.flatMap(path => resolve(path) ?? []);
       const own = paths.flatMap(path => manifests.inFile(path));
       const { value } = kustomization;
       const isOpen =
@@ -72,7 +80,7 @@ export function findOverlays(manifests: Manifests): Overlay[] {
   }
 
   const folders = new Set(manifests.files.map(file => posix.dirname(file)));
-  return [...folders].flatMap(folder => overlayAt(folder) ?? []);
+  return [...folders].flatMap(folder => resolve(folder) ?? []);
 }
 
 function describe(
@@ -89,14 +97,34 @@ function describe(
       .map(image => ({ ...image, manifest })),
   );
   const entries = listAt(kustomization.value, 'images');
-  const inputs = [...bases.flatMap(base => base.images), ...containers];
+  const idOf = ({ manifest: { value }, key }: Container) =>
+    `${value.kind} ${nameIn(value)} ${keyPath(key, value)}`;
+  // A patch replaces the image of the container with its name.
+  const inputs = [...bases.flatMap(base => base.images), ...containers].filter(
+    image =>
+      (containers.findLast(it => idOf(it) === idOf(image)) ?? image) === image,
+  );
+  const entryFor = (name?: string) =>
+    entries.findLast(item => textAt(item, 'name') === name);
+  const apply = (entry: unknown, input: Partial<ImageValue> = {}) => {
+    const [tag, digest] = textAt(entry, 'newTag')?.split('@') ?? [];
+    return {
+      repository: textAt(entry, 'newName') ?? input.repository,
+      tag: tag ?? input.tag,
+      digest: textAt(entry, 'digest') ?? (tag ? digest : input.digest),
+    };
+  };
+  const images = inputs.map(it => ({
+    ...it,
+    ...apply(entryFor(it.repository), it),
+  }));
   const names = new Set([
     ...inputs.map(({ repository }) => repository),
     // An entry that matches no container has no effect.
     ...(isOpen ? entries.map(entry => textAt(entry, 'name')) : []),
   ]);
   const fields = [...names].flatMap((name): VersionField[] => {
-    const entry = entries.findLast(item => textAt(item, 'name') === name);
+    const entry = entryFor(name);
     const patches = containers.filter(({ repository }) => repository === name);
     // A version that a patch sets stays there, so that git has it only once.
     if (!entry && patches.length === 1 && patches[0].tag) {
@@ -105,18 +133,15 @@ function describe(
         return [{ ...patch, path: folder, file: patch.manifest.file }];
       }
     }
-    const input = inputs.findLast(({ repository }) => repository === name);
+    const used = inputs.filter(({ repository }) => repository === name);
     return [
       {
         path: folder,
         file: kustomization.file,
         key: [],
         overlayImage: name,
-        repository: textAt(entry, 'newName') ?? name,
-        tag: textAt(entry, 'newTag') ?? input?.tag,
-        digest: textAt(entry, 'newTag')
-          ? textAt(entry, 'digest')
-          : textAt(entry, 'digest') ?? input?.digest,
+        ...apply(entry, used.at(-1) ?? { repository: name }),
+        tags: nonEmpty(unique(used.flatMap(it => apply(entry, it).tag ?? []))),
         isInherited: !valueAt(entry, 'newTag') && !valueAt(entry, 'digest'),
       },
     ];
@@ -130,9 +155,7 @@ function describe(
       ...bases.flatMap(base => base.files),
       ...[...own, kustomization].map(({ file }) => file),
     ],
-    images: fields.flatMap(({ repository, tag, digest }) =>
-      repository ? [{ repository, tag, digest }] : [],
-    ),
+    images,
     containers: [...bases.flatMap(base => base.containers), ...containers],
     isOpen,
     fields,

@@ -4,39 +4,12 @@ import {
   strategySteps,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { groupBy } from '../generate/lists';
-import { Needs } from '../generate/Needs';
-import { Checkout } from './checkout';
-import { Artifact } from './chooseArtifact';
-import { DeployingObject } from './deployingObject';
+import { objectKeys } from './deployingObject';
+import { Draft, PipelineStage, Stage } from './model';
 import { editsOf, lockedFiles, otherRepositories } from './edits';
-import { Stage } from './stages';
 import { ORIGIN, subscription } from './subscription';
 
-/** The keys of a strategy that stand for a step. */
-const STRATEGY_KEYS: Record<string, string | undefined> = {
-  'kustomize-set-image': 'kustomize',
-  'yaml-update': 'update',
-};
-
-export interface PipelineStage extends Stage {
-  branch: string;
-  object?: DeployingObject;
-  isProduction: boolean;
-}
-
-export interface Draft {
-  name: string;
-  checkout: Checkout;
-  artifact: Artifact;
-  stages: PipelineStage[];
-  /** Whether production is changed through a pull request. */
-  pullRequest?: boolean;
-}
-
-export function pipelineDocument(
-  draft: Draft,
-  guess: (text: string) => void,
-): PipelineDocument {
+export function pipelineDocument(draft: Draft): PipelineDocument {
   const { name, checkout, stages } = draft;
   const ranks = groupBy(stages, ({ rank }) => `${rank}`);
   const usesStrategy = stages.some(it => !promotionOf(it, draft).steps);
@@ -50,7 +23,7 @@ export function pipelineDocument(
     kind: 'Pipeline',
     metadata: { name },
     spec: {
-      ...subscription(draft, guess),
+      ...subscription(draft),
       promotion: usesStrategy ? defaults : undefined,
       stages: ranks.flatMap((group, index) =>
         group.map(stage => ({
@@ -64,10 +37,7 @@ export function pipelineDocument(
 }
 
 /** Adds the grants that the pipeline needs for git and its registry. */
-export function addRepositories(
-  { checkout, artifact, stages }: Draft,
-  needs: Needs,
-) {
+export function addRepositories({ checkout, artifact, stages, needs }: Draft) {
   const { repository, chart } = artifact;
   const url =
     chart && !repository.startsWith('oci:')
@@ -80,12 +50,9 @@ export function addRepositories(
     .flatMap(field => [field.file, ...lockedFiles(field, checkout.files)]);
   needs.add({ type: 'repository', url: checkout.url, paths });
   needs.add({ type: 'repository', url });
-  for (const copy of stages.flatMap(it => otherRepositories(it, artifact))) {
-    needs.add({
-      type: 'repository',
-      url: registryUrl(copy),
-      registryPush: true,
-    });
+  const copies = stages.flatMap(it => otherRepositories(it, artifact));
+  for (const copy of copies.map(it => registryUrl(it))) {
+    needs.add({ type: 'repository', url: copy, registryPush: true });
   }
 }
 
@@ -106,7 +73,7 @@ function upstream(group: Stage[], previous: Stage[] = []) {
 /** Uses a strategy if one edit is enough, and otherwise lists the steps. */
 function promotionOf(stage: PipelineStage, draft: Draft) {
   const { checkout, artifact, pullRequest } = draft;
-  const { branch, object, isProduction } = stage;
+  const { branch, isProduction } = stage;
   const strategy =
     pullRequest && isProduction ? ('pull-request' as const) : undefined;
   const copies = otherRepositories(stage, artifact).map(to => ({
@@ -114,26 +81,21 @@ function promotionOf(stage: PipelineStage, draft: Draft) {
     with: { from: artifact.repository, to },
   }));
   const edits = editsOf(stage, draft);
-  const key = STRATEGY_KEYS[edits[0].uses];
-  // `update` chooses its step by the file's extension, which can mislead.
-  const isSame = (shorthand: object) =>
-    strategySteps({ strategy: 'commit', ...shorthand })[1].uses ===
-    edits[0].uses;
-  const isSingle = edits.length === 1 && copies.length === 0;
-  if (key && isSingle && isSame({ [key]: edits[0].with })) {
+  const [{ uses }] = edits;
+  const key = uses === 'kustomize-set-image' ? 'kustomize' : 'update';
+  if (edits.length + copies.length === 1 && uses !== 'helm-update-chart') {
     return {
       strategy,
       branch: branch === checkout.branch ? undefined : branch,
       [key]: edits[0].with,
-      ...object?.keys,
+      ...objectKeys(stage),
     };
   }
   const [clone, ...rest] = strategySteps({
     strategy: strategy ?? 'commit',
     repository: checkout.url,
     branch,
-    // Keys without a value would hide the defaults.
-    ...JSON.parse(JSON.stringify(object?.keys ?? {})),
+    ...objectKeys(stage),
   });
   return { steps: [...copies, clone, ...edits, ...rest] };
 }

@@ -1,94 +1,76 @@
 import { registryUrl } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isGrantableCluster } from '../generate/administration/grants';
-import { Needs } from '../generate/Needs';
-import { AppSettings } from './appSettings';
 import { Controller } from './controllers';
 import { environmentOf, PRODUCTION_RANK } from '../generate/environmentNames';
 import { groupBy, nonEmpty, unique } from '../generate/lists';
 import { otherRepositories } from './edits';
-import { isInside, Manifest, textAt } from './Manifests';
-import { Draft, PipelineStage } from './pipeline';
-import { Repository } from './versionFields';
+import { isInside, Manifest, nameIn } from './Manifests';
+import { Checkout, Draft, PipelineStage } from './model';
+import { overlayAt } from './overlays';
 
 const DEFAULT_APPROVERS = ['group:default/release'];
-
-export interface Protection {
-  app: AppSettings;
-  approvers?: string[];
-  pullRequest?: boolean;
-  /** Whether `approvers` replace those of an earlier run. */
-  force?: boolean;
-}
 
 const fileOf = ({ fields: [field] }: PipelineStage) => field.path;
 const pathsOf = ({ fields }: PipelineStage) => fields.map(({ path }) => path);
 
 /** Protects the production stages with an environment and an approval. */
-export function addProduction(
-  draft: Draft,
-  repository: Repository,
-  protection: Protection,
-  needs: Needs,
-  guess: (text: string) => void,
-): void {
+export function addProduction(draft: Draft): void {
+  const { app, needs, guesses } = draft;
   const production = draft.stages.filter(({ isProduction }) => isProduction);
   if (production.length === 0) {
-    guess('No stage is production, so none needs an approval.');
+    guesses.add('No stage is production, so none needs an approval.');
     return;
   }
   const clusters = production
     .flatMap(({ object }) => object ?? [])
-    .map(({ cluster, namespace, controller }) => ({
+    .map(({ cluster, namespace, name }) => ({
       cluster,
       namespace,
-      names: [controller.name],
+      names: [name],
     }))
     .filter(isGrantableCluster)
-    .map(({ cluster, namespace, names }) => ({
-      cluster,
-      namespaces: [namespace],
-      names,
+    .map(it => ({
+      cluster: it.cluster,
+      namespaces: [it.namespace],
+      names: it.names,
     }));
-  const files = ownedFiles(production, draft, repository, guess);
+  const files = ownedFiles(production, draft);
   for (const { branches, paths = ['the whole repository'] } of files) {
-    guess(
-      `The environment ${protection.app.environment} owns ${paths.join(', ')}${
+    guesses.add(
+      `The environment ${app.environment} owns ${paths.join(', ')}${
         branches ? ` on branch ${branches}` : ''
       }. Its rules apply to every pipeline that writes there.`,
     );
   }
   needs.add({
     type: 'environment',
-    name: protection.app.environment,
+    name: app.environment,
     owns: {
       repositories: [...files, ...ownedRegistries(draft)],
       clusters: nonEmpty(clusters),
     },
   });
-  addApproval(protection, needs, guess);
+  addApproval(draft);
 }
 
 /** The policy applies to every pipeline, including those with wider grants. */
-function addApproval(
-  { app, approvers, pullRequest, force }: Protection,
-  needs: Needs,
-  guess: (text: string) => void,
-): void {
+function addApproval(draft: Draft): void {
+  const { app, approvers, pullRequest, force, needs, guesses } = draft;
   const { environment, approvalPolicy, managers = DEFAULT_APPROVERS } = app;
   const name = `${environment}-approval`;
   const isReplaced = approvalPolicy === name && approvers && force;
   if (approvalPolicy && !isReplaced) {
-    guess(
+    guesses.add(
       `The policy ${approvalPolicy} already names the approvers of ${environment}, and applies to this pipeline too. To change them, edit it.`,
     );
   } else if (pullRequest && !approvers) {
-    guess(
+    guesses.add(
       `The pull request is the only review in ${environment}, and an edit of the pipeline can remove it. To enforce an approval, set --approvers.`,
     );
   } else {
     const from = approvers ?? managers;
     needs.add({ type: 'approval', name, environment, from });
-    guess(
+    guesses.add(
       `${from.join(
         ' or ',
       )} approves the promotions of every pipeline to ${environment}.${
@@ -110,24 +92,21 @@ function ownedRegistries({ stages, artifact }: Draft) {
 }
 
 /** The paths that deploy a stage, without the other components of a shared parent. */
-function deployingPaths(stage: PipelineStage, { overlays }: Repository) {
+function deployingPaths(stage: PipelineStage, { overlays }: Checkout) {
   const [{ path, manifest }] = stage.fields;
-  const overlayAt = (folder: string) =>
-    overlays.find(it => it.folder === folder);
-  const nameOf = (it?: Manifest) => textAt(it?.value, 'metadata', 'name');
-  const isOwn = (it: Manifest) => nameOf(it) === nameOf(manifest);
+  const isOwn = (it: Manifest) => nameIn(it.value) === nameIn(manifest?.value);
   const readers = overlays.filter(
     it => manifest && it.manifests.includes(manifest),
   );
   const [inner] = readers.sort((a, b) => a.bases.length - b.bases.length);
-  const own = overlayAt(path);
+  const own = overlayAt(path, overlays);
   const folders = own
     ? [path, ...own.bases]
     : [inner?.folder ?? [], inner?.bases ?? []]
         .flat()
-        .filter(folder => overlayAt(folder)!.manifests.some(isOwn));
+        .filter(folder => overlayAt(folder, overlays)!.manifests.some(isOwn));
   const narrow = (folder: string, { kind }: Controller) => {
-    const outer = overlayAt(folder);
+    const outer = overlayAt(folder, overlays);
     if (outer?.bases.includes((own ?? inner)?.folder)) {
       return outer.kustomization.file;
     }
@@ -144,12 +123,8 @@ function deployingPaths(stage: PipelineStage, { overlays }: Repository) {
 }
 
 /** The branches and paths that production reads, and no other stage writes. */
-function ownedFiles(
-  production: PipelineStage[],
-  { name, stages, checkout }: Draft,
-  repository: Repository,
-  guess: (text: string) => void,
-) {
+function ownedFiles(production: PipelineStage[], draft: Draft) {
+  const { name, stages, checkout, guesses } = draft;
   const others = stages.filter(({ isProduction }) => !isProduction);
   const shared = production.find(stage =>
     others.some(
@@ -158,7 +133,7 @@ function ownedFiles(
     ),
   );
   if (shared) {
-    guess(
+    guesses.add(
       `${shared.name} shares ${fileOf(
         shared,
       )} with an earlier stage, so that stage needs the approval too. Move production to a file of its own.`,
@@ -167,15 +142,15 @@ function ownedFiles(
   // A stage that writes to a base or a chart also changes production.
   const otherPaths = [
     ...others.flatMap(pathsOf),
-    ...repository.manifests.files.filter(
+    ...checkout.manifests.files.filter(
       file =>
         (environmentOf(file, name)?.rank ?? PRODUCTION_RANK) < PRODUCTION_RANK,
     ),
   ];
   const inputsOf = (stage: PipelineStage) =>
-    deployingPaths(stage, repository).filter(
+    deployingPaths(stage, checkout).filter(
       path =>
-        repository.manifests.files.some(file => isInside(file, path)) &&
+        checkout.manifests.files.some(file => isInside(file, path)) &&
         !otherPaths.some(other => isInside(other, path)),
     );
   return groupBy(production, ({ branch }) => branch).map(group => {

@@ -64,7 +64,7 @@ it('prompts in a terminal', async () => {
     stdin: '2\n',
   });
 
-  expect(stderr).toContain('2. --image acme/search');
+  expect(stderr).toContain('2. --image acme/search --stage dev=b/overlays/dev');
   expect(code).toBe(0);
   expect((await read('promotions.yaml')).spec.image).toBe('acme/search');
 });

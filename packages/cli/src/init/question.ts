@@ -2,15 +2,20 @@ import { posix } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import { CliError } from '../exitCodes';
-import { groupBy } from '../generate/lists';
+import { keyPath } from '../generate/keyPath';
+import { groupBy, unique } from '../generate/lists';
 import { Io, print } from '../io';
 import { endsInProduction } from './branches';
-import { NamedStage } from './candidates';
+import { IMAGE_PLACEHOLDER, lastSegment } from './imageValues';
+import { nameIn } from './Manifests';
+import { Artifact, Checkout, Place, Request, Stage } from './model';
 
-/** The options that settle a question. */
+export const MAX_ANSWERS = 20;
+
 export interface Answer {
-  image?: string;
-  stages?: NamedStage[];
+  options: { image?: string; stage: string[] };
+  /** Each path with its present version, and what deploys it. */
+  candidates: string[];
 }
 
 /** Thrown if the repository allows several pipelines. The likeliest answer is first. */
@@ -19,21 +24,49 @@ export class Question extends Error {
 
   constructor(message: string, answers: Answer[]) {
     super(message);
-    this.answers = groupBy(answers, it => JSON.stringify(it)).map(([it]) => it);
+    const groups = groupBy(answers, it => JSON.stringify(it.options));
+    this.answers = groups.slice(0, MAX_ANSWERS).map(([first]) => first);
   }
 }
 
-/** Stands for an image that only the user knows. */
-export const IMAGE_PLACEHOLDER = '<image>';
-
-const MAX_ANSWERS = 20;
-
-/** Converts an answer to command options. Their paths are relative to `folder`. */
-export function optionsOf({ image, stages }: Answer, folder: string) {
-  const stage = stages?.map(
-    ({ name, path }) => `${name}=${posix.relative(folder, path) || '.'}`,
+/** Returns the options that select these stages. Adds keys where paths are not enough. */
+export function toAnswer(
+  stages: Stage[],
+  { artifact, component, checkout }: Request & { artifact: Artifact },
+  needsKeys = false,
+): Answer {
+  const fields = stages.flatMap(it => it.fields);
+  const hasKeys =
+    needsKeys || fields.some(it => it.namedBy || it.chart || !it.repository);
+  const relative = (path: string) =>
+    posix.relative(checkout.folder, path) || '.';
+  const addressOf = ({ path, file, manifest, key, overlayImage }: Place) => {
+    if (!hasKeys || !manifest) {
+      return relative(path) + (hasKeys ? `:${overlayImage}` : '');
+    }
+    const name = checkout.manifests.inFile(file)[1] && nameIn(manifest.value);
+    return `${relative(file)}${name ? `#${name}` : ''}:${keyPath(
+      key,
+      manifest.value,
+    )}`;
+  };
+  const stage = stages.flatMap(({ name, fields: own }) =>
+    unique(own.map(it => `${name}=${addressOf(it)}`)),
   );
-  return { ...(image && { image }), ...(stage && { stage }) };
+  const { chart, repository: image } = artifact;
+  const isImplied = chart ?? (!hasKeys && lastSegment(image) === component);
+  return {
+    options: isImplied ? { stage } : { image, stage },
+    candidates: fields.map(describe),
+  };
+}
+
+function describe({ path, key, tags, tag, controllers, ...place }: Place) {
+  const name = place.chart ?? place.repository ?? key.join('.');
+  const version = tags?.join(' and ') || tag || place.digest || 'no version';
+  const objects = unique(controllers.map(it => `${it.kind} ${it.name}`));
+  const deployer = objects.join(', ') || 'no known object';
+  return `${path}: ${name} at ${version}, deployed by ${deployer}`;
 }
 
 function toWords(options: object): string[] {
@@ -60,54 +93,45 @@ function quote(word: string): string {
  */
 export async function prompt<T extends { json?: boolean }>(
   { message, answers }: Question,
-  {
-    args,
-    options,
-    folder,
-    branch,
-  }: { args: string[]; options: T; folder: string; branch: string },
+  args: string[],
+  options: T,
+  { branch }: Checkout,
   io: Io,
 ): Promise<T> {
-  const choices = answers
-    .slice(0, MAX_ANSWERS)
-    .map(it => optionsOf(it, folder));
+  if (answers.length === 0) {
+    throw new CliError('usage', message);
+  }
+  const choices = answers.map(it => it.options);
+  const candidates = unique(answers.flatMap(it => it.candidates));
+  const text = `${message}\nCandidates:\n  ${candidates.join('\n  ')}\n`;
   const isComplete = choices[0].image !== IMAGE_PLACEHOLDER;
   if (isComplete && io.stdin.isTTY && io.stderr.isTTY && !options.json) {
     const lines = choices.map(
       (choice, index) => `\n  ${index + 1}. ${toWords(choice).join(' ')}`,
     );
-    print(io.stderr, `${message}${lines.join('')}`);
+    print(io.stderr, `${text}Options:${lines.join('')}`);
     io.stderr.write('Enter a number, or nothing to stop: ');
     const choice = choices[Number(await readLine(io)) - 1];
-    if (choice) {
+    if (choice && choice.image !== IMAGE_PLACEHOLDER) {
       return { ...options, ...choice };
     }
   }
   // In an app, the program is installed as a dependency.
-  const yarn = io.env.npm_config_user_agent?.startsWith('yarn') ? ['yarn'] : [];
-  const commands = choices.map(choice =>
-    [
-      ...yarn,
-      'promotions',
-      'init',
-      ...args,
-      ...toWords({ ...options, ...choice }),
-    ]
-      .map(quote)
-      .join(' '),
-  );
-  const last = answers[0].stages?.at(-1);
-  const action = `Run ${commands.length > 1 ? 'one of these' : 'this'}, after ${
-    isComplete ? 'checking it' : `replacing ${IMAGE_PLACEHOLDER}`
-  }${
-    last && endsInProduction(last.name, branch)
-      ? '. The last stage is production'
-      : ''
-  }`;
+  const isYarn = io.env.npm_config_user_agent?.startsWith('yarn');
+  const program = `${isYarn ? 'yarn ' : ''}promotions init`;
+  const commands = choices
+    .map(choice => [...args, ...toWords({ ...options, ...choice })])
+    .map(words => `${program} ${words.map(quote).join(' ')}`);
+  const [last] = choices[0].stage.at(-1)!.split('=');
+  const which = commands.length > 1 ? 'one of these' : 'this';
+  const task = isComplete ? 'checking it' : `replacing ${IMAGE_PLACEHOLDER}`;
+  const note = endsInProduction(last, branch)
+    ? '. The last stage is production'
+    : '';
   throw new CliError(
     'usage',
-    `${message} ${action}:\n  ${commands.join('\n  ')}`,
-    { commands },
+    `${text}Run ${which}, after ${task}${note}:\n  ${commands.join('\n  ')}`,
+    { commands, candidates },
   );
 }
 

@@ -5,14 +5,15 @@ const SHOP = 'component:default/shop';
 function firstStep(kind: string, name: string, annotations = {}) {
   const manifest = { file: 'a.yaml', value: { metadata: { annotations } } };
   const generated = {
-    stages: [{ name: 'dev', object: { controller: { kind, name, manifest } } }],
+    stages: [{ name: 'dev', object: { kind, name, manifest } }],
+    app: {},
     report: {
       entityRef: SHOP,
       files: {},
       prerequisites: { modules: [], programs: [] },
     },
   };
-  const args = [generated, {}] as unknown as Parameters<typeof remainingSteps>;
+  const args = [generated] as unknown as Parameters<typeof remainingSteps>;
   return remainingSteps(...args)[0];
 }
 

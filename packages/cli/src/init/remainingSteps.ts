@@ -2,26 +2,21 @@ import { parse } from 'yaml';
 import { APP_CONFIG } from '../generate/appConfig';
 import { unique } from '../generate/lists';
 import { administratorsSteps, moduleSteps } from '../generate/nextSteps';
-import { AppSettings, LocalApp } from './appSettings';
+import { LocalApp } from './appSettings';
 import { listAt, textAt, valueAt } from './Manifests';
-import { PipelineStage } from './pipeline';
+import { Draft, PipelineStage } from './model';
 import { Report } from './report';
 
-interface Generated {
+interface Generated extends Draft {
   report: Omit<Report, 'nextSteps'>;
-  stages: PipelineStage[];
-  /** The URL of the GitOps repository. */
-  url: string;
   /** The text of the configuration file. */
   configuration: string;
 }
 
 /** Lists what the user must still do. Outside an app, little is known to be done. */
-export function remainingSteps(
-  generated: Generated,
-  { local, environment }: AppSettings,
-): string[] {
+export function remainingSteps(generated: Generated): string[] {
   const { report, stages } = generated;
+  const { local } = generated.app;
   const { files, prerequisites, missingLocation } = report;
   const register = `Commit ${files.document} and ${files.catalog}, and register the latter in the catalog if it is new.`;
   const location = JSON.stringify({ type: 'file', target: missingLocation });
@@ -33,7 +28,7 @@ export function remainingSteps(
         !local.loadsConfiguration &&
           `Merge ${files.configuration} into the app's configuration.`,
         ...clusterSteps(stages, local),
-        ...approverSteps(generated, environment, local),
+        ...approverSteps(generated, local),
         credentialsStep(generated, local),
         'Start or restart the app:\n  yarn start',
       ]
@@ -52,7 +47,7 @@ function annotationStep({ stages, report: { entityRef } }: Generated) {
     if (!object) {
       return [];
     }
-    const { kind, name, manifest } = object.controller;
+    const { kind, name, manifest } = object;
     const annotation = (key: string) =>
       textAt(manifest.value, 'metadata', 'annotations', `promotions.${key}`);
     const isAllowed =
@@ -84,11 +79,9 @@ function clusterSteps(stages: PipelineStage[], app: LocalApp): string[] {
     );
 }
 
-function approverSteps(
-  { configuration }: Generated,
-  environment: string,
-  app: LocalApp,
-): string[] {
+function approverSteps(generated: Generated, app: LocalApp): string[] {
+  const { configuration } = generated;
+  const { environment } = generated.app;
   const approvers = listAt(parse(configuration), 'promotions', 'policies')
     .filter(policy => listAt(policy, 'environments').includes(environment))
     .flatMap(policy => listAt(policy, 'gates'))
@@ -103,10 +96,9 @@ function approverSteps(
 }
 
 /** A push always needs credentials: those of the grant, or of an integration. */
-function credentialsStep(
-  { report, url, configuration }: Generated,
-  app: LocalApp,
-) {
+function credentialsStep(generated: Generated, app: LocalApp) {
+  const { report, configuration } = generated;
+  const { url } = generated.checkout;
   const granted = listAt(parse(configuration), 'promotions', 'grants')
     .filter(grant => textAt(grant, 'name') === report.pipeline)
     .flatMap(grant => listAt(grant, 'repositories'))

@@ -1,7 +1,7 @@
 import { Prerequisites } from '../generate/prerequisites';
 import { nextSteps } from '../generate/nextSteps';
 import { LeftOut } from './leftOut';
-import { PipelineStage } from './pipeline';
+import { PipelineStage } from './model';
 import { StageCheck } from './trial/tryPipeline';
 
 /** The result of the command, which is also its `--json` output. */
@@ -20,6 +20,8 @@ export interface Report {
     check: StageCheck;
   }[];
   leftOut: LeftOut[];
+  /** Doubts that did not stop the command. */
+  warnings: string[];
   guesses: string[];
   files: { document: string; catalog: string; configuration: string };
   /** The target that the app's `catalog.locations` lack for the catalog file. */
@@ -36,12 +38,12 @@ export function summarizeStage(
     name,
     path: field.manifest?.file ?? field.path,
     branch,
-    version: field.tag ?? field.digest,
+    version: field.tag || field.digest,
     check,
     object: object && {
-      kind: object.controller.kind,
-      name: object.controller.name,
-      file: object.controller.manifest.file,
+      kind: object.kind,
+      name: object.name,
+      file: object.manifest.file,
     },
   };
 }
@@ -51,7 +53,7 @@ function describeStage(stage: Report['stages'][number]): string[] {
   const deployer = object ? `, deployed by ${object.kind} ${object.name}` : '';
   return [
     `  ${name}: ${version} in ${path} on branch ${branch}${deployer}`,
-    `    ${check.status === 'proven' ? 'Proven' : 'Not checked'}: ${
+    `    ${check.status === 'proven' ? 'Rendered' : 'Not checked'}: ${
       check.reason
     }`,
     ...check.changes.flatMap(({ file, lines }) => [
@@ -62,8 +64,9 @@ function describeStage(stage: Report['stages'][number]): string[] {
 }
 
 export function describeReport(report: Report): string[] {
-  const { entityRef, stages, guesses, files } = report;
+  const { entityRef, stages, warnings, guesses, files } = report;
   return [
+    ...warnings.map(warning => `Warning: ${warning}`),
     `Stages of ${entityRef}:`,
     ...stages.flatMap(describeStage),
     '',

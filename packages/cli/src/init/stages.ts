@@ -7,26 +7,15 @@ import {
 } from '../generate/environmentNames';
 import { groupBy, unique } from '../generate/lists';
 import { toName } from '../generate/names';
-import { Candidate, NamedStage } from './candidates';
-import { Controller } from './controllers';
-import { isInside } from './Manifests';
-import { Question } from './question';
-import { VersionField } from './VersionField';
-
-export interface Stage {
-  name: string;
-  /** Stages of one rank are parallel. */
-  rank: number;
-  fields: VersionField[];
-  controllers: Controller[];
-}
+import { Candidate } from './candidates';
+import { NamedStage, Stage } from './model';
 
 /** Groups the fields into stages, upstream first. */
 export function toStages(candidates: Candidate[]): Stage[] {
   return groupBy(candidates, it => stageName(it, candidates))
     .map(group => ({
       name: stageName(group[0], candidates),
-      rank: group[0].environment.rank,
+      rank: group[0].rank,
       fields: unique(group.map(({ field }) => field)),
       controllers: unique(group.flatMap(({ controllers }) => controllers)),
     }))
@@ -81,56 +70,12 @@ export function proposeStages(
 
 /** Omits the words that all environments share, and adds subfolders such as regions. */
 function stageName(candidate: Candidate, all: Candidate[]): string {
-  const wordsIn = ({ environment, field }: Candidate) => [
-    ...environment.words,
-    ...environment.rest.slice(0, field.file === field.path ? -1 : undefined),
+  const wordsIn = ({ words, rest = [], field }: Candidate) => [
+    ...words,
+    ...rest.slice(0, field.file === field.path ? -1 : undefined),
   ];
   const words = wordsIn(candidate);
   const isDistinctive = (word: string) =>
     rankOf([word]) >= 0 || all.some(other => !wordsIn(other).includes(word));
   return toName(unique(words.filter(isDistinctive)).join('-') || words[0]);
-}
-
-/**
- * Chooses among folders that each have the same environments.
- *
- * @param unnamed - paths that have a version, but name no environment
- */
-export function withOneLayout(
-  candidates: Candidate[],
-  unnamed: string[],
-  guess: (text: string) => void,
-): Candidate[] {
-  const layouts = groupBy(candidates, ({ environment }) => environment.parent);
-  const ranksOf = (layout: Candidate[]) =>
-    unique(layout.map(({ environment }) => environment.rank));
-  const ranks = layouts.flatMap(ranksOf);
-  const parents = layouts.map(([{ environment }]) => environment.parent || '.');
-  if (unique(ranks).length === ranks.length) {
-    if (layouts.length > 1) {
-      guess(`The environments in ${parents.join(' and ')} form one pipeline.`);
-    }
-    return candidates;
-  }
-  // Prefer the folder that a controller deploys, and then the larger one.
-  const score = (layout: Candidate[]) =>
-    (layout.some(({ controllers }) => controllers.length > 0) ? 100 : 0) +
-    ranksOf(layout).length;
-  const [best, next] = layouts.sort((a, b) => score(b) - score(a));
-  if (score(best) === score(next)) {
-    const all = proposeStages(unique(candidates.map(it => it.field.path)));
-    const answers = layouts.map(layout =>
-      proposeStages(
-        unnamed.filter(it => isInside(it, layout[0].environment.parent)),
-        toNamedStages(toStages(layout)),
-      ),
-    );
-    throw new Question(
-      `Several folders have the same environments: ${parents.join(', ')}.`,
-      [...answers, all].map(stages => ({
-        stages,
-      })),
-    );
-  }
-  return best;
 }

@@ -6,8 +6,8 @@ import {
 import { unique } from '../generate/lists';
 import { toWholeMatch } from '../import/kargo/patterns';
 import { isPlaceholder } from './imageValues';
-import { Manifest, textAt, valueAt } from './Manifests';
-import { Draft } from './pipeline';
+import { nameIn, textAt, valueAt } from './Manifests';
+import { Draft } from './model';
 
 export const ORIGIN = 'default';
 const SEMVER = /^v?\d+\.\d+\.\d+$/;
@@ -20,9 +20,10 @@ type Selection = Partial<
 >;
 
 /** Returns the keys of `spec` that discover versions. */
-export function subscription(draft: Draft, guess: (text: string) => void) {
+export function subscription(draft: Draft) {
+  const { guesses } = draft;
   const { repository, chart } = draft.artifact;
-  const policy = imagePolicy(draft, guess);
+  const policy = imagePolicy(draft);
   const tags = unique(
     draft.stages.flatMap(({ fields }) => fields[0].tag ?? []),
   ).filter(tag => !isPlaceholder(tag) && !RANGE.test(tag));
@@ -31,7 +32,7 @@ export function subscription(draft: Draft, guess: (text: string) => void) {
       (a, b) => excluded(tags, a).length - excluded(tags, b).length,
     );
     for (const tag of excluded(tags, selection)) {
-      guess(
+      guesses.add(
         `${tag} is in use, but the subscription does not discover versions like it. To include them, change its \`constraint\`, \`regex\` or \`select\`.`,
       );
     }
@@ -45,7 +46,9 @@ export function subscription(draft: Draft, guess: (text: string) => void) {
     return { origins: [{ name: ORIGIN, subscriptions: [{ chart: config }] }] };
   }
   if (policy) {
-    guess(`Versions are selected as by the ImagePolicy in ${policy.file}.`);
+    guesses.add(
+      `Versions are selected as by the ImagePolicy in ${policy.file}.`,
+    );
     const rule = tagSelection(policy.value.spec);
     // Flux's numbers can have a fraction, as in the timestamp 20260721.0758.
     const others =
@@ -56,7 +59,7 @@ export function subscription(draft: Draft, guess: (text: string) => void) {
     const { constraint } = best({}, PRERELEASES);
     return { image: constraint ? { repository, constraint } : repository };
   }
-  guess(
+  guesses.add(
     `No environment has a tag such as 1.2.3, so every new build of ${repository} becomes a version. Exclude tags that move with \`ignore\`.`,
   );
   return { image: { repository, ...best({ select: 'newest-build' }) } };
@@ -78,10 +81,8 @@ function excluded(tags: string[], { select = 'semver', ...rule }: Selection) {
 }
 
 /** The Flux policy that the first stage's marker names, or else the image's only one. */
-function imagePolicy(
-  { checkout: { manifests }, artifact, stages }: Draft,
-  guess: (text: string) => void,
-): Manifest | undefined {
+function imagePolicy({ checkout, artifact, stages, guesses }: Draft) {
+  const { manifests } = checkout;
   const markers = stages
     .flatMap(({ fields }) => fields)
     .flatMap(({ file, tag, prefix = '' }) =>
@@ -91,28 +92,27 @@ function imagePolicy(
     );
   if (markers.length > 0) {
     const files = unique(markers.map(({ file }) => file)).join(', ');
-    guess(
+    guesses.add(
       `Remove the \`$imagepolicy\` markers of this version in ${files}. Otherwise Flux overwrites promotions.`,
     );
   }
   for (const { file, name } of markers.filter(
     it => it.name !== markers[0].name,
   )) {
-    guess(
+    guesses.add(
       `${file} follows another ImagePolicy, ${name}. Its filter no longer applies: every stage gets the versions of the first one.`,
     );
   }
   const ofKind = (kind: string) => manifests.ofKind(kind, 'fluxcd.io');
-  const nameOf = ({ value }: Manifest) => textAt(value, 'metadata', 'name');
   const scans = ofKind('ImageRepository')
     .filter(it => textAt(it.value, 'spec', 'image') === artifact.repository)
-    .map(nameOf);
+    .map(it => nameIn(it.value));
   // A policy without rules is completed by a patch.
   const policies = ofKind('ImagePolicy')
     .filter(it => valueAt(it.value, 'spec', 'policy'))
     .filter(it =>
       markers.length > 0
-        ? nameOf(it) === markers[0].name
+        ? nameIn(it.value) === markers[0].name
         : scans.includes(
             textAt(it.value, 'spec', 'imageRepositoryRef', 'name'),
           ),

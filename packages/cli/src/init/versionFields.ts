@@ -1,5 +1,4 @@
 import { posix } from 'node:path';
-import { Controller } from './controllers';
 import { imageValues, mergeValues } from './imageValues';
 import {
   isInside,
@@ -7,27 +6,21 @@ import {
   Key,
   listAt,
   Manifest,
-  Manifests,
+  nameIn,
   textAt,
   valueAt,
 } from './Manifests';
-import { Overlay } from './overlays';
+import { Checkout } from './model';
 import { VersionField } from './VersionField';
 
-export interface Repository {
-  manifests: Manifests;
-  controllers: Controller[];
-  overlays: Overlay[];
-}
-
 /** Finds all places that set the version of an image or chart. */
-export function versionFields(repository: Repository): VersionField[] {
-  const { manifests, overlays } = repository;
+export function versionFields(checkout: Checkout): VersionField[] {
+  const { manifests, overlays } = checkout;
   const inOverlays = new Set(overlays.flatMap(overlay => overlay.manifests));
   const fields = manifests.all.flatMap(manifest => {
     const { file, value } = manifest;
     if (value.kind === 'HelmRelease' || value.kind === 'Application') {
-      return releaseFields(manifest, repository);
+      return releaseFields(manifest, checkout);
     }
     if (value.kind === 'OCIRepository') {
       const url = textAt(value, 'spec', 'url') ?? '';
@@ -35,7 +28,7 @@ export function versionFields(repository: Repository): VersionField[] {
       return chartField(manifest, ['spec', 'ref', 'tag'], chart, registry);
     }
     if (value.helmCharts || posix.basename(file) === 'Chart.yaml') {
-      return listedCharts(manifest);
+      return [...listedCharts(manifest), ...appVersion(manifest, checkout)];
     }
     if (value.kind) {
       // A Flux Kustomization overrides the images of what it deploys.
@@ -43,8 +36,8 @@ export function versionFields(repository: Repository): VersionField[] {
       const isScan = value.kind === 'ImageRepository';
       return isOwn && !isScan ? fieldsIn(manifest, ['spec'], []) : [];
     }
-    return isValuesFile(file, repository)
-      ? fieldsIn(manifest, [], defaultValues(file, repository))
+    return isValuesFile(file, checkout)
+      ? fieldsIn(manifest, [], defaultValues(file, checkout))
       : [];
   });
   return [...overlays.flatMap(overlay => overlay.fields), ...fields];
@@ -79,7 +72,26 @@ function listedCharts(manifest: Manifest): VersionField[] {
   ]);
 }
 
-function isValuesFile(file: string, { controllers }: Repository): boolean {
+function hasTemplate(chart: string, pattern: RegExp, { manifests }: Checkout) {
+  return manifests.inputs.some(
+    it =>
+      isInside(it.file, joinPath(chart, 'templates')) && pattern.test(it.text),
+  );
+}
+
+/** The `appVersion` of a chart, if no value can override it as the image's tag. */
+function appVersion(manifest: Manifest, checkout: Checkout): VersionField[] {
+  const { file, value } = manifest;
+  const chart = posix.dirname(file);
+  const values = chartValues([chart], [], checkout);
+  const repository = textAt(values, 'image', 'repository');
+  const tag = textAt(value, 'appVersion');
+  return hasTemplate(chart, /image:.*:\{\{-? *\.Chart\.AppVersion/, checkout)
+    ? [{ path: file, file, manifest, key: ['appVersion'], repository, tag }]
+    : [];
+}
+
+function isValuesFile(file: string, { controllers }: Checkout): boolean {
   return (
     !/(^|\/)(\.|docker-compose|compose[./]|kustomization\.|skaffold)/.test(
       file,
@@ -97,9 +109,11 @@ function fieldsIn(
   defaults: unknown[],
 ): VersionField[] {
   const own = valueAt(manifest.value, ...root);
-  return imageValues(mergeValues(...defaults, own))
+  const inherited = mergeValues(...defaults);
+  return imageValues(mergeValues(inherited, own))
     .map(image => ({
       ...image,
+      tag: image.tag ?? textAt(inherited, ...image.key),
       path: manifest.file,
       file: manifest.file,
       manifest,
@@ -115,29 +129,29 @@ function fieldsIn(
 }
 
 /** The values that a values file overrides. */
-function defaultValues(file: string, repository: Repository): unknown[] {
-  const { manifests, controllers } = repository;
+function defaultValues(file: string, checkout: Checkout): unknown[] {
+  const { manifests, controllers } = checkout;
   const controller = controllers.find(it => it.valueFiles.includes(file));
   if (controller) {
     const { valueFiles } = controller;
     const earlier = valueFiles.slice(0, valueFiles.indexOf(file));
-    return [chartValues(controller.folders, earlier, manifests)];
+    return [chartValues(controller.folders, earlier, checkout)];
   }
-  const candidates = likelyCharts(file, manifests);
+  const candidates = likelyCharts(file, checkout);
   return candidates.length === 1
-    ? [chartValues(candidates, [], manifests)]
+    ? [chartValues(candidates, [], checkout)]
     : // The values of an umbrella chart have a key for each subchart.
       candidates
         .filter(chart =>
           valueAt(manifests.inFile(file)[0].value, posix.basename(chart)),
         )
         .map(chart => ({
-          [posix.basename(chart)]: chartValues([chart], [], manifests),
+          [posix.basename(chart)]: chartValues([chart], [], checkout),
         }));
 }
 
 /** The charts that a values file can be for, if no controller names one. */
-export function likelyCharts(file: string, manifests: Manifests): string[] {
+export function likelyCharts(file: string, { manifests }: Checkout) {
   if (!/values/i.test(file)) {
     return [];
   }
@@ -155,24 +169,28 @@ export function likelyCharts(file: string, manifests: Manifests): string[] {
   return tiers.find(tier => tier.length > 0) ?? charts;
 }
 
-function chartValues(charts: string[], files: string[], manifests: Manifests) {
+function chartValues(charts: string[], files: string[], checkout: Checkout) {
+  const { manifests } = checkout;
   // The templates can read a tag that has no default.
-  const readsTag = manifests.inputs.some(
-    ({ file, text }) =>
-      charts.some(chart => isInside(file, joinPath(chart, 'templates'))) &&
-      text.includes('.Values.image.tag'),
+  const chart = charts.find(it =>
+    hasTemplate(it, /\.Values\.image\.tag/, checkout),
   );
   const values = [...charts.map(it => joinPath(it, 'values.yaml')), ...files]
     .flatMap(file => manifests.inFile(file))
     .map(({ value }) => value);
-  return mergeValues(readsTag && { image: { tag: '' } }, ...values);
+  const merged = mergeValues(...values);
+  if (!chart || textAt(merged, 'image', 'tag') || textAt(merged, 'image')) {
+    return merged;
+  }
+  // By convention, an empty tag stands for the chart's `appVersion`.
+  const [metadata] = manifests.inFile(joinPath(chart, 'Chart.yaml'));
+  const tag = textAt(metadata?.value, 'appVersion') ?? '';
+  return mergeValues(merged, { image: { tag } });
 }
 
 /** The values and the chart version in a HelmRelease or an Application. */
-function releaseFields(
-  manifest: Manifest,
-  { manifests, controllers, overlays }: Repository,
-): VersionField[] {
+function releaseFields(manifest: Manifest, checkout: Checkout): VersionField[] {
+  const { manifests, controllers, overlays } = checkout;
   const { value } = manifest;
   if (value.kind === 'Application') {
     const sources: Key[] = valueAt(value, 'spec', 'source')
@@ -204,10 +222,7 @@ function releaseFields(
   const patch = listAt(overlay?.kustomization.value, 'patches').find(
     it => joinPath(overlay.folder, textAt(it, 'path') ?? '') === manifest.file,
   );
-  const names = [
-    textAt(value, 'metadata', 'name'),
-    textAt(patch, 'target', 'name'),
-  ];
+  const names = [nameIn(value), textAt(patch, 'target', 'name')];
   const included = overlay?.manifests ?? [];
   const layers = [...included.slice(0, included.indexOf(manifest)), manifest]
     .flatMap(layer => controllers.filter(it => it.manifest === layer))
@@ -216,11 +231,7 @@ function releaseFields(
   const chart = valueAt(mergeValues(...specs), 'chart', 'spec');
   const source = manifests
     .ofKind('HelmRepository', 'fluxcd.io')
-    .find(
-      it =>
-        textAt(it.value, 'metadata', 'name') ===
-        textAt(chart, 'sourceRef', 'name'),
-    );
+    .find(it => nameIn(it.value) === textAt(chart, 'sourceRef', 'name'));
   return [
     ...fieldsIn(
       manifest,
@@ -229,7 +240,7 @@ function releaseFields(
         chartValues(
           layers.flatMap(layer => layer.folders),
           layers.flatMap(layer => layer.valueFiles),
-          manifests,
+          checkout,
         ),
         ...specs.map(spec => valueAt(spec, 'values')),
       ],

@@ -10,9 +10,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { stringify } from 'yaml';
 import { Io } from '../../io';
-import { Checkout } from '../checkout';
 import { findControllers } from '../controllers';
 import { joinPath, listAt, Manifest, Manifests, textAt } from '../Manifests';
+import { Checkout } from '../model';
 import { Release, Target } from './targets';
 
 const TIMEOUT_MS = 60_000;
@@ -42,7 +42,7 @@ export class Renderer {
     const add = (text: string) => {
       const manifests = new Manifests([{ file: '', text }], Infinity);
       documents.push(...manifests.all);
-      return findControllers({ manifests, url: this.checkout.url });
+      return findControllers(manifests, this.checkout.url);
     };
     try {
       if (release) {
@@ -89,7 +89,7 @@ export class Renderer {
   }
 
   async #helm(release: Release, omitted: string[]) {
-    const { folders, valueFiles, values, parameters } = release;
+    const { folders, valueFiles, values = [], parameters = [] } = release;
     const { workDir } = this.folders;
     const source = folders.find(it => this.#chartAt(it));
     if (!source) {
@@ -131,7 +131,9 @@ export class Renderer {
     await cp(join(this.folders.workDir, source), copy, options);
     const charts = join(copy, 'charts');
     const vendored = existsSync(charts) ? await readdir(charts) : [];
-    const { value } = this.#chartAt(source)!;
+    // The trial can have changed its `appVersion`.
+    const text = await readFile(join(copy, 'Chart.yaml'), 'utf8');
+    const [{ value }] = new Manifests([{ file: '', text }]).all;
     const dependencies = [];
     const dropped: string[] = [];
     for (const dependency of listAt(value, 'dependencies')) {

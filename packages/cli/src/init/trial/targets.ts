@@ -1,45 +1,34 @@
+import { posix } from 'node:path';
 import { environmentOf } from '../../generate/environmentNames';
-import { unique } from '../../generate/lists';
+import { groupBy } from '../../generate/lists';
 import { Controller } from '../controllers';
-import { Stage } from '../stages';
-import { VersionField } from '../VersionField';
-import { likelyCharts, Repository } from '../versionFields';
+import { Checkout, Draft, PipelineStage, Place, Stage } from '../model';
+import { likelyCharts } from '../versionFields';
 
 /** The inputs of `helm template`. */
-export type Release = Pick<
-  Controller,
-  'folders' | 'valueFiles' | 'values' | 'parameters'
->;
+export type Release = Pick<Controller, 'folders' | 'valueFiles'> &
+  Partial<Controller>;
 
 /** Something to render: an overlay, a Helm release or a plain file. */
 export interface Target {
   path: string;
   /** The files in which a promotion could change it. */
   inputs: string[];
+  /** Whether it must change. The targets of other environments must not. */
+  isOwn?: boolean;
   isOverlay?: boolean;
   release?: Release;
 }
 
 /** Returns what shows the effect of a stage's edit. */
-export function targetsOf(
-  { fields, controllers }: Stage,
-  repository: Repository,
-) {
-  const targets = fields.flatMap(field =>
-    innermost(field, controllers, repository),
-  );
-  const keyOf = (it: Target) => `${it.path} ${it.inputs}`;
-  return unique(targets.map(keyOf)).map(
-    key => targets.find(it => keyOf(it) === key)!,
-  );
+export function targetsOf(stage: Stage, checkout: Checkout) {
+  const targets = stage.fields.flatMap(it => innermost(it, stage, checkout));
+  return groupBy(targets, it => `${it.path} ${it.inputs}`).map(([it]) => it);
 }
 
-function innermost(
-  { file, manifest }: VersionField,
-  controllers: Controller[],
-  { overlays, manifests }: Repository,
-): Target[] {
-  const readers = overlays.filter(
+function innermost(field: Place, stage: Stage, checkout: Checkout): Target[] {
+  const { file, manifest, chart } = field;
+  const readers = checkout.overlays.filter(
     it =>
       it.files.includes(file) && it.kustomization.value.kind !== 'Component',
   );
@@ -51,18 +40,20 @@ function innermost(
   if (manifest?.value.kind) {
     return [{ path: file, inputs: [file] }];
   }
-  const charts = likelyCharts(file, manifests);
-  const named = controllers.filter(it => it.valueFiles.includes(file));
-  const guessed: Release = {
+  const isChart = !chart && posix.basename(file) === 'Chart.yaml';
+  const charts = isChart ? [posix.dirname(file)] : likelyCharts(file, checkout);
+  const named = stage.controllers.filter(it => it.valueFiles.includes(file));
+  const guessed = {
     folders: charts.length === 1 ? charts : [],
-    valueFiles: [file],
-    values: [],
-    parameters: [],
+    valueFiles: isChart ? [] : [file],
   };
   return (named.length > 0 ? named : [guessed]).map(release => ({
     path: file,
     inputs: [
-      ...release.folders.map(it => `${it}/values.yaml`),
+      ...release.folders.flatMap(it => [
+        `${it}/values.yaml`,
+        `${it}/Chart.yaml`,
+      ]),
       ...release.valueFiles,
     ],
     release,
@@ -74,28 +65,24 @@ function innermost(
  * no other one. They can override its version, or pass it on to another
  * environment.
  */
-export function wrappersOf(
-  stage: Stage,
-  others: Stage[],
-  { overlays }: Repository,
-  component: string,
-) {
-  const rankOf = (path: string) => environmentOf(path, component)?.rank;
+export function outerTargets(stage: PipelineStage, draft: Draft): Target[] {
+  const { overlays } = draft.checkout;
+  const rankOf = (path: string) => environmentOf(path, draft.component)?.rank;
   const rank = rankOf(stage.fields[0].path);
-  const includes = (files: string[], { fields }: Stage) =>
-    fields.some(({ file }) => files.includes(file));
-  return overlays
+  const includes = (files: string[], { fields, branch }: PipelineStage) =>
+    branch === stage.branch && fields.some(({ file }) => files.includes(file));
+  const inner = overlays.filter(it => includes(it.files, stage));
+  return inner
+    .filter(it => rank !== undefined && rankOf(it.folder) !== undefined)
+    .filter(({ bases }) => inner.some(it => bases.includes(it.folder)))
     .filter(
-      ({ folder, files, bases }) =>
-        rank !== undefined &&
-        rankOf(folder) !== undefined &&
-        overlays.some(
-          it => bases.includes(it.folder) && includes(it.files, stage),
-        ) &&
-        !others.some(other => includes(files, other)),
+      ({ files }) =>
+        !draft.stages.some(it => it !== stage && includes(files, it)),
     )
-    .map(({ folder, files }) => ({
-      target: { path: folder, inputs: files, isOverlay: true },
-      isOwn: rankOf(folder) === rank,
+    .map(({ folder: path, files: inputs }) => ({
+      path,
+      inputs,
+      isOverlay: true,
+      isOwn: rankOf(path) === rank,
     }));
 }

@@ -21,40 +21,34 @@ import { dirname, join, relative } from 'node:path';
 import { CliError } from '../../exitCodes';
 import { unique } from '../../generate/lists';
 import { Io } from '../../io';
-import { Checkout, gitIn } from '../checkout';
-import { lastSegment } from '../chooseArtifact';
+import { gitIn } from '../checkout';
 import { editsOf } from '../edits';
-import { textAt } from '../Manifests';
-import { Draft, PipelineStage } from '../pipeline';
-import { Repository } from '../versionFields';
+import { lastSegment } from '../imageValues';
+import { nameIn } from '../Manifests';
+import { Checkout, Draft, PipelineStage } from '../model';
+import { caveats } from './caveats';
 import { Renderer } from './Renderer';
-import { Target, targetsOf, wrappersOf } from './targets';
-import { judgeOther, judgeOwn, TRIAL, Verdict } from './verdict';
+import { outerTargets, Target, targetsOf } from './targets';
+import { disproven, judge, notChecked, TRIAL, Verdict } from './verdict';
 
 export interface StageCheck extends Verdict {
   /** The lines that the trial version removes (`-`) and adds (`+`). */
   changes: { file: string; lines: string[] }[];
 }
 
-interface Trial {
-  draft: Draft;
-  repository: Repository;
+interface Trial extends Draft {
   workDir: string;
   renderer: Renderer;
   signal: AbortSignal;
 }
 
 /** Promotes a trial version to each stage, in a temporary copy of the checkout. */
-export async function tryPipeline(
-  draft: Draft,
-  repository: Repository,
-  io: Io,
-): Promise<StageCheck[]> {
+export async function tryPipeline(draft: Draft, io: Io) {
   const { checkout, name, stages } = draft;
   const scratch = await realpath(await mkdtemp(join(tmpdir(), 'promotions-')));
   const workDir = join(scratch, 'checkout');
   const renderer = new Renderer(checkout, { workDir, scratch }, name, io);
-  const trial = { draft, repository, workDir, renderer, signal: io.signal };
+  const trial = { ...draft, workDir, renderer, signal: io.signal };
   try {
     await copyFiles(checkout, workDir);
     const checks = [];
@@ -94,26 +88,20 @@ async function tryStage(
   stage: PipelineStage,
   trial: Trial,
 ): Promise<StageCheck> {
-  const { draft, repository, workDir, renderer } = trial;
+  const { checkout, stages, workDir, renderer } = trial;
   const files = unique(stage.fields.map(({ file }) => file));
-  const others = draft.stages.filter(
-    it => it !== stage && it.branch === stage.branch,
-  );
-  const wrappers = wrappersOf(stage, others, repository, draft.name);
-  const own = targetsOf(stage, repository);
   const realOf = (file: string) =>
     existsSync(join(workDir, file)) ? realpathSync(join(workDir, file)) : file;
   const edited = files.map(realOf);
   const targets: Target[] = [
-    ...own,
-    ...wrappers.map(({ target }) => target),
-    ...others
-      .flatMap(other => targetsOf(other, repository))
+    ...targetsOf(stage, checkout).map(it => ({ ...it, isOwn: true })),
+    ...outerTargets(stage, trial),
+    ...stages
+      .filter(it => it !== stage && it.branch === stage.branch)
+      .flatMap(other => targetsOf(other, checkout))
       .filter(({ inputs }) => inputs.some(it => edited.includes(realOf(it)))),
   ];
-  const objects = stage.fields.flatMap(
-    it => textAt(it.manifest?.value, 'metadata', 'name') ?? [],
-  );
+  const objects = stage.fields.flatMap(it => nameIn(it.manifest?.value) ?? []);
   const snapshot = () =>
     Promise.all([
       Promise.all(files.map(file => readFile(join(workDir, file), 'utf8'))),
@@ -127,60 +115,43 @@ async function tryStage(
     await writeFile(file, oldTexts[index]);
   }
 
-  const subject = { component: draft.name, image: draft.artifact.repository };
-  const verdicts = targets.flatMap((target, index) => {
-    const comparison = { target, before: before[index], after: after[index] };
-    const wrapper = wrappers.find(it => it.target === target);
-    if (own.includes(target)) {
-      return judgeOwn(comparison, stage, subject);
-    }
-    if (!wrapper?.isOwn) {
-      return judgeOther(comparison);
-    }
-    const { status, reason } = judgeOwn(comparison, stage, subject);
-    const place = status === 'not-checked' ? `in ${target.path}, ` : '';
-    return status === 'proven' ? [] : { status, reason: place + reason };
-  });
-  const verdict = failure ??
-    verdicts.find(({ status }) => status === 'disproven') ??
-    verdicts.find(({ status }) => status === 'not-checked') ?? {
-      ...verdicts[0],
-      reason: unique(verdicts.map(it => it.reason)).join('; '),
-    };
+  const verdicts = [
+    ...caveats(stage, checkout).map(notChecked),
+    ...(failure
+      ? [failure]
+      : targets.flatMap((it, i) =>
+          judge(it, before[i], after[i], stage, trial),
+        )),
+  ];
+  if (!(await isCheckedOut(stage.branch, checkout))) {
+    verdicts.push(notChecked(`the branch ${stage.branch} is not checked out`));
+  }
+  const [worst] = ['disproven', 'not-checked', 'proven']
+    .map(status => verdicts.filter(it => it.status === status))
+    .filter(group => group.length > 0);
+  const reason = unique(worst.map(it => it.reason)).join('; ');
   const changes = files
     .map((file, index) => ({
       file,
       lines: changedLines(oldTexts[index], newTexts[index]),
     }))
     .filter(({ lines }) => lines.length > 0);
-  return verdict.status !== 'proven' ||
-    (await isCheckedOut(stage.branch, draft.checkout))
-    ? { ...verdict, changes }
-    : {
-        status: 'not-checked',
-        reason: `the branch ${stage.branch} is not checked out`,
-        changes,
-      };
+  return { status: worst[0].status, reason, changes };
 }
 
 /** Runs the backend's own steps. Returns a verdict if one cannot run. */
-async function applyEdits(
-  stage: PipelineStage,
-  { draft, workDir, signal }: Trial,
-): Promise<Verdict | undefined> {
-  const { repository, chart } = draft.artifact;
+async function applyEdits(stage: PipelineStage, trial: Trial) {
+  const { workDir, signal } = trial;
+  const { repository, chart } = trial.artifact;
   const name = chart ?? lastSegment(repository);
   const artifact = chart
     ? { kind: 'chart', name, repository, version: TRIAL.tag }
     : { kind: 'image', name, repository, ...TRIAL };
   const freight = [{ origin: 'default', artifacts: [artifact] } as Freight];
-  for (const step of editsOf(stage, draft)) {
+  for (const step of editsOf(stage, trial)) {
     const runner = builtInSteps.find(({ uses }) => uses === step.uses);
     if (!runner) {
-      return {
-        status: 'not-checked',
-        reason: `${step.uses} downloads the chart`,
-      };
+      return notChecked(`${step.uses} downloads the chart`);
     }
     try {
       const config = runner.schema!.config!.parse(
@@ -188,15 +159,11 @@ async function applyEdits(
           freight: freightContext(freight),
         }),
       );
-      await runner.run({
-        workDir,
-        freight,
-        config,
-        signal,
-      } as StepContext<unknown>);
+      const context = { workDir, freight, config, signal };
+      await runner.run(context as StepContext<unknown>);
     } catch (error) {
       const reason = (error as Error).message.replace(/\.$/, '');
-      return { status: 'disproven', reason: `the edit fails: ${reason}` };
+      return disproven(`the edit fails: ${reason}`);
     }
   }
   return undefined;

@@ -1,9 +1,8 @@
 import { mentions } from '../../generate/environmentNames';
 import { unique } from '../../generate/lists';
-import { lastSegment } from '../chooseArtifact';
-import { imageValues } from '../imageValues';
-import { textAt } from '../Manifests';
-import { Stage } from '../stages';
+import { imageValues, lastSegment } from '../imageValues';
+import { nameIn } from '../Manifests';
+import { Draft, Stage } from '../model';
 import { Rendering } from './Renderer';
 import { Target } from './targets';
 
@@ -17,12 +16,6 @@ export interface Verdict {
   reason: string;
 }
 
-export interface Comparison {
-  target: Target;
-  before: Rendering;
-  after: Rendering;
-}
-
 /** Objects whose values reach a container only through a chart or an overlay. */
 const INDIRECT = /^(HelmRelease|Application|ApplicationSet|Kustomization)$/;
 
@@ -34,15 +27,12 @@ function imagesIn({ documents }: Rendering) {
   return documents
     .filter(({ value }) => !INDIRECT.test(`${value.kind}`))
     .flatMap(({ value }) =>
-      imageValues(value).map(({ repository = '', tag, digest }) => ({
-        repository,
-        tag,
-        digest,
-        text: `${repository}${tag ? `:${tag}` : ''}${
-          digest ? `@${digest}` : ''
-        }`,
-        object: `${value.kind} ${textAt(value, 'metadata', 'name')}`,
-      })),
+      imageValues(value).map(({ repository = '', tag, digest }) => {
+        const name = [repository, tag].filter(Boolean).join(':');
+        const text = digest ? `${name}@${digest}` : name;
+        const object = `${value.kind} ${nameIn(value)}`;
+        return { repository, tag, digest, text, object };
+      }),
     );
 }
 
@@ -53,23 +43,33 @@ function gapIn({ problem, omitted }: Rendering): string | undefined {
   return gaps.join(', and ') || undefined;
 }
 
-const disproven = (reason: string): Verdict => ({
-  status: 'disproven',
+const verdict = (status: Verdict['status']) => (reason: string) => ({
+  status,
   reason,
 });
-const notChecked = (reason: string): Verdict => ({
-  status: 'not-checked',
-  reason,
-});
+export const disproven = verdict('disproven');
+export const notChecked = verdict('not-checked');
 
-/** Judges a target of the stage itself, in which the image must change. */
-export function judgeOwn(
-  { target, before, after }: Comparison,
+/** Compares the renderings of a target. Only the stage's own image may change. */
+export function judge(
+  { path, ...target }: Target,
+  before: Rendering,
+  after: Rendering,
   { fields }: Stage,
-  { component, image }: { component: string; image: string },
-): Verdict {
-  const names = [image, ...fields.flatMap(it => it.repository ?? [])].map(
-    lastSegment,
+  { component, artifact }: Draft,
+): Verdict | [] {
+  const isChanged = hasTrial(after.documents);
+  const gap = gapIn(after);
+  if (!target.isOwn) {
+    if (isChanged) {
+      return disproven(
+        `it also changes ${path}, which needs a version of its own`,
+      );
+    }
+    return gap ? notChecked(`${path} reads the same file, and ${gap}`) : [];
+  }
+  const names = [artifact, ...fields].map(it =>
+    lastSegment(it.repository ?? artifact.repository),
   );
   const isOwn = (it: { repository: string }) =>
     names.includes(lastSegment(it.repository));
@@ -87,12 +87,17 @@ export function judgeOwn(
   );
   const wrong = changed.find(it => isOwn(it) && !isNew(it));
   const stale = images.find(it => isOwn(it) && !isNew(it));
-  const isChanged = hasTrial(after.documents);
+  const unpinned = imagesIn(before)
+    .filter(it => it.digest && isOwn(it))
+    .find(old =>
+      changed.some(it => isOwn(it) && !it.digest && it.object === old.object),
+    );
 
   if (after.problem && !before.problem) {
-    return disproven(`${target.path} no longer renders: ${after.problem}`);
+    return disproven(`${path} no longer renders: ${after.problem}`);
   }
-  if (foreign) {
+  // The user may name a key that several images share.
+  if (foreign && !fields.every(it => it.namedBy)) {
     return disproven(
       `it also changes ${foreign.repository} in ${foreign.object}`,
     );
@@ -100,45 +105,31 @@ export function judgeOwn(
   if (wrong) {
     return disproven(`${wrong.object} gets ${wrong.text}`);
   }
+  if (unpinned) {
+    return disproven(`${unpinned.object} loses the digest of ${unpinned.text}`);
+  }
   if (changed.some(isOwn)) {
-    const doubt =
-      (stale &&
-        `only some containers change: ${stale.object} keeps ${stale.text}`) ??
-      (others.length > 0
-        ? `it also changes ${alsoChanged.join(', ')}`
-        : gapIn(after));
-    return doubt
-      ? notChecked(doubt)
-      : {
-          status: 'proven',
-          reason: `changes ${unique(changed.map(it => it.object)).join(', ')}`,
-        };
+    const objects = unique(changed.map(it => it.object)).join(', ');
+    const doubt = [
+      stale &&
+        `only some containers change: ${stale.object} keeps ${stale.text}`,
+      others.length > 0 && `it also changes ${alsoChanged.join(', ')}`,
+      gap,
+    ].find(Boolean);
+    return doubt ? notChecked(doubt) : verdict('proven')(`changes ${objects}`);
   }
   if (fields[0].chart && isChanged) {
     return notChecked('the version changes, but the chart needs a download');
   }
   if (stale && !after.problem) {
-    return disproven(`${stale.object} keeps ${stale.text} in ${target.path}`);
+    return disproven(`${stale.object} keeps ${stale.text} in ${path}`);
   }
   if (!isChanged && target.isOverlay && after.documents.length > 0) {
-    return disproven(`nothing changes in ${target.path}`);
+    return disproven(`nothing changes in ${path}`);
   }
+  const reason =
+    gap ?? 'the image is in no container that can be rendered offline';
   return notChecked(
-    gapIn(after) ?? 'the image is in no container that can be rendered offline',
+    fields.some(it => it.path === path) ? reason : `in ${path}, ${reason}`,
   );
-}
-
-/** Judges a target of another environment, which must not change. */
-export function judgeOther({ target, after }: Comparison): Verdict[] {
-  if (hasTrial(after.documents)) {
-    return [
-      disproven(
-        `it also changes ${target.path}, which needs a version of its own`,
-      ),
-    ];
-  }
-  const gap = gapIn(after);
-  return gap
-    ? [notChecked(`${target.path} reads the same file, and ${gap}`)]
-    : [];
 }

@@ -1,0 +1,92 @@
+import { CliError } from '../exitCodes';
+import { unique } from '../generate/lists';
+import { controllersOf } from './candidates';
+import { chooseArtifact } from './chooseArtifact';
+import { editDoubts } from './editDoubts';
+import { findStages } from './findStages';
+import { IMAGE_PLACEHOLDER } from './imageValues';
+import { isInside } from './Manifests';
+import { Place, Request } from './model';
+import { namedFields } from './namedStages';
+import { MAX_ANSWERS, Question, toAnswer } from './question';
+import { versionFields } from './versionFields';
+
+const KEY_HINT = 'as in --stage prod=values.yaml:image.tag';
+
+/** The version fields of the repository, and those that `--stage` names. */
+function findPlaces({ checkout, image, named }: Request): Place[] {
+  // With --image, a key is a tag, even if it looks like the version of a chart.
+  const known = versionFields(checkout).filter(it => !image || !it.chart);
+  const fields = named.map(stage => namedFields(stage, known, checkout));
+  return unique([...known, ...fields.flat()]).map(field => {
+    const keyed = named.filter((it, i) => it.key && fields[i].includes(field));
+    const namedBy = keyed.length > 0 ? keyed.map(it => it.name) : undefined;
+    return { ...field, namedBy, controllers: controllersOf(field, checkout) };
+  });
+}
+
+/**
+ * Selects the artifact and the fields of each stage.
+ *
+ * @throws Question if there is a doubt that the options do not settle
+ */
+export function select(request: Request) {
+  const { component, image, named, checkout } = request;
+  const everywhere = findPlaces(request);
+  const all = everywhere.filter(
+    it => it.namedBy ?? isInside(it.path, checkout.folder),
+  );
+  const { choices, isCertain, isOnlyImage } = chooseArtifact(all, request);
+  // Each answer also settles the later doubts, so that one is enough.
+  const answersFor = ({ artifact, places }: (typeof choices)[number]) =>
+    findStages(places, request).alternatives.flatMap(stages => {
+      const doubts = editDoubts(stages, all, request).filter(it => it.variants);
+      return [...doubts.flatMap(it => it.variants!), stages].map(it =>
+        toAnswer(it, { ...request, artifact }, doubts.length > 0),
+      );
+    });
+  if (!isCertain) {
+    const answers = choices.slice(0, MAX_ANSWERS).map(answersFor);
+    throw new Question(
+      `No version of ${
+        image ?? component
+      } found for certain. Check the name, or set --image and name each stage's key, ${KEY_HINT}. If CI passes the version, set it in a file for each environment.`,
+      [...answers.flatMap(it => it.slice(0, 1)), ...answers.flat()],
+    );
+  }
+
+  const [{ artifact, places }] = choices;
+  const subject = artifact.chart ?? artifact.repository;
+  const { stages, alternatives, ...found } = findStages(places, request);
+  const files = stages.flatMap(stage => stage.fields.map(it => it.file));
+  const empty = named.find(it => !files.some(file => isInside(file, it.path)));
+  if (empty || alternatives.length === 0) {
+    const shared = unique(places.map(it => it.path)).join(', ');
+    throw new CliError(
+      'usage',
+      empty
+        ? `${empty.path} sets no version of ${subject}. Correct --stage ${empty.name}, or add its key, ${KEY_HINT}.`
+        : `No environment found. Only a base or the defaults of a chart set the version: ${shared}. Set it for each environment, or name the files with --stage.`,
+    );
+  }
+  const doubts = [
+    ...found.doubts.map(message => ({ message, isSettled: named.length > 0 })),
+    ...editDoubts(stages, all, request),
+  ];
+  const warnings = doubts.map(it => it.message);
+  if (subject === IMAGE_PLACEHOLDER) {
+    warnings.unshift(
+      `${places[0].path} does not name the image's repository, such as ghcr.io/acme/shop.`,
+    );
+  }
+  if (subject === IMAGE_PLACEHOLDER || doubts.some(it => !it.isSettled)) {
+    throw new Question(warnings.join('\n'), answersFor(choices[0]));
+  }
+  if (isOnlyImage && !image) {
+    warnings.unshift(
+      `The names differ: ${component} is assumed to be ${subject}, because the repository has no other image. To change that, set --image.`,
+    );
+  }
+  const copies = everywhere.filter(it => it.repository === subject);
+  return { artifact, stages, warnings, places: unique([...places, ...copies]) };
+}
