@@ -130,6 +130,7 @@ nav:
           - reference/expressions.md
           - reference/templates.md
           - reference/validation.md
+          - reference/init.md
           - reference/import.md
       - Behavior:
           - reference/pipelines.md

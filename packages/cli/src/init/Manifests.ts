@@ -30,7 +30,9 @@ export function valueAt(value: unknown, ...key: Key): unknown {
 
 export function textAt(value: unknown, ...key: Key): string | undefined {
   const found = valueAt(value, ...key);
-  return typeof found === 'string' && found !== '' ? found : undefined;
+  // The failsafe schema reads null as text.
+  const isText = typeof found === 'string' && !/^(|null|~)$/.test(found);
+  return isText ? found : undefined;
 }
 
 export const nameIn = (object: unknown) => textAt(object, 'metadata', 'name');
