@@ -56,12 +56,15 @@ export function chooseArtifact(all: Place[], request: Request) {
   function toChoice(found: Place[]) {
     const first = found.find(hasName) ?? found[0];
     // A values file can omit the repository that another one has for that key.
-    const places = all.filter(it =>
+    const alike = all.filter(it =>
       it.repository
         ? found.some(other => nameOf(other) === nameOf(it))
         : found.includes(it) ||
           (own.includes(it) && found.some(f => `${f.key}` === `${it.key}`)) ||
           (hasName(first) && hasKey(it, component)),
+    );
+    const places = alike.filter(
+      it => !it.isLoose || alike.every(f => f.isLoose || f.file !== it.file),
     );
     const { repository = IMAGE_PLACEHOLDER } =
       [first, ...all.filter(hasName)].find(
@@ -83,10 +86,11 @@ export function chooseArtifact(all: Place[], request: Request) {
     own.length > 0 ? own.includes(it) : isScoped && !it.repository,
   );
   const matches = [
-    open.filter(it => hasKey(it, component)),
+    open.filter(it => !it.isLoose && hasKey(it, component)),
     open.filter(
       it => it.chart === wanted || (inOwn.includes(it) && isMain(it)),
     ),
+    open.filter(it => hasKey(it, component)),
     inOwn.filter(it => !it.chart || mentions(it.chart, component)),
   ].find(places => places.length > 0);
   const choices =

@@ -70,6 +70,12 @@ describe('a key in --stage', () => {
     expect(spec.stages[1].promotion.update.document).toBe(1);
   });
 
+  it('is the only way to add a value beside the image', async () => {
+    const values = { image: `${IMAGE}:1.0.0`, previous: `${IMAGE}:0.9.0` };
+    const { spec } = await init({ 'a.yaml': values }, '--stage=prod=a.yaml');
+    expect(Object.keys(spec.stages[0].promotion.update.set)).toEqual(['image']);
+  });
+
   it("is not needed for the component's row in a table of tags", async () => {
     const services = { shop: { tag: '1.0.0' }, cart: { tag: '2.0.0' } };
     const { spec } = await init(
