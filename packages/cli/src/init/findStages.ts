@@ -101,10 +101,9 @@ function missingPaths(places: Place[], stages: Stage[], request: Request) {
   const written = stages.flatMap(({ fields }) => fields.map(it => it.file));
   const others = otherPlaces(places, stages, checkout);
   // An overlay that only includes a stage gets its version from that stage.
-  const separate = others.filter(
-    it =>
-      !it.isInherited || !inputsOf(it, checkout).some(f => written.includes(f)),
-  );
+  const wraps = (it: Place, files: string[]) =>
+    it.isInherited && inputsOf(it, checkout).some(f => files.includes(f));
+  const separate = others.filter(it => !wraps(it, written));
   // A base or a chart can be deployed as it is, too.
   const defaults = places.filter(
     it =>
@@ -139,12 +138,12 @@ function missingPaths(places: Place[], stages: Stage[], request: Request) {
         it => isLikely(it) && !written.some(f => isInside(f, it.path)),
       )
     : [...separate, ...(stages.length > 0 ? defaults : [])];
+  const possible = likely.filter(it => !NO_STAGE.test(it.path));
+  const pinned = possible.filter(it => !it.isInherited).map(it => it.file);
   const isPossible = (it: Place) =>
-    !deployed.includes(it) &&
-    !NO_STAGE.test(it.path) &&
-    !it.tag?.includes('${');
+    !wraps(it, pinned) && !deployed.includes(it) && !it.tag?.includes('${');
   return {
     deployed: pathsOf(deployed),
-    likely: pathsOf(likely.filter(isPossible)),
+    likely: pathsOf(possible.filter(isPossible)),
   };
 }
