@@ -196,6 +196,23 @@ it('takes the overlays that are deployed, whatever their names', async () => {
   expect(stages.map(it => it.path)).toEqual(['sites/dev', 'sites/prod']);
 });
 
+it('asks if a stage is only a part of the overlay that is deployed', async () => {
+  const { code, commands } = await init({
+    ...overlays([]),
+    'job/kustomization.yaml': { resources: ['job.yaml'] },
+    'job/job.yaml': deployment('job', `${IMAGE}:1.0.0`),
+    'job-app.yaml': application('job-dev', { path: 'job' }),
+    ...forEach(BOTH, name => ({
+      [`${name}/kustomization.yaml`]: { resources: ['../base', '../job'] },
+    })),
+    ...apps(BOTH, '.'),
+  });
+  expect(code).toBe(2);
+  expect(commands).toContainEqual(
+    expect.stringMatching(/json --stage dev=dev --stage prod=prod$/),
+  );
+});
+
 it('keeps a digest that follows `newTag`', async () => {
   const newTag = `1.0.0@sha256:${'a'.repeat(64)}`;
   const { stages } = await init({

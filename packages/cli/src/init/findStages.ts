@@ -11,6 +11,7 @@ import { isNamedAfter } from './chooseArtifact';
 import { inputsOf, otherPlaces } from './leftOut';
 import { isInside } from './Manifests';
 import { NamedStage, Place, Request, Stage } from './model';
+import { overlayAt } from './overlays';
 import { proposeStages, toNamedStages, toStages } from './stages';
 
 const NO_STAGE = /\b(bases?|common|shared|local)\b/;
@@ -57,6 +58,12 @@ export function findStages(places: Place[], request: Request) {
     return list.length > 0 ? toStages(candidatesOf(list)) : [];
   };
   const missing = [...deployed, ...likely];
+  const included = places
+    .filter(it => deployed.includes(it.path))
+    .flatMap(it => inputsOf(it, checkout));
+  const live = stages.filter(
+    it => isDeployed(it) && !included.includes(it.fields[0].file),
+  );
   const proposals = [
     ...rivals.map(layout =>
       extend(
@@ -66,11 +73,7 @@ export function findStages(places: Place[], request: Request) {
     ),
     ...(rivals.length > 0
       ? [extend([], [...pathsOf(chosen.map(it => it.field)), ...missing])]
-      : [
-          extend(stages, missing),
-          extend(stages.filter(isDeployed), deployed),
-          stages,
-        ]),
+      : [extend(stages, missing), extend(live, deployed), stages]),
   ];
   const alternatives = named.length > 0 ? [stages] : proposals;
   return { stages, doubts, alternatives: alternatives.filter(it => it.length) };
@@ -100,10 +103,18 @@ function missingPaths(places: Place[], stages: Stage[], request: Request) {
   const { component, checkout } = request;
   const written = stages.flatMap(({ fields }) => fields.map(it => it.file));
   const others = otherPlaces(places, stages, checkout);
-  // An overlay that only includes a stage gets its version from that stage.
+  // An overlay that only includes a stage gets its version from that stage,
+  // unless it adds containers with the image.
   const wraps = (it: Place, files: string[]) =>
     it.isInherited && inputsOf(it, checkout).some(f => files.includes(f));
-  const separate = others.filter(it => !wraps(it, written));
+  const covered = stages
+    .flatMap(it => it.fields)
+    .flatMap(it => [it.file, ...inputsOf(it, checkout)]);
+  const hasMore = ({ path, repository }: Place) =>
+    overlayAt(path, checkout.overlays)?.images.some(
+      it => it.repository === repository && !covered.includes(it.manifest.file),
+    );
+  const separate = others.filter(it => !wraps(it, written) || hasMore(it));
   // A base or a chart can be deployed as it is, too.
   const defaults = places.filter(
     it =>
