@@ -562,7 +562,10 @@ describe('doubts', () => {
       'prod/shop/web.yaml': deployment('web', 'acme/store:1'),
       'prod/experiment/web.yaml': deployment('web', 'someone/shop:2'),
     };
-    expect(answersTo(files)).toEqual(['acme/store', 'someone/shop']);
+    expect(answersTo(files)).toEqual([
+      'acme/store',
+      'prod=prod/experiment/web.yaml',
+    ]);
   });
 
   it("prefers the tags in the component's own folder to a shared chart", () => {

@@ -107,13 +107,17 @@ function missingPaths(places: Place[], stages: Stage[], request: Request) {
   // unless it adds containers with the image.
   const wraps = (it: Place, files: string[]) =>
     it.isInherited && inputsOf(it, checkout).some(f => files.includes(f));
-  const covered = stages
-    .flatMap(it => it.fields)
-    .flatMap(it => [it.file, ...inputsOf(it, checkout)]);
-  const hasMore = ({ path, repository }: Place) =>
-    overlayAt(path, checkout.overlays)?.images.some(
-      it => it.repository === repository && !covered.includes(it.manifest.file),
+  const hasMore = (place: Place) => {
+    const covered = stages
+      .flatMap(it => it.fields)
+      .filter(it => wraps(place, [it.file]))
+      .flatMap(it => overlayAt(it.path, checkout.overlays)?.files ?? it.file);
+    return overlayAt(place.path, checkout.overlays)?.images.some(
+      it =>
+        it.repository === place.repository &&
+        !covered.includes(it.manifest.file),
     );
+  };
   const separate = others.filter(it => !wraps(it, written) || hasMore(it));
   // A base or a chart can be deployed as it is, too.
   const defaults = places.filter(
