@@ -31,13 +31,16 @@ export function isOwn(
 
 /**
  * Whether a promotion opened the pull request for the same destination: the
- * same stage, target and freight origin.
+ * same stage, under any of its names, target and freight origin.
  */
 export function hasSameDestination(
   { body, sourceBranch }: Pick<PullRequest, 'body' | 'sourceBranch'>,
   context: MarkerContext,
 ): boolean {
-  return body.includes(destinationMarker(context, sourceBranch));
+  const { stage } = context;
+  return [stage.name, ...(stage.formerNames ?? [])].some(name =>
+    body.includes(destinationMarker(context, sourceBranch, name)),
+  );
 }
 
 /** Whether any step of the same promotion or task opened the pull request. */
@@ -87,12 +90,13 @@ function stepMarker({ idempotencyKey }: MarkerContext): string {
 function destinationMarker(
   context: MarkerContext,
   sourceBranch: string,
+  stageName = context.stage.name,
 ): string {
-  const { pipeline, stage, target, task, freight } = context;
+  const { pipeline, target, task, freight } = context;
   const promoted = stepOwner(context).freight;
   const place = [
     pipeline.id,
-    stage.name,
+    stageName,
     target?.name,
     task?.name,
     // Promoting a single member must not close the pull request of a set.

@@ -1,3 +1,4 @@
+import { CommitReading } from './desiredState';
 import { TargetPhase, TargetReport } from './stage';
 
 /**
@@ -22,6 +23,12 @@ export interface PendingEvent {
   imageMatch?: TargetReport['imageMatch'];
   url?: string;
   message?: string;
+  /** Set by the backend: what the commit contains, unless a promotion recorded it. */
+  reading?: CommitReading;
+  /** Set by the backend if the commit could not be read when the event arrived. */
+  isRetry?: boolean;
+  /** Set by the backend if it has stopped retrying. The event is only logged. */
+  isExpired?: boolean;
 }
 
 /**

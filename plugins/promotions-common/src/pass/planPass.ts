@@ -1,6 +1,8 @@
+import { followHealthChecks } from './state/healthChecks';
 import { followOrigins, retireOrigins } from './state/origins';
 import { createDecider } from '../rules/decision';
 import { HistoryLookup } from './deployments';
+import { hasNewFailure } from './deployments/unresolved';
 import { isLiveRequest, PipelineSnapshot, Stage, Wait } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { planDueChecks } from './dueChecks';
@@ -36,7 +38,7 @@ import { stagesAwaitingSetup, watchedDecisions } from './watched';
 
 /**
  * The planners that run after each wave of events, in order, until none adds
- * changes.
+ * changes. Those that start promotions follow.
  */
 const PLANNERS = [
   planExpiry,
@@ -50,8 +52,6 @@ const PLANNERS = [
   planCancellations,
   planObjections,
   planRollback,
-  planAutomatic,
-  planStarts,
 ];
 
 /** @public */
@@ -81,6 +81,7 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
  *
  * @param options - `newId` generates IDs for promotions and runs.
  * `takenAliases` holds aliases of freight that is too old for the snapshot.
+ * With `deferStarts`, no promotion starts, and no policy requests one.
  *
  * @public
  */
@@ -89,9 +90,12 @@ export function planPass<S extends PipelineSnapshot>(options: {
   now: Date;
   newId: () => string;
   takenAliases?: ReadonlySet<string>;
+  deferStarts?: boolean;
 }): Pass<S> {
   const { now, newId, takenAliases } = options;
-  let snapshot = followOrigins(options.snapshot, now.toISOString());
+  let snapshot = followHealthChecks(
+    followOrigins(options.snapshot, now.toISOString()),
+  );
   let changes = noChanges();
   const context = (): PassContext => ({
     snapshot,
@@ -116,6 +120,9 @@ export function planPass<S extends PipelineSnapshot>(options: {
       const before = snapshot;
       snapshot = retireOrigins(snapshot, now.toISOString());
       PLANNERS.forEach(plan);
+      if (!options.deferStarts && !hasNewFailure(snapshot)) {
+        [planAutomatic, planStarts].forEach(plan);
+      }
       if (snapshot === before) {
         return;
       }

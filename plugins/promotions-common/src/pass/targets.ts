@@ -4,12 +4,14 @@ import {
   reportsOtherVersion,
 } from './deployments/arrived';
 import {
+  changedOutsideAt,
   HistoryLookup,
+  lookupFor,
   promotedRevisionsFor,
-  resolveRevision,
   ReportedPlace,
 } from './deployments/resolveRevision';
 import { resolveReport } from './deployments/resolveReport';
+import { awaitsRetry } from './deployments/unresolved';
 import { reportAbout, withReport } from '../execution/lifecycle/targetReports';
 import { commitOf, versionIn } from '../versions';
 import { ENGINE_ACTOR, PipelineSnapshot, TargetState } from '../model';
@@ -61,14 +63,11 @@ export function resolvesFailure(context: PassContext): boolean {
 
 /** The commit lookups needed to resolve reports. */
 export function historyLookups(snapshot: PipelineSnapshot): HistoryLookup[] {
-  return placesOf(snapshot).flatMap(place => {
-    const { known } = place;
-    if (!known || known.freight !== undefined) {
-      return [];
-    }
-    const resolved = resolveRevision(snapshot, place, known.revision);
-    return resolved.kind === 'open' ? [resolved.lookup] : [];
-  });
+  return placesOf(snapshot).flatMap(
+    ({ known }) =>
+      (known && known.freight === undefined && lookupFor(snapshot, known)) ||
+      [],
+  );
 }
 
 interface Place extends ReportedPlace {
@@ -91,7 +90,8 @@ function placesOf({ pipeline, targets }: PipelineSnapshot): Place[] {
 /**
  * Whether to resolve a report again. A controller can report a commit before
  * the step that pushed it has finished, in which case it resolved to older
- * freight.
+ * freight. It can also report the merge of an edited pull request before the
+ * edit is known.
  */
 function needsResolving(
   snapshot: PipelineSnapshot,
@@ -101,6 +101,8 @@ function needsResolving(
   const commit = commitOf(revision);
   return (
     freight === undefined ||
+    changedOutsideAt(snapshot, place, revision)?.freight.includes(freight) ===
+      false ||
     (commit !== undefined &&
       promotedRevisionsFor(snapshot, place).some(
         promoted =>
@@ -119,7 +121,12 @@ function resolveAgain(
   place: Place,
 ): TargetUpdate | undefined {
   const { known } = place;
-  if (!known || !needsResolving(snapshot, place, known)) {
+  // The retry of a failure is logged even after a newer report, so leave it to that.
+  if (
+    !known ||
+    awaitsRetry(snapshot, known) ||
+    !needsResolving(snapshot, place, known)
+  ) {
     return undefined;
   }
   const { freight: before, drift, value, reports: _others, ...raw } = known;

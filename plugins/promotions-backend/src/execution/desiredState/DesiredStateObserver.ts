@@ -34,6 +34,7 @@ import {
   StageReaderOptions,
 } from './StageReader';
 import {
+  areStored,
   isInScope,
   isNews,
   Scope,
@@ -75,8 +76,7 @@ export class DesiredStateObserver {
    *
    * @param options - `scopes` defaults to all stages. Without `fresh`, recent branch
    * heads are enough as long as they show nothing new. `abandoned` is a promotion
-   * that is about to end without having changed its stage. For `deferEvents`, see
-   * `changePipeline`.
+   * that is about to end without having changed its stage.
    * @returns false if concurrent changes prevented it
    */
   async observe(
@@ -85,11 +85,10 @@ export class DesiredStateObserver {
       scopes?: Scope[];
       fresh?: boolean;
       abandoned?: string;
-      deferEvents?: boolean;
     } = {},
   ): Promise<boolean> {
     const { access } = this.options;
-    const { scopes, abandoned, deferEvents } = options;
+    const { scopes, abandoned } = options;
     let { fresh = true } = options;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++, fresh = true) {
       // Records first: a write that they call complete must be in the head.
@@ -100,7 +99,7 @@ export class DesiredStateObserver {
       const found = await this.#observeAll(
         abandoned ? withoutPromotion(records, abandoned) : records,
         scopes,
-        fresh,
+        { fresh },
       );
       this.reader.signal.throwIfAborted();
       // A push that started meanwhile would look like an outside change.
@@ -109,15 +108,35 @@ export class DesiredStateObserver {
         (fresh && (await this.reader.areUnchanged(records)));
       if (
         isReliable &&
-        (await storeObservations(access, records.snapshot, scopes, found, {
-          deferEvents,
-        }))
+        (await storeObservations(access, records.snapshot, scopes, found))
       ) {
         await this.#recordBaselines(records);
         return true;
       }
     }
     return false;
+  }
+
+  /**
+   * Checks that the stored states are what the heads hold, from files that all
+   * pipelines share. It searches no history, so it stores no state.
+   */
+  async recheck(pipelineId: string): Promise<boolean> {
+    const records = await this.reader.records(pipelineId);
+    if (!records) {
+      return true;
+    }
+    const found = await this.#observeAll(records, undefined, {
+      fresh: false,
+      isShared: true,
+    });
+    const atStoredCommit = ({ state }: Observation) => {
+      const { commit, searchedCommit } =
+        findDesiredState(records.snapshot, state) ?? {};
+      return { ...state, commit, searchedCommit };
+    };
+    await this.#recordBaselines(records);
+    return areStored(records.snapshot, undefined, found.map(atStoredCommit));
   }
 
   /**
@@ -186,8 +205,6 @@ export class DesiredStateObserver {
       if (![...(readings?.values() ?? [])].every(isStored)) {
         await this.observe(pipelineId, {
           scopes: [{ stage: name, target: destination.target }],
-          // A pass would wait for this read, to resolve the pending report.
-          deferEvents: true,
         });
       }
     }
@@ -241,7 +258,7 @@ export class DesiredStateObserver {
   async #observeAll(
     records: Records,
     scopes: Scope[] | undefined,
-    fresh: boolean,
+    { fresh, isShared }: Pick<Source, 'fresh' | 'isShared'>,
   ): Promise<Observation[]> {
     const found: Array<Observation | undefined> = [];
     const listed = new Set<string>();
@@ -262,6 +279,7 @@ export class DesiredStateObserver {
             stage,
             destination,
             fresh: fresh && !listed.has(key),
+            isShared,
           };
           listed.add(key);
           found.push(await this.#observe(source));
@@ -282,7 +300,11 @@ export class DesiredStateObserver {
       const observation = await observePlace({
         reader,
         head,
-        stored,
+        // Only a recheck shares its reads, and it does not search the history.
+        stored:
+          stored && source.isShared
+            ? { ...stored, searchedCommit: head }
+            : stored,
         others: otherWrites(source, place),
         isComplete:
           ids.size < RECENT_PROMOTIONS ||

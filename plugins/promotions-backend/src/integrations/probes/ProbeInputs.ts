@@ -17,8 +17,9 @@ import {
 } from '../../outbound/environments/Environments';
 import { EnvironmentNames, ReachedBy } from '../../outbound';
 import { Store, WatchedSnapshot } from '../../database/Store';
-import { Requester } from '../watcher/querySource';
-import { currentWatches, StageWatch } from './healthChecks';
+import { Requester } from '../sources/querySource';
+import { StageWatch } from '../../database/conditions/stageWatches';
+import { currentWatches } from './healthChecks';
 
 /** Parameters of a probe's call to its source. */
 export interface ProbeInput {

@@ -15,9 +15,9 @@ import {
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Observation } from '../../database/Store';
-import { QueryContext, querySource } from '../watcher/querySource';
+import { QueryContext, querySource } from '../sources/querySource';
 import { withTimelyCommits } from './attributeFailure';
-import { StageWatch } from './healthChecks';
+import { StageWatch } from '../../database/conditions/stageWatches';
 import { ProbeInput } from './ProbeInputs';
 import { ObservedDeployments } from './ObservedDeployments';
 import { WriteContext, writeResult } from './writeResult';
@@ -166,7 +166,10 @@ function conditionOf(
     reason,
     message,
     lastKnownStatus,
-    diagnosis: status === 'True' ? undefined : diagnosis,
+    diagnosis:
+      status === 'True'
+        ? diagnosis?.leftovers && { leftovers: diagnosis.leftovers }
+        : diagnosis,
     url,
     source: `${askedBy}:${watch.uses}`,
     observedAt: at,

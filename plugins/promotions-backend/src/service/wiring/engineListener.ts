@@ -16,21 +16,24 @@ export function createEngineListener(
 ): EngineListener {
   return {
     written: (pipelineId, planned) => {
-      const { wakeAt, checks, lookups, stagesToProbe } = planned;
+      const { wakeAt, checks, lookups, stagesToProbe, refreshing } = planned;
       const parts = getParts();
       if (!parts) {
         return;
       }
-      const { now, queue, histories, outbox, watcher } = parts;
+      const { now, queue, reports, outbox, watcher } = parts;
       // Work that is already due was enqueued by the write itself.
       if (wakeAt !== null && Date.parse(wakeAt) > now().getTime()) {
         queue.schedule(wakeAt);
       }
+      void refreshing?.then(() =>
+        queue.wake({ kind: 'pipeline', id: pipelineId }),
+      );
       watcher.runCheck(pipelineId, checks);
       for (const stage of stagesToProbe) {
         void watcher.probeStage(pipelineId, stage);
       }
-      void histories.request(pipelineId, lookups);
+      void reports.commits.request(pipelineId, lookups);
       outbox.wake();
       void recordSourceChanges(parts, planned);
     },

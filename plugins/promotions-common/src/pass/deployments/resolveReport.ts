@@ -6,6 +6,7 @@ import {
 } from '../../versions';
 import {
   Artifact,
+  CommitReading,
   FreightWithStatus,
   PipelineSnapshot,
   Stage,
@@ -57,9 +58,10 @@ export function resolveReport(
   place: ReportedPlace,
   raw: RawReport,
   previous: TargetState | undefined,
+  reading?: CommitReading,
 ): ResolvedReport {
   const { stage } = place;
-  const resolved = resolveRevision(snapshot, place, raw.revision);
+  const resolved = resolveRevision(snapshot, place, raw.revision, reading);
   const add = (
     before: TargetState | undefined,
     about: { id: string; origin: string } | undefined,
@@ -237,10 +239,15 @@ function isReplacedInGit(
 export function whyUnresolved(
   snapshot: PipelineSnapshot,
   place: ReportedPlace,
-  raw: RawReport,
+  state: TargetState,
 ): string | undefined {
-  const resolved = resolveRevision(snapshot, place, raw.revision);
-  return resolved.kind === 'freight' ? undefined : whyUnknown(resolved, raw);
+  const { revision, value } = state;
+  // This replica may not have read the commit.
+  const resolved: ResolvedRevision =
+    value !== undefined && commitOf(revision)
+      ? { kind: 'unknown', value }
+      : resolveRevision(snapshot, place, revision);
+  return resolved.kind === 'freight' ? undefined : whyUnknown(resolved, state);
 }
 
 function whyUnknown(

@@ -30,13 +30,16 @@ export interface StageRules {
 }
 
 /** @public */
-export type RuledStage = Pick<Stage, 'name' | 'labels' | 'environment'>;
+export type RuledStage = Pick<
+  Stage,
+  'name' | 'labels' | 'environment' | 'formerNames'
+>;
 
 /**
  * Resolves the policies and freezes that apply to a stage. For automatic
  * promotion and automatic rollback, the first matching policy that sets the
  * option wins; both default to off. The gates of all matching policies are
- * mandatory.
+ * mandatory. A renamed stage gets the strictest result of all its names.
  *
  * @param options - `policies` in evaluation order; `entity` holds the stored
  * fields of the entity
@@ -67,14 +70,22 @@ export function rulesForEntity(options: {
   const policies = options.policies.filter(rule => selects(rule, entity));
   const freezes = options.freezes.filter(rule => selects(rule, entity));
   return stage => {
-    const matching = policies.filter(policy => coversStage(policy, stage));
+    const byName = underEveryName(stage).map(named =>
+      policies.filter(policy => coversStage(policy, named)),
+    );
+    const optOuts = byName.map(optOutOf);
     return {
-      autoPromotion: { ...autoPromotionOf(matching), ...optOutOf(matching) },
-      autoRollback: autoRollbackOf(matching),
-      mandatoryGates: matching.flatMap(policy =>
-        policy.gates.map(gate => ({ policy: policy.name, gate })),
-      ),
-      freezes: freezes.filter(freeze => coversStage(freeze, stage)),
+      autoPromotion: {
+        ...strictest(byName.map(autoPromotionOf)),
+        ...(optOuts.every(it => it.overwriteOutsideChanges) && optOuts[0]),
+      },
+      autoRollback: strictest(byName.map(autoRollbackOf)),
+      mandatoryGates: policies
+        .filter(policy => restricts(policy, stage))
+        .flatMap(policy =>
+          policy.gates.map(gate => ({ policy: policy.name, gate })),
+        ),
+      freezes: freezes.filter(freeze => restricts(freeze, stage)),
     };
   };
 }
@@ -89,7 +100,7 @@ export function matchingStages<T extends RuledStage>(
   entity: Record<string, unknown>,
   stages: readonly T[],
 ): T[] {
-  const covered = stages.filter(stage => coversStage(scope, stage));
+  const covered = stages.filter(stage => restricts(scope, stage));
   return covered.length > 0 && selects(scope, entity) ? covered : [];
 }
 
@@ -100,6 +111,27 @@ function selects(rule: FreezeScope, entity: Record<string, unknown>): boolean {
   return (
     selectsEntity(scope.selection, entity) &&
     toEntityFilter(predicate as FilterPredicate | undefined)(entity)
+  );
+}
+
+/** The stage, and a copy for each former name. A rename must gain and shed nothing. */
+function underEveryName(stage: RuledStage): RuledStage[] {
+  return [
+    stage,
+    ...(stage.formerNames ?? []).map(name => ({ ...stage, name })),
+  ];
+}
+
+function restricts(scope: FreezeScope, stage: RuledStage): boolean {
+  return underEveryName(stage).some(named => coversStage(scope, named));
+}
+
+function strictest<T extends AutoPromotion>(settings: T[]): T {
+  return (
+    settings.find(it => !it.enabled) ??
+    settings.find(it => it.maxAutoChange === 'patch') ??
+    settings.find(it => it.maxAutoChange) ??
+    settings[0]
   );
 }
 
