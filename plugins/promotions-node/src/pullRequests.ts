@@ -40,6 +40,11 @@ export interface NewPullRequest {
   targetBranch: string;
   title: string;
   body: string;
+  /**
+   * Hashes of the commits that the promotion created. `open` may replace those
+   * at the head of the source branch with signed copies.
+   */
+  replaceableCommits?: string[];
 }
 
 /** @public */
