@@ -1,13 +1,11 @@
-import { Cache, cacheBudget, ResultCache } from './Cache';
+import { Cache, CacheBudget, ResultCache } from './Cache';
 
-const defaultBytes = cacheBudget.bytes;
 const KB = 1_000;
 
+let budget: CacheBudget;
+
 beforeEach(() => {
-  cacheBudget.bytes = 100 * KB;
-});
-afterAll(() => {
-  cacheBudget.bytes = defaultBytes;
+  budget = new CacheBudget(100 * KB);
 });
 
 function fill(cache: Cache<string>, count: number) {
@@ -20,7 +18,10 @@ const countOf = (cache: Cache<string>) => [...cache.values()].length;
 
 describe('Cache', () => {
   it('keeps all caches together within the budget', () => {
-    const caches = [new Cache<string>(), new Cache<string>()];
+    const caches = [
+      new Cache<string>({ budget }),
+      new Cache<string>({ budget }),
+    ];
     caches.forEach(cache => fill(cache, 1_000));
 
     const [first, second] = caches.map(countOf);
@@ -30,16 +31,25 @@ describe('Cache', () => {
     expect(caches[0].has('key-0')).toBe(false);
   });
 
+  it('limits the number of empty entries', () => {
+    const cache = new Cache<string>({ budget });
+    for (let n = 0; n < 10_000; n++) {
+      cache.set(`${n}`, '');
+    }
+
+    expect(countOf(cache)).toBeLessThan(1_000);
+  });
+
   it('does not let a busy cache displace a small one', () => {
-    const small = new Cache<string>();
+    const small = new Cache<string>({ budget });
     fill(small, 5);
-    fill(new Cache(), 1_000);
+    fill(new Cache({ budget }), 1_000);
 
     expect(countOf(small)).toBe(5);
   });
 
   it('counts a replaced entry once, with its new size', () => {
-    const cache = new Cache<string>();
+    const cache = new Cache<string>({ budget });
     cache.set('first', 'value');
     for (let n = 0; n < 1_000; n++) {
       cache.set('replaced', 'value', KB);
@@ -54,7 +64,7 @@ describe('Cache', () => {
 
 describe('ResultCache', () => {
   it('shares a pending result, and retries a failure', async () => {
-    const cache = new ResultCache<string>();
+    const cache = new ResultCache<string>({ budget });
     const load = jest
       .fn()
       .mockRejectedValueOnce(new Error('Unavailable'))
@@ -67,7 +77,7 @@ describe('ResultCache', () => {
   });
 
   it('counts the size of a result when it arrives', async () => {
-    const cache = new ResultCache<string>();
+    const cache = new ResultCache<string>({ budget });
     const load = jest.fn(async () => 'x'.repeat(60 * KB));
 
     await cache.get('key', load);

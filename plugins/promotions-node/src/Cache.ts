@@ -1,21 +1,64 @@
 import { LRUCache } from 'lru-cache';
 
-/** The estimated memory that all caches of a process may use together. Only tests and the soak change it. */
-export const cacheBudget = { bytes: 64 * 1024 * 1024 };
-
 /** Memory of an entry without its key and value. */
 const ENTRY_BYTES = 150;
 /** Share of the budget that can be added between two evictions. */
 const HEADROOM = 0.05;
 
-type CacheRef = WeakRef<
-  Pick<LRUCache<string, {}>, 'ttl' | 'purgeStale' | 'calculatedSize' | 'pop'>
+type Entries = Pick<
+  LRUCache<string, {}>,
+  'ttl' | 'purgeStale' | 'calculatedSize' | 'pop'
 >;
+type CacheRef = WeakRef<Entries>;
 
-/** Weak, because a cache lives only as long as its owner. */
-const caches = new Set<CacheRef>();
-const collected = new FinalizationRegistry<CacheRef>(ref => caches.delete(ref));
-let addedBytes = 0;
+/** The estimated memory that a set of caches may use together. */
+export class CacheBudget {
+  /** Weak, because a cache lives only as long as its owner. */
+  readonly #caches = new Set<CacheRef>();
+  readonly #collected = new FinalizationRegistry<CacheRef>(ref =>
+    this.#caches.delete(ref),
+  );
+  #addedBytes = 0;
+
+  constructor(public bytes: number) {}
+
+  register(entries: Entries): void {
+    const ref = new WeakRef(entries);
+    this.#caches.add(ref);
+    this.#collected.register(entries, ref);
+  }
+
+  charge(bytes: number): void {
+    this.#addedBytes += bytes;
+    if (this.#addedBytes > this.bytes * HEADROOM) {
+      this.#addedBytes = 0;
+      this.#evict();
+    }
+  }
+
+  /** Removes expired entries, and then others until the headroom is free. */
+  #evict(): void {
+    const all = [...this.#caches].flatMap(ref => ref.deref() ?? []);
+    all.forEach(cache => cache.ttl && cache.purgeStale());
+    let usedBytes = all.reduce((sum, cache) => sum + cache.calculatedSize, 0);
+    while (usedBytes > this.bytes * (1 - HEADROOM)) {
+      const largest = all.reduce((a, b) =>
+        b.calculatedSize > a.calculatedSize ? b : a,
+      );
+      const before = largest.calculatedSize;
+      largest.pop();
+      usedBytes -= before - largest.calculatedSize;
+    }
+  }
+}
+
+/** Shared by all caches of the process. Only the soak changes its size. */
+export const cacheBudget = new CacheBudget(64 * 1024 * 1024);
+
+interface CacheOptions {
+  ttlMs?: number;
+  budget?: CacheBudget;
+}
 
 /** Estimates the memory of plain data, which is about twice its JSON. */
 export function estimateBytes(value: unknown): number {
@@ -30,15 +73,15 @@ export function estimateBytes(value: unknown): number {
  */
 export class Cache<Value extends {}> {
   readonly #entries: LRUCache<string, Value>;
+  readonly #budget: CacheBudget;
 
-  constructor({ ttlMs }: { ttlMs?: number } = {}) {
+  constructor({ ttlMs, budget = cacheBudget }: CacheOptions = {}) {
     this.#entries = new LRUCache({
       maxSize: Number.MAX_SAFE_INTEGER,
       ttl: ttlMs,
     });
-    const ref = new WeakRef(this.#entries);
-    caches.add(ref);
-    collected.register(this.#entries, ref);
+    this.#budget = budget;
+    budget.register(this.#entries);
   }
 
   get(key: string): Value | undefined {
@@ -63,12 +106,9 @@ export class Cache<Value extends {}> {
     const size = ENTRY_BYTES + key.length + bytes;
     // Setting the same value again would keep its old size.
     this.#entries.delete(key);
-    if (size <= cacheBudget.bytes / 2) {
+    if (size <= this.#budget.bytes / 2) {
       this.#entries.set(key, value, { size });
-      addedBytes += size;
-    }
-    if (addedBytes > cacheBudget.bytes * HEADROOM) {
-      evict();
+      this.#budget.charge(size);
     }
   }
 }
@@ -77,7 +117,7 @@ export class Cache<Value extends {}> {
 export class ResultCache<Result> {
   readonly #results: Cache<Promise<Result>>;
 
-  constructor(options?: { ttlMs?: number }) {
+  constructor(options?: CacheOptions) {
     this.#results = new Cache(options);
   }
 
@@ -94,21 +134,5 @@ export class ResultCache<Result> {
       this.#results.delete(key);
     }
     return pending;
-  }
-}
-
-/** Removes expired entries, and then others until the headroom is free. */
-function evict(): void {
-  const all = [...caches].flatMap(ref => ref.deref() ?? []);
-  all.forEach(cache => cache.ttl && cache.purgeStale());
-  addedBytes = 0;
-  let usedBytes = all.reduce((sum, cache) => sum + cache.calculatedSize, 0);
-  while (usedBytes > cacheBudget.bytes * (1 - HEADROOM)) {
-    const largest = all.reduce((a, b) =>
-      b.calculatedSize > a.calculatedSize ? b : a,
-    );
-    const before = largest.calculatedSize;
-    largest.pop();
-    usedBytes -= before - largest.calculatedSize;
   }
 }

@@ -64,7 +64,7 @@ describeEachDatabase('conditions after a document change', databases => {
       [condition({ stage: 'dev', type, source: 'step:argocd' })],
       {
         targets: [{ name: 'dev', labels: {} }],
-        promotion: { vars: {}, steps: [step] },
+        promotion: { vars: {}, steps: [step], manual: false },
       },
     );
     await declare([dev]);

@@ -33,13 +33,17 @@ describeEachDatabase('a renamed stage', databases => {
     const store = await Store.create({
       ...(await databases.create()),
       runnerOf: () => ({
-        versionFields: () => [{ path: 'a.yaml', key: ['tag'] }],
+        versionFields: () => [{ path: 'a.yaml', key: 'tag' }],
       }),
     });
     const declare = (name: string) => {
       const targets = [{ name, labels: {} }];
       const stages = [
-        { ...stage(name), targets, promotion: { vars: {}, steps } },
+        {
+          ...stage(name),
+          targets,
+          promotion: { vars: {}, steps, manual: false },
+        },
       ];
       const document = goodDocument({ pipeline: pipeline({ stages }) });
       return store.savePipelineDocument(document, when(0));

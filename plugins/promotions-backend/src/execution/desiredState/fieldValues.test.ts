@@ -11,16 +11,4 @@ describe('documentsOf', () => {
     expect(second.message).toMatch(/^b\.yaml: Invalid YAML/);
     expect(second.cause).toBe(first.cause);
   });
-
-  it('caches at most 16,000 files, however small they are', async () => {
-    const parse = (n: number) =>
-      documentsOf('a.yaml', { hash: `small-${n}`, text: '' });
-    const first = await parse(0);
-    expect(await parse(0)).toBe(first);
-
-    for (let n = 1; n <= 16_000; n++) {
-      await parse(n);
-    }
-    expect(await parse(0)).not.toBe(first);
-  });
 });

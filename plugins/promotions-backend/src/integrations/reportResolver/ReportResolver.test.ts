@@ -56,6 +56,34 @@ describeEachDatabase('a stored report', databases => {
     expect(await events()).toEqual([]);
   });
 
+  it('is deferred if its resolution throws, so that a failure blocks no promotion', async () => {
+    const { id, store, access } = await createTestEngine(databases);
+    const reports = createTestResolver({
+      ...access,
+      setup: {
+        problemsOf: () => Promise.reject(new Error('Unexpected')),
+        refresh: () => {},
+      },
+    });
+    await reports.accept(
+      {
+        id: 'failure',
+        at: access.now().toISOString(),
+        pipeline: id,
+        stage: 'dev',
+        target: 'dev',
+        revision: 'b'.repeat(40),
+        phase: 'Failed',
+      },
+      CLUSTER,
+    );
+
+    expect(await store.readSnapshot(id)).toMatchObject({
+      events: [{ id: 'failure' }],
+      unresolvedFailures: [{ isDeferred: true }],
+    });
+  });
+
   it('is deferred and retried while its commit cannot be read', async () => {
     const test = await createTestEngine(databases);
     const { id, engine, store, access, advanceSeconds } = test;

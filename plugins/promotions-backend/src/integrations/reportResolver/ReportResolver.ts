@@ -217,32 +217,47 @@ export class ReportResolver {
         }),
       ),
     );
+    const resolved = await this.#withCommits(pipelineId, selected).catch(
+      error => {
+        // Defer them, because a new failure blocks the pipeline's promotions.
+        logger.warn(`Failed to resolve the reports of ${pipelineId}`, error);
+        return selected.flatMap(it =>
+          resolutionOf({ ...it, isPending: true }, access.now()),
+        );
+      },
+    );
+    return resolved ?? selected.flatMap(it => resolutionOf(it, access.now()));
+  }
+
+  /** Returns undefined if the engine can resolve all reports from its own records. */
+  async #withCommits(
+    pipelineId: string,
+    selected: ReadReport[],
+  ): Promise<Resolution[] | undefined> {
+    const { access } = this.options;
     const revisions = selected.flatMap(({ event }) => event?.revision ?? []);
-    // The engine resolves any other revision from its own records.
-    const resolutions =
-      (revisions.some(commitOf) || reports.some(it => it.retryAt)) &&
-      (await queryPipeline(
-        access,
-        pipelineId,
-        async snapshot => {
-          const read = await readCommits(
-            this.commits,
-            snapshot,
-            selected,
-            access.now(),
-          );
-          const repeats = await this.#repeats.settle(
-            snapshot,
-            read.filter(it => !(it.isPending && it.report.retryAt)),
-          );
-          return read
-            .filter(({ report }) => !repeats.includes(report))
-            .flatMap(it => resolutionOf(it, access.now(), snapshot));
-        },
-        { withPublished: true, revisions },
-      ));
-    return (
-      resolutions || selected.flatMap(it => resolutionOf(it, access.now()))
+    if (!revisions.some(commitOf) && !selected.some(it => it.report.retryAt)) {
+      return undefined;
+    }
+    return queryPipeline(
+      access,
+      pipelineId,
+      async snapshot => {
+        const read = await readCommits(
+          this.commits,
+          snapshot,
+          selected,
+          access.now(),
+        );
+        const repeats = await this.#repeats.settle(
+          snapshot,
+          read.filter(it => !(it.isPending && it.report.retryAt)),
+        );
+        return read
+          .filter(({ report }) => !repeats.includes(report))
+          .flatMap(it => resolutionOf(it, access.now(), snapshot));
+      },
+      { withPublished: true, revisions },
     );
   }
 }

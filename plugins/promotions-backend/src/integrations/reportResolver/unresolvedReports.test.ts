@@ -25,9 +25,10 @@ import { readSnapshot } from '../../engine/changePipeline';
 
 const [PROMOTED, LATER, LATEST] = [...'abc'].map(digit => digit.repeat(40));
 const artifacts: Artifact[] = [
-  { kind: 'image', repository: 'acme/app', tag: '2.0.0' },
+  { kind: 'image', name: 'image', repository: 'acme/app', tag: '2.0.0' },
   {
     kind: 'commit',
+    name: 'source',
     repository: 'https://git.example.com/app',
     commit: PROMOTED,
   },
