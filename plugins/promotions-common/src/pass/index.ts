@@ -18,3 +18,4 @@ export * from './taskAuthorization';
 export * from './tasks';
 export * from './wake';
 export * from './stageRename';
+export { followOrigins } from './state/origins';

@@ -13,6 +13,7 @@ const HOTFIX = '{ name: release }, { name: hotfix, alternativeTo: release }';
 const documents = {
   undeclared: documentWith('{ name: release }, { name: hotfix }'),
   renamed: documentWith('{ name: app }'),
+  rediscovered: documentWith('{ name: app }'),
   demoted: documentWith('{ name: app }'),
   restarted: documentWith('{ name: app }'),
   removed: documentWith('{ name: app }, { name: db }'),
@@ -129,6 +130,21 @@ it('replaces the version of a renamed origin, and can roll back to it', async ()
   });
   expect(await shop.states('1.0.0')).toEqual(['ran']);
   expect(JSON.stringify(await shop.matrix())).not.toContain('1.0.0');
+});
+
+it('keeps one copy of a version that a renamed origin finds again', async () => {
+  const shop = await open('rediscovered');
+  const old = await shop.promote(await shop.build('app', '1.0.0'));
+  const next = await shop.build('app', '1.1.0');
+  await shop.edit('{ name: web }');
+
+  expect(await shop.build('web', '1.1.0')).toBe(next);
+  expect(await shop.build('web', '1.1.0')).toBe(next);
+  expect((await shop.client.listFreight(shop.id)).items).toHaveLength(2);
+  expect(await shop.stage()).toMatchObject({
+    current: [{ origin: 'web', freight: old }],
+    suggestion: { freight: next },
+  });
 });
 
 it('does not suggest a higher version of a renamed origin', async () => {

@@ -200,7 +200,7 @@ export function createStepContext(
       session.steps,
       options.index,
     ) as StepContext<unknown>['state'],
-    pipeline: facts.pipeline,
+    pipeline: host.currentPipeline?.() ?? facts.pipeline,
     entity: facts.entity,
     stage,
     promotion: promotionOfStep(session, options.index),

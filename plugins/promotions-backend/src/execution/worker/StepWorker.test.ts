@@ -18,7 +18,7 @@ import {
   describeEachDatabase,
   TestDatabases,
 } from '@promotions/testkit/databases';
-import { pipeline, stage } from '@promotions/testkit/fixtures';
+import { goodDocument, pipeline, stage } from '@promotions/testkit/fixtures';
 import {
   ADA,
   createTestEngine,
@@ -48,11 +48,10 @@ const directory = createMockDirectory();
 /** An engine without workers, whose stages all take freight directly. */
 async function setUp(databases: TestDatabases, runners: StepRunner[]) {
   const { promotion } = stageWith(runners.map(({ uses }) => ({ uses })));
+  const stages = STAGES.map(name => ({ ...stage(name), promotion }));
   const { id, store, engine, startWorker, snapshot, stop, ...setup } =
     await createTestEngine(databases, {
-      pipeline: pipeline({
-        stages: STAGES.map(name => ({ ...stage(name), promotion })),
-      }),
+      pipeline: pipeline({ stages }),
       now: () => new Date(),
     });
   const freight = await setup.freight('1.0.0');
@@ -71,6 +70,11 @@ async function setUp(databases: TestDatabases, runners: StepRunner[]) {
       expect(created?.phase).toBe('Running');
       return created!;
     },
+    rename: (name: string) =>
+      store.savePipelineDocument(
+        goodDocument({ pipeline: pipeline({ name, stages }) }),
+        new Date(),
+      ),
     current: async () => (await snapshot()).current,
     stop,
   };
@@ -104,6 +108,22 @@ const succeed = runnerOf('succeed', () => ({ status: 'Succeeded' }));
 describeEachDatabase('a worker', databases => {
   let setup: Setup;
   afterEach(() => setup?.stop());
+
+  it('gives steps the present name of a pipeline that was renamed after the start', async () => {
+    const names: string[] = [];
+    setup = await setUp(databases, [
+      runnerOf('record', context => {
+        names.push(context.pipeline.name);
+        return { status: 'Succeeded' };
+      }),
+    ]);
+    const promotion = await setup.promote();
+    await setup.rename('market');
+    setup.worker();
+
+    await ended(setup, promotion);
+    expect(names).toEqual(['market']);
+  });
 
   it('runs a started promotion and makes its freight current', async () => {
     let received: StepContext<unknown> | undefined;

@@ -27,19 +27,25 @@ import { endStays } from './stays';
  * Moves freight to the origin that it now belongs to: when its origin has
  * become an alternative, has stopped being one, or was renamed. Holds, task
  * authorizations and reports move with it.
+ *
+ * @param rename - a certain rename, after which the freight has no trace of the earlier name
  */
 export function followOrigins<S extends PipelineSnapshot>(
   snapshot: S,
   at: string,
+  rename?: { from: string; to: string },
 ): S {
-  const mainOf = mainOriginFinder(snapshot);
+  const findMain = mainOriginFinder(snapshot);
+  const mainOf = (name: string) =>
+    name === rename?.from ? rename.to : findMain(name);
   const declared = new Set(snapshot.pipeline.origins.map(({ name }) => name));
   const moved = new Map<string, OriginKey>();
   for (const { id, origin, via } of snapshot.freight) {
     const name = via ?? origin;
     const main = mainOf(declared.has(name) ? name : origin);
     if (main !== origin) {
-      moved.set(id, { origin: main, via: main === name ? undefined : name });
+      const isOwn = name === main || name === rename?.from;
+      moved.set(id, { origin: main, via: isOwn ? undefined : name });
     }
   }
   if (

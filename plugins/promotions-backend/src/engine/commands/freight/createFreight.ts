@@ -10,6 +10,7 @@ import {
   changeFreight,
   declaredOrigin,
   ENGINE_ACTOR,
+  followOrigins,
   freeAlias,
   newFreightEntry,
   freightId,
@@ -101,6 +102,7 @@ export async function createAllFreight(
       const result: CreateFreightResult[] = [];
       let next = prepare?.(snapshot, at) ?? snapshot;
       for (const [index, request] of requests.entries()) {
+        next = withRenamedOrigin(next, request, at);
         // One millisecond apart, to preserve their order.
         const createdAtMs = now.getTime() - (requests.length - 1 - index);
         const creation = await findOrBuildFreight(access, next, request, {
@@ -144,6 +146,29 @@ export async function createAllFreight(
     // withdrawn by `prepare`.
     { partial: false },
   );
+}
+
+/** An origin was renamed if its first version is one that a removed origin has. */
+function withRenamedOrigin(
+  snapshot: EngineSnapshot,
+  request: FreightDraft,
+  at: string,
+): EngineSnapshot {
+  const { pipeline, freight } = snapshot;
+  const to = findOrigin(snapshot, request.origin);
+  if (originKey(pipeline, to).via || freight.some(it => it.origin === to)) {
+    return snapshot;
+  }
+  const same = findSameVersion(
+    freight.filter(
+      it => !pipeline.origins.some(({ name }) => name === it.origin),
+    ),
+    nameArtifacts(request.artifacts),
+    { confirmed: request.confirmed ?? [], createdBy: `origin:${to}` },
+  );
+  return same
+    ? followOrigins(snapshot, at, { from: same.origin, to })
+    : snapshot;
 }
 
 /** Adds freight that predates all other, unless its version says otherwise. */
