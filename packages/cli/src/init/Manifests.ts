@@ -2,6 +2,7 @@ import {
   isFormat,
   readFormat,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import {
   formatOfFile,
   isRecord,
@@ -50,6 +51,10 @@ export function joinPath(...parts: string[]): string {
 export function isInside(path: string, folder: string): boolean {
   return folder === '.' || path === folder || path.startsWith(`${folder}/`);
 }
+
+/** As in Argo CD, a wildcard does not match `/`. */
+export const matchesPath = (glob: string, path: string) =>
+  glob.split('/').length === path.split('/').length && matchesGlob(glob, path);
 
 /** The YAML documents of a repository. All scalars are strings. */
 export class Manifests {

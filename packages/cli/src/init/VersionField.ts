@@ -21,6 +21,14 @@ export interface VersionField extends ImageValue {
   isLoose?: boolean;
 }
 
+/** Places a value in its document. */
+export function toField(
+  manifest: Manifest,
+  value: Omit<VersionField, 'path' | 'file'>,
+): VersionField {
+  return { path: manifest.file, file: manifest.file, manifest, ...value };
+}
+
 /** Identifies an artifact. Environments can pull one image from different registries. */
 export function nameOf(field: VersionField): string {
   const image = field.overlayImage ?? field.repository;

@@ -136,7 +136,7 @@ describe("production's paths", () => {
 
   it('omit Kustomizations of other sources, and the other components of their own', async () => {
     await init({
-      ...overlays(['prod'], 'shop/'),
+      ...overlays(BOTH, 'shop/'),
       'apps/kustomization.yaml': { resources: ['../shop/overlays/prod'] },
       'apps.yaml': flux('Kustomization', 'apps', { path: 'apps' }),
       'patch.yaml': flux('Kustomization', 'flux-system', { prune: true }),

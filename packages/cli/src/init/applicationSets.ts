@@ -1,18 +1,21 @@
-import { matchesGlob } from '@promotions/backstage-plugin-promotions-common';
 import { isRecord } from '@promotions/backstage-plugin-promotions-common/engine';
-import { posix } from 'node:path';
+import { unique } from '../generate/lists';
 import {
   Fields,
+  joinPath,
   listAt,
   Manifest,
   Manifests,
+  matchesPath,
   textAt,
   valueAt,
 } from './Manifests';
 
 type Parameters = Record<string, unknown>;
 
-const PLACEHOLDER = /\{\{-?\s*\.?([\w.[\] ]+?)\s*-?\}\}/g;
+/** A parameter and its default, in a template that is encoded as JSON. */
+const PLACEHOLDER =
+  /\{\{-?\s*\.?([\w.[\] ]+?)\s*(?:\| *default \\"([^\\]*)\\"\s*)?-?\}\}/g;
 
 /**
  * Returns the Applications that an ApplicationSet generates from lists and git
@@ -27,10 +30,12 @@ export function generatedApplications(
     .flatMap(generator => generate(generator, manifests))
     .map(parameters => {
       const application: Fields = JSON.parse(
-        template.replace(PLACEHOLDER, (placeholder, name: string) => {
+        template.replace(PLACEHOLDER, (placeholder, name, fallback) => {
           const text =
             textAt(parameters, name) ?? textAt(parameters, ...name.split('.'));
-          return text ? JSON.stringify(text).slice(1, -1) : placeholder;
+          return text
+            ? JSON.stringify(text).slice(1, -1)
+            : fallback ?? placeholder;
         }),
       );
       const metadata = {
@@ -54,38 +59,20 @@ function generate(generator: unknown, manifests: Manifests): Parameters[] {
     return matchingFolders(directories, manifests).map(pathParameters);
   }
   const elements = listAt(generator, 'list', 'elements').filter(isRecord);
-  return elements.length > 0 ? elements : [{}];
+  const values = valueAt(generator, 'clusters', 'values');
+  return elements.length > 0 ? elements : [{ values }];
 }
 
-function matchingFolders(directories: unknown[], manifests: Manifests) {
-  const folders = new Set(
-    manifests.files.flatMap(file =>
-      file
-        .split('/')
-        .slice(0, -1)
-        .map((_, index, parts) => parts.slice(0, index + 1).join('/')),
-    ),
+function matchingFolders(directories: unknown[], { files }: Manifests) {
+  const folders = files.flatMap(file =>
+    [...file.matchAll(/\//g)].map(({ index }) => file.slice(0, index)),
   );
-  return [...folders].filter(folder => {
-    const matches = directories.filter(directory =>
-      matchesPath(folder, textAt(directory, 'path') ?? ''),
+  return unique(folders).filter(folder => {
+    const matches = directories.filter(it =>
+      matchesPath(joinPath(textAt(it, 'path') ?? ''), folder),
     );
-    return (
-      matches.length > 0 &&
-      matches.every(directory => textAt(directory, 'exclude') !== 'true')
-    );
+    return matches[0] && matches.every(it => textAt(it, 'exclude') !== 'true');
   });
-}
-
-/** As in Argo CD, a wildcard does not match `/`. */
-function matchesPath(folder: string, glob: string): boolean {
-  const [names, globs] = [folder, posix.normalize(glob)].map(path =>
-    path.split('/'),
-  );
-  return (
-    names.length === globs.length &&
-    names.every((name, index) => matchesGlob(globs[index], name))
-  );
 }
 
 /** The parameters of both template syntaxes. */

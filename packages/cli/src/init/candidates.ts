@@ -2,10 +2,10 @@ import { posix } from 'node:path';
 import { environmentOf, rankOf, wordsOf } from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { Controller } from './controllers';
+import { layerOf } from './deployers';
 import { isInside } from './Manifests';
 import { Checkout, NamedStage, Place } from './model';
 import { overlayAt } from './overlays';
-import { VersionField } from './VersionField';
 
 /** A place in one environment, with the controllers of that environment. */
 export interface Candidate {
@@ -132,35 +132,4 @@ export function withoutOverridden(all: Candidate[], { overlays }: Checkout) {
     );
   };
   return candidates.filter(it => it.field.namedBy ?? isEffective(it));
-}
-
-/** The precedence of a field among a controller's own inputs, or -1. */
-function layerOf(controller: Controller, field: VersionField): number {
-  const paths = [...controller.folders, ...controller.valueFiles];
-  return controller.manifest === field.manifest
-    ? paths.length
-    : paths.lastIndexOf(field.path);
-}
-
-/** Returns the objects that deploy a field. */
-export function controllersOf(field: VersionField, checkout: Checkout) {
-  const { path, file, manifest } = field;
-  const includes = (folder: string, { kind }: Controller) => {
-    const overlay = overlayAt(folder, checkout.overlays);
-    if (overlay) {
-      return (
-        overlay.bases.includes(path) || overlay.manifests.includes(manifest!)
-      );
-    }
-    if (manifest && !manifest.value.kind) {
-      return /^(values|Chart)\.yaml$/.test(posix.relative(folder, file));
-    }
-    // Only Flux reads subfolders by default.
-    return kind === 'Kustomization'
-      ? isInside(path, folder)
-      : posix.dirname(path) === folder;
-  };
-  return checkout.controllers.filter(
-    it => layerOf(it, field) >= 0 || it.folders.some(f => includes(f, it)),
-  );
 }

@@ -5,7 +5,6 @@ import { isMap, parseAllDocuments, YAMLMap } from 'yaml';
 import { CliError } from '../exitCodes';
 import { InputFile, readIfExists, readInputs } from '../generate/readInputs';
 import { toYaml } from '../generate/toYaml';
-import { OutputFile } from '../generate/writeFiles';
 import { Io } from '../io';
 import { Request } from './model';
 
@@ -13,17 +12,11 @@ const CATALOG_FILE = 'catalog-info.yaml';
 const DOCUMENT = 'promotions.yaml';
 const DEFAULT_REFERENCE = 'dir:.';
 
-export interface CatalogFile extends OutputFile {
-  namespace: string;
-  /** The pipeline document that the annotation refers to. */
-  document: string;
-}
-
 /** Annotates the component in its catalog file, or writes a new file. */
 export async function catalogFile(
   request: Request & { catalog?: string; output?: string },
   io: Io,
-): Promise<CatalogFile> {
+) {
   const { component, checkout, app, catalog, output = '.' } = request;
   const exists = (file: string) => existsSync(resolve(io.cwd, file));
   const usual = join(output, CATALOG_FILE);
@@ -105,11 +98,10 @@ function annotate(
   }
   const parent = metadata.has('annotations') ? annotations : metadata;
   if (current || !isMap(parent) || parent.flow) {
+    const name = metadata.get('name');
     throw new CliError(
       'usage',
-      `Cannot annotate ${metadata.get(
-        'name',
-      )} in ${file}. Set the annotation \`${line}\` there, and run the command again.`,
+      `Cannot annotate ${name} in ${file}. Set the annotation \`${line}\` there, and run the command again.`,
     );
   }
   const start = parent.range![0];

@@ -5,7 +5,7 @@ import { environmentIn, otherBranches } from './branches';
 import { draftPipeline } from './draftPipeline';
 import { findLeftOut } from './leftOut';
 import { Draft, Request } from './model';
-import { Question, toAnswer } from './question';
+import { isExact, Question, toAnswer, toDoubt } from './question';
 import { tryPipeline } from './trial/tryPipeline';
 
 /**
@@ -36,19 +36,23 @@ export async function checkedPipeline(request: Request, io: Io) {
     );
   }
   const checks = await tryPipeline(draft, io);
-  const rest = stages.filter((_, i) => checks[i].status !== 'disproven');
-  if (rest.length < stages.length) {
-    const problems = stages
-      .map((it, i) =>
-        rest.includes(it) ? '' : `  ${it.name}: ${checks[i].reason}\n`,
-      )
-      .join('');
+  const tried = stages.map((stage, index) => ({ ...stage, ...checks[index] }));
+  const failed = tried.filter(it => it.status === 'disproven');
+  const rest = tried.filter(it => !failed.includes(it));
+  if (failed.length > 0) {
+    const problems = failed.map(it => `  ${it.name}: ${it.reason}\n`).join('');
     throw new Question(
       `The trial promotion failed, so nothing was written:\n${problems}Correct those files, or name others with --stage.`,
       // Otherwise another stage would become production.
       rest.at(-1)?.isProduction ? [toAnswer(rest, draft)] : [],
     );
   }
+  const unpinned = checks.flatMap(it => it.unpinned ?? []);
+  const [doubt] = toDoubt('A promotion loses the digest of', unpinned, false);
+  if (doubt && !isExact(request)) {
+    throw new Question(doubt.message, [toAnswer(stages, draft, 'image')]);
+  }
+  warnings.push(...(doubt ? [doubt.message] : []));
   return { document, draft, checks, leftOut, warnings };
 }
 

@@ -1,14 +1,20 @@
+import { posix } from 'node:path';
 import {
   FILLER,
   mentions,
   rankOf,
+  withoutEnvironment,
   wordsOf,
 } from '../generate/environmentNames';
 import { groupBy, unique } from '../generate/lists';
 import { toCandidates } from './candidates';
 import { IMAGE_PLACEHOLDER, lastSegment } from './imageValues';
-import { Place, Request } from './model';
+import { nameIn, textAt } from './Manifests';
+import { Checkout, Place, Request } from './model';
+import { overlayAt } from './overlays';
 import { isAlias, nameOf } from './VersionField';
+
+const KEY_WORD = /^(spec|image|tag|version)$/;
 
 /** Whether a file, folder or object has exactly this name, apart from its environment. */
 function bearsName(texts: string[], name: string): boolean {
@@ -22,14 +28,32 @@ function bearsName(texts: string[], name: string): boolean {
 export const isNamedAfter = ({ path, controllers }: Place, name: string) =>
   bearsName([...path.split('/'), ...controllers.map(it => it.name)], name);
 
-/** Whether a key such as `shop.image.tag` or `SHOP_VERSION` has exactly this name. */
-const hasKey = ({ repository, key }: Place, name: string) =>
-  !repository &&
-  key
-    .map(
-      it => `${wordsOf(`${it}`).filter(w => !/^(image|tag|version)$/.test(w))}`,
+/** An overlay also inherits the images of other bases, such as that of a backup job. */
+function isBorrowed(place: Place, name: string, { overlays }: Checkout) {
+  const sources = overlayAt(place.path, overlays)
+    ?.containers.filter(
+      it => place.isInherited && it.repository === place.overlayImage,
     )
+    .map(({ manifest: it }) => [...it.file.split('/'), `${nameIn(it.value)}`]);
+  return sources?.length && !bearsName(sources.flat(), name);
+}
+
+/** Whether a key such as `shop.image.tag` or `SHOP_VERSION`, or its object's kind, has exactly this name. */
+const hasKey = ({ repository, key, manifest }: Place, name: string) =>
+  !repository &&
+  [manifest?.value.kind ?? '', ...key]
+    .map(it => `${wordsOf(`${it}`).filter(word => !KEY_WORD.test(word))}`)
     .findLast(Boolean) === `${wordsOf(name)}`;
+
+/** The repository that the values files agree on, beside a key such as `shop.image.tag`. */
+function repositoryBeside(place: Place, { component, checkout }: Request) {
+  const key = [...place.key.slice(0, -1), 'repository'];
+  const found = checkout.manifests.all.flatMap(
+    it => textAt(it.value, ...key) ?? [],
+  );
+  const isKnown = hasKey(place, component) && unique(found).length === 1;
+  return isKnown ? found[0] : IMAGE_PLACEHOLDER;
+}
 
 const isMain = ({ manifest, key }: Place) =>
   !manifest || /^(spec\.values\.)?image|\.containers\./.test(key.join('.'));
@@ -56,40 +80,59 @@ export function chooseArtifact(all: Place[], request: Request) {
   function toChoice(found: Place[]) {
     const first = found.find(hasName) ?? found[0];
     // A values file can omit the repository that another one has for that key.
-    const alike = all.filter(it =>
+    const isAlike = (it: Place, other: Place) =>
       it.repository
-        ? found.some(other => nameOf(other) === nameOf(it))
-        : found.includes(it) ||
-          (own.includes(it) && found.some(f => `${f.key}` === `${it.key}`)) ||
-          (hasName(first) && hasKey(it, component)),
+        ? nameOf(it) === nameOf(other) ||
+          (!it.chart && it.repository === other.repository)
+        : `${it.key}` === `${other.key}` &&
+          (own.includes(it) ||
+            withoutEnvironment(it.file) === withoutEnvironment(other.file));
+    const alike = all.filter(
+      it =>
+        found.some(other => isAlike(it, other)) ||
+        (hasName(first) && hasKey(it, component)),
     );
     const places = alike.filter(
       it => !it.isLoose || alike.every(f => f.isLoose || f.file !== it.file),
     );
-    const { repository = IMAGE_PLACEHOLDER } =
-      [first, ...all.filter(hasName)].find(
-        it => it.repository && !isAlias(it),
-      ) ?? {};
-    return {
-      artifact: { repository: image ?? repository, chart: first.chart },
-      places,
-    };
+    const repository =
+      image ??
+      [first, ...all.filter(hasName)].find(it => it.repository && !isAlias(it))
+        ?.repository ??
+      repositoryBeside(first, request);
+    return { artifact: { repository, chart: first.chart }, places };
   }
-  const toChoices = (places: Place[]) => groupBy(places, nameOf).map(toChoice);
+  const toChoices = (places: Place[]) => {
+    const keys = places.filter(it => it.repository).map(it => `${it.key}`);
+    const distinct = places.filter(
+      it => it.repository ?? !keys.includes(`${it.key}`),
+    );
+    return groupBy(distinct, nameOf).map(toChoice);
+  };
 
   const exact = pool.filter(it => it.namedBy ?? hasName(it));
   const open = pool.filter(it => !image || !it.repository);
   const likely = open.filter(it => !it.isLoose && !isDependency(it));
   const isScoped =
     checkout.folder !== '.' || mentions(lastSegment(checkout.url), component);
-  const inOwn = likely.filter(it =>
-    own.length > 0 ? own.includes(it) : isScoped && !it.repository,
-  );
+  const inOwn = likely
+    .filter(it =>
+      own.length > 0 ? own.includes(it) : isScoped && !it.repository,
+    )
+    .filter(it => named.length || !isBorrowed(it, component, checkout));
+  // Beside acme/shop-api, another owner's image is a sidecar or a database.
+  const ownerOf = ({ repository = '' }: Place) => posix.dirname(repository);
+  const owners = inOwn
+    .filter(it => it.repository && !it.chart && mentions(nameOf(it), component))
+    .map(ownerOf);
+  const main = inOwn
+    .filter(isMain)
+    .filter(it => !it.repository || !owners[0] || owners.includes(ownerOf(it)));
   const matches = [
-    open.filter(it => !it.isLoose && hasKey(it, component)),
     open.filter(
-      it => it.chart === wanted || (inOwn.includes(it) && isMain(it)),
+      it => (!it.isLoose || it.manifest?.value.kind) && hasKey(it, component),
     ),
+    open.filter(it => it.chart === wanted || main.includes(it)),
     open.filter(it => hasKey(it, component)),
     inOwn.filter(it => !it.chart || mentions(it.chart, component)),
   ].find(places => places.length > 0);
@@ -100,13 +143,14 @@ export function chooseArtifact(all: Place[], request: Request) {
   if (choices.length === 1 && choices[0].places.some(isOwn)) {
     return { choices, isCertain: true };
   }
+  const firm = pool.filter(it => !it.isLoose);
   const isOnlyImage =
-    unique(pool.map(nameOf)).length === 1 &&
+    unique(firm.map(nameOf)).length === 1 &&
     pool.some(it => likely.includes(it) || isAlias(it)) &&
     (staged.length > 1 || pool.some(it => it.repository)) &&
     !checkout.files.some(file => bearsName(file.split('/'), component));
   if (isOnlyImage) {
-    return { choices: [toChoice(pool)], isCertain: true, isOnlyImage };
+    return { choices: [toChoice(firm)], isCertain: true, isOnlyImage };
   }
   const score = (it: Place) =>
     [`${it.repository} ${it.key}`, it.path].filter(text =>

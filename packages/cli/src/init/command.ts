@@ -97,10 +97,9 @@ async function initialize(
     ? [locationIn(options.location)]
     : await guessLocations(catalog.file, app, io);
   if (locations.length > 0 && !options.location) {
+    const prefixes = locations.join(' or ');
     guesses.add(
-      `The grant applies only if the catalog reads ${component} from a location that starts with ${locations.join(
-        ' or ',
-      )}. To name its repository, use --location.`,
+      `The grant applies only if the catalog reads ${component} from a location that starts with ${prefixes}. To name its repository, use --location.`,
     );
   }
   const configuration = administratorsFile(

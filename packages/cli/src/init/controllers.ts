@@ -27,6 +27,10 @@ export interface Controller {
   values: unknown[];
   /** Helm parameters, as `name=value`. */
   parameters?: string[];
+  /** The `.argocd-source` files, which take precedence over all of these. */
+  overrides?: string[];
+  /** Whether it applies the manifests in subfolders too. */
+  isRecursive?: boolean;
   /** The branch, tag or commit that it follows, unless that is `HEAD`. */
   revision?: string;
   /** Another repository that it reads those paths from. */
@@ -60,13 +64,11 @@ export function findControllers(
   return [
     ...manifests
       .ofKind('Application', 'argoproj.io')
-      .map(manifest => application(manifest)),
+      .map(it => application(it)),
     ...manifests
       .ofKind('ApplicationSet', 'argoproj.io')
-      .flatMap(manifest =>
-        generatedApplications(manifest, manifests).map(value =>
-          application(manifest, value),
-        ),
+      .flatMap(set =>
+        generatedApplications(set, manifests).map(it => application(set, it)),
       ),
     ...manifests.ofKind('Kustomization', 'fluxcd.io').map(manifest => ({
       ...common('Kustomization', manifest),
@@ -119,6 +121,7 @@ function fluxSource(
   const isPatch = !source && path === '.';
   return {
     folders: isForeign || isPatch ? [] : [path],
+    isRecursive: true,
     revision:
       ref('commit') ?? name ?? (tag ? `refs/tags/${tag}` : ref('branch')),
   };
@@ -132,11 +135,17 @@ function applicationPaths(application: Fields, url: string) {
     isSameRepository(textAt(source, 'repoURL') ?? '', url),
   );
   const revision = textAt(own ?? inGit[0], 'targetRevision');
+  const folders = inGit
+    .flatMap(it => textAt(it, 'path') ?? [])
+    .map(it => joinPath(it));
+  const option = (key: string) => textAt(inGit[0], 'directory', key);
   return {
-    folders: inGit.flatMap(source => {
-      const path = textAt(source, 'path');
-      return path ? [joinPath(path)] : [];
-    }),
+    folders,
+    // With `include`, it is usually the parent of other Applications.
+    isRecursive: option('recurse') === 'true' && !option('include'),
+    overrides: ['', `-${nameIn(application)}`].flatMap(suffix =>
+      folders.map(it => joinPath(it, `.argocd-source${suffix}.yaml`)),
+    ),
     valueFiles: sources.flatMap(source =>
       listAt(source, 'helm', 'valueFiles').map(file =>
         // `$values/` and `/` both start at the root of a repository.

@@ -24,10 +24,8 @@ export function addObjects(draft: Draft) {
   }
   const objects = stages.flatMap(it => it.object ?? []);
   // Objects with the same name must be in different clusters.
-  if (
-    unique(objects.map(it => `${it.namespace}/${it.name}`)).length <
-    objects.length
-  ) {
+  const names = objects.map(it => `${it.namespace}/${it.name}`);
+  if (unique(names).length < names.length) {
     stages.forEach(({ name, object }) => object && (object.cluster = name));
     guesses.add(
       "Each stage has a cluster with its name in Backstage's Kubernetes plugin, because their objects have the same name.",
@@ -41,11 +39,8 @@ export function addObjects(draft: Draft) {
       );
     }
     if (object.kind === 'Application') {
-      needs.add({
-        ...grant,
-        namespace: object.namespace,
-        names: [object.name],
-      });
+      const { namespace, name } = object;
+      needs.add({ ...grant, namespace, names: [name] });
       continue;
     }
     for (const namespace of [object.namespace, 'flux-system']) {

@@ -8,7 +8,7 @@ import {
 } from './__testUtils__/repositories';
 import { useInit } from './__testUtils__/useInit';
 
-const { commit, init, read, run } = useInit({
+const { commit, git, init, read, run } = useInit({
   env: { PATH: process.env.PATH },
 });
 const BOTH = ['dev', 'prod'];
@@ -98,7 +98,7 @@ it.each<[string, Files, string, string[]]>([
   ],
   [
     'nothing deploys a stage',
-    { ...overlays(BOTH), ...apps(['prod']) },
+    { ...overlays(BOTH), ...apps(['logs'], '.') },
     'is known to deploy: overlays/dev',
     ['overlays/dev', 'overlays/prod'],
   ],
@@ -162,7 +162,7 @@ it('offers each of two workloads that have different tags', async () => {
 
 it('moves the images that share a version, or warns that they stay behind', async () => {
   const images = [IMAGE, 'acme/migrations'];
-  const { commands } = await init({
+  const { commands, message } = await init({
     ...overlays([]),
     'base/deployment.yaml': images.map((it, i) => deployment(`web${i}`, it)),
     ...forEach(BOTH, stage => ({
@@ -181,6 +181,7 @@ it('moves the images that share a version, or warns that they stay behind', asyn
     'changes Deployment web0, Deployment web1',
   );
   expect(JSON.stringify(spec)).not.toContain('oci-copy');
+  expect(message).toContain('# dev, prod: shop at 1.0.0, migrations at 1.0.0');
   expect(one.added).toHaveLength(1);
   expect(one.warnings).toEqual([expect.stringContaining('acme/migrations')]);
 });
@@ -269,4 +270,70 @@ it('says where Flux checks no workload', async () => {
   expect(guesses.filter(it => it.includes('Flux checks no workload'))).toEqual([
     expect.stringMatching(/of prod.*`wait: true`/),
   ]);
+});
+
+describe('a lost digest', () => {
+  const digest = `sha256:${'a'.repeat(64)}`;
+
+  it('is asked about, and the answer warns of it', async () => {
+    const { code, message, commands } = await init({
+      'prod/Chart.yaml': { apiVersion: 'v2', name: 'web', version: '0.1.0' },
+      'prod/values.yaml': { image: { repository: IMAGE, tag: '1.0.0' } },
+      'prod/templates/web.yaml': `kind: Pod
+image: ${IMAGE}:{{ .Values.image.tag }}{{ if eq .Values.image.tag "1.0.0" }}@${digest}{{ end }}
+`,
+    });
+    const doubt = `A promotion loses the digest of: ${IMAGE}.`;
+
+    expect([code, message]).toEqual([2, expect.stringContaining(doubt)]);
+    expect((await answer(commands![0])).warnings).toEqual([doubt]);
+  });
+
+  it('is the price of moving another pinned image', async () => {
+    const images = [IMAGE, 'acme/jobs'].map(it => `${it}:1.0.0@${digest}`);
+    const { message, commands } = await init({
+      'prod/all.yaml': images.map((it, i) => deployment(`web${i}`, it)),
+    });
+    const { added, warnings } = await answer(commands![0]);
+
+    expect(message).toContain('acme/jobs (or loses its digest)');
+    expect(commands![0]).toMatch(/all.yaml:shop .*all.yaml:jobs$/);
+    expect(added.join()).toMatch(/shop:999.0.0-trial@.*jobs:999.0.0-trial$/);
+    expect(warnings).toEqual([expect.stringContaining('digest of: acme/jobs')]);
+  });
+});
+
+it("edits the override of the stage's Application, and no other", async () => {
+  const override = { kustomize: { images: [`${IMAGE}:2.0.0`] } };
+  const { stages } = await init({
+    ...overlays(BOTH),
+    ...apps(BOTH),
+    'overlays/dev/.argocd-source-dev.yaml': override,
+    'overlays/prod/.argocd-source-former.yaml': override,
+  });
+  expect(stages).toMatchObject([
+    {
+      version: '2.0.0',
+      path: 'overlays/dev/.argocd-source-dev.yaml',
+      check: { reason: 'the trial renders no container with the image' },
+    },
+    { path: 'overlays/prod', check: { status: 'proven' } },
+  ]);
+});
+
+it('lists an environment with a chart of its own, and trusts a stated branch', async () => {
+  await commit({
+    ...forEach(['rdev', ...BOTH], name => ({
+      [`${name}/Chart.yaml`]: { name },
+      [`${name}/values.yaml`]: { image: `${IMAGE}:1.0.0` },
+    })),
+    'apps.yaml': BOTH.map(it =>
+      application(it, { path: it, targetRevision: 'develop' }),
+    ),
+  });
+  git('checkout', '-qb', 'develop');
+  const { leftOut, stages } = await init({});
+
+  expect(leftOut).toEqual([{ path: 'rdev/values.yaml', reason: 'has 1.0.0' }]);
+  expect(stages[1].check.reason).not.toContain('named for');
 });

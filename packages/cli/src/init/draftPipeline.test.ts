@@ -26,7 +26,11 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
   const manifests = new Manifests(
     Object.entries(textsOf(files)).map(([file, text]) => ({ file, text })),
   );
-  const { document, draft: drafted } = draftPipeline({
+  const {
+    document,
+    draft: drafted,
+    warnings,
+  } = draftPipeline({
     checkout: {
       root: '/',
       folder,
@@ -51,6 +55,7 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
   const { spec } = JSON.parse(JSON.stringify(document));
   return {
     spec,
+    warnings: warnings.join('\n'),
     names: document.spec.stages.map(({ name }) => name),
     prod: spec.stages.at(-1).promotion,
     guesses: [...guesses].join('\n'),
@@ -106,9 +111,7 @@ describe('overlays', () => {
   it('assumes no cluster', () => {
     const files = {
       ...overlays(BOTH),
-      'argocd.yaml': BOTH.map(it =>
-        application(it, { path: `overlays/${it}` }),
-      ),
+      'argocd.yaml': application('shop', { path: 'overlays/prod' }),
     };
     const { prod, guesses } = draft(files, { cluster: undefined });
     expect(prod).toEqual({ kustomize: { path: 'overlays/prod' } });
@@ -118,9 +121,7 @@ describe('overlays', () => {
   it('names no object whose name has a variable', () => {
     const { prod, guesses } = draft({
       ...overlays(BOTH),
-      'argocd.yaml': BOTH.map(it =>
-        application('${APP}', { path: `overlays/${it}` }),
-      ),
+      'argocd.yaml': application('${APP}', { path: 'overlays/prod' }),
     });
     expect(prod.argocd).toBeUndefined();
     expect(guesses).toContain('a variable is part of the name');
@@ -662,9 +663,9 @@ describe('doubts', () => {
 
   it('asks for an image whose name is a placeholder, and sets only its tag', () => {
     const image = { name: 'tool_replace_me', tag: '1.0.0' };
-    const cart = { image: { ...image, tag: '2.0.0' } };
-    const files = { 'prod.yaml': { shop: { image }, cart } };
-    expect(answersTo(files)).toEqual(['<image>']);
+    const files = { 'prod.yaml': { shop: { image }, cart: { image } } };
+    // With and without the cart, which has the same tag.
+    expect(answersTo(files)).toEqual(['<image>', '<image>']);
     expect(JSON.stringify(draft(files, { image: IMAGE }).prod)).not.toContain(
       'cart',
     );
@@ -750,4 +751,297 @@ describe('doubts', () => {
     };
     expect(draft(files).names).toEqual(BOTH);
   });
+});
+
+describe('what deploys a stage', () => {
+  const other = { 'other.yaml': application('logs', { path: 'logs' }) };
+  const plain = forEach(BOTH, name => ({
+    [`apps/${name}/web.yaml`]: deployment('web', `${IMAGE}:1.0.0`),
+  }));
+  const set = (generator: object, source: object) => ({
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'ApplicationSet',
+    spec: {
+      generators: [generator],
+      template: application('{{name}}', source),
+    },
+  });
+  const clusters = { clusters: { values: { root: 'apps' } } };
+
+  it('is only a warning if all objects are for one environment, or the stages are named', () => {
+    const apps = (names: string[]) => ({
+      ...overlays(['dev', 'qa', 'prod']),
+      'apps.yaml': names.map(it => application(it, { path: `overlays/${it}` })),
+    });
+    const named = BOTH.map(name => ({ name, path: `overlays/${name}` }));
+
+    expect(draft(apps(['prod'])).warnings).toContain('deploy: overlays/dev');
+    expect(() => draft(apps(['qa', 'prod']))).toThrow('deploy: overlays/dev');
+    expect(draft(apps(['qa', 'prod']), { named }).names).toEqual(BOTH);
+  });
+
+  it.each<[string, Files]>([
+    [
+      'an Application in a Helm template',
+      forEach(BOTH, name => ({
+        [`root/templates/${name}.yaml`]: `apiVersion: argoproj.io/v1alpha1
+kind: Application
+spec:
+  source:
+    repoURL: {{ .Values.url }}
+    path: apps/${name}
+  {{- toYaml .Values.spec | nindent 2 }}
+`,
+      })),
+    ],
+    [
+      'a path with a variable',
+      { 'set.yaml': set(clusters, { path: '{{values.root}}/{{name}}' }) },
+    ],
+    [
+      'a recursive directory',
+      {
+        'all.yaml': application('all', {
+          path: 'apps',
+          directory: { recurse: true },
+        }),
+      },
+    ],
+  ])('can be %s', (_, files) => {
+    expect(draft({ ...plain, ...other, ...files }).warnings).toBe('');
+  });
+
+  it.each(['{{name}}', '{{values.root}}/{{name}}/x'])(
+    'is not the path %s',
+    path => {
+      expect(() =>
+        draft({ ...plain, 'set.yaml': set(clusters, { path }) }),
+      ).toThrow('is known to deploy');
+    },
+  );
+
+  it('can be the overlay that lists its values file', () => {
+    const { prod } = draft(
+      forEach(BOTH, name => ({
+        [`${name}/kustomization.yaml`]: {
+          helmCharts: [{ valuesFile: 'values.yaml' }],
+        },
+        [`${name}/values.yaml`]: { image: `${IMAGE}:1.0.0` },
+        [`${name}.yaml`]: application(name, { path: name }),
+      })),
+    );
+    expect(prod.argocd.name).toBe('prod');
+  });
+
+  it('is not the parent that includes only Applications', () => {
+    const directory = { recurse: true, include: '*.app.yaml' };
+    const { prod } = draft({
+      ...overlays(['prod']),
+      'overlays/prod.app.yaml': application('shop', { path: 'overlays/prod' }),
+      'root.yaml': application('root', { path: 'overlays', directory }),
+    });
+    expect(prod.argocd.name).toBe('shop');
+  });
+
+  it('has its values file in a parameter with a default', () => {
+    const elements = [{ name: 'shop', file: '/sites/shop.yaml' }];
+    const helm = { valueFiles: ['{{.file | default "none.yaml"}}'] };
+    const { production } = draft({
+      'prod/values.yaml': { image: `${IMAGE}:1.0.0` },
+      'sites/shop.yaml': { replicas: 2 },
+      'set.yaml': set({ list: { elements } }, { path: 'prod', helm }),
+    });
+    expect(JSON.stringify(production.owns)).toContain('sites/shop.yaml');
+  });
+});
+
+describe('the image', () => {
+  const backups = {
+    'backups/kustomization.yaml': { resources: ['job.yaml'] },
+    'backups/job.yaml': deployment('backup', 'curlimages/curl:8.11.1'),
+  };
+
+  it("is not one that the component's overlay inherits from another base", () => {
+    const overlay = { resources: ['../../backups'] };
+    expect(() =>
+      draft({ ...backups, 'prod/shop/kustomization.yaml': overlay }),
+    ).toThrow('No version of shop found for certain');
+  });
+
+  it("follows the version of an operator's resource", () => {
+    const files = forEach(
+      ['dev/shop-qa', 'dev/shop-demo', 'prod/shop'],
+      path => ({
+        [`${path}/kustomization.yaml`]: {
+          resources: ['shop.yaml', 'job.yaml'],
+        },
+        [`${path}/shop.yaml`]: { kind: 'Shop', spec: { version: '8.1.0' } },
+        [`${path}/job.yaml`]: backups['backups/job.yaml'],
+        [`${path}.yaml`]: application(path.split('/')[1], { path }),
+      }),
+    );
+    expect(answersTo(files)).toContain('<image>');
+    expect(answersTo(files)).not.toContain('curlimages/curl');
+    expect(() => draft(files, { image: IMAGE })).toThrow(
+      expect.objectContaining({
+        answers: expect.arrayContaining([
+          expect.objectContaining({
+            label: expect.stringMatching(
+              /^qa, demo, prod.*spec.version at 8.1.0/,
+            ),
+          }),
+        ]),
+      }),
+    );
+  });
+
+  it("is not another owner's beside one with the component's name in it", () => {
+    const files = (image: string) => ({
+      'prod/shop/all.yaml': [
+        deployment('web', 'acme/shop-api:1.0.0'),
+        deployment('other', image),
+      ],
+    });
+    expect(draft(files('redis:7')).spec.image).toBe('acme/shop-api');
+    expect(answersTo(files('acme/store:7'))).toHaveLength(2);
+  });
+
+  it.each(['web', 'tool-web'])(
+    'of %s also has the stage whose file omits the repository',
+    component => {
+      const files = {
+        'dev/tool-web.yaml': { image: { tag: '1.0.0' } },
+        'prod/tool-web.yaml': {
+          image: { repository: 'acme/web', tag: '1.0.0' },
+        },
+      };
+      expect(draft(files, { component }).names).toEqual(BOTH);
+    },
+  );
+
+  it("can be in a common file, under the component's key", () => {
+    const { spec } = draft({
+      'common.yaml': { shop: { image: { repository: IMAGE } } },
+      'prod.yaml': { shop: { image: { tag: '1.0.0' } } },
+    });
+    expect(spec.image).toBe(IMAGE);
+  });
+
+  it('is not edited in the template of a manifest', () => {
+    const { prod } = draft({
+      'prod/web.yaml': deployment('web', `${IMAGE}:1.0.0`),
+      'prod/web.tmpl': deployment('web', `${IMAGE}:__TAG__`),
+    });
+    expect(prod.update.path).toBe('prod/web.yaml');
+  });
+
+  it('is edited in the patch that pins its digest', () => {
+    const { prod } = draft({
+      ...overlays([]),
+      'prod/kustomization.yaml': {
+        resources: ['../base'],
+        patches: [{ path: 'pin.yaml' }],
+      },
+      'prod/pin.yaml': deployment('web', `${IMAGE}@sha256:ab`),
+    });
+    expect(prod.update.path).toBe('prod/pin.yaml');
+  });
+
+  it('stays pinned if only one of its containers is', () => {
+    const { prod } = draft({
+      ...overlays([]),
+      'base/deployment.yaml': [
+        deployment('a', `${IMAGE}:1@sha256:ab`),
+        deployment('b', `${IMAGE}:1`),
+      ],
+      'prod/kustomization.yaml': {
+        resources: ['../base'],
+        images: [{ name: IMAGE, newName: 'mirror/shop' }],
+      },
+    });
+    expect(JSON.stringify(prod)).toContain('.digest');
+  });
+});
+
+describe('another image with the same tag', () => {
+  const files = (tag: string, file = 'cart') =>
+    forEach(BOTH, name => ({
+      [`${name}/${file}.yaml`]: deployment('cart', `acme/cart:${tag}`),
+      [`${name}/shop.yaml`]: [
+        deployment('web', `${IMAGE}:${tag}`),
+        ...(file === 'shop' ? [deployment('cart', `acme/cart:${tag}`)] : []),
+      ],
+    }));
+  const named = BOTH.map(name => ({ name, path: `${name}/shop.yaml` }));
+
+  it.each([{ image: IMAGE }, { named }])(
+    'is a warning with %j, unless it is in the same file',
+    request => {
+      expect(() => draft(files('sha-1a2b3c4'))).toThrow('stay behind');
+      expect(draft(files('sha-1a2b3c4'), request).warnings).toContain(
+        'acme/cart',
+      );
+      expect(() => draft(files('sha-1a2b3c4', 'shop'), request)).toThrow(
+        'stay behind',
+      );
+    },
+  );
+
+  it('is not offered if each stage pulls it from its own registry', () => {
+    const registries = forEach(BOTH, name => ({
+      [`${name}/cart.yaml`]: deployment('cart', `${name}/cart:1.0.0`),
+    }));
+    expect(answersTo({ ...files('1.0.0'), ...registries })).toHaveLength(1);
+  });
+
+  it('is no doubt if the tag is the name of a branch, and a digest decides', () => {
+    const { warnings } = draft(files('main@sha256:ab'));
+    expect(warnings).toContain('is not a version');
+    expect(warnings).not.toContain('cart');
+  });
+});
+
+it('orders the versions of a chart by time if they end in a hash', () => {
+  const orderOf = (targetRevision: string) =>
+    draft({
+      'prod.yaml': application('shop', {
+        repoURL: 'ghcr.io/acme',
+        chart: 'shop',
+        targetRevision,
+      }),
+    }).spec.origins[0].order;
+  expect(['0.0.1-develop.c35bbf8e', '1.0.0-rc.20260101'].map(orderOf)).toEqual([
+    'BuildTime',
+    undefined,
+  ]);
+});
+
+it('first proposes the deployed folders beside the stages', () => {
+  const paths = ['eu/shop-dev', 'eu/shop', 'lab/shop'];
+  const files = forEach(paths, path => ({
+    [`${path}/kustomization.yaml`]: {
+      resources: ['../../base'],
+      images: [{ name: 'web', newName: 'acme/store', newTag: '1.0.0' }],
+    },
+    [`${path}.yaml`]: application(path.replace('/', '-'), { path }),
+  }));
+  const lab = {
+    'lab/shop/kustomization.yaml': { resources: ['web.yaml'] },
+    'lab/shop/web.yaml': deployment('web', 'acme/store:1.0.0'),
+  };
+  expect(() =>
+    draft(
+      { ...overlays([], '', 'web'), ...files, ...lab },
+      { image: 'acme/store' },
+    ),
+  ).toThrow(
+    expect.objectContaining({
+      message: expect.stringContaining('lab/shop'),
+      answers: [
+        expect.objectContaining({ label: 'dev, production: web at 1.0.0' }),
+        expect.anything(),
+        expect.anything(),
+      ],
+    }),
+  );
 });

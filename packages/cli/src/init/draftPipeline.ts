@@ -31,9 +31,8 @@ export function draftPipeline(request: Request) {
     needs: new Needs(),
     guesses: new Set(),
   };
-  [...notesAbout(draft), ...draft.stages.flatMap(it => stageNotes(it, draft))]
-    .filter(note => typeof note === 'string')
-    .forEach(note => note && draft.guesses.add(note));
+  const notes = draft.stages.flatMap(it => stageNotes(it, draft));
+  [...notesAbout(draft), ...notes].forEach(it => it && draft.guesses.add(it));
   addRepositories(draft);
   addObjects(draft);
   addProduction(draft);

@@ -4,105 +4,95 @@ import { groupBy, unique } from '../generate/lists';
 import { withoutOverridden } from './candidates';
 import { isPlaceholder } from './imageValues';
 import { Place, Request, Stage } from './model';
+import { Address, isExact, toDoubt } from './question';
 import { isAlias, nameOf } from './VersionField';
 
-export interface Doubt {
-  message: string;
-  /** Whether the options already decide it, so that a warning is enough. */
-  isSettled: boolean;
-  /** Other edits that the user may mean. Only keys can select them. */
-  variants?: Stage[][];
-}
+const tagsOf = (fields: Place[]) =>
+  unique(fields.flatMap(it => it.tags ?? (it.tag || [])));
 
-const tagsOf = ({ fields }: Stage) =>
-  unique(fields.flatMap(it => it.tags ?? it.tag ?? []));
+const isVersion = ({ tag = '' }: Place) =>
+  !isPlaceholder(tag) && !/^(?![a-f]{7,}$)\D+$/.test(tag);
 
-/** Whether a tag such as `latest` suggests that something else decides the version. */
-const lacksVersion = (it: Place) =>
-  !it.chart &&
-  !it.digest &&
-  !isAlias(it) &&
-  (isPlaceholder(it.tag) || /^(?![a-f]{7,}$)\D+$/.test(it.tag ?? ''));
+/** Unrelated components can all be at 1.0.0. */
+const isDistinctive = (fields: Place[]) =>
+  tagsOf(fields).length > 1 || !/^v?[\d.]{1,8}$/.test(`${fields[0]?.tag}`);
 
-/** Returns the reasons why the edits of these stages may be wrong. */
+const describe = (it: Place) =>
+  (it.repository ?? nameOf(it)) + (it.digest ? ' (or loses its digest)' : '');
+
+/** Returns why the edits of these stages may be wrong, and others that the user may mean. */
 export function editDoubts(stages: Stage[], all: Place[], request: Request) {
-  const { image, named } = request;
-  const doubts: Doubt[] = [];
-  const add = (text: string, items: string[], doubt: Omit<Doubt, 'message'>) =>
-    items.length > 0 &&
-    doubts.push({ message: `${text}: ${unique(items).join(', ')}.`, ...doubt });
-  const withFields = (fieldsOf: (stage: Stage, index: number) => Place[]) =>
-    stages.map((stage, index) => ({
-      ...stage,
-      fields: fieldsOf(stage, index),
-    }));
-
-  const mixed = stages.filter(it => tagsOf(it).length > 1);
-  const byTag = (stage: Stage) => groupBy(stage.fields, it => `${it.tag}`);
-  add(
-    'A promotion gives one tag to references that differ',
-    mixed.map(it => `${it.name} has ${tagsOf(it).join(' and ')}`),
-    {
-      isSettled: mixed.every(stage => stage.fields.every(it => it.namedBy)),
-      variants: mixed
-        .flatMap(it => [...byTag(it).keys()])
-        .map(index => withFields(it => byTag(it)[index] ?? it.fields)),
-    },
-  );
-  add(
-    'A promotion replaces a tag that is not a version, so CI or another file may decide what runs',
-    stages
-      .flatMap(it => it.fields)
-      .filter(lacksVersion)
-      .map(it => `${it.tag} in ${it.path}`),
-    { isSettled: named.length > 0 },
+  const { component, image, named } = request;
+  const written = stages.flatMap(it => it.fields);
+  const mixed = stages.filter(it => tagsOf(it.fields).length > 1);
+  const moving = written.filter(
+    it => !it.chart && !isAlias(it) && !isVersion(it),
   );
   const siblings = findSiblings(stages, all, request);
-  add(
-    'Other images have the same version in every stage, and stay behind',
-    siblings.flat().map(it => it.repository ?? nameOf(it)),
-    {
-      isSettled: named.some(it => image ?? it.key),
-      // A version has the digest of only one image.
-      variants: siblings.flat().some(it => it.digest)
-        ? []
-        : [withFields((it, index) => [...it.fields, ...siblings[index]])],
-    },
-  );
-  return doubts;
+  // Such an image is almost certainly released with the component.
+  const isCoupled = (it: Place) =>
+    written.some(own => own.path === it.path) &&
+    (isDistinctive(written) || mentions(it.repository ?? '', component));
+  const behind = siblings.flat();
+  const doubts = [
+    ...toDoubt(
+      'A promotion gives one tag to references that differ',
+      mixed.map(it => `${it.name} has ${tagsOf(it.fields).join(' and ')}`),
+      isExact(request),
+    ),
+    ...toDoubt(
+      'A promotion replaces a tag that is not a version, so CI or another file may decide what runs',
+      moving.map(it => `${it.tag} in ${it.path}`),
+      named.length > 0 || moving.every(it => it.digest),
+    ),
+    ...toDoubt(
+      'Other images have the same version in every stage, and stay behind',
+      behind.map(describe),
+      behind.some(isCoupled) ? isExact(request) : named.length > 0 || !!image,
+    ),
+  ];
+
+  const withFields = (fieldsOf: (fields: Place[], index: number) => Place[]) =>
+    stages.map((it, index) => ({ ...it, fields: fieldsOf(it.fields, index) }));
+  const byTag = (fields: Place[]) => groupBy(fields, it => `${it.tag}`);
+  const variants = mixed
+    .flatMap(it => [...byTag(it.fields).keys()])
+    .map(index => withFields(fields => byTag(fields)[index] ?? fields));
+  // Only the component's image is copied to the registry of each stage.
+  const copies = groupBy(behind, it => `${it.repository} ${nameOf(it)}`);
+  if (behind[0] && copies.length === groupBy(behind, nameOf).length) {
+    variants.push(withFields((fields, i) => [...fields, ...siblings[i]]));
+  }
+  const address: Address = mixed.length > 0 ? 'key' : 'image';
+  return { doubts, variants, address: variants[0] && address };
 }
 
 /** For each stage, the places of other images that have its version in every stage. */
 function findSiblings(stages: Stage[], all: Place[], request: Request) {
   const { component, checkout } = request;
   const written = stages.flatMap(it => it.fields);
-  // Unrelated components can all be at 1.0.0.
-  const isDistinctive =
-    unique(written.map(it => it.tag)).length > 1 ||
-    !/^v?[\d.]{1,8}$/.test(`${written[0]?.tag}`);
   const environment = (it: Place, name: string) =>
     environmentOf(it.path, name)?.words.join() ?? posix.dirname(it.file);
   const isBeside = (it: Place, own: Place) =>
     it.path === own.path ||
     (environment(it, nameOf(it)) === environment(own, component) &&
-      (isDistinctive ||
+      (isDistinctive(written) ||
         posix.dirname(it.file) === posix.dirname(own.file) ||
         mentions(`${it.path} ${it.repository}`, component)));
-  const others = all
-    .filter(it => it.tag && !it.chart && !it.isLoose && !lacksVersion(it))
-    .filter(
-      it =>
-        !written.some(
-          own => own === it || (it.repository && nameOf(own) === nameOf(it)),
-        ),
+  const isWritten = (it: Place) =>
+    written.some(own =>
+      it.repository ? nameOf(own) === nameOf(it) : own === it,
     );
+  const others = all.filter(
+    it => it.tag && !it.chart && !it.isLoose && isVersion(it) && !isWritten(it),
+  );
   const found = stages.map(({ fields: [own] }) =>
     groupBy(
       others.filter(it => it.tag === own.tag && isBeside(it, own)),
       nameOf,
     )
       .map(group =>
-        group.map(field => ({ field, ...field, rank: 0, words: [] })),
+        group.map(field => ({ ...field, field, rank: 0, words: [] })),
       )
       .flatMap(group => withoutOverridden(group, checkout))
       .map(it => it.field),

@@ -3,7 +3,6 @@ import {
   fullImageName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { posix } from 'node:path';
-import { CliError } from '../exitCodes';
 import { keyPath } from '../generate/keyPath';
 import { groupBy, unique } from '../generate/lists';
 import { lastSegment } from './imageValues';
@@ -14,7 +13,7 @@ import { isAlias } from './VersionField';
 const VERSION = '${{ freight.version }}';
 
 /** The other images that keys name, which get the same tag. */
-function siblingsIn({ fields }: Stage, { repository }: Artifact) {
+export function siblingsIn({ fields }: Stage, { repository }: Artifact) {
   const others = fields
     .filter(it => it.namedBy && it.repository && !isAlias(it))
     .filter(it => lastSegment(it.repository!) !== lastSegment(repository));
@@ -44,30 +43,24 @@ export function lockedFiles({ file, chart }: Place, files: string[]) {
 
 /** Returns the steps that write a version, one for each document. */
 export function editsOf(stage: Stage, draft: Draft) {
-  const pinned = siblingsIn(stage, draft.artifact).find(it => it.digest);
-  if (pinned) {
-    throw new CliError(
-      'usage',
-      `${pinned.path} would lose the digest of ${pinned.repository}. Leave that image out, and then add its subscription and its edit by hand.`,
-    );
-  }
-  const groups = groupBy(
-    stage.fields,
-    it => `${it.file} ${it.manifest?.index}`,
-  );
-  return groups.map(fields => edit(fields, draft));
+  const documentOf = (it: Place) => `${it.file} ${it.manifest?.index}`;
+  return groupBy(stage.fields, documentOf).map(it => edit(it, stage, draft));
 }
 
-function edit(fields: Place[], { artifact, checkout }: Draft) {
+function edit(fields: Place[], stage: Stage, { artifact, checkout }: Draft) {
   const [{ path, file, manifest, chart, repository }] = fields;
   const image = lastSegment(artifact.repository);
-  const digest = `\${{ freight.images['${image}'].digest }}`;
+  // A version has the digest of only one image.
+  const digestOf = (field: Place) =>
+    field.digest && !siblingsIn(stage, artifact).includes(field)
+      ? `\${{ freight.images['${image}'].digest }}`
+      : undefined;
   if (!manifest) {
     const images = fields.map(field => ({
       name: field.overlayImage!,
       newName: isAlias(field) ? artifact.repository : undefined,
       tag: VERSION,
-      digest: field.digest && digest,
+      digest: digestOf(field),
     }));
     const isDefault = images.every(({ name }) => name === artifact.repository);
     return {
@@ -87,7 +80,8 @@ function edit(fields: Place[], { artifact, checkout }: Draft) {
     const prefix = isAlias(field)
       ? field.prefix!.replace(/[^=]*$/, `${artifact.repository}:`)
       : field.prefix ?? '';
-    const pin = field.digest && !digestKey ? `@${digest}` : '';
+    const digest = digestOf(field) ?? '';
+    const pin = digest && !digestKey ? `@${digest}` : '';
     return [
       [keyPath(key, manifest.value), `${prefix}${VERSION}${pin}`],
       ...(digestKey ? [[keyPath(digestKey, manifest.value), digest]] : []),

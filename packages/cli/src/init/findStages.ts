@@ -1,3 +1,4 @@
+import { dirname } from 'node:path/posix';
 import {
   environmentOf,
   mentions,
@@ -8,10 +9,12 @@ import { groupBy, unique } from '../generate/lists';
 import { environmentIn } from './branches';
 import { Candidate, toCandidates, withoutOverridden } from './candidates';
 import { isNamedAfter } from './chooseArtifact';
+import { mayBeDeployed } from './deployers';
 import { inputsOf, otherPlaces } from './leftOut';
 import { isInside } from './Manifests';
 import { NamedStage, Place, Request, Stage } from './model';
 import { overlayAt } from './overlays';
+import { toDoubt } from './question';
 import { proposeStages, toNamedStages, toStages } from './stages';
 
 const NO_STAGE = /\b(bases?|common|shared|local)\b/;
@@ -33,22 +36,23 @@ export function findStages(places: Place[], request: Request) {
   const layouts = groupBy(chosen, it => `${it.parent}`);
   const ranks = layouts.flatMap(layout => unique(layout.map(it => it.rank)));
   const rivals = unique(ranks).length < ranks.length ? layouts : [];
-  const undeployed = stages.filter(
-    it => checkout.controllers.length > 0 && !isDeployed(it),
-  );
+  const undeployed = stages
+    .filter(it => checkout.controllers.length > 0 && !isDeployed(it))
+    .flatMap(it => it.fields)
+    .filter(it => !mayBeDeployed(it, checkout));
   const { deployed, likely } = missingPaths(places, stages, request);
-  const doubts = Object.entries({
-    'Several folders have the same environments': rivals.map(
-      ([it]) => it.parent || '.',
+  const isNamed = named.length > 0;
+  const folders = rivals.map(([it]) => it.parent || '.');
+  const doubts = [
+    ...toDoubt('Several folders have the same environments', folders, isNamed),
+    ...toDoubt(
+      'No Application or Flux object here is known to deploy',
+      pathsOf(undeployed),
+      isNamed || (stages.some(isDeployed) && servesOneEnvironment(request)),
     ),
-    'No Application or Flux object here is known to deploy': pathsOf(
-      undeployed.flatMap(it => it.fields),
-    ),
-    'These paths are deployed, but are in no stage': deployed,
-    'These paths may be stages': named.length > 0 ? [] : likely,
-  }).flatMap(([text, paths]) =>
-    paths.length ? `${text}: ${paths.join(', ')}.` : [],
-  );
+    ...toDoubt('These paths are deployed, but in no stage', deployed, isNamed),
+    ...toDoubt('These paths may be stages', isNamed ? [] : likely, false),
+  ];
 
   const extend = (known: Stage[], paths: string[]) => {
     const fallback = hasProduction(known)
@@ -64,29 +68,50 @@ export function findStages(places: Place[], request: Request) {
   const live = stages.filter(
     it => isDeployed(it) && !included.includes(it.fields[0].file),
   );
-  const proposals = [
-    ...rivals.map(layout =>
-      extend(
-        toStages(layout),
-        missing.filter(it => isInside(it, layout[0].parent!)),
-      ),
+  // Paths in other folders are more likely another component than another stage.
+  const paths = pathsOf(chosen.map(it => it.field));
+  const isNearby = (path: string) =>
+    paths.some(it => dirname(it) === dirname(path));
+  const nearby = extend(stages, missing.filter(isNearby));
+  const first = hasProduction(nearby) && nearby.every(isDeployed) ? nearby : [];
+  const separate = rivals.map(layout =>
+    extend(
+      toStages(layout),
+      missing.filter(it => isInside(it, layout[0].parent!)),
     ),
-    ...(rivals.length > 0
-      ? [extend([], [...pathsOf(chosen.map(it => it.field)), ...missing])]
-      : [extend(stages, missing), extend(live, deployed), stages]),
-  ];
-  const alternatives = named.length > 0 ? [stages] : proposals;
+  );
+  const proposals =
+    rivals.length > 0
+      ? [...separate, extend([], [...paths, ...missing])]
+      : [first, extend(stages, missing), extend(live, deployed), stages];
+  const alternatives = isNamed ? [stages] : proposals;
   return { stages, doubts, alternatives: alternatives.filter(it => it.length) };
+}
+
+/** If all objects are for one environment, those of the others are probably elsewhere. */
+function servesOneEnvironment({ component, checkout }: Request) {
+  const ranks = checkout.controllers
+    .flatMap(it => [it.name, it.manifest.file, ...it.folders, ...it.valueFiles])
+    .flatMap(text => environmentOf(text, component)?.rank ?? []);
+  return unique(ranks).length <= 1;
 }
 
 /** Prefers the folders that are deployed, and then those with the component's name. */
 function preferred(candidates: Candidate[], component: string) {
   const deployed = candidates.filter(isDeployed);
-  const live = candidates.filter(
-    ({ parent, rank }) =>
-      deployed.some(it => it.parent === parent) ||
-      !deployed.some(it => it.rank === rank),
-  );
+  // Beside dev/shop-staging, the environment of dev/shop-demo is unknown.
+  const isInCluster = ({ field, rank, rest: [name = ''] = [] }: Candidate) =>
+    name.startsWith(`${component}-`) &&
+    candidates.some(
+      it => it.rank > rank && isInside(field.path, `${it.parent}/${name}`),
+    );
+  const live = candidates
+    .filter(it => !isInCluster(it))
+    .filter(
+      ({ parent, rank }) =>
+        deployed.some(it => it.parent === parent) ||
+        !deployed.some(it => it.rank === rank),
+    );
   const own = live.filter(it => isNamedAfter(it.field, component));
   const ranks = unique(own.map(it => it.rank));
   const isAlike = (a: Candidate) =>
@@ -124,7 +149,7 @@ function missingPaths(places: Place[], stages: Stage[], request: Request) {
     it =>
       it.tag &&
       !it.isInherited &&
-      !written.includes(it.file) &&
+      !written.some(file => file === it.file || dirname(file) === it.path) &&
       !others.includes(it),
   );
   const accounted = [...stages, ...others].flatMap(it => it.controllers);

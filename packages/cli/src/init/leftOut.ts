@@ -23,6 +23,7 @@ const IGNORED = [':!*.md', ':!*.rst', ':!*.adoc', ':!.*'];
 export function inputsOf(place: Place, { overlays }: Checkout): string[] {
   const { path, file, manifest, controllers } = place;
   const filesOf = (folder: string) => overlayAt(folder, overlays)?.files ?? [];
+  const inputsIn = (it: string) => [...filesOf(it), `${it}/values.yaml`];
   return [
     ...filesOf(path),
     ...overlays
@@ -30,18 +31,23 @@ export function inputsOf(place: Place, { overlays }: Checkout): string[] {
       .flatMap(({ files }) => files.slice(0, files.indexOf(file))),
     ...controllers
       .filter(it => it.valueFiles.includes(file) || it.manifest === manifest)
-      .flatMap(it => [...it.valueFiles, ...it.folders.flatMap(filesOf)]),
+      .flatMap(it => [...it.valueFiles, ...it.folders.flatMap(inputsIn)]),
   ].filter(it => it !== file);
 }
 
 /** The places that are neither a stage, nor a default of another place. */
 export function otherPlaces(all: Place[], stages: Stage[], checkout: Checkout) {
+  const written = stages.flatMap(({ fields }) => fields.map(it => it.file));
+  // A chart's values are defaults, unless each environment has a chart of its own.
+  const parentOf = (file: string) => posix.join(file, '../..');
+  const defaults = checkout.files
+    .filter(file => posix.basename(file) === 'Chart.yaml')
+    .map(file => posix.join(file, '../values.yaml'));
+  const parents = written.filter(it => defaults.includes(it)).map(parentOf);
   const covered = new Set([
-    ...stages.flatMap(({ fields }) => fields.map(it => it.file)),
+    ...written,
     ...all.flatMap(it => inputsOf(it, checkout)),
-    ...checkout.files
-      .filter(file => posix.basename(file) === 'Chart.yaml')
-      .map(file => posix.join(file, '../values.yaml')),
+    ...defaults.filter(it => !parents.includes(parentOf(it))),
   ]);
   return all.filter(it => !covered.has(it.file));
 }

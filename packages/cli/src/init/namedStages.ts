@@ -4,7 +4,7 @@ import { CliError } from '../exitCodes';
 import { imageValues, scalarValue, versionScalars } from './imageValues';
 import { isInside, joinPath, Key, nameIn, textAt, valueAt } from './Manifests';
 import { Checkout, NamedStage } from './model';
-import { VersionField } from './VersionField';
+import { nameOf, toField, VersionField } from './VersionField';
 
 export function parseStage(text: string, { folder, files }: Checkout) {
   const [, name = '', rest] = /^([^=]*)=(.+)$/.exec(text) ?? [];
@@ -60,22 +60,19 @@ export function namedFields(
         : versionScalars(value);
       const fields = [
         ...known.filter(it => it.manifest === manifest),
-        ...values.map(it => ({
-          ...it,
-          path,
-          file: path,
-          manifest,
-          isLoose: !key,
-        })),
+        ...values.map(it => toField(manifest, { ...it, isLoose: !key })),
       ];
       const at = (it: Key) => fields.find(f => `${f.key}` === `${it}`) ?? [];
       return key ? at(parts) : values.flatMap(it => at(it.key));
     });
-  const found = [
-    ...inDocuments,
-    ...known.filter(it => key && it.path === path && it.overlayImage === key),
-  ];
-  if (key && found.length !== 1) {
+  const isImage = (it: VersionField) =>
+    it.path === path &&
+    [it.overlayImage, it.prefix && nameOf(it)].includes(key);
+  const found =
+    key && !document && inDocuments.length === 0
+      ? known.filter(isImage)
+      : inDocuments;
+  if (key && (found.length === 0 || inDocuments.length > 1)) {
     throw new CliError(
       'usage',
       found.length === 0

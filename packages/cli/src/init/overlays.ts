@@ -41,6 +41,8 @@ export interface Overlay {
   bases: string[];
   /** The files of `manifests`, and the kustomizations. */
   files: string[];
+  /** The values files of its `helmCharts`, including those of bases. */
+  valueFiles: string[];
   /** The images that it renders. */
   images: Container[];
   /** The images of its containers, including those of bases. */
@@ -127,25 +129,33 @@ function describe(
     const entry = entryFor(name);
     const patches = containers.filter(({ repository }) => repository === name);
     // A version that a patch sets stays there, so that git has it only once.
-    if (!entry && patches.length === 1 && patches[0].tag) {
-      const [patch] = patches;
-      if (posix.dirname(patch.manifest.file) === folder) {
-        return [{ ...patch, path: folder, file: patch.manifest.file }];
-      }
-    }
+    const [patch] = patches;
     const used = inputs.filter(({ repository }) => repository === name);
+    const hasVersion = patch?.tag ?? (used.length === 1 && patch?.digest);
+    if (
+      !entry &&
+      patches.length === 1 &&
+      hasVersion &&
+      posix.dirname(patch.manifest.file) === folder
+    ) {
+      return [{ ...patch, path: folder, file: patch.manifest.file }];
+    }
+    const input = used.findLast(it => it.digest) ?? used.at(-1);
     return [
       {
         path: folder,
         file: kustomization.file,
         key: [],
         overlayImage: name,
-        ...apply(entry, used.at(-1) ?? { repository: name }),
+        ...apply(entry, input ?? { repository: name }),
         tags: nonEmpty(unique(used.flatMap(it => apply(entry, it).tag ?? []))),
         isInherited: !valueAt(entry, 'newTag') && !valueAt(entry, 'digest'),
       },
     ];
   });
+  const valueFiles = listAt(kustomization.value, 'helmCharts').map(it =>
+    joinPath(folder, textAt(it, 'valuesFile') ?? ''),
+  );
   return {
     folder,
     kustomization,
@@ -155,6 +165,7 @@ function describe(
       ...bases.flatMap(base => base.files),
       ...[...own, kustomization].map(({ file }) => file),
     ],
+    valueFiles: [...bases.flatMap(base => base.valueFiles), ...valueFiles],
     images,
     containers: [...bases.flatMap(base => base.containers), ...containers],
     isOpen,

@@ -39,12 +39,9 @@ export function pipelineDocument(draft: Draft): PipelineDocument {
 /** Adds the grants that the pipeline needs for git and its registry. */
 export function addRepositories({ checkout, artifact, stages, needs }: Draft) {
   const { repository, chart } = artifact;
-  const url =
-    chart && !repository.startsWith('oci:')
-      ? repository
-      : registryUrl(
-          chart ? repository.replace(/\/?$/, `/${chart}`) : repository,
-        );
+  const name = chart ? repository.replace(/\/?$/, `/${chart}`) : repository;
+  const isIndex = chart && !repository.startsWith('oci:');
+  const url = isIndex ? repository : registryUrl(name);
   const paths = stages
     .flatMap(({ fields }) => fields)
     .flatMap(field => [field.file, ...lockedFiles(field, checkout.files)]);

@@ -4,13 +4,12 @@ import { Controller } from './controllers';
 import { environmentOf, PRODUCTION_RANK } from '../generate/environmentNames';
 import { groupBy, nonEmpty, unique } from '../generate/lists';
 import { otherRepositories } from './edits';
-import { isInside, Manifest, nameIn } from './Manifests';
+import { isInside, joinPath, Manifest, nameIn } from './Manifests';
 import { Checkout, Draft, PipelineStage } from './model';
 import { overlayAt } from './overlays';
 
 const DEFAULT_APPROVERS = ['group:default/release'];
 
-const fileOf = ({ fields: [field] }: PipelineStage) => field.path;
 const pathsOf = ({ fields }: PipelineStage) => fields.map(({ path }) => path);
 
 /** Protects the production stages with an environment and an approval. */
@@ -23,23 +22,17 @@ export function addProduction(draft: Draft): void {
   }
   const clusters = production
     .flatMap(({ object }) => object ?? [])
+    .filter(it => isGrantableCluster({ ...it, names: [it.name] }))
     .map(({ cluster, namespace, name }) => ({
       cluster,
-      namespace,
+      namespaces: [namespace],
       names: [name],
-    }))
-    .filter(isGrantableCluster)
-    .map(it => ({
-      cluster: it.cluster,
-      namespaces: [it.namespace],
-      names: it.names,
     }));
   const files = ownedFiles(production, draft);
   for (const { branches, paths = ['the whole repository'] } of files) {
+    const where = paths.join(', ') + (branches ? ` on branch ${branches}` : '');
     guesses.add(
-      `The environment ${app.environment} owns ${paths.join(', ')}${
-        branches ? ` on branch ${branches}` : ''
-      }. Its rules apply to every pipeline that writes there.`,
+      `The environment ${app.environment} owns ${where}. Its rules apply to every pipeline that writes there.`,
     );
   }
   needs.add({
@@ -70,12 +63,10 @@ function addApproval(draft: Draft): void {
   } else {
     const from = approvers ?? managers;
     needs.add({ type: 'approval', name, environment, from });
+    const who = from.join(' or ');
+    const hint = approvers ? '' : ' To change that, set --approvers.';
     guesses.add(
-      `${from.join(
-        ' or ',
-      )} approves the promotions of every pipeline to ${environment}.${
-        approvers ? '' : ' To change that, set --approvers.'
-      }`,
+      `${who} approves the promotions of every pipeline to ${environment}.${hint}`,
     );
   }
 }
@@ -105,12 +96,14 @@ function deployingPaths(stage: PipelineStage, { overlays }: Checkout) {
     : [inner?.folder ?? [], inner?.bases ?? []]
         .flat()
         .filter(folder => overlayAt(folder, overlays)!.manifests.some(isOwn));
-  const narrow = (folder: string, { kind }: Controller) => {
+  const narrow = (folder: string, { kind, isRecursive }: Controller) => {
     const outer = overlayAt(folder, overlays);
     if (outer?.bases.includes((own ?? inner)?.folder)) {
       return outer.kustomization.file;
     }
-    return kind === 'Kustomization' && isInside(path, folder) ? [] : folder;
+    const isShared =
+      kind === 'Kustomization' || joinPath(path, '..') !== folder;
+    return isRecursive && isShared && isInside(path, folder) ? [] : folder;
   };
   return [
     ...folders,
@@ -126,17 +119,14 @@ function deployingPaths(stage: PipelineStage, { overlays }: Checkout) {
 function ownedFiles(production: PipelineStage[], draft: Draft) {
   const { name, stages, checkout, guesses } = draft;
   const others = stages.filter(({ isProduction }) => !isProduction);
-  const shared = production.find(stage =>
+  const shared = production.find(({ branch, fields: [{ path }] }) =>
     others.some(
-      other =>
-        other.branch === stage.branch && isInside(fileOf(other), fileOf(stage)),
+      it => it.branch === branch && isInside(it.fields[0].path, path),
     ),
   );
   if (shared) {
     guesses.add(
-      `${shared.name} shares ${fileOf(
-        shared,
-      )} with an earlier stage, so that stage needs the approval too. Move production to a file of its own.`,
+      `${shared.name} shares ${shared.fields[0].path} with an earlier stage, so that stage needs the approval too. Move production to a file of its own.`,
     );
   }
   // A stage that writes to a base or a chart also changes production.
@@ -153,20 +143,18 @@ function ownedFiles(production: PipelineStage[], draft: Draft) {
         checkout.manifests.files.some(file => isInside(file, path)) &&
         !otherPaths.some(other => isInside(other, path)),
     );
-  return groupBy(production, ({ branch }) => branch).map(group => {
+  return groupBy(production, it => it.branch).map(group => {
     const paths = unique(
       group.flatMap(stage => [...pathsOf(stage), ...inputsOf(stage)]),
     );
-    const isOwnBranch = others.some(({ branch }) => branch !== group[0].branch);
+    const [{ branch }] = group;
+    const outermost = paths.filter(
+      path => !paths.some(it => it !== path && isInside(path, it)),
+    );
     return {
       url: checkout.url,
-      branches: isOwnBranch ? [group[0].branch] : undefined,
-      paths: paths.includes('.')
-        ? undefined
-        : paths.filter(
-            path =>
-              !paths.some(other => other !== path && isInside(path, other)),
-          ),
+      branches: others.some(it => it.branch !== branch) ? [branch] : undefined,
+      paths: paths.includes('.') ? undefined : outermost,
     };
   });
 }

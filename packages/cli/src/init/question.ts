@@ -9,10 +9,26 @@ import { endsInProduction } from './branches';
 import { IMAGE_PLACEHOLDER, lastSegment } from './imageValues';
 import { nameIn } from './Manifests';
 import { Artifact, Checkout, Place, Request, Stage } from './model';
+import { nameOf } from './VersionField';
 
 export const MAX_ANSWERS = 20;
 
+/** What follows the path in `--stage`: a key, or the name of an image where that is enough. */
+export type Address = 'key' | 'image';
+
+/** A doubt about the items, if there are any. If it is settled, a warning is enough. */
+export function toDoubt(text: string, items: string[], isSettled: boolean) {
+  const message = `${text}: ${unique(items).join(', ')}.`;
+  return items.length > 0 ? [{ message, isSettled }] : [];
+}
+
+/** Whether the options say exactly what changes, which settles every doubt. */
+export const isExact = ({ named, image }: Request) =>
+  named.length > 0 && named.every(it => image ?? it.key);
+
 export interface Answer {
+  /** The stages, and the versions that the last one has. */
+  label: string;
   options: { image?: string; stage: string[] };
   /** Each path with its present version, and what deploys it. */
   candidates: string[];
@@ -33,40 +49,49 @@ export class Question extends Error {
 export function toAnswer(
   stages: Stage[],
   { artifact, component, checkout }: Request & { artifact: Artifact },
-  needsKeys = false,
+  address?: Address,
 ): Answer {
   const fields = stages.flatMap(it => it.fields);
   const hasKeys =
-    needsKeys || fields.some(it => it.namedBy || it.chart || !it.repository);
+    address || fields.some(it => it.namedBy || it.chart || !it.repository);
   const relative = (path: string) =>
     posix.relative(checkout.folder, path) || '.';
-  const addressOf = ({ path, file, manifest, key, overlayImage }: Place) => {
-    if (!hasKeys || !manifest) {
-      return relative(path) + (hasKeys ? `:${overlayImage}` : '');
+  const addressOf = (place: Place) => {
+    const { path, file, manifest, key, overlayImage, prefix, namedBy } = place;
+    if (!hasKeys) {
+      return relative(path);
+    }
+    if (!manifest || (address === 'image' && prefix && !namedBy)) {
+      return `${relative(path)}:${overlayImage ?? nameOf(place)}`;
     }
     const name = checkout.manifests.inFile(file)[1] && nameIn(manifest.value);
-    return `${relative(file)}${name ? `#${name}` : ''}:${keyPath(
-      key,
-      manifest.value,
-    )}`;
+    const document = name ? `#${name}` : '';
+    return `${relative(file)}${document}:${keyPath(key, manifest.value)}`;
   };
   const stage = stages.flatMap(({ name, fields: own }) =>
     unique(own.map(it => `${name}=${addressOf(it)}`)),
   );
   const { chart, repository: image } = artifact;
   const isImplied = chart ?? (!hasKeys && lastSegment(image) === component);
+  const order = stages.map(it => it.name).join(', ');
+  const last = stages.at(-1)!.fields;
+  const versions = unique(last.map(it => `${nameOf(it)} at ${versionOf(it)}`));
   return {
+    label: `${order}: ${versions.join(', ')}`,
     options: isImplied ? { stage } : { image, stage },
     candidates: fields.map(describe),
   };
 }
 
-function describe({ path, key, tags, tag, controllers, ...place }: Place) {
-  const name = place.chart ?? place.repository ?? key.join('.');
-  const version = tags?.join(' and ') || tag || place.digest || 'no version';
+const versionOf = ({ tags, tag, digest }: Place) =>
+  tags?.join(' and ') || tag || digest || 'no version';
+
+function describe(place: Place) {
+  const { path, chart, repository, key, controllers } = place;
+  const name = chart ?? repository ?? key.join('.');
   const objects = unique(controllers.map(it => `${it.kind} ${it.name}`));
   const deployer = objects.join(', ') || 'no known object';
-  return `${path}: ${name} at ${version}, deployed by ${deployer}`;
+  return `${path}: ${name} at ${versionOf(place)}, deployed by ${deployer}`;
 }
 
 function toWords(options: object): string[] {
@@ -106,8 +131,9 @@ export async function prompt<T extends { json?: boolean }>(
   const text = `${message}\nCandidates:\n  ${candidates.join('\n  ')}\n`;
   const isComplete = choices[0].image !== IMAGE_PLACEHOLDER;
   if (isComplete && io.stdin.isTTY && io.stderr.isTTY && !options.json) {
-    const lines = choices.map(
-      (choice, index) => `\n  ${index + 1}. ${toWords(choice).join(' ')}`,
+    const lines = answers.map(
+      (it, i) =>
+        `\n  ${i + 1}. ${toWords(it.options).join(' ')}\n     ${it.label}`,
     );
     print(io.stderr, `${text}Options:${lines.join('')}`);
     io.stderr.write('Enter a number, or nothing to stop: ');
@@ -123,14 +149,20 @@ export async function prompt<T extends { json?: boolean }>(
     .map(choice => [...args, ...toWords({ ...options, ...choice })])
     .map(words => `${program} ${words.map(quote).join(' ')}`);
   const [last] = choices[0].stage.at(-1)!.split('=');
-  const which = commands.length > 1 ? 'one of these' : 'this';
+  const [which, lines] =
+    commands.length > 1
+      ? [
+          'one of these',
+          commands.flatMap((it, i) => [`# ${answers[i].label}`, it]),
+        ]
+      : ['this', commands];
   const task = isComplete ? 'checking it' : `replacing ${IMAGE_PLACEHOLDER}`;
   const note = endsInProduction(last, branch)
     ? '. The last stage is production'
     : '';
   throw new CliError(
     'usage',
-    `${text}Run ${which}, after ${task}${note}:\n  ${commands.join('\n  ')}`,
+    `${text}Run ${which}, after ${task}${note}:\n  ${lines.join('\n  ')}`,
     { commands, candidates },
   );
 }

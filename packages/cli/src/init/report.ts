@@ -4,21 +4,14 @@ import { LeftOut } from './leftOut';
 import { PipelineStage } from './model';
 import { StageCheck } from './trial/tryPipeline';
 
+type StageSummary = ReturnType<typeof summarizeStage>;
+
 /** The result of the command, which is also its `--json` output. */
 export interface Report {
   outcome: 'ok';
   entityRef: string;
   pipeline: string;
-  stages: {
-    name: string;
-    /** The file or overlay that a promotion changes. */
-    path: string;
-    branch: string;
-    /** The version that it has today. */
-    version?: string;
-    object?: { kind: string; name: string; file: string };
-    check: StageCheck;
-  }[];
+  stages: StageSummary[];
   leftOut: LeftOut[];
   /** Doubts that did not stop the command. */
   warnings: string[];
@@ -33,9 +26,10 @@ export interface Report {
 export function summarizeStage(
   { name, fields: [field], branch, object }: PipelineStage,
   check: StageCheck,
-): Report['stages'][number] {
+) {
   return {
     name,
+    /** The file or overlay that a promotion changes. */
     path: field.manifest?.file ?? field.path,
     branch,
     version: field.tag || field.digest,
@@ -48,14 +42,13 @@ export function summarizeStage(
   };
 }
 
-function describeStage(stage: Report['stages'][number]): string[] {
+function describeStage(stage: StageSummary): string[] {
   const { name, path, branch, version = 'no version', object, check } = stage;
   const deployer = object ? `, deployed by ${object.kind} ${object.name}` : '';
+  const status = check.status === 'proven' ? 'Rendered' : 'Not checked';
   return [
     `  ${name}: ${version} in ${path} on branch ${branch}${deployer}`,
-    `    ${check.status === 'proven' ? 'Rendered' : 'Not checked'}: ${
-      check.reason
-    }`,
+    `    ${status}: ${check.reason}`,
     ...check.changes.flatMap(({ file, lines }) => [
       `    ${file}`,
       ...lines.map(line => `      ${line}`),

@@ -1,7 +1,7 @@
 import { CliError } from '../exitCodes';
 import { unique } from '../generate/lists';
-import { controllersOf } from './candidates';
 import { chooseArtifact } from './chooseArtifact';
+import { deploys } from './deployers';
 import { editDoubts } from './editDoubts';
 import { findStages } from './findStages';
 import { IMAGE_PLACEHOLDER } from './imageValues';
@@ -9,6 +9,7 @@ import { isInside } from './Manifests';
 import { Place, Request } from './model';
 import { namedFields } from './namedStages';
 import { MAX_ANSWERS, Question, toAnswer } from './question';
+import { nameOf, VersionField } from './VersionField';
 import { versionFields } from './versionFields';
 
 const KEY_HINT = 'as in --stage prod=values.yaml:image.tag';
@@ -16,12 +17,20 @@ const KEY_HINT = 'as in --stage prod=values.yaml:image.tag';
 /** The version fields of the repository, and those that `--stage` names. */
 function findPlaces({ checkout, image, named }: Request): Place[] {
   // With --image, a key is a tag, even if it looks like the version of a chart.
-  const known = versionFields(checkout).filter(it => !image || !it.chart);
+  const found = versionFields(checkout).filter(it => !image || !it.chart);
+  // A template counts only if it is named, or no manifest has its image.
+  const isPlain = ({ file }: VersionField) =>
+    !file.endsWith('.tmpl') || named.some(it => it.path === file);
+  const names = found.filter(isPlain).map(nameOf);
+  const known = found.filter(it => isPlain(it) || !names.includes(nameOf(it)));
   const fields = named.map(stage => namedFields(stage, known, checkout));
   return unique([...known, ...fields.flat()]).map(field => {
     const keyed = named.filter((it, i) => it.key && fields[i].includes(field));
     const namedBy = keyed.length > 0 ? keyed.map(it => it.name) : undefined;
-    return { ...field, namedBy, controllers: controllersOf(field, checkout) };
+    const controllers = checkout.controllers.filter(it =>
+      deploys(it, field, checkout),
+    );
+    return { ...field, namedBy, controllers };
   });
 }
 
@@ -40,17 +49,16 @@ export function select(request: Request) {
   // Each answer also settles the later doubts, so that one is enough.
   const answersFor = ({ artifact, places }: (typeof choices)[number]) =>
     findStages(places, request).alternatives.flatMap(stages => {
-      const doubts = editDoubts(stages, all, request).filter(it => it.variants);
-      return [...doubts.flatMap(it => it.variants!), stages].map(it =>
-        toAnswer(it, { ...request, artifact }, doubts.length > 0),
+      const { variants, address } = editDoubts(stages, all, request);
+      return [...variants, stages].map(it =>
+        toAnswer(it, { ...request, artifact }, address),
       );
     });
   if (!isCertain) {
+    const name = image ?? component;
     const answers = choices.slice(0, MAX_ANSWERS).map(answersFor);
     throw new Question(
-      `No version of ${
-        image ?? component
-      } found for certain. Check the name, or set --image and name each stage's key, ${KEY_HINT}. If CI passes the version, set it in a file for each environment.`,
+      `No version of ${name} found for certain. Check the name, or set --image and name each stage's key, ${KEY_HINT}. If CI passes the version, set it in a file for each environment.`,
       [...answers.flatMap(it => it.slice(0, 1)), ...answers.flat()],
     );
   }
@@ -69,10 +77,7 @@ export function select(request: Request) {
         : `No environment found. Only a base or the defaults of a chart set the version: ${shared}. Set it for each environment, or name the files with --stage.`,
     );
   }
-  const doubts = [
-    ...found.doubts.map(message => ({ message, isSettled: named.length > 0 })),
-    ...editDoubts(stages, all, request),
-  ];
+  const doubts = [...found.doubts, ...editDoubts(stages, all, request).doubts];
   const warnings = doubts.map(it => it.message);
   if (subject === IMAGE_PLACEHOLDER) {
     warnings.unshift(

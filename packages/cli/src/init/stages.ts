@@ -49,12 +49,19 @@ export function proposeStages(
       ? `${dir}/${words}`
       : path;
   };
+  // In dev/shop-staging, `dev` names a cluster with several environments.
+  const isCluster = (word: string) =>
+    rankOf([word]) >= 0 &&
+    known.some(
+      it => wordsIn(it.path).includes(word) && !it.name.includes(word),
+    );
   for (const group of groupBy(paths, stageOf)) {
     const words = wordsIn(
       group.length > 1 ? stageOf(group[0]) : group[0],
     ).filter(
       word =>
         !FILLER.test(word) &&
+        !isCluster(word) &&
         !all.every(other => wordsIn(other).includes(word)),
     );
     const taken = stages.map(({ name }) => name);

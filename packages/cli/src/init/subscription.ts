@@ -12,7 +12,9 @@ import { Draft } from './model';
 export const ORIGIN = 'default';
 const SEMVER = /^v?\d+\.\d+\.\d+$/;
 const RANGE = /[<>^~* ]|\.x$/;
+const HASHED = /-(.*\W)?[a-z]?(?=\d*[a-f])[0-9a-f]{7,40}$/;
 const PRERELEASES = { constraint: '>=0.0.0-0' };
+const SELECTIONS = { numerical: 'numeric', alphabetical: 'lexical' };
 const MARKER = /"\$imagepolicy":\s*"[^:"]+:([^:"]+)/;
 
 type Selection = Partial<
@@ -43,7 +45,12 @@ export function subscription(draft: Draft) {
       ? { repository: `${repository.replace(/\/$/, '')}/${chart}` }
       : { repository, chart };
     const config = { ...source, ...best({}, PRERELEASES) };
-    return { origins: [{ name: ORIGIN, subscriptions: [{ chart: config }] }] };
+    // Hashes cannot be compared, but count as part of a pre-release.
+    const hashed = tags.some(tag => HASHED.test(tag));
+    const order = hashed ? ('BuildTime' as const) : undefined;
+    return {
+      origins: [{ name: ORIGIN, order, subscriptions: [{ chart: config }] }],
+    };
   }
   if (policy) {
     guesses.add(
@@ -96,9 +103,8 @@ function imagePolicy({ checkout, artifact, stages, guesses }: Draft) {
       `Remove the \`$imagepolicy\` markers of this version in ${files}. Otherwise Flux overwrites promotions.`,
     );
   }
-  for (const { file, name } of markers.filter(
-    it => it.name !== markers[0].name,
-  )) {
+  const others = markers.filter(it => it.name !== markers[0].name);
+  for (const { file, name } of others) {
     guesses.add(
       `${file} follows another ImagePolicy, ${name}. Its filter no longer applies: every stage gets the versions of the first one.`,
     );
@@ -129,10 +135,7 @@ function tagSelection(spec: unknown): Selection {
   if (constraint) {
     return { regex, extract, constraint: constraint.replace(/\s*,\s*/g, ' ') };
   }
-  const [select] = Object.entries({
-    numerical: 'numeric',
-    alphabetical: 'lexical',
-  })
+  const [select] = Object.entries(SELECTIONS)
     .filter(([key]) => valueAt(spec, 'policy', key))
     .filter(([key]) => textAt(spec, 'policy', key, 'order') !== 'desc')
     .map(([, name]) => name);

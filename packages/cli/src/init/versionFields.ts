@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { imageValues, mergeValues } from './imageValues';
+import { imageValues, mergeValues, scalarValue } from './imageValues';
 import {
   isInside,
   joinPath,
@@ -11,11 +11,11 @@ import {
   valueAt,
 } from './Manifests';
 import { Checkout } from './model';
-import { VersionField } from './VersionField';
+import { toField, VersionField } from './VersionField';
 
 /** Finds all places that set the version of an image or chart. */
 export function versionFields(checkout: Checkout): VersionField[] {
-  const { manifests, overlays } = checkout;
+  const { manifests, overlays, controllers } = checkout;
   const inOverlays = new Set(overlays.flatMap(overlay => overlay.manifests));
   const fields = manifests.all.flatMap(manifest => {
     const { file, value } = manifest;
@@ -34,7 +34,16 @@ export function versionFields(checkout: Checkout): VersionField[] {
       // A Flux Kustomization overrides the images of what it deploys.
       const isOwn = value.kind === 'Kustomization' || !inOverlays.has(manifest);
       const isScan = value.kind === 'ImageRepository';
-      return isOwn && !isScan ? fieldsIn(manifest, ['spec'], []) : [];
+      // An operator derives the image from the version of its resource.
+      const versions = scalarValue(value, ['spec', 'version']);
+      return [
+        ...(isOwn && !isScan ? fieldsIn(manifest, ['spec'], []) : []),
+        ...versions.map(it => toField(manifest, { ...it, isLoose: true })),
+      ];
+    }
+    if (controllers.some(it => it.overrides?.includes(file))) {
+      const path = posix.dirname(file);
+      return fieldsIn(manifest, [], []).map(it => ({ ...it, path }));
     }
     return isValuesFile(file, checkout)
       ? fieldsIn(manifest, [], defaultValues(file, checkout))
@@ -50,11 +59,10 @@ function chartField(
   repository?: string,
   inherited?: string,
 ): VersionField[] {
-  const { file, value } = manifest;
-  const isInherited = !textAt(value, ...key);
-  const tag = textAt(value, ...key) ?? inherited;
+  const own = textAt(manifest.value, ...key);
+  const tag = own ?? inherited;
   return chart && tag && repository && /^(https?|oci):/.test(repository)
-    ? [{ path: file, file, manifest, key, chart, repository, tag, isInherited }]
+    ? [toField(manifest, { key, chart, repository, tag, isInherited: !own })]
     : [];
 }
 
@@ -81,13 +89,12 @@ function hasTemplate(chart: string, pattern: RegExp, { manifests }: Checkout) {
 
 /** The `appVersion` of a chart, if no value can override it as the image's tag. */
 function appVersion(manifest: Manifest, checkout: Checkout): VersionField[] {
-  const { file, value } = manifest;
-  const chart = posix.dirname(file);
+  const chart = posix.dirname(manifest.file);
   const values = chartValues([chart], [], checkout);
   const repository = textAt(values, 'image', 'repository');
-  const tag = textAt(value, 'appVersion');
+  const tag = textAt(manifest.value, 'appVersion');
   return hasTemplate(chart, /image:.*:\{\{-? *\.Chart\.AppVersion/, checkout)
-    ? [{ path: file, file, manifest, key: ['appVersion'], repository, tag }]
+    ? [toField(manifest, { key: ['appVersion'], repository, tag })]
     : [];
 }
 
@@ -138,16 +145,14 @@ function defaultValues(file: string, checkout: Checkout): unknown[] {
     return [chartValues(controller.folders, earlier, checkout)];
   }
   const candidates = likelyCharts(file, checkout);
-  return candidates.length === 1
-    ? [chartValues(candidates, [], checkout)]
-    : // The values of an umbrella chart have a key for each subchart.
-      candidates
-        .filter(chart =>
-          valueAt(manifests.inFile(file)[0].value, posix.basename(chart)),
-        )
-        .map(chart => ({
-          [posix.basename(chart)]: chartValues([chart], [], checkout),
-        }));
+  if (candidates.length === 1) {
+    return [chartValues(candidates, [], checkout)];
+  }
+  // The values of an umbrella chart have a key for each subchart.
+  const [{ value }] = manifests.inFile(file);
+  return candidates
+    .filter(chart => value[posix.basename(chart)])
+    .map(it => ({ [posix.basename(it)]: chartValues([it], [], checkout) }));
 }
 
 /** The charts that a values file can be for, if no controller names one. */
@@ -206,12 +211,8 @@ function releaseFields(manifest: Manifest, checkout: Checkout): VersionField[] {
           url?.startsWith('oci://') && url.endsWith(`/${chart}`)
             ? posix.dirname(url)
             : url?.replace(/^(?!\w+:)/, 'oci://');
-        return chartField(
-          manifest,
-          [...source, 'targetRevision'],
-          chart,
-          registry,
-        );
+        const key = [...source, 'targetRevision'];
+        return chartField(manifest, key, chart, registry);
       }),
     ];
   }
@@ -232,19 +233,16 @@ function releaseFields(manifest: Manifest, checkout: Checkout): VersionField[] {
   const source = manifests
     .ofKind('HelmRepository', 'fluxcd.io')
     .find(it => nameIn(it.value) === textAt(chart, 'sourceRef', 'name'));
-  return [
-    ...fieldsIn(
-      manifest,
-      ['spec', 'values'],
-      [
-        chartValues(
-          layers.flatMap(layer => layer.folders),
-          layers.flatMap(layer => layer.valueFiles),
-          checkout,
-        ),
-        ...specs.map(spec => valueAt(spec, 'values')),
-      ],
+  const defaults = [
+    chartValues(
+      layers.flatMap(it => it.folders),
+      layers.flatMap(it => it.valueFiles),
+      checkout,
     ),
+    ...specs.map(spec => valueAt(spec, 'values')),
+  ];
+  return [
+    ...fieldsIn(manifest, ['spec', 'values'], defaults),
     ...chartField(
       manifest,
       ['spec', 'chart', 'spec', 'version'],

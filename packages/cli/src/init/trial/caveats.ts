@@ -6,16 +6,20 @@ import { Checkout, PipelineStage } from '../model';
 
 /** The reasons why the cluster may get other manifests than the rendered ones. */
 export function caveats(stage: PipelineStage, { manifests }: Checkout) {
-  const { name, branch, fields, isProduction } = stage;
-  const word = environmentIn(branch);
+  const { name, branch, fields, controllers, isProduction } = stage;
+  const isStated = controllers.some(it => it.revision === branch);
+  const word = !isStated && environmentIn(branch);
   const rank = rankOf(isProduction ? ['production'] : wordsOf(name));
   const tag = fields.map(it => it.tag).find(isPlaceholder);
   const prefixes = fields.map(it => joinPath(it.file, '../.argocd-source'));
   const override = manifests.inputs.find(
     it => prefixes.some(p => it.file.startsWith(p)) && /image/i.test(it.text),
   );
+  // The overrides of an Application with a known name are version fields.
+  const isKnown = controllers.some(it => it.overrides && !/\{/.test(it.name));
   return [
     override &&
+      !isKnown &&
       `Argo CD applies ${override.file}, which can override the version`,
     word &&
       rank >= 0 &&

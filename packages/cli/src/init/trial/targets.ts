@@ -37,7 +37,7 @@ function innermost(field: Place, stage: Stage, checkout: Checkout): Target[] {
       .filter(it => !readers.some(other => it.bases.includes(other.folder)))
       .map(it => ({ path: it.folder, inputs: it.files, isOverlay: true }));
   }
-  if (manifest?.value.kind) {
+  if (manifest?.value.kind || field.path !== file) {
     return [{ path: file, inputs: [file] }];
   }
   const isChart = !chart && posix.basename(file) === 'Chart.yaml';
@@ -49,13 +49,9 @@ function innermost(field: Place, stage: Stage, checkout: Checkout): Target[] {
   };
   return (named.length > 0 ? named : [guessed]).map(release => ({
     path: file,
-    inputs: [
-      ...release.folders.flatMap(it => [
-        `${it}/values.yaml`,
-        `${it}/Chart.yaml`,
-      ]),
-      ...release.valueFiles,
-    ],
+    inputs: release.folders
+      .flatMap(it => [`${it}/values.yaml`, `${it}/Chart.yaml`])
+      .concat(release.valueFiles),
     release,
   }));
 }

@@ -187,10 +187,6 @@ it.each<[string, Files, string]>([
     'a values file is missing',
     {
       ...SHOP,
-      'dev.yaml': application('a', {
-        path: 'chart',
-        helm: { valueFiles: ['values-dev.yaml'] },
-      }),
       'prod.yaml': application('b', {
         path: 'chart',
         helm: { valueFiles: ['values-prod.yaml', 'secrets.yaml'] },
@@ -303,8 +299,7 @@ describe('with symbolic links', () => {
     await link('chart/values-prod.yaml', 'gitops/shared.txt');
     const helm = { valueFiles: ['values-dev.yaml'] };
     const source = { path: 'chart', targetRevision: 'edge', helm };
-    const files = { 'dev.yaml': application('a', source) };
-    const report = await init(files, ...stages);
+    const report = await init({ 'dev.yaml': application('a', source) });
 
     expect(report.stages[1].check.changes[0].lines).toContain('-   tag: 1.0.0');
   });

@@ -19,10 +19,10 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { CliError } from '../../exitCodes';
-import { unique } from '../../generate/lists';
+import { nonEmpty, unique } from '../../generate/lists';
 import { Io } from '../../io';
 import { gitIn } from '../checkout';
-import { editsOf } from '../edits';
+import { editsOf, siblingsIn } from '../edits';
 import { lastSegment } from '../imageValues';
 import { nameIn } from '../Manifests';
 import { Checkout, Draft, PipelineStage } from '../model';
@@ -136,7 +136,13 @@ async function tryStage(
       lines: changedLines(oldTexts[index], newTexts[index]),
     }))
     .filter(({ lines }) => lines.length > 0);
-  return { status: worst[0].status, reason, changes };
+  const unpinned = nonEmpty([
+    ...siblingsIn(stage, trial.artifact)
+      .filter(it => it.digest)
+      .map(it => it.repository!),
+    ...verdicts.flatMap(it => it.unpinned ?? []),
+  ]);
+  return { status: worst[0].status, reason, changes, unpinned };
 }
 
 /** Runs the backend's own steps. Returns a verdict if one cannot run. */

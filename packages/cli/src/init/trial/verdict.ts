@@ -14,6 +14,8 @@ export const TRIAL = {
 export interface Verdict {
   status: 'proven' | 'not-checked' | 'disproven';
   reason: string;
+  /** The images that lose their digest. */
+  unpinned?: string[];
 }
 
 /** Objects whose values reach a container only through a chart or an overlay. */
@@ -25,7 +27,7 @@ function hasTrial(value: unknown): boolean {
 
 function imagesIn({ documents }: Rendering) {
   return documents
-    .filter(({ value }) => !INDIRECT.test(`${value.kind}`))
+    .filter(({ value }) => value.kind && !INDIRECT.test(`${value.kind}`))
     .flatMap(({ value }) =>
       imageValues(value).map(({ repository = '', tag, digest }) => {
         const name = [repository, tag].filter(Boolean).join(':');
@@ -43,12 +45,14 @@ function gapIn({ problem, omitted }: Rendering): string | undefined {
   return gaps.join(', and ') || undefined;
 }
 
-const verdict = (status: Verdict['status']) => (reason: string) => ({
-  status,
+export const disproven = (reason: string): Verdict => ({
+  status: 'disproven',
   reason,
 });
-export const disproven = verdict('disproven');
-export const notChecked = verdict('not-checked');
+export const notChecked = (reason: string): Verdict => ({
+  status: 'not-checked',
+  reason,
+});
 
 /** Compares the renderings of a target. Only the stage's own image may change. */
 export function judge(
@@ -82,16 +86,14 @@ export function judge(
   const foreign = others.find(
     it => !mentions(it.repository.split('/').slice(-2).join('/'), component),
   );
-  const alsoChanged = unique(
-    others.map(it => `${it.repository} in ${it.object}`),
-  );
+  const also = unique(others.map(it => `${it.repository} in ${it.object}`));
   const wrong = changed.find(it => isOwn(it) && !isNew(it));
   const stale = images.find(it => isOwn(it) && !isNew(it));
-  const unpinned = imagesIn(before)
-    .filter(it => it.digest && isOwn(it))
-    .find(old =>
-      changed.some(it => isOwn(it) && !it.digest && it.object === old.object),
-    );
+  const idOf = (it: (typeof images)[number]) => `${it.object} ${it.repository}`;
+  const pinned = imagesIn(before).flatMap(it => (it.digest ? idOf(it) : []));
+  const unpinned = changed
+    .filter(it => !it.digest && pinned.includes(idOf(it)))
+    .map(it => it.repository);
 
   if (after.problem && !before.problem) {
     return disproven(`${path} no longer renders: ${after.problem}`);
@@ -105,18 +107,16 @@ export function judge(
   if (wrong) {
     return disproven(`${wrong.object} gets ${wrong.text}`);
   }
-  if (unpinned) {
-    return disproven(`${unpinned.object} loses the digest of ${unpinned.text}`);
-  }
   if (changed.some(isOwn)) {
     const objects = unique(changed.map(it => it.object)).join(', ');
     const doubt = [
       stale &&
         `only some containers change: ${stale.object} keeps ${stale.text}`,
-      others.length > 0 && `it also changes ${alsoChanged.join(', ')}`,
+      others.length > 0 && `it also changes ${also.join(', ')}`,
       gap,
     ].find(Boolean);
-    return doubt ? notChecked(doubt) : verdict('proven')(`changes ${objects}`);
+    const status = doubt ? 'not-checked' : 'proven';
+    return { status, reason: doubt || `changes ${objects}`, unpinned };
   }
   if (fields[0].chart && isChanged) {
     return notChecked('the version changes, but the chart needs a download');
@@ -127,8 +127,7 @@ export function judge(
   if (!isChanged && target.isOverlay && after.documents.length > 0) {
     return disproven(`nothing changes in ${path}`);
   }
-  const reason =
-    gap ?? 'the image is in no container that can be rendered offline';
+  const reason = gap ?? 'the trial renders no container with the image';
   return notChecked(
     fields.some(it => it.path === path) ? reason : `in ${path}, ${reason}`,
   );

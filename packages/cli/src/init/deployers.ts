@@ -1,0 +1,68 @@
+import { posix } from 'node:path';
+import { Controller, findControllers } from './controllers';
+import { isInside, Manifests, matchesPath } from './Manifests';
+import { Checkout } from './model';
+import { overlayAt } from './overlays';
+import { VersionField } from './VersionField';
+
+const VARIABLE = /\{\{.*?\}\}|\$\{.*?\}/gs;
+
+/** The precedence of a field among a controller's own inputs, or -1. */
+export function layerOf(controller: Controller, field: VersionField): number {
+  const { folders, valueFiles, manifest, overrides = [] } = controller;
+  const layers = [...folders, ...valueFiles, manifest, ...overrides];
+  return layers.findLastIndex(
+    it => it === field.path || it === field.file || it === field.manifest,
+  );
+}
+
+/** Whether a controller deploys a field. */
+export function deploys(
+  controller: Controller,
+  field: VersionField,
+  { overlays }: Checkout,
+) {
+  const { path, file, manifest } = field;
+  const includes = (folder: string) => {
+    const overlay = overlayAt(folder, overlays);
+    if (overlay) {
+      const { bases, manifests, valueFiles } = overlay;
+      return (
+        bases.includes(path) ||
+        manifests.includes(manifest!) ||
+        valueFiles.includes(file)
+      );
+    }
+    if (manifest && !manifest.value.kind) {
+      return /^(values|Chart)\.yaml$/.test(posix.relative(folder, file));
+    }
+    const isBelow = controller.isRecursive && isInside(path, folder);
+    return isBelow || (path === file && posix.dirname(file) === folder);
+  };
+  return layerOf(controller, field) >= 0 || controller.folders.some(includes);
+}
+
+/** Whether a field fits an object with variables, or one in a Helm template. */
+export function mayBeDeployed(field: VersionField, checkout: Checkout) {
+  const { manifests, controllers, overlays, url } = checkout;
+  const templates = manifests.inputs
+    .filter(it => /^kind: Application$[^]*\{\{/m.test(it.text))
+    .map(({ file, text }) => ({
+      file,
+      text: text.replace(VARIABLE, '${}').replace(/^ *\$\{\} *$/gm, ''),
+    }));
+  const folders = [posix.dirname(field.file), ...overlays.map(it => it.folder)];
+  // A path that is only variables would fit anything.
+  const fitting = (paths: string[], patterns: string[]) =>
+    patterns
+      .map(it => it.replace(VARIABLE, '*'))
+      .filter(glob => /\w/.test(glob))
+      .flatMap(glob => paths.filter(path => matchesPath(glob, path)));
+  return [...controllers, ...findControllers(new Manifests(templates), url)]
+    .map(it => ({
+      ...it,
+      folders: fitting(folders, it.folders),
+      valueFiles: fitting([field.file], it.valueFiles),
+    }))
+    .some(it => deploys(it, field, checkout));
+}
