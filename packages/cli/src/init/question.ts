@@ -45,6 +45,9 @@ export class Question extends Error {
   }
 }
 
+const versionOf = ({ tags, tag, digest }: Place) =>
+  tags?.join(' and ') || tag || digest || 'no version';
+
 /** Returns the options that select these stages. Adds keys where paths are not enough. */
 export function toAnswer(
   stages: Stage[],
@@ -82,9 +85,6 @@ export function toAnswer(
     candidates: fields.map(describe),
   };
 }
-
-const versionOf = ({ tags, tag, digest }: Place) =>
-  tags?.join(' and ') || tag || digest || 'no version';
 
 function describe(place: Place) {
   const { path, chart, repository, key, controllers } = place;

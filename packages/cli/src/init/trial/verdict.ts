@@ -129,6 +129,8 @@ export function judge(
   }
   const reason = gap ?? 'the trial renders no container with the image';
   return notChecked(
-    fields.some(it => it.path === path) ? reason : `in ${path}, ${reason}`,
+    fields.some(it => [it.path, it.file].includes(path))
+      ? reason
+      : `in ${path}, ${reason}`,
   );
 }
