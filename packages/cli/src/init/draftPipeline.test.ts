@@ -884,13 +884,14 @@ describe('the image', () => {
     expect(answersTo(files)).not.toContain('curlimages/curl');
     expect(() => draft(files, { image: IMAGE })).toThrow(
       expect.objectContaining({
-        answers: expect.arrayContaining([
+        answers: [
           expect.objectContaining({
             label: expect.stringMatching(
               /^qa, demo, prod.*spec.version at 8.1.0/,
             ),
           }),
-        ]),
+          expect.anything(),
+        ],
       }),
     );
   });

@@ -1,4 +1,4 @@
-import { dirname } from 'node:path/posix';
+import { basename, dirname, join } from 'node:path/posix';
 import {
   environmentOf,
   mentions,
@@ -70,8 +70,9 @@ export function findStages(places: Place[], request: Request) {
   );
   // Paths in other folders are more likely another component than another stage.
   const paths = pathsOf(chosen.map(it => it.field));
+  const areas = (it: string) => [dirname(it), join(it, '../..', basename(it))];
   const isNearby = (path: string) =>
-    paths.some(it => dirname(it) === dirname(path));
+    paths.some(it => areas(it).some((area, i) => area === areas(path)[i]));
   const nearby = extend(stages, missing.filter(isNearby));
   const first = hasProduction(nearby) && nearby.every(isDeployed) ? nearby : [];
   const separate = rivals.map(layout =>
