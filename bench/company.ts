@@ -15,7 +15,7 @@
  *   --snapshots <dir>   where seeded companies are stored and reused
  *   --profile <dir>     writes a CPU profile of the backend
  *
- * The first run seeds the company, which takes several minutes. The benchmark
+ * The first run seeds the company, which takes over half an hour. The benchmark
  * uses only the public API, so it can be copied into an earlier checkout, with
  * the `ApiServer.ts` that it imports. To compare two versions, seed with the
  * older one, and share the snapshots.

@@ -15,7 +15,8 @@ export const VERSIONS = 10;
 
 const NEWEST = VERSIONS - 1;
 const CONCURRENCY = 8;
-const TIMEOUT_SECONDS = 3_600;
+/** All components reach prod at about the same time, so the first wait lasts for the whole seeding. */
+const TIMEOUT_SECONDS = 4 * 3_600;
 
 async function waitFor(what: string, condition: () => unknown) {
   if (!(await within(TIMEOUT_SECONDS, condition, 2_000))) {
