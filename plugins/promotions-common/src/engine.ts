@@ -19,6 +19,7 @@ export * from './lib/budget';
 export * from './lib/commitHash';
 export * from './lib/csv';
 export * from './lib/describeMissingTls';
+export * from './lib/exactJson';
 export * from './lib/forges';
 export * from './lib/isRecord';
 export * from './lib/keyPath';

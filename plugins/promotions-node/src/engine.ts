@@ -27,7 +27,6 @@ export * from './controllers/fluxReasons';
 export { isOutage } from './controllers/outage';
 export * from './createForgeModule';
 export * from './diagnosis';
-export * from './exactJson';
 export * from './files/linkTargets';
 export { openTextFile } from './files/textFile';
 export * from './forgeRefusal';

@@ -2,9 +2,9 @@ import {
   checkExpression,
   evaluateExpression,
   ExpressionScope,
+  parseExactJson,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
-import { parseExactJson } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 
 /** Shared by the steps and condition sources that send HTTP requests. */

@@ -16,6 +16,7 @@ import {
 import { strings } from '@bufbuild/cel/ext';
 import { costOf, keyCost } from './costs';
 import { Meter } from './limits';
+import { acceptLongNumbers } from './longNumbers';
 import { INDEX, LITERAL, RANGE } from './metering';
 import { semverFunctions } from './semver';
 import {
@@ -62,7 +63,7 @@ export function meteredFunctions(meter: () => Meter): CelFunc[] {
       ...semverFunctions(),
       replace(meter),
       parseDouble(),
-    ].map(func => metered(func, meter)),
+    ].map(func => acceptLongNumbers(metered(func, meter))),
     ...internalFunctions(meter),
   ];
 }

@@ -1,4 +1,4 @@
-import { isExactNumber } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isExactNumber } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Returns what to use for a number, given its value and its text in the file. */
 export type ReadNumber = (value: unknown, written: string) => unknown;

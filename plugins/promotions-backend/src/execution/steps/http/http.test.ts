@@ -49,6 +49,29 @@ describe('http', () => {
     },
   );
 
+  it.each<[string, unknown]>([
+    ['rate', '0.12345678901234567'],
+    ['rate < 0.2 && 0 < rate && rate != 0', true],
+    ['rate == 0.12345678901234567', true],
+    ['third > 1e-3 && rate < third', true],
+    ['int(rate * 100) + int(third)', 12],
+    ['int((rate + third) / -rate)', -3],
+    ['id > 1357924680135792468 && id == 1357924680135792469', true],
+    ['id == 1357924680135792468', false],
+    ['int(id / 1000000000)', 1357924680],
+    ["'job-' + id", 'job-1357924680135792469'],
+    ["third == '0.33333333333333333334'", false],
+    ['short == 12', false],
+  ])('computes %s with long numbers', async (expression, expected) => {
+    const body = `{"id": 1357924680135792469, "rate": 0.12345678901234567, "third": 0.33333333333333333333, "short": "12"}`;
+    const result = expression.replace(
+      /\b(id|rate|third|short)\b/g,
+      'response.body.$1',
+    );
+    const { output } = await run({ outputs: { result } }, { body });
+    expect(output?.result).toBe(expected);
+  });
+
   it('encodes query parameters and appends them to those of the URL', async () => {
     await run({
       query: { 'a b': 'x&y=1+2#é', n: 1.5, 'match[]': ['up', true] },
