@@ -204,17 +204,19 @@ describe('a Kustomization', () => {
       sourceRef: gitRef(git.name),
     });
     await start(strategy({ flux }));
-    const { suggestion } = await prod();
+    const before = await prodWhen(it => it.suggestion);
     await promote();
     await orders.handle(applied(await fetchPushed(git)));
     const { findings } = await prodWhen(isVerified);
-    return { warning: suggestion?.setupWarning, findings };
+    // With a warning, the dialog would ask the user to "Promote anyway".
+    expect(before.suggestion?.setupWarning).toBeUndefined();
+    return { before: before.findings?.slice(1), findings };
   }
 
   it('says that it checks no workload, and still verifies the version', async () => {
     const fix = expect.stringMatching(/Flux checks no workload.*"wait: true"/);
     expect(await release({})).toMatchObject({
-      warning: fix,
+      before: [{ kind: 'workloadsUnchecked', summary: fix }],
       findings: [
         { kind: 'verified', tone: 'neutral' },
         { kind: 'workloadsUnchecked', summary: fix, needs: 'nobody' },
@@ -224,7 +226,7 @@ describe('a Kustomization', () => {
 
   it('is green with wait: true', async () => {
     expect(await release({ wait: true })).toMatchObject({
-      warning: undefined,
+      before: [],
       findings: [{ kind: 'verified', tone: 'success' }],
     });
   });

@@ -74,7 +74,7 @@ export const promotionsModuleGit = createBackendModule({
           }),
           gitClearRunner,
           createGitCommitRunner(committerFor),
-          createGitPushRunner(committerFor, queue),
+          createGitPushRunner(committerFor, queue, forges),
           createGitTagRunner(committerFor),
           createOpenPrRunner(forges),
           createWaitForPrRunner(forges),

@@ -10,7 +10,10 @@ import {
   PullRequestProvider,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { commentOnce } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  commentOnce,
+  ResultCache,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { mergeMethods } from './branchRules';
 import { listSchema, pullRequestSchema, toPullRequest } from './responses';
@@ -19,7 +22,7 @@ import { GithubApi } from './GithubApi';
 import { sendGraphql } from './graphql';
 import { merge } from './merge';
 import { readQueue } from './mergeQueue';
-import { signSourceBranch } from './signatures';
+import { branchRequiringSignatures, signSourceBranch } from './signatures';
 
 /** Pagination limit for listing the open pull requests of a branch. */
 const OPEN_PAGE_LIMIT = { pages: 10, perPage: 50 };
@@ -27,6 +30,10 @@ const OPEN_PAGE_LIMIT = { pages: 10, perPage: 50 };
 /** Pull request provider for the GitHub REST API. */
 export class GithubPullRequests implements PullRequestProvider {
   readonly name = 'github';
+  /** Many stages push to one branch, and each has a setup check. */
+  readonly #signatureChecks = new ResultCache<string | undefined>({
+    ttlMs: 60_000,
+  });
 
   constructor(
     private readonly options: {
@@ -61,6 +68,14 @@ export class GithubPullRequests implements PullRequestProvider {
       { status: 200, schema: listSchema },
     );
     return found.map(toPullRequest);
+  }
+
+  branchRequiringSignatures(call: ForgeCall, branch?: string) {
+    const { url, credentials } = call.repository;
+    return this.#signatureChecks.get(
+      JSON.stringify([url, credentials, branch]),
+      () => branchRequiringSignatures(GithubApi.of(call, this.options), branch),
+    );
   }
 
   async open(call: ForgeCall, request: NewPullRequest): Promise<PullRequest> {

@@ -1,5 +1,4 @@
-import { readRules } from './branchRules';
-import { branchSchema } from './responses';
+import { BranchRule, branchSchema } from './responses';
 import { GithubApi } from './GithubApi';
 import { readableStatuses } from './statuses';
 
@@ -34,13 +33,13 @@ export async function readChecks(
 export async function requiredChecks(
   api: GithubApi,
   branch: string,
+  rules: BranchRule[] | undefined,
 ): Promise<string[] | undefined> {
   const name = encodeURIComponent(branch);
   const found = await api.askIfAllowed(
     { path: `/branches/${name}` },
     branchSchema,
   );
-  const rules = await readRules(api, branch);
   return (
     (found || rules) && [
       ...(found?.protection?.required_status_checks?.contexts ?? []),

@@ -147,8 +147,8 @@ async function blocked(
   { bypass }: MergeRequest,
 ): Promise<MergeAnswer | undefined> {
   const { base, head } = pull;
-  const rules = (await readRules(api, base.ref)) ?? [];
-  const has = (type: string) => rules.some(rule => rule.type === type);
+  const rules = await readRules(api, base.ref);
+  const has = (type: string) => rules?.some(rule => rule.type === type);
   const unverified =
     !bypass &&
     has('required_signatures') &&
@@ -160,8 +160,8 @@ async function blocked(
   }
   const checks = await readChecks(api, head.sha);
   const { failed, reported, incomplete } = checks;
-  const required = await requiredChecks(api, base.ref);
-  const open = await openRequirements(rules, { api, pull, checks });
+  const required = await requiredChecks(api, base.ref, rules);
+  const open = await openRequirements(rules ?? [], { api, pull, checks });
   const named = (...states: Array<Requirement['state']>) =>
     open.filter(({ state }) => states.includes(state)).map(({ name }) => name);
 

@@ -14,6 +14,7 @@ import {
   mergedSchema,
   pullRequestSchema,
   repositorySchema,
+  rulesetSchema,
   toPullRequest,
   workflowRunsSchema,
 } from './responses';
@@ -50,6 +51,7 @@ describe('GitHub response schemas', () => {
       >[]
     >()(branchRulesSchema, true);
     accepts<Schemas['commit'][]>()(commitsSchema, true);
+    accepts<Schemas['repository-ruleset']>()(rulesetSchema, true);
     accepts<Schemas['git-commit']>()(createdCommitSchema, true);
     accepts<Schemas['full-repository']>()(repositorySchema, true);
     accepts<Schemas['issue-event'][]>()(issueEventsSchema, true);

@@ -102,6 +102,7 @@ export const branchSchema = z.object({
 export const branchRulesSchema = z.array(
   z.object({
     type: z.string(),
+    ruleset_id: id.optional(),
     parameters: z
       .object({
         required_status_checks: z.array(z.object({ context: z.string() })),
@@ -144,7 +145,14 @@ export const commitsSchema = z.array(
 
 export const createdCommitSchema = object.extend({ verification });
 
-export const repositoryIdSchema = z.object({ node_id: z.string() });
+export const repositoryIdentitySchema = z.object({
+  node_id: z.string(),
+  default_branch: z.string(),
+});
+
+export const rulesetSchema = z.object({
+  current_user_can_bypass: z.string().optional(),
+});
 
 export const errorSchema = z.object({
   message: z.string().optional(),

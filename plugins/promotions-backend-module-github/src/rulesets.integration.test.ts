@@ -311,6 +311,26 @@ describe('a promotion to a branch that requires signed commits', () => {
     }),
   );
 
+  it.each([
+    ['commit', false, /^Branch "main" .* requires signed commits.*GitHub App/],
+    ['commit', true, /^$/],
+    ['pull-request', false, /^$/],
+  ])(
+    'has a setup check with strategy: %s, and the right to bypass: %s',
+    withScenario(
+      async (scenario, strategy: string, mayBypass: boolean, text: RegExp) => {
+        Object.assign(scenario.repo, { rules: [SIGNATURES], mayBypass });
+        await scenario.open(
+          scenario.strategy().replace('pull-request', strategy),
+        );
+        await scenario.freight('2.0.0');
+        const { suggestion } = await scenario.stage();
+        expect(suggestion?.verdict).toBe('Eligible');
+        expect(suggestion?.setupWarning ?? '').toMatch(text);
+      },
+    ),
+  );
+
   it(
     'fails at once by direct commit, and names the rule',
     withScenario(async scenario => {

@@ -1,11 +1,12 @@
 import { NewPullRequest } from '@promotions/backstage-plugin-promotions-node';
-import { hasRule } from './branchRules';
+import { hasRule, readRules } from './branchRules';
 import { GithubApi } from './GithubApi';
 import { sendGraphql } from './graphql';
 import {
   commitsSchema,
   createdCommitSchema,
-  repositoryIdSchema,
+  repositoryIdentitySchema,
+  rulesetSchema,
 } from './responses';
 
 /** Unlike the REST API, this updates a branch only if it has not moved. */
@@ -14,6 +15,25 @@ const REPLACE_MUTATION = `mutation ($id: ID!, $ref: GitRefname!, $before: GitObj
     clientMutationId
   }
 }`;
+
+/** See `PullRequestProvider.branchRequiringSignatures`. */
+export async function branchRequiringSignatures(
+  api: GithubApi,
+  branch?: string,
+): Promise<string | undefined> {
+  const name = branch ?? (await readRepository(api)).default_branch;
+  for (const { type, ruleset_id: id } of (await readRules(api, name)) ?? []) {
+    const ruleset =
+      type === 'required_signatures'
+        ? await api.askIfAllowed({ path: `/rulesets/${id}` }, rulesetSchema)
+        : undefined;
+    const bypass = ruleset?.current_user_can_bypass;
+    if (bypass === 'never' || bypass === 'pull_requests_only') {
+      return name;
+    }
+  }
+  return undefined;
+}
 
 /** Returns a commit of a pull request whose signature is missing or invalid. */
 export async function findUnverified(api: GithubApi, number: number) {
@@ -66,14 +86,18 @@ export async function signSourceBranch(
     }
     parents = [copy.sha];
   }
-  const { node_id: id } = await api.ask(
-    { path: '' },
-    { status: 200, schema: repositoryIdSchema },
-  );
+  const { node_id: id } = await readRepository(api);
   await sendGraphql(api, REPLACE_MUTATION, {
     id,
     ref: `refs/heads/${sourceBranch}`,
     before: newestFirst[0].sha,
     after: parents[0],
   });
+}
+
+function readRepository(api: GithubApi) {
+  return api.ask(
+    { path: '' },
+    { status: 200, schema: repositoryIdentitySchema },
+  );
 }

@@ -43,6 +43,8 @@ export interface NewPullRequest {
   /**
    * Hashes of the commits that the promotion created. `open` may replace those
    * at the head of the source branch with signed copies.
+   *
+   * @internal
    */
   replaceableCommits?: string[];
 }
@@ -187,6 +189,17 @@ export interface PullRequestProvider {
    * not implemented, `merge` alone decides.
    */
   mergeMethods?(call: ForgeCall, targetBranch: string): Promise<MergeMethod[]>;
+  /**
+   * Returns the name of a branch, if it would reject an unsigned push with
+   * these credentials. For the setup check.
+   *
+   * @param branch - defaults to the repository's default branch
+   * @internal
+   */
+  branchRequiringSignatures?(
+    call: ForgeCall,
+    branch?: string,
+  ): Promise<string | undefined>;
   /**
    * Merges the target branch into the source branch, or rebases the source
    * branch onto it, whichever the repository requires. May return before the

@@ -55,12 +55,20 @@ export interface StepContext<TConfig> {
    */
   earlierOutput?(): Promise<Record<string, unknown> | undefined>;
   /**
-   * Returns the fields in git to which the stage writes the version, for this
-   * target or for all targets.
+   * Returns the pushes of the stage that concern this step's target, if the
+   * document names their destination.
    *
    * @internal
    */
-  versionFields?(): Array<{ repository: string; path: string; key?: string[] }>;
+  declaredPushes?(): Array<{
+    repository: string;
+    /** Absent for the default branch. */
+    branch?: string;
+    /** Whether the commits reach the branch through a pull request. */
+    isProposal: boolean;
+    /** Where the version is written. */
+    fields: Array<{ path: string; key?: string[] }>;
+  }>;
   /** ID of this step within its promotion. */
   alias: string;
   pipeline: { id: string; name: string; entityRef: string };
@@ -424,7 +432,8 @@ export interface StepRunner<
    *
    * @returns a problem that an earlier step could resolve, such as a missing
    * object or permission. It blocks only if the step is the first. A `warning`
-   * never blocks.
+   * never blocks. `unchecked` says why the step succeeds even if the workloads
+   * fail, and needs no confirmation either.
    * @throws a terminal error for any other problem. Other errors count as an
    * outage, and are ignored.
    * @internal
@@ -432,9 +441,9 @@ export interface StepRunner<
   preflight?(
     context: Pick<
       StepContext<TConfig>,
-      'config' | 'pipeline' | 'stage' | 'outbound' | 'signal' | 'versionFields'
+      'config' | 'pipeline' | 'stage' | 'outbound' | 'signal' | 'declaredPushes'
     >,
-  ): Promise<string | { warning: string } | void>;
+  ): Promise<string | { warning?: string; unchecked?: string } | void>;
   /**
    * @throws any error: counts towards the error threshold, unless terminal.
    */

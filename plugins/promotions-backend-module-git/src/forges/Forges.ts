@@ -44,7 +44,7 @@ export class Forges implements PullRequestsExtensionPoint {
     if (!URL.canParse(repository)) {
       return [];
     }
-    const provider = this.#of(repository);
+    const provider = this.providerOf(repository);
     if (!provider) {
       return [{ path: ['repository'], message: this.#refusal(repository) }];
     }
@@ -69,14 +69,14 @@ export class Forges implements PullRequestsExtensionPoint {
     url: string,
   ): Promise<Forge> {
     const repository = await resolveAccess(outbound, url);
-    const provider = this.#of(repository.url);
+    const provider = this.providerOf(repository.url);
     if (!provider) {
       throw new TerminalError(this.#refusal(repository.url));
     }
     return { provider, call: { repository, outbound, signal } };
   }
 
-  #of(repository: string): PullRequestProvider | undefined {
+  providerOf(repository: string): PullRequestProvider | undefined {
     return this.#providers.find(provider => provider.handles(repository));
   }
 

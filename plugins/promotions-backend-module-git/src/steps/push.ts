@@ -2,6 +2,7 @@ import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
+import { Forges } from '../forges/Forges';
 import { assertMayPush } from '../git/changedPaths';
 import { CommitterFor } from '../git/identity';
 import { resolveAccess } from '../git/remote';
@@ -14,6 +15,7 @@ import { PushQueue } from '../push/PushQueue';
 import { reportingRejections } from '../push/rejections';
 import { Push } from '../push/send';
 import { stepResultOf } from '../push/stepResult';
+import { describeUnsignedPush } from '../push/unsignedPushes';
 import { OUTAGE_DEFAULTS, retryingOnlyOutages } from './outages';
 
 const config = z
@@ -84,6 +86,7 @@ const MAX_REJECTIONS_WITHOUT_CHANGE = 10;
 export function createGitPushRunner(
   committerFor: CommitterFor,
   queue = new PushQueue(),
+  forges = new Forges(),
 ) {
   return createStepRunner({
     uses: 'git-push',
@@ -92,6 +95,12 @@ export function createGitPushRunner(
     files: () => ({}),
     schema: { config, output },
     defaults: OUTAGE_DEFAULTS,
+    // Errors are ignored, because a push needs no access to the forge's API.
+    preflight: context =>
+      describeUnsignedPush(forges, committerFor, context).then(
+        warning => ({ warning }),
+        () => undefined,
+      ),
     run: retryingOnlyOutages(
       reportingRejections(async context => {
         const { path } = context.config;

@@ -21,9 +21,10 @@ it.each<[string, object, boolean]>([
   ] as Link[];
   const fields = edits.split(' ').map(edit => {
     const [path, key = 'tag'] = edit.split('#');
-    return { repository: URL, path, key: [key] };
+    return { path, key: [key] };
   });
-  const context = { versionFields: () => fields } as ChainContext;
+  const push = { repository: URL, isProposal: false, fields };
+  const context = { declaredPushes: () => [push] } as ChainContext;
 
   expect(Boolean(describeIgnoredEdit(chain, context))).toBe(isIgnored);
 });

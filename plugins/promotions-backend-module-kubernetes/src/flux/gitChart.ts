@@ -13,7 +13,7 @@ const CHART_CONTENT = /^(Chart\.yaml$|values\.yaml$|templates\/|charts\/)/;
  */
 export function describeIgnoredEdit(
   [git, chart]: Link[],
-  { versionFields }: ChainContext,
+  { declaredPushes }: ChainContext,
 ): string | undefined {
   const { spec = {} } = chart?.object ?? {};
   if (
@@ -23,9 +23,9 @@ export function describeIgnoredEdit(
   ) {
     return undefined;
   }
-  const fields = (versionFields?.() ?? []).filter(({ repository }) =>
-    isSameRepository(git.object.spec?.url ?? '', repository),
-  );
+  const fields = (declaredPushes?.() ?? [])
+    .filter(it => isSameRepository(git.object.spec?.url ?? '', it.repository))
+    .flatMap(it => it.fields);
   const relative = (from: string, to: string) =>
     posix.relative(`/${from}`, `/${to}`);
   const inChart = (path: string) => relative(String(spec.chart), path);

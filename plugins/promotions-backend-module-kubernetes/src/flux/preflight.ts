@@ -26,11 +26,12 @@ export async function preflight(clusters: Clusters, context: ChainContext) {
   const warning = [
     describeIgnoredEdit(chain, context),
     await describeUnreadableOwner(clusters, context, last),
-    healthCheck !== false && describeUnchecked(kind, last.object),
   ]
     .filter(Boolean)
     .join(' ');
-  return warning ? { warning } : undefined;
+  const unchecked =
+    healthCheck === false ? undefined : describeUnchecked(kind, last.object);
+  return { warning, unchecked };
 }
 
 /** Only the Kustomization that applies a HelmRelease shows whether it has the pushed commit. */

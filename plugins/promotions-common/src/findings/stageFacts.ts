@@ -31,6 +31,7 @@ import {
   TaskPhase,
 } from '../model';
 import { desiredStateViews, VersionRecords } from '../rules/desired';
+import { uncheckedSetup } from '../rules/gates/setup';
 import {
   describeObjection,
   Objection,
@@ -85,6 +86,8 @@ export interface StageFacts {
   gracePeriod?: number;
   progressDeadline?: number;
   overrideContacts?: string[];
+  /** Why the setup check expects a release to succeed even if its workloads fail. */
+  uncheckedSetup?: string;
 
   // These take decisions, so callers add them only where they are shown.
   rollback?: Decision;
@@ -115,6 +118,7 @@ export type FactSource = VersionRecords &
       | 'releaseDefaults'
       | 'pausedSince'
       | 'overrideContacts'
+      | 'setupProblems'
     >
   > & { waits: readonly DatedWait[] };
 
@@ -197,6 +201,7 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     progressDeadline:
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
     overrideContacts: source.overrideContacts,
+    uncheckedSetup: uncheckedSetup(source, stage),
   };
 }
 

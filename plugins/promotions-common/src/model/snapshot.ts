@@ -198,9 +198,13 @@ export interface PipelineSnapshot {
   passiveSteps?: string[];
   /**
    * By stage name, why a promotion's steps would fail. A problem that does not
-   * block is a warning.
+   * block is a warning. With `isUnchecked`, the steps succeed, but prove nothing
+   * about the workloads.
    */
-  setupProblems?: Record<string, Array<{ message: string; blocks: boolean }>>;
+  setupProblems?: Record<
+    string,
+    Array<{ message: string; blocks: boolean; isUnchecked?: boolean }>
+  >;
   /** Each approver's latest decision at each gate. */
   approvals: Approval[];
   /** Running steps that request approval. Defaults to none. */

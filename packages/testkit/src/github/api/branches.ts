@@ -11,6 +11,7 @@ type Rule = Schemas['repository-rule-required-status-checks'];
 export const branchRoutes: Routes = {
   'GET /repos/{owner}/{repo}/branches/{branch}': getBranch,
   'GET /repos/{owner}/{repo}/rules/branches/{branch}': listRules,
+  'GET /repos/{owner}/{repo}/rulesets/{ruleset_id}': getRuleset,
 };
 
 function getBranch({ repository, params }: ApiRequest) {
@@ -40,5 +41,12 @@ function listRules({ repository, query }: ApiRequest) {
     },
   };
   const rules = [...(contexts.length > 0 ? [rule] : []), ...repository.rules];
-  return ok(pageOf(rules, pageQuery.parse(query)));
+  const page = pageOf(rules, pageQuery.parse(query));
+  return ok(page.map(each => ({ ...each, ruleset_id: 1 })));
+}
+
+function getRuleset({ repository }: ApiRequest) {
+  return ok<Pick<Schemas['repository-ruleset'], 'current_user_can_bypass'>>({
+    current_user_can_bypass: repository.mayBypass ? 'always' : 'never',
+  });
 }

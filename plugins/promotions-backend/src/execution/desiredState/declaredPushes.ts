@@ -45,6 +45,15 @@ export function declaredPushes(
   }).map(push => ({ ...push, fields: push.fields.flatMap(parseField) }));
 }
 
+/** See `StepContext.declaredPushes`. */
+export function pushesForTarget(pushes: DeclaredPush[], target?: string) {
+  return pushes
+    .filter(it => !it.target || !target || it.target === target)
+    .flatMap(({ destination, isProposal, fields }) =>
+      destination ? { ...destination, isProposal, fields } : [],
+    );
+}
+
 function parseField({ key: keyPath, below = [], ...field }: StepVersionField) {
   try {
     const segments = keyInFormat(field.format, parseKey(keyPath));

@@ -9,7 +9,7 @@ import {
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WritingStep } from '../../database/promotions/versionFields';
-import { declaredPushes } from './declaredPushes';
+import { DeclaredPush, declaredPushes } from './declaredPushes';
 import { distinctFields } from './fieldValues';
 
 /** A branch that a stage writes. Without `branch`, it is the default branch. */
@@ -27,29 +27,16 @@ export function pushesToGit(stage: Stage): boolean {
   );
 }
 
-/** See `StepContext.versionFields`. */
-export function versionFieldsIn(
-  destinations: Array<Partial<Destination>>,
-  target: string | undefined,
-) {
-  return destinations
-    .filter(it => !it.target || !target || it.target === target)
-    .flatMap(({ repository, declared = [] }) =>
-      repository ? declared.map(field => ({ ...field, repository })) : [],
-    );
-}
-
-/** Lists the branches in which a stage has, or may have, version fields. */
-export function destinationsOf(
+/** Lists the pushes of a stage, for any freight that it may receive. */
+export function pushesOf(
   runnerOf: DeclarationsOf,
   snapshot: PipelineSnapshot,
   stage: Stage,
-  steps: WritingStep[],
-): Destination[] {
+): DeclaredPush[] {
   const { pipelineId: id, entityRef, entity, pipeline } = snapshot;
   const isRequested = (origin: string) =>
     stage.freight.some(request => request.origin === origin);
-  const pushes = declaredPushes(
+  return declaredPushes(
     runnerOf,
     stage,
     promotionSteps(stage),
@@ -64,6 +51,16 @@ export function destinationsOf(
       .filter(({ uses }) => uses === 'image')
       .map(({ config }) => String(config.repository)),
   );
+}
+
+/** Lists the branches in which a stage has, or may have, version fields. */
+export function destinationsOf(
+  runnerOf: DeclarationsOf,
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  steps: WritingStep[],
+): Destination[] {
+  const pushes = pushesOf(runnerOf, snapshot, stage);
   const all = pushes.flatMap(({ target, destination, fields, step }) => {
     // A branch that depends on the version is that of the last push.
     const last = steps.find(

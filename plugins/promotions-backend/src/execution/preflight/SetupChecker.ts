@@ -80,7 +80,8 @@ export class SetupChecker {
     for (const stage of stages) {
       const { finishedAt = now, problems = [] } =
         this.#cached(snapshot, stage) ?? {};
-      const state = problems.flat().length > 0 ? 'withProblems' : 'healthy';
+      const isHealthy = problems.flat().every(it => it.isUnchecked);
+      const state = isHealthy ? 'healthy' : 'withProblems';
       if (now - finishedAt >= MAX_AGE_MS[state]) {
         this.#start(snapshot, stage);
       }

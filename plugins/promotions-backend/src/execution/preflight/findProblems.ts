@@ -13,7 +13,8 @@ import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { Registry } from '../../engine/registry';
 import { messageOf } from '../../lib/messageOf';
 import { Outbounds, stagesOf } from '../../outbound';
-import { destinationsOf, versionFieldsIn } from '../desiredState/destinations';
+import { pushesForTarget } from '../desiredState/declaredPushes';
+import { pushesOf } from '../desiredState/destinations';
 
 export interface PreflightDependencies extends Pick<Registry, 'steps'> {
   outbounds: Pick<Outbounds, 'outboundFor' | 'reachFor'>;
@@ -45,12 +46,7 @@ export async function findProblems(
     snapshot.pipeline.stages.map(it => [it.name, it.targets.map(t => t.name)]),
   );
   const place = { stage: stage.name, stages, task: false };
-  const destinations = destinationsOf(
-    uses => steps.get(uses),
-    snapshot,
-    stage,
-    [],
-  );
+  const pushes = pushesOf(uses => steps.get(uses), snapshot, stage);
 
   async function check(known: KnownStep): Promise<Problems | undefined> {
     const { step } = known;
@@ -76,19 +72,25 @@ export async function findProblems(
       return blocking(invalid.map(({ message }) => message));
     }
     try {
-      const message = await runner.preflight?.({
+      const found = await runner.preflight?.({
         config,
         pipeline,
         stage,
         outbound,
         signal,
-        versionFields: () => versionFieldsIn(destinations, step.target),
+        declaredPushes: () => pushesForTarget(pushes, step.target),
       });
-      if (typeof message === 'object') {
-        return [{ message: message.warning, blocks: false }];
+      if (typeof found === 'object') {
+        const { warning, unchecked } = found;
+        return [
+          ...(warning ? [{ message: warning, blocks: false }] : []),
+          ...(unchecked
+            ? [{ message: unchecked, blocks: false, isUnchecked: true }]
+            : []),
+        ];
       }
       // Any earlier step may resolve it: even a new version can generate an object.
-      return message ? [{ message, blocks: known === all[0] }] : [];
+      return found ? [{ message: found, blocks: known === all[0] }] : [];
     } catch (error) {
       return isTerminal(error) ? blocking([messageOf(error)]) : undefined;
     }
@@ -99,9 +101,9 @@ export async function findProblems(
   );
   // A step can declare several candidates for its file, so one granted is enough.
   // Only a warning, because the push itself is refused before it changes anything.
-  const unwritable = destinations
-    .map(({ repository, declared }) =>
-      declared.map(({ path }) => reach.file?.(repository, path)),
+  const unwritable = pushesForTarget(pushes)
+    .map(({ repository, fields }) =>
+      fields.map(({ path }) => reach.file?.(repository, path)),
     )
     .flatMap(refusals => (refusals.every(Boolean) && refusals[0]) || [])
     .map(message => ({ message, blocks: false }));

@@ -23,8 +23,10 @@ import {
   PushContext,
   withLinkTargets,
 } from '@promotions/backstage-plugin-promotions-node/engine';
-import { declaredPushes } from '../desiredState/declaredPushes';
-import { versionFieldsIn } from '../desiredState/destinations';
+import {
+  declaredPushes,
+  pushesForTarget,
+} from '../desiredState/declaredPushes';
 import { RenderError } from '../RenderError';
 import { formatIssues } from '../../lib/plainJson';
 import { replacedRevisions } from './replacedRevisions';
@@ -259,18 +261,14 @@ export function createStepContext(
         step.target,
       ),
     earlierOutput: async () => host.earlierOutput?.(step),
-    versionFields: () =>
-      versionFieldsIn(
+    declaredPushes: () =>
+      pushesForTarget(
         declaredPushes(
           uses => host.runner(uses),
           stage,
           stage.promotion.steps,
           facts,
-        ).map(it => ({
-          ...it.destination,
-          target: it.target,
-          declared: it.fields,
-        })),
+        ),
         step.target,
       ),
     commitsIn: async query => {

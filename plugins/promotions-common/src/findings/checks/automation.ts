@@ -2,7 +2,6 @@ import { parenthetical, personName } from '../../lib/sentences';
 import { Hold, isManualHold, permissionToLift } from '../../model';
 import { isSetupProblem } from '../../rules/gates/setup';
 import { Check, currentIds, draft } from '../Draft';
-import { whyUnchecked } from './health';
 
 export const checkPauses: Check = ({ holds, automationPaused }) => [
   ...holds.map(hold =>
@@ -56,13 +55,9 @@ export const checkManual: Check = facts => {
     : [];
 };
 
-export const checkSetup: Check = facts => {
-  const { suggestion } = facts;
+export const checkSetup: Check = ({ suggestion }) => {
   const message =
     suggestion?.setupWarning ??
     suggestion?.requirements.find(isSetupProblem)?.message;
-  // Once a health condition reports the same warning, it has its own finding.
-  return message && message !== whyUnchecked(facts)
-    ? [draft('setup', { cause: { message } })]
-    : [];
+  return message ? [draft('setup', { cause: { message } })] : [];
 };

@@ -52,7 +52,7 @@ export const checkHealth: Check = (facts, now) => {
 
 /** Reports a health condition that would also be `True` while the pods crash. */
 export const checkUncheckedWorkloads: Check = facts => {
-  const message = whyUnchecked(facts);
+  const message = whyUnchecked(facts) ?? facts.uncheckedSetup;
   return message ? [draft('workloadsUnchecked', { cause: { message } })] : [];
 };
 

@@ -23,9 +23,16 @@ export function blockingSetup(snapshot: SetupSnapshot, stage: Stage) {
 }
 
 export function describeSetup(snapshot: SetupSnapshot, stage: Stage) {
-  const messages = problemsOf(snapshot, stage).map(({ message }) => message);
+  const messages = problemsOf(snapshot, stage)
+    .filter(({ isUnchecked }) => !isUnchecked)
+    .map(({ message }) => message);
   const more = messages.length > 1 ? ` (${messages.length - 1} more)` : '';
   return messages.length > 0 ? messages[0] + more : undefined;
+}
+
+/** Describes why the stage's steps would succeed even if its workloads fail. */
+export function uncheckedSetup(snapshot: SetupSnapshot, stage: Stage) {
+  return problemsOf(snapshot, stage).find(it => it.isUnchecked)?.message;
 }
 
 function problemsOf({ setupProblems }: SetupSnapshot, { name }: Stage) {
