@@ -231,6 +231,7 @@ describe('in a current app', () => {
     const apt = 'RUN apt-get install -y libsqlite3-dev';
     const dockerfile = (copy = '', git = '') => `FROM node:24-slim AS packages
 COPY backstage.json package.json yarn.lock ./
+COPY .yarn ./.yarn
 # Before yarn install
 FROM node:24-slim AS build
 ${apt} git

@@ -5,7 +5,7 @@ import { VENDOR } from './manifests';
 const DOCKERFILES = ['packages/backend/Dockerfile', 'Dockerfile'];
 
 const YARN_INSTALL =
-  /^[^#\n]*\byarn( install| workspaces focus| --immutable|$)/m;
+  /^[^#\n]*\syarn (install|workspaces focus|--immutable)|^RUN yarn$/m;
 
 interface Edit {
   done: RegExp;
