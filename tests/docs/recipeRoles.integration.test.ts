@@ -231,6 +231,22 @@ describe('a Kustomization', () => {
     });
   });
 
+  it('shows why its source cannot fetch the commit', async () => {
+    const git = await create('GitRepository', 'flux-system/flux-system', {
+      url: remote.url,
+    });
+    await create('Kustomization', 'orders-prod/orders', {
+      sourceRef: gitRef(git.name),
+    });
+    await start(strategy({ flux }));
+    await promote();
+    await git.handle(ready('False', 'GitOperationFailed', 'Key revoked.'));
+    const { findings } = await prodWhen(it =>
+      it.findings?.some(({ summary }) => summary.includes('Key revoked.')),
+    );
+    expect(findings?.[0]).toMatchObject({ kind: 'promoting' });
+  });
+
   it('needs a role that may patch it', async () => {
     await create('Kustomization', 'orders-dev/orders', { wait: true });
     await start(strategy({ flux: { ...flux, namespace: 'orders-dev' } }));
@@ -328,6 +344,17 @@ describe('a HelmRelease with its chart in git', () => {
         message: expect.stringMatching(/built no new chart.*Revision/),
       });
     }
+  });
+
+  it('accepts the version that the chart already had', async () => {
+    const { orders, build } = await createChain();
+    const image = { repository: IMAGE, tag: '1.5.0' };
+    await remote.commit('Deploy by hand', {
+      'chart/values.yaml': stringify({ image }),
+    });
+    await start(editing('chart/values.yaml', 'image.tag'));
+    await build();
+    expect(await until(() => orders.request())).toBeDefined();
   });
 
   it('continues if Flux has built a chart since the promotion started', async () => {

@@ -116,6 +116,9 @@ describe('the steps', () => {
     await expectBoth('Running', `is waiting for the workflow ${PATH}.`);
     run(2, 'failure');
     await expectBoth('Failed', `the workflow ${PATH} failed`);
+    expect((await merge(false)).conditions).toMatchObject([
+      { status: 'True', reason: 'Unmergeable' },
+    ]);
     run(3, 'success');
     expect(await merge(true)).toMatchObject({ status: 'Succeeded' });
   });

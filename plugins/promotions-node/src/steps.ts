@@ -40,6 +40,13 @@ export interface StepContext<TConfig> {
    * that the replaced versions wrote for this target, oldest first.
    */
   replacedRevisions?(): Promise<OutsideRevision[]>;
+  /**
+   * Returns the revisions that earlier promotions of the same freight wrote to
+   * the stage, for this target or for all targets.
+   *
+   * @internal
+   */
+  earlierRevisions?(): Promise<OutsideRevision[]>;
   /** Returns the commits of `among` that `commit` contains and does not revert. */
   commitsIn?(
     query: Pick<HistoryQuery, 'repository' | 'commit' | 'among'>,

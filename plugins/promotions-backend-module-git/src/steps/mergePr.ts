@@ -158,7 +158,12 @@ async function poll(
       status: 'Failed',
       message: outcome.message,
       output: outputOf(request),
-      conditions: [conditionOf(request, context, outcome.message)],
+      conditions: [
+        {
+          ...conditionOf(request, context, outcome.message),
+          reason: 'Unmergeable',
+        },
+      ],
       terminal: true,
     };
   }

@@ -1,4 +1,5 @@
 import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
+import { OutsideRevision } from '@promotions/backstage-plugin-promotions-node';
 import { posix } from 'node:path';
 import { Blocker } from './blockers';
 import { Link } from './chain';
@@ -44,17 +45,14 @@ export function describeIgnoredEdit(
 }
 
 /** Checks that a HelmChart, which is ready, was built from the promoted files. */
-export function findChartBlocker(
+export async function findChartBlocker(
   chain: Link[],
   context: ReconcileContext,
-): Blocker {
+): Promise<Blocker> {
   const [git, chart] = chain;
-  const { left = [], promotion, freight, startedAt } = context;
-  const pushed = left.filter(({ repository = '' }) =>
-    isSameRepository(git.object.spec?.url ?? '', repository),
-  );
-  const ignored = pushed.length > 0 && describeIgnoredEdit(chain, context);
-  if (!ignored) {
+  const ignored = describeIgnoredEdit(chain, context);
+  const since = ignored && (await earliestEdit(git, context));
+  if (!since) {
     return undefined;
   }
   const { artifact, observedSourceArtifactRevision: observed } =
@@ -62,14 +60,26 @@ export function findChartBlocker(
   if (observed && observed !== git.object.status?.artifact?.revision) {
     return { action: 'wait', message: '' };
   }
-  // CI or a reviewer may have raised the chart's version. In a retry, that can precede the promotion.
-  const since = pushed.every(({ unchanged }) => unchanged)
-    ? freight[0].createdAt
-    : promotion?.startedAt ?? startedAt;
+  // CI or a reviewer may have raised the chart's version.
   return Date.parse(artifact?.lastUpdateTime ?? '') >= Date.parse(since)
     ? undefined
     : {
         action: 'fail',
         message: `Nothing was deployed, because ${chart.label} built no new chart. ${ignored}`,
       };
+}
+
+/**
+ * Returns the earliest time at which a promotion may have written the version.
+ * Undefined if none has, as for the version that already ran at the start.
+ */
+async function earliestEdit(git: Link, context: ReconcileContext) {
+  const { left = [], promotion, freight, startedAt } = context;
+  const isEdit = ({ repository = '', unchanged }: OutsideRevision) =>
+    !unchanged && isSameRepository(git.object.spec?.url ?? '', repository);
+  if (left.some(isEdit)) {
+    return promotion?.startedAt ?? startedAt;
+  }
+  const earlier = (await context.earlierRevisions?.()) ?? [];
+  return earlier.some(isEdit) ? freight[0].createdAt : undefined;
 }

@@ -154,6 +154,7 @@ describe('a shared Kustomization', () => {
     expect(failure('a')).toMatchObject({
       status: 'False',
       reason: 'OtherChange',
+      diagnosis: { shared: true },
     });
     expect(failure('b').deployment).toMatchObject({
       revisions: [],

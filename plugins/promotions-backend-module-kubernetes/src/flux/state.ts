@@ -76,17 +76,19 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
   const isShared = sharedWith(object).length > 0;
   const health = HEALTH[meaning] ? undefined : attemptHealth(object, reason);
   const unchecked = describeUnchecked(kind, object);
+  const shared = isShared && meaning === 'unhealthy';
+  const diagnosis = {
+    ...(health && { health }),
+    ...(unchecked && { unchecked }),
+    // Unlike the reason, this remains while the report is about another revision.
+    ...(shared && { shared }),
+  };
   return {
     report: {
       status: HEALTH[meaning] ?? 'Unknown',
-      reason: isShared && meaning === 'unhealthy' ? OTHER_CHANGE : reason,
+      reason: shared ? OTHER_CHANGE : reason,
       message: `${label}: ${controllerText(message)}`,
-      ...((health || unchecked) && {
-        diagnosis: {
-          ...(health && { health }),
-          ...(unchecked && { unchecked }),
-        },
-      }),
+      ...(Object.keys(diagnosis).length > 0 && { diagnosis }),
       // Flux reconciles at each interval, which must not interrupt a period of health.
       provisional: meaning === 'progressing' || meaning === 'transient',
     },

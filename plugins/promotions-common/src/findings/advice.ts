@@ -63,7 +63,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   changedOutside: afterOutsideChange,
   drifted: afterDrift,
   outage: ['fixOutage'],
-  healthUnknown: ({ cause }) => [cause.system ? 'fixOutage' : 'fixHealthCheck'],
+  healthUnknown: afterUnknownHealth,
   originFailing: ({ cause }) => [cause.system ? 'fixOutage' : 'fixOrigin'],
   aborting: ['wait'],
   mergeBlocked: ['waitForMergeBlock', 'overrideMergeBlock'],
@@ -253,6 +253,17 @@ function whileDown(finding: Draft, facts: StageFacts): Candidates {
   return [mayPass && 'watch', ...afterHealthLoss(finding, facts)];
 }
 
+/** The source of a suspended object works, so there is nothing to fix. */
+function afterUnknownHealth(
+  { cause }: Draft,
+  { health }: StageFacts,
+): Candidates {
+  const isSuspended = cause.conditions?.every(({ type }) =>
+    health.some(it => it.type === type && it.reason === 'Suspended'),
+  );
+  return [cause.system ? 'fixOutage' : !isSuspended && 'fixHealthCheck'];
+}
+
 /** A rollback is the first action only if the promoted version is the suspect. */
 function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
   const { since = '' } = finding;
@@ -293,7 +304,7 @@ function otherCause({ health, runs }: StageFacts): Candidates | undefined {
       ? ['promoteAgain', 'rollBack']
       : [deploy ? 'checkTargets' : 'redeploy'];
   }
-  return health.some(({ reason }) => reason === OTHER_CHANGE)
+  return health.some(it => it.reason === OTHER_CHANGE || it.diagnosis?.shared)
     ? ['investigate']
     : undefined;
 }

@@ -33,6 +33,10 @@ const isSameRelease = (a: Draft, b: Draft) =>
 
 const isAboutPromotion = ({ runId }: Draft) => runId === undefined;
 
+/** A later outage is a new problem. */
+const precedesFailure = (failure: Draft, { since = '', cause }: Draft) =>
+  !cause.system && compareInstants(since, failure.since ?? '') <= 0;
+
 /** The first row that applies to a finding makes it a detail of another. */
 const EXPLANATIONS: Explanation[] = [
   {
@@ -53,9 +57,12 @@ const EXPLANATIONS: Explanation[] = [
   {
     by: ['deployFailed', 'verificationFailed'],
     explains: [...DOWN, 'healthUnknown'],
-    // A later outage is a new problem.
-    when: (failure, { since = '', cause }) =>
-      !cause.system && compareInstants(since, failure.since ?? '') <= 0,
+    when: precedesFailure,
+  },
+  {
+    by: ['notDeployed', 'failedPartway', 'rollbackFailed'],
+    explains: ['healthUnknown'],
+    when: precedesFailure,
   },
   {
     by: ['changedOutside'],

@@ -6,6 +6,7 @@ import {
   isRunOf,
   TASK_PHASES,
 } from '../execution/lifecycle';
+import { stepCause } from '../execution/steps/cause';
 import { comparePending } from '../execution/steps/queueOrder';
 import { own } from '../lib/own';
 import { compareInstants, compareText } from '../lib/time/instant';
@@ -65,6 +66,8 @@ export interface StageFacts {
   waitingSteps: Array<
     Pick<StepRecord, 'waitingFor' | 'message'> & { uses?: string }
   >;
+  /** The message of a step of the promotion that is neither done nor in an expected wait. */
+  activity?: string;
   /** The pending promotions, live ones first. */
   queue: Promotion[];
   /** The last promotion that started or failed. */
@@ -133,6 +136,12 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
   const tasks = inStage(source.tasks ?? []);
   const promotions = inStage(source.promotions);
   const promotion = promotions.find(({ phase }) => phase === 'Running');
+  const steps = (source.activeSteps ?? []).filter(
+    ({ work }) => work.id === promotion?.id,
+  );
+  const busy = steps.find(
+    it => it.state === 'Running' && it.message && !it.waitingFor,
+  );
   const ended = promotions.filter(it => it.finishedAt).sort(lastToEndFirst);
   const last = lastOfEachKind(ended);
   // A pull request can outlive its promotion.
@@ -176,8 +185,9 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
       })),
     tasks,
     promotion,
-    waitingSteps: (source.activeSteps ?? [])
-      .filter(({ work, waitingFor }) => work.id === promotion?.id && waitingFor)
+    activity: busy && stepCause(busy),
+    waitingSteps: steps
+      .filter(({ waitingFor }) => waitingFor)
       .map(({ waitingFor, message, uses }) => ({ waitingFor, message, uses })),
     queue: promotions
       .filter(({ phase }) => phase === 'Pending')

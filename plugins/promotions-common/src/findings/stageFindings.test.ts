@@ -619,6 +619,21 @@ describe('two things at once', () => {
     expect(kinds({ ...CASES[a][0], ...CASES[b][0] })).toEqual(expected);
   });
 
+  it('explains unknown health by the promotion during which it began', () => {
+    const since = (minute: number) => ({
+      ...partway(failed),
+      ...health({ healthyUntil: at(minute), lastTransitionAt: at(minute) }),
+    });
+    expect(kinds(since(25))).toEqual(['failedPartway', '>healthUnknown']);
+    expect(kinds(since(35))).toEqual(['failedPartway', 'healthUnknown']);
+  });
+
+  it('asks nobody to merge a pull request that its step has given up', () => {
+    const source = 'promotion:git-merge-pr';
+    const facts = pullRequest({ source, reason: 'Unmergeable' });
+    expect(kinds({ promotion, ...facts })).toEqual(['promoting', 'verified']);
+  });
+
   it('keeps the failed run of another origin', () => {
     const [own] = run({}).runs;
     const other = { id: 'r1', promotionId: 'p1', freight: 'v1' };
@@ -654,6 +669,16 @@ describe('advice follows the cause', () => {
     expect(actions.map(({ text }) => text)).toEqual([
       'Revert commit 4e1c0aa7, which no promotion made. Then sync prod, unless it syncs automatically.',
     ]);
+  });
+
+  it('does not suspect a version whose Flux object is shared', () => {
+    const diagnosis = { health: 'unhealthy', shared: true };
+    const facts = health({ reason: 'OtherRevision', diagnosis });
+    expect(actionsOf(facts)).toEqual(['investigate v2']);
+  });
+
+  it('does not blame the health source for a suspension', () => {
+    expect(actionsOf(health({ reason: 'Suspended' }))).toEqual([]);
   });
 
   it('promotes again what was deleted', () => {

@@ -34,6 +34,9 @@ const diagnosis = z.object({
     .describe(
       'Images that a failing workload uses, but that were not applied.',
     ),
+  shared: flag
+    .optional()
+    .describe('Whether the failing workload may belong to another component.'),
   unchecked: text
     .optional()
     .describe(

@@ -29,7 +29,7 @@ import {
 } from '../desiredState/declaredPushes';
 import { RenderError } from '../RenderError';
 import { formatIssues } from '../../lib/plainJson';
-import { replacedRevisions } from './replacedRevisions';
+import { earlierRevisions, replacedRevisions } from './replacedRevisions';
 import { checkConfiguredTags, checkPushedTags } from './signedTags';
 import { setLeaseRef } from '../../engine/work/leaseRef';
 import { Mask } from '../secrets/Mask';
@@ -218,6 +218,8 @@ export function createStepContext(
   });
   const outbound = host.outbound(facts, beforeEffect, task?.readOnly);
   const { guard } = host;
+  const written = async () =>
+    (await host.promotedRevisions?.(facts.pipeline.id)) ?? [];
   const context: StepContext<unknown> & PushContext = {
     ...copies,
     config: options.config,
@@ -255,11 +257,9 @@ export function createStepContext(
     shippedChanges: host.shippedChanges,
     mergeBlockers: host.mergeBlockers,
     replacedRevisions: async () =>
-      replacedRevisions(
-        (await host.promotedRevisions?.(facts.pipeline.id)) ?? [],
-        session.promotion,
-        step.target,
-      ),
+      replacedRevisions(await written(), session.promotion, step.target),
+    earlierRevisions: async () =>
+      earlierRevisions(await written(), session.promotion, step.target),
     earlierOutput: async () => host.earlierOutput?.(step),
     declaredPushes: () =>
       pushesForTarget(

@@ -1,6 +1,8 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common/engine';
 
+type Subject = Pick<Promotion, 'id' | 'stage' | 'freight' | 'rollback'>;
+
 /**
  * See `StepContext.replacedRevisions`. Restoring the current version after an
  * abort is not recorded as a rollback, but also replaces what was written since.
@@ -9,18 +11,11 @@ import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common
  */
 export function replacedRevisions(
   written: PromotedRevision[],
-  promotion:
-    | Pick<Promotion, 'id' | 'stage' | 'freight' | 'rollback'>
-    | undefined,
+  promotion: Subject | undefined,
   target: string | undefined,
 ): PromotedRevision[] {
-  if (!promotion) {
-    return [];
-  }
-  const { id, stage, freight, rollback } = promotion;
-  const earlier = written
-    .filter(item => item.stage === stage && item.promotionId !== id)
-    .filter(item => !item.target || !target || item.target === target);
+  const { freight = [], rollback } = promotion ?? {};
+  const earlier = writtenByOthers(written, promotion, target);
   const restored = earlier.findIndex(item => freight.includes(item.freight));
   return earlier
     .filter(
@@ -28,4 +23,26 @@ export function replacedRevisions(
         index < restored || rollback?.from.includes(item.freight),
     )
     .reverse();
+}
+
+/** See `StepContext.earlierRevisions`. */
+export function earlierRevisions(
+  written: PromotedRevision[],
+  promotion: Subject | undefined,
+  target: string | undefined,
+): PromotedRevision[] {
+  return writtenByOthers(written, promotion, target).filter(item =>
+    promotion?.freight.includes(item.freight),
+  );
+}
+
+function writtenByOthers(
+  written: PromotedRevision[],
+  promotion: Subject | undefined,
+  target: string | undefined,
+): PromotedRevision[] {
+  return written
+    .filter(it => it.stage === promotion?.stage)
+    .filter(it => it.promotionId !== promotion?.id)
+    .filter(it => !it.target || !target || it.target === target);
 }

@@ -25,12 +25,14 @@ export const STEPS_THAT_WAIT_FOR_MERGE: readonly string[] = [
 
 /** Whether a step has reported since that time that it waits for a merge. */
 export function isAwaitedByStep(
-  { type, status, source, observedAt }: Condition,
+  { type, status, reason, source, observedAt }: Condition,
   since: string,
 ): boolean {
   return (
     type === 'PullRequestOpen' &&
     status === 'True' &&
+    // The step has failed, and the promotion is about to close it.
+    reason !== 'Unmergeable' &&
     observedAt >= since &&
     STEPS_THAT_WAIT_FOR_MERGE.some(uses => source === `promotion:${uses}`)
   );

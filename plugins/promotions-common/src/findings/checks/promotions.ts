@@ -8,14 +8,14 @@ import { Check, currentIds, draft } from '../Draft';
 import { releaseOf } from '../releases';
 import { objectionDuring, StageFacts } from '../stageFacts';
 
-export const checkRunningPromotion: Check = ({ promotion }) => {
+export const checkRunningPromotion: Check = ({ promotion, activity }) => {
   if (!promotion) {
     return [];
   }
   const { subject, since, isRollback } = releaseOf(promotion);
   const progress = isRollback ? 'rollingBack' : 'promoting';
   const kind = promotion.abortRequestedBy ? 'aborting' : progress;
-  return [draft(kind, { ...subject, since })];
+  return [draft(kind, { ...subject, since, cause: { message: activity } })];
 };
 
 /** Reports the promotions that did not succeed, until something makes up for them. */

@@ -5,6 +5,7 @@ import { useTexts } from '../../texts/useTexts';
 import { stepProgress } from '../../promotion/Steps/stepProgress';
 import { RelativeTime, StatusBadge } from '../../ui';
 import { LogLink } from './LogLink';
+import { Message } from './Message';
 import { CardPartProps } from './props';
 import { VersionHeading } from './VersionHeading';
 import { hasKind, promotionOf } from '../../model/findings';
@@ -57,6 +58,9 @@ export function PromotionStatus(
         />
       )}
       {!isWorking && <FindingMessage {...props} finding={finding} />}
+      {isWorking && !isCompact && finding.cause.message && (
+        <Message text={finding.cause.message} tone={finding.tone} />
+      )}
       <div className={cardStyles.inline}>
         {step && (
           <span className={cardStyles.secondary}>

@@ -5,6 +5,7 @@ import {
   BoardStage,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   diamondBoard,
   frozenRequirements,
@@ -465,6 +466,17 @@ describe('promotion', () => {
     );
     await userEvent.click(await prod.findByRole('button', { name: /^Retry/ }));
     expect(retryPromotion).toHaveBeenCalledWith(failed.id, expect.anything());
+  });
+
+  it('says what the running step waits for', async () => {
+    const promotion = makePromotion('prod', 'calm-fox', { phase: 'Running' });
+    const board = guardedBoard({ promotion });
+    const stage = board.stages.find(({ name }) => name === 'prod')!;
+    stage.findings = findingsOf(stage).map(it =>
+      it.kind === 'promoting' ? { ...it, cause: { message: 'No key.' } } : it,
+    );
+    const prod = await card(new FakePromotionsApi(board));
+    expect(prod.getByTestId('promotion-status')).toHaveTextContent('No key.');
   });
 
   it('has one badge after a failed verification, and verifies again', async () => {
