@@ -16,6 +16,7 @@ import {
 } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/controllers';
 import {
   applied,
+  failed,
   fetched,
   SimulatedFlux,
 } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/SimulatedFlux';
@@ -154,17 +155,15 @@ async function start(stage: object, clusters = grant.clusters) {
       },
     },
   });
-  await backend.client.createFreight('orders', {
-    artifacts: [
-      {
-        kind: 'image',
-        repository: IMAGE,
-        tag: '1.5.0',
-        digest: `sha256:${'a'.repeat(64)}`,
-      },
-    ],
-  });
+  await addVersion('1.5.0');
 }
+
+const addVersion = (tag: string) => {
+  const digest = `sha256:${tag.replaceAll('.', '').padEnd(64, 'a')}`;
+  return backend.client.createFreight('orders', {
+    artifacts: [{ kind: 'image', repository: IMAGE, tag, digest }],
+  });
+};
 
 const strategy = (changes = {}) => ({
   promotion: { ...promotion, repository: remote.url, ...changes },
@@ -181,8 +180,8 @@ const setupProblem = async () =>
   (
     await prodWhen(it => it.findings?.some(({ kind }) => kind === 'setup'))
   ).findings?.find(({ kind }) => kind === 'setup')?.summary;
-const promote = () =>
-  backend.client.createPromotion('orders', { stage: 'prod', freight: '1.5.0' });
+const promote = (freight = '1.5.0') =>
+  backend.client.createPromotion('orders', { stage: 'prod', freight });
 
 /** Lets a GitRepository fetch the pushed commit, and returns that. */
 async function fetchPushed(git: SimulatedFlux) {
@@ -210,7 +209,7 @@ describe('a Kustomization', () => {
     const { findings } = await prodWhen(isVerified);
     // With a warning, the dialog would ask the user to "Promote anyway".
     expect(before.suggestion?.setupWarning).toBeUndefined();
-    return { before: before.findings?.slice(1), findings };
+    return { git, orders, before: before.findings?.slice(1), findings };
   }
 
   it('says that it checks no workload, and still verifies the version', async () => {
@@ -245,6 +244,20 @@ describe('a Kustomization', () => {
       it.findings?.some(({ summary }) => summary.includes('Key revoked.')),
     );
     expect(findings?.[0]).toMatchObject({ kind: 'promoting' });
+  });
+
+  it('is no drift if it becomes ready after its step has failed', async () => {
+    const { git, orders } = await release({ wait: true });
+    await addVersion('1.6.0');
+    await promote('1.6.0');
+    const commit = await fetchPushed(git);
+    await orders.handle(failed(commit, 'HealthCheckFailed'));
+    await prodWhen(it => it.lastPromotion?.phase === 'Failed');
+    await orders.setStatus(applied(commit));
+    const { findings = [] } = await prodWhen(
+      it => it.findings?.[0].kind === 'deployedLate',
+    );
+    expect(findings.map(({ kind }) => kind)).not.toContain('drifted');
   });
 
   it('needs a role that may patch it', async () => {

@@ -327,7 +327,7 @@ export class World {
       problems.partlyDeployed =
         phase === 'Aborted'
           ? ['abortedPartway']
-          : ['failedPartway', 'notDeployed', 'rollbackFailed'];
+          : ['failedPartway', 'notDeployed', 'deployedLate', 'rollbackFailed'];
     } else if (phase === 'Failed') {
       problems.failedPromotion = ['promotionFailed', 'rollbackFailed'];
     }

@@ -31,6 +31,9 @@ const HEALTH: Partial<Record<FluxMeaning, string>> = {
   unhealthy: 'False',
 };
 
+const SHARED_NOTE =
+  ' (it is shared, so this may be the workload of another component)';
+
 const BEFORE_APPLY = ['ArtifactFailed', 'BuildFailed'];
 
 export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
@@ -87,7 +90,9 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
     report: {
       status: HEALTH[meaning] ?? 'Unknown',
       reason: shared ? OTHER_CHANGE : reason,
-      message: `${label}: ${controllerText(message)}`,
+      message: `${label}: ${controllerText(message)}${
+        shared ? SHARED_NOTE : ''
+      }`,
       ...(Object.keys(diagnosis).length > 0 && { diagnosis }),
       // Flux reconciles at each interval, which must not interrupt a period of health.
       provisional: meaning === 'progressing' || meaning === 'transient',

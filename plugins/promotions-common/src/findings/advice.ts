@@ -8,6 +8,7 @@ import {
   MAX_RELEASE_AGE_MS,
   OTHER_CHANGE,
 } from '../execution/lifecycle';
+import { hasSharedFailure } from './checks/health';
 import { currentIds, DOWN, Draft } from './Draft';
 import {
   Advice,
@@ -33,9 +34,16 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   noResponse: whileDown,
   notReady: whileDown,
   notStopped: ['rollBack'],
-  rollbackFailed: ['rollBack', 'retry'],
+  rollbackFailed: (_, facts) => [
+    !hasSharedFailure(facts) && 'rollBack',
+    'retry',
+  ],
   failedPartway: afterPartialPromotion,
   notDeployed: ['retry', 'rollBack'],
+  deployedLate: (_, { lastInterrupted }) => [
+    'retry',
+    !isRollbackPromotion(lastInterrupted) && 'rollBack',
+  ],
   deployFailed: (finding, facts) =>
     otherCause(facts) ?? [
       !isAfterRollback(finding, facts) && 'rollBack',
@@ -127,6 +135,7 @@ const ENDED_BY_RELEASE: FindingKind[] = [
   'rollbackFailed',
   'failedPartway',
   'notDeployed',
+  'deployedLate',
   'deployFailed',
   'verificationFailed',
   'tasksFailed',
@@ -267,7 +276,7 @@ function afterUnknownHealth(
 /** A rollback is the first action only if the promoted version is the suspect. */
 function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
   const { since = '' } = finding;
-  if (hasDrift(facts)) {
+  if (hasDrift(facts) && !hasSharedFailure(facts)) {
     const changedAt =
       outsideChangeIn(facts)?.change.committedAt ??
       driftedTargets(facts).at(0)?.report.receivedAt ??
@@ -293,7 +302,8 @@ function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
 }
 
 /** Returns the actions for a failure whose source names another cause than the version. */
-function otherCause({ health, runs }: StageFacts): Candidates | undefined {
+function otherCause(facts: StageFacts): Candidates | undefined {
+  const { health, runs } = facts;
   if (health.some(({ diagnosis }) => diagnosis?.commits)) {
     return ['revertCommit'];
   }
@@ -304,7 +314,8 @@ function otherCause({ health, runs }: StageFacts): Candidates | undefined {
       ? ['promoteAgain', 'rollBack']
       : [deploy ? 'checkTargets' : 'redeploy'];
   }
-  return health.some(it => it.reason === OTHER_CHANGE || it.diagnosis?.shared)
+  return hasSharedFailure(facts) ||
+    health.some(({ reason }) => reason === OTHER_CHANGE)
     ? ['investigate']
     : undefined;
 }

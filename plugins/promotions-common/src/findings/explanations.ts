@@ -106,7 +106,7 @@ const EXPLANATIONS: Explanation[] = [
   },
   {
     by: RUNNING,
-    explains: [...PARTWAY, 'notDeployed'],
+    explains: [...PARTWAY, 'notDeployed', 'deployedLate'],
     when: running => isAboutPromotion(running) && !running.detailOf,
   },
   {

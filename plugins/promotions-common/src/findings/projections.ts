@@ -99,6 +99,7 @@ const RELEASED: Record<FindingKind, Released> = {
   rollbackFailed: PROMOTION_FAILED,
   failedPartway: PROMOTION_FAILED,
   notDeployed: PROMOTION_FAILED,
+  deployedLate: PROMOTION_FAILED,
   deployFailed: { ...RUN_FAILED, state: 'deployFailed' },
   verificationFailed: { ...RUN_FAILED, state: 'verificationFailed' },
   tasksFailed: { ...RUN_FAILED, state: 'tasksFailed' },

@@ -23,6 +23,19 @@ const partway = (changes: object) => {
   const back = { freight: 'v2', requirements: [] };
   return { lastAttempt, lastInterrupted: lastAttempt, rollback: back };
 };
+const arrivedAt = (minute: number, freight = 'v3') => ({
+  targets: [
+    {
+      name: 'eu',
+      state: {
+        freight,
+        phase: 'Succeeded',
+        drift: true,
+        receivedAt: at(minute),
+      },
+    },
+  ],
+});
 const failedTask = (title: string) => ({
   tasks: [
     {
@@ -184,6 +197,12 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     ended(failed),
     'The promotion of 3.0.0 to prod failed: HTTP 500.',
     'retry v3',
+  ],
+  deployedLate: [
+    { ...partway(failed), ...arrivedAt(35) },
+    'prod now runs 3.0.0, although its promotion failed.',
+    'retry v3',
+    'rollBack v2',
   ],
   failedPartway: [
     partway(failed),
@@ -628,6 +647,16 @@ describe('two things at once', () => {
     expect(kinds(since(35))).toEqual(['failedPartway', 'healthUnknown']);
   });
 
+  it('reports no drift if a target has completed a failed rollback', () => {
+    const facts = {
+      ...partway({ ...rollback, ...failed }),
+      ...arrivedAt(35, 'v1'),
+    };
+    expect(kinds(facts)).toEqual(['deployedLate', 'verified']);
+    expect(actionsOf(facts)).toEqual(['retry v1']);
+    expect(kinds({ ...facts, ...unhealthy })).toContain('rollbackFailed');
+  });
+
   it('asks nobody to merge a pull request that its step has given up', () => {
     const source = 'promotion:git-merge-pr';
     const facts = pullRequest({ source, reason: 'Unmergeable' });
@@ -675,6 +704,9 @@ describe('advice follows the cause', () => {
     const diagnosis = { health: 'unhealthy', shared: true };
     const facts = health({ reason: 'OtherRevision', diagnosis });
     expect(actionsOf(facts)).toEqual(['investigate v2']);
+    expect(actionsOf({ ...facts, ...arrivedAt(35) })).toEqual([
+      'investigate v2',
+    ]);
   });
 
   it('does not blame the health source for a suspension', () => {

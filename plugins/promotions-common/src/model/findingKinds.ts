@@ -78,6 +78,11 @@ export const FINDINGS = {
     'Not rolled back',
     '{{stage}} could not be rolled back from {{freight}}',
   ),
+  deployedLate: kind(
+    'warning',
+    'Deployed, not verified',
+    '{{stage}} now runs {{freight}}, although its promotion failed',
+  ),
   mergeUnwanted: kind(
     'warning',
     'Do not merge',

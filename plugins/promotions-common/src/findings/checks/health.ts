@@ -60,6 +60,11 @@ export function whyUnchecked({ health }: StageFacts): string | undefined {
   return health.map(it => it.diagnosis?.unchecked).find(Boolean);
 }
 
+/** Whether the workload that fails may belong to another component. */
+export function hasSharedFailure({ health }: StageFacts): boolean {
+  return health.some(({ diagnosis }) => diagnosis?.shared);
+}
+
 /** Joins the findings of one kind. The first to need a person describes them. */
 function merged(findings: Draft[]): Draft[] {
   const dueAt = (it: Draft) => it.dueAt ?? Number.MAX_SAFE_INTEGER;

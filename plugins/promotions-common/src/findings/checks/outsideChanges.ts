@@ -8,6 +8,7 @@ import { Check, currentIds, draft } from '../Draft';
 import { nameInStage } from '../namesInStage';
 import { rollout } from '../releases';
 import { objectionIn, StageFacts } from '../stageFacts';
+import { isDeployedLate } from './promotions';
 
 /** Reports a commit that changed the version without a promotion. */
 export const checkGit: Check = facts => {
@@ -46,7 +47,8 @@ export const checkGit: Check = facts => {
 export const checkDrift: Check = facts => {
   const drifted = driftedTargets(facts);
   // Targets run another version until a rollout reaches them.
-  const isExpected = rollout(facts) && !isUndoneOnTarget(facts);
+  const isExpected =
+    (rollout(facts) && !isUndoneOnTarget(facts)) || isDeployedLate(facts);
   if (drifted.length === 0 || facts.current.length === 0 || isExpected) {
     return [];
   }

@@ -1,12 +1,14 @@
 import { failureCause } from '../../execution/steps/cause';
 import { supersededBy } from '../../execution/steps/superseding';
 import { ENGINE_ACTOR, FindingKind, Promotion } from '../../model';
+import { targetHealth } from '../../model/targetHealth';
 import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
 import { releaseOf } from '../releases';
 import { objectionDuring, StageFacts } from '../stageFacts';
+import { hasSharedFailure } from './health';
 
 export const checkRunningPromotion: Check = ({ promotion, activity }) => {
   if (!promotion) {
@@ -38,14 +40,18 @@ export const checkEndedPromotions: Check = facts => {
       const isSettled = kind === 'aborted' || supersededBy(promotion);
       // The problem that a rollback or an objection was to end is still there.
       const isOpen =
-        kind === 'rollbackFailed' ||
+        (isRollbackPromotion(promotion) && promotion.phase !== 'Aborted') ||
         promotion.abortRequestedBy === ENGINE_ACTOR;
       const needs = isOpen ? 'owners' : 'requester';
       return kind
         ? draft(kind, {
             ...releaseOf(promotion).subject,
             since: promotion.finishedAt,
-            cause: { message: failureCause(promotion) },
+            // The target has overcome the cause.
+            cause:
+              kind === 'deployedLate'
+                ? {}
+                : { message: failureCause(promotion) },
             needs: isSettled ? 'nobody' : needs,
           })
         : [];
@@ -85,6 +91,9 @@ function kindOf(
     return isPartway
       ? 'abortedPartway'
       : (isHarmless && 'aborted') || undefined;
+  }
+  if (isPartway && isDeployedLate(facts)) {
+    return 'deployedLate';
   }
   if (isRollbackPromotion(promotion)) {
     return 'rollbackFailed';
@@ -132,6 +141,28 @@ function isUndone({ desired = [] }: StageFacts, { freight }: Promotion) {
   );
 }
 
+/**
+ * Whether every target has deployed the version of a failed promotion since,
+ * and is healthy. A deployment tool retries after the step has given up.
+ */
+export function isDeployedLate(facts: StageFacts): boolean {
+  const { lastInterrupted: failed, targets, health } = facts;
+  if (!failed || failed.phase === 'Aborted' || !isUnresolved(facts, failed)) {
+    return false;
+  }
+  const arrived = driftedTargets(facts).filter(
+    ({ report: { phase, freight = '', receivedAt } }) =>
+      phase === 'Succeeded' &&
+      failed.freight.includes(freight) &&
+      receivedAt > (failed.finishedAt ?? receivedAt),
+  );
+  return (
+    arrived.length >= Math.max(targets.length, 1) &&
+    !isUndone(facts, failed) &&
+    health.every(it => targetHealth(it) === 'healthy')
+  );
+}
+
 /** Whether git has the version, and every target still reports the earlier one. */
 function hasReachedNoTarget(facts: StageFacts, { freight }: Promotion) {
   const { targets, desired = [] } = facts;
@@ -139,6 +170,8 @@ function hasReachedNoTarget(facts: StageFacts, { freight }: Promotion) {
   return (
     desired.some(state => freight.every(id => state.freight.includes(id))) &&
     targets.length > 0 &&
+    // Such a target has applied the version, but cannot report it.
+    !hasSharedFailure(facts) &&
     targets.every(
       ({ state }) =>
         state?.phase === 'Succeeded' &&

@@ -43,7 +43,13 @@ export function FreightChanges(props: {
     ...stage.current.map(entry => entry.freight),
     ...findingsOf(stage)
       .filter(it =>
-        hasKind(it, 'failedPartway', 'abortedPartway', 'notDeployed'),
+        hasKind(
+          it,
+          'failedPartway',
+          'abortedPartway',
+          'notDeployed',
+          'deployedLate',
+        ),
       )
       .flatMap(it => it.freight),
   ]).at(0);
