@@ -158,12 +158,12 @@ async function start(stage: object, clusters = grant.clusters) {
   await addVersion('1.5.0');
 }
 
-const addVersion = (tag: string) => {
+function addVersion(tag: string) {
   const digest = `sha256:${tag.replaceAll('.', '').padEnd(64, 'a')}`;
   return backend.client.createFreight('orders', {
     artifacts: [{ kind: 'image', repository: IMAGE, tag, digest }],
   });
-};
+}
 
 const strategy = (changes = {}) => ({
   promotion: { ...promotion, repository: remote.url, ...changes },
