@@ -16,6 +16,7 @@ import {
 } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/controllers';
 import {
   applied,
+  failed,
   fetched,
   SimulatedFlux,
 } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/SimulatedFlux';
@@ -154,15 +155,13 @@ async function start(stage: object, clusters = grant.clusters) {
       },
     },
   });
-  await backend.client.createFreight('orders', {
-    artifacts: [
-      {
-        kind: 'image',
-        repository: IMAGE,
-        tag: '1.5.0',
-        digest: `sha256:${'a'.repeat(64)}`,
-      },
-    ],
+  await addVersion('1.5.0');
+}
+
+function addVersion(tag: string) {
+  const digest = `sha256:${tag.replaceAll('.', '').padEnd(64, 'a')}`;
+  return backend.client.createFreight('orders', {
+    artifacts: [{ kind: 'image', repository: IMAGE, tag, digest }],
   });
 }
 
@@ -181,8 +180,8 @@ const setupProblem = async () =>
   (
     await prodWhen(it => it.findings?.some(({ kind }) => kind === 'setup'))
   ).findings?.find(({ kind }) => kind === 'setup')?.summary;
-const promote = () =>
-  backend.client.createPromotion('orders', { stage: 'prod', freight: '1.5.0' });
+const promote = (freight = '1.5.0') =>
+  backend.client.createPromotion('orders', { stage: 'prod', freight });
 
 /** Lets a GitRepository fetch the pushed commit, and returns that. */
 async function fetchPushed(git: SimulatedFlux) {
@@ -204,17 +203,19 @@ describe('a Kustomization', () => {
       sourceRef: gitRef(git.name),
     });
     await start(strategy({ flux }));
-    const { suggestion } = await prod();
+    const before = await prodWhen(it => it.suggestion);
     await promote();
     await orders.handle(applied(await fetchPushed(git)));
     const { findings } = await prodWhen(isVerified);
-    return { warning: suggestion?.setupWarning, findings };
+    // With a warning, the dialog would ask the user to "Promote anyway".
+    expect(before.suggestion?.setupWarning).toBeUndefined();
+    return { git, orders, before: before.findings?.slice(1), findings };
   }
 
   it('says that it checks no workload, and still verifies the version', async () => {
     const fix = expect.stringMatching(/Flux checks no workload.*"wait: true"/);
     expect(await release({})).toMatchObject({
-      warning: fix,
+      before: [{ kind: 'workloadsUnchecked', summary: fix }],
       findings: [
         { kind: 'verified', tone: 'neutral' },
         { kind: 'workloadsUnchecked', summary: fix, needs: 'nobody' },
@@ -224,9 +225,39 @@ describe('a Kustomization', () => {
 
   it('is green with wait: true', async () => {
     expect(await release({ wait: true })).toMatchObject({
-      warning: undefined,
+      before: [],
       findings: [{ kind: 'verified', tone: 'success' }],
     });
+  });
+
+  it('shows why its source cannot fetch the commit', async () => {
+    const git = await create('GitRepository', 'flux-system/flux-system', {
+      url: remote.url,
+    });
+    await create('Kustomization', 'orders-prod/orders', {
+      sourceRef: gitRef(git.name),
+    });
+    await start(strategy({ flux }));
+    await promote();
+    await git.handle(ready('False', 'GitOperationFailed', 'Key revoked.'));
+    const { findings } = await prodWhen(it =>
+      it.findings?.some(({ summary }) => summary.includes('Key revoked.')),
+    );
+    expect(findings?.[0]).toMatchObject({ kind: 'promoting' });
+  });
+
+  it('is no drift if it becomes ready after its step has failed', async () => {
+    const { git, orders } = await release({ wait: true });
+    await addVersion('1.6.0');
+    await promote('1.6.0');
+    const commit = await fetchPushed(git);
+    await orders.handle(failed(commit, 'HealthCheckFailed'));
+    await prodWhen(it => it.lastPromotion?.phase === 'Failed');
+    await orders.setStatus(applied(commit));
+    const { findings = [] } = await prodWhen(
+      it => it.findings?.[0].kind === 'deployedLate',
+    );
+    expect(findings.map(({ kind }) => kind)).not.toContain('drifted');
   });
 
   it('needs a role that may patch it', async () => {
@@ -326,6 +357,17 @@ describe('a HelmRelease with its chart in git', () => {
         message: expect.stringMatching(/built no new chart.*Revision/),
       });
     }
+  });
+
+  it('accepts the version that the chart already had', async () => {
+    const { orders, build } = await createChain();
+    const image = { repository: IMAGE, tag: '1.5.0' };
+    await remote.commit('Deploy by hand', {
+      'chart/values.yaml': stringify({ image }),
+    });
+    await start(editing('chart/values.yaml', 'image.tag'));
+    await build();
+    expect(await until(() => orders.request())).toBeDefined();
   });
 
   it('continues if Flux has built a chart since the promotion started', async () => {

@@ -116,6 +116,9 @@ describe('the steps', () => {
     await expectBoth('Running', `is waiting for the workflow ${PATH}.`);
     run(2, 'failure');
     await expectBoth('Failed', `the workflow ${PATH} failed`);
+    expect((await merge(false)).conditions).toMatchObject([
+      { status: 'True', reason: 'Unmergeable' },
+    ]);
     run(3, 'success');
     expect(await merge(true)).toMatchObject({ status: 'Succeeded' });
   });
@@ -309,6 +312,26 @@ describe('a promotion to a branch that requires signed commits', () => {
       expect(await repo.file('dev/values.yaml')).toContain('2.0.0');
       expect(await repo.head(head)).toBeUndefined();
     }),
+  );
+
+  it.each([
+    ['commit', false, /^Branch "main" .* requires signed commits.*GitHub App/],
+    ['commit', true, /^$/],
+    ['pull-request', false, /^$/],
+  ])(
+    'has a setup check with strategy: %s, and the right to bypass: %s',
+    withScenario(
+      async (scenario, strategy: string, mayBypass: boolean, text: RegExp) => {
+        Object.assign(scenario.repo, { rules: [SIGNATURES], mayBypass });
+        await scenario.open(
+          scenario.strategy().replace('pull-request', strategy),
+        );
+        await scenario.freight('2.0.0');
+        const { suggestion } = await scenario.stage();
+        expect(suggestion?.verdict).toBe('Eligible');
+        expect(suggestion?.setupWarning ?? '').toMatch(text);
+      },
+    ),
   );
 
   it(

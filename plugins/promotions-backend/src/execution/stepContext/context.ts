@@ -23,11 +23,13 @@ import {
   PushContext,
   withLinkTargets,
 } from '@promotions/backstage-plugin-promotions-node/engine';
-import { declaredPushes } from '../desiredState/declaredPushes';
-import { versionFieldsIn } from '../desiredState/destinations';
+import {
+  declaredPushes,
+  pushesForTarget,
+} from '../desiredState/declaredPushes';
 import { RenderError } from '../RenderError';
 import { formatIssues } from '../../lib/plainJson';
-import { replacedRevisions } from './replacedRevisions';
+import { earlierRevisions, replacedRevisions } from './replacedRevisions';
 import { checkConfiguredTags, checkPushedTags } from './signedTags';
 import { setLeaseRef } from '../../engine/work/leaseRef';
 import { Mask } from '../secrets/Mask';
@@ -216,6 +218,8 @@ export function createStepContext(
   });
   const outbound = host.outbound(facts, beforeEffect, task?.readOnly);
   const { guard } = host;
+  const written = async () =>
+    (await host.promotedRevisions?.(facts.pipeline.id)) ?? [];
   const context: StepContext<unknown> & PushContext = {
     ...copies,
     config: options.config,
@@ -253,24 +257,18 @@ export function createStepContext(
     shippedChanges: host.shippedChanges,
     mergeBlockers: host.mergeBlockers,
     replacedRevisions: async () =>
-      replacedRevisions(
-        (await host.promotedRevisions?.(facts.pipeline.id)) ?? [],
-        session.promotion,
-        step.target,
-      ),
+      replacedRevisions(await written(), session.promotion, step.target),
+    earlierRevisions: async () =>
+      earlierRevisions(await written(), session.promotion, step.target),
     earlierOutput: async () => host.earlierOutput?.(step),
-    versionFields: () =>
-      versionFieldsIn(
+    declaredPushes: () =>
+      pushesForTarget(
         declaredPushes(
           uses => host.runner(uses),
           stage,
           stage.promotion.steps,
           facts,
-        ).map(it => ({
-          ...it.destination,
-          target: it.target,
-          declared: it.fields,
-        })),
+        ),
         step.target,
       ),
     commitsIn: async query => {

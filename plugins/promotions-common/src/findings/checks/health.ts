@@ -52,12 +52,17 @@ export const checkHealth: Check = (facts, now) => {
 
 /** Reports a health condition that would also be `True` while the pods crash. */
 export const checkUncheckedWorkloads: Check = facts => {
-  const message = whyUnchecked(facts);
+  const message = whyUnchecked(facts) ?? facts.uncheckedSetup;
   return message ? [draft('workloadsUnchecked', { cause: { message } })] : [];
 };
 
 export function whyUnchecked({ health }: StageFacts): string | undefined {
   return health.map(it => it.diagnosis?.unchecked).find(Boolean);
+}
+
+/** Whether the workload that fails may belong to another component. */
+export function hasSharedFailure({ health }: StageFacts): boolean {
+  return health.some(({ diagnosis }) => diagnosis?.shared);
 }
 
 /** Joins the findings of one kind. The first to need a person describes them. */
