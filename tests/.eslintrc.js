@@ -13,7 +13,7 @@ module.exports = packageConfig(__dirname, {
         'import/**',
         'journeys/**',
         'pairs/**',
-        'docs/{prometheus,recipe,recipeRoles}.integration.test.ts',
+        'docs/{prometheus,recipe,recipeRoles,signIn}.integration.test.ts',
       ],
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },
     },

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { TestDatabase } from '@promotions/testkit/databases';
 import { isCliCommands } from './cli';
+import { isPackageCommands } from './commands';
 import { Block, nameOf, readPages } from './pages';
 import { createDocumentedApi, serve } from './server';
 
@@ -15,7 +16,11 @@ const STAND_INS = ['curl', 'openssl']
 
 /** Whether the block sends a request to Backstage. */
 export function isRequest(block: Block): boolean {
-  return block.text.includes(EXAMPLE_URL) && !isCliCommands(block);
+  return (
+    block.text.includes(EXAMPLE_URL) &&
+    !isCliCommands(block) &&
+    !isPackageCommands(block)
+  );
 }
 
 /** The shell examples that send a request, each with a name for its test. */
