@@ -32,8 +32,7 @@ nav:
       - Read a stage card: guides/stage-cards.md
       - Approve, reject and freeze: guides/approvals-and-freezes.md
       - Release from CI: guides/release-from-ci.md
-      - Respond to an incident: guides/on-call.md
-      - Retry a promotion: guides/retry.md
+      - Respond to an incident, roll back and retry: guides/on-call.md
       - Roll back: guides/rollbacks.md
       - Ship a hotfix: guides/hotfixes.md
   - Oversee many components:
