@@ -6,9 +6,9 @@ plugins:
 nav:
   - Overview: README.md
   - Start here:
+      - getting-started.md
       - operations/install.md
       - guides/gitops-recipe.md
-      - getting-started.md
       - concepts.md
       - glossary.md
   - Set up a pipeline:
