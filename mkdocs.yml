@@ -33,7 +33,6 @@ nav:
       - Approve, reject and freeze: guides/approvals-and-freezes.md
       - Release from CI: guides/release-from-ci.md
       - Respond to an incident, roll back and retry: guides/on-call.md
-      - Roll back: guides/rollbacks.md
       - Ship a hotfix: guides/hotfixes.md
   - Oversee many components:
       - See what runs where: guides/fleet.md
