@@ -15,6 +15,7 @@ export const SLOW_TESTS = [
   'plugins/promotions-backend-module-github/src/stageBranches',
   'plugins/promotions-backend-module-kubernetes/src/flux/reconcile',
   'plugins/promotions-common/src/document/budget',
+  'tests/docs/recipeRoles',
   'tests/import/kargo',
   'tests/journeys/renames',
 ].map(name => `${name}.integration.test.ts`);
