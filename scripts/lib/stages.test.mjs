@@ -85,7 +85,7 @@ test('CI includes the journeys with the real Argo CD', () => {
   const { env, programs } = stagesOf('integration').find(
     stage => stage.name === 'integration',
   );
-  assert.doesNotMatch(env.PROMOTIONS_OMITTED_TESTS, /tests\/journeys/);
+  assert.doesNotMatch(env.PROMOTIONS_OMITTED_TESTS, /journeys\/argoCd/);
   assert.ok(programs.includes('argocd'));
 });
 

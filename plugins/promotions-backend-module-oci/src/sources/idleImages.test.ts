@@ -231,6 +231,7 @@ describe('a promotion between two polls', () => {
 
   it('is not started by a policy for a deleted image', async () => {
     const { client, id } = await start();
+    clock.advance(INTERVAL_MS / 4);
     tags.clear();
     await client.createPolicy({ name: 'automatic', autoPromotion: true });
     await until(async () => (await client.getBoard(id)).freight[0].withdrawn);
