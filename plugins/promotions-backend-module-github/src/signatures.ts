@@ -24,7 +24,7 @@ export async function branchRequiringSignatures(
   const name = branch ?? (await readRepository(api)).default_branch;
   for (const { type, ruleset_id: id } of (await readRules(api, name)) ?? []) {
     const ruleset =
-      type === 'required_signatures'
+      type === 'required_signatures' && id !== undefined
         ? await api.askIfAllowed({ path: `/rulesets/${id}` }, rulesetSchema)
         : undefined;
     const bypass = ruleset?.current_user_can_bypass;

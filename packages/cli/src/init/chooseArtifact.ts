@@ -8,8 +8,13 @@ import {
 } from '../generate/environmentNames';
 import { groupBy, unique } from '../generate/lists';
 import { toCandidates } from './candidates';
-import { IMAGE_PLACEHOLDER, lastSegment } from './imageValues';
-import { nameIn, textAt } from './Manifests';
+import {
+  IMAGE_PLACEHOLDER,
+  imageValues,
+  lastSegment,
+  mergeValues,
+} from './imageValues';
+import { nameIn, valueAt } from './Manifests';
 import { Checkout, Place, Request } from './model';
 import { overlayAt } from './overlays';
 import { isAlias, nameOf } from './VersionField';
@@ -47,11 +52,12 @@ const hasKey = ({ repository, key, manifest }: Place, name: string) =>
 
 /** The repository that the values files agree on, beside a key such as `shop.image.tag`. */
 function repositoryBeside(place: Place, { component, checkout }: Request) {
-  const key = [...place.key.slice(0, -1), 'repository'];
-  const found = checkout.manifests.all.flatMap(
-    it => textAt(it.value, ...key) ?? [],
-  );
-  const isKnown = hasKey(place, component) && unique(found).length === 1;
+  const parent = place.key.slice(0, -1);
+  const found = checkout.manifests.all
+    .map(it => mergeValues(valueAt(it.value, ...parent), { tag: '0' }))
+    .flatMap(values => imageValues(values, parent)[0]?.repository ?? []);
+  const isKnown =
+    parent.length > 0 && hasKey(place, component) && unique(found).length === 1;
   return isKnown ? found[0] : IMAGE_PLACEHOLDER;
 }
 

@@ -928,6 +928,15 @@ describe('the image', () => {
     expect(spec.image).toBe(IMAGE);
   });
 
+  it('has the registry that a common file sets', () => {
+    const image = { registry: 'ghcr.io', repository: 'acme/storefront' };
+    const { spec } = draft({
+      'common.yaml': { shop: { image } },
+      'prod.yaml': { shop: { image: { tag: '1.0.0' } } },
+    });
+    expect(spec.image).toBe('ghcr.io/acme/storefront');
+  });
+
   it('is not edited in the template of a manifest', () => {
     const { prod } = draft({
       'prod/web.yaml': deployment('web', `${IMAGE}:1.0.0`),

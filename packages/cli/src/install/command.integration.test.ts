@@ -236,7 +236,7 @@ COPY .yarn ./.yarn
 FROM node:24-slim AS build
 ${apt} git
 COPY --from=packages --chown=node:node /app/backstage.json  ./${copy}
-RUN yarn install --immutable
+RUN corepack enable && yarn
 FROM node:24-slim
 ${apt}${git}
 COPY --from=build --chown=node:node /app/backstage.json ./${copy}

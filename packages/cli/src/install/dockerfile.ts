@@ -5,7 +5,7 @@ import { VENDOR } from './manifests';
 const DOCKERFILES = ['packages/backend/Dockerfile', 'Dockerfile'];
 
 const YARN_INSTALL =
-  /^[^#\n]*\syarn (install|workspaces focus|--immutable)|^RUN yarn$/m;
+  /^[^#\n]*\syarn (install|workspaces focus|--immutable)|^RUN (--\S+ +)*(.*&& *)?yarn$/m;
 
 interface Edit {
   done: RegExp;

@@ -1,4 +1,7 @@
-import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
+import {
+  createStepRunner,
+  isTerminal,
+} from '@promotions/backstage-plugin-promotions-node';
 import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
@@ -95,11 +98,11 @@ export function createGitPushRunner(
     files: () => ({}),
     schema: { config, output },
     defaults: OUTAGE_DEFAULTS,
-    // Errors are ignored, because a push needs no access to the forge's API.
+    // A refusal is ignored, because a push needs no access to the forge's API.
     preflight: context =>
       describeUnsignedPush(forges, committerFor, context).then(
         warning => ({ warning }),
-        () => undefined,
+        error => (isTerminal(error) ? undefined : Promise.reject(error)),
       ),
     run: retryingOnlyOutages(
       reportingRejections(async context => {

@@ -6,7 +6,7 @@ const NUMBER = /^-?\d{1,200}(\.\d{1,200})?(e[+-]?\d{1,3})?$/i;
 
 const EQUALITY = ['_==_', '_!=_'];
 /** These keep every digit of an integer. */
-const EXACT = [...EQUALITY, '_<_', '_<=_', '_>_', '_>=_', 'int'];
+const EXACT = [...EQUALITY, '_<_', '_<=_', '_>_', '_>=_', '@in', 'int'];
 const ARITHMETIC = ['_+_', '_-_', '_*_', '_/_', '-_'];
 
 /**
@@ -20,7 +20,10 @@ export function acceptLongNumbers(func: CelFunc): CelFunc {
   }
   const call = func.call.bind(func);
   const convert: CelFunc['call'] = (id, target, args) =>
-    call(id, target, asNumbers(name, args));
+    name === '@in' && isLongNumber(args[0])
+      ? call(id, target, args) ||
+        call(id, target, [...asNumbers(name, [args[0]]), args[1]])
+      : call(id, target, asNumbers(name, args));
   return Object.assign(func, { call: convert });
 }
 
@@ -30,12 +33,18 @@ function asNumbers(name: string, args: CelValue[]): CelValue[] {
   );
   const comparesText =
     EQUALITY.includes(name) && args.every(it => typeof it === 'string');
-  if (!isNumeric || comparesText) {
+  const joinsIds =
+    name === '_+_' && args.every(it => typeof it === 'string' && isInteger(it));
+  if (!isNumeric || comparesText || joinsIds) {
     return args;
   }
   const parse = (text: string) =>
-    EXACT.includes(name) && !/[.e]/i.test(text) ? BigInt(text) : Number(text);
+    EXACT.includes(name) && isInteger(text) ? BigInt(text) : Number(text);
   return args.map(it => (typeof it === 'string' ? parse(it) : it));
+}
+
+function isInteger(text: string): boolean {
+  return !/[.e]/i.test(text);
 }
 
 function isLongNumber(value: CelValue): boolean {

@@ -276,7 +276,7 @@ function afterUnknownHealth(
 /** A rollback is the first action only if the promoted version is the suspect. */
 function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
   const { since = '' } = finding;
-  if (hasDrift(facts) && !hasSharedFailure(facts)) {
+  if (hasDrift(facts) && (outsideChangeIn(facts) || !hasSharedFailure(facts))) {
     const changedAt =
       outsideChangeIn(facts)?.change.committedAt ??
       driftedTargets(facts).at(0)?.report.receivedAt ??

@@ -200,7 +200,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   deployedLate: [
     { ...partway(failed), ...arrivedAt(35) },
-    'prod now runs 3.0.0, although its promotion failed.',
+    'prod now runs 3.0.0, although its promotion failed: HTTP 500.',
     'retry v3',
     'rollBack v2',
   ],
@@ -707,6 +707,13 @@ describe('advice follows the cause', () => {
     expect(actionsOf({ ...facts, ...arrivedAt(35) })).toEqual([
       'investigate v2',
     ]);
+  });
+
+  it('suspects the version if an object that is not shared fails too', () => {
+    const shared = health({ ...UNHEALTHY, diagnosis: { shared: true } });
+    const own = health({ ...UNHEALTHY, type: 'Other' });
+    const facts = { ...shared, health: [...shared.health!, ...own.health!] };
+    expect(actionsOf(facts)).toContain('rollBack v1');
   });
 
   it('does not blame the health source for a suspension', () => {

@@ -14,6 +14,8 @@ const documents = {
   undeclared: documentWith('{ name: release }, { name: hotfix }'),
   renamed: documentWith('{ name: app }'),
   rediscovered: documentWith('{ name: app }'),
+  split: documentWith('{ name: app }'),
+  patched: documentWith(HOTFIX),
   demoted: documentWith('{ name: app }'),
   restarted: documentWith('{ name: app }'),
   removed: documentWith('{ name: app }, { name: db }'),
@@ -145,6 +147,26 @@ it('keeps one copy of a version that a renamed origin finds again', async () => 
     current: [{ origin: 'web', freight: old }],
     suggestion: { freight: next },
   });
+});
+
+it('keeps one copy if the renamed origin has an alternative', async () => {
+  const shop = await open('patched');
+  const release = await shop.promote(await shop.build('release', '1.0.0'));
+  await shop.promote(await shop.build('hotfix', '1.0.1'));
+  await shop.edit(HOTFIX.replaceAll('release', 'main'));
+
+  expect(await shop.build('main', '1.0.0')).toBe(release);
+});
+
+it('does not give one part of a split origin the versions of the other', async () => {
+  const shop = await open('split');
+  await shop.build('app', '1.9.0');
+  const nightly = await shop.build('app', '2.0.0-nightly.7');
+  await shop.edit('{ name: stable }, { name: nightly }');
+  await shop.build('stable', '1.9.0');
+
+  const { origin, via } = await shop.client.getFreight(shop.id, nightly);
+  expect(via ?? origin).toBe('app');
 });
 
 it('does not suggest a higher version of a renamed origin', async () => {

@@ -54,8 +54,8 @@ export interface WorkHost {
    * Loads the data that expressions and steps can read. Cached for the session.
    */
   facts(): Promise<PromotionFacts>;
-  /** The pipeline's present names. Those in `facts` predate a rename. */
-  currentPipeline?(): PromotionFacts['pipeline'] | undefined;
+  /** The component's present reference. The one in `facts` can predate a rename. */
+  currentEntityRef?(): string | undefined;
   /**
    * Creates the outbound client of a step. It calls `beforeEffect` before side
    * effects.

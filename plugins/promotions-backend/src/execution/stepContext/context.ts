@@ -202,7 +202,11 @@ export function createStepContext(
       session.steps,
       options.index,
     ) as StepContext<unknown>['state'],
-    pipeline: host.currentPipeline?.() ?? facts.pipeline,
+    // The name stays, because Jobs and branches are found by it.
+    pipeline: {
+      ...facts.pipeline,
+      entityRef: host.currentEntityRef?.() ?? facts.pipeline.entityRef,
+    },
     entity: facts.entity,
     stage,
     promotion: promotionOfStep(session, options.index),

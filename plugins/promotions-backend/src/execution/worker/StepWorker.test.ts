@@ -70,11 +70,13 @@ async function setUp(databases: TestDatabases, runners: StepRunner[]) {
       expect(created?.phase).toBe('Running');
       return created!;
     },
-    rename: (name: string) =>
-      store.savePipelineDocument(
-        goodDocument({ pipeline: pipeline({ name, stages }) }),
-        new Date(),
-      ),
+    async rename(name: string) {
+      const document = goodDocument({ pipeline: pipeline({ name, stages }) });
+      await store.savePipelineDocument(document, new Date());
+      await setup
+        .knex('pipelines')
+        .update({ entity_ref: `component:default/${name}` });
+    },
     current: async () => (await snapshot()).current,
     stop,
   };
@@ -109,11 +111,11 @@ describeEachDatabase('a worker', databases => {
   let setup: Setup;
   afterEach(() => setup?.stop());
 
-  it('gives steps the present name of a pipeline that was renamed after the start', async () => {
+  it('gives steps the new component and the earlier pipeline name after a rename', async () => {
     const names: string[] = [];
     setup = await setUp(databases, [
       runnerOf('record', context => {
-        names.push(context.pipeline.name);
+        names.push(context.pipeline.entityRef, context.pipeline.name);
         return { status: 'Succeeded' };
       }),
     ]);
@@ -122,7 +124,7 @@ describeEachDatabase('a worker', databases => {
     setup.worker();
 
     await ended(setup, promotion);
-    expect(names).toEqual(['market']);
+    expect(names).toEqual(['component:default/market', pipeline().name]);
   });
 
   it('runs a started promotion and makes its freight current', async () => {

@@ -131,7 +131,7 @@ export function workHost(
       current = await readFacts(store, work);
       return withPinnedInputs(current);
     },
-    currentPipeline: () => current?.pipeline,
+    currentEntityRef: () => current?.pipeline.entityRef,
     outbound: (facts, beforeEffect, readOnly) => {
       const { entity, pipeline } = current ?? facts;
       return dependencies.outboundFor(entity, {

@@ -60,9 +60,13 @@ export function whyUnchecked({ health }: StageFacts): string | undefined {
   return health.map(it => it.diagnosis?.unchecked).find(Boolean);
 }
 
-/** Whether the workload that fails may belong to another component. */
+/** Whether every workload that fails may belong to another component. */
 export function hasSharedFailure({ health }: StageFacts): boolean {
-  return health.some(({ diagnosis }) => diagnosis?.shared);
+  const isShared = ({ diagnosis }: Condition) => diagnosis?.shared;
+  return (
+    health.some(isShared) &&
+    health.every(it => isShared(it) || targetHealth(it) !== 'unhealthy')
+  );
 }
 
 /** Joins the findings of one kind. The first to need a person describes them. */

@@ -47,11 +47,7 @@ export const checkEndedPromotions: Check = facts => {
         ? draft(kind, {
             ...releaseOf(promotion).subject,
             since: promotion.finishedAt,
-            // The target has overcome the cause.
-            cause:
-              kind === 'deployedLate'
-                ? {}
-                : { message: failureCause(promotion) },
+            cause: { message: failureCause(promotion) },
             needs: isSettled ? 'nobody' : needs,
           })
         : [];
@@ -92,7 +88,7 @@ function kindOf(
       ? 'abortedPartway'
       : (isHarmless && 'aborted') || undefined;
   }
-  if (isPartway && isDeployedLate(facts)) {
+  if (promotion.id === facts.lastInterrupted?.id && isDeployedLate(facts)) {
     return 'deployedLate';
   }
   if (isRollbackPromotion(promotion)) {

@@ -148,7 +148,10 @@ export async function createAllFreight(
   );
 }
 
-/** An origin was renamed if its first version is one that a removed origin has. */
+/**
+ * An origin was renamed if its first version is one that a removed origin has.
+ * If several origins are new, the removed one may have been split among them.
+ */
 function withRenamedOrigin(
   snapshot: EngineSnapshot,
   request: FreightDraft,
@@ -156,7 +159,11 @@ function withRenamedOrigin(
 ): EngineSnapshot {
   const { pipeline, freight } = snapshot;
   const to = findOrigin(snapshot, request.origin);
-  if (originKey(pipeline, to).via || freight.some(it => it.origin === to)) {
+  const empty = pipeline.origins.filter(
+    ({ name, alternativeTo }) =>
+      !alternativeTo && !freight.some(it => declaredOrigin(it) === name),
+  );
+  if (empty.length !== 1 || empty[0].name !== to) {
     return snapshot;
   }
   const same = findSameVersion(
