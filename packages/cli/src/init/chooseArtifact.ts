@@ -8,12 +8,7 @@ import {
 } from '../generate/environmentNames';
 import { groupBy, unique } from '../generate/lists';
 import { toCandidates } from './candidates';
-import {
-  IMAGE_PLACEHOLDER,
-  imageValues,
-  lastSegment,
-  mergeValues,
-} from './imageValues';
+import { IMAGE_PLACEHOLDER, imageWithTagKey, lastSegment } from './imageValues';
 import { nameIn, valueAt } from './Manifests';
 import { Checkout, Place, Request } from './model';
 import { overlayAt } from './overlays';
@@ -54,11 +49,10 @@ const hasKey = ({ repository, key, manifest }: Place, name: string) =>
 function repositoryBeside(place: Place, { component, checkout }: Request) {
   const parent = place.key.slice(0, -1);
   const found = checkout.manifests.all
-    .map(it => mergeValues(valueAt(it.value, ...parent), { tag: '0' }))
-    .flatMap(values => imageValues(values, parent)[0]?.repository ?? []);
-  const isKnown =
-    parent.length > 0 && hasKey(place, component) && unique(found).length === 1;
-  return isKnown ? found[0] : IMAGE_PLACEHOLDER;
+    .map(it => ({ ...Object(valueAt(it.value, ...parent)), tag: '0' }))
+    .flatMap(map => imageWithTagKey(map, parent)?.repository ?? []);
+  const isKnown = parent.length > 0 && hasKey(place, component);
+  return isKnown && unique(found).length === 1 ? found[0] : IMAGE_PLACEHOLDER;
 }
 
 const isMain = ({ manifest, key }: Place) =>

@@ -99,7 +99,7 @@ export function imageValues(value: unknown, key: Key = []): ImageValue[] {
 }
 
 /** Reads a map in which the tag has a key of its own. */
-function imageWithTagKey(map: Fields, key: Key): ImageValue | undefined {
+export function imageWithTagKey(map: Fields, key: Key): ImageValue | undefined {
   if (key.at(-2) === 'parameters') {
     return /(image\.tag|imageTag)$/i.test(textAt(map, 'name') ?? '')
       ? { key: [...key, 'value'], tag: textAt(map, 'value') }
