@@ -523,6 +523,13 @@ describe('health', () => {
     expect(kinds({ ...edited, ...run(deploying) })).not.toContain('drifted');
   });
 
+  it('notifies nobody of an image that was set by hand while its pods start', () => {
+    const diagnosis = { health: 'notReady', unexpectedImages: ['shop:1.0.0'] };
+    const starting = health({ status: 'Unknown', diagnosis });
+    const all = findings({ ...starting, conditions: starting.health });
+    expect(all.find(it => it.kind === 'drifted')?.needs).toBe('nobody');
+  });
+
   it('says that a rollback has to wait for the git host', () => {
     const outage = { system: 'Git host example.com', since: at(50) };
     const facts = { ...unhealthy, desired: [{ freight: ['v2'], outage }] };

@@ -4,6 +4,7 @@ import {
   outsideChangeIn,
   outsideChangeMessage,
 } from '../../rules/desired';
+import { targetHealth } from '../../model/targetHealth';
 import { Check, currentIds, draft } from '../Draft';
 import { nameInStage } from '../namesInStage';
 import { rollout } from '../releases';
@@ -58,12 +59,16 @@ export const checkDrift: Check = facts => {
   const transition = facts.conditions.find(
     ({ type, status }) => type === 'Drifted' && status === 'True',
   );
+  // Pods that are still starting may yet be reported, as a version to roll back to.
+  const isSettled =
+    driftedTargets({ ...facts, conditions: [] }).length > 0 ||
+    facts.health.some(it => targetHealth(it) === 'unhealthy');
   return [
     draft('drifted', {
       freight: currentIds(facts),
       since: transition?.lastTransitionAt ?? drifted[0].report.receivedAt,
       cause: { message },
-      needs: 'owners',
+      needs: isSettled ? 'owners' : 'nobody',
     }),
   ];
 };
