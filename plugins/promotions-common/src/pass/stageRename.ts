@@ -38,6 +38,7 @@ const TEXT_KEYS = new Map([
 /**
  * A stage is the place that it writes. A rename is exactly one removed and one
  * added stage, with the same environment, origins and non-empty version fields.
+ * A return to a former name is one too, so that a revert loses no history.
  */
 export function findStageRename(
   before: Declaration,
@@ -60,7 +61,9 @@ export function findStageRename(
     fields.length > 0 &&
     fields.join() === fieldsOf(to, after, runnerOf).join();
   const renamesTarget = [from, to].every(hasOwnTarget);
-  return isSamePlace ? { from, to, renamesTarget } : undefined;
+  return isSamePlace || from.formerNames?.includes(to.name)
+    ? { from, to, renamesTarget }
+    : undefined;
 }
 
 /** Services that share an overlay differ only in their origins. */
