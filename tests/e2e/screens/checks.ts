@@ -25,7 +25,7 @@ export async function findProblems(
   page: Page,
   scheme: Scheme,
 ): Promise<string[]> {
-  const problems = await violations(page);
+  const problems = await lastingViolations(page);
   // These checks do not depend on the color scheme.
   if (scheme === 'light') {
     problems.push(...(await motion(page)));
@@ -36,10 +36,19 @@ export async function findProblems(
     problems.push(...(await lastingOverflow(page)));
     // Menus only run out of space at this width.
     if (await page.locator('.bui-MenuPopover').count()) {
-      problems.push(...(await violations(page)));
+      problems.push(...(await lastingViolations(page)));
     }
   }
   return [...new Set(problems)];
+}
+
+/** A button that has just been enabled passes through the colors of a disabled one. */
+async function lastingViolations(page: Page): Promise<string[]> {
+  if ((await violations(page)).length === 0) {
+    return [];
+  }
+  await page.waitForTimeout(1_000);
+  return violations(page);
 }
 
 async function violations(page: Page): Promise<string[]> {
