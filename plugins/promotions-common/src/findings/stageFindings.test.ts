@@ -654,6 +654,13 @@ describe('two things at once', () => {
     expect(kinds(since(35))).toEqual(['failedPartway', 'healthUnknown']);
   });
 
+  it('forgets a failed rollback once a later promotion has changed git', () => {
+    const facts = { ...ended({ ...rollback, ...failed }), promotion };
+    const inGit = (id: string) => ({ ...facts, desired: [{ freight: [id] }] });
+    expect(kinds(inGit('v2')).join()).toContain('rollbackFailed');
+    expect(kinds(inGit('v3')).join()).not.toContain('rollbackFailed');
+  });
+
   it('reports no drift if a target has completed a failed rollback', () => {
     const facts = {
       ...partway({ ...rollback, ...failed }),

@@ -108,7 +108,21 @@ function isUnresolved(facts: StageFacts, promotion: Promotion): boolean {
     !current.some(({ since }) => since > finishedAt) &&
     (lastSuccess?.finishedAt ?? '') <= finishedAt &&
     !(running && hasSameFreight(running, promotion)) &&
-    !isDoneByHand(facts, promotion)
+    !isDoneByHand(facts, promotion) &&
+    !isOverwritten(facts, promotion)
+  );
+}
+
+/** Whether the running promotion has changed git, after this one changed nothing. */
+function isOverwritten(
+  { promotion: running, desired = [] }: StageFacts,
+  { desiredState }: Promotion,
+): boolean {
+  return (
+    !desiredState &&
+    desired.some(({ freight }) =>
+      running?.freight.every(id => freight.includes(id)),
+    )
   );
 }
 
