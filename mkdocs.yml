@@ -6,9 +6,9 @@ plugins:
 nav:
   - Overview: README.md
   - Start here:
+      - getting-started.md
       - operations/install.md
       - guides/gitops-recipe.md
-      - getting-started.md
       - concepts.md
       - glossary.md
   - Set up a pipeline:
@@ -32,9 +32,7 @@ nav:
       - Read a stage card: guides/stage-cards.md
       - Approve, reject and freeze: guides/approvals-and-freezes.md
       - Release from CI: guides/release-from-ci.md
-      - Respond to an incident: guides/on-call.md
-      - Retry a promotion: guides/retry.md
-      - Roll back: guides/rollbacks.md
+      - Respond to an incident, roll back and retry: guides/on-call.md
       - Ship a hotfix: guides/hotfixes.md
   - Oversee many components:
       - See what runs where: guides/fleet.md
@@ -130,6 +128,7 @@ nav:
           - reference/expressions.md
           - reference/templates.md
           - reference/validation.md
+          - reference/init.md
           - reference/import.md
       - Behavior:
           - reference/pipelines.md

@@ -10,14 +10,19 @@ import {
   PullRequestProvider,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { commentOnce } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  commentOnce,
+  ResultCache,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { mergeMethods } from './branchRules';
 import { listSchema, pullRequestSchema, toPullRequest } from './responses';
+import { ignoreUnreadable } from './errors';
 import { GithubApi } from './GithubApi';
 import { sendGraphql } from './graphql';
 import { merge } from './merge';
 import { readQueue } from './mergeQueue';
+import { branchRequiringSignatures, signSourceBranch } from './signatures';
 
 /** Pagination limit for listing the open pull requests of a branch. */
 const OPEN_PAGE_LIMIT = { pages: 10, perPage: 50 };
@@ -25,6 +30,10 @@ const OPEN_PAGE_LIMIT = { pages: 10, perPage: 50 };
 /** Pull request provider for the GitHub REST API. */
 export class GithubPullRequests implements PullRequestProvider {
   readonly name = 'github';
+  /** Many stages push to one branch, and each has a setup check. */
+  readonly #signatureChecks = new ResultCache<string | undefined>({
+    ttlMs: 60_000,
+  });
 
   constructor(
     private readonly options: {
@@ -61,9 +70,19 @@ export class GithubPullRequests implements PullRequestProvider {
     return found.map(toPullRequest);
   }
 
+  branchRequiringSignatures(call: ForgeCall, branch?: string) {
+    const { url, credentials } = call.repository;
+    return this.#signatureChecks.get(
+      JSON.stringify([url, credentials, branch]),
+      () => branchRequiringSignatures(GithubApi.of(call, this.options), branch),
+    );
+  }
+
   async open(call: ForgeCall, request: NewPullRequest): Promise<PullRequest> {
     const { sourceBranch, targetBranch, title, body } = request;
-    const opened = await GithubApi.of(call, this.options).ask(
+    const api = GithubApi.of(call, this.options);
+    await signSourceBranch(api, request).catch(ignoreUnreadable);
+    const opened = await api.ask(
       {
         method: 'POST',
         path: '/pulls',

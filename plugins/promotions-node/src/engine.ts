@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+export * from './Cache';
 export * from './checkout';
 export * from './collectPages';
 export * from './commentOnce';
@@ -30,7 +31,7 @@ export * from './files/linkTargets';
 export { openTextFile } from './files/textFile';
 export * from './forgeRefusal';
 export type { CommitStatus, CommitStatuses } from './forges';
-export { forgeStatusOf, isUnreadable } from './forgeStatus';
+export * from './forgeStatus';
 export * from './forgeUrls';
 export * from './inheritedEnvironment';
 export * from './markers';
@@ -64,6 +65,7 @@ export * from './registry/tags';
 export type * from './repositoryFiles';
 export { followLinks } from './safePath';
 export type { DeployedSource, SeenDeployment } from './sources';
+export * from './temporaryDirectory';
 export * from './webhookSecrets';
 export * from './packageVersions';
 export * from './withBranchHead';

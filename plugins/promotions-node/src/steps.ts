@@ -40,6 +40,13 @@ export interface StepContext<TConfig> {
    * that the replaced versions wrote for this target, oldest first.
    */
   replacedRevisions?(): Promise<OutsideRevision[]>;
+  /**
+   * Returns the revisions that earlier promotions of the same freight wrote to
+   * the stage, for this target or for all targets.
+   *
+   * @internal
+   */
+  earlierRevisions?(): Promise<OutsideRevision[]>;
   /** Returns the commits of `among` that `commit` contains and does not revert. */
   commitsIn?(
     query: Pick<HistoryQuery, 'repository' | 'commit' | 'among'>,
@@ -54,6 +61,21 @@ export interface StepContext<TConfig> {
    * freight to the stage, if that is among its last 200.
    */
   earlierOutput?(): Promise<Record<string, unknown> | undefined>;
+  /**
+   * Returns the pushes of the stage that concern this step's target, if the
+   * document names their destination.
+   *
+   * @internal
+   */
+  declaredPushes?(): Array<{
+    repository: string;
+    /** Absent for the default branch. */
+    branch?: string;
+    /** Whether the commits reach the branch through a pull request. */
+    isProposal: boolean;
+    /** Where the version is written. */
+    fields: Array<{ path: string; key?: string[] }>;
+  }>;
   /** ID of this step within its promotion. */
   alias: string;
   pipeline: { id: string; name: string; entityRef: string };
@@ -416,7 +438,9 @@ export interface StepRunner<
    * before a promotion, and only if the resources in `needs` are known by then.
    *
    * @returns a problem that an earlier step could resolve, such as a missing
-   * object or permission. It blocks only if the step is the first.
+   * object or permission. It blocks only if the step is the first. A `warning`
+   * never blocks. `unchecked` says why the step succeeds even if the workloads
+   * fail, and needs no confirmation either.
    * @throws a terminal error for any other problem. Other errors count as an
    * outage, and are ignored.
    * @internal
@@ -424,9 +448,9 @@ export interface StepRunner<
   preflight?(
     context: Pick<
       StepContext<TConfig>,
-      'config' | 'pipeline' | 'stage' | 'outbound' | 'signal'
+      'config' | 'pipeline' | 'stage' | 'outbound' | 'signal' | 'declaredPushes'
     >,
-  ): Promise<string | void>;
+  ): Promise<string | { warning?: string; unchecked?: string } | void>;
   /**
    * @throws any error: counts towards the error threshold, unless terminal.
    */

@@ -1,13 +1,13 @@
 import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
 import { posix } from 'node:path';
 import { generatedApplications } from './applicationSets';
-import { Checkout } from './checkout';
 import {
   Fields,
   joinPath,
   listAt,
   Manifest,
   Manifests,
+  nameIn,
   textAt,
   valueAt,
 } from './Manifests';
@@ -26,44 +26,52 @@ export interface Controller {
   /** Helm values in the object itself, as maps or YAML texts. */
   values: unknown[];
   /** Helm parameters, as `name=value`. */
-  parameters: string[];
+  parameters?: string[];
+  /** The `.argocd-source` files, which take precedence over all of these. */
+  overrides?: string[];
+  /** Whether it applies the manifests in subfolders too. */
+  isRecursive?: boolean;
   /** The branch, tag or commit that it follows, unless that is `HEAD`. */
   revision?: string;
   /** Another repository that it reads those paths from. */
   otherRepository?: string;
 }
 
-export function findControllers({
-  manifests,
-  url,
-}: Pick<Checkout, 'manifests' | 'url'>): Controller[] {
-  const common = (manifest: Manifest, value = manifest.value) => ({
+function common(
+  kind: Controller['kind'],
+  manifest: Manifest,
+  value = manifest.value,
+): Controller {
+  return {
+    kind,
     manifest,
-    values: [valueAt(value, 'spec', 'values') ?? []].flat(),
-    parameters: [],
-    name: textAt(value, 'metadata', 'name') ?? '',
+    name: nameIn(value) ?? '',
     namespace: textAt(value, 'metadata', 'namespace'),
-  });
-  const application = (manifest: Manifest, value: Fields): Controller => ({
-    kind: 'Application',
-    ...common(manifest, value),
+    folders: [],
+    valueFiles: [],
+    values: [valueAt(value, 'spec', 'values') ?? []].flat(),
+  };
+}
+
+export function findControllers(
+  manifests: Manifests,
+  url: string,
+): Controller[] {
+  const application = (manifest: Manifest, value = manifest.value) => ({
+    ...common('Application', manifest, value),
     ...applicationPaths(value, url),
   });
   return [
     ...manifests
       .ofKind('Application', 'argoproj.io')
-      .map(manifest => application(manifest, manifest.value)),
+      .map(it => application(it)),
     ...manifests
       .ofKind('ApplicationSet', 'argoproj.io')
-      .flatMap(manifest =>
-        generatedApplications(manifest, manifests).map(value =>
-          application(manifest, value),
-        ),
+      .flatMap(set =>
+        generatedApplications(set, manifests).map(it => application(set, it)),
       ),
     ...manifests.ofKind('Kustomization', 'fluxcd.io').map(manifest => ({
-      kind: 'Kustomization' as const,
-      ...common(manifest),
-      valueFiles: [],
+      ...common('Kustomization', manifest),
       ...fluxSource(manifest, manifests, url),
     })),
     ...manifests.ofKind('HelmRelease', 'fluxcd.io').map(manifest => {
@@ -72,8 +80,7 @@ export function findControllers({
       const paths = (list: unknown[]) =>
         isInGit ? list.map(path => joinPath(`${path}`)) : [];
       return {
-        kind: 'HelmRelease' as const,
-        ...common(manifest),
+        ...common('HelmRelease', manifest),
         folders: paths([textAt(chart, 'chart')]),
         valueFiles: paths(listAt(chart, 'valuesFiles')),
       };
@@ -98,7 +105,7 @@ function fluxSource(
     .filter(
       it =>
         it.value.kind === textAt(source, 'kind') &&
-        textAt(it.value, 'metadata', 'name') === textAt(source, 'name') &&
+        nameIn(it.value) === textAt(source, 'name') &&
         (textAt(it.value, 'metadata', 'namespace') ?? namespace) === namespace,
     )
     .sort((a, b) => distance(a) - distance(b));
@@ -114,6 +121,7 @@ function fluxSource(
   const isPatch = !source && path === '.';
   return {
     folders: isForeign || isPatch ? [] : [path],
+    isRecursive: true,
     revision:
       ref('commit') ?? name ?? (tag ? `refs/tags/${tag}` : ref('branch')),
   };
@@ -127,11 +135,17 @@ function applicationPaths(application: Fields, url: string) {
     isSameRepository(textAt(source, 'repoURL') ?? '', url),
   );
   const revision = textAt(own ?? inGit[0], 'targetRevision');
+  const folders = inGit
+    .flatMap(it => textAt(it, 'path') ?? [])
+    .map(it => joinPath(it));
+  const option = (key: string) => textAt(inGit[0], 'directory', key);
   return {
-    folders: inGit.flatMap(source => {
-      const path = textAt(source, 'path');
-      return path ? [joinPath(path)] : [];
-    }),
+    folders,
+    // With `include`, it is usually the parent of other Applications.
+    isRecursive: option('recurse') === 'true' && !option('include'),
+    overrides: ['', `-${nameIn(application)}`].flatMap(suffix =>
+      folders.map(it => joinPath(it, `.argocd-source${suffix}.yaml`)),
+    ),
     valueFiles: sources.flatMap(source =>
       listAt(source, 'helm', 'valueFiles').map(file =>
         // `$values/` and `/` both start at the root of a repository.

@@ -12,8 +12,11 @@ import {
   textsOf,
   URL,
 } from './__testUtils__/repositories';
-import { draftPipeline, Request } from './draftPipeline';
+import { findControllers } from './controllers';
+import { draftPipeline } from './draftPipeline';
 import { Manifests } from './Manifests';
+import { Request } from './model';
+import { findOverlays } from './overlays';
 import { Question } from './question';
 
 const VERSION = '${{ freight.version }}';
@@ -23,23 +26,28 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
   const manifests = new Manifests(
     Object.entries(textsOf(files)).map(([file, text]) => ({ file, text })),
   );
-  const { document, guesses, needs } = draftPipeline(
-    {
+  const {
+    document,
+    draft: drafted,
+    warnings,
+  } = draftPipeline({
+    checkout: {
       root: '/',
       folder,
       url: URL,
       branch: 'main',
       files: Object.keys(files),
       manifests,
+      controllers: findControllers(manifests, URL),
+      overlays: findOverlays(manifests),
     },
-    {
-      component: 'shop',
-      stages: [],
-      cluster: 'main',
-      app: { environment: 'production', catalogFiles: [] },
-      ...request,
-    },
-  );
+    component: 'shop',
+    named: [],
+    cluster: 'main',
+    app: { environment: 'production', catalogFiles: [] },
+    ...request,
+  });
+  const { guesses, needs } = drafted;
   expect(validateOffline(toYaml(document, []))).toEqual({
     errors: [],
     warnings: [],
@@ -47,9 +55,10 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
   const { spec } = JSON.parse(JSON.stringify(document));
   return {
     spec,
+    warnings: warnings.join('\n'),
     names: document.spec.stages.map(({ name }) => name),
     prod: spec.stages.at(-1).promotion,
-    guesses: guesses.join('\n'),
+    guesses: [...guesses].join('\n'),
     granted: needs.ofType('repository')[0].paths,
     production: needs.ofType('environment')[0],
   };
@@ -61,8 +70,7 @@ function answersTo(...args: Parameters<typeof draft>) {
     return draft(...args);
   } catch (error) {
     return (error as Question).answers.map(
-      ({ image, stages }) =>
-        image ?? stages?.map(({ name, path }) => `${name}=${path}`).join(' '),
+      ({ options }) => options.image ?? options.stage.join(' '),
     );
   }
 }
@@ -553,9 +561,12 @@ describe('doubts', () => {
   it("stops at the name's only use if the component's files have other images", () => {
     const files = {
       'prod/shop/web.yaml': deployment('web', 'acme/store:1'),
-      'prod/experiment/web.yaml': deployment('web', 'someone/shop:1'),
+      'prod/experiment/web.yaml': deployment('web', 'someone/shop:2'),
     };
-    expect(answersTo(files)).toEqual(['acme/store', 'someone/shop']);
+    expect(answersTo(files)).toEqual([
+      'acme/store',
+      'prod=prod/experiment/web.yaml',
+    ]);
   });
 
   it("prefers the tags in the component's own folder to a shared chart", () => {
@@ -586,7 +597,9 @@ describe('doubts', () => {
     }));
     const stages = BOTH.map(name => ({ name, path: `${name}.yaml` }));
     expect(() => draft(files)).toThrow('If CI passes the version');
-    expect(() => draft(files, { stages })).toThrow('If CI passes the version');
+    expect(() => draft(files, { named: stages })).toThrow(
+      'If CI passes the version',
+    );
     expect(answersTo(files, { component: 'gitops' })).toEqual(['acme/redis']);
     expect(draft(files, { image: 'acme/redis' }).names).toEqual(BOTH);
   });
@@ -600,12 +613,12 @@ describe('doubts', () => {
     expect(answersTo(files)).toEqual(['acme/cart']);
   });
 
-  it("does not take a word of another chart's name for an environment", () => {
+  it("asks if the only environment is a word of another chart's name", () => {
     const files = forEach(['shop', 'staging-manager'], name => ({
       [`${name}/Chart.yaml`]: { name },
       [`${name}/values.yaml`]: { image: 'acme/unset' },
     }));
-    expect(() => draft(files)).toThrow('No environment found');
+    expect(() => draft(files)).toThrow('may be stages: shop/values.yaml');
   });
 
   it("proposes a chart's defaults as production, if no stage is", () => {
@@ -651,7 +664,8 @@ describe('doubts', () => {
   it('asks for an image whose name is a placeholder, and sets only its tag', () => {
     const image = { name: 'tool_replace_me', tag: '1.0.0' };
     const files = { 'prod.yaml': { shop: { image }, cart: { image } } };
-    expect(answersTo(files)).toEqual(['<image>']);
+    // With and without the cart, which has the same tag.
+    expect(answersTo(files)).toEqual(['<image>', '<image>']);
     expect(JSON.stringify(draft(files, { image: IMAGE }).prod)).not.toContain(
       'cart',
     );
@@ -671,14 +685,14 @@ describe('doubts', () => {
     expect(answersTo(files)).toEqual([
       'blue=overlays/blue green=overlays/green',
     ]);
-    expect(draft(files, { stages })).toMatchObject({
+    expect(draft(files, { named: stages })).toMatchObject({
       names: ['green', 'blue'],
       production: {
         owns: { repositories: [{ paths: ['overlays/blue', 'base'] }] },
       },
     });
     expect(() =>
-      draft(files, { stages: [...stages, { name: 'red', path: 'red' }] }),
+      draft(files, { named: [...stages, { name: 'red', path: 'red' }] }),
     ).toThrow(`red sets no version of ${IMAGE}`);
   });
 
@@ -701,7 +715,7 @@ describe('doubts', () => {
       },
     }));
     expect(() => draft(files)).toThrow(
-      "dev/shop.yaml sets image.tag, but not the image's repository",
+      "dev/shop.yaml does not name the image's repository",
     );
     expect(draft(files, { image: IMAGE }).prod.update.path).toBe(
       'prod/shop.yaml',
@@ -737,4 +751,307 @@ describe('doubts', () => {
     };
     expect(draft(files).names).toEqual(BOTH);
   });
+});
+
+describe('what deploys a stage', () => {
+  const other = { 'other.yaml': application('logs', { path: 'logs' }) };
+  const plain = forEach(BOTH, name => ({
+    [`apps/${name}/web.yaml`]: deployment('web', `${IMAGE}:1.0.0`),
+  }));
+  const set = (generator: object, source: object) => ({
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'ApplicationSet',
+    spec: {
+      generators: [generator],
+      template: application('{{name}}', source),
+    },
+  });
+  const clusters = { clusters: { values: { root: 'apps' } } };
+
+  it('is only a warning if all objects are for one environment, or the stages are named', () => {
+    const apps = (names: string[]) => ({
+      ...overlays(['dev', 'qa', 'prod']),
+      'apps.yaml': names.map(it => application(it, { path: `overlays/${it}` })),
+    });
+    const named = BOTH.map(name => ({ name, path: `overlays/${name}` }));
+
+    expect(draft(apps(['prod'])).warnings).toContain('deploy: overlays/dev');
+    expect(() => draft(apps(['qa', 'prod']))).toThrow('deploy: overlays/dev');
+    expect(draft(apps(['qa', 'prod']), { named }).names).toEqual(BOTH);
+  });
+
+  it.each<[string, Files]>([
+    [
+      'an Application in a Helm template',
+      forEach(BOTH, name => ({
+        [`root/templates/${name}.yaml`]: `apiVersion: argoproj.io/v1alpha1
+kind: Application
+spec:
+  source:
+    repoURL: {{ .Values.url }}
+    path: apps/${name}
+  {{- toYaml .Values.spec | nindent 2 }}
+`,
+      })),
+    ],
+    [
+      'a path with a variable',
+      { 'set.yaml': set(clusters, { path: '{{values.root}}/{{name}}' }) },
+    ],
+    [
+      'a recursive directory',
+      {
+        'all.yaml': application('all', {
+          path: 'apps',
+          directory: { recurse: true },
+        }),
+      },
+    ],
+  ])('can be %s', (_, files) => {
+    expect(draft({ ...plain, ...other, ...files }).warnings).toBe('');
+  });
+
+  it.each(['{{name}}', '{{values.root}}/{{name}}/x'])(
+    'is not the path %s',
+    path => {
+      expect(() =>
+        draft({ ...plain, 'set.yaml': set(clusters, { path }) }),
+      ).toThrow('is known to deploy');
+    },
+  );
+
+  it('can be the overlay that lists its values file', () => {
+    const { prod } = draft(
+      forEach(BOTH, name => ({
+        [`${name}/kustomization.yaml`]: {
+          helmCharts: [{ valuesFile: 'values.yaml' }],
+        },
+        [`${name}/values.yaml`]: { image: `${IMAGE}:1.0.0` },
+        [`${name}.yaml`]: application(name, { path: name }),
+      })),
+    );
+    expect(prod.argocd.name).toBe('prod');
+  });
+
+  it('is not the parent that includes only Applications', () => {
+    const directory = { recurse: true, include: '*.app.yaml' };
+    const { prod } = draft({
+      ...overlays(['prod']),
+      'overlays/prod.app.yaml': application('shop', { path: 'overlays/prod' }),
+      'root.yaml': application('root', { path: 'overlays', directory }),
+    });
+    expect(prod.argocd.name).toBe('shop');
+  });
+
+  it('has its values file in a parameter with a default', () => {
+    const elements = [{ name: 'shop', file: '/sites/shop.yaml' }];
+    const helm = { valueFiles: ['{{.file | default "none.yaml"}}'] };
+    const { production } = draft({
+      'prod/values.yaml': { image: `${IMAGE}:1.0.0` },
+      'sites/shop.yaml': { replicas: 2 },
+      'set.yaml': set({ list: { elements } }, { path: 'prod', helm }),
+    });
+    expect(JSON.stringify(production.owns)).toContain('sites/shop.yaml');
+  });
+});
+
+describe('the image', () => {
+  const backups = {
+    'backups/kustomization.yaml': { resources: ['job.yaml'] },
+    'backups/job.yaml': deployment('backup', 'curlimages/curl:8.11.1'),
+  };
+
+  it("is not one that the component's overlay inherits from another base", () => {
+    const overlay = { resources: ['../../backups'] };
+    expect(() =>
+      draft({ ...backups, 'prod/shop/kustomization.yaml': overlay }),
+    ).toThrow('No version of shop found for certain');
+  });
+
+  it("follows the version of an operator's resource", () => {
+    const files = forEach(
+      ['dev/shop-qa', 'dev/shop-demo', 'prod/shop'],
+      path => ({
+        [`${path}/kustomization.yaml`]: {
+          resources: ['shop.yaml', 'job.yaml'],
+        },
+        [`${path}/shop.yaml`]: { kind: 'Shop', spec: { version: '8.1.0' } },
+        [`${path}/job.yaml`]: backups['backups/job.yaml'],
+        [`${path}.yaml`]: application(path.split('/')[1], { path }),
+      }),
+    );
+    expect(answersTo(files)).toContain('<image>');
+    expect(answersTo(files)).not.toContain('curlimages/curl');
+    expect(() => draft(files, { image: IMAGE })).toThrow(
+      expect.objectContaining({
+        answers: [
+          expect.objectContaining({
+            label: expect.stringMatching(
+              /^qa, demo, prod.*spec.version at 8.1.0/,
+            ),
+          }),
+          expect.anything(),
+        ],
+      }),
+    );
+  });
+
+  it("is not another owner's beside one with the component's name in it", () => {
+    const files = (image: string) => ({
+      'prod/shop/all.yaml': [
+        deployment('web', 'acme/shop-api:1.0.0'),
+        deployment('other', image),
+      ],
+    });
+    expect(draft(files('redis:7')).spec.image).toBe('acme/shop-api');
+    expect(answersTo(files('acme/store:7'))).toHaveLength(2);
+  });
+
+  it.each(['web', 'tool-web'])(
+    'of %s also has the stage whose file omits the repository',
+    component => {
+      const files = {
+        'dev/tool-web.yaml': { image: { tag: '1.0.0' } },
+        'prod/tool-web.yaml': {
+          image: { repository: 'acme/web', tag: '1.0.0' },
+        },
+      };
+      expect(draft(files, { component }).names).toEqual(BOTH);
+    },
+  );
+
+  it("can be in a common file, under the component's key", () => {
+    const { spec } = draft({
+      'common.yaml': { shop: { image: { repository: IMAGE } } },
+      'prod.yaml': { shop: { image: { tag: '1.0.0' } } },
+    });
+    expect(spec.image).toBe(IMAGE);
+  });
+
+  it('has the registry that a common file sets', () => {
+    const image = { registry: 'ghcr.io', repository: 'acme/storefront' };
+    const { spec } = draft({
+      'common.yaml': { shop: { image } },
+      'prod.yaml': { shop: { image: { tag: '1.0.0' } } },
+    });
+    expect(spec.image).toBe('ghcr.io/acme/storefront');
+  });
+
+  it('is not edited in the template of a manifest', () => {
+    const { prod } = draft({
+      'prod/web.yaml': deployment('web', `${IMAGE}:1.0.0`),
+      'prod/web.tmpl': deployment('web', `${IMAGE}:__TAG__`),
+    });
+    expect(prod.update.path).toBe('prod/web.yaml');
+  });
+
+  it('is edited in the patch that pins its digest', () => {
+    const { prod } = draft({
+      ...overlays([]),
+      'prod/kustomization.yaml': {
+        resources: ['../base'],
+        patches: [{ path: 'pin.yaml' }],
+      },
+      'prod/pin.yaml': deployment('web', `${IMAGE}@sha256:ab`),
+    });
+    expect(prod.update.path).toBe('prod/pin.yaml');
+  });
+
+  it('stays pinned if only one of its containers is', () => {
+    const { prod } = draft({
+      ...overlays([]),
+      'base/deployment.yaml': [
+        deployment('a', `${IMAGE}:1@sha256:ab`),
+        deployment('b', `${IMAGE}:1`),
+      ],
+      'prod/kustomization.yaml': {
+        resources: ['../base'],
+        images: [{ name: IMAGE, newName: 'mirror/shop' }],
+      },
+    });
+    expect(JSON.stringify(prod)).toContain('.digest');
+  });
+});
+
+describe('another image with the same tag', () => {
+  const files = (tag: string, file = 'cart') =>
+    forEach(BOTH, name => ({
+      [`${name}/${file}.yaml`]: deployment('cart', `acme/cart:${tag}`),
+      [`${name}/shop.yaml`]: [
+        deployment('web', `${IMAGE}:${tag}`),
+        ...(file === 'shop' ? [deployment('cart', `acme/cart:${tag}`)] : []),
+      ],
+    }));
+  const named = BOTH.map(name => ({ name, path: `${name}/shop.yaml` }));
+
+  it.each([{ image: IMAGE }, { named }])(
+    'is a warning with %j, unless it is in the same file',
+    request => {
+      expect(() => draft(files('sha-1a2b3c4'))).toThrow('stay behind');
+      expect(draft(files('sha-1a2b3c4'), request).warnings).toContain(
+        'acme/cart',
+      );
+      expect(() => draft(files('sha-1a2b3c4', 'shop'), request)).toThrow(
+        'stay behind',
+      );
+    },
+  );
+
+  it('is not offered if each stage pulls it from its own registry', () => {
+    const registries = forEach(BOTH, name => ({
+      [`${name}/cart.yaml`]: deployment('cart', `${name}/cart:1.0.0`),
+    }));
+    expect(answersTo({ ...files('1.0.0'), ...registries })).toHaveLength(1);
+  });
+
+  it('is no doubt if the tag is the name of a branch, and a digest decides', () => {
+    const { warnings } = draft(files('main@sha256:ab'));
+    expect(warnings).toContain('is not a version');
+    expect(warnings).not.toContain('cart');
+  });
+});
+
+it('orders the versions of a chart by time if they end in a hash', () => {
+  const orderOf = (targetRevision: string) =>
+    draft({
+      'prod.yaml': application('shop', {
+        repoURL: 'ghcr.io/acme',
+        chart: 'shop',
+        targetRevision,
+      }),
+    }).spec.origins[0].order;
+  expect(['0.0.1-develop.c35bbf8e', '1.0.0-rc.20260101'].map(orderOf)).toEqual([
+    'BuildTime',
+    undefined,
+  ]);
+});
+
+it('first proposes the deployed folders beside the stages', () => {
+  const paths = ['eu/shop-dev', 'eu/shop', 'lab/shop'];
+  const files = forEach(paths, path => ({
+    [`${path}/kustomization.yaml`]: {
+      resources: ['../../base'],
+      images: [{ name: 'web', newName: 'acme/store', newTag: '1.0.0' }],
+    },
+    [`${path}.yaml`]: application(path.replace('/', '-'), { path }),
+  }));
+  const lab = {
+    'lab/shop/kustomization.yaml': { resources: ['web.yaml'] },
+    'lab/shop/web.yaml': deployment('web', 'acme/store:1.0.0'),
+  };
+  expect(() =>
+    draft(
+      { ...overlays([], '', 'web'), ...files, ...lab },
+      { image: 'acme/store' },
+    ),
+  ).toThrow(
+    expect.objectContaining({
+      message: expect.stringContaining('lab/shop'),
+      answers: [
+        expect.objectContaining({ label: 'dev, production: web at 1.0.0' }),
+        expect.anything(),
+        expect.anything(),
+      ],
+    }),
+  );
 });

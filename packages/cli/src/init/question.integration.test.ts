@@ -50,7 +50,7 @@ it.each([false, true])(
     expect(await run(args, { isTTY, stdin: '1\n' })).toMatchObject({
       code: 2,
       stderr: expect.stringContaining(
-        "after replacing <image>:\n  promotions init shop gitops --image '<image>'\n",
+        "after replacing <image>. The last stage is production:\n  promotions init shop gitops --image '<image>' --stage dev=dev/shop.yaml:image.tag --stage prod=prod/shop.yaml:image.tag\n",
       ),
     });
     expect((await run([...args, '--image', 'acme/shop'])).code).toBe(0);
@@ -64,7 +64,7 @@ it('prompts in a terminal', async () => {
     stdin: '2\n',
   });
 
-  expect(stderr).toContain('2. --image acme/search');
+  expect(stderr).toContain('2. --image acme/search --stage dev=b/overlays/dev');
   expect(code).toBe(0);
   expect((await read('promotions.yaml')).spec.image).toBe('acme/search');
 });

@@ -1,25 +1,20 @@
 import { Prerequisites } from '../generate/prerequisites';
 import { nextSteps } from '../generate/nextSteps';
 import { LeftOut } from './leftOut';
-import { PipelineStage } from './pipeline';
+import { PipelineStage } from './model';
 import { StageCheck } from './trial/tryPipeline';
+
+type StageSummary = ReturnType<typeof summarizeStage>;
 
 /** The result of the command, which is also its `--json` output. */
 export interface Report {
   outcome: 'ok';
   entityRef: string;
   pipeline: string;
-  stages: {
-    name: string;
-    /** The file or overlay that a promotion changes. */
-    path: string;
-    branch: string;
-    /** The version that it has today. */
-    version?: string;
-    object?: { kind: string; name: string; file: string };
-    check: StageCheck;
-  }[];
+  stages: StageSummary[];
   leftOut: LeftOut[];
+  /** Doubts that did not stop the command. */
+  warnings: string[];
   guesses: string[];
   files: { document: string; catalog: string; configuration: string };
   /** The target that the app's `catalog.locations` lack for the catalog file. */
@@ -31,29 +26,29 @@ export interface Report {
 export function summarizeStage(
   { name, fields: [field], branch, object }: PipelineStage,
   check: StageCheck,
-): Report['stages'][number] {
+) {
   return {
     name,
+    /** The file or overlay that a promotion changes. */
     path: field.manifest?.file ?? field.path,
     branch,
-    version: field.tag ?? field.digest,
+    version: field.tag || field.digest,
     check,
     object: object && {
-      kind: object.controller.kind,
-      name: object.controller.name,
-      file: object.controller.manifest.file,
+      kind: object.kind,
+      name: object.name,
+      file: object.manifest.file,
     },
   };
 }
 
-function describeStage(stage: Report['stages'][number]): string[] {
+function describeStage(stage: StageSummary): string[] {
   const { name, path, branch, version = 'no version', object, check } = stage;
   const deployer = object ? `, deployed by ${object.kind} ${object.name}` : '';
+  const status = check.status === 'proven' ? 'Rendered' : 'Not checked';
   return [
     `  ${name}: ${version} in ${path} on branch ${branch}${deployer}`,
-    `    ${check.status === 'proven' ? 'Proven' : 'Not checked'}: ${
-      check.reason
-    }`,
+    `    ${status}: ${check.reason}`,
     ...check.changes.flatMap(({ file, lines }) => [
       `    ${file}`,
       ...lines.map(line => `      ${line}`),
@@ -62,8 +57,9 @@ function describeStage(stage: Report['stages'][number]): string[] {
 }
 
 export function describeReport(report: Report): string[] {
-  const { entityRef, stages, guesses, files } = report;
+  const { entityRef, stages, warnings, guesses, files } = report;
   return [
+    ...warnings.map(warning => `Warning: ${warning}`),
     `Stages of ${entityRef}:`,
     ...stages.flatMap(describeStage),
     '',

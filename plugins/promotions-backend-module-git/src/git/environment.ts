@@ -4,8 +4,11 @@
  */
 
 import { GrantedRepository } from '@promotions/backstage-plugin-promotions-node';
-import { inheritedEnvironment } from '@promotions/backstage-plugin-promotions-node/engine';
-import { LRUCache } from 'lru-cache';
+import {
+  Cache,
+  inheritedEnvironment,
+  temporaryDirectory,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { networkEnvironment } from './network';
 
 export type Credentials = NonNullable<GrantedRepository['credentials']>;
@@ -20,7 +23,7 @@ export interface Access {
 }
 
 // Variables for locating programs and temporary files.
-const INHERITED = ['PATH', 'SystemRoot', 'TEMP', 'TMP', 'TMPDIR'];
+const INHERITED = ['PATH', 'SystemRoot', 'TEMP', 'TMP'];
 
 const SETTINGS: Record<string, string> = {
   'advice.detachedHead': 'false',
@@ -49,12 +52,14 @@ const SETTINGS: Record<string, string> = {
   'protocol.file.allow': 'never',
   'push.gpgSign': 'false',
   'rerere.enabled': 'false',
+  // The default of git 3, so that all versions behave alike.
+  'safe.bareRepository': 'explicit',
   'submodule.recurse': 'false',
   'user.useConfigOnly': 'true',
 };
 
 /** URLs that their server redirects to the same URL with `.git`, as GitLab does. */
-export const needsGitSuffix = new LRUCache<string, true>({ max: 10_000 });
+export const needsGitSuffix = new Cache<true>();
 
 /**
  * Builds the environment of a git process. Credentials are passed as a header
@@ -79,6 +84,7 @@ export function gitEnvironment(access?: Access): Record<string, string> {
   }
   const environment: Record<string, string> = {
     LC_ALL: 'C',
+    TMPDIR: temporaryDirectory(),
     // Not a directory, so that nothing can be read from it.
     HOME: '/dev/null',
     GIT_CONFIG_NOSYSTEM: '1',

@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { ClusterError } from '../cluster';
 import { clusterName } from '../cluster/errors';
-import { checkReport } from '../gitops/healthCheck';
+import { assertMovedCheckOwned, checkReport } from '../gitops/healthCheck';
 import { notFound, ObjectLocation } from '../watch/objects';
 import { Watches } from '../watch/Watches';
 import { APPLICATIONS, REFRESH } from './application';
@@ -65,6 +65,12 @@ async function probeOne(
   watches: Watches,
   context: SourceContext<ReportConfig>,
 ): Promise<Match> {
+  await assertMovedCheckOwned(
+    watches.clusters,
+    context,
+    'Application',
+    APPLICATIONS,
+  );
   const seen = await watches.read(context, WATCHED);
   if (!seen) {
     return { report: notFound('Application', context.config), origin: '' };
@@ -91,7 +97,10 @@ async function withSyncWindow(
   if (!state.unsynced || config.promoted) {
     return state;
   }
-  const cluster = await clusters.connect(context, config);
+  // Reading the Application needed a grant. Argo CD's own namespace needs none,
+  // because the report reveals only whether that Application's window is closed.
+  const namespace = state.unsynced.controllerNamespace || config.namespace;
+  const cluster = clusters.configured({ ...config, namespace }, context.signal);
   const isClosed = await isWindowClosed(cluster, state.unsynced).catch(
     error => {
       // Conditions must also work with a role that cannot read AppProjects.

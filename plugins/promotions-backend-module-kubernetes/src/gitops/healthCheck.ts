@@ -1,32 +1,31 @@
 import {
+  Controller,
+  controllerCheckType,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
   ConditionReport,
   HealthCheck,
+  SourceContext,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import { createHash } from 'node:crypto';
-import { KubeObject } from '../cluster';
-import { annotationOf, ObjectLocation } from '../watch/objects';
-
-const MAX_TYPE_NAME_LENGTH = 48;
-const TYPE_PREFIXES = { argocd: 'ArgoCD', flux: 'Flux' };
+import { Clusters, Kind, KubeObject } from '../cluster';
+import {
+  annotationOf,
+  assertOwnedByStage,
+  ObjectLocation,
+} from '../watch/objects';
 
 /** A check of the step's object that verification waits for. */
 export function blockingCheck(
-  uses: keyof typeof TYPE_PREFIXES,
+  uses: Controller,
   object: KubeObject,
   { target, stage }: Pick<StepContext<unknown>, 'target' | 'stage'>,
   config: HealthCheck['with'] & ObjectLocation & { kind?: string },
 ): HealthCheck {
-  const { cluster, namespace, kind, name } = config;
-  // Objects in different clusters often have the same name.
-  const id = digest([cluster, namespace, kind, name].filter(Boolean).join('/'));
   const annotated = annotationOf(object, 'target');
   return {
-    type: [
-      TYPE_PREFIXES[uses],
-      name.slice(0, MAX_TYPE_NAME_LENGTH),
-      id.slice(0, 6),
-    ].join('.'),
+    type: controllerCheckType(uses, config),
     uses,
     with: config,
     target: (target ?? stage.targets.find(item => item.name === annotated))
@@ -43,6 +42,27 @@ export function checkReport(report: ConditionReport): ConditionReport {
   return ['NotFound', 'Deleting'].includes(report.reason ?? '')
     ? { ...report, status: 'Unknown' }
     : report;
+}
+
+/**
+ * No step has checked who owns the object of a check that followed the document.
+ *
+ * @throws TerminalError if the object belongs to another stage
+ */
+export async function assertMovedCheckOwned(
+  clusters: Pick<Clusters, 'connect'>,
+  context: SourceContext<ObjectLocation & { promoted?: { isMoved?: boolean } }>,
+  kindName: string,
+  kind: Kind,
+): Promise<void> {
+  const { config, pipeline, stage } = context;
+  if (config.promoted?.isMoved && stage) {
+    const cluster = await clusters.connect(context, config);
+    const object = await cluster.get<KubeObject>(kind, config.name);
+    if (object) {
+      assertOwnedByStage(kindName, object, { pipeline, stage });
+    }
+  }
 }
 
 export function digest(text: string): string {

@@ -2,6 +2,7 @@ import {
   checkExpression,
   evaluateExpression,
   ExpressionScope,
+  parseExactJson,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
@@ -106,7 +107,7 @@ function bodyOf({ headers, body }: OutboundResponse): unknown {
     return body;
   }
   try {
-    return JSON.parse(body);
+    return parseExactJson(body);
   } catch {
     return body;
   }

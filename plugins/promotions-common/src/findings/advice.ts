@@ -8,7 +8,7 @@ import {
   MAX_RELEASE_AGE_MS,
   OTHER_CHANGE,
 } from '../execution/lifecycle';
-import { imagesSetByHand } from './checks/health';
+import { hasSharedFailure } from './checks/health';
 import { currentIds, DOWN, Draft } from './Draft';
 import {
   Advice,
@@ -34,9 +34,16 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   noResponse: whileDown,
   notReady: whileDown,
   notStopped: ['rollBack'],
-  rollbackFailed: ['rollBack', 'retry'],
+  rollbackFailed: (_, facts) => [
+    !hasSharedFailure(facts) && 'rollBack',
+    'retry',
+  ],
   failedPartway: afterPartialPromotion,
   notDeployed: ['retry', 'rollBack'],
+  deployedLate: (_, { lastInterrupted }) => [
+    'retry',
+    !isRollbackPromotion(lastInterrupted) && 'rollBack',
+  ],
   deployFailed: (finding, facts) =>
     otherCause(facts) ?? [
       !isAfterRollback(finding, facts) && 'rollBack',
@@ -64,7 +71,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   changedOutside: afterOutsideChange,
   drifted: afterDrift,
   outage: ['fixOutage'],
-  healthUnknown: ({ cause }) => [cause.system ? 'fixOutage' : 'fixHealthCheck'],
+  healthUnknown: afterUnknownHealth,
   originFailing: ({ cause }) => [cause.system ? 'fixOutage' : 'fixOrigin'],
   aborting: ['wait'],
   mergeBlocked: ['waitForMergeBlock', 'overrideMergeBlock'],
@@ -81,6 +88,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   passesOn: [],
   rolledBack: ({ needs }) => [needs !== 'nobody' && 'releaseFixAndResume'],
   aborted: [],
+  workloadsUnchecked: ['checkWorkloads'],
   syncWindow: ['waitForWindow'],
   waiting: ({ needs }) => [needs === 'nobody' ? 'wait' : 'waitForPerson'],
   // Another user's request can make the approval attainable.
@@ -127,6 +135,7 @@ const ENDED_BY_RELEASE: FindingKind[] = [
   'rollbackFailed',
   'failedPartway',
   'notDeployed',
+  'deployedLate',
   'deployFailed',
   'verificationFailed',
   'tasksFailed',
@@ -253,10 +262,21 @@ function whileDown(finding: Draft, facts: StageFacts): Candidates {
   return [mayPass && 'watch', ...afterHealthLoss(finding, facts)];
 }
 
+/** The source of a suspended object works, so there is nothing to fix. */
+function afterUnknownHealth(
+  { cause }: Draft,
+  { health }: StageFacts,
+): Candidates {
+  const isSuspended = cause.conditions?.every(({ type }) =>
+    health.some(it => it.type === type && it.reason === 'Suspended'),
+  );
+  return [cause.system ? 'fixOutage' : !isSuspended && 'fixHealthCheck'];
+}
+
 /** A rollback is the first action only if the promoted version is the suspect. */
 function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
   const { since = '' } = finding;
-  if (hasDrift(facts)) {
+  if (hasDrift(facts) && (outsideChangeIn(facts) || !hasSharedFailure(facts))) {
     const changedAt =
       outsideChangeIn(facts)?.change.committedAt ??
       driftedTargets(facts).at(0)?.report.receivedAt ??
@@ -266,9 +286,6 @@ function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
     // After a promotion that stopped partway, the way back is the promoted version.
     const isPartway = currentIds(facts).includes(wayBack(facts)?.freight ?? '');
     return [!isSuspect && 'investigate', !isPartway && 'restore', 'rollBack'];
-  }
-  if (imagesSetByHand(facts).length > 0) {
-    return ['restore', 'rollBack'];
   }
   const changes = [facts.lastSuccess, facts.lastInterrupted].flatMap(
     promotion => promotion?.startedAt ?? [],
@@ -285,7 +302,8 @@ function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
 }
 
 /** Returns the actions for a failure whose source names another cause than the version. */
-function otherCause({ health, runs }: StageFacts): Candidates | undefined {
+function otherCause(facts: StageFacts): Candidates | undefined {
+  const { health, runs } = facts;
   if (health.some(({ diagnosis }) => diagnosis?.commits)) {
     return ['revertCommit'];
   }
@@ -296,7 +314,8 @@ function otherCause({ health, runs }: StageFacts): Candidates | undefined {
       ? ['promoteAgain', 'rollBack']
       : [deploy ? 'checkTargets' : 'redeploy'];
   }
-  return health.some(({ reason }) => reason === OTHER_CHANGE)
+  return hasSharedFailure(facts) ||
+    health.some(({ reason }) => reason === OTHER_CHANGE)
     ? ['investigate']
     : undefined;
 }

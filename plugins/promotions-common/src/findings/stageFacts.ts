@@ -6,6 +6,7 @@ import {
   isRunOf,
   TASK_PHASES,
 } from '../execution/lifecycle';
+import { stepCause } from '../execution/steps/cause';
 import { comparePending } from '../execution/steps/queueOrder';
 import { own } from '../lib/own';
 import { compareInstants, compareText } from '../lib/time/instant';
@@ -31,6 +32,7 @@ import {
   TaskPhase,
 } from '../model';
 import { desiredStateViews, VersionRecords } from '../rules/desired';
+import { uncheckedSetup } from '../rules/gates/setup';
 import {
   describeObjection,
   Objection,
@@ -64,6 +66,8 @@ export interface StageFacts {
   waitingSteps: Array<
     Pick<StepRecord, 'waitingFor' | 'message'> & { uses?: string }
   >;
+  /** The message of a step of the promotion that is neither done nor in an expected wait. */
+  activity?: string;
   /** The pending promotions, live ones first. */
   queue: Promotion[];
   /** The last promotion that started or failed. */
@@ -85,6 +89,8 @@ export interface StageFacts {
   gracePeriod?: number;
   progressDeadline?: number;
   overrideContacts?: string[];
+  /** Why the setup check expects a release to succeed even if its workloads fail. */
+  uncheckedSetup?: string;
 
   // These take decisions, so callers add them only where they are shown.
   rollback?: Decision;
@@ -115,6 +121,7 @@ export type FactSource = VersionRecords &
       | 'releaseDefaults'
       | 'pausedSince'
       | 'overrideContacts'
+      | 'setupProblems'
     >
   > & { waits: readonly DatedWait[] };
 
@@ -129,6 +136,12 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
   const tasks = inStage(source.tasks ?? []);
   const promotions = inStage(source.promotions);
   const promotion = promotions.find(({ phase }) => phase === 'Running');
+  const steps = (source.activeSteps ?? []).filter(
+    ({ work }) => work.id === promotion?.id,
+  );
+  const busy = steps.find(
+    it => it.state === 'Running' && it.message && !it.waitingFor,
+  );
   const ended = promotions.filter(it => it.finishedAt).sort(lastToEndFirst);
   const last = lastOfEachKind(ended);
   // A pull request can outlive its promotion.
@@ -172,8 +185,9 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
       })),
     tasks,
     promotion,
-    waitingSteps: (source.activeSteps ?? [])
-      .filter(({ work, waitingFor }) => work.id === promotion?.id && waitingFor)
+    activity: busy && stepCause(busy),
+    waitingSteps: steps
+      .filter(({ waitingFor }) => waitingFor)
       .map(({ waitingFor, message, uses }) => ({ waitingFor, message, uses })),
     queue: promotions
       .filter(({ phase }) => phase === 'Pending')
@@ -197,6 +211,7 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     progressDeadline:
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
     overrideContacts: source.overrideContacts,
+    uncheckedSetup: uncheckedSetup(source, stage),
   };
 }
 

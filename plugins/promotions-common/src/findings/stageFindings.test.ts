@@ -23,6 +23,19 @@ const partway = (changes: object) => {
   const back = { freight: 'v2', requirements: [] };
   return { lastAttempt, lastInterrupted: lastAttempt, rollback: back };
 };
+const arrivedAt = (minute: number, freight = 'v3') => ({
+  targets: [
+    {
+      name: 'eu',
+      state: {
+        freight,
+        phase: 'Succeeded',
+        drift: true,
+        receivedAt: at(minute),
+      },
+    },
+  ],
+});
 const failedTask = (title: string) => ({
   tasks: [
     {
@@ -185,6 +198,12 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'The promotion of 3.0.0 to prod failed: HTTP 500.',
     'retry v3',
   ],
+  deployedLate: [
+    { ...partway(failed), ...arrivedAt(35) },
+    'prod now runs 3.0.0, although its promotion failed: HTTP 500.',
+    'retry v3',
+    'rollBack v2',
+  ],
   failedPartway: [
     partway(failed),
     '3.0.0 may be partly deployed to prod: HTTP 500.',
@@ -323,6 +342,11 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   passesOn: [
     { controlFlow: true },
     'Versions pass through prod when its requirements are met.',
+  ],
+  workloadsUnchecked: [
+    health({ status: 'True', diagnosis: { unchecked: 'Set wait.' } }),
+    'A health check of prod ignores its workloads: Set wait.',
+    'checkWorkloads',
   ],
   syncWindow: [
     { promotion, waitingSteps: [{ waitingFor: 'window' }] },
@@ -487,13 +511,23 @@ describe('health', () => {
     },
   );
 
-  it('blames an image that was set by hand, unless a release is in progress', () => {
-    const diagnosis = { unexpectedImages: ['shop:hotfix'] };
-    const edited = health({ ...UNHEALTHY, diagnosis });
-    expect(findings(edited)[0].summary).toContain('Pods use shop:hotfix');
+  it('reports a failing image that was set by hand as drift, unless a release is in progress', () => {
+    const diagnosis = { unexpectedImages: ['shop:hotfix'], commits: ['1a2b'] };
+    const failing = health({ ...UNHEALTHY, diagnosis });
+    const edited = { ...failing, conditions: failing.health };
+    expect(kinds(edited)).toEqual(['unhealthy', 'drifted']);
+    expect(findings(edited)[1].summary).toContain(
+      'unning shop:hotfix, expected 2.0.0',
+    );
     expect(actionsOf(edited)).toEqual(['restore v2', 'rollBack v1']);
-    const [inRelease] = findings({ ...edited, ...run(deploying) });
-    expect(inRelease.summary).not.toContain('shop:hotfix');
+    expect(kinds({ ...edited, ...run(deploying) })).not.toContain('drifted');
+  });
+
+  it('notifies nobody of an image that was set by hand while its pods start', () => {
+    const diagnosis = { health: 'notReady', unexpectedImages: ['shop:1.0.0'] };
+    const starting = health({ status: 'Unknown', diagnosis });
+    const all = findings({ ...starting, conditions: starting.health });
+    expect(all.find(it => it.kind === 'drifted')?.needs).toBe('nobody');
   });
 
   it('says that a rollback has to wait for the git host', () => {
@@ -611,6 +645,38 @@ describe('two things at once', () => {
     expect(kinds({ ...CASES[a][0], ...CASES[b][0] })).toEqual(expected);
   });
 
+  it('explains unknown health by the promotion during which it began', () => {
+    const since = (minute: number) => ({
+      ...partway(failed),
+      ...health({ healthyUntil: at(minute), lastTransitionAt: at(minute) }),
+    });
+    expect(kinds(since(25))).toEqual(['failedPartway', '>healthUnknown']);
+    expect(kinds(since(35))).toEqual(['failedPartway', 'healthUnknown']);
+  });
+
+  it('forgets a failed rollback once a later promotion has changed git', () => {
+    const facts = { ...ended({ ...rollback, ...failed }), promotion };
+    const inGit = (id: string) => ({ ...facts, desired: [{ freight: [id] }] });
+    expect(kinds(inGit('v2')).join()).toContain('rollbackFailed');
+    expect(kinds(inGit('v3')).join()).not.toContain('rollbackFailed');
+  });
+
+  it('reports no drift if a target has completed a failed rollback', () => {
+    const facts = {
+      ...partway({ ...rollback, ...failed }),
+      ...arrivedAt(35, 'v1'),
+    };
+    expect(kinds(facts)).toEqual(['deployedLate', 'verified']);
+    expect(actionsOf(facts)).toEqual(['retry v1']);
+    expect(kinds({ ...facts, ...unhealthy })).toContain('rollbackFailed');
+  });
+
+  it('asks nobody to merge a pull request that its step has given up', () => {
+    const source = 'promotion:git-merge-pr';
+    const facts = pullRequest({ source, reason: 'Unmergeable' });
+    expect(kinds({ promotion, ...facts })).toEqual(['promoting', 'verified']);
+  });
+
   it('keeps the failed run of another origin', () => {
     const [own] = run({}).runs;
     const other = { id: 'r1', promotionId: 'p1', freight: 'v1' };
@@ -646,6 +712,26 @@ describe('advice follows the cause', () => {
     expect(actions.map(({ text }) => text)).toEqual([
       'Revert commit 4e1c0aa7, which no promotion made. Then sync prod, unless it syncs automatically.',
     ]);
+  });
+
+  it('does not suspect a version whose Flux object is shared', () => {
+    const diagnosis = { health: 'unhealthy', shared: true };
+    const facts = health({ reason: 'OtherRevision', diagnosis });
+    expect(actionsOf(facts)).toEqual(['investigate v2']);
+    expect(actionsOf({ ...facts, ...arrivedAt(35) })).toEqual([
+      'investigate v2',
+    ]);
+  });
+
+  it('suspects the version if an object that is not shared fails too', () => {
+    const shared = health({ ...UNHEALTHY, diagnosis: { shared: true } });
+    const own = health({ ...UNHEALTHY, type: 'Other' });
+    const facts = { ...shared, health: [...shared.health!, ...own.health!] };
+    expect(actionsOf(facts)).toContain('rollBack v1');
+  });
+
+  it('does not blame the health source for a suspension', () => {
+    expect(actionsOf(health({ reason: 'Suspended' }))).toEqual([]);
   });
 
   it('promotes again what was deleted', () => {

@@ -22,11 +22,25 @@ const diagnosis = z.object({
   missing: flag
     .optional()
     .describe('Whether a resource that was deployed no longer exists.'),
+  leftovers: z
+    .array(text)
+    .optional()
+    .describe(
+      'Workloads that still run although git no longer has them, such as `Deployment web`.',
+    ),
   unexpectedImages: z
     .array(text)
     .optional()
     .describe(
       'Images that a failing workload uses, but that were not applied.',
+    ),
+  shared: flag
+    .optional()
+    .describe('Whether the failing workload may belong to another component.'),
+  unchecked: text
+    .optional()
+    .describe(
+      'Why `True` says nothing about the workloads, and how to change that.',
     ),
 });
 
@@ -49,7 +63,9 @@ export const conditionFields = {
     .describe('While its probe fails, the status that it last reported.'),
   diagnosis: diagnosis
     .optional()
-    .describe('Details from the source about a status other than `True`.'),
+    .describe(
+      'Details from the source. While the status is `True`, only `leftovers` and `unchecked`.',
+    ),
   healthyUntil: timestamp
     .optional()
     .describe(

@@ -78,6 +78,11 @@ export const FINDINGS = {
     'Not rolled back',
     '{{stage}} could not be rolled back from {{freight}}',
   ),
+  deployedLate: kind(
+    'warning',
+    'Deployed, not verified',
+    '{{stage}} now runs {{freight}}, although its promotion failed',
+  ),
   mergeUnwanted: kind(
     'warning',
     'Do not merge',
@@ -200,6 +205,11 @@ export const FINDINGS = {
     'neutral',
     'Aborted',
     '{{freight}} was stopped before it changed {{stage}}',
+  ),
+  workloadsUnchecked: kind(
+    'neutral',
+    'Workloads not checked',
+    'A health check of {{stage}} ignores its workloads',
   ),
   syncWindow: kind(
     'waiting',
@@ -355,6 +365,8 @@ export const ACTIONS = {
     'Release a fixed version. Then resume automation in {{stage}}.',
   fixHealthCheck:
     'Check the health source of {{stage}}, and that Promotions can read it.',
+  checkWorkloads:
+    'Make the deployment tool wait for the workloads of {{stage}}.',
   fixOutage:
     'Check the connection and the credentials. Promotions keeps retrying.',
   fixOrigin:

@@ -152,7 +152,10 @@ describe('pending events', () => {
 
     expect(together.changes.timeline.map(({ kind }) => kind)).toEqual(kinds);
     expect(kinds.filter(kind => kind === 'stage.verified')).toHaveLength(2);
-    expect(kinds.filter(kind => kind === 'event.ignored')).toHaveLength(2);
+    expect(kinds.filter(kind => kind === 'event.ignored')).toHaveLength(1);
+    expect(together.changes.timeline.map(it => it.message)).toContainEqual(
+      expect.stringContaining('Failed. The target has sent a newer report'),
+    );
     expect(together.snapshot.targets).toEqual(single.targets);
     expect(together.snapshot.current).toEqual(single.current);
     expect(
@@ -179,28 +182,6 @@ describe('pending events', () => {
       ...more,
     });
   };
-
-  it('that repeat a deployment are dropped, except the last before each change', () => {
-    const reports = [
-      ['eu', 'Succeeded'],
-      ['eu', 'Succeeded'],
-      ['eu', 'Succeeded'],
-      ['eu', 'Failed'],
-      ['eu', 'Failed'],
-      ['eu', 'Succeeded'],
-      ['eu', 'Succeeded'],
-      ['us', 'Succeeded'],
-      ['eu', 'Succeeded'],
-    ] as const;
-    const events = reports.map(([target, phase], n) =>
-      anEvent('prod', '1.0.0', { target, phase, at: minutesAgo(20 - n) }),
-    );
-    const { changes, snapshot } = pass(twoTargets({ events }));
-    const logged = changes.timeline.flatMap(({ data }) => data?.event ?? []);
-    expect(logged).toEqual([0, 2, 3, 4, 5, 7, 8].map(n => events[n].id));
-    expect(changes.eventsSettled).toHaveLength(events.length);
-    expect(snapshot.events).toEqual([]);
-  });
 
   it('do not replace a stored failure before it is attributed', () => {
     const { id, ...failure } = anEvent('prod', '1.0.0', {

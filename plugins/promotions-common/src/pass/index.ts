@@ -17,3 +17,5 @@ export * from './stepRecords';
 export * from './taskAuthorization';
 export * from './tasks';
 export * from './wake';
+export * from './stageRename';
+export { followOrigins } from './state/origins';

@@ -39,6 +39,37 @@ const world = (more: Partial<PipelineSnapshot>) =>
     ...more,
   });
 
+describe('the merge of an edited pull request', () => {
+  const { repository, branch } = pushed();
+  const desiredStates = [
+    {
+      stage: 'dev',
+      repository: repository!,
+      branch: branch!,
+      commit,
+      fields: [{ path: 'dev.yaml', key: ['tag'], value: 'edited' }],
+      freight: ['f0'],
+      change: {
+        commit,
+        author: 'Ada',
+        committedAt: minutesAgo(2),
+        replaced: ['f1'],
+      },
+    },
+  ];
+
+  it.each([
+    ['before the promotion recorded it', { freight: 'f0', drift: true }],
+    ['before the edit was known', { freight: 'f1' }],
+  ])('has the edited version if it was reported %s', (_, resolved) => {
+    const targets = [aReport({ revision: commit, ...resolved })];
+    const { snapshot } = pass(
+      world({ left: [pushed()], desiredStates, targets }),
+    );
+    expect(snapshot.targets).toMatchObject([{ freight: 'f0', drift: true }]);
+  });
+});
+
 describe('an unresolved report', () => {
   const reported = world({ left: [pushed()], targets: [aReport()] });
 
@@ -81,6 +112,14 @@ describe('an unresolved report', () => {
     const { changes: none, questions } = pass(snapshot);
     expect(none.targets).toEqual([]);
     expect(questions).toEqual([]);
+  });
+
+  it('keeps its explanation on a replica that has not read the commit', () => {
+    const targets = [aReport({ drift: true, value: '6.6.6' })];
+    const { conditions } = pass({ ...reported, targets }).snapshot;
+    expect(conditions.find(it => it.type === 'Drifted')?.message).toContain(
+      'It has 6.6.6',
+    );
   });
 
   it('is also looked up if it arrived before the push', () => {

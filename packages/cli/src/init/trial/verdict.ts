@@ -1,9 +1,8 @@
 import { mentions } from '../../generate/environmentNames';
 import { unique } from '../../generate/lists';
-import { lastSegment } from '../chooseArtifact';
-import { imageValues } from '../imageValues';
-import { textAt } from '../Manifests';
-import { Stage } from '../stages';
+import { imageValues, lastSegment } from '../imageValues';
+import { nameIn } from '../Manifests';
+import { Draft, Stage } from '../model';
 import { Rendering } from './Renderer';
 import { Target } from './targets';
 
@@ -15,12 +14,8 @@ export const TRIAL = {
 export interface Verdict {
   status: 'proven' | 'not-checked' | 'disproven';
   reason: string;
-}
-
-export interface Comparison {
-  target: Target;
-  before: Rendering;
-  after: Rendering;
+  /** The images that lose their digest. */
+  unpinned?: string[];
 }
 
 /** Objects whose values reach a container only through a chart or an overlay. */
@@ -32,17 +27,14 @@ function hasTrial(value: unknown): boolean {
 
 function imagesIn({ documents }: Rendering) {
   return documents
-    .filter(({ value }) => !INDIRECT.test(`${value.kind}`))
+    .filter(({ value }) => value.kind && !INDIRECT.test(`${value.kind}`))
     .flatMap(({ value }) =>
-      imageValues(value).map(({ repository = '', tag, digest }) => ({
-        repository,
-        tag,
-        digest,
-        text: `${repository}${tag ? `:${tag}` : ''}${
-          digest ? `@${digest}` : ''
-        }`,
-        object: `${value.kind} ${textAt(value, 'metadata', 'name')}`,
-      })),
+      imageValues(value).map(({ repository = '', tag, digest }) => {
+        const name = [repository, tag].filter(Boolean).join(':');
+        const text = digest ? `${name}@${digest}` : name;
+        const object = `${value.kind} ${nameIn(value)}`;
+        return { repository, tag, digest, text, object };
+      }),
     );
 }
 
@@ -53,23 +45,35 @@ function gapIn({ problem, omitted }: Rendering): string | undefined {
   return gaps.join(', and ') || undefined;
 }
 
-const disproven = (reason: string): Verdict => ({
+export const disproven = (reason: string): Verdict => ({
   status: 'disproven',
   reason,
 });
-const notChecked = (reason: string): Verdict => ({
+export const notChecked = (reason: string): Verdict => ({
   status: 'not-checked',
   reason,
 });
 
-/** Judges a target of the stage itself, in which the image must change. */
-export function judgeOwn(
-  { target, before, after }: Comparison,
+/** Compares the renderings of a target. Only the stage's own image may change. */
+export function judge(
+  { path, ...target }: Target,
+  before: Rendering,
+  after: Rendering,
   { fields }: Stage,
-  { component, image }: { component: string; image: string },
-): Verdict {
-  const names = [image, ...fields.flatMap(it => it.repository ?? [])].map(
-    lastSegment,
+  { component, artifact }: Draft,
+): Verdict | [] {
+  const isChanged = hasTrial(after.documents);
+  const gap = gapIn(after);
+  if (!target.isOwn) {
+    if (isChanged) {
+      return disproven(
+        `it also changes ${path}, which needs a version of its own`,
+      );
+    }
+    return gap ? notChecked(`${path} reads the same file, and ${gap}`) : [];
+  }
+  const names = [artifact, ...fields].map(it =>
+    lastSegment(it.repository ?? artifact.repository),
   );
   const isOwn = (it: { repository: string }) =>
     names.includes(lastSegment(it.repository));
@@ -82,17 +86,20 @@ export function judgeOwn(
   const foreign = others.find(
     it => !mentions(it.repository.split('/').slice(-2).join('/'), component),
   );
-  const alsoChanged = unique(
-    others.map(it => `${it.repository} in ${it.object}`),
-  );
+  const also = unique(others.map(it => `${it.repository} in ${it.object}`));
   const wrong = changed.find(it => isOwn(it) && !isNew(it));
   const stale = images.find(it => isOwn(it) && !isNew(it));
-  const isChanged = hasTrial(after.documents);
+  const idOf = (it: (typeof images)[number]) => `${it.object} ${it.repository}`;
+  const pinned = imagesIn(before).flatMap(it => (it.digest ? idOf(it) : []));
+  const unpinned = changed
+    .filter(it => !it.digest && pinned.includes(idOf(it)))
+    .map(it => it.repository);
 
   if (after.problem && !before.problem) {
-    return disproven(`${target.path} no longer renders: ${after.problem}`);
+    return disproven(`${path} no longer renders: ${after.problem}`);
   }
-  if (foreign) {
+  // The user may name a key that several images share.
+  if (foreign && !fields.every(it => it.namedBy)) {
     return disproven(
       `it also changes ${foreign.repository} in ${foreign.object}`,
     );
@@ -101,44 +108,29 @@ export function judgeOwn(
     return disproven(`${wrong.object} gets ${wrong.text}`);
   }
   if (changed.some(isOwn)) {
-    const doubt =
-      (stale &&
-        `only some containers change: ${stale.object} keeps ${stale.text}`) ??
-      (others.length > 0
-        ? `it also changes ${alsoChanged.join(', ')}`
-        : gapIn(after));
-    return doubt
-      ? notChecked(doubt)
-      : {
-          status: 'proven',
-          reason: `changes ${unique(changed.map(it => it.object)).join(', ')}`,
-        };
+    const objects = unique(changed.map(it => it.object)).join(', ');
+    const doubt = [
+      stale &&
+        `only some containers change: ${stale.object} keeps ${stale.text}`,
+      others.length > 0 && `it also changes ${also.join(', ')}`,
+      gap,
+    ].find(Boolean);
+    const status = doubt ? 'not-checked' : 'proven';
+    return { status, reason: doubt || `changes ${objects}`, unpinned };
   }
   if (fields[0].chart && isChanged) {
     return notChecked('the version changes, but the chart needs a download');
   }
   if (stale && !after.problem) {
-    return disproven(`${stale.object} keeps ${stale.text} in ${target.path}`);
+    return disproven(`${stale.object} keeps ${stale.text} in ${path}`);
   }
   if (!isChanged && target.isOverlay && after.documents.length > 0) {
-    return disproven(`nothing changes in ${target.path}`);
+    return disproven(`nothing changes in ${path}`);
   }
+  const reason = gap ?? 'the trial renders no container with the image';
   return notChecked(
-    gapIn(after) ?? 'the image is in no container that can be rendered offline',
+    fields.some(it => [it.path, it.file].includes(path))
+      ? reason
+      : `in ${path}, ${reason}`,
   );
-}
-
-/** Judges a target of another environment, which must not change. */
-export function judgeOther({ target, after }: Comparison): Verdict[] {
-  if (hasTrial(after.documents)) {
-    return [
-      disproven(
-        `it also changes ${target.path}, which needs a version of its own`,
-      ),
-    ];
-  }
-  const gap = gapIn(after);
-  return gap
-    ? [notChecked(`${target.path} reads the same file, and ${gap}`)]
-    : [];
 }

@@ -84,7 +84,13 @@ async function createCommit({ repository, body }: ApiRequest) {
   const { tree, parents, message } = commitBody.parse(body);
   const options = [...parents.flatMap(parent => ['-p', parent]), '-m', message];
   const sha = await repository.git('commit-tree', tree, ...options);
-  return created<GitObject>({ sha });
+  const isCustom = ['author', 'committer', 'signature'].some(
+    key => key in (body as object),
+  );
+  if (repository.isApp && !isCustom) {
+    repository.verified.add(sha);
+  }
+  return created({ sha, verification: repository.verification(sha) });
 }
 
 async function createRef({ repository, body }: ApiRequest) {

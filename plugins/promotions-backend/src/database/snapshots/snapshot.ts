@@ -5,6 +5,10 @@ import { selectStatus, toWithStatus } from '../freight/freightStatus';
 import { selectNotes } from '../freight/subscriptions';
 import { toOriginNotes } from '../pipelines/originNotes';
 import { selectPendingEvents, toPendingEvents } from '../events/events';
+import {
+  selectUnresolvedFailures,
+  toUnresolvedFailures,
+} from '../events/reports';
 import { freezes, policies as policyTable } from '../administration/rules';
 import { selectOverrides } from '../gates/overrides';
 import { SUMMARY_COLUMNS, toSummary } from '../pipelines/pipelines';
@@ -120,10 +124,11 @@ export async function readSnapshot(
   const updatedAt = Math.floor(Number(row.updated_at) / HOUR_MS) * HOUR_MS;
   const first = await readCachedBatch(
     tx,
-    ['state', id, recent, updatedAt],
+    { name: ['state', id, recent], inputs: [updatedAt] },
     () => ({
       current: selectCurrent(tx, id),
       events: selectPendingEvents(tx, id),
+      failures: selectUnresolvedFailures(tx, id),
       inFlight: selectInFlight(tx, id),
       targets: TABLES.targets.of(tx, id),
       waits: TABLES.waits.of(tx, id),
@@ -157,6 +162,9 @@ export async function readSnapshot(
     pipeline,
     current,
     events,
+    ...(first.failures.length > 0 && {
+      unresolvedFailures: toUnresolvedFailures(first.failures),
+    }),
     targets,
     waits: TABLES.waits.fromRows(first.waits),
     ...toFacts(first),
@@ -180,7 +188,10 @@ export async function readSnapshot(
     ),
   ];
   const locks = lockNamesOf(gateInputs);
-  const key = ['freight', id, freightIds, stages, stays, locks];
+  const key = {
+    name: ['freight', id, recent],
+    inputs: [freightIds, stages, stays, locks],
+  };
   const rows = await readCachedBatch(tx, key, () => ({
     freight: selectFreightRows(tx, id, freightIds),
     ...selectStatus(tx, id, freightIds),

@@ -13,6 +13,9 @@ const HOTFIX = '{ name: release }, { name: hotfix, alternativeTo: release }';
 const documents = {
   undeclared: documentWith('{ name: release }, { name: hotfix }'),
   renamed: documentWith('{ name: app }'),
+  rediscovered: documentWith('{ name: app }'),
+  split: documentWith('{ name: app }'),
+  patched: documentWith(HOTFIX),
   demoted: documentWith('{ name: app }'),
   restarted: documentWith('{ name: app }'),
   removed: documentWith('{ name: app }, { name: db }'),
@@ -129,6 +132,41 @@ it('replaces the version of a renamed origin, and can roll back to it', async ()
   });
   expect(await shop.states('1.0.0')).toEqual(['ran']);
   expect(JSON.stringify(await shop.matrix())).not.toContain('1.0.0');
+});
+
+it('keeps one copy of a version that a renamed origin finds again', async () => {
+  const shop = await open('rediscovered');
+  const old = await shop.promote(await shop.build('app', '1.0.0'));
+  const next = await shop.build('app', '1.1.0');
+  await shop.edit('{ name: web }');
+
+  expect(await shop.build('web', '1.1.0')).toBe(next);
+  expect(await shop.build('web', '1.1.0')).toBe(next);
+  expect((await shop.client.listFreight(shop.id)).items).toHaveLength(2);
+  expect(await shop.stage()).toMatchObject({
+    current: [{ origin: 'web', freight: old }],
+    suggestion: { freight: next },
+  });
+});
+
+it('keeps one copy if the renamed origin has an alternative', async () => {
+  const shop = await open('patched');
+  const release = await shop.promote(await shop.build('release', '1.0.0'));
+  await shop.promote(await shop.build('hotfix', '1.0.1'));
+  await shop.edit(HOTFIX.replaceAll('release', 'main'));
+
+  expect(await shop.build('main', '1.0.0')).toBe(release);
+});
+
+it('does not give one part of a split origin the versions of the other', async () => {
+  const shop = await open('split');
+  await shop.build('app', '1.9.0');
+  const nightly = await shop.build('app', '2.0.0-nightly.7');
+  await shop.edit('{ name: stable }, { name: nightly }');
+  await shop.build('stable', '1.9.0');
+
+  const { origin, via } = await shop.client.getFreight(shop.id, nightly);
+  expect(via ?? origin).toBe('app');
 });
 
 it('does not suggest a higher version of a renamed origin', async () => {

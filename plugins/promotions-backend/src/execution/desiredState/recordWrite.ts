@@ -1,7 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   fieldId,
-  likenessOfValue,
+  versionScorer,
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CommitReader } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -19,6 +19,7 @@ import {
 import { findReferences } from './findReferences';
 import {
   changedImageEntries,
+  isMovedField,
   movedItemMessage,
   namedFields,
 } from './namedFields';
@@ -73,7 +74,8 @@ export async function recordWrite(
     field =>
       !isOfOtherOrigin(field) &&
       field.value !== undefined &&
-      !declaredIds.includes(fieldId(field)),
+      !declaredIds.includes(fieldId(field)) &&
+      !declared.some(it => isMovedField(field, it)),
   );
   const stated = await namedFields(declared, files);
   const named = [
@@ -122,7 +124,9 @@ export async function withReplaced(
   old: Files,
   fields: WrittenField[],
 ): Promise<WrittenField[]> {
-  const before = await withValues(fields, old).catch(() => []);
+  // With its value, a new image entry would pass for one that has moved.
+  const places = fields.map(it => ({ ...it, value: undefined }));
+  const before = await withValues(places, old).catch(() => []);
   return fields.map((it, n) => ({ ...it, replaced: before[n]?.value ?? '' }));
 }
 
@@ -131,7 +135,7 @@ function originNamedBy(
   { value = '', key = [] }: VersionField,
   members: Freight[],
 ): string | undefined {
-  const named = members.filter(likenessOfValue(value));
+  const named = members.filter(versionScorer(value));
   const isImage = key.some(name => /image|tag/i.test(name));
   const fitting = named.find(
     ({ artifacts }) => artifacts.some(it => it.kind === 'image') === isImage,
@@ -150,7 +154,7 @@ async function changedReferences(
     const file = files.get(path);
     const found = file
       ? await findReferences(path, file, value =>
-          members.some(likenessOfValue(value)),
+          members.some(versionScorer(value)),
         )
       : [];
     const candidates = distinctFields(found.slice(0, MAX_FIELDS));

@@ -2,6 +2,7 @@ import {
   findDesiredState,
   PipelineSnapshot,
   placeKey,
+  StoredDesiredState,
   withDesiredState,
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -38,6 +39,23 @@ export function isNews(
   );
 }
 
+/** Whether the states are exactly the stored ones of the scopes. */
+export function areStored(
+  snapshot: PipelineSnapshot,
+  scopes: Scope[] | undefined,
+  states: StoredDesiredState[],
+): boolean {
+  const stored =
+    snapshot.desiredStates?.filter(it => isInScope(scopes, it)) ?? [];
+  // Properties that are undefined are not stored.
+  const isStored = (state: StoredDesiredState) =>
+    isDeepStrictEqual(
+      findDesiredState(snapshot, state),
+      JSON.parse(JSON.stringify(state)),
+    );
+  return stored.length === states.length && states.every(isStored);
+}
+
 /**
  * Replaces the desired states of the scopes with the observed ones.
  *
@@ -49,19 +67,15 @@ export async function storeObservations(
   basis: PipelineSnapshot,
   scopes: Scope[] | undefined,
   observations: Observation[],
-  options?: { deferEvents?: boolean },
 ): Promise<boolean> {
   const inScope = ({ desiredStates = [] }: PipelineSnapshot) =>
     desiredStates.filter(state => isInScope(scopes, state));
-  // Properties that are undefined are not stored.
-  const isStored = ({ state }: Observation) =>
-    isDeepStrictEqual(
-      findDesiredState(basis, state),
-      JSON.parse(JSON.stringify(state)),
-    );
   if (
-    inScope(basis).length === observations.length &&
-    observations.every(isStored)
+    areStored(
+      basis,
+      scopes,
+      observations.map(({ state }) => state),
+    )
   ) {
     return true;
   }
@@ -82,5 +96,5 @@ export async function storeObservations(
     }
     return { next, result: true };
   };
-  return changePipeline(access, basis.pipelineId, store, options);
+  return changePipeline(access, basis.pipelineId, store);
 }

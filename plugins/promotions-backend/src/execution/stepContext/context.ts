@@ -23,9 +23,13 @@ import {
   PushContext,
   withLinkTargets,
 } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  declaredPushes,
+  pushesForTarget,
+} from '../desiredState/declaredPushes';
 import { RenderError } from '../RenderError';
 import { formatIssues } from '../../lib/plainJson';
-import { replacedRevisions } from './replacedRevisions';
+import { earlierRevisions, replacedRevisions } from './replacedRevisions';
 import { checkConfiguredTags, checkPushedTags } from './signedTags';
 import { setLeaseRef } from '../../engine/work/leaseRef';
 import { Mask } from '../secrets/Mask';
@@ -198,7 +202,11 @@ export function createStepContext(
       session.steps,
       options.index,
     ) as StepContext<unknown>['state'],
-    pipeline: facts.pipeline,
+    // The name stays, because Jobs and branches are found by it.
+    pipeline: {
+      ...facts.pipeline,
+      entityRef: host.currentEntityRef?.() ?? facts.pipeline.entityRef,
+    },
     entity: facts.entity,
     stage,
     promotion: promotionOfStep(session, options.index),
@@ -214,6 +222,8 @@ export function createStepContext(
   });
   const outbound = host.outbound(facts, beforeEffect, task?.readOnly);
   const { guard } = host;
+  const written = async () =>
+    (await host.promotedRevisions?.(facts.pipeline.id)) ?? [];
   const context: StepContext<unknown> & PushContext = {
     ...copies,
     config: options.config,
@@ -251,12 +261,20 @@ export function createStepContext(
     shippedChanges: host.shippedChanges,
     mergeBlockers: host.mergeBlockers,
     replacedRevisions: async () =>
-      replacedRevisions(
-        (await host.promotedRevisions?.(facts.pipeline.id)) ?? [],
-        session.promotion,
+      replacedRevisions(await written(), session.promotion, step.target),
+    earlierRevisions: async () =>
+      earlierRevisions(await written(), session.promotion, step.target),
+    earlierOutput: async () => host.earlierOutput?.(step),
+    declaredPushes: () =>
+      pushesForTarget(
+        declaredPushes(
+          uses => host.runner(uses),
+          stage,
+          stage.promotion.steps,
+          facts,
+        ),
         step.target,
       ),
-    earlierOutput: async () => host.earlierOutput?.(step),
     commitsIn: async query => {
       const { signal, logger } = context;
       const found = await Promise.all(

@@ -10,8 +10,14 @@ import {
 import { createAllFreight } from '../../engine/commands/freight/createFreight';
 import { runInSlices } from '../../lib/timeSlices';
 import { stagesOf } from '../../outbound';
-import { withSourceCommits } from '../probes/sourceCommits';
+import { withSourceCommits } from './sourceCommits';
 import { matchCriteria, Matches } from './criteria';
+import {
+  findMovedImages,
+  MovedImages,
+  withMovedImages,
+  withMovedTracking,
+} from './movedImages';
 import {
   DiscoveringPipeline,
   DiscoveryContext,
@@ -19,6 +25,7 @@ import {
   pollSubscription,
 } from './pollSubscription';
 import { readStates } from './readStates';
+import { identity } from './tracking';
 import { changedArtifacts, markWithdrawals } from './withdrawals';
 
 export type { DiscoveryContext };
@@ -38,8 +45,19 @@ export async function discoverOnce(
   const { access } = context;
   const states = await readStates(access.store, snapshot.pipelineId, origin);
   const results: PollResult[] = [];
+  const moved: MovedImages = new Map();
   for (const before of states) {
-    results.push(await pollSubscription(context, snapshot, origin, before));
+    const followMoves = async (result: PollResult) => {
+      const found = await findMovedImages(context, snapshot, origin, {
+        before,
+        result,
+      });
+      found.forEach((image, id) => moved.set(id, image));
+      return withMovedTracking(result, found);
+    };
+    results.push(
+      await pollSubscription(context, snapshot, origin, before, followMoves),
+    );
   }
   const matches = await selectSets(origin, results);
   const { sets, unread } = await withSourceCommits(matches.sets, {
@@ -47,12 +65,14 @@ export async function discoverOnce(
     outbound: context.outboundFor(snapshot.entity, { for: stagesOf(snapshot) }),
   });
   const notes = [...results.flatMap(each => each.notes), ...unread];
-  const changed = new Set(
-    results.flatMap(({ state }, index) =>
+  const changed = new Set([
+    ...results.flatMap(({ state }, index) =>
       changedArtifacts(states[index].tracked, state.tracked),
     ),
-  );
-  if (sets.length > 0 || notes.length > 0 || changed.size > 0) {
+    // They may have been withdrawn from the previous repository.
+    ...[...moved.values()].map(identity),
+  ]);
+  if (sets.length + notes.length + changed.size > 0) {
     const ref = `origin:${origin.name}`;
     const tracked = results.flatMap(({ state }) => state.tracked);
     await createAllFreight(
@@ -70,7 +90,7 @@ export async function discoverOnce(
       (current, at) =>
         markWithdrawals(
           appendTimeline(
-            current,
+            withMovedImages(current, { origin: origin.name, moved, at }),
             ...notes.map(message => ({
               at,
               kind: 'origin.noted' as const,

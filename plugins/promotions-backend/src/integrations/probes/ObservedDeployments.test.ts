@@ -3,7 +3,7 @@ import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { LatestReport } from '../../database/Store';
 import { ObservedDeployments, withReporters } from './ObservedDeployments';
-import { RevisionMatcher } from './RevisionMatcher';
+import { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 
 const watch = {
   type: 'Healthy',
@@ -175,7 +175,7 @@ describe('a condition without a target', () => {
     const query = jest.fn();
     const matcher = new RevisionMatcher({
       query,
-      searchHistory: jest.fn(),
+      commits: { read: jest.fn(), hasFailed: jest.fn() },
       now: () => new Date(0),
     });
     const deployments = new ObservedDeployments(

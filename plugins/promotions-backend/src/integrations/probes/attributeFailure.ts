@@ -4,7 +4,7 @@ import {
   targetHealth,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
-import type { RevisionMatcher } from './RevisionMatcher';
+import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 
 /** A failure that starts later than this after a change is not blamed on it. */
 const MAX_DELAY_MS = 30 * 60_000;
@@ -41,9 +41,8 @@ export async function attributeFailure(
   if (!isOther) {
     return report;
   }
-  // No commit explains a resource that was deleted or edited in the cluster.
-  const isSuspect =
-    !unchanged && !diagnosis?.missing && !diagnosis?.unexpectedImages;
+  // No commit explains a resource that was deleted.
+  const isSuspect = !unchanged && !diagnosis?.missing;
   return {
     ...report,
     ...(isSuspect && { diagnosis: { ...diagnosis, commits: added } }),

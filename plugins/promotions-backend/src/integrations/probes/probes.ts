@@ -15,9 +15,9 @@ import {
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Observation } from '../../database/Store';
-import { QueryContext, querySource } from '../watcher/querySource';
+import { QueryContext, querySource } from '../sources/querySource';
 import { withTimelyCommits } from './attributeFailure';
-import { StageWatch } from './healthChecks';
+import { StageWatch } from '../../database/conditions/stageWatches';
 import { ProbeInput } from './ProbeInputs';
 import { ObservedDeployments } from './ObservedDeployments';
 import { WriteContext, writeResult } from './writeResult';
@@ -157,6 +157,11 @@ function conditionOf(
   { queriedAt, version }: { queriedAt: Date; version: string | undefined },
 ): Condition {
   const at = queriedAt.toISOString();
+  const { leftovers, unchecked } = diagnosis ?? {};
+  const whileTrue =
+    leftovers || unchecked
+      ? { ...(leftovers && { leftovers }), ...(unchecked && { unchecked }) }
+      : undefined;
   return {
     type: watch.type,
     stage,
@@ -166,7 +171,7 @@ function conditionOf(
     reason,
     message,
     lastKnownStatus,
-    diagnosis: status === 'True' ? undefined : diagnosis,
+    diagnosis: status === 'True' ? whileTrue : diagnosis,
     url,
     source: `${askedBy}:${watch.uses}`,
     observedAt: at,

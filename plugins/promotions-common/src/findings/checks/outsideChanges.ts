@@ -4,10 +4,12 @@ import {
   outsideChangeIn,
   outsideChangeMessage,
 } from '../../rules/desired';
+import { targetHealth } from '../../model/targetHealth';
 import { Check, currentIds, draft } from '../Draft';
 import { nameInStage } from '../namesInStage';
 import { rollout } from '../releases';
 import { objectionIn, StageFacts } from '../stageFacts';
+import { isDeployedLate } from './promotions';
 
 /** Reports a commit that changed the version without a promotion. */
 export const checkGit: Check = facts => {
@@ -46,7 +48,8 @@ export const checkGit: Check = facts => {
 export const checkDrift: Check = facts => {
   const drifted = driftedTargets(facts);
   // Targets run another version until a rollout reaches them.
-  const isExpected = rollout(facts) && !isUndoneOnTarget(facts);
+  const isExpected =
+    (rollout(facts) && !isUndoneOnTarget(facts)) || isDeployedLate(facts);
   if (drifted.length === 0 || facts.current.length === 0 || isExpected) {
     return [];
   }
@@ -56,12 +59,16 @@ export const checkDrift: Check = facts => {
   const transition = facts.conditions.find(
     ({ type, status }) => type === 'Drifted' && status === 'True',
   );
+  // Pods that are still starting may yet be reported, as a version to roll back to.
+  const isSettled =
+    driftedTargets({ ...facts, conditions: [] }).length > 0 ||
+    facts.health.some(it => targetHealth(it) === 'unhealthy');
   return [
     draft('drifted', {
       freight: currentIds(facts),
       since: transition?.lastTransitionAt ?? drifted[0].report.receivedAt,
       cause: { message },
-      needs: 'owners',
+      needs: isSettled ? 'owners' : 'nobody',
     }),
   ];
 };

@@ -1,21 +1,23 @@
 import { failureCause } from '../../execution/steps/cause';
 import { supersededBy } from '../../execution/steps/superseding';
 import { ENGINE_ACTOR, FindingKind, Promotion } from '../../model';
+import { targetHealth } from '../../model/targetHealth';
 import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
 import { releaseOf } from '../releases';
 import { objectionDuring, StageFacts } from '../stageFacts';
+import { hasSharedFailure } from './health';
 
-export const checkRunningPromotion: Check = ({ promotion }) => {
+export const checkRunningPromotion: Check = ({ promotion, activity }) => {
   if (!promotion) {
     return [];
   }
   const { subject, since, isRollback } = releaseOf(promotion);
   const progress = isRollback ? 'rollingBack' : 'promoting';
   const kind = promotion.abortRequestedBy ? 'aborting' : progress;
-  return [draft(kind, { ...subject, since })];
+  return [draft(kind, { ...subject, since, cause: { message: activity } })];
 };
 
 /** Reports the promotions that did not succeed, until something makes up for them. */
@@ -38,7 +40,7 @@ export const checkEndedPromotions: Check = facts => {
       const isSettled = kind === 'aborted' || supersededBy(promotion);
       // The problem that a rollback or an objection was to end is still there.
       const isOpen =
-        kind === 'rollbackFailed' ||
+        (isRollbackPromotion(promotion) && promotion.phase !== 'Aborted') ||
         promotion.abortRequestedBy === ENGINE_ACTOR;
       const needs = isOpen ? 'owners' : 'requester';
       return kind
@@ -86,6 +88,9 @@ function kindOf(
       ? 'abortedPartway'
       : (isHarmless && 'aborted') || undefined;
   }
+  if (promotion.id === facts.lastInterrupted?.id && isDeployedLate(facts)) {
+    return 'deployedLate';
+  }
   if (isRollbackPromotion(promotion)) {
     return 'rollbackFailed';
   }
@@ -103,7 +108,21 @@ function isUnresolved(facts: StageFacts, promotion: Promotion): boolean {
     !current.some(({ since }) => since > finishedAt) &&
     (lastSuccess?.finishedAt ?? '') <= finishedAt &&
     !(running && hasSameFreight(running, promotion)) &&
-    !isDoneByHand(facts, promotion)
+    !isDoneByHand(facts, promotion) &&
+    !isOverwritten(facts, promotion)
+  );
+}
+
+/** Whether the running promotion has changed git, after this one changed nothing. */
+function isOverwritten(
+  { promotion: running, desired = [] }: StageFacts,
+  { desiredState }: Promotion,
+): boolean {
+  return (
+    !desiredState &&
+    desired.some(({ freight }) =>
+      running?.freight.every(id => freight.includes(id)),
+    )
   );
 }
 
@@ -132,6 +151,28 @@ function isUndone({ desired = [] }: StageFacts, { freight }: Promotion) {
   );
 }
 
+/**
+ * Whether every target has deployed the version of a failed promotion since,
+ * and is healthy. A deployment tool retries after the step has given up.
+ */
+export function isDeployedLate(facts: StageFacts): boolean {
+  const { lastInterrupted: failed, targets, health } = facts;
+  if (!failed || failed.phase === 'Aborted' || !isUnresolved(facts, failed)) {
+    return false;
+  }
+  const arrived = driftedTargets(facts).filter(
+    ({ report: { phase, freight = '', receivedAt } }) =>
+      phase === 'Succeeded' &&
+      failed.freight.includes(freight) &&
+      receivedAt > (failed.finishedAt ?? receivedAt),
+  );
+  return (
+    arrived.length >= Math.max(targets.length, 1) &&
+    !isUndone(facts, failed) &&
+    health.every(it => targetHealth(it) === 'healthy')
+  );
+}
+
 /** Whether git has the version, and every target still reports the earlier one. */
 function hasReachedNoTarget(facts: StageFacts, { freight }: Promotion) {
   const { targets, desired = [] } = facts;
@@ -139,6 +180,8 @@ function hasReachedNoTarget(facts: StageFacts, { freight }: Promotion) {
   return (
     desired.some(state => freight.every(id => state.freight.includes(id))) &&
     targets.length > 0 &&
+    // Such a target has applied the version, but cannot report it.
+    !hasSharedFailure(facts) &&
     targets.every(
       ({ state }) =>
         state?.phase === 'Succeeded' &&

@@ -7,6 +7,7 @@ import { unpromotedInGit } from '../../rules/desired';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { currentReleases } from '../releases';
 import { StageFacts } from '../stageFacts';
+import { whyUnchecked } from './health';
 
 const IN_PROGRESS = {
   deploy: 'deploying',
@@ -57,7 +58,14 @@ export function atRest(facts: StageFacts): Draft {
   const isUnconfirmed = targets.some(
     ({ state }) => state?.imageMatch === 'unconfirmed',
   );
+  const leftovers = facts.conditions.flatMap(
+    it => it.diagnosis?.leftovers ?? [],
+  );
   const notes = [
+    leftovers.length > 0 &&
+      `${formatList(leftovers)} ${
+        leftovers.length > 1 ? 'are' : 'is'
+      } left over, and not in git`,
     isUnconfirmed && 'no running image confirms it',
     warning && `${warning}, which is only a warning`,
   ];
@@ -65,7 +73,7 @@ export function atRest(facts: StageFacts): Draft {
     freight: currentIds(facts),
     since: run?.finishedAt,
     // Its health says nothing about a workload.
-    ...(isUnconfirmed && { tone: 'neutral' }),
+    ...((isUnconfirmed || whyUnchecked(facts)) && { tone: 'neutral' }),
     cause: { message: notes.filter(Boolean).join('; ') || undefined },
   });
 }

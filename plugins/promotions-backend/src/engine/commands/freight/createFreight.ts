@@ -10,6 +10,7 @@ import {
   changeFreight,
   declaredOrigin,
   ENGINE_ACTOR,
+  followOrigins,
   freeAlias,
   newFreightEntry,
   freightId,
@@ -101,6 +102,7 @@ export async function createAllFreight(
       const result: CreateFreightResult[] = [];
       let next = prepare?.(snapshot, at) ?? snapshot;
       for (const [index, request] of requests.entries()) {
+        next = withRenamedOrigin(next, request, at);
         // One millisecond apart, to preserve their order.
         const createdAtMs = now.getTime() - (requests.length - 1 - index);
         const creation = await findOrBuildFreight(access, next, request, {
@@ -141,9 +143,39 @@ export async function createAllFreight(
       return { next, result };
     },
     // Freight of any age can be a duplicate, outrank the new freight, or be
-    // withdrawn by `prepare`. The caller may be the registry poll itself.
-    { partial: false, skipRegistries: true },
+    // withdrawn by `prepare`.
+    { partial: false },
   );
+}
+
+/**
+ * An origin was renamed if its first version is one that a removed origin has.
+ * If several origins are new, the removed one may have been split among them.
+ */
+function withRenamedOrigin(
+  snapshot: EngineSnapshot,
+  request: FreightDraft,
+  at: string,
+): EngineSnapshot {
+  const { pipeline, freight } = snapshot;
+  const to = findOrigin(snapshot, request.origin);
+  const empty = pipeline.origins.filter(
+    ({ name, alternativeTo }) =>
+      !alternativeTo && !freight.some(it => declaredOrigin(it) === name),
+  );
+  if (empty.length !== 1 || empty[0].name !== to) {
+    return snapshot;
+  }
+  const same = findSameVersion(
+    freight.filter(
+      it => !pipeline.origins.some(({ name }) => name === it.origin),
+    ),
+    nameArtifacts(request.artifacts),
+    { confirmed: request.confirmed ?? [], createdBy: `origin:${to}` },
+  );
+  return same
+    ? followOrigins(snapshot, at, { from: same.origin, to })
+    : snapshot;
 }
 
 /** Adds freight that predates all other, unless its version says otherwise. */

@@ -7,8 +7,13 @@ export type Manifest = Record<string, unknown>;
 
 /** An image reference that a kustomization's `images` can change. */
 export interface ImageUse {
-  /** Its repository in the manifest, and then after each rename. */
+  /**
+   * Its repository in the manifest, and then after each rename. The whole
+   * reference if no entry can match it.
+   */
   names: string[];
+  /** Its tag and digest after the entries so far, as in `1.0.0@sha256:…`. */
+  version?: string;
   /** Absent if it is only assumed to exist, or comes from a patch. */
   resource?: { kind: unknown; name: unknown };
   container?: unknown;
@@ -19,6 +24,14 @@ export interface ImageUse {
 /** Where Kustomize looks for images, unless `configurations` adds fields. */
 const IMAGE_FIELD =
   /\/(?:(?:containers|initContainers)\/[^/]+\/image|volumes\/[^/]+\/image\/reference)$/;
+
+/** Kustomize changes an image only if its tag and digest have these characters. */
+const VERSION = /^(?::[\w.{}-]*)?(?:@[a-z][a-z\d]*:[\w.{}-]*)?$/i;
+
+/** Returns the repository of an image whose tag may be `${TAG:=1.0}`. */
+export function repositoryOf(image: string): string {
+  return splitImage(image.replace(/([:@][^/$]*)\$[^/]*$/, '$1x')).repository;
+}
 
 export function recordsIn(list: unknown): Manifest[] {
   return Array.isArray(list) ? list.filter(isRecord) : [];
@@ -33,10 +46,19 @@ export function usesInManifest(manifest: Manifest): ImageUse[] {
   return usesIn(manifest, '').map(it => ({ ...it, resource: { kind, name } }));
 }
 
+function versionOf(tag: unknown, digest: unknown): string | undefined {
+  return [tag, digest].filter(Boolean).join('@') || undefined;
+}
+
 function usesIn(node: unknown, pointer: string, parent?: Manifest): ImageUse[] {
   if (typeof node === 'string' && IMAGE_FIELD.test(pointer)) {
-    const names = [splitImage(node).repository];
-    return [{ names, container: parent?.name, pointer }];
+    const { tag, digest } = splitImage(node);
+    const repository = repositoryOf(node);
+    const name = VERSION.test(node.slice(repository.length))
+      ? repository
+      : node;
+    const version = versionOf(tag, digest);
+    return [{ names: [name], version, container: parent?.name, pointer }];
   }
   return typeof node === 'object' && node !== null
     ? Object.entries(node).flatMap(([key, child]) =>
@@ -57,7 +79,7 @@ export function applyPatch(
   const patched = isRecord(patch)
     ? usesInManifest(patch)
     : recordsIn(patch).flatMap(({ path, value }) => usesIn(value, `${path}`));
-  return patched.reduce((all, { names, resource, container, pointer }) => {
+  return patched.reduce((all, { resource, container, pointer, ...image }) => {
     const { kind, name } = isRecord(target) ? target : resource ?? {};
     const replaced = all.filter(
       it =>
@@ -68,8 +90,8 @@ export function applyPatch(
     );
     const isCertain = replaced.length === 1 && !hasSelector(target);
     return isCertain
-      ? all.map(it => (it === replaced[0] ? { ...it, names } : it))
-      : [...all.map(it => ({ ...it, pointer: undefined })), { names }];
+      ? all.map(it => (it === replaced[0] ? { ...it, ...image } : it))
+      : [...all.map(it => ({ ...it, pointer: undefined })), image];
   }, uses);
 }
 
@@ -97,7 +119,7 @@ export function applyEntries(
   const traced = uses.map(
     (it): TracedUse => ({ ...it, names: [...it.names], entries: [] }),
   );
-  for (const [index, { name, newName }] of entries.entries()) {
+  for (const [index, { name, newName, newTag, digest }] of entries.entries()) {
     const matches = (use: ImageUse) => use.names.at(-1) === name;
     if (!isComplete && !traced.some(matches)) {
       traced.push({ names: [String(name)], entries: [] });
@@ -105,6 +127,7 @@ export function applyEntries(
     for (const use of traced.filter(matches)) {
       use.entries.push(index);
       use.names.push(String(newName || name));
+      use.version = versionOf(newTag, digest) ?? use.version;
     }
   }
   return traced;

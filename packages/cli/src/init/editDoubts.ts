@@ -1,0 +1,103 @@
+import { posix } from 'node:path';
+import { environmentOf, mentions } from '../generate/environmentNames';
+import { groupBy, unique } from '../generate/lists';
+import { withoutOverridden } from './candidates';
+import { isPlaceholder } from './imageValues';
+import { Place, Request, Stage } from './model';
+import { Address, isExact, toDoubt } from './question';
+import { isAlias, nameOf } from './VersionField';
+
+const tagsOf = (fields: Place[]) =>
+  unique(fields.flatMap(it => it.tags ?? (it.tag || [])));
+
+const isVersion = ({ tag = '' }: Place) =>
+  !isPlaceholder(tag) && !/^(?![a-f]{7,}$)\D+$/.test(tag);
+
+/** Unrelated components can all be at 1.0.0. */
+const isDistinctive = (fields: Place[]) =>
+  tagsOf(fields).length > 1 || !/^v?[\d.]{1,8}$/.test(`${fields[0]?.tag}`);
+
+const describe = (it: Place) =>
+  (it.repository ?? nameOf(it)) + (it.digest ? ' (or loses its digest)' : '');
+
+/** Returns why the edits of these stages may be wrong, and others that the user may mean. */
+export function editDoubts(stages: Stage[], all: Place[], request: Request) {
+  const { component, image, named } = request;
+  const written = stages.flatMap(it => it.fields);
+  const mixed = stages.filter(it => tagsOf(it.fields).length > 1);
+  const moving = written.filter(
+    it => !it.chart && !isAlias(it) && !isVersion(it),
+  );
+  const siblings = findSiblings(stages, all, request);
+  // Such an image is almost certainly released with the component.
+  const isCoupled = (it: Place) =>
+    written.some(own => own.path === it.path) &&
+    (isDistinctive(written) || mentions(it.repository ?? '', component));
+  const behind = siblings.flat();
+  const doubts = [
+    ...toDoubt(
+      'A promotion gives one tag to references that differ',
+      mixed.map(it => `${it.name} has ${tagsOf(it.fields).join(' and ')}`),
+      isExact(request),
+    ),
+    ...toDoubt(
+      'A promotion replaces a tag that is not a version, so CI or another file may decide what runs',
+      moving.map(it => `${it.tag} in ${it.path}`),
+      named.length > 0 || moving.every(it => it.digest),
+    ),
+    ...toDoubt(
+      'Other images have the same version in every stage, and stay behind',
+      behind.map(describe),
+      behind.some(isCoupled) ? isExact(request) : named.length > 0 || !!image,
+    ),
+  ];
+
+  const withFields = (fieldsOf: (fields: Place[], index: number) => Place[]) =>
+    stages.map((it, index) => ({ ...it, fields: fieldsOf(it.fields, index) }));
+  const byTag = (fields: Place[]) => groupBy(fields, it => `${it.tag}`);
+  const variants = mixed
+    .flatMap(it => [...byTag(it.fields).keys()])
+    .map(index => withFields(fields => byTag(fields)[index] ?? fields));
+  // Only the component's image is copied to the registry of each stage.
+  const copies = groupBy(behind, it => `${it.repository} ${nameOf(it)}`);
+  if (behind[0] && copies.length === groupBy(behind, nameOf).length) {
+    variants.push(withFields((fields, i) => [...fields, ...siblings[i]]));
+  }
+  const address: Address = mixed.length > 0 ? 'key' : 'image';
+  return { doubts, variants, address: variants[0] && address };
+}
+
+/** For each stage, the places of other images that have its version in every stage. */
+function findSiblings(stages: Stage[], all: Place[], request: Request) {
+  const { component, checkout } = request;
+  const written = stages.flatMap(it => it.fields);
+  const environment = (it: Place, name: string) =>
+    environmentOf(it.path, name)?.words.join() ?? posix.dirname(it.file);
+  const isBeside = (it: Place, own: Place) =>
+    it.path === own.path ||
+    (environment(it, nameOf(it)) === environment(own, component) &&
+      (isDistinctive(written) ||
+        posix.dirname(it.file) === posix.dirname(own.file) ||
+        mentions(`${it.path} ${it.repository}`, component)));
+  const isWritten = (it: Place) =>
+    written.some(own =>
+      it.repository ? nameOf(own) === nameOf(it) : own === it,
+    );
+  const others = all.filter(
+    it => it.tag && !it.chart && !it.isLoose && isVersion(it) && !isWritten(it),
+  );
+  const found = stages.map(({ fields: [own] }) =>
+    groupBy(
+      others.filter(it => it.tag === own.tag && isBeside(it, own)),
+      nameOf,
+    )
+      .map(group =>
+        group.map(field => ({ ...field, field, rank: 0, words: [] })),
+      )
+      .flatMap(group => withoutOverridden(group, checkout))
+      .map(it => it.field),
+  );
+  const isEverywhere = (it: Place) =>
+    found.every(places => places.some(other => nameOf(other) === nameOf(it)));
+  return found.map(places => places.filter(isEverywhere));
+}

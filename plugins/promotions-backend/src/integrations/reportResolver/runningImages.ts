@@ -1,0 +1,244 @@
+import {
+  Freight,
+  FreightWithStatus,
+  TargetState,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  compareFreight,
+  compareReference,
+  versionScorer,
+  desiredStatesOf,
+  fullImageName,
+  imagesIn,
+  PipelineSnapshot,
+  ReferenceMatch,
+  reportAbout,
+  reportExpecting,
+  requireFreight,
+  selectsVersion,
+  splitImage,
+  withoutScheme,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
+
+export type ListedImages = Pick<SeenDeployment, 'images' | 'workloads'>;
+
+/** The result of comparing the images of a target with a version. */
+export type ImageVerdict =
+  | {
+      kind: 'contradicted';
+      image: string;
+      freight: string;
+      isOverridden?: boolean;
+    }
+  | { kind: 'undecided' | 'confirmed' | 'mixed' | 'unconfirmed' };
+
+/** The first that applies to any image applies to the version. */
+const PRECEDENCE: Array<ImageVerdict['kind']> = [
+  'contradicted',
+  'undecided',
+  'mixed',
+  'confirmed',
+  'unconfirmed',
+];
+
+type Comparer = (image: string) => ReferenceMatch;
+
+interface Observed {
+  snapshot: PipelineSnapshot;
+  place: { stage: string; target?: string };
+  listed: ListedImages;
+  now: Date;
+}
+
+/**
+ * Checks whether a target that reports the commit of some versions also runs
+ * them, which it does not after `kubectl rollout undo`.
+ *
+ * @returns undefined if they have no images
+ */
+export function checkImages(
+  observed: Observed,
+  versions: FreightWithStatus[],
+): ImageVerdict | undefined {
+  const rank = ({ kind }: ImageVerdict) => PRECEDENCE.indexOf(kind);
+  return versions
+    .flatMap(freight =>
+      comparersOf(observed, freight).map(compare =>
+        checkImage(observed, freight, compare),
+      ),
+    )
+    .sort((a, b) => rank(a) - rank(b))
+    .at(0);
+}
+
+/** Returns the images that are any version of the freight's artifacts. */
+export function relatedImages(observed: Observed, freight: Freight): string[] {
+  const comparers = comparersOf(observed, freight);
+  return (observed.listed.images ?? []).filter(image =>
+    comparers.some(compare => compare(image) !== 'unrelated'),
+  );
+}
+
+/** Like `relatedImages`, for a pipeline that has no version yet. */
+export function subscribedImages({ snapshot, listed }: Observed): string[] {
+  const repositories = snapshot.pipeline.origins
+    .flatMap(({ subscriptions }) => subscriptions)
+    .filter(({ uses }) => uses === 'image')
+    .map(({ config }) =>
+      fullImageName(withoutScheme(String(config.repository))),
+    );
+  return (listed.images ?? []).filter(image =>
+    repositories.includes(fullImageName(splitImage(image).repository)),
+  );
+}
+
+function checkImage(
+  { snapshot, place, listed: { images = [], workloads }, now }: Observed,
+  { id, status }: FreightWithStatus,
+  compare: Comparer,
+): ImageVerdict {
+  const isOwn = (image: string) => selectsVersion(compare(image));
+  const {
+    applied = [],
+    appliedAt = '',
+    terminatingUntil = '',
+  } = workloads ?? {};
+  const isListed = images.some(isOwn);
+  const isApplied = applied.some(isOwn);
+  // The manifests can keep another version for a second workload.
+  const [other] = (
+    isApplied
+      ? images.filter(it => !applied.includes(it))
+      : [...applied, ...images]
+  )
+    .filter(image => compare(image) === 'other')
+    .sort(newestImageFirst(snapshot));
+  const state = snapshot.targets.find(
+    it => it.stage === place.stage && it.target === place.target,
+  );
+  const markedAt = status.rolledBackFrom?.[place.stage]?.at ?? '';
+  const staysUndone =
+    workloads?.isOutOfSync &&
+    reportExpecting(state, id) &&
+    Date.parse(markedAt) > Date.parse(appliedAt);
+  if (!other) {
+    const withoutPods = staysUndone ? 'undecided' : 'unconfirmed';
+    return { kind: isListed ? 'confirmed' : withoutPods };
+  }
+  const last = state && reportAbout(state, id);
+  const isOverridden =
+    applied.length > 0 &&
+    !isApplied &&
+    !wasDeployed(snapshot, state, { stage: place.stage, freight: id });
+  const contradicted = {
+    kind: 'contradicted',
+    image: other,
+    freight: id,
+    ...(isOverridden && { isOverridden }),
+  } as const;
+  if (!workloads?.isOutOfSync) {
+    // The workloads are as git has them, so other images are those of old pods.
+    const hasNoPods =
+      applied.length > 0 ? isApplied : workloads?.hasFinishedPods;
+    return isListed || hasNoPods
+      ? { kind: isListed ? 'mixed' : 'unconfirmed' }
+      : contradicted;
+  }
+  // An unapplied commit explains OutOfSync, if the images are as they were.
+  const kind = isListed ? 'mixed' : 'unconfirmed';
+  if (
+    workloads.isBehind &&
+    last?.phase === 'Succeeded' &&
+    (last.imageMatch ?? 'mixed') === kind
+  ) {
+    return { kind };
+  }
+  // A finished pod does not come back once it is gone.
+  if (!isListed || staysUndone || last?.imageMatch === 'confirmed') {
+    return contradicted;
+  }
+  if (workloads.hasFinishedPods) {
+    return { kind };
+  }
+  return now.getTime() < Date.parse(terminatingUntil)
+    ? { kind: 'undecided' }
+    : contradicted;
+}
+
+/** Whether the target has run the version, even if that failed. */
+function wasDeployed(
+  { runs }: PipelineSnapshot,
+  state: TargetState | undefined,
+  { stage, freight }: { stage: string; freight: string },
+): boolean {
+  const drift = reportExpecting(state, freight);
+  if (drift) {
+    return drift.imageMatch !== 'overridden';
+  }
+  const last = state && reportAbout(state, freight);
+  // The sync of a change by hand replaces the report about the release.
+  return last?.phase === 'Started'
+    ? last.running === freight ||
+        runs.some(
+          it =>
+            it.stage === stage &&
+            it.freight === freight &&
+            it.state === 'Failed',
+        )
+    : last !== undefined;
+}
+
+/** Sorts newest first, because older images more likely belong to finished pods. */
+function newestImageFirst({ freight }: PipelineSnapshot) {
+  return (a: string, b: string) => {
+    const [first, second] = [a, b].map(image =>
+      freight.find(versionScorer(image)),
+    );
+    return first && second
+      ? compareFreight(first, second)
+      : b.localeCompare(a, 'en', { numeric: true });
+  };
+}
+
+/** Returns one function for each image of the freight. */
+function comparersOf(
+  { snapshot, place, listed }: Observed,
+  freight: Freight,
+): Comparer[] {
+  requireFreight(snapshot, { revisions: listed.images });
+  const versions = snapshot.freight.filter(it => it.origin === freight.origin);
+  const fields = desiredStatesOf(snapshot, place.stage)
+    .flatMap(state => state.fields)
+    .filter(({ origin = freight.origin }) => origin === freight.origin);
+  const artifacts = imagesIn([freight]);
+  if (artifacts.length === 0) {
+    // Other freight can stand for an image, if the stage writes it as one.
+    const isImage = fields.some(
+      ({ origin, key = [] }) =>
+        origin && key.some(name => /^images?$/i.test(name)),
+    );
+    const compare: Comparer = image => {
+      const names = versionScorer(image.split('/').at(-1)!);
+      const other = versions.some(names) ? 'other' : 'unrelated';
+      return names(freight) ? 'same' : other;
+    };
+    return isImage ? [compare] : [];
+  }
+  const known = imagesIn(versions);
+  return artifacts.map(artifact => {
+    const names = fields
+      .filter(
+        ({ key }) =>
+          artifacts.length === 1 ||
+          key?.includes(`name=${artifact.repository}`),
+      )
+      .flatMap(({ image }) => image ?? []);
+    return image =>
+      compareReference(splitImage(image), artifact, {
+        known,
+        names,
+        mayBeDerived: true,
+      });
+  });
+}
