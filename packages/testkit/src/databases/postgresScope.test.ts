@@ -20,7 +20,10 @@ describe('runsOnPostgres', () => {
   it.each([
     ['a new test of a store', 'database/example/example'],
     ['a new test of the queue', 'queue/example'],
-    ['a test of concurrent requests', 'integrations/reportResolver/EventIntake'],
+    [
+      'a test of concurrent requests',
+      'integrations/reportResolver/EventIntake',
+    ],
     ['a test with replicas', 'execution/leases/ResourceLeases'],
     ['a test that counts queries', 'service/router/routes/calendar'],
   ])('selects %s', (_, path) => {
