@@ -13,7 +13,7 @@ import { nameOf } from './VersionField';
 
 export const MAX_ANSWERS = 20;
 
-/** What follows the path in `--stage`: a key, or the name of an image where that is enough. */
+/** The suffix of the path in `--stage`: a key, or an image name if that is unambiguous. */
 export type Address = 'key' | 'image';
 
 /** A doubt about the items, if there are any. If it is settled, a warning is enough. */

@@ -5,7 +5,7 @@ import {
 import { PendingEvent } from '@promotions/backstage-plugin-promotions-common/engine';
 import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
 
-/** What a controller says about the revisions of a deployment. */
+/** The revisions of a deployment, as a controller reports them. */
 export type SeenRevisions = Omit<SeenDeployment, 'place'>;
 
 /** A deployment report that is not resolved yet. */
@@ -18,7 +18,7 @@ export interface StoredReport {
   retryAt?: string;
 }
 
-/** What becomes of a stored report. */
+/** The result of resolving a stored report. */
 export interface Resolution {
   report: StoredReport;
   /** For the next pass. */

@@ -12,6 +12,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { parseKey } from '../steps/files/keyPath';
 import { keyInFormat } from '../steps/formats/formats';
+import { appliesToTarget } from '../appliesToTarget';
 
 /** A `git-push` step, with the version fields that earlier steps name. */
 export type DeclaredPush = Omit<DeclaredWrite, 'fields'> & {
@@ -48,7 +49,7 @@ export function declaredPushes(
 /** See `StepContext.declaredPushes`. */
 export function pushesForTarget(pushes: DeclaredPush[], target?: string) {
   return pushes
-    .filter(it => !it.target || !target || it.target === target)
+    .filter(appliesToTarget(target))
     .flatMap(({ destination, isProposal, fields }) =>
       destination ? { ...destination, isProposal, fields } : [],
     );

@@ -45,6 +45,7 @@ import {
   promotionOfStep,
 } from '../../engine/work/work';
 import { ParsedStepResult } from '../ParsedStepResult';
+import { appliesToTarget } from '../appliesToTarget';
 
 /** The rendered configuration of a step. Never stored. */
 export interface RenderedConfig {
@@ -217,7 +218,7 @@ export function createStepContext(
     freight: facts.freight,
     left: session.steps
       .slice(0, options.index)
-      .filter(({ target }) => !target || !step.target || target === step.target)
+      .filter(appliesToTarget(step.target))
       .flatMap(({ left = [] }) => left),
   });
   const outbound = host.outbound(facts, beforeEffect, task?.readOnly);

@@ -1,5 +1,6 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common/engine';
+import { appliesToTarget } from '../appliesToTarget';
 
 type Subject = Pick<Promotion, 'id' | 'stage' | 'freight' | 'rollback'>;
 
@@ -44,5 +45,5 @@ function writtenByOthers(
   return written
     .filter(it => it.stage === promotion?.stage)
     .filter(it => it.promotionId !== promotion?.id)
-    .filter(it => !it.target || !target || it.target === target);
+    .filter(appliesToTarget(target));
 }
