@@ -289,7 +289,7 @@ describe('pending events', () => {
     const all = passes(snapshot);
     expect(all.number).toBeGreaterThan(1);
     expect(all.snapshot.targets[0]).toMatchObject({ revision: '1.0.39' });
-    expect(all.kinds.filter(kind => kind === 'target.drifted')).toHaveLength(
+    expect(all.kinds.filter(kind => kind === 'target.reported')).toHaveLength(
       40,
     );
   });

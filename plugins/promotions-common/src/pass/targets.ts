@@ -3,6 +3,7 @@ import {
   isAwaitingDeployment,
   reportsOtherVersion,
 } from './deployments/arrived';
+import { reportKind } from './deployments/changes';
 import {
   changedOutsideAt,
   HistoryLookup,
@@ -35,7 +36,7 @@ export function planTargets(context: PassContext): PassChanges {
       changes.targets.push(state);
       changes.timeline.push({
         at: context.now.toISOString(),
-        kind: state.drift ? 'target.drifted' : 'target.reported',
+        kind: reportKind(context.snapshot, stage.name, state.drift),
         actor: ENGINE_ACTOR,
         stage: stage.name,
         freight: state.freight,

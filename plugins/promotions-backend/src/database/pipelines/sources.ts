@@ -1,6 +1,9 @@
 import { Entity } from '@backstage/catalog-model';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
-import { rolledBackBy } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  allReports,
+  rolledBackBy,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { runInSlices } from '../../lib/timeSlices';
 import { readStatusRows, toWithStatus } from '../freight/freightStatus';
@@ -124,7 +127,7 @@ export async function readSources(
       ...source.desiredStates,
     ].flatMap(item => item.freight);
     const reported = source.targets
-      .flatMap(state => [state, ...(state.reports ?? [])])
+      .flatMap(allReports)
       .flatMap(report => report.running ?? report.freight ?? []);
     const replaced = source.promotions.flatMap(rolledBackBy);
     const wanted = extra.flatMap(([id, item]) =>

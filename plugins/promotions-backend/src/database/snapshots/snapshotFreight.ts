@@ -4,6 +4,7 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  allReports,
   FreightNeed,
   isControlFlow,
   mainOrigins,
@@ -128,7 +129,7 @@ export async function selectFreight(
 /** Lists the IDs of the freight that the records refer to. */
 function referencesOf(state: Referrers, latest: Promotion[]): string[] {
   const { targets, desiredStates = [], left = [] } = state;
-  const reports = targets.flatMap(it => [it, ...(it.reports ?? [])]);
+  const reports = targets.flatMap(allReports);
   return [
     ...[
       ...state.current,

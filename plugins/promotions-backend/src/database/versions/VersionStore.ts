@@ -4,6 +4,7 @@ import {
   VersionPlace,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  allReports,
   mayStillRun,
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -217,9 +218,9 @@ function toPair({ pipelineId, freight }: FreightKey): string[] {
 
 function toReported(row: Row): StoredPlace[] {
   const state = TABLES.targets.fromRow(row);
-  const { stage, target, reports = [] } = state;
+  const { stage, target } = state;
   const pipelineId = String(row.pipeline_id);
-  return [state, ...reports].flatMap(({ freight, at: since }) =>
+  return allReports(state).flatMap(({ freight, at: since }) =>
     freight && mayStillRun(state, freight)
       ? { pipelineId, freight, stage, target, state: 'reported', since }
       : [],

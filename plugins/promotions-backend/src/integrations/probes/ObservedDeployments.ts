@@ -9,11 +9,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import DataLoader from 'dataloader';
 import { isDeepStrictEqual } from 'node:util';
-import {
-  stampAfterReport,
-  isReported,
-  repeats,
-} from '../events/polling/ChangeDetector';
+import { stampAfterReport } from '../events/polling/ChangeDetector';
 import { EventReceiver } from '../events/EventReceiver';
 import { parseEvent, SentEvent } from '../events/formats';
 import { sanitizeMessage as eventMessage } from '../events/formats/text';
@@ -23,6 +19,7 @@ import { QueryContext, querySource } from '../sources/querySource';
 import { attributeFailure } from './attributeFailure';
 import { StageWatch } from '../../database/conditions/stageWatches';
 import type { Probe } from './probes';
+import { isNews, matches } from '../reportResolver/observations';
 import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 
 interface ProbeResult {
@@ -215,15 +212,10 @@ export class ObservedDeployments {
       // Bypass this replica's cache, which may be older than another replica's
       // report.
       const confirmed = await runProbe(true);
-      const findChanges = await this.#findChanges(
-        probe,
-        place,
-        confirmed,
-        version,
-      );
-      if (findChanges) {
-        const sender = senderOf(probe, findChanges.from);
-        for (const { expected, imageMatch, ...event } of findChanges.events) {
+      const changes = await this.#findChanges(probe, place, confirmed, version);
+      if (changes) {
+        const sender = senderOf(probe, changes.from);
+        for (const { expected, imageMatch, ...event } of changes.events) {
           await this.receiver.observe(sender, {
             ...parseEvent(event),
             expected,
@@ -232,7 +224,7 @@ export class ObservedDeployments {
         }
         this.#lastReported.set(pipelineId, {
           ...this.#lastReported.get(pipelineId),
-          [findChanges.key]: findChanges.said,
+          [changes.key]: changes.reportKey,
         });
       }
       return confirmed;
@@ -376,21 +368,21 @@ export class ObservedDeployments {
     const key = `${stage}/${target}`;
     // Report the same state again if another replica has contradicted it since.
     const contrary = reported?.reports?.filter(
-      report => !events.some(event => repeats(event, report)),
+      report => !events.some(event => matches(event, report)),
     );
     const reportKey = JSON.stringify([deployment, contrary ?? []]);
-    // An old image that also survives the next release is news.
-    const isStored = (event: SentEvent, stored: LatestReport) =>
-      isReported(event, stored) &&
-      (!event.expected || event.expected === stored.expected);
-    const isKnown =
-      reported &&
-      events.some(event => repeats(event, reported)) &&
-      (this.#lastReported.get(pipelineId)?.[key] === reportKey ||
-        events.every(event => isStored(event, reported)));
-    return isKnown
+    const isKnown = (stored: LatestReport) =>
+      (this.#lastReported.get(pipelineId)?.[key] === reportKey &&
+        events.some(event => matches(event, stored))) ||
+      events.every(
+        event =>
+          !isNews(event, events, stored) &&
+          // An old image that also survives the next release is news.
+          (!event.expected || event.expected === stored.expected),
+      );
+    return reported && isKnown(reported)
       ? undefined
-      : { events, key, said: reportKey, from: deployment.place };
+      : { events, key, reportKey, from: deployment.place };
   }
 }
 

@@ -8,6 +8,13 @@ import {
   TargetState,
 } from '../../model';
 
+/** Returns the newest report of a target, and its report for each origin. */
+export function allReports<T extends Pick<TargetState, 'reports'>>(
+  target: T,
+): Array<T | OriginReport> {
+  return [target, ...(target.reports ?? [])];
+}
+
 /**
  * Returns the target's current report for the freight, if it has one.
  *
@@ -48,7 +55,7 @@ export function runningOn(
 export function mayStillRun(target: TargetState, freight: string): boolean {
   return (
     !runsUnknownRevision(target) &&
-    [target, ...(target.reports ?? [])].some(
+    allReports(target).some(
       report => report.freight === freight || report.running === freight,
     )
   );
@@ -107,7 +114,7 @@ export function reportExpecting(
 ): TargetReport | undefined {
   return (
     target &&
-    [target, ...(target.reports ?? [])].find(
+    allReports(target).find(
       // A replica of 1.0.0 does not clear `expected` when the freight is back.
       it =>
         it.expected === freight &&

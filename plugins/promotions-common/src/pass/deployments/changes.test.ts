@@ -57,28 +57,37 @@ describe('deploymentChanges', () => {
   });
 
   it.each([
-    [false, 'target.reported'],
-    [true, 'target.drifted'],
-  ])("stores the target's state with drift %s", (drift, kind) => {
-    expect(changes({ target, about: { freight: 'f1', drift } })).toEqual({
-      ...noChanges(),
-      targets: [target],
-      timeline: [
-        {
-          ...entry,
-          kind,
-          freight: 'f1',
-          data: {
-            event: 'e1',
-            pipeline: 'p1',
-            target: 'eu',
-            phase: 'Succeeded',
-            revision: '1.0.0',
+    [false, 'dev', 'target.reported'],
+    [true, 'dev', 'target.drifted'],
+    [true, 'another stage', 'target.reported'],
+  ])(
+    "stores the target's state with drift %s and a version in %s",
+    (drift, stage, kind) => {
+      const current = [
+        { stage, origin: 'app', freight: 'f0', since: minutesAgo(9) },
+      ];
+      expect(
+        changes({ target, about: { freight: 'f1', drift } }, current),
+      ).toEqual({
+        ...noChanges(),
+        targets: [target],
+        timeline: [
+          {
+            ...entry,
+            kind,
+            freight: 'f1',
+            data: {
+              event: 'e1',
+              pipeline: 'p1',
+              target: 'eu',
+              phase: 'Succeeded',
+              revision: '1.0.0',
+            },
           },
-        },
-      ],
-    });
-  });
+        ],
+      });
+    },
+  );
 
   describe('for an event that creates freight', () => {
     const creates = { id: 'f1', origin: 'app', artifacts: [] };

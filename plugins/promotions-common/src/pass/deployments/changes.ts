@@ -114,9 +114,20 @@ export function deploymentChanges(options: {
   if (!snapshot.targets.some(isLogged) && !isRepeat(snapshot, event, target)) {
     changes.timeline.push({
       ...entry,
-      kind: about.drift ? 'target.drifted' : 'target.reported',
+      kind: reportKind(snapshot, event.stage, about.drift),
       message: outcome.message,
     });
   }
   return changes;
+}
+
+/** The timeline kind of a report. A stage without a version has none to drift from. */
+export function reportKind(
+  { current }: PipelineSnapshot,
+  stage: string,
+  drift: boolean,
+) {
+  return drift && current.some(it => it.stage === stage)
+    ? 'target.drifted'
+    : 'target.reported';
 }

@@ -2,9 +2,9 @@ import {
   IncomingDeployment,
   PendingEvent,
   PipelineSnapshot,
-  TargetReport,
   TargetState,
 } from '../../model';
+import { allReports } from '../../execution/lifecycle/targetReports';
 import { commitOf } from '../../versions';
 import { acceptDeployment } from './accept';
 
@@ -48,7 +48,7 @@ export function quietRepeat(
   const now = new Date(receivedAt);
   const { target } = acceptDeployment({ snapshot, event, sender, now });
   return target?.phase === 'Succeeded' &&
-    reportsOf(target).every(({ expected }) => expected === undefined) &&
+    allReports(target).every(({ expected }) => expected === undefined) &&
     isRepeat(snapshot, event, target)
     ? target
     : undefined;
@@ -58,7 +58,7 @@ export function quietRepeat(
 export function hasSameStatus(a: TargetState, b: TargetState): boolean {
   const statusOf = (state: TargetState) =>
     JSON.stringify(
-      reportsOf(state).map(it => [
+      allReports(state).map(it => [
         it.phase,
         it.freight,
         it.value,
@@ -68,8 +68,4 @@ export function hasSameStatus(a: TargetState, b: TargetState): boolean {
       ]),
     );
   return statusOf(a) === statusOf(b);
-}
-
-function reportsOf(state: TargetState): TargetReport[] {
-  return [state, ...(state.reports ?? [])];
 }

@@ -1,4 +1,6 @@
 import { LatestReport, Store } from '../../../database/Store';
+import { groupBy } from '../../../lib/groupBy';
+import { isNews, matches } from '../../reportResolver/observations';
 import { ReportResolver } from '../../reportResolver/ReportResolver';
 import { SentEvent } from '../formats';
 import { stableId } from '../formats/text';
@@ -22,8 +24,7 @@ export class ChangeDetector {
 
   /**
    * Yields the events that differ from the last report, each timestamped after
-   * that report. Skips events that would be rejected. If several objects map to
-   * one target and one of them matches the last report, nothing was missed.
+   * that report. Skips events that would be rejected.
    *
    * @param polled - all events of one poll
    * @param polledAt - start of the poll; reports received since then are newer
@@ -34,7 +35,9 @@ export class ChangeDetector {
     polled: SentEvent[],
     polledAt: Date,
   ): AsyncGenerator<SentEvent[]> {
-    const polledKeys = new Set(polled.map(event => reportKey(event, event)));
+    const byTarget = new Map(
+      groupBy(polled, targetKey).map(all => [targetKey(all[0]), all]),
+    );
     for (let start = 0; start < polled.length; start += BATCH_SIZE) {
       const compared = await this.#compare(
         sender,
@@ -45,7 +48,7 @@ export class ChangeDetector {
           ({ event, stored }) =>
             !stored ||
             (isSettled(stored, polledAt) &&
-              isChange(event, stored, polledKeys)),
+              wasMissed(event, byTarget.get(targetKey(event))!, stored)),
         )
         .map(item => stampAfterReport(item, polledAt));
     }
@@ -80,61 +83,15 @@ interface Compared<TEvent = SentEvent> {
   stored?: LatestReport;
 }
 
-type Reported = Pick<SentEvent, 'revision' | 'phase' | 'imageMatch'>;
-
-/** Returns a key that identifies a target and what it reports. */
-export function reportKey(
-  { entityRef, pipeline, stage, target }: SentEvent,
-  { revision, phase, imageMatch }: Reported,
-): string {
-  const isUnconfirmed = imageMatch === 'unconfirmed';
-  return JSON.stringify([
-    entityRef,
-    pipeline,
-    stage,
-    target,
-    revision,
-    phase,
-    isUnconfirmed,
-  ]);
+/** Returns a key that identifies the event's target. */
+export function targetKey({ entityRef, pipeline, stage, target }: SentEvent) {
+  return JSON.stringify([entityRef, pipeline, stage, target]);
 }
 
-/** Whether the event adds nothing to the report. */
-export function repeats(
-  event: SentEvent,
-  { revision, phase, imageMatch }: Reported,
-): boolean {
-  // Images that have not been compared yet may confirm the version by now.
-  const hasSameImages = event.imageMatch
-    ? event.imageMatch === imageMatch
-    : phase !== 'Succeeded' || imageMatch !== 'unconfirmed';
-  return (
-    revision === event.revision &&
-    // Only the outcome matters: `Started` adds nothing for a reported revision.
-    ((phase === event.phase && hasSameImages) || event.phase === 'Started')
-  );
-}
-
-/** Whether the event repeats the target's latest report for any origin. */
-export function isReported(event: SentEvent, stored: LatestReport): boolean {
-  return [stored, ...(stored.reports ?? [])].some(item => repeats(event, item));
-}
-
-/** @param polledKeys - the keys of all events of one poll */
-function isChange(
-  event: SentEvent,
-  stored: LatestReport,
-  polledKeys: Set<string>,
-): boolean {
-  const { reports, revision } = stored;
-  const isStillReported = polledKeys.has(reportKey(event, stored));
-  // Each origin has its own report. These reports outlast an unknown revision,
-  // so the end of that revision is a change even though they are the same as
-  // before.
-  return reports &&
-    (isStillReported || reports.some(item => item.revision === revision))
-    ? !isReported(event, stored)
-    : !isStillReported && !repeats(event, stored);
+/** Several objects can map to one target. If one is the stored one, nothing was missed. */
+function wasMissed(event: SentEvent, all: SentEvent[], stored: LatestReport) {
+  const isAccountedFor = !stored.reports && all.some(it => matches(it, stored));
+  return !isAccountedFor && isNews(event, all, stored);
 }
 
 function isSettled({ receivedAt }: LatestReport, polledAt: Date): boolean {

@@ -10,7 +10,7 @@ import { ReadEvent, readFormat, SentEvent } from '../formats';
 import { PollConfig, ConfiguredSender } from '../Sender';
 import { pollArgoCd } from './argocd';
 import { pollFlux } from './flux';
-import { ChangeDetector, reportKey } from './ChangeDetector';
+import { ChangeDetector, targetKey } from './ChangeDetector';
 
 /** Number of bodies to parse before yielding to the event loop. */
 const YIELD_EVERY = 100;
@@ -111,7 +111,7 @@ export class SenderPoller {
       }
       const read = parseEvent(body, sender);
       if (read?.isLikely) {
-        likely.set(reportKey(read.event, read.event), read);
+        likely.set(reportKey(read.event), read);
       }
       const event = read?.isLikely
         ? read.event
@@ -122,13 +122,13 @@ export class SenderPoller {
     }
     const corrected: SentEvent[] = [];
     const observe = async (event: SentEvent) => {
-      const read = likely.get(reportKey(event, event));
+      const read = likely.get(reportKey(event));
       const resolved = read ? await this.#select(sender, read) : event;
       if (!resolved) {
         // It is not known yet which version runs. The next poll tries again.
         return;
       }
-      if (reportKey(event, resolved) !== reportKey(event, event)) {
+      if (reportKey(resolved) !== reportKey(event)) {
         corrected.push(resolved);
       } else {
         await receiver.observe(sender, {
@@ -206,4 +206,11 @@ function parseEvent(body: unknown, sender: ConfiguredSender) {
   } catch {
     return undefined;
   }
+}
+
+/** Returns a key that identifies a target and what it reports. */
+function reportKey(event: SentEvent): string {
+  const { revision, phase, imageMatch } = event;
+  const isUnconfirmed = imageMatch === 'unconfirmed';
+  return JSON.stringify([targetKey(event), revision, phase, isUnconfirmed]);
 }

@@ -1,0 +1,43 @@
+import {
+  allReports,
+  PendingEvent,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { LatestReport } from '../../database/Store';
+
+/** What a poll or a watch has seen on a target. */
+type Observation = Pick<PendingEvent, 'phase' | 'imageMatch'> & {
+  revision?: string;
+};
+
+/**
+ * Whether an observation must be reported. Polls and watches see a state again
+ * and again, where a sender reports each change once.
+ *
+ * @param all - all that was seen on the target at the same time
+ */
+export function isNews(
+  seen: Observation,
+  all: Observation[],
+  stored: LatestReport,
+): boolean {
+  // The reports of origins outlast an unknown revision, so the end of that
+  // revision is news even though they are the same as before.
+  const isCurrent =
+    all.some(it => matches(it, stored)) ||
+    stored.reports?.some(({ revision }) => revision === stored.revision);
+  return !isCurrent || !allReports(stored).some(it => matches(seen, it));
+}
+
+/** Whether an observation adds nothing to a report. */
+export function matches(seen: Observation, report: Observation): boolean {
+  const { revision, phase, imageMatch } = report;
+  // Images that have not been compared yet may confirm the version by now.
+  const hasSameImages = seen.imageMatch
+    ? seen.imageMatch === imageMatch
+    : phase !== 'Succeeded' || imageMatch !== 'unconfirmed';
+  return (
+    revision === seen.revision &&
+    // Only the outcome matters: `Started` adds nothing for a reported revision.
+    ((phase === seen.phase && hasSameImages) || seen.phase === 'Started')
+  );
+}
