@@ -25,7 +25,9 @@ await withTools();
 await ensureInstalled();
 const repository = repositoryOf(values.repository);
 
+console.log('Building the type declarations. This takes a few minutes.');
 run(['build:types']);
+console.log('Building the packages.');
 run(['backstage-cli', 'repo', 'build']);
 
 mkdirSync(target, { recursive: true });
@@ -34,6 +36,7 @@ const problems = [];
 const packages = publishedPackages();
 for (const { name, folder } of packages) {
   const file = `${name.split('/')[1]}.tgz`;
+  console.log(`Packing ${file}`);
   rmSync(work, { recursive: true, force: true });
   mkdirSync(work, { recursive: true });
   const packed = join(work, file);

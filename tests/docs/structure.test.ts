@@ -38,6 +38,17 @@ describe('the manual', () => {
     expect(listed.sort()).toEqual(pageNames);
   });
 
+  it('shows every picture in docs/images, and no other', () => {
+    const shown = readPages()
+      .flatMap(linkedFiles)
+      .filter(file => file.endsWith('.png'));
+    const stored = fs
+      .readdirSync(path.join(ROOT, 'docs/images'))
+      .map(file => `docs/images/${file}`);
+
+    expect([...new Set(shown)].sort()).toEqual(stored.sort());
+  });
+
   // TechDocs publishes only docs/, so name other files in code spans instead.
   it('has no relative link that leaves docs/', () => {
     const leaving = pages.flatMap(page =>

@@ -147,6 +147,7 @@ async function takeTour(demo: Demo, rita: Person) {
   await shipNewest('podinfo', 'staging', 'prod');
 
   await rita.open('/tour');
+  await rita.page.getByText(/^1 of \d+ done$/).waitFor();
   await follow(/^Search for/);
   // The commits of the history are indexed half a minute after the start.
   await rita.page
@@ -156,10 +157,10 @@ async function takeTour(demo: Demo, rita: Person) {
   await rita.page.goto(demo.clusterUrl);
   await rita.button('Revert in git: podinfo in prod').click();
   await rita.openPromotions('podinfo');
-  await rita
-    .stage('prod')
-    .getByRole('button', { name: /^Restore/ })
-    .waitFor();
+  await rita.press(rita.stage('prod').getByRole('button', { name: /^Keep/ }));
+  const dialog = rita.page.getByRole('dialog');
+  await dialog.getByText('Ready', { exact: true }).waitFor();
+  expectEqual(await dialog.getByText(/Do not ship/).count(), 0, 'warnings');
 
   await rita.openPromotions('checkout');
   await rita.stage('prod').getByText(/503/).first().waitFor();

@@ -19,6 +19,7 @@ import { promoting } from './promoting';
 import { refused } from './refused';
 import { registry } from './registry';
 import { retry } from './retry';
+import { style } from './style';
 import { tasks } from './tasks';
 import { templates } from './templates';
 import { together } from './together';
@@ -48,6 +49,7 @@ export const scenarios: Scenario[] = [
   ...withEachInput(lastMonth),
   ...templates,
   together,
+  ...style,
   commandLine,
   ...crashes,
   // From here on, the backend serves a different app.

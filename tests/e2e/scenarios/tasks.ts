@@ -55,7 +55,9 @@ export const tasks: Scenario[] = [
       await steps.getByRole('heading', { name: 'Target us' }).waitFor();
       await steps.getByRole('button', { name: /push/ }).last().click();
       await steps.getByRole('log').getByRole('listitem').first().waitFor();
-      const run = page.getByRole('region', { name: 'Deployment and checks' });
+      const run = page.getByRole('region', {
+        name: 'Deployment and verification',
+      });
       const smoke = run.getByTestId('task-smoke-us');
       expectMatch(
         await smoke.textContent(),

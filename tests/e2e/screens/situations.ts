@@ -257,7 +257,7 @@ function situationsOf(
     rollingBack: { promotion: { ...running, ...rollback } },
     mergeBlocked: pullRequest({
       reason: 'Blocked',
-      message: 'Frozen until freeze year-end is lifted: Inventory.',
+      message: 'Frozen until freeze year-end is ended: Inventory.',
     }),
     waitingForMerge: pullRequest({}),
     notHealthyYet: {

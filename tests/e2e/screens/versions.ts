@@ -47,5 +47,5 @@ export const versionScreens: Screen[] = [
     },
     ready: `${DIALOG} >> text=## Changes from`,
   },
-  { name: 'tour', path: '/tour', ready: 'text=Undo an outside change' },
+  { name: 'tour', path: '/tour', ready: 'text=Handle an outside change' },
 ];

@@ -23,12 +23,23 @@ describe('the tour', () => {
     expect(await screen.findByLabelText(/Promote to production/)).toBeChecked();
     expect(screen.getByText(/^1 of \d+ done$/)).toBeVisible();
     const links = screen
-      .getByText(/Undo an outside change/)
+      .getByText(/Handle an outside change/)
       .closest('li')!
       .querySelectorAll('a');
     expect([...links].map(link => link.getAttribute('href'))).toEqual([
       'http://localhost:7109/#podinfo',
       '/catalog/default/component/podinfo/promotions',
     ]);
+  });
+
+  it('ticks a step when its link is followed', async () => {
+    const { unmount } = render();
+    fireEvent.click(
+      await screen.findByRole('link', { name: 'Open the metrics' }),
+    );
+    unmount();
+
+    render();
+    expect(await screen.findByLabelText(/Review delivery/)).toBeChecked();
   });
 });

@@ -22,7 +22,8 @@ export function TourPage() {
     () => localStorage.getItem(STORAGE_KEY)?.split('\n') ?? [],
   );
   const mark = (title: string, isDone: boolean) => {
-    const titles = isDone ? [...done, title] : done.filter(it => it !== title);
+    const others = done.filter(it => it !== title);
+    const titles = isDone ? [...others, title] : others;
     localStorage.setItem(STORAGE_KEY, titles.join('\n'));
     setDone(titles);
   };
@@ -39,7 +40,8 @@ export function TourPage() {
         />
       )}
       <Text as="p">
-        Start as Rita Release. To return here, select Tour in the sidebar.{' '}
+        Start as Rita Release. Opening a step ticks it. To return here, select
+        Tour in the sidebar.{' '}
         <strong role="status">
           {TOUR_STEPS.length - open.length} of {TOUR_STEPS.length} done
         </strong>
@@ -64,6 +66,7 @@ export function TourPage() {
                       key={label}
                       href={inCluster ? `${clusterUrl}${path}` : path}
                       target={inCluster && '_blank'}
+                      onPress={() => mark(step.title, true)}
                       size="small"
                       variant={
                         step === open[0] && position === 0

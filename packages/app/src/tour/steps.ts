@@ -34,8 +34,8 @@ export const TOUR_STEPS: TourStep[] = [
     links: [page('Search for “content type”', 'versions?search=content+type')],
   },
   {
-    title: 'Undo an outside change',
-    text: 'In the simulated cluster, select Revert in git next to prod of podinfo, as an engineer might during an incident. A few seconds later, the card shows what runs and who changed it. Select Restore to return to the promoted version.',
+    title: 'Handle an outside change',
+    text: 'In the simulated cluster, select Revert in git next to prod of podinfo, as an engineer might during an incident. A few seconds later, the card shows what runs and who changed it. The revert counts as a rollback: select Keep to accept the earlier version.',
     links: [cluster('podinfo'), pipeline('Podinfo')],
   },
   {

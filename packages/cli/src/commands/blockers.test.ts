@@ -37,8 +37,7 @@ describe('status and why', () => {
     });
     await cli.run('create-version auto --artifact app=1.0.0');
 
-    const pause =
-      /Automation is paused in dev: \S+ paused it \(Load test\)\. Users with/;
+    const pause = /Automation is paused in dev by \S+: Load test\. Users with/;
     for (const line of ['status auto', 'why auto dev', 'why auto']) {
       expect((await cli.run(line)).stdout).toMatch(pause);
     }

@@ -24,7 +24,7 @@ describeSqlite('rollback to a withdrawn version', databases => {
       expect(await run('rollback shop dev')).toMatchObject({
         code: 3,
         stderr: expect.stringContaining(
-          '1.0.0 was withdrawn. The tag was deleted. Release a fixed version',
+          '1.0.0 was removed at source. The tag was deleted. Release a fixed version',
         ),
       });
       expect(await run('rollback shop dev 1.0.0')).toMatchObject({

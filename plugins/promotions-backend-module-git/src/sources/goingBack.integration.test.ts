@@ -104,7 +104,7 @@ it('withdraws a commit that a force push drops, until it returns', async () => {
     (await backend.client.listTimeline(id, { freight })).items[0],
   ).toMatchObject({
     kind: 'freight.withdrawn',
-    message: `${short(bad)} was withdrawn. ${reason}`,
+    message: `${short(bad)} was removed at source. ${reason}`,
   });
   expect(
     JSON.stringify(

@@ -370,7 +370,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   queued: [
     { queue: [request] },
-    '3.0.0 is queued for prod.',
+    '3.0.0 is waiting to enter prod.',
     'waitForPromotion v3',
   ],
   needsOverride: [
@@ -414,7 +414,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   paused: [
     { holds: [{ origin: 'app', by: 'user:default/ada', reason: 'Fair.' }] },
-    'Automation is paused in prod: ada paused it (Fair). Users with the permission promotions.hold.manage can resume it.',
+    'Automation is paused in prod by ada: Fair. Users with the permission promotions.hold.manage can resume it.',
     'resume',
   ],
   manual: [

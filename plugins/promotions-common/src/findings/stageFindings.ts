@@ -2,6 +2,7 @@ import {
   entityName,
   formatList,
   instantName,
+  personName,
   sentence,
   withCause,
 } from '../lib/sentences';
@@ -104,7 +105,10 @@ export function completeFinding(
     ...fields,
     label,
     title: sentence(title),
-    summary: withCause(title, cause.message),
+    summary: withCause(
+      cause.by ? `${title} by ${personName(cause.by)}` : title,
+      cause.message,
+    ),
     actions: adviceFor(finding, facts, all).map(action => ({
       ...action,
       text: fillIn(ACTIONS[action.kind], {

@@ -41,6 +41,25 @@ export function instantName(instant: string): string {
   return `${instant.slice(0, 10)} ${instant.slice(11, 16)} UTC`;
 }
 
+/** The markup of messages: a code span, or the result of `instantName`. */
+const MARKUP = /(`[^`]+`|\b\d{4}-\d\d-\d\d \d\d:\d\d UTC\b)/;
+
+/** Splits a message at its markup. The value of an instant is a timestamp. */
+export function messageParts(
+  message: string,
+): Array<{ kind: 'text' | 'code' | 'instant'; value: string }> {
+  return message.split(MARKUP).map((value, index) => {
+    if (index % 2 === 1 && value.startsWith('`')) {
+      return { kind: 'code', value: value.slice(1, -1) };
+    }
+    const instant = `${value.slice(0, 10)}T${value.slice(11, 16)}:00.000Z`;
+    // A reason or a log line can contain a date that does not exist.
+    return index % 2 === 1 && !Number.isNaN(Date.parse(instant))
+      ? { kind: 'instant', value: instant }
+      : { kind: 'text', value };
+  });
+}
+
 /** Single-entry cache: the same duration is formatted repeatedly. */
 let lastFormatted = { ms: 0, text: formatDuration(0) };
 

@@ -19,6 +19,9 @@ export const findingFields = {
   since: timestamp.optional(),
   cause: z.object({
     message: text.optional(),
+    by: text
+      .optional()
+      .describe('The user who paused, rolled back or declined.'),
     conditions: z
       .array(z.object({ type: text, target: text.optional() }))
       .optional(),

@@ -241,7 +241,11 @@ export const FINDINGS = {
     'Needs approval',
     '{{freight}} needs approval for {{stage}}',
   ),
-  queued: kind('waiting', 'Queued', '{{freight}} is queued for {{stage}}'),
+  queued: kind(
+    'waiting',
+    'Waiting',
+    '{{freight}} is waiting to enter {{stage}}',
+  ),
   requestOutdated: kind(
     'waiting',
     'Request outdated',
@@ -344,10 +348,10 @@ export const ACTIONS = {
     'Resolve the conflict in {{url}}, or abort and promote again.',
   resume:
     'Select Resume automation in the menu of {{stage}} on the Promotions tab, or promote manually.',
-  approve: 'An approver can decide on the Approvals page.',
+  approve: 'An approver can decide under Needs my approval.',
   override:
-    'Ask {{who}} to override the requirement on the Approvals page, or withdraw the request.',
-  decline: 'Decline the override on the Approvals page.',
+    'Ask {{who}} to override the requirement under Needs my approval, or withdraw the request.',
+  decline: 'Decline the override under Needs my approval.',
   confirm:
     'If it is still needed, confirm it on the Promotions tab, or repeat the command.',
   withdraw: 'Withdraw the request.',

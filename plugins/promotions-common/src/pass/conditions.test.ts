@@ -234,7 +234,7 @@ describe('the timeline entry for a user action', () => {
     const { timeline, tasksUpdated } = rerunRun({ ...act([]), phase });
     expect(tasksUpdated).toEqual([]);
     expect(timeline[0].message).toBe(
-      `ada restarted the ${words} of alias-f1 in prod.`,
+      `Restarted the ${words} of alias-f1 in prod.`,
     );
   });
 });

@@ -111,7 +111,7 @@ describe('rerunning', () => {
       expect.objectContaining({
         kind: 'run.rerun',
         actor: 'user:default/rita',
-        message: 'rita restarted the verification of alias-f1 in prod.',
+        message: 'Restarted the verification of alias-f1 in prod.',
         data: { run: runIn(snapshot).id, phase: 'verification', round: 2 },
       }),
     ]);

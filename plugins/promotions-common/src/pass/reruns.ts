@@ -8,7 +8,6 @@ import {
   NewTimelineEntry,
 } from '../model';
 import { abortedBy } from '../execution/steps';
-import { personName } from '../lib/sentences';
 import { UntypedPassChanges } from './changes';
 import { endUnfinished } from './tasks';
 
@@ -60,11 +59,10 @@ export function rerunRun(
       {
         ...about(options),
         kind: 'run.rerun',
-        message: `${personName(
-          options.actor,
-        )} restarted ${subject} of ${versionIn(snapshot, run.freight)} in ${
-          run.stage
-        }.`,
+        message: `Restarted ${subject} of ${versionIn(
+          snapshot,
+          run.freight,
+        )} in ${run.stage}.`,
         data: { run: run.id, phase, round: again.round },
       } satisfies NewTimelineEntry,
     ],
@@ -104,7 +102,7 @@ export function abortRun(options: RunRequest): RunChanges {
       {
         ...about(options),
         kind: 'run.aborted',
-        message: `${personName(actor)} aborted the ${
+        message: `Aborted the ${
           phase === 'verification' ? 'verification' : 'promotion tasks'
         } of ${versionIn(snapshot, run.freight)} in ${run.stage}.`,
         data: { run: run.id, phase, round: run.round },

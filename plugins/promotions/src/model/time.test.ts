@@ -38,9 +38,9 @@ describe('exactTime', () => {
 });
 
 describe('shortTime', () => {
-  it('includes the day and minute', () => {
+  it('includes the day, the minute and the time zone', () => {
     expect(shortTime(now.toISOString(), 'en')).toMatch(
-      /^(Sat|Sun|Mon), .*2026.*\d\d:\d\d/,
+      /^(Feb|Mar) \d+, 2026, \d+:\d\d\s[AP]M [A-Z]{3}/,
     );
   });
 });

@@ -58,15 +58,15 @@ export function exactTime(at: string, language: string): string {
   return format.format(new Date(at));
 }
 
-/** Formats a timestamp briefly, in the user's time zone. */
+/** Formats a timestamp to the minute, in the user's time zone, which it names. */
 export function shortTime(at: string, language: string): string {
   return new Intl.DateTimeFormat(language, {
-    weekday: 'short',
     day: 'numeric',
     month: 'short',
     year: 'numeric',
-    hour: '2-digit',
+    hour: 'numeric',
     minute: '2-digit',
+    timeZoneName: 'short',
   }).format(new Date(at));
 }
 

@@ -67,10 +67,15 @@ export const historyTexts = {
       RolledBack: 'Rolled back in {{stage}}',
       Superseded: 'Superseded by another release',
     },
+    by: {
+      aborted: 'Aborted by {{name}}.',
+      tasksAborted: 'Tasks aborted by {{name}}.',
+      withdrawn: 'Withdrawn by {{name}}.',
+      rolledBack: 'Rolled back by {{name}}.',
+    },
     desiredState: {
-      Changed:
-        'Its steps had already changed the desired state to {{freight}}.',
-      Unknown: 'Its steps may have changed the desired state to {{freight}}.',
+      Changed: 'Git already has {{freight}}.',
+      Unknown: 'Git may already have {{freight}}.',
     },
     failedParts: 'Failures',
     openStage: 'Open {{stage}}',
@@ -93,7 +98,9 @@ export const historyTexts = {
       tasks: 'Promotion task failed on',
       health: 'Unhealthy since',
     },
+    // Unused, but apps may translate it.
     observed: 'reported by {{source}} on',
+    observedOn: 'observed on',
     openFailed: 'View failed promotion',
   },
 } as const;

@@ -21,6 +21,9 @@ export const pageTexts = {
     for: 'for {{duration}}',
     forAnother: 'for another {{duration}}',
     endsNow: 'ending now',
+    from: 'From {{from}} on',
+    until: 'Until {{to}}',
+    range: '{{from}} to {{to}}',
   },
   card: {
     title: 'Promotions',
@@ -110,6 +113,7 @@ export const pageTexts = {
     failedTitle: 'Could not create the version',
   },
   actor: {
+    by: '{{text}} by {{name}}',
     policy: 'policy {{name}}',
     origin: 'origin {{name}}',
     sender: 'sender {{name}}',

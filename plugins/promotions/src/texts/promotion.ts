@@ -83,7 +83,7 @@ export const promotionTexts = {
     automatically: 'Automatically',
     abortTitle: 'Abort this promotion?',
     abortHelp:
-      'Stops the current step and skips the rest, except for cleanup steps with aborted(). Completed steps are not reverted.',
+      'Stops the current step and skips the rest, except for cleanup steps. Completed steps are not reverted.',
     abortConfirm: 'Abort promotion',
     keep: 'Keep running',
     abortFailed: 'Failed to abort',
@@ -96,8 +96,8 @@ export const promotionTexts = {
     },
   },
   stageRun: {
-    title: 'Deployment and checks',
-    titleInStage: 'Deployment and checks',
+    title: 'Deployment and verification',
+    titleInStage: 'Deployment and verification',
     phases: {
       deploy: 'Deployment',
       verification: 'Verification',
@@ -120,12 +120,12 @@ export const promotionTexts = {
       'Reruns verification, then the promotion tasks. A verified version stays verified.',
     rerunTasks: 'Rerun promotion tasks',
     abort: 'Abort',
-    abortTitle: 'Abort checks in {{stage}}?',
+    abortTitle: 'Abort tasks in {{stage}}?',
     abortHelp:
       'Stops running tasks and marks the release as failed. Their changes are not reverted.',
-    abortConfirm: 'Abort checks',
+    abortConfirm: 'Abort tasks',
     keep: 'Keep running',
-    failed: 'Failed to update checks',
+    failed: 'Failed to update the tasks',
     states: {
       Progressing: 'In progress',
       Succeeded: 'Succeeded',

@@ -1,7 +1,5 @@
-import {
-  EntityRefLink,
-  useEntityPresentation,
-} from '@backstage/plugin-catalog-react';
+import { EntityRefLink } from '@backstage/plugin-catalog-react';
+import { useDisplayName } from '../data/useDisplayName';
 import { useTexts } from '../texts/useTexts';
 import { parseActor } from '../model/actors';
 import { permissionText } from './permissionText';
@@ -15,11 +13,12 @@ export interface ActorProps {
 /** Shows an actor. Users and groups link to their entity pages. */
 export function Actor(props: ActorProps) {
   const t = useTexts();
+  const displayName = useDisplayName();
   const actor = parseActor(props.actor);
   switch (actor.kind) {
     case 'entity':
       return props.plain ? (
-        <DisplayName entityRef={actor.entityRef} />
+        <>{displayName(actor.entityRef)}</>
       ) : (
         <EntityRefLink entityRef={actor.entityRef} hideIcon disableTooltip />
       );
@@ -33,9 +32,4 @@ export function Actor(props: ActorProps) {
     default:
       return <>{t(`actor.${actor.kind}`, { name: actor.name })}</>;
   }
-}
-
-function DisplayName({ entityRef }: { entityRef: string }) {
-  const context = { defaultKind: 'user' };
-  return <>{useEntityPresentation(entityRef, context).primaryTitle}</>;
 }

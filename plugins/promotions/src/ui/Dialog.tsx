@@ -7,6 +7,8 @@ import {
   DialogHeader,
   DialogProps as PlainDialogProps,
 } from '@backstage/ui';
+import { useCloseOnBack } from '../navigation/useCloseOnBack';
+import { themeClassName } from './themeClassName';
 import styles from './common.module.css';
 
 interface DialogProps
@@ -39,12 +41,13 @@ export function Dialog({
   children,
   ...overlay
 }: DialogProps) {
+  useCloseOnBack(overlay.isOpen ?? true, onClose);
   return (
     <PlainDialog
       isOpen
       isDismissable={!busy}
       onOpenChange={open => !open && onClose()}
-      className={styles.dialog}
+      className={`${styles.dialog} ${themeClassName}`}
       {...overlay}
     >
       <DialogHeader>{title}</DialogHeader>

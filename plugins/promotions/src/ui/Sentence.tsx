@@ -1,19 +1,19 @@
 import { Fragment } from 'react';
+import { messageParts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { ExactTime } from './ExactTime';
 import styles from './common.module.css';
 
-/** Renders a backend message, with text in backticks as code. */
+/** Renders a backend message, with its code spans and with local times. */
 export function Sentence(props: { text: string }) {
   return (
     <>
-      {props.text.split(/`([^`]+)`/).map((part, index) =>
-        index % 2 === 1 ? (
-          <code key={index} className={styles.code}>
-            {part}
-          </code>
-        ) : (
-          <Fragment key={index}>{part}</Fragment>
-        ),
-      )}
+      {messageParts(props.text).map(({ kind, value }, index) => (
+        <Fragment key={index}>
+          {kind === 'text' && value}
+          {kind === 'code' && <code className={styles.code}>{value}</code>}
+          {kind === 'instant' && <ExactTime at={value} />}
+        </Fragment>
+      ))}
     </>
   );
 }

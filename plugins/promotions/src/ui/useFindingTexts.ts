@@ -8,6 +8,7 @@ import {
   promotionNoun,
   withCause,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useDisplayName } from '../data/useDisplayName';
 import { useTexts } from '../texts/useTexts';
 
 /** A later backend can send other kinds, which have no translation. */
@@ -44,22 +45,25 @@ export function useFindingSentence(
   nameOf: (freight: string) => string,
 ) {
   const t = useTexts();
+  const displayName = useDisplayName();
   return ({ kind, freight, promotionId, cause, summary }: Finding): string => {
+    if (!isKnown(kind)) {
+      return summary;
+    }
     const names = {
       stage: stage.name,
       freight: freight.map(nameOf).join(', '),
     };
     const noun = promotionNoun(stage.queue.find(it => it.id === promotionId));
-    return isKnown(kind)
-      ? withCause(
-          t(`stageSentence.${kind}`, {
-            ...names,
-            request: t(`request.${noun}`, names),
-            origin: cause.origin ?? '',
-            system: cause.system ?? '',
-          }),
-          cause.message,
-        )
-      : summary;
+    const text = t(`stageSentence.${kind}`, {
+      ...names,
+      request: t(`request.${noun}`, names),
+      origin: cause.origin ?? '',
+      system: cause.system ?? '',
+    });
+    return withCause(
+      cause.by ? t('actor.by', { text, name: displayName(cause.by) }) : text,
+      cause.message,
+    );
   };
 }

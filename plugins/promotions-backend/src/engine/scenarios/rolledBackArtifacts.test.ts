@@ -113,7 +113,7 @@ describeEachDatabase('an artifact that a rollback removed', databases => {
             stage: 'dev',
             artifacts: ['orders 1.2.0'],
             message:
-              'It contains orders 1.2.0. Rolled back in dev by ada: It crashes.',
+              'It contains orders 1.2.0. Rolled back in dev manually: It crashes.',
           },
         ],
       });

@@ -53,6 +53,15 @@ describe('LogSink', () => {
     expect(logger.child).toHaveBeenCalledWith({ branch: 'main' });
   });
 
+  it("keeps a step's error out of the backend's errors", async () => {
+    const { sink, logger, steps } = sinkTo(append);
+    steps.error('Smoke test failed');
+    await sink.flush();
+    expect(stored).toMatchObject([{ level: 'error' }]);
+    expect(logger.error).not.toHaveBeenCalled();
+    expect(logger.info).toHaveBeenCalledWith('Smoke test failed', undefined);
+  });
+
   it('stores lines immediately when the buffer is full or flushed', async () => {
     const { sink, steps } = sinkTo(append);
     Array.from({ length: 200 }, (_, i) => steps.debug(`line ${i}`));

@@ -54,7 +54,8 @@ export class LogSink {
     const write =
       (level: Level): LoggerService['info'] =>
       (message, meta) => {
-        backendLogger[level](message, meta);
+        // A failed step is for the pipeline's owners to fix, not for operators.
+        backendLogger[level === 'error' ? 'info' : level](message, meta);
         this.#enqueue({
           step: step.index,
           attempt: step.attempts,

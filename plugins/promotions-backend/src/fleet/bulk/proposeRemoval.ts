@@ -71,7 +71,7 @@ function whyStillPresent(
     .map(it => it.target)
     .filter(target => stage.targets.some(({ name }) => name === target));
   if (targets.length > 0) {
-    return `Not the current version of this stage, but last reported by ${targets.join(
+    return `Not the promoted version of this stage, but last reported by ${targets.join(
       ', ',
     )}. Check the deployment there.`;
   }

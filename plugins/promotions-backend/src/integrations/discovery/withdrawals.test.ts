@@ -132,7 +132,7 @@ describeEachDatabase('a source that reports withdrawals', databases => {
       (await engine.promotions()).find(item => item.freight.includes(freight)),
     ).toMatchObject({
       phase: 'Aborted',
-      message: 'The version was withdrawn. Gone.',
+      message: 'The version was removed at source. Gone.',
     });
   });
 
@@ -155,7 +155,7 @@ describeEachDatabase('a source that reports withdrawals', databases => {
       now: access.now(),
     };
     expect(selectCandidates(options)).toMatchObject([
-      { promote: null, message: '1.3.0 was withdrawn. Gone.' },
+      { promote: null, message: '1.3.0 was removed at source. Gone.' },
     ]);
     expect(suggestRollback(options)?.freight).toBe(snapshot.freight.at(-1)?.id);
 

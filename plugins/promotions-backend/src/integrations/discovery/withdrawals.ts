@@ -64,7 +64,7 @@ export function markWithdrawals<S extends PipelineSnapshot>(
       actor: `origin:${origin}`,
       freight: freight.id,
       message: withdrawn
-        ? `${version} was withdrawn. ${withdrawn.reason}`
+        ? `${version} was removed at source. ${withdrawn.reason}`
         : `${version} is offered by its source again.`,
     });
   }

@@ -50,18 +50,21 @@ export class ForgeWebhooks {
     );
   }
 
+  /** Subscribes once, because Backstage polls and logs for each subscription. */
   async listen(events: EventsService, forges: readonly ForgeProvider[]) {
-    for (const { name, webhooks } of forges) {
-      if (webhooks) {
-        await events.subscribe({
-          id: `promotions-forge-${name}`,
-          topics: webhooks.topics,
-          onEvent: async params => {
-            const event = webhooks.read(params);
+    const readers = forges.flatMap(({ webhooks }) => webhooks ?? []);
+    if (readers.length > 0) {
+      await events.subscribe({
+        id: 'promotions-forges',
+        topics: [...new Set(readers.flatMap(({ topics }) => topics))],
+        onEvent: async params => {
+          for (const reader of readers) {
+            const event =
+              reader.topics.includes(params.topic) && reader.read(params);
             await (event && this.handle(event));
-          },
-        });
-      }
+          }
+        },
+      });
     }
   }
 

@@ -29,7 +29,7 @@ const STALE_UNLESS_PENDING: FindingKind[] = [
 ];
 
 /** The finding's own action tells the requester whom to ask. */
-const OVERRIDE_ACTION = 'Override or decline it on the Approvals page.';
+const OVERRIDE_ACTION = 'Override or decline it under Needs my approval.';
 
 /** Builds the notification of a finding, with its sentence and its first action. */
 export function findingDraft(subject: Subject): MessageDraft | undefined {
@@ -67,7 +67,9 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     except: users(actor ? [actor] : []),
     title,
     body: [
-      cause.message && sentence(cause.message),
+      cause.by
+        ? withCause(`By ${personName(cause.by)}`, cause.message)
+        : cause.message && sentence(cause.message),
       ...details
         .filter(it => it.needs !== 'nobody')
         .map(it =>
@@ -160,7 +162,7 @@ function ofEarlierVersion(subject: Subject) {
       kind,
       tone,
       title: sentence(fillIn(template, { stage, freight, request })),
-      cause: { message: entry.message, origin: undefined },
+      cause: { message: entry.message, origin: undefined, by: undefined },
       needs:
         kind === 'promotionFailed' || kind === 'requestOutdated'
           ? 'requester'

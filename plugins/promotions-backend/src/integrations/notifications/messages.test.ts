@@ -286,7 +286,7 @@ describe('an approval notification', () => {
     tone: 'waiting',
     needs: 'approvers',
     title: 'v1.4.2 needs approval for prod.',
-    actions: [{ text: 'An approver can decide on the Approvals page.' }],
+    actions: [{ text: 'An approver can decide under Needs my approval.' }],
   });
   const asked = (who: string[] | undefined, except: string[] = []) =>
     notify(needsApproval, {
@@ -312,7 +312,7 @@ describe('an approval notification', () => {
       payload: {
         title: 'podinfo: v1.4.2 needs approval for prod.',
         description:
-          'Requested by ada: Fixes login. Waits for the approval of 1 person of release. An approver can decide on the Approvals page.',
+          'Requested by ada: Fixes login. Waits for the approval of 1 person of release. An approver can decide under Needs my approval.',
         link: '/promotions/approvals?pipeline=pipe&stage=prod&freight=f1',
         severity: 'normal',
         topic: 'approval-wanted',

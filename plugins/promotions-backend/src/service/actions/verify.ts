@@ -8,7 +8,7 @@ export const verifyAction = defineAction({
   name: 'verify',
   title: 'Verify a stage again',
   description:
-    "Runs the verification of a stage's current version again, followed by its promotion tasks. Use it after you have fixed the cause of a failed verification. Call wait-for-promotion next.",
+    "Runs the verification of a stage's promoted version again, followed by its promotion tasks. Use it after you have fixed the cause of a failed verification. Call wait-for-promotion next.",
   // Destructive, because tasks can write, and a success can start promotions.
   attributes: { readOnly: false, destructive: true, idempotent: false },
   schema: {

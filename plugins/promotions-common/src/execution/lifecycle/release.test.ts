@@ -124,7 +124,8 @@ describe('releaseOutcome', () => {
     };
     expect(stateOf('Succeeded', aborted)).toEqual({
       state: 'Failed',
-      message: 'Checks aborted by ada.',
+      message: 'Tasks aborted by ada.',
+      by: 'user:default/ada',
       runId: 'r1',
     });
   });

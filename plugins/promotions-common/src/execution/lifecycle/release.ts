@@ -130,8 +130,14 @@ export function releaseOutcome(options: {
     );
   }
   if (rollback) {
-    const message = rollback.reason ?? rollbackMessage(run, rollback.by);
-    return { ...outcome('RolledBack', message), runId: run.id };
+    const { reason, by } = rollback;
+    // A success message would contradict the state.
+    const failure = stateOf(run) === 'Failed' ? messageOf(run) : undefined;
+    return {
+      ...outcome('RolledBack', reason ?? failure),
+      ...(by && !reason && { by }),
+      runId: run.id,
+    };
   }
   const result = withProblem(outcome(stateOf(run), messageOf(run)), run);
   return {
@@ -139,6 +145,7 @@ export function releaseOutcome(options: {
     ...(promotion.unchanged && {
       message: `${describeEarlierRun(run)} ${result.message ?? ''}`.trim(),
     }),
+    ...(run.abortedBy && { by: run.abortedBy }),
     runId: run.id,
   };
 }
@@ -170,21 +177,11 @@ function stateOf(run: StageRun): ReleaseState {
     : run.state;
 }
 
-/** Distinguishes aborted checks from an aborted promotion. */
+/** Distinguishes aborted tasks from an aborted promotion. */
 function messageOf({ abortedBy, message }: StageRun): string {
   return abortedBy === undefined
     ? message
-    : `Checks aborted by ${personName(abortedBy)}.`;
-}
-
-/** Keeps a failure message, but drops a success message. */
-function rollbackMessage(run: StageRun, by: string | undefined): string {
-  return [
-    stateOf(run) === 'Failed' && messageOf(run),
-    by && `Rolled back by ${personName(by)}.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+    : `Tasks aborted by ${personName(abortedBy)}.`;
 }
 
 function outcome(state: ReleaseState, message?: string): ReleaseOutcome {

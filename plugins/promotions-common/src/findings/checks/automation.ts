@@ -1,13 +1,13 @@
-import { parenthetical, personName } from '../../lib/sentences';
-import { Hold, isManualHold, permissionToLift } from '../../model';
+import { sentence } from '../../lib/sentences';
+import { Hold, permissionToLift } from '../../model';
 import { isSetupProblem } from '../../rules/gates/setup';
-import { Check, currentIds, draft } from '../Draft';
+import { Check, currentIds, Draft, draft } from '../Draft';
 
 export const checkPauses: Check = ({ holds, automationPaused }) => [
   ...holds.map(hold =>
     draft('paused', {
       since: hold.at,
-      cause: { message: describeHold(hold, holds), origin: hold.origin },
+      cause: { ...describeHold(hold, holds), origin: hold.origin },
       // A user's own pause is intended. Any other is easily forgotten.
       needs: permissionToLift(hold) === 'hold' ? 'nobody' : 'owners',
     }),
@@ -15,20 +15,21 @@ export const checkPauses: Check = ({ holds, automationPaused }) => [
   ...(automationPaused ? [draft('allPaused')] : []),
 ];
 
-function describeHold(hold: Hold, all: Hold[]): string {
-  const actor = {
+function describeHold(hold: Hold, all: Hold[]): Draft['cause'] {
+  const subject = all.length > 1 ? hold.origin : 'it';
+  if (permissionToLift(hold) === 'hold') {
+    const resume = `Users with the permission promotions.hold.manage can resume ${subject}`;
+    const reason = hold.reason ? `${sentence(hold.reason)} ` : '';
+    return { by: hold.by, message: `${reason}${resume}` };
+  }
+  const cause = {
     rollback: 'a rollback',
     outsideChange: 'a change outside Promotions',
-    none: isManualHold(hold) ? personName(hold.by) : 'an automatic rollback',
+    none: 'an automatic rollback',
   }[hold.cause ?? hold.after ?? 'none'];
-  const reason =
-    permissionToLift(hold) === 'hold' ? parenthetical(hold.reason) : '';
-  const who =
-    permissionToLift(hold) === 'promote'
-      ? 'who may promote'
-      : 'with the permission promotions.hold.manage';
-  const subject = all.length > 1 ? hold.origin : 'it';
-  return `${actor} paused ${subject}${reason}. Users ${who} can resume it`;
+  return {
+    message: `${cause} paused ${subject}. Users who may promote can resume it`,
+  };
 }
 
 /** Reports a ready version that the stage's policy passes over. */

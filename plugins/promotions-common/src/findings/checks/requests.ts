@@ -44,11 +44,14 @@ export const checkRequests: Check = ({ queue, awaitingApproval }) =>
 function findingOf(promotion: Promotion, state: RequestState): Draft {
   const { kind, ofRollback = kind, needs } = BY_STATE[state];
   const { request, message, trigger } = promotion;
+  const declined = state === 'declined' && request?.declined;
   const { subject, since } = releaseOf(promotion);
   return draft(isRollbackPromotion(promotion) ? ofRollback : kind, {
     ...subject,
     since: request?.since ?? since,
-    cause: { message },
+    cause: declined
+      ? { by: declined.by, message: declined.comment }
+      : { message },
     needs: needs === 'requester' && trigger === 'policy' ? 'owners' : needs,
     gate: request?.requirements?.at(0),
   });

@@ -1,5 +1,5 @@
 import { hasPassed } from '../../execution/lifecycle';
-import { parenthetical, personName } from '../../lib/sentences';
+import { parenthetical } from '../../lib/sentences';
 import { isPresentRollback } from '../../model/conditionTypes';
 import { isRollbackPromotion, rolledBackBy } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
@@ -38,9 +38,10 @@ export const checkRolledBack: Check = facts => {
     return [];
   }
   const from = nameInStage(facts, facts.freight, rolledBackBy(last));
-  const byUser = `${personName(
-    last.requestedBy,
-  )} replaced ${from}${parenthetical(last.reason)}`;
+  const byUser = {
+    by: last.requestedBy,
+    message: `It replaced ${from}${parenthetical(last.reason)}`,
+  };
   // A user knows of their own rollback, and of one after which they resumed.
   const isOpen =
     last.rollbackOf !== undefined &&
@@ -49,7 +50,7 @@ export const checkRolledBack: Check = facts => {
     draft('rolledBack', {
       ...releaseOf(last).subject,
       since: last.finishedAt,
-      cause: { message: last.trigger === 'person' ? byUser : last.reason },
+      cause: last.trigger === 'person' ? byUser : { message: last.reason },
       ...(isOpen ? { needs: 'owners' } : { tone: 'neutral' }),
     }),
   ];

@@ -175,7 +175,7 @@ describe('the rollback target', () => {
   it('is refused if the last good version was withdrawn', () => {
     const withdrawn = { at: minutesAgo(7), reason: 'Gone.' };
     expect(back([{ ...good, withdrawn }, verified('old', 20)])).toBe(
-      'alias-good was withdrawn. Gone.',
+      'alias-good was removed at source. Gone.',
     );
   });
 

@@ -42,7 +42,7 @@ function whyNoWayBack(snapshot: PipelineSnapshot, stage: Stage): NoWayBack {
     );
   if (!earlier) {
     return {
-      message: `${name} has no earlier good version. Specify the version to roll back to. If its first promotion replaced no version (an inherited tag, for example), revert that commit.`,
+      message: `${name} has no earlier good version. Specify the version to roll back to.`,
     };
   }
   const all = objectionsTo(snapshot, stage, earlier);

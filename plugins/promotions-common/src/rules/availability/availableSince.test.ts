@@ -181,7 +181,7 @@ describe('availableSince', () => {
         id: 'rejected',
         kind: 'rejected',
         status: 'Met',
-        message: 'ada withdrew the rejection.',
+        message: 'The rejection was withdrawn.',
         since: minutesAgo(20),
       });
     });

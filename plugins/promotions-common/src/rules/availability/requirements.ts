@@ -139,7 +139,7 @@ function notRejected(lifted: AvailabilityFacts['lifted']): Requirement {
   return lifted
     ? {
         ...NEVER_REJECTED,
-        message: `${personName(lifted.by)} withdrew the rejection.`,
+        message: 'The rejection was withdrawn.',
         since: lifted.at,
       }
     : NEVER_REJECTED;

@@ -10,7 +10,6 @@ import {
   StageRun,
 } from '../../model';
 import { hasReturned } from '../rollbackMarks';
-import { personName } from '../../lib/sentences';
 import { compareInstants, compareText } from '../../lib/time/instant';
 import { newestCreatedFirst } from './Selection';
 
@@ -109,8 +108,7 @@ function rollbackOf(
         ...(attempt && { promotionId: attempt.id }),
         ...(run && { runId: run.id }),
         what: rollback.cause ?? 'rollback',
-        message:
-          rollback.reason ?? `Rolled back by ${personName(rollback.by)}.`,
+        message: rollback.reason ?? 'No reason was given.',
       }
     : undefined;
 }

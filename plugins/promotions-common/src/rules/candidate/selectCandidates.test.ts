@@ -324,10 +324,10 @@ describe('a candidate is skipped', () => {
       promote: null,
       candidate: 'f1',
       reason: 'hold',
-      message: 'ada paused automation in prod: Broken.',
+      message: 'Automation is paused in prod: Broken.',
     });
     expect(select([ready(old)], { holds: [hold] }).message).toBe(
-      'ada paused automation in prod.',
+      'Automation is paused in prod.',
     );
   });
 

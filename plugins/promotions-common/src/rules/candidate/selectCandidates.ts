@@ -14,7 +14,7 @@ import {
   Stage,
 } from '../../model';
 import { own } from '../../lib/own';
-import { formatList, personName, sentence } from '../../lib/sentences';
+import { formatList, sentence } from '../../lib/sentences';
 import { findHold, whyNotAutomatic } from './automation';
 import { chooseFreight } from './choose';
 import { Selection } from './Selection';
@@ -193,11 +193,10 @@ function held(
         }
       : undefined;
   }
-  const who = personName(hold.by);
   const why = hold.reason ? `: ${hold.reason}` : '';
   return {
     reason: 'hold',
-    message: sentence(`${who} paused automation in ${stage.name}${why}`),
+    message: sentence(`Automation is paused in ${stage.name}${why}`),
   };
 }
 

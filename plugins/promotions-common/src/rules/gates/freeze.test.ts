@@ -28,7 +28,7 @@ describe('a freeze', () => {
     expect(
       evaluate('2026-12-24T17:59:59Z', { title: 'Year end' }),
     ).toMatchObject({
-      message: 'Freeze "Year end" starts Thu 24 Dec 2026 18:00 UTC.',
+      message: 'Freeze "Year end" starts 2026-12-24 18:00 UTC.',
       details: { freeze: { name: 'holidays', title: 'Year end' } },
     });
   });
@@ -36,7 +36,7 @@ describe('a freeze', () => {
   it('is met until it starts', () => {
     expect(evaluate('2026-12-24T17:59:59Z')).toEqual({
       status: 'Met',
-      message: 'Freeze holidays starts Thu 24 Dec 2026 18:00 UTC.',
+      message: 'Freeze holidays starts 2026-12-24 18:00 UTC.',
       until: '2026-12-24T18:00:00.000Z',
       who: ['permission:promotions.freeze.manage'],
       details: {
@@ -55,7 +55,7 @@ describe('a freeze', () => {
   it('waits while active, and reports why and until when', () => {
     expect(evaluate('2026-12-24T18:00:00Z')).toMatchObject({
       status: 'Waiting',
-      message: 'Frozen until Mon 4 Jan 2027 06:00 UTC: Nobody is on call.',
+      message: 'Frozen until 2027-01-04 06:00 UTC: Nobody is on call.',
       until: '2027-01-04T06:00:00.000Z',
     });
   });
@@ -75,7 +75,7 @@ describe('a freeze', () => {
     });
     expect(answer).toMatchObject({
       status: 'Unmet',
-      message: 'Frozen until freeze holidays is lifted: Nobody is on call.',
+      message: 'Frozen until freeze holidays is ended: Nobody is on call.',
     });
     expect(answer).not.toHaveProperty('until');
   });
@@ -90,8 +90,7 @@ describe('a freeze', () => {
     ];
     expect(evaluate('2026-01-15T12:00:00Z', { windows })).toMatchObject({
       status: 'Met',
-      message:
-        'Freeze holidays starts Fri 16 Jan 2026 16:00 America/New_York (21:00 UTC).',
+      message: 'Freeze holidays starts 2026-01-16 21:00 UTC.',
       until: '2026-01-16T21:00:00.000Z',
     });
     const once = { from: '2026-02-02T05:00:00Z', to: '2026-02-03T05:00:00Z' };
@@ -114,7 +113,7 @@ describe('a freeze', () => {
       source: 'configuration',
     });
     expect(answer.message).toBe(
-      'Frozen until Mon 4 Jan 2027 06:00 UTC: Nobody is on call.',
+      'Frozen until 2027-01-04 06:00 UTC: Nobody is on call.',
     );
     expect(answer).not.toHaveProperty('who');
     expect(answer.details?.freeze).not.toHaveProperty('createdBy');

@@ -1,7 +1,8 @@
 import { Freeze } from '../../model';
-import { sentence } from '../../lib/sentences';
+import { instantName, sentence } from '../../lib/sentences';
+import { toInstant } from '../../lib/time/instant';
 import { describeWindow, evaluateWindows, WindowsState } from '../../windows';
-import { describeInstant, timeZoneOf } from '../../windows/describeInstant';
+import { timeZoneOf } from '../../windows/describeInstant';
 import { GateResult, GateRule } from './GateRule';
 import { statusOf, windowStatus } from './window';
 
@@ -76,7 +77,7 @@ function evaluateFreeze(freeze: Freeze, now: number): GateResult {
   };
   return {
     ...statusOf(state),
-    message: messageOf(freeze, state, timeZone),
+    message: messageOf(freeze, state),
     details,
   };
 }
@@ -84,17 +85,16 @@ function evaluateFreeze(freeze: Freeze, now: number): GateResult {
 function messageOf(
   freeze: Freeze,
   { open, nextChangeAt }: WindowsState,
-  timeZone: string | undefined,
 ): string {
   const name = freezeLabel(freeze);
   const change =
-    nextChangeAt === null ? undefined : describeInstant(nextChangeAt, timeZone);
+    nextChangeAt === null ? undefined : instantName(toInstant(nextChangeAt));
   if (open) {
     return change
       ? `Freeze ${name} starts ${change}.`
       : `Freeze ${name} has ended.`;
   }
-  const end = change ?? `freeze ${name} is lifted`;
+  const end = change ?? `freeze ${name} is ended`;
   return `Frozen until ${end}: ${sentence(freeze.reason)}`;
 }
 

@@ -19,8 +19,7 @@ describe('a window gate', () => {
   it('is met while a window is open, and reports until when', () => {
     expect(evaluate({ allow: [office] }, '2026-01-12T08:00:00Z')).toEqual({
       status: 'Met',
-      message:
-        'The window is open until Mon 12 Jan 2026 17:00 Europe/Berlin (16:00 UTC).',
+      message: 'The window is open until 2026-01-12 16:00 UTC.',
       until: '2026-01-12T16:00:00.000Z',
       details: {
         allow: ['Mondays to Fridays 09:00 for 8h, Europe/Berlin'],
@@ -33,8 +32,7 @@ describe('a window gate', () => {
     expect(evaluate({ allow: [office] }, '2026-01-10T12:00:00Z')).toMatchObject(
       {
         status: 'Waiting',
-        message:
-          'The window is closed. It opens Mon 12 Jan 2026 09:00 Europe/Berlin (08:00 UTC).',
+        message: 'The window is closed. It opens 2026-01-12 08:00 UTC.',
         until: '2026-01-12T08:00:00.000Z',
       },
     );

@@ -1,8 +1,9 @@
 import { WindowGate } from '../../model';
+import { instantName } from '../../lib/sentences';
 import { toInstant } from '../../lib/time/instant';
 import { describeWindow, evaluateWindows, WindowsState } from '../../windows';
 import { windowWarnings } from '../../windows/warnings';
-import { describeInstant, timeZoneOf } from '../../windows/describeInstant';
+import { timeZoneOf } from '../../windows/describeInstant';
 import { GateResult, GateRule } from './GateRule';
 
 /**
@@ -61,24 +62,18 @@ function evaluateGate({ allow, deny }: WindowGate, now: number): GateResult {
     windows.map(window => describeWindow(window, { timeZone }));
   return {
     ...statusOf(state),
-    message: [
-      messageOf(state, timeZone),
-      ...windowWarnings([allow, deny]),
-    ].join(' '),
+    message: [messageOf(state), ...windowWarnings([allow, deny])].join(' '),
     details: { allow: describe(allow), deny: describe(deny) },
   };
 }
 
-function messageOf(
-  { open, nextChangeAt }: WindowsState,
-  timeZone: string | undefined,
-): string {
+function messageOf({ open, nextChangeAt }: WindowsState): string {
   if (nextChangeAt === null) {
     return open
       ? 'The window stays open.'
       : "The window does not open within a year. Change the requirement's windows, or override it.";
   }
-  const change = describeInstant(nextChangeAt, timeZone);
+  const change = instantName(toInstant(nextChangeAt));
   return open
     ? `The window is open until ${change}.`
     : `The window is closed. It opens ${change}.`;

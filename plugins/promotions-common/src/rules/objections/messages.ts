@@ -69,10 +69,10 @@ function warningText(
   return sentence(`${contents}${what} in ${where}`);
 }
 
+/** Names no user, because pages could not show the display name. */
 function describeRollback(mark: NonNullable<Objection['rollback']>): string {
-  const { kind, by, reason } = mark;
-  const who = kind === 'cluster' ? 'hand' : personName(by);
-  const how = kind === 'policy' ? 'automatically' : `by ${who}`;
+  const { kind, reason } = mark;
+  const how = kind === 'policy' ? 'automatically' : 'manually';
   return ` ${how}${reason ? `: ${reason}` : ''}`;
 }
 
@@ -89,7 +89,7 @@ export function describeObjection(
   const rolledBack = `was rolled back in ${formatList(stages)}.`;
   const predicates: Record<ObjectionKind, string> = {
     rejected: 'was rejected.',
-    withdrawn: `was withdrawn. ${reason}`,
+    withdrawn: `was removed at source. ${reason}`,
     rolledBackHere: rolledBack,
     rolledBack,
     rolledBackArtifact: `needs a manual promotion: it contains ${formatList(
@@ -106,7 +106,7 @@ export function describeObjection(
 export function stopReason({ kind, by = '', reason }: Objection): string {
   const reasons: Record<ObjectionKind, string> = {
     rejected: withCause(`Rejected by ${personName(by)}`, reason),
-    withdrawn: `The version was withdrawn. ${reason}`,
+    withdrawn: `The version was removed at source. ${reason}`,
     rolledBackHere: 'The version was rolled back after this request.',
     rolledBack: 'Another stage rolled the version back after this request.',
     rolledBackArtifact:

@@ -196,7 +196,7 @@ describe('explainStage', () => {
     [
       { ...eligible, queue: [{ freight: ['v2'] }] },
       'Waiting',
-      '2.0.0 is queued for prod.',
+      '2.0.0 is waiting to enter prod.',
       /^Wait/,
     ],
     [

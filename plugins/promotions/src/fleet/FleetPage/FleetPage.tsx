@@ -3,7 +3,7 @@ import { Container } from '@backstage/ui';
 import { useAutomationPaused } from './useAutomationPaused';
 import { useFocusRecovery } from '../../navigation/useFocusRecovery';
 import { useInbox } from '../../promotion/ApprovalsPage/useInbox';
-import { AutomationPausedAlert, StaleAlert } from '../../ui';
+import { AutomationPausedAlert, StaleAlert, themeClassName } from '../../ui';
 import { FleetNav } from './FleetNav';
 import styles from './FleetPage.module.css';
 
@@ -13,7 +13,7 @@ export function FleetPage() {
   const inbox = useInbox();
   const isPaused = useAutomationPaused();
   return (
-    <Container>
+    <Container className={themeClassName}>
       <div className={styles.page} {...focusRecovery}>
         <FleetNav inbox={inbox.data} />
         <StaleAlert />

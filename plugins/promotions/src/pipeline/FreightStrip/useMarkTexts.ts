@@ -1,11 +1,11 @@
-import { parseEntityRef } from '@backstage/catalog-model';
-import { humanizeEntityRef } from '@backstage/plugin-catalog-react';
+import { useDisplayName } from '../../data/useDisplayName';
 import { useTexts } from '../../texts/useTexts';
 import { FreightMarks } from './freightMarks';
 
 /** Describes the marks of freight in full, with one phrase for each kind. */
 export function useMarkTexts(marks: FreightMarks) {
   const t = useTexts();
+  const displayName = useDisplayName();
   const phrase = (label: string, stages: string[]) =>
     stages.length > 0 ? [`${label} ${stages.join(', ')}`] : [];
   return {
@@ -26,15 +26,11 @@ export function useMarkTexts(marks: FreightMarks) {
         marks.approvedFor.map(({ stage, by }) =>
           t('freight.approvedBy', {
             stage,
-            people: by.map(personName).join(', '),
+            people: by.map(displayName).join(', '),
           }),
         ),
       ),
       ...phrase(t('freight.clearedFor'), marks.clearedFor),
     ],
   };
-}
-
-function personName(entityRef: string): string {
-  return humanizeEntityRef(parseEntityRef(entityRef), { defaultKind: 'user' });
 }

@@ -89,8 +89,9 @@ export function PipelineView(props: PipelineViewProps) {
       onDone: (response: CreatePromotionResponse | undefined) => {
         setDone({ ...draft, response });
         setDraft(undefined);
-        // Close the panel, which would cover the confirmation.
-        change(CLOSED_PANEL);
+        // Close the panel, which would cover the confirmation. With another
+        // key, this replaces the dialog's history entry instead of going back.
+        change({ ...CLOSED_PANEL, freight: state.freight });
         changed();
       },
     };

@@ -4,7 +4,7 @@ import { useFocusRecovery } from '../../navigation/useFocusRecovery';
 import { useTexts } from '../../texts/useTexts';
 import { isPromotionsAvailable } from '../HasPipelinePicker/hasPipeline';
 import { AddPipeline } from '../AddPipeline';
-import { Empty, LoadState, StaleAlert } from '../../ui';
+import { Empty, LoadState, StaleAlert, themeClassName } from '../../ui';
 import { PipelineView } from './PipelineView';
 import { Polled } from '../../data/usePolling';
 import { LiveBoard } from '../board/useBoard';
@@ -40,7 +40,7 @@ export function TabContent(props: TabContentProps) {
   }
 
   return (
-    <div className={styles.tab} {...focusRecovery}>
+    <div className={`${styles.tab} ${themeClassName}`} {...focusRecovery}>
       <StaleAlert />
       <PipelineView
         key={pipeline.id}

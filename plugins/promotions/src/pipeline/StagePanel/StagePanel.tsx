@@ -32,6 +32,7 @@ import { ConfigurationTab } from './ConfigurationTab';
 import { HistoryTab } from './HistoryTab';
 import { NowTab } from './NowTab';
 import { WhyTab } from './WhyTab';
+import { themeClassName } from '../../ui/themeClassName';
 import styles from './StagePanel.module.css';
 
 const VIEWS = [
@@ -80,7 +81,7 @@ export function StagePanel(props: StagePanelProps) {
       open={stage !== undefined}
       onClose={onClose}
       PaperProps={{
-        className: styles.paper,
+        className: `${styles.paper} ${themeClassName}`,
         role: 'dialog',
         'aria-modal': true,
         'aria-labelledby': id,

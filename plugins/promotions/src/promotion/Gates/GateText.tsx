@@ -10,7 +10,7 @@ import { useTexts } from '../../texts/useTexts';
 import { parseActor } from '../../model/actors';
 import { durationText } from '../../model/time';
 import { Actor } from '../../ui';
-import { windowText } from './WindowList';
+import { useWindowText } from './WindowList';
 import styles from './Gates.module.css';
 
 /** Describes a gate in plain text. */
@@ -143,6 +143,7 @@ function ApprovalDescription(props: { gate: ApprovalGate }) {
 
 function WindowDescription(props: { gate: WindowGate }) {
   const t = useTexts();
+  const windowText = useWindowText();
   const { allow, deny } = props.gate;
   const parts = [
     ...allow.map(window =>

@@ -27,7 +27,7 @@ import { PromotionHead } from './PromotionHead';
 import { ReleaseNotice } from './ReleaseNotice';
 import { RollbackNotice } from './RollbackNotice';
 import { ShippedVersions } from './ShippedVersions';
-import { CardSection, LoadState, StaleAlert } from '../../ui';
+import { CardSection, LoadState, StaleAlert, themeClassName } from '../../ui';
 import { useCurrentDecision } from './useCurrentDecision';
 import styles from './PromotionPage.module.css';
 
@@ -37,7 +37,7 @@ export function PromotionPage() {
   const promotion = usePromotion(id);
   const { data, refresh } = promotion;
   return (
-    <Container>
+    <Container className={themeClassName}>
       <LoadState of={promotion} heights={[72, 240, 160]} />
       {data && <Release key={id} promotion={data} refresh={refresh} />}
     </Container>

@@ -11,7 +11,7 @@ import {
 } from '../../model/release';
 import { Tone } from '../../model/tones';
 import { FailedPart, releaseFailure } from '../Steps/releaseFailure';
-import { Sentence, useVersionIn } from '../../ui';
+import { Sentence, useReleaseMessage, useVersionIn } from '../../ui';
 import { useFindingSentence } from '../../ui/useFindingTexts';
 import { NextActions, NextActionsProps } from './NextActions';
 import styles from './PromotionPage.module.css';
@@ -23,10 +23,9 @@ export function ReleaseNotice(
   const t = useTexts();
   const { promotion, now } = props;
   const { stage } = promotion;
-  const { state, message, problem } = releaseOf(
-    promotion,
-    promotion.run,
-  ).outcome;
+  const release = releaseOf(promotion, promotion.run);
+  const { state, problem } = release.outcome;
+  const message = useReleaseMessage(release);
   const nameOf = useVersionIn(
     now.stage,
     new Map([

@@ -78,8 +78,7 @@ function Evidence({ evidence }: { evidence: RollbackEvidence }) {
             {(condition.message || condition.reason) &&
               ` (${condition.message || condition.reason})`}
             {', '}
-            {t('rolledBack.observed', { source: condition.source })}{' '}
-            <ExactTime at={condition.observedAt} />
+            {t('rolledBack.observedOn')} <ExactTime at={condition.observedAt} />
           </li>
         )}
         {href && (

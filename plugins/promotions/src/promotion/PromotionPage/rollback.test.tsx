@@ -101,9 +101,7 @@ describe('page of a promotion that ended early', () => {
     'reports a changed desired state: %s',
     async phase => {
       open({ phase, desiredState: 'Changed' });
-      expect(
-        await screen.findByText(/already changed the desired state to 6.5.0/),
-      ).toBeVisible();
+      expect(await screen.findByText(/Git already has 6.5.0/)).toBeVisible();
     },
   );
 });

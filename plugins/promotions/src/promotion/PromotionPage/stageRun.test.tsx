@@ -51,7 +51,7 @@ function apiWith(changes: Parameters<typeof makeRunDetails>[0]) {
 
 async function findRun() {
   return within(
-    await screen.findByRole('region', { name: 'Deployment and checks' }),
+    await screen.findByRole('region', { name: 'Deployment and verification' }),
   );
 }
 
@@ -190,7 +190,7 @@ describe('stage run of a promotion', () => {
     const run = await findRun();
     await userEvent.click(await run.findByRole('button', { name: 'Abort' }));
     const dialog = within(await screen.findByRole('dialog'));
-    await userEvent.click(dialog.getByRole('button', { name: 'Abort checks' }));
+    await userEvent.click(dialog.getByRole('button', { name: 'Abort tasks' }));
     expect(await screen.findByText(/aborted by jane/i)).toBeVisible();
   });
 

@@ -318,7 +318,7 @@ function assertForced(
   const [warning] = force ? [] : warningsToForce(decision, 'rollBack');
   if (warning) {
     throw new PromotionRefusedError(
-      `The version was withdrawn. ${warning.message} To roll back to it anyway, set force to true.`,
+      `The version was removed at source. ${warning.message} To roll back to it anyway, set force to true.`,
       decision,
     );
   }

@@ -380,7 +380,7 @@ describeSqlite('objections', databases => {
     const { rollback, noWayBack } = await world.stage();
     expect(rollback).toBeUndefined();
     expect(noWayBack?.message).toMatch(
-      /1\.0\.0.* was withdrawn\. The tag was deleted\. Release a fixed/,
+      /1\.0\.0.* was removed at source\. The tag was deleted\. Release a fixed/,
     );
     const query = {
       action: 'rollBack',

@@ -217,7 +217,7 @@ describeSqlite('the state of a request', databases => {
 
     expect(await inbox(ADMIN)).toEqual([]);
     expect(await notified()).toEqual([
-      like(/^ada: The override for .* was declined. Declined by root: Fix it./),
+      like(/^ada: The override for .* was declined. By root: Fix it./),
     ]);
     const expiresAt = '2099-01-01T00:00:00Z';
     const override = { stage: 'prod', freight: freight.id, gates, expiresAt };

@@ -63,8 +63,8 @@ function selfApprovalNeeded(
 }
 
 function ignoredNote({ decision, why }: ApprovalProgress['ignored'][number]) {
-  const subject = decision === 'approve' ? 'An approval' : 'A rejection';
-  return `${subject} does not count. ${why}`;
+  const subject = decision === 'approve' ? 'approval' : 'rejection';
+  return `An earlier ${subject} is ignored. ${why}`;
 }
 
 export function describeRejections(rejections: readonly Approval[]): string {

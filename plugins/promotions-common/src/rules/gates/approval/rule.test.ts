@@ -153,7 +153,7 @@ describe('an approval gate', () => {
         evaluate({ from: ['group:default/release'] }, [approve('tom')]),
       ).toMatchObject({
         message:
-          'Waiting for 1 approval from release. An approval does not count. Its author is no longer an approver.',
+          'Waiting for 1 approval from release. An earlier approval is ignored. Its author is no longer an approver.',
         approval: {
           approvals: [],
           ignored: [
@@ -342,7 +342,10 @@ describe('an approval gate', () => {
         status: 'Waiting',
         approval: {
           missing: 1,
-          ignored: [{ why: 'Expired after 1h.' }, { by: 'user:default/cyd' }],
+          ignored: [
+            { why: 'It has expired: approvals are valid for 1h.' },
+            { by: 'user:default/cyd' },
+          ],
         },
       });
       expect(later).not.toHaveProperty('until');

@@ -233,7 +233,7 @@ function progressOf(
       const age = formatRoundedDuration(gate.expiresAfter ?? 0);
       ignored.push({
         ...entry,
-        why: `Expired after ${age}.`,
+        why: `It has expired: approvals are valid for ${age}.`,
       });
     } else if (
       isStale(index.snapshot, entry) &&

@@ -1,0 +1,62 @@
+import { screen } from '@testing-library/react';
+import { TestApiProvider } from '@backstage/frontend-test-utils';
+import { DefaultEntityPresentationApi } from '@backstage/plugin-catalog';
+import { entityPresentationApiRef } from '@backstage/plugin-catalog-react';
+import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { guardedBoard, straightBoard } from '../../__testUtils__/boards';
+import { ago, BOB, makePromotion } from '../../__testUtils__/build';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { PromotionsTab } from '.';
+
+const bob = {
+  apiVersion: 'backstage.io/v1alpha1',
+  kind: 'User',
+  metadata: { name: 'bob', namespace: 'default' },
+  spec: { profile: { displayName: 'Bob Builder' } },
+};
+
+function openTab(api: FakePromotionsApi) {
+  const presentation = DefaultEntityPresentationApi.create({
+    catalogApi: catalogApiMock({ entities: [bob] }),
+  });
+  renderOnEntity(
+    <TestApiProvider apis={[[entityPresentationApiRef, presentation]]}>
+      <PromotionsTab />
+    </TestApiProvider>,
+    api,
+  );
+}
+
+it.each<[string, Partial<Promotion>]>([
+  [
+    'Withdrawn by Bob Builder.',
+    { abortRequestedBy: BOB, outcome: { state: 'Aborted' } },
+  ],
+  [
+    'Aborted by Bob Builder.',
+    { abortRequestedBy: BOB, startedAt: ago(9), outcome: { state: 'Aborted' } },
+  ],
+  ['Tasks aborted by Bob Builder.', { outcome: { state: 'Failed', by: BOB } }],
+  [
+    'It failed. Rolled back by Bob Builder.',
+    { outcome: { state: 'RolledBack', by: BOB, message: 'It failed.' } },
+  ],
+])('says "%s" in the history', async (text, promotion) => {
+  const api = new FakePromotionsApi(straightBoard());
+  api.released = [makePromotion('prod', 'quiet-heron', promotion)];
+  openTab(api);
+
+  expect(await screen.findByText(text)).toBeVisible();
+});
+
+it('names the user in the sentence of a finding', async () => {
+  const hold = { stage: 'prod', origin: 'app', by: BOB, at: ago(5) };
+  openTab(new FakePromotionsApi(guardedBoard({ holds: [hold] })));
+
+  // A card that is short of space has the sentence in a tooltip.
+  expect(
+    await screen.findAllByTitle(/paused in prod by Bob Builder/),
+  ).not.toEqual([]);
+});
