@@ -221,7 +221,7 @@ describe('the timeline entry for a user action', () => {
     expect(timeline).toEqual([
       expect.objectContaining({
         kind: 'run.aborted',
-        message: `ada aborted the ${words} of alias-f1 in prod.`,
+        message: `Aborted the ${words} of alias-f1 in prod.`,
         data: { run: 'f1', phase, round: 1 },
       }),
     ]);

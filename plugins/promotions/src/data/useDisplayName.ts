@@ -1,33 +1,38 @@
-import { useReducer, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useApiHolder } from '@backstage/core-plugin-api';
 import {
   defaultEntityPresentation,
   entityPresentationApiRef,
 } from '@backstage/plugin-catalog-react';
+import { parseActor } from '../model/actors';
 
 const CONTEXT = { defaultKind: 'user' };
 
 /**
- * Returns a function that gives the catalog's display name of a user, for
- * texts that cannot contain an `Actor`. It gives the user name until then.
+ * Returns a function, to call while rendering, that gives the catalog's display
+ * name of an actor. It gives the user name until that has loaded.
  */
-export function useDisplayName(): (entityRef: string) => string {
+export function useDisplayName(): (actor: string) => string {
   const api = useApiHolder().get(entityPresentationApiRef);
-  const [names] = useState(() => new Map<string, string>());
-  const [, rerender] = useReducer((count: number) => count + 1, 0);
-  return ref => {
-    if (!names.has(ref)) {
-      const presentation = api?.forEntity(ref, CONTEXT);
-      const first =
-        presentation?.snapshot ?? defaultEntityPresentation(ref, CONTEXT);
-      names.set(ref, first.primaryTitle);
-      presentation?.promise.then(({ primaryTitle }) => {
-        if (primaryTitle !== first.primaryTitle) {
-          names.set(ref, primaryTitle);
-          rerender();
-        }
-      });
+  const [names, setNames] = useState<Record<string, string>>({});
+  const loading: Array<() => void> = [];
+  useEffect(() => loading.forEach(storeName => storeName()));
+  return actor => {
+    if (parseActor(actor).kind !== 'entity') {
+      return actor;
     }
-    return names.get(ref)!;
+    if (!api || names[actor]) {
+      return (
+        names[actor] ?? defaultEntityPresentation(actor, CONTEXT).primaryTitle
+      );
+    }
+    const { snapshot, promise } = api.forEntity(actor, CONTEXT);
+    loading.push(async () => {
+      const { primaryTitle } = await promise;
+      if (primaryTitle !== snapshot.primaryTitle) {
+        setNames(all => ({ ...all, [actor]: primaryTitle }));
+      }
+    });
+    return snapshot.primaryTitle;
   };
 }

@@ -113,7 +113,7 @@ export const pageTexts = {
     failedTitle: 'Could not create the version',
   },
   actor: {
-    by: '{{text}} by {{name}}',
+    by: 'by {{name}}',
     policy: 'policy {{name}}',
     origin: 'origin {{name}}',
     sender: 'sender {{name}}',

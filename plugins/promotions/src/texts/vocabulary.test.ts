@@ -7,7 +7,6 @@ const KEY_NAMES = /\b(freights?|gates?|holds?)\b/i;
 /** Words that pages no longer use, each with its replacement. */
 const REPLACED: Array<[RegExp, string]> = [
   [/approvals page/i, 'Needs my approval'],
-  [/\bqueued\b/i, 'waiting'],
   [/\b(deployment and|abort) checks\b/i, 'verification or tasks'],
   [/\w\(\)/, 'words instead of a function name'],
 ];

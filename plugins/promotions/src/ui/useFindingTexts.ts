@@ -39,13 +39,21 @@ export function useFindingLabel() {
   };
 }
 
+/** Gives the text that follows the label of a finding, with the user who caused it. */
+export function useFindingCause() {
+  const t = useTexts();
+  const displayName = useDisplayName();
+  return ({ by, message }: Finding['cause']) =>
+    by ? withCause(t('actor.by', { name: displayName(by) }), message) : message;
+}
+
 /** Translates the sentence of a finding, and adds its cause. */
 export function useFindingSentence(
   stage: Pick<BoardStage, 'name' | 'queue'>,
   nameOf: (freight: string) => string,
 ) {
   const t = useTexts();
-  const displayName = useDisplayName();
+  const causeOf = useFindingCause();
   return ({ kind, freight, promotionId, cause, summary }: Finding): string => {
     if (!isKnown(kind)) {
       return summary;
@@ -61,9 +69,8 @@ export function useFindingSentence(
       origin: cause.origin ?? '',
       system: cause.system ?? '',
     });
-    return withCause(
-      cause.by ? t('actor.by', { text, name: displayName(cause.by) }) : text,
-      cause.message,
-    );
+    return cause.by
+      ? `${text} ${causeOf(cause)}`
+      : withCause(text, cause.message);
   };
 }

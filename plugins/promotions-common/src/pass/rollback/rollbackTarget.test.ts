@@ -191,7 +191,7 @@ describe('the rollback target', () => {
 
     expect(back([{ ...good, withdrawn }], {}, {}, steps)).toBe('good');
     expect(back([{ ...good, withdrawn, artifacts }], {}, {}, steps)).toContain(
-      'was withdrawn',
+      'was removed at source',
     );
   });
 

@@ -11,7 +11,7 @@ import { suggestFreight } from './suggestFreight';
 const COPY = { uses: 'oci-copy', with: { to: 'registry.example/shop' } };
 
 it.each([
-  [[], /was withdrawn. Gone. It stays in prod/],
+  [[], /was removed at source. Gone. It stays in prod/],
   [[COPY], /is current in prod/],
 ])('explains a withdrawn current version, with the steps %j', (steps, text) => {
   const stage = aStage('prod');

@@ -101,7 +101,7 @@ describe('stage event history', () => {
     expect(button).toHaveAttribute('aria-expanded', 'true');
     const freeze = panel.getByText('Freeze: year-end').closest('li')!;
     expect(freeze).toHaveTextContent('Reason: The shop is down.');
-    expect(freeze).toHaveTextContent(/valid until \w{3}, /);
+    expect(freeze).toHaveTextContent(/valid until \w{3} \d+, \d{4}/);
     // A recorded decision has no countdowns.
     expect(freeze).not.toHaveTextContent(/valid for|for another|ending now/);
     const approval = panel.getByText('Approval: release').closest('li')!;

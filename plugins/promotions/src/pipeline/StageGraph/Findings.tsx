@@ -4,7 +4,11 @@ import { adviceBesideButtons } from '../../model/findings';
 import { rolledBackBy } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
 import { Sentence, ToneIcon } from '../../ui';
-import { useFindingLabel, useFindingSentence } from '../../ui/useFindingTexts';
+import {
+  useFindingCause,
+  useFindingLabel,
+  useFindingSentence,
+} from '../../ui/useFindingTexts';
 import { stageChecks } from '../board/stageChecks';
 import { Message } from './Message';
 import { CardPartProps } from './props';
@@ -59,6 +63,7 @@ export function FindingLines(
   // The label of these would repeat their badge among the conditions.
   const hasBadge = (finding: Finding) =>
     checks.some(it => it.finding === finding);
+  const causeOf = useFindingCause();
   const hasText = ({ detailOf }: Finding) =>
     isExpanded || !(isCompact || detailOf);
   const findings = props.findings.filter(it => hasText(it) || !hasBadge(it));
@@ -81,7 +86,7 @@ export function FindingLines(
         const text =
           hasBadge(finding) || cause.system || hasOnlySubject
             ? sentence
-            : cause.message;
+            : causeOf(cause);
         return (
           <li key={index} title={full} data-detail={Boolean(detailOf)}>
             <ToneIcon tone={tone} />

@@ -56,7 +56,7 @@ describe('rollback page', () => {
       await screen.findByText('Automatic rollback of prod from 6.5.1 to 6.5.0'),
     ).toBeVisible();
     expect(screen.getByLabelText('Evidence')).toHaveTextContent(
-      /^Unhealthy since .+Healthy: False \(HTTP 503\), reported by probe:http on /,
+      /^Unhealthy since .+Healthy: False \(HTTP 503\), observed on /,
     );
   });
 
