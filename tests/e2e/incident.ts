@@ -34,7 +34,8 @@ export async function createIncident(
   const versions: string[] = [];
   for (const [minor, subject] of SUBJECTS.entries()) {
     const commit = await withClone(demo, REPOSITORY, async clone => {
-      await clone.git('commit', '--allow-empty', '-qm', subject);
+      const author = '--author=Ada Owner <ada@example.com>';
+      await clone.git('commit', '--allow-empty', author, '-qm', subject);
       await clone.git('push', '-q');
       return clone.git('rev-parse', 'HEAD');
     });

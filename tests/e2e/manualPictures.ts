@@ -60,7 +60,13 @@ export const pictures: Picture[] = [
     name: 'approvals',
     async open(rita) {
       await rita.open('/promotions/approvals');
-      await rita.page.getByText('v4.12.1').first().waitFor();
+      const { page } = rita;
+      await page.getByText('v4.12.1').first().waitFor();
+      const review = page.getByRole('link', { name: /^Review/ });
+      if (await review.count()) {
+        await review.first().click();
+      }
+      await page.getByRole('button', { name: /^Approve/ }).waitFor();
     },
   },
   {

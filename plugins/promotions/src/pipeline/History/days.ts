@@ -39,7 +39,7 @@ export function dayName(day: string, now: Date, language: string): string {
 /** Formats a time without its date. */
 export function timeOfDay(at: string, language: string): string {
   return new Intl.DateTimeFormat(language, {
-    hour: '2-digit',
+    hour: 'numeric',
     minute: '2-digit',
   }).format(new Date(at));
 }

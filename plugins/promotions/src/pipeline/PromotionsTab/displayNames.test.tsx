@@ -32,7 +32,11 @@ function openTab(api: FakePromotionsApi) {
 it.each<[string, Partial<Promotion>]>([
   [
     'Withdrawn by Bob Builder.',
-    { abortRequestedBy: BOB, outcome: { state: 'Aborted' } },
+    {
+      abortRequestedBy: BOB,
+      startedAt: undefined,
+      outcome: { state: 'Aborted' },
+    },
   ],
   [
     'Aborted by Bob Builder.',
