@@ -159,7 +159,7 @@ async function takeTour(demo: Demo, rita: Person) {
   await rita.openPromotions('podinfo');
   await rita.press(rita.stage('prod').getByRole('button', { name: /^Keep/ }));
   const dialog = rita.page.getByRole('dialog');
-  await dialog.getByText('Ready', { exact: true }).waitFor();
+  await waitUntilEnabled(dialog.getByRole('button').last());
   expectEqual(await dialog.getByText(/Do not ship/).count(), 0, 'warnings');
 
   await rita.openPromotions('checkout');
