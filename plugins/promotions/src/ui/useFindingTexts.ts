@@ -8,6 +8,7 @@ import {
   promotionNoun,
   withCause,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useDisplayName } from '../data/useDisplayName';
 import { useTexts } from '../texts/useTexts';
 
 /** A later backend can send other kinds, which have no translation. */
@@ -38,28 +39,38 @@ export function useFindingLabel() {
   };
 }
 
+/** Gives the text that follows the label of a finding, with the user who caused it. */
+export function useFindingCause() {
+  const t = useTexts();
+  const displayName = useDisplayName();
+  return ({ by, message }: Finding['cause']) =>
+    by ? withCause(t('actor.by', { name: displayName(by) }), message) : message;
+}
+
 /** Translates the sentence of a finding, and adds its cause. */
 export function useFindingSentence(
   stage: Pick<BoardStage, 'name' | 'queue'>,
   nameOf: (freight: string) => string,
 ) {
   const t = useTexts();
+  const causeOf = useFindingCause();
   return ({ kind, freight, promotionId, cause, summary }: Finding): string => {
+    if (!isKnown(kind)) {
+      return summary;
+    }
     const names = {
       stage: stage.name,
       freight: freight.map(nameOf).join(', '),
     };
     const noun = promotionNoun(stage.queue.find(it => it.id === promotionId));
-    return isKnown(kind)
-      ? withCause(
-          t(`stageSentence.${kind}`, {
-            ...names,
-            request: t(`request.${noun}`, names),
-            origin: cause.origin ?? '',
-            system: cause.system ?? '',
-          }),
-          cause.message,
-        )
-      : summary;
+    const text = t(`stageSentence.${kind}`, {
+      ...names,
+      request: t(`request.${noun}`, names),
+      origin: cause.origin ?? '',
+      system: cause.system ?? '',
+    });
+    return cause.by
+      ? `${text} ${causeOf(cause)}`
+      : withCause(text, cause.message);
   };
 }

@@ -175,7 +175,7 @@ describe('the rollback target', () => {
   it('is refused if the last good version was withdrawn', () => {
     const withdrawn = { at: minutesAgo(7), reason: 'Gone.' };
     expect(back([{ ...good, withdrawn }, verified('old', 20)])).toBe(
-      'alias-good was withdrawn. Gone.',
+      'alias-good was removed at source. Gone.',
     );
   });
 
@@ -191,7 +191,7 @@ describe('the rollback target', () => {
 
     expect(back([{ ...good, withdrawn }], {}, {}, steps)).toBe('good');
     expect(back([{ ...good, withdrawn, artifacts }], {}, {}, steps)).toContain(
-      'was withdrawn',
+      'was removed at source',
     );
   });
 
