@@ -38,6 +38,10 @@ export interface Plan {
   /** Template and version, for example `service@2`. */
   wanted: string;
   wave: string;
+  /** The user whose rollout is in progress, unless the entity pins a version. */
+  rolledOutBy?: string;
+  /** Whether a rollout selects the template, and not the entity's annotation. */
+  isAssigned: boolean;
   /** Digest of everything that the result of `fill` depends on. */
   inputs: string;
   fill(): Generator<void, RenderedTemplate>;
@@ -106,6 +110,8 @@ export class Planner {
       const template = parsedVersion?.template ?? choice.errors ?? [];
       // The annotation is arbitrary text and may not be valid as a table key.
       const name = NAME_PATTERN.test(choice.name) ? choice.name : '?';
+      const annotation =
+        catalogEntity.metadata.annotations?.[PIPELINE_TEMPLATE_ANNOTATION];
       return [
         {
           entityRef: stringifyEntityRef(catalogEntity),
@@ -113,6 +119,11 @@ export class Planner {
           template: name,
           wanted: version ? `${name}@${version.version}` : name,
           wave: libraryTemplate?.wave ?? '',
+          rolledOutBy:
+            libraryTemplate?.isFinished || annotation?.includes('@')
+              ? undefined
+              : libraryTemplate?.changedBy,
+          isAssigned: annotation === undefined,
           inputs: digest(entity, parsedVersion?.digest, choice, contextDigest),
           *fill() {
             return Array.isArray(template)

@@ -104,6 +104,42 @@ describeEachDatabase('TemplatedPipelines', databases => {
     },
   );
 
+  it('logs who rolled a version out, but not as the author of other changes', async () => {
+    const { entities, wave, library, store } = await published();
+    const seen = new Set<string>();
+    const newAuthors = async () => {
+      await wave();
+      const { items } = await store.listChangeLog({});
+      const added = items.filter(
+        it => it.kind === 'document' && !seen.has(it.id),
+      );
+      added.forEach(({ id }) => seen.add(id));
+      return Object.fromEntries(
+        added.map(it => [it.pipelineName, it.actor ?? it.unknown?.join()]),
+      );
+    };
+    entities.push(
+      user('shop'),
+      user('pinned'),
+      component('site', {}, { type: 'website' }),
+    );
+    expect(await newAuthors()).toEqual({ shop: 'author', pinned: 'author' });
+
+    entities[1] = component('pinned', { 'promotions/pipeline': 'service@2' });
+    entities.push(user('late'));
+    const assign = { 'spec.type': 'website' };
+    await library.setRollout('service', { version: 2, assign }, PIA);
+    expect(await newAuthors()).toEqual({
+      shop: PIA,
+      site: PIA,
+      pinned: 'author',
+      late: 'author',
+    });
+
+    entities.push(component('blog', {}, { type: 'website' }));
+    expect(await newAuthors()).toEqual({ blog: 'author' });
+  });
+
   it('restores pipelines that a lagging replica archived', async () => {
     const { entities, wave, list, store } = await published();
     entities.push(user('shop'));

@@ -261,6 +261,8 @@ function* render(
   const { pipeline, source, errors = [] } = yield* plan.fill();
   const inForce = pipeline ? wanted : use?.inForce;
   const ref = `${TEMPLATE_REF_PREFIX}${inForce ?? wanted}`;
+  const isRolledOut =
+    use?.template === template ? use.inForce !== inForce : plan.isAssigned;
   return {
     template,
     inputs,
@@ -272,6 +274,7 @@ function* render(
       ref,
       pipeline,
       source,
+      actor: isRolledOut ? plan.rolledOutBy : undefined,
       checkIdentity: true,
       status: { ref, state: pipeline ? 'Good' : 'Broken', errors },
     },

@@ -53,6 +53,7 @@ export function stageEnvironments(
 interface ChangedPipeline {
   before?: PipelineRow;
   after?: PipelineRow;
+  actor?: string;
 }
 
 /** Records the changes of valid documents, and of the entities that have them. */
@@ -81,7 +82,7 @@ export async function recordDocuments(
         environments: [...new Set(affected)],
         ...namesOf(row),
         ...change,
-        ...(after ? sourceOf(after) : { unknown: ['author'] }),
+        ...(after ? sourceOf(after, rows.actor) : { unknown: ['author'] }),
       });
     }
   }
@@ -120,8 +121,12 @@ function entityFields({ metadata, spec }: Partial<Entity>) {
 /** Backstage's URL readers return neither the commit nor the author of a file. */
 function sourceOf(
   row: PipelineRow,
-): Pick<ChangeLogEntry, 'document' | 'commits' | 'unknown'> {
+  actor: string | undefined,
+): Pick<ChangeLogEntry, 'document' | 'commits' | 'unknown' | 'actor'> {
   const location = row.document_url ?? row.ref;
+  if (actor) {
+    return { document: { location }, actor };
+  }
   if (isTemplateRef(row.ref) || row.source === null) {
     return { document: { location }, unknown: ['author'] };
   }

@@ -104,7 +104,11 @@ export async function saveOnlyDocuments(
   );
   await recordDocuments(
     tx,
-    changed.map(({ known, row }) => ({ before: known, after: row })),
+    changed.map(({ known, row, update }) => ({
+      before: known,
+      after: row,
+      actor: update.actor,
+    })),
     now,
   );
   const withConditions: string[] = await tx(conditions.name)

@@ -64,6 +64,8 @@ export interface PipelineDocumentUpdate {
   etag?: string;
   /** The fields of the catalog entity that expressions can read. */
   entity: Record<string, unknown>;
+  /** The user whose template rollout caused the change. */
+  actor?: string;
 }
 
 /** The state of a pipeline's document at its last read. */

@@ -109,6 +109,27 @@ describeEachDatabase('matrix', databases => {
     expect(await hasArrow()).toBe(false);
   });
 
+  it('lists a pause as needing attention, with its cause unless a stage is hidden', async () => {
+    const api = await setUp();
+    await api
+      .call('put', `/pipelines/${api.ids.cart}/stages/prod/holds/app`)
+      .send({ reason: 'Load test' })
+      .expect(200);
+    const pauses = async () =>
+      (await api.matrix('state=needsAttention')).items
+        .flatMap(stagesOf)
+        .flatMap(({ findings = [] }) => findings)
+        .filter(({ kind }) => kind === 'paused');
+    const since = api.state.now.toISOString();
+    expect(await pauses()).toMatchObject([
+      { since, message: expect.stringContaining('Load test') },
+    ]);
+    api.state.policy = onlyStage('prod');
+    expect(await pauses()).toEqual([
+      { kind: 'paused', tone: 'waiting', needs: 'nobody', since },
+    ]);
+  });
+
   describe('queries', () => {
     let api: Awaited<ReturnType<typeof setUp>>;
     beforeAll(async () => {
@@ -168,6 +189,7 @@ describeEachDatabase('matrix', databases => {
     it('returns the filter options', async () => {
       expect(await api.choices()).toEqual({
         environments: [{ name: 'dev' }, { name: 'prod' }],
+        stagesWithoutEnvironment: ['dev', 'prod'],
         owners: [A, B],
         systems: [BANK, SHOP],
         domains: [RETAIL],
@@ -368,6 +390,10 @@ describeEachDatabase('matrix', databases => {
     await api.promote(id, 'eu', '7.0', 'config');
     await api.start(id, 'eu', '8.0', 'config');
 
+    expect((await api.choices()).stagesWithoutEnvironment).toEqual([
+      'dev',
+      'prod',
+    ]);
     expect(await api.matrix('state=waiting')).toMatchObject({
       columns: [{ name: 'live', title: 'Live' }],
       items: [

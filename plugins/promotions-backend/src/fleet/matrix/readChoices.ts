@@ -26,8 +26,13 @@ export async function readChoices(
   const all = (values: (pipeline: ScopedPipeline) => string[]) =>
     sorted(visible.flatMap(values));
   const systems = all(item => item.systems);
+  const declared = await fleet.environments.current();
+  const environments = columnsOf(visible, declared);
   return {
-    environments: columnsOf(visible, await fleet.environments.current()),
+    environments,
+    stagesWithoutEnvironment: environments
+      .map(({ name }) => name)
+      .filter(name => !declared.find(name)),
     owners: all(item => item.owners),
     systems,
     domains: sorted([

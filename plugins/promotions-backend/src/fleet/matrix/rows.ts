@@ -18,6 +18,7 @@ export async function toRow(
   freezes: ActiveFreezes,
 ): Promise<MatrixRow> {
   const { id, name, title, entityRef, entityTitle, type, broken } = pipeline;
+  const seesCauses = await caller.seesEverything(pipeline);
   const byEnvironment = new Map<string, MatrixStage[]>();
   for (const stage of pipeline.stages) {
     const environment = fleetEnvironment(stage);
@@ -31,6 +32,10 @@ export async function toRow(
       ...(byEnvironment.get(environment) ?? []),
       {
         ...toStage(stage, pipeline.visibleStages),
+        // A cause can name a hidden stage.
+        findings: seesCauses
+          ? stage.findings
+          : stage.findings?.map(it => ({ ...it, message: undefined })),
         freeze: [...freezes].find(([key]) => stage.freezes?.includes(key))?.[1],
         promotable: promotable || undefined,
       },
@@ -66,7 +71,6 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
     name,
     state,
     situation,
-    findings,
     unhealthy,
     rolledBack,
     rolledBackFrom,
@@ -78,7 +82,6 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
     name,
     state,
     situation,
-    findings,
     unhealthy,
     rolledBack,
     rolledBackFrom,

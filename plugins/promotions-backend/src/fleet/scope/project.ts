@@ -12,6 +12,7 @@ import {
   holdsExactly,
   isLiveRequest,
   matrixFields,
+  needsListing,
   rolledBackBy,
   rulesForEntity,
   stageFacts,
@@ -30,7 +31,10 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 13;
+export const PROJECTION_VERSION = 14;
+
+/** A list shows one line of a finding's cause. */
+const MAX_CAUSE_LENGTH = 200;
 
 /** Sorts after every entity reference. */
 const SORT_LAST = '~';
@@ -151,8 +155,19 @@ function projectStage(
     formerNames,
     ...fields,
     findings: findings
-      .filter((it, n) => n === 0 || (it.needs !== 'nobody' && !it.detailOf))
-      .map(({ kind, tone, needs, since }) => ({ kind, tone, needs, since })),
+      .filter(
+        ({ kind, needs, detailOf }, n) =>
+          n === 0 || kind === 'paused' || (needs !== 'nobody' && !detailOf),
+      )
+      .map(({ kind, tone, needs, since, cause }) => ({
+        kind,
+        tone,
+        needs,
+        since,
+        message: needsListing({ kind, needs })
+          ? cause.message?.slice(0, MAX_CAUSE_LENGTH)
+          : undefined,
+      })),
     rolledBackFrom:
       named(replaced)
         .map(({ version }) => version)

@@ -29,7 +29,7 @@ export const matrixQueryFields = {
       'must be a state, such as unhealthy, verified or waiting. See openapi.json for all states',
     ),
   ).describe(
-    `Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. \`unhealthy\`: a health condition is failing, in any state. \`waiting\`: waiting for approval. \`frozen\`: a freeze is active. \`behind\`: behind the newest in an earlier stage. \`farBehind\`: at least ${FAR_BEHIND_VERSIONS} versions behind. \`rolledBack\`: also after a rollback by a user. \`invalidDocument\`: the pipeline's document has errors. \`abortedPartway\`: an aborted promotion may have changed the stage. \`stalled\`: a release has made no progress within its deadline. \`needsAttention\`: the owners, the requester or an administrator must act on a finding.`,
+    `Comma-separated states. Matches pipelines with a stage in one of these states, within the selected environments. \`unhealthy\`: a health condition is failing, in any state. \`waiting\`: waiting for approval. \`frozen\`: a freeze is active. \`behind\`: behind the newest in an earlier stage. \`farBehind\`: at least ${FAR_BEHIND_VERSIONS} versions behind. \`rolledBack\`: also after a rollback by a user. \`invalidDocument\`: the pipeline's document has errors. \`abortedPartway\`: an aborted promotion may have changed the stage. \`stalled\`: a release has made no progress within its deadline. \`needsAttention\`: the owners, the requester or an administrator must act on a finding, or automation is paused.`,
   ),
   name: line(apiLimits.reference)
     .optional()
@@ -105,11 +105,16 @@ export const matrixStageFields = {
         tone: findingFields.tone,
         needs: findingFields.needs,
         since: findingFields.since,
+        message: text
+          .optional()
+          .describe(
+            'The start of its cause, if it needs attention and you can read all stages of the pipeline.',
+          ),
       }),
     )
     .optional()
     .describe(
-      "The stage's first finding, followed by the others on which somebody must act. The board has their texts.",
+      "The stage's first finding, followed by the others on which somebody must act, and its pauses. The board has their full texts.",
     ),
   unhealthy: flag
     .optional()
@@ -240,6 +245,10 @@ export const matrixPageSchema: Schema<MatrixPage> = z.object(matrixPageFields);
 /** @public */
 export const fleetChoicesFields = {
   environments: z.array(column).describe('Upstream first.'),
+  stagesWithoutEnvironment: z
+    .array(text)
+    .optional()
+    .describe('The names in `environments` that are only names of stages.'),
   owners: z.array(text),
   systems: z.array(text),
   domains: z.array(text),

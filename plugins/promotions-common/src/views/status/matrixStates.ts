@@ -39,11 +39,15 @@ export function matrixFindings(stage: FindingFields): MatrixFinding[] {
   }));
 }
 
-/** Returns the findings on which somebody must act. Approvers have their inbox. */
-export function attentionIn(stage: FindingFields): MatrixFinding[] {
-  return matrixFindings(stage).filter(
-    ({ needs }) => needs !== 'nobody' && needs !== 'approvers',
-  );
+/**
+ * Whether the fleet lists a finding under "Needs attention". A pause is easily
+ * forgotten, and approvers have their inbox.
+ */
+export function needsListing({
+  kind,
+  needs,
+}: Pick<MatrixFinding, 'kind' | 'needs'>): boolean {
+  return kind === 'paused' || (needs !== 'nobody' && needs !== 'approvers');
 }
 
 /** Returns the values of the state filter that match a stage. */
@@ -68,7 +72,7 @@ export function matrixStatesOf(
     stage.state,
     has('abortedPartway') && 'abortedPartway',
     (has('stalled') || has('rollbackStalled')) && 'stalled',
-    attentionIn(stage).length > 0 && 'needsAttention',
+    matrixFindings(stage).some(needsListing) && 'needsAttention',
     stage.unhealthy === true && 'unhealthy',
     stage.rolledBack === true && 'rolledBack',
     stage.waiting.length > 0 && 'waiting',
