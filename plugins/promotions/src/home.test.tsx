@@ -49,7 +49,7 @@ function renderNewApp(path: string, api: FakePromotionsApi, fleet: FakeMatrix) {
 }
 
 const group = async (name: string) =>
-  within(await screen.findByRole('group', { name }));
+  within(await screen.findByRole('region', { name }));
 
 describe.each([
   ['new', renderNewApp],
@@ -70,20 +70,24 @@ describe.each([
       rowWith('shop', makeMatrixStage('live', { state: 'deployFailed' })),
     ]);
     render('/home', api, fleet);
-    const approvals = await group('Needs my approval 1');
-    expect(approvals.getByText('6.6.0').closest('a')).toHaveAttribute(
+    const approvals = await group('Needs my approval');
+    expect(approvals.getByRole('link', { name: /^Review/ })).toHaveAttribute(
       'href',
       expect.stringMatching(/^\/promotions\/approvals\?/),
     );
-    const failures = await group('My components 5');
+    const failures = await group('My components');
     expect(failures.getAllByRole('listitem').map(it => it.textContent)).toEqual(
       [
-        'cart live Unhealthy',
-        'shop live Deployment failed',
-        'mail live Stalled',
-      ],
+        /^cart live Unhealthy/,
+        /^shop live Deployment failed/,
+        /^mail live Stalled/,
+        /^pay live Drifted/,
+        /^feed +Invalid document/,
+      ].map(text => expect.stringMatching(text)),
     );
-    expect(failures.getByText('cart').closest('a')).toHaveAttribute(
+    expect(
+      failures.getByRole('link', { name: 'View cart live' }),
+    ).toHaveAttribute(
       'href',
       expect.stringMatching(/cart\/promotions\?.*stage=live$/),
     );

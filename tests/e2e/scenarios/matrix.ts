@@ -1,6 +1,7 @@
 import fs from 'node:fs/promises';
 import { until } from '../Demo';
 import { expectMatch, expectTrue, untilMatch } from '../expect';
+import { expectMatrixOnFirstScreen } from '../firstScreen';
 import { releaseFleet } from '../releaseFleet';
 import { Scenario } from '../Scenario';
 
@@ -14,6 +15,7 @@ export const matrix: Scenario = {
     await releaseFleet(demo);
     const pia = await person('pia');
     const { page } = pia;
+    await expectMatrixOnFirstScreen(demo, pia);
     // An open menu hides the rows from role queries before they are actually
     // removed.
     const link = (name: string) =>
@@ -26,6 +28,7 @@ export const matrix: Scenario = {
       page.getByRole('row', { name: /Accounts/ }),
       /1\.0\.1.*1\.0\.0.*behind/s,
     );
+    await pia.press(pia.button('Filters'));
     for (const [filter, name] of [
       ['System', 'storefront'],
       ['Environment', 'Development'],
@@ -44,6 +47,7 @@ export const matrix: Scenario = {
     await link('Billing').waitFor();
     await pia.press(pia.button('Views'));
     await page.getByRole('menuitem', { name: 'Shop' }).click();
+    await pia.button('System: storefront').waitFor();
     await link('Billing').waitFor({ state: 'detached' });
 
     const [download] = await Promise.all([

@@ -38,7 +38,7 @@ export const pageScreens: Screen[] = [
   {
     name: 'pipelines filter',
     path: '/promotions',
-    act: press('Status'),
+    act: press('Filters', 'Status'),
     ready: '[role=listbox]',
   },
   {
@@ -127,7 +127,7 @@ export const pageScreens: Screen[] = [
         await more.click();
         await rows.nth(shown).waitFor();
       }
-      await policy.getByText('Details').click();
+      await policy.getByRole('button', { name: 'Details' }).click();
     },
     ready: 'text=Changed values',
   },

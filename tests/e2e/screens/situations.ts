@@ -440,7 +440,7 @@ export const situationScreens: Screen[] = [
     name: 'situations fleet',
     path: incident('/promotions'),
     mockApi: fleet,
-    ready: 'role=group[name=/^Not ready/]',
+    ready: 'role=region[name="Needs attention"] >> text=Not ready',
   },
   {
     name: 'situations panel',

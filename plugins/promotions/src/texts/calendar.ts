@@ -22,7 +22,7 @@ export const calendarTexts = {
     missed: 'No matching stage in {{names}}',
     skipped: 'Not frozen: {{names}}',
     skippedHelp:
-      'These stages have no environment, or another one. Select their environment too, or freeze them by stage name.',
+      'These stages have no environment, or another one. Select their environment too, or clear the environments and enter their stage name.',
     alsoHits:
       'Also applies to matching stages that are added later or hidden from you.',
   },

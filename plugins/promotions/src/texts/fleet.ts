@@ -108,7 +108,7 @@ export const fleetTexts = {
       later: 'Scheduled',
       over: 'Ended',
     },
-    forEver: 'until ended manually',
+    forEver: 'until ended',
     windows: 'When',
     by: 'Created by',
     end: 'End freeze',
@@ -166,6 +166,9 @@ export const fleetTexts = {
     emptyHint:
       'Create a policy to turn on automatic promotion or rollback, or to add mandatory requirements.',
     new: 'New policy',
+    effect: 'Effect',
+    actions: 'Actions',
+    readOnly: 'Read-only',
     promotes: 'Automatic promotion is on',
     promotesUpTo: {
       patch: 'Automatic promotion is on for patch changes only',

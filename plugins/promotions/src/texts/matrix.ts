@@ -46,6 +46,8 @@ export const matrixTexts = {
     openStage: 'View stage',
     close: 'Close',
     noStage: 'No stage',
+    firstStep:
+      'To add the first one, open a component in the catalog and select its Promotions tab. Or generate one in the root folder of the Backstage app:',
     noMatch: 'No matching pipelines',
     noMatchHint: 'Change or clear the filters.',
     catchingUp: 'Updating. Some rows may be missing or out of date.',
@@ -63,7 +65,6 @@ export const matrixTexts = {
   fleetAttention: {
     title: 'Needs attention',
     none: 'Nothing needs attention',
-    farBehind: 'Far behind',
     mine: 'My components',
     noneOfMine: 'None of your components needs attention',
     freeze: 'Frozen: {{name}}',
@@ -71,18 +72,22 @@ export const matrixTexts = {
     frozenStages_one: '{{count}} stage',
     frozenStages_other: '{{count}} stages',
     moreFrozenStages: '{{number}}+ stages',
+    view: 'View',
+    viewOf: 'View {{name}}',
+    viewAll: 'Show all',
+    showFewer: 'Show fewer',
+    loadFailed: 'Could not refresh this list',
+    // Unused, but apps may translate them.
+    farBehind: 'Far behind',
     rolledBackFrom: 'From {{from}} to {{freight}}',
     versionsBehind: '{{number}} versions behind',
-    viewAll: 'View all',
     viewAllOf: 'View all: {{title}}',
-    // Unused, but apps may translate them.
     failed: 'Failed',
     unhealthy: 'Unhealthy',
     frozen: 'Frozen',
     myFailures: 'My failing stages',
     noFailures: 'No failures in your components',
     until: '{{name}} until {{time}}',
-    loadFailed: 'Could not refresh this list',
   },
   savedViews: {
     title: 'Views',

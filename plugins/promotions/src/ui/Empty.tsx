@@ -1,3 +1,4 @@
+import { ReactNode } from 'react';
 import { Card, CardBody, Text } from '@backstage/ui';
 import { Hint } from './Hint';
 import styles from './common.module.css';
@@ -7,6 +8,8 @@ export function Empty(props: {
   title: string;
   hint: string;
   level?: 'h2' | 'h3';
+  /** The next step. */
+  children?: ReactNode;
 }) {
   return (
     <Card>
@@ -15,6 +18,7 @@ export function Empty(props: {
           {props.title}
         </Text>
         <Hint>{props.hint}</Hint>
+        {props.children}
       </CardBody>
     </Card>
   );

@@ -18,7 +18,10 @@ export function RuleList<T extends { id: string }>(props: {
   isOrdered?: boolean;
   /** Adds a button that creates a rule. */
   create?: { label: string; onPress(): void };
-  children(rule: T): ReactNode;
+  /** Renders one rule as a card. */
+  children?(rule: T): ReactNode;
+  /** Renders all rules, instead of their cards. */
+  table?(rules: T[]): ReactNode;
 }) {
   const t = useTexts();
   const { texts, create } = props;
@@ -51,11 +54,14 @@ export function RuleList<T extends { id: string }>(props: {
               level="h3"
             />
           )}
-          <List className={styles.list}>
-            {data.items.map(rule => (
-              <li key={rule.id}>{props.children(rule)}</li>
+          {data.items.length > 0 &&
+            (props.table?.(data.items) ?? (
+              <List className={styles.list}>
+                {data.items.map(rule => (
+                  <li key={rule.id}>{props.children?.(rule)}</li>
+                ))}
+              </List>
             ))}
-          </List>
         </Section>
       )}
     </>

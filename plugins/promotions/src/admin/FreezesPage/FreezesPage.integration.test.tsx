@@ -20,7 +20,9 @@ const fleet = {
     environments: [
       ...Array.from({ length: 20 }, (_, n) => ({ name: `test-${n}` })),
       { name: 'live' },
+      { name: 'canary' },
     ],
+    stagesWithoutEnvironment: ['canary'],
     owners: Array.from({ length: 2000 }, (_, n) => `group:default/team-${n}`),
     systems: [],
     domains: [],
@@ -226,6 +228,7 @@ describe('NewFreezeDialog', () => {
       await form.findByRole('checkbox', { name: 'team-1999' }),
     );
     await userEvent.click(form.getByRole('checkbox', { name: 'live' }));
+    expect(form.queryByRole('checkbox', { name: 'canary' })).toBeNull();
     await form.findByText('4 stages of 1 pipeline in live');
     await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
     expect(api.freezes[0].selection).toEqual({

@@ -28,25 +28,18 @@ describe('PoliciesPage', () => {
       }),
       makePolicy('silent'),
     );
-    await screen.findByRole('article', { name: 'to-dev' });
     expect(
-      screen
-        .getAllByRole('article')
-        .map(article => article.getAttribute('aria-label')),
+      (await screen.findAllByRole('rowheader')).map(it => it.textContent),
     ).toEqual(['to-dev', 'four-eyes', 'silent']);
     const policy = (name: string) =>
-      within(screen.getByRole('article', { name }));
+      within(screen.getByRole('row', { name: new RegExp(`^${name}`) }));
     expect(
       policy('to-dev').getByText('Automatic promotion is on'),
     ).toBeVisible();
     expect(policy('to-dev').getByText('dev')).toBeVisible();
-    expect(
-      policy('to-dev').getByText(
-        'Read-only. Defined in the app configuration.',
-      ),
-    ).toBeVisible();
+    expect(policy('to-dev').getByText('Read-only')).toBeVisible();
 
-    expect(policy('to-dev').queryByRole('button')).toBeNull();
+    expect(policy('to-dev').queryByText(/Edit|Delete/)).toBeNull();
 
     const eyes = policy('four-eyes');
     expect(eyes.getByText('Automatic promotion is off')).toBeVisible();
@@ -56,6 +49,8 @@ describe('PoliciesPage', () => {
       /^release: 2 approvals from .*release/,
     );
     expect(eyes.getByText('risk is high')).toBeVisible();
+    await userEvent.click(eyes.getByRole('button', { name: 'Details' }));
+    expect(screen.getByText(/^Two of the release group/)).toBeVisible();
     expect(policy('silent').getByText('No effect')).toBeVisible();
   });
 
@@ -75,7 +70,7 @@ describe('PoliciesPage', () => {
     renderPage('/promotions/policies', api, {
       authorize: AuthorizeResult.DENY,
     });
-    await screen.findByRole('article', { name: 'ours' });
+    await screen.findByRole('rowheader', { name: 'ours' });
     expect(
       screen.queryByRole('button', { name: /New policy|Edit|Delete/ }),
     ).toBeNull();

@@ -7,8 +7,8 @@ import { useRuleEditor } from '../RuleForm/useRuleEditor';
 import { useTexts } from '../../texts/useTexts';
 import { LoadMore, RuleList } from '../../ui';
 import { RuleActions } from '../RuleForm';
-import { PolicyCard } from './PolicyCard';
 import { PolicyDialog } from './PolicyDialog';
+import { PolicyTable } from './PolicyTable';
 
 /** Lists the policies in evaluation order. */
 export function PoliciesPage() {
@@ -23,27 +23,29 @@ export function PoliciesPage() {
       <RuleList
         texts="policies"
         pages={pages}
-        isOrdered
         create={
           allowed
             ? { label: t('policies.new'), onPress: () => editor.open() }
             : undefined
         }
-      >
-        {policy => (
-          <PolicyCard policy={policy}>
-            {allowed && policy.source === 'database' && (
-              <RuleActions
-                texts="policies"
-                name={policy.name}
-                onEdit={() => editor.open(policy)}
-                onDelete={() => api.deletePolicy(policy.id)}
-                onDeleted={pages.refresh}
-              />
-            )}
-          </PolicyCard>
+        table={policies => (
+          <PolicyTable
+            policies={policies}
+            actionsOf={policy =>
+              allowed &&
+              policy.source === 'database' && (
+                <RuleActions
+                  texts="policies"
+                  name={policy.name}
+                  onEdit={() => editor.open(policy)}
+                  onDelete={() => api.deletePolicy(policy.id)}
+                  onDeleted={pages.refresh}
+                />
+              )
+            }
+          />
         )}
-      </RuleList>
+      />
       <LoadMore label={t('policies.more')} onPress={loadMore} />
       {editor.dialog && <PolicyDialog key={editor.key} {...editor.dialog} />}
     </>

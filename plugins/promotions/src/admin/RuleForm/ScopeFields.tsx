@@ -97,22 +97,23 @@ function Criteria(props: {
   const t = useTexts();
   const { kind, field } = props;
   const choices = useFleetChoices();
-  const environments = useEnvironmentNames(kind, choices.data?.environments);
+  const environments = useEnvironmentNames(kind, choices.data);
   const selection = orEmpty(fieldOf(field, 'selection'), {});
   const environmentLabels = selectionLabels('environments', t);
   const isFreeze = kind === 'freeze';
   // A freeze that was created through the API can have a policy's criteria.
   const [initial] = useState(field.value);
+  const offersEnvironments =
+    !initial.environments && environments?.length !== 0;
   return (
     <>
-      {isFreeze &&
-        (!initial.environments || initial.selection?.environments) && (
-          <ListPicker
-            field={fieldOf(selection, 'environments')}
-            labels={environmentLabels}
-            all={environments}
-          />
-        )}
+      {isFreeze && (offersEnvironments || initial.selection?.environments) && (
+        <ListPicker
+          field={fieldOf(selection, 'environments')}
+          labels={environmentLabels}
+          all={environments}
+        />
+      )}
       {(!isFreeze || initial.environments) && (
         <ListPicker
           field={fieldOf(field, 'environments')}

@@ -2,19 +2,18 @@ import { useApi } from '@backstage/core-plugin-api';
 import { usePermission } from '@backstage/plugin-permission-react';
 import {
   environmentManagePermission,
-  MatrixColumn,
+  FleetChoices,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { usePolling } from '../../data/usePolling';
 
 /**
  * Returns the environments that a rule can select, the likeliest first. A
- * freeze can select any fleet column, including stages without an environment.
- * A policy cannot, so its list is narrowed if the user may read environments.
+ * policy also gets those that have no stage yet, if the user may read them.
  */
 export function useEnvironmentNames(
   kind: 'freeze' | 'policy',
-  columns: MatrixColumn[] | undefined,
+  choices: FleetChoices | undefined,
 ): string[] | undefined {
   const api = useApi(promotionsApiRef);
   const { allowed } = usePermission({
@@ -25,12 +24,9 @@ export function useEnvironmentNames(
     enabled: kind === 'policy' && allowed,
     load: async () => (await api.listEnvironments?.())?.items ?? [],
   });
-  const upstreamFirst = declared.loading ? undefined : declared.data ?? columns;
-  return (
-    upstreamFirst &&
-    [...upstreamFirst]
-      .reverse()
-      .sort((a, b) => Number(!a.title) - Number(!b.title))
-      .map(({ name }) => name)
+  const used = choices?.environments.filter(
+    ({ name }) => !choices.stagesWithoutEnvironment?.includes(name),
   );
+  const upstreamFirst = declared.loading ? undefined : declared.data ?? used;
+  return upstreamFirst && [...upstreamFirst].reverse().map(({ name }) => name);
 }

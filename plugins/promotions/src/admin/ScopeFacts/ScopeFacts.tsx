@@ -10,26 +10,33 @@ import styles from './ScopeFacts.module.css';
 /** Shows the scope of a rule in words. */
 export function ScopeFacts(props: {
   scope: FreezeScope;
+  /** For a table cell. Omits the criteria that exclude nothing. */
+  isCompact?: boolean;
   /** Additional facts. */
   children?: ReactNode;
 }) {
   const t = useTexts();
+  const { isCompact } = props;
   const { stages, labels, environments, selection } = props.scope;
   const entities = props.scope.entities as Predicate;
   const isFiltered = clausesOf(entities).length > 0;
   const everywhere = stages.includes('*');
   const namesEntities = selection?.entityRefs ?? selection?.owners;
   const labelEntries = Object.entries(labels);
+  const isNarrowed =
+    isFiltered || environments || selection || labelEntries.length > 0;
   return (
-    <Facts>
+    <Facts isCompact={isCompact}>
       {props.children}
       {selection && <SelectionFacts selection={selection} />}
       {environments && (
         <Fact title={t('scope.environments')}>{environments.join(', ')}</Fact>
       )}
-      <Fact title={t('scope.stages')}>
-        {everywhere ? t('scope.allStages') : patternsText(stages, t)}
-      </Fact>
+      {!(isCompact && everywhere && isNarrowed) && (
+        <Fact title={t('scope.stages')}>
+          {everywhere ? t('scope.allStages') : patternsText(stages, t)}
+        </Fact>
+      )}
       {labelEntries.length > 0 && (
         <Fact title={t('scope.labels')}>
           {labelEntries
@@ -37,7 +44,7 @@ export function ScopeFacts(props: {
             .join(', ')}
         </Fact>
       )}
-      {(isFiltered || !namesEntities) && (
+      {(isFiltered || !(namesEntities || isCompact)) && (
         <Fact title={t('scope.entities')}>
           {isFiltered
             ? t('scope.where', { condition: predicateText(entities, t) })
@@ -49,6 +56,10 @@ export function ScopeFacts(props: {
 }
 
 /** Horizontal description list. */
-export function Facts(props: { children: ReactNode }) {
-  return <dl className={styles.facts}>{props.children}</dl>;
+export function Facts(props: { children: ReactNode; isCompact?: boolean }) {
+  return (
+    <dl className={props.isCompact ? styles.compact : styles.facts}>
+      {props.children}
+    </dl>
+  );
 }

@@ -21,7 +21,7 @@ const promotion: ChangeLogEntry = {
   changeRequests: [{ number: '7', url: 'https://git.example.com/pull/7' }],
   actor: 'user:default/ada',
   reason: '=HYPERLINK("https://example.com")',
-  approvals: [{ gate: 'release', by: 'user:default/ben' }],
+  approvals: [{ gate: 'payments/release', by: 'user:default/ben' }],
   overrides: [
     { gate: 'freeze/winter', by: 'user:default/sam', reason: 'Outage' },
   ],
@@ -73,17 +73,20 @@ describe('ChangeLogPage', () => {
 
     const write = await screen.findByRole('row', { name: /1\.4\.2 to prod/ });
     expect(write).toHaveTextContent(/shop.*#7.*abcdef1.*production.*ada/i);
-    expect(write).toHaveTextContent(/ben approved release/i);
-    expect(write).toHaveTextContent(
-      /sam overrode freeze\/winterOutageAborted/i,
+    expect(write).toHaveTextContent(/benOverride by samAborted$/i);
+    await click('Details');
+    expect(write.nextElementSibling).toHaveTextContent(
+      /ben gave approval for the requirement "release" of the policy paymentssam overrode the freeze winter: OutageReason: =HYPERLINK/i,
     );
 
     await click('Show more');
     const rule = await screen.findByRole('row', { name: /Policy release/ });
-    await userEvent.click(within(rule).getByText('Details'));
-    await within(rule).findByText('The author is not recorded.');
-    expect(rule).toHaveTextContent(
-      /gates.managers.count.*: 2.*: 1.*AllUnknown/,
+    expect(rule).toHaveTextContent(/AllUnknown/);
+    await userEvent.click(
+      within(rule).getByRole('button', { name: 'Details' }),
+    );
+    expect(rule.nextElementSibling).toHaveTextContent(
+      /The author is not recorded.*gates.managers.count.*: 2.*: 1/,
     );
   });
 
@@ -161,12 +164,22 @@ describe('ChangeLogPage', () => {
     );
   });
 
-  it('exports all pages, with formulas as text', async () => {
+  it('exports all pages, with the status of the page and formulas as text', async () => {
     const files: Blob[] = [];
     const { createObjectURL, revokeObjectURL } = URL;
     URL.createObjectURL = blob => `#${files.push(blob as Blob)}`;
     URL.revokeObjectURL = () => {};
-    renderLog('');
+    const rolledBack: ChangeLogEntry = {
+      ...promotion,
+      outcome: 'Succeeded',
+      release: { state: 'RolledBack' },
+    };
+    renderLog('', {
+      listChangeLog: async ({ cursor } = {}) =>
+        cursor
+          ? { items: [policy] }
+          : { items: [rolledBack], nextCursor: 'next' },
+    });
 
     await click('Export CSV');
     await waitFor(() => expect(files).toHaveLength(1));
@@ -175,10 +188,11 @@ describe('ChangeLogPage', () => {
     const [header, ...rows] = (await files[0].text()).trim().split('\r\n');
     expect(header).toMatch(/^at,kind,environments,/);
     expect(header).toMatch(/,id,rollback,release\.state,/);
-    expect(rows[0]).toContain(',P1,,Aborted,');
+    expect(header).toMatch(/,status$/);
+    expect(rows[0]).toMatch(/,P1,,RolledBack,.*,Rolled back$/);
     expect(rows).toEqual([
       expect.stringContaining(
-        `"'=HYPERLINK(""https://example.com"")",user:default/ben (release),user:default/sam (freeze/winter): Outage,Aborted`,
+        `"'=HYPERLINK(""https://example.com"")",user:default/ben (payments/release),user:default/sam (freeze/winter): Outage,Succeeded`,
       ),
       expect.stringContaining('gates.managers.count: 2 -> 1'),
     ]);

@@ -11,6 +11,7 @@ import { useTexts } from '../../texts/useTexts';
 import { rangeText } from '../../metrics/deliveryRange';
 import { errorKind } from '../../data/errorKind';
 import {
+  Actor,
   CsvButton,
   Empty,
   ExactTime,
@@ -20,8 +21,9 @@ import {
   Section,
 } from '../../ui';
 import { Rows } from '../../metrics';
-import { AllowedBy, Change, ChangedBy, Outcome } from './cells';
+import { AllowedBy, Change, Status } from './cells';
 import { csvRows } from './csvRows';
+import { detailsOf } from './details';
 import { Filters } from './Filters';
 import { useView } from './useView';
 
@@ -55,7 +57,7 @@ export function ChangeLogPage() {
       entries.push(...page.items);
       cursor = page.nextCursor;
     } while (cursor);
-    return csvRows(entries);
+    return csvRows(t, entries);
   }
 
   if (errorKind(error) === 'notAllowed') {
@@ -67,22 +69,20 @@ export function ChangeLogPage() {
     );
   }
   return (
-    <>
+    <Section
+      title={t('changeLog.title')}
+      note={
+        span.from < span.to &&
+        t('delivery.inUtc', { days: rangeText(span, language) })
+      }
+      actions={<CsvButton name="change-log" rows={exportRows} />}
+    >
       <Filters />
-      <Section
-        title={t('changeLog.title')}
-        note={
-          span.from < span.to &&
-          t('delivery.inUtc', { days: rangeText(span, language) })
-        }
-        actions={<CsvButton name="change-log" rows={exportRows} />}
-      >
-        {loading && <Loading heights={[320]} />}
-        {data && <Entries entries={data.items} />}
-        {error && <Problem error={error} onRetry={refresh} />}
-        <LoadMore label={t('changeLog.more')} onPress={loadMore} />
-      </Section>
-    </>
+      {loading && <Loading heights={[320]} />}
+      {data && <Entries entries={data.items} />}
+      {error && <Problem error={error} onRetry={refresh} />}
+      <LoadMore label={t('changeLog.more')} onPress={loadMore} />
+    </Section>
   );
 }
 
@@ -104,7 +104,11 @@ function Entries({ entries }: { entries: ChangeLogEntry[] }) {
         },
         {
           heading: t('changeLog.column.at'),
-          cell: entry => <ExactTime at={entry.at} />,
+          cell: entry => (
+            <small>
+              <ExactTime at={entry.at} />
+            </small>
+          ),
         },
         {
           heading: t('changeLog.column.environment'),
@@ -113,7 +117,12 @@ function Entries({ entries }: { entries: ChangeLogEntry[] }) {
         },
         {
           heading: t('changeLog.column.actor'),
-          cell: entry => <ChangedBy entry={entry} />,
+          cell: ({ actor, author }) =>
+            actor ? (
+              <Actor actor={actor} />
+            ) : (
+              author ?? t('changeLog.unknownActor')
+            ),
         },
         {
           heading: t('changeLog.column.allowedBy'),
@@ -121,9 +130,10 @@ function Entries({ entries }: { entries: ChangeLogEntry[] }) {
         },
         {
           heading: t('changeLog.column.outcome'),
-          cell: entry => <Outcome entry={entry} />,
+          cell: entry => <Status entry={entry} />,
         },
       ]}
+      detailsOf={entry => detailsOf(t, entry)}
     />
   );
 }

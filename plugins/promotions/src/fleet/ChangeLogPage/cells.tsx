@@ -1,12 +1,10 @@
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
-import { Texts, useTexts } from '../../texts/useTexts';
+import { useTexts } from '../../texts/useTexts';
 import { shortRef } from '../../model/fleetFilter';
-import { releaseLabel, releaseStatus, releaseTone } from '../../model/release';
-import { phaseTone, Tone } from '../../model/tones';
 import { ChangeRequestLink } from '../../promotion/Changes';
-import { Actor, Fold, Hint, StatusBadge } from '../../ui';
-import { PlanChanges } from '../../promotion/Decision/PlanChanges';
+import { Actors, StatusBadge } from '../../ui';
 import { OutputCommitLink } from '../../pipeline/History/PromotionOutputLinks';
+import { statusOf } from './status';
 import styles from './ChangeLogPage.module.css';
 
 interface Props {
@@ -20,84 +18,40 @@ export function Change({ entry }: Props) {
   const versions = entry.versions?.join(', ') ?? '';
   const values = { name, stage, pipelineName, versions };
   return (
-    <div className={`${styles.lines} ${styles.change}`}>
+    <div className={styles.change}>
       <span>
         {entityRef && <strong>{shortRef(entityRef)}: </strong>}
         {t(`changeLog.kind.${entry.rollback ? 'rollback' : kind}`, values)}
       </span>
-      <span className={styles.links}>
-        {entry.changeRequests?.map(request => (
-          <ChangeRequestLink key={request.url} {...request} />
-        ))}
-        {entry.commits?.map(commit => (
-          <OutputCommitLink key={commit.commit} {...commit} orText />
-        ))}
-      </span>
-      <Details entry={entry} />
-    </div>
-  );
-}
-
-function Details({ entry }: Props) {
-  const t = useTexts();
-  const { message, document, changes = [], unknown = [] } = entry;
-  const notes = [
-    entry.release?.message ?? message,
-    document?.location,
-    document?.blob && `${t('changeLog.blob')}: ${document.blob}`,
-    ...unknown.map(gap => t(`changeLog.unknown.${gap}`)),
-  ].filter(Boolean);
-  return notes.length + changes.length === 0 ? null : (
-    <Fold title={t('changeLog.details')}>
-      {notes.map(note => (
-        <Hint key={note}>{note}</Hint>
+      {entry.changeRequests?.map(request => (
+        <ChangeRequestLink key={request.url} {...request} />
       ))}
-      <PlanChanges title={t('changeLog.changes')} changes={changes} />
-    </Fold>
-  );
-}
-
-export function ChangedBy({ entry: { actor, author, reason } }: Props) {
-  const t = useTexts();
-  return (
-    <div className={styles.lines}>
-      <span>
-        {actor ? (
-          <Actor actor={actor} />
-        ) : (
-          author ?? t('changeLog.unknownActor')
-        )}
-      </span>
-      {reason && <Hint>{reason}</Hint>}
+      {entry.commits?.map(commit => (
+        <small key={commit.commit}>
+          <OutputCommitLink {...commit} orText />
+        </small>
+      ))}
     </div>
   );
 }
 
 export function AllowedBy({ entry }: Props) {
   const t = useTexts();
-  const { kind, approvals = [], overrides = [] } = entry;
-  const all = [
-    ...approvals.map(({ by, gate, comment }) => ({
-      by,
-      action: t('changeLog.approved', { gate }),
-      note: comment,
-    })),
-    ...overrides.map(({ by, gate, reason }) => ({
-      by,
-      action: t('changeLog.overrode', { gate }),
-      note: reason,
-    })),
-  ];
-  const isWrite = ['promotion', 'task', 'outside'].includes(kind);
+  const { kind, approvals = [], overrides = [], blockedMerges = [] } = entry;
+  const people = (all: Array<{ by: string }>) => (
+    <Actors actors={[...new Set(all.map(({ by }) => by))]} />
+  );
+  if (approvals.length + overrides.length + blockedMerges.length === 0) {
+    const isWrite = ['promotion', 'task', 'outside'].includes(kind);
+    return isWrite ? <small>{t('changeLog.noApproval')}</small> : null;
+  }
   return (
-    <div className={styles.lines}>
-      {all.map(({ by, action, note }, index) => (
-        <div key={index}>
-          <Actor actor={by} /> {action}
-          {note && <Hint>{note}</Hint>}
-        </div>
-      ))}
-      {entry.blockedMerges?.map(({ url, by, gates }) => (
+    <div>
+      {approvals.length > 0 && people(approvals)}
+      {overrides.length > 0 && (
+        <div>{t('changeLog.overrideBy', { people: people(overrides) })}</div>
+      )}
+      {blockedMerges.map(({ url, by, gates }) => (
         <StatusBadge key={url} plain tone="warning">
           {t('changeLog.blockedMerge', {
             by: by ?? t('changeLog.unknownActor'),
@@ -105,31 +59,15 @@ export function AllowedBy({ entry }: Props) {
           })}
         </StatusBadge>
       ))}
-      {all.length === 0 && isWrite && <Hint>{t('changeLog.noApproval')}</Hint>}
     </div>
   );
 }
 
-export function Outcome({ entry }: Props) {
-  const [tone, label] = outcomeOf(useTexts(), entry);
+export function Status({ entry }: Props) {
+  const { tone, label } = statusOf(useTexts(), entry);
   return (
     <StatusBadge plain tone={tone}>
       {label}
     </StatusBadge>
   );
-}
-
-function outcomeOf(t: Texts, entry: ChangeLogEntry): [Tone, string] {
-  const { outcome, release, rollback } = entry;
-  if (release?.state === 'Failed' && release.failedPhase) {
-    return ['danger', t(`changeLog.failed.${release.failedPhase}`)];
-  }
-  if (release) {
-    const status = releaseStatus(release);
-    return [releaseTone(status), t(releaseLabel(status, rollback))];
-  }
-  const isEdit =
-    outcome === 'Created' || outcome === 'Changed' || outcome === 'Deleted';
-  const tone = isEdit ? 'neutral' : phaseTone(outcome);
-  return [tone, t(`changeLog.outcome.${outcome}`)];
 }

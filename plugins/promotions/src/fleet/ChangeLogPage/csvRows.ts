@@ -1,13 +1,18 @@
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
 import { CsvRows } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Texts } from '../../texts/useTexts';
+import { statusOf } from './status';
 
 const withNote = (text: string, note?: string) =>
   note ? `${text}: ${note}` : text;
 
-/** Headers are the names of the API's fields. A list has one item per line. */
+/**
+ * Headers are the names of the API's fields. A list has one item per line. Add
+ * columns at the end, because scripts may read them by position.
+ */
 const COLUMNS: Record<
   string,
-  (entry: ChangeLogEntry) => string | string[] | undefined
+  (entry: ChangeLogEntry, t: Texts) => string | string[] | undefined
 > = {
   at: entry => entry.at,
   kind: entry => entry.kind,
@@ -51,13 +56,15 @@ const COLUMNS: Record<
     entry.blockedMerges?.map(
       ({ url, by = 'unknown', gates }) => `${by} (${gates.join(', ')}): ${url}`,
     ),
+  // As on the page. `outcome` covers only the steps of a promotion.
+  status: (entry, t) => statusOf(t, entry).label,
 };
 
-export function csvRows(entries: ChangeLogEntry[]): CsvRows {
+export function csvRows(t: Texts, entries: ChangeLogEntry[]): CsvRows {
   return [
     Object.keys(COLUMNS),
     ...entries.map(entry =>
-      Object.values(COLUMNS).map(cell => [cell(entry)].flat().join('\n')),
+      Object.values(COLUMNS).map(cell => [cell(entry, t)].flat().join('\n')),
     ),
   ];
 }

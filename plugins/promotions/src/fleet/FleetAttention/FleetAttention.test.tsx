@@ -1,7 +1,8 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
+import { MatrixFinding } from '@promotions/backstage-plugin-promotions-common/engine';
 import { guardedBoard } from '../../__testUtils__/boards';
-import { makeInboxItem } from '../../__testUtils__/build';
+import { ago, makeInboxItem } from '../../__testUtils__/build';
 import {
   FakeMatrix,
   makeMatrixStage,
@@ -14,8 +15,22 @@ import { renderPage } from '../../__testUtils__/render';
 
 const NONE = 'Nothing needs attention';
 
-const group = async (name: string) =>
-  within(await screen.findByRole('group', { name }));
+const section = async () =>
+  within(await screen.findByRole('region', { name: 'Needs attention' }));
+
+const lines = async () =>
+  (await (await section()).findAllByRole('listitem')).map(it =>
+    it.textContent?.replace(/\s+/g, ' '),
+  );
+
+const finding = (
+  kind: string,
+  tone: MatrixFinding['tone'],
+  more: Partial<MatrixFinding> = {},
+): MatrixFinding => ({ kind, tone, needs: 'owners', ...more });
+
+const having = (name: string, ...findings: MatrixFinding[]) =>
+  rowWith(name, makeMatrixStage('live', { findings }));
 
 function open(fleet: FakeMatrix, ...inbox: FakePromotionsApi['inbox']) {
   const api = new FakePromotionsApi(guardedBoard());
@@ -24,85 +39,80 @@ function open(fleet: FakeMatrix, ...inbox: FakePromotionsApi['inbox']) {
 }
 
 describe('FleetAttention', () => {
-  it('lists stages beyond the loaded rows, each with a link to the stage', async () => {
+  it('lists each stage once, most urgent first, with its cause, age and button', async () => {
     open(
       new FakeMatrix([
         ...manyRows(300),
-        rowWith('w', makeMatrixStage('live', { state: 'promotionFailed' })),
-        rowWith('x', makeMatrixStage('live', { state: 'unhealthy' })),
-        rowWith(
-          'ya',
-          makeMatrixStage('live', {
-            state: 'drifted',
-            situation: 'changedOutside',
-            inGit: '0.9.0',
+        having('v', finding('waitingForMerge', 'waiting')),
+        makeRow('w', { broken: true, cells: [] }),
+        having(
+          'x',
+          finding('unhealthy', 'danger', {
+            since: ago(4),
+            message: 'HTTP 503',
           }),
+          finding('drifted', 'warning'),
         ),
-        rowWith('yc', makeMatrixStage('live', { state: 'drifted' })),
-        rowWith(
-          'yb',
-          makeMatrixStage('live', {
-            state: 'rolledBack',
-            rolledBack: true,
-            rolledBackFrom: '1.1.0',
-          }),
-        ),
-        rowWith('xa', makeMatrixStage('live', { situation: 'stalled' })),
-        rowWith(
-          'xb',
-          makeMatrixStage('live', {
-            state: 'promoting',
-            incoming: [{ freight: 'f2', version: '2.0.0' }],
-            findings: [
-              { kind: 'waitingForMerge', tone: 'waiting', needs: 'owners' },
-            ],
-          }),
-        ),
+        rowWith('y', makeMatrixStage('live', { situation: 'abortedPartway' })),
         rowWith('z', makeMatrixStage('live', {}, 5)),
-        rowWith('zz', makeMatrixStage('live', {}, 4)),
       ]),
     );
-    for (const [title, row, detail, state] of [
-      ['Promotion failed', 'w', 'Still on 1.0.0', 'promotionFailed'],
-      ['Waiting for merge', 'xb', '2.0.0', 'needsAttention'],
-      ['Unhealthy', 'x', '1.0.0', 'unhealthy'],
-      ['Changed outside Promotions', 'ya', '1.0.0', 'drifted'],
-      ['Stalled', 'xa', '1.0.0', 'stalled'],
-      ['Drifted', 'yc', '1.0.0', 'drifted'],
-      ['Rolled back', 'yb', 'From 1.1.0 to 1.0.0', 'rolledBack'],
-      ['Far behind', 'z', '5 versions behind', 'farBehind'],
-    ]) {
-      const list = await group(`${title} 1`);
-      expect(list.getByText(row).closest('a')).toHaveAttribute(
-        'href',
-        `/catalog/default/component/${row}/promotions?pipeline=pipeline-${row}&stage=live`,
-      );
-      expect(list.getByText(detail)).toBeVisible();
-      expect(list.getByText('View all')).toHaveAttribute(
-        'href',
-        expect.stringContaining(`/promotions?state=${state}`),
-      );
-    }
-    expect(screen.queryByText(NONE)).toBeNull();
-    const section = within(
-      screen.getByRole('region', { name: 'Needs attention' }),
-    );
-    expect(section.getAllByRole('group')[0]).toHaveTextContent(/^Unhealthy/);
-  });
-
-  it('lists a stage that an aborted promotion may have changed', async () => {
-    const stage = makeMatrixStage('live', { situation: 'abortedPartway' });
-    open(new FakeMatrix([rowWith('cart', stage)]));
-    expect((await group('Aborted 1')).getByText('cart')).toBeVisible();
-  });
-
-  it('lists a pipeline with an invalid document, even without stages', async () => {
-    open(new FakeMatrix([makeRow('new', { broken: true, cells: [] })]));
-    const list = await group('Invalid document 1');
-    expect(list.getByText('new').closest('a')).toHaveAttribute(
+    expect(await lines()).toEqual([
+      'x live Unhealthy HTTP 503 4m ago View',
+      'y live Aborted View',
+      'w Invalid document View',
+      'v live Waiting for merge View',
+    ]);
+    const list = await section();
+    expect(list.getByRole('link', { name: 'View x live' })).toHaveAttribute(
       'href',
-      '/catalog/default/component/new/promotions?pipeline=pipeline-new',
+      '/catalog/default/component/x/promotions?pipeline=pipeline-x&stage=live',
     );
+    expect(list.getByRole('link', { name: 'View w' })).toHaveAttribute(
+      'href',
+      '/catalog/default/component/w/promotions?pipeline=pipeline-w',
+    );
+    expect(screen.queryByText(NONE)).toBeNull();
+  });
+
+  it('lists pauses, and a rollback only for a day', async () => {
+    const rollback = (minutes: number) => [
+      finding('rolledBack', 'warning', { since: ago(minutes) }),
+      finding('paused', 'waiting', { since: ago(minutes) }),
+    ];
+    open(
+      new FakeMatrix([
+        having('a', ...rollback(25 * 60)),
+        having('b', ...rollback(23 * 60)),
+        having(
+          'c',
+          finding('verified', 'success', { needs: 'nobody' }),
+          finding('paused', 'waiting', { needs: 'nobody' }),
+        ),
+      ]),
+    );
+    expect(await lines()).toEqual([
+      'b live Rolled back 23h ago View',
+      'a live Automation paused 1d ago View',
+      'c live Automation paused View',
+    ]);
+  });
+
+  it('lists a request that the user may override once', async () => {
+    const item = makeInboxItem({ overridable: ['freeze/winter'] });
+    const stage = makeMatrixStage(item.stage, {
+      findings: [finding('needsOverride', 'waiting')],
+    });
+    const row = { ...rowWith('podinfo', stage), pipelineId: item.pipeline.id };
+    open(
+      new FakeMatrix([row, having('z', finding('stalled', 'warning'))]),
+      item,
+    );
+    await (await section()).findByText('Stalled');
+    expect(await lines()).toEqual([
+      expect.stringContaining('Stalled'),
+      expect.stringMatching(/Review$/),
+    ]);
   });
 
   it('has one line for a freeze, and does not list waiting stages', async () => {
@@ -112,20 +122,27 @@ describe('FleetAttention', () => {
     });
     open(new FakeMatrix(manyRows(21).map(it => rowWith(it.name, waiting))));
     expect(await screen.findByText(NONE)).toBeVisible();
-    const section = screen.getByRole('region', { name: 'Needs attention' });
-    await within(section).findByRole('link', { name: '21 stages' });
-    expect(section).toHaveTextContent(/attentionFrozen: Year end21 stages$/);
+    const link = await screen.findByRole('link', { name: '21 stages' });
+    expect(link.closest('section')).toHaveTextContent(
+      /attentionFrozen: Year end21 stages$/,
+    );
+    await userEvent.click(link);
+    expect(document.activeElement).toHaveAccessibleName('Deployed versions');
+    expect(document.activeElement).toHaveTextContent('Status: Frozen');
   });
 
-  it('caps a long list, and leads to the filtered matrix', async () => {
+  it('shows five lines of a long list, and the rest on request', async () => {
+    const unhealthy = makeMatrixStage('live', { state: 'unhealthy' });
+    open(new FakeMatrix(manyRows(7).map(it => rowWith(it.name, unhealthy))));
+    expect(await lines()).toHaveLength(5);
+    await userEvent.click(screen.getByText('Show all'));
+    expect(await lines()).toHaveLength(7);
+  });
+
+  it('says that more stages match than it has loaded', async () => {
     const unhealthy = makeMatrixStage('live', { state: 'unhealthy' });
     open(new FakeMatrix(manyRows(5000).map(it => rowWith(it.name, unhealthy))));
-    const list = await group('Unhealthy 200+');
-    expect(list.getAllByRole('listitem')).toHaveLength(3);
-    await userEvent.click(list.getByText('View all'));
-    expect(document.activeElement).toHaveTextContent(
-      /^Deployed versions.*Status: Unhealthy/,
-    );
+    expect(await (await section()).findByText('200+')).toBeVisible();
   });
 
   it('says that nothing needs attention', async () => {
@@ -159,10 +176,11 @@ describe('FleetAttention', () => {
   });
 
   it('leads an approver to the change instead of approving', async () => {
-    open(new FakeMatrix(), makeInboxItem());
-    const list = await group('Needs my approval 1');
+    open(new FakeMatrix(manyRows(1)), makeInboxItem());
+    const list = await section();
+    const review = await list.findByRole('link', { name: /^Review podinfo/ });
     expect(list.queryByRole('button')).toBeNull();
-    await userEvent.click(list.getByRole('link', { name: /^Review podinfo/ }));
+    await userEvent.click(review);
     expect(await screen.findByRole('article')).toHaveTextContent(
       /6\.5\.1.*6\.6\.0.*ApproveReject/,
     );

@@ -1,3 +1,2 @@
-export { ApprovalGroup } from './ApprovalGroup';
+export { AttentionList } from './AttentionList';
 export { FleetAttention } from './FleetAttention';
-export { StageGroup } from './StageGroup';

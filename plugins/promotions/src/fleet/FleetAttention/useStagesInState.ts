@@ -5,9 +5,6 @@ import {
   MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  attentionIn,
-  byUrgency,
-  MatrixFinding,
   MatrixState,
   matrixStatesOf,
   pipelineStatesOf,
@@ -19,16 +16,17 @@ const POLL_INTERVAL_MS = 15_000;
 /** Bounds the cost of a poll, also while thousands of pipelines match. */
 const MAX_PIPELINES = 200;
 
-export type StateQuery = Required<Pick<MatrixQuery, 'state'>> &
+export const NEEDS_ATTENTION: MatrixState[] = [
+  'needsAttention',
+  'invalidDocument',
+];
+
+type StateQuery = Required<Pick<MatrixQuery, 'state'>> &
   Pick<MatrixQuery, 'mine'>;
 
 export interface StagesInState {
-  /** `stage` is absent if the pipeline matches as a whole. `finding` is set by `perFinding`. */
-  items: Array<{
-    row: MatrixRow;
-    stage?: MatrixStage;
-    finding?: MatrixFinding;
-  }>;
+  /** `stage` is absent if the pipeline matches as a whole. */
+  items: Array<{ row: MatrixRow; stage?: MatrixStage }>;
   /** Whether more stages match. */
   more: boolean;
   /** Whether the backend is still indexing, so that stages may be missing. */
@@ -58,13 +56,4 @@ export function useStagesInState(query: StateQuery): Polled<StagesInState> {
     },
     interval: POLL_INTERVAL_MS,
   });
-}
-
-/** Lists each finding on which somebody must act, most urgent first. */
-export function perFinding({ items }: StagesInState) {
-  return items
-    .flatMap(({ row, stage }) =>
-      stage ? attentionIn(stage).map(finding => ({ row, stage, finding })) : [],
-    )
-    .sort((a, b) => byUrgency(a.finding, b.finding));
 }

@@ -2,28 +2,50 @@ import { useEffect, useRef } from 'react';
 import { useLocation, useOutletContext } from 'react-router-dom';
 import { Inbox } from '../../promotion/ApprovalsPage/useInbox';
 import { Polled } from '../../data/usePolling';
-import { MATRIX_HASH } from '../MatrixPage/query';
+import { useTexts } from '../../texts/useTexts';
+import { Empty } from '../../ui';
+import { MATRIX_HASH, matrixQueryIn } from '../MatrixPage/query';
+import { useMatrix } from '../MatrixPage/useMatrix';
 import { FleetAttention } from '../FleetAttention';
 import { MatrixPage } from '../MatrixPage';
 import styles from './FleetPage.module.css';
 
+const INIT_COMMAND = 'yarn promotions init <component> <gitops-checkout>';
+
 /** The landing page: what needs a person, then the matrix. */
 export function Overview() {
-  const matrix = useRef<HTMLDivElement>(null);
-  const { hash, key } = useLocation();
-  // On a small screen, a filter that a list sets would otherwise go unnoticed.
+  const t = useTexts();
+  const inbox = useOutletContext<Polled<Inbox>>();
+  const section = useRef<HTMLElement>(null);
+  const { hash, key, search } = useLocation();
+  const query = matrixQueryIn(new URLSearchParams(search));
+  const matrix = useMatrix(query);
+  // On a small screen, a filter that a link sets would otherwise go unnoticed.
   useEffect(() => {
     if (hash === MATRIX_HASH) {
-      matrix.current?.focus({ preventScroll: true });
-      matrix.current?.scrollIntoView?.();
+      section.current?.focus({ preventScroll: true });
+      section.current?.scrollIntoView?.();
     }
   }, [hash, key]);
+  const { order: _order, ...filter } = query;
+  if (matrix.isEmpty && !Object.values(filter).some(Boolean)) {
+    return (
+      <Empty title={t('pipelines.empty')} hint={t('matrix.firstStep')}>
+        <code>{INIT_COMMAND}</code>
+      </Empty>
+    );
+  }
   return (
     <>
-      <FleetAttention inbox={useOutletContext<Polled<Inbox>>()} />
-      <div ref={matrix} tabIndex={-1} className={styles.matrix}>
-        <MatrixPage />
-      </div>
+      <FleetAttention inbox={inbox} />
+      <section
+        ref={section}
+        tabIndex={-1}
+        aria-label={t('matrix.title')}
+        className={styles.matrix}
+      >
+        <MatrixPage query={query} matrix={matrix} />
+      </section>
     </>
   );
 }

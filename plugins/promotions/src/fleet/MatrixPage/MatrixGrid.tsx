@@ -177,7 +177,6 @@ export function MatrixGrid(props: {
                 role="columnheader"
                 key={column.name}
                 className={styles.cell}
-                data-folded={column.folded && true}
                 title={(column.folded ?? [column])
                   .map(({ name, title = name }) => title)
                   .join(', ')}

@@ -1,4 +1,4 @@
-import { fireEvent, screen, waitFor } from '@testing-library/react';
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import {
   FakeMatrix,
@@ -115,8 +115,8 @@ describe('MatrixPage', () => {
       }),
     ).toHaveAttribute('data-tone', 'warning');
     expect(
-      await screen.findByRole('group', { name: 'Unhealthy 1' }),
-    ).toHaveTextContent(/shop\s*b/);
+      await screen.findByRole('link', { name: 'View shop b' }),
+    ).toBeVisible();
   });
 
   it('marks frozen stages and filters by them', async () => {
@@ -125,6 +125,7 @@ describe('MatrixPage', () => {
     expect(
       screen.getByRole('link', { name: /Verified Frozen$/ }),
     ).toHaveAttribute('title', expect.stringContaining('Frozen: sale'));
+    await press('Filters');
     await press('Status');
     await userEvent.click(screen.getByRole('option', { name: 'Frozen' }));
     await waitFor(() => expect(screen.queryByText('shop')).toBeNull());
@@ -141,6 +142,7 @@ describe('MatrixPage', () => {
     expect(
       screen.getByRole('link', { name: /^Deployment failed.*vault \(pci\)$/ }),
     ).toBeVisible();
+    await press('Filters');
     await press('Show all columns');
     expect(headers()).toEqual(['Component', 'dev', 'gate', 'prod', 'pci']);
   });
@@ -174,6 +176,35 @@ describe('MatrixPage', () => {
     await screen.findByText('Environment: Production');
     await press('Clear filters');
     expect(queriesOf(fleet).at(-1)).toEqual({ limit: 100 });
+  });
+
+  it('shows only the active filters until the button is pressed', async () => {
+    await open(undefined, '?tag=go');
+    const controls = () =>
+      within(screen.getByRole('group', { name: 'Filters' }))
+        .getAllByRole('button')
+        .map(button => button.textContent);
+    expect(controls()).toEqual(['Tag: go', 'Clear filters']);
+
+    await press('Tag: go');
+    await userEvent.click(await screen.findByRole('option', { name: 'go' }));
+    expect(screen.getByRole('option', { name: 'java' })).toBeVisible();
+    await userEvent.keyboard('{Escape}');
+
+    await press('Filters');
+    await waitFor(() =>
+      expect(controls()).toEqual(
+        expect.arrayContaining(['Owned by me', 'Owner', 'Tag', 'Status']),
+      ),
+    );
+  });
+
+  it('offers a next step instead of controls if there are no pipelines', async () => {
+    renderPage('/promotions', new FakePromotionsApi(), {}, new FakeMatrix());
+    expect(await screen.findByText(/^yarn promotions init/)).toBeVisible();
+    expect(screen.queryByRole('button')).toBeNull();
+    expect(screen.queryByRole('searchbox')).toBeNull();
+    expect(screen.queryByText('Needs attention')).toBeNull();
   });
 
   it('saves, opens and deletes a view', async () => {

@@ -1,7 +1,10 @@
 import { useMemo, useState } from 'react';
 import { Button } from '@backstage/ui';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
-import { MatrixRow } from '@promotions/backstage-plugin-promotions-common';
+import {
+  MatrixQuery,
+  MatrixRow,
+} from '@promotions/backstage-plugin-promotions-common';
 import { useAction } from '../../data/useAction';
 import { useQueryParams } from '../../navigation/useQueryParams';
 import { useMatrix } from './useMatrix';
@@ -9,29 +12,26 @@ import { useRowSelection } from './useRowSelection';
 import { useTexts } from '../../texts/useTexts';
 import { foldColumns, rareColumns } from './columns';
 import { PHONE } from './layout';
-import { matrixQueryIn } from './query';
 import { toCsvRows } from './rows';
-import {
-  ActionError,
-  CsvButton,
-  Empty,
-  LoadState,
-  Notice,
-  Section,
-} from '../../ui';
+import { ActionError, CsvButton, Empty, LoadState, Notice } from '../../ui';
 import { CellPromotion } from './CellPromotion';
-import { Grouping, MatrixFilters, NameSearch } from './controls';
+import { Grouping, MatrixFilters } from './controls';
 import { MatrixGrid } from './MatrixGrid';
 import { SavedViews } from './SavedViews';
 import { SelectionBar } from './SelectionBar';
+import styles from './MatrixPage.module.css';
 
 /** Shows the deployed versions of all readable pipelines by environment. */
-export function MatrixPage() {
+export function MatrixPage({
+  query,
+  matrix,
+}: {
+  query: MatrixQuery;
+  matrix: ReturnType<typeof useMatrix>;
+}) {
   const t = useTexts();
   const [params, change] = useQueryParams();
-  const query = matrixQueryIn(params);
   const { order, ...filter } = query;
-  const matrix = useMatrix(query);
   const { data, loading, refresh, loadAll } = matrix;
   const { selected, select, clear } = useRowSelection(JSON.stringify(filter));
   const selecting = useAction();
@@ -57,52 +57,40 @@ export function MatrixPage() {
     ? t('matrix.countSoFar', { number: String(count) })
     : t('matrix.count', { count });
   return (
-    <Section
-      title={t('matrix.title')}
-      note={<span aria-live="polite">{data && note}</span>}
-      actions={
-        <>
-          <NameSearch />
-          <Grouping order={order} />
-          {rare.length > 0 && (
-            <Button
-              variant="tertiary"
-              onPress={() => change({ columns: !showsAll && 'all' })}
-            >
-              {t(showsAll ? 'matrix.foldColumns' : 'matrix.allColumns')}
-            </Button>
-          )}
-          <SavedViews />
-          <CsvButton
-            name="what-runs-where"
-            rows={async () => toCsvRows(await loadAll())}
-          />
-        </>
-      }
-    >
-      <MatrixFilters state={query.state} />
+    <>
+      <MatrixFilters
+        state={query.state}
+        settings={
+          <>
+            <Grouping order={order} />
+            {rare.length > 0 && (
+              <Button
+                variant="tertiary"
+                onPress={() => change({ columns: !showsAll && 'all' })}
+              >
+                {t(showsAll ? 'matrix.foldColumns' : 'matrix.allColumns')}
+              </Button>
+            )}
+          </>
+        }
+      >
+        <span aria-live="polite" className={styles.count}>
+          {data && note}
+        </span>
+        <SavedViews />
+        <CsvButton
+          name="what-runs-where"
+          rows={async () => toCsvRows(await loadAll())}
+        />
+      </MatrixFilters>
       <LoadState of={matrix} heights={[40, 64, 64, 64]} />
       <ActionError error={selecting.error} title={t('matrix.selectFailed')} />
       {data?.catchingUp && (
         <Notice tone="info">{t('matrix.catchingUp')}</Notice>
       )}
-      {data &&
-        count === 0 &&
-        !loading &&
-        !data.catchingUp &&
-        (Object.values(filter).some(Boolean) ? (
-          <Empty
-            level="h3"
-            title={t('matrix.noMatch')}
-            hint={t('matrix.noMatchHint')}
-          />
-        ) : (
-          <Empty
-            level="h3"
-            title={t('pipelines.empty')}
-            hint={t('pipelines.emptyHint')}
-          />
-        ))}
+      {matrix.isEmpty && (
+        <Empty title={t('matrix.noMatch')} hint={t('matrix.noMatchHint')} />
+      )}
       {data && count > 0 && (
         <MatrixGrid
           key={data.key}
@@ -135,6 +123,6 @@ export function MatrixPage() {
           onDone={refresh}
         />
       )}
-    </Section>
+    </>
   );
 }

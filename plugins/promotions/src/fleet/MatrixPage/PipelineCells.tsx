@@ -60,7 +60,7 @@ export const PipelineCells = memo(function Cells(props: {
         )}
       </div>
       {columnsIn(row, props.columns, isPhone).map((column, index) => {
-        const { folded, folding } = column;
+        const { folding } = column;
         const isOwn = row.cells.some(own => own.environment === column.name);
         const cell = cellIn(row, column);
         const isNamed =
@@ -70,7 +70,6 @@ export const PipelineCells = memo(function Cells(props: {
           <div
             role="gridcell"
             key={column.name}
-            data-folded={folded && true}
             className={styles.cell}
             tabIndex={cell ? undefined : tabIndex(index + 2)}
           >

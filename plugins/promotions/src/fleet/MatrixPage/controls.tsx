@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { ReactNode, useEffect, useState } from 'react';
 import { SearchField, Select } from '@backstage/ui';
 import {
   apiLimits,
@@ -8,38 +8,38 @@ import {
 import { useQueryParams } from '../../navigation/useQueryParams';
 import { useTexts } from '../../texts/useTexts';
 import { DERIVED_STATES, ORDERS, OWN_FILTERS } from './query';
-import { ChoiceMenu, FleetFilters } from '../../ui/FleetFilters';
+import { FleetFilters } from '../../ui/FleetFilters';
 import styles from './MatrixPage.module.css';
 
 const DEBOUNCE_MS = 200;
 
-export function MatrixFilters(props: Pick<MatrixQuery, 'state'>) {
+export function MatrixFilters({
+  state = [],
+  ...props
+}: Pick<MatrixQuery, 'state'> & { settings: ReactNode; children: ReactNode }) {
   const t = useTexts();
-  const [, change] = useQueryParams();
+  const options = [
+    ...DERIVED_STATES.map(id => ({ id, label: t(`matrix.states.${id}`) })),
+    ...STAGE_STATUSES.map(id => ({
+      id,
+      label: t(
+        id === 'drifted' ? 'matrix.states.drifted' : `stageStatus.${id}`,
+      ),
+    })),
+  ];
   return (
-    <FleetFilters alsoClears={OWN_FILTERS}>
-      <ChoiceMenu
-        label={t('matrix.state')}
-        options={[
-          ...DERIVED_STATES.map(id => ({
-            id,
-            label: t(`matrix.states.${id}`),
-          })),
-          ...STAGE_STATUSES.map(id => ({
-            id,
-            label: t(
-              id === 'drifted' ? 'matrix.states.drifted' : `stageStatus.${id}`,
-            ),
-          })),
-        ]}
-        value={props.state ?? []}
-        onChange={state => change({ state })}
-      />
-    </FleetFilters>
+    <FleetFilters
+      {...props}
+      search={<NameSearch />}
+      menus={[
+        { param: 'state', label: t('matrix.state'), options, value: state },
+      ]}
+      alsoClears={OWN_FILTERS}
+    />
   );
 }
 
-export function NameSearch() {
+function NameSearch() {
   const t = useTexts();
   const [params, change] = useQueryParams();
   const name = params.get('name') ?? '';

@@ -86,6 +86,7 @@ export function useMatrix(query: MatrixQuery) {
   }
   return {
     data: lastData.current,
+    isEmpty: data?.rows.length === 0 && !data.catchingUp,
     error,
     loading,
     refresh,

@@ -1,0 +1,62 @@
+import {
+  InboxItem,
+  MatrixRow,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  byUrgency,
+  MatrixFinding,
+  matrixFindings,
+  needsListing,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { DAY } from '../../model/time';
+import { StagesInState } from './useStagesInState';
+
+/** After this time, only the pause that a rollback has left is listed. */
+const MAX_ROLLBACK_AGE_MS = DAY;
+
+/** A line of the list: an approval, a stage's finding, or an invalid document. */
+export type Entry = Pick<MatrixFinding, 'kind' | 'tone'> &
+  (
+    | { approval: InboxItem }
+    | { row: MatrixRow; stage?: string; finding?: MatrixFinding }
+  );
+
+/** An invalid document stops no stage, so it follows the stages' problems. */
+const INVALID_DOCUMENT = { kind: 'originFailing', tone: 'warning' } as const;
+
+/** Returns at most one finding per stage and the approvals, most urgent first. */
+export function entriesOf(
+  stages: StagesInState['items'],
+  approvals: InboxItem[],
+): Entry[] {
+  const ofStages = stages.flatMap(({ row, stage }): Entry[] => {
+    if (!stage) {
+      return [{ ...INVALID_DOCUMENT, row }];
+    }
+    const isMineToOverride = approvals.some(
+      it =>
+        it.pipeline.id === row.pipelineId &&
+        it.stage === stage.name &&
+        it.overridable?.length,
+    );
+    const finding = matrixFindings(stage).find(
+      it =>
+        needsListing(it) &&
+        !isOldRollback(it) &&
+        !(it.kind === 'needsOverride' && isMineToOverride),
+    );
+    return finding ? [{ ...finding, row, stage: stage.name, finding }] : [];
+  });
+  const ofApprovals = approvals.map(
+    (approval): Entry => ({ kind: 'needsApproval', tone: 'waiting', approval }),
+  );
+  return [...ofStages, ...ofApprovals].sort(byUrgency);
+}
+
+function isOldRollback({ kind, since }: MatrixFinding): boolean {
+  return (
+    kind === 'rolledBack' &&
+    since !== undefined &&
+    Date.now() - Date.parse(since) > MAX_ROLLBACK_AGE_MS
+  );
+}
