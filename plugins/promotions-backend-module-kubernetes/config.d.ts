@@ -2,6 +2,16 @@ export interface Config {
   promotions?: {
     kubernetes?: {
       /**
+       * The address of Argo CD's web interface for each cluster that has
+       * Applications. Stage cards and notifications then link to them.
+       */
+      argocd?: Array<{
+        /** Exact name of the cluster in Backstage's Kubernetes plugin. */
+        cluster: string;
+        /** Base URL, such as `https://argocd.example.com`. */
+        url: string;
+      }>;
+      /**
        * The account of Promotions in each cluster. Without an entry, Promotions
        * uses the shared account of the Kubernetes plugin.
        */

@@ -21,7 +21,12 @@ export async function createIncident(
 ) {
   const pipeline = await TestPipeline.create(demo, name, [
     stageAfter([], 'staging'),
-    stageAfter(['staging'], 'prod', { healthy: ['Healthy'] }),
+    stageAfter(['staging'], 'prod', {
+      healthy: ['Healthy'],
+      links: [
+        { title: 'Dashboard', url: `https://grafana.example.com/d/${name}` },
+      ],
+    }),
     ...moreStages,
   ]);
   const reportHealth = (status: string, message: string) =>

@@ -6,6 +6,7 @@
  */
 import { argoCdCondition } from './argocd/condition';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
+import { readArgoCdAddresses } from './argocd/urls';
 import { readAuthSettings } from './cluster/ClusterAuth';
 import { fluxCondition } from './flux/condition';
 import { fluxReconcile } from './flux/reconcile';
@@ -20,4 +21,8 @@ export const kubernetesFactories = {
 };
 
 /** @internal */
-export const kubernetesConfigReaders = [readAuthSettings, readAllowances];
+export const kubernetesConfigReaders = [
+  readAuthSettings,
+  readAllowances,
+  readArgoCdAddresses,
+];

@@ -6,6 +6,7 @@ import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotion
 import { assertSameVersion } from '@promotions/backstage-plugin-promotions-node/engine';
 import { argoCdCondition } from './argocd/condition';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
+import { readArgoCdAddresses } from './argocd/urls';
 import { Clusters, readAuthSettings } from './cluster';
 import { readAllowances } from './jobs/allowances';
 import { kubernetesJob } from './jobs/kubernetesJob';
@@ -58,7 +59,7 @@ export const promotionsModuleKubernetes = createBackendModule({
         const watches = new Watches(clusters, logger);
         lifecycle.addShutdownHook(() => watches.stop());
         promotions.addConditionSource(
-          argoCdCondition(watches),
+          argoCdCondition(watches, readArgoCdAddresses(config)),
           fluxCondition(watches),
         );
         promotions.addStepRunner(

@@ -40,7 +40,8 @@ export function aboutOtherVersion(
   message: string,
 ): ConditionReport {
   const health = targetHealth(report);
-  const unknown = { status: 'Unknown', reason, message };
+  const { url } = report;
+  const unknown = { status: 'Unknown', reason, message, ...(url && { url }) };
   return health === 'unknown'
     ? unknown
     : {

@@ -129,7 +129,7 @@ export const suspect: Scenario = {
       .waitFor();
     await rita
       .stage('prod')
-      .getByText('Do not ship: 1.1.0 was rolled back')
+      .getByText('Skips 1.1.0 (Rolled back in staging)')
       .waitFor();
     expectEqual(await rita.promoteButton('prod').count(), 0, 'its buttons');
 

@@ -92,7 +92,7 @@ export const rollbackScreens: Screen[] = [
   {
     name: 'rollback tab',
     path: rolledBack(TAB),
-    ready: 'text=Do not ship: 1.1.0 was rolled back',
+    ready: 'text=Skips 1.1.0',
   },
   {
     name: 'rollback version',

@@ -52,6 +52,6 @@ export const withdrawalScreens: Screen[] = [
     name: 'withdrawn warning',
     path: withdrawn(id => `${TAB}?freight=${id}`),
     act: press(/^Promote v?7\.1\.0 to prod/),
-    ready: `${DIALOG} >> text=was withdrawn`,
+    ready: `${DIALOG} >> text=was removed at its source`,
   },
 ];

@@ -27,6 +27,10 @@ it.each([
   [{ senders: [sender('ci', 'short')] }, 'promotions.senders[0].secrets[0]'],
   [{ templates: { documents: ['kind: X'] } }, 'templates.documents[0]'],
   [{ helm: { command: './helm' } }, 'promotions.helm.command'],
+  [
+    { kubernetes: { argocd: [{ cluster: 'main', url: 'ftp://example.com' }] } },
+    'promotions.kubernetes.argocd',
+  ],
   [{ kubernetes: { customAuth: [{}] } }, 'promotions.kubernetes.customAuth'],
   [{ oci: { workloadIdentityHosts: ['a.b'] } }, 'workloadIdentityHosts'],
   [{ gitea: { webhookSecrets: ['short'] } }, 'promotions.gitea.webhookSecrets'],

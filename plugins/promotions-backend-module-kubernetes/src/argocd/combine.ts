@@ -42,6 +42,7 @@ function withWorstHealth(worst: ConditionReport, all: ConditionReport[]) {
     : {
         ...worst,
         message: `${worst.message} ${leastHealthy.message}`,
+        url: leastHealthy.url,
         diagnosis: leastHealthy.diagnosis,
         lastChange: leastHealthy.lastChange,
       };

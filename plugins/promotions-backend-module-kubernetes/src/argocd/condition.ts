@@ -27,13 +27,17 @@ import {
 } from './selection';
 import { ApplicationState, applicationState } from './state';
 import { isWindowClosed } from './syncWindows';
+import { applicationUrl, ArgoCdAddress } from './urls';
 
 const WATCHED = { kind: APPLICATIONS, stateOf: applicationState };
 
 /** A refresh that is due later is left to a later probe. */
 const MAX_WAIT_MS = 1000;
 
-export function argoCdCondition(watches: Watches) {
+export function argoCdCondition(
+  watches: Watches,
+  addresses: ArgoCdAddress[] = [],
+) {
   const source = createConditionSource({
     uses: 'argocd',
     description: 'The health and deployed revisions of Argo CD Applications.',
@@ -44,8 +48,12 @@ export function argoCdCondition(watches: Watches) {
     reportsDeployments: true,
     async probe(context) {
       const { name, selector = '', ...config } = context.config;
-      const probe = (item: string) =>
-        probeOne(watches, { ...context, config: { ...config, name: item } });
+      const probe = async (item: string): Promise<Match> => {
+        const one = { ...config, name: item };
+        const match = await probeOne(watches, { ...context, config: one });
+        const url = applicationUrl(addresses, one);
+        return url ? { ...match, report: { ...match.report, url } } : match;
+      };
       if (name) {
         const { report } = await probe(name);
         return config.promoted ? checkReport(report) : report;

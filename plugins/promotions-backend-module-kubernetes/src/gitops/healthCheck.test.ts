@@ -61,6 +61,22 @@ describe.each([
   });
 });
 
+it.each([
+  ['main', 'https://example.com/argo/applications/apps/shop'],
+  ['other', undefined],
+])(
+  'links to an Application with the address of cluster %s',
+  async (cluster, url) => {
+    const addresses = [{ cluster, url: 'https://example.com/argo/' }];
+    const report = await probe(
+      watches => argoCdCondition(watches, addresses),
+      { promoted },
+      { metadata, status: synced('a', 'Degraded') },
+    );
+    expect(report.url).toBe(url);
+  },
+);
+
 it('a check that followed the document reads only an object of its stage', async () => {
   const config = { promoted: { isMoved: true } };
   const foreign = { metadata, status: synced('a', 'Healthy') };
@@ -187,7 +203,7 @@ describe('a Degraded Application', () => {
     ['Certificate', 'shop', 'Degraded'],
   ])('names the %s %s, with the reason %s', async (kind, name, reason) => {
     const health = { status: 'Degraded', message: 'it failed' };
-    const prefix = `Application shop is Degraded and Synced. ${kind} ${name} is Degraded`;
+    const prefix = `Application shop is Degraded. ${kind} ${name} is Degraded`;
     const message = `Caused by apps/${kind}:prod/${name}`;
     expect([
       await degraded({ resources: [{ kind, name, health }] }),

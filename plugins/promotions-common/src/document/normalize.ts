@@ -89,11 +89,18 @@ export function normalizeStage(
     name,
     labels: { ...labels },
   }));
+  const links = [
+    ...(stage.links ?? []),
+    ...(stage.targets ?? []).flatMap(({ name, links: own = [] }) =>
+      own.map(link => ({ ...link, target: name })),
+    ),
+  ];
   const { promotion = {} } = stage;
   return {
     name: stage.name,
     description: stage.description,
     labels: { ...stage.labels },
+    ...(links.length > 0 && { links }),
     ...(stage.environment && { environment: stage.environment }),
     freight: normalizeRequests(stage.freight, context),
     targets,

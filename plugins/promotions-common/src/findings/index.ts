@@ -1,5 +1,6 @@
 export { MIN_ALERT_DELAY_MS } from './checks/health';
 export { requestKind } from './checks/requests';
+export { stageLinks } from './links';
 export { mentionedFreight } from './namesInStage';
 export { wayBack } from './possibleActions';
 export * from './projections';

@@ -31,6 +31,7 @@ import {
   TargetState,
   TaskPhase,
 } from '../model';
+import { StageLink } from '../model/link';
 import { desiredStateViews, VersionRecords } from '../rules/desired';
 import { uncheckedSetup } from '../rules/gates/setup';
 import {
@@ -92,7 +93,8 @@ export interface StageFacts {
   /** Why the setup check expects a release to succeed even if its workloads fail. */
   uncheckedSetup?: string;
 
-  // These take decisions, so callers add them only where they are shown.
+  // These take decisions or expressions, so callers add them only where they are shown.
+  links?: StageLink[];
   rollback?: Decision;
   noWayBack?: NoWayBack;
   permissions?: { promote: boolean };

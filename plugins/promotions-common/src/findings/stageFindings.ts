@@ -35,6 +35,7 @@ import {
 } from './checks/waits';
 import { Check, Draft } from './Draft';
 import { withDetails } from './explanations';
+import { linksOf } from './links';
 import { nameInStage } from './namesInStage';
 import { StageFacts } from './stageFacts';
 
@@ -105,6 +106,7 @@ export function completeFinding(
     label,
     title: sentence(title),
     summary: withCause(title, cause.message),
+    links: linksOf(finding, facts),
     actions: adviceFor(finding, facts, all).map(action => ({
       ...action,
       text: fillIn(ACTIONS[action.kind], {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { Fields, Schema, text, timestamp } from './fields';
 import { ActionKind, FindingKind, TONES } from './findingKinds';
+import { linkSchema } from './link';
 
 /** @public */
 export const findingFields = {
@@ -27,6 +28,10 @@ export const findingFields = {
     system: text.optional().describe('The shared system that cannot be read.'),
     url: text.optional().describe('The pull request.'),
   }),
+  links: z
+    .array(linkSchema)
+    .optional()
+    .describe('Where to investigate: the links of the affected targets first.'),
   needs: z
     .enum(['nobody', 'requester', 'owners', 'approvers', 'administrators'])
     .describe('Who must act.'),

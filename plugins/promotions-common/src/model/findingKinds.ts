@@ -192,7 +192,7 @@ export const FINDINGS = {
   ),
   passesOn: kind(
     'neutral',
-    'Pass-through',
+    'Deploys nothing',
     'Versions pass through {{stage}} when its requirements are met',
   ),
 

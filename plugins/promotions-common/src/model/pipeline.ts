@@ -259,6 +259,11 @@ export interface Stage {
   description?: string;
   labels: Record<string, string>;
   /**
+   * The unrendered links of the stage and of its targets. They are not part of
+   * `targets`, because plans include those.
+   */
+  links?: Array<{ title: string; url: string; target?: string }>;
+  /**
    * Name of the stage's environment. In a document, the declared one; in a
    * snapshot, the strictest of that and the environments whose resources it
    * accesses.

@@ -1,6 +1,7 @@
 import { Draft } from '../findings/Draft';
 import { detailsOf } from '../findings/explanations';
 import { nextIncidents } from '../findings/incidents';
+import { stageLinks } from '../findings/links';
 import { stageFacts } from '../findings/stageFacts';
 import { completeFinding, draftFindings } from '../findings/stageFindings';
 import { Incident, KnownFinding, PipelineSnapshot, Wait } from '../model';
@@ -82,8 +83,9 @@ export function planIncidents<S extends PipelineSnapshot>(
         continue;
       }
       const offer = rollbackOffer({ snapshot, stage, now });
+      const links = stageLinks(snapshot, stage);
       const complete = (draft: Draft) =>
-        completeFinding(draft, { ...facts, ...offer }, findings);
+        completeFinding(draft, { ...facts, ...offer, links }, findings);
       notifications.push({
         stage: stage.name,
         finding: complete(finding),

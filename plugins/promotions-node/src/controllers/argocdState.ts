@@ -226,7 +226,7 @@ function healthOf(facts: ArgoCdFacts, operation?: string): Health {
   const causes = describeResources(facts);
   const description = errors.length
     ? `is ${health}.${causes} ${errors[0].message}`
-    : `is ${health} and ${sync}.${causes}`;
+    : `is ${health}${sync === 'Synced' ? '' : ` and ${sync}`}.${causes}`;
   if (health === 'Degraded' && operation === 'Succeeded' && finishedAt) {
     const settled = after(finishedAt, SETTLE_MS) ?? '';
     const times = [facts.reconciledAt, facts.healthSince];

@@ -54,7 +54,14 @@ spec:
     - name: prod
       labels: { environment: production }
       freight: [{ origin: app, sources: { stages: [staging] } }]
-      targets: [{ name: eu }, { name: us }]
+      links: [{ title: Cluster, url: 'http://localhost:7009/' }]
+      targets:
+        - name: eu
+          links:
+            - { title: Health, url: 'http://localhost:7009/health/search/eu' }
+        - name: us
+          links:
+            - { title: Health, url: 'http://localhost:7009/health/search/us' }
       requiredTargets: all
       healthy: [Healthy]
       conditions:

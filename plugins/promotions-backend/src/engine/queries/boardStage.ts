@@ -36,6 +36,7 @@ import {
   stageFailures,
   stageFindings,
   stageGates,
+  stageLinks,
   suggestFreight,
   targetFacts,
   whyManualOnly,
@@ -92,14 +93,16 @@ export function buildStage(options: {
   const autoPromotion = controlFlow
     ? passingView({ snapshot, stage, now, hidden })
     : autoPromotionView({ snapshot, stage, now, hidden }, suggestion);
+  const links = stageLinks(snapshot, stage);
   return {
     name: stage.name,
     description: stage.description,
     labels: stage.labels,
+    ...(links.length > 0 && { links }),
     ...environmentOf(snapshot, stage),
     controlFlow,
     findings: stageFindings(
-      { ...facts, ...offer, suggestion, autoPromotion },
+      { ...facts, ...offer, suggestion, autoPromotion, links },
       now,
     ),
     requests: stage.freight,

@@ -5,6 +5,7 @@ import {
   FindingNotification,
   FINDINGS,
   isRollbackPromotion,
+  parenthetical,
   personName,
   promotionPhrase,
   sentence,
@@ -36,7 +37,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
   const { kind, entry, pipeline, promotion, environmentOwners = [] } = subject;
   const { finding, details, to } =
     dataOf(entry, 'finding') ?? ofEarlierVersion(subject);
-  const { needs, tone, cause, title } = finding;
+  const { needs, tone, cause, title, links = [] } = finding;
   const requester = promoter(promotion);
   // It has started or ended since.
   if (
@@ -74,6 +75,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
           it.cause.message === finding.cause.message ? it.title : it.summary,
         ),
       action,
+      ...links.map(it => `${it.title}${parenthetical(it.target)}: ${it.url}`),
     ],
     severity:
       tone === 'danger' ||
@@ -166,6 +168,7 @@ function ofEarlierVersion(subject: Subject) {
           ? 'requester'
           : 'owners',
       actions: [],
+      links: undefined,
     },
     to: undefined,
     details: [] as FindingNotification['details'],

@@ -35,6 +35,7 @@ import {
   texts,
   timestamp,
 } from '../../model/fields';
+import { linkSchema } from '../../model/link';
 import { pipelineSummarySchema } from './pipeline';
 
 /** @public */
@@ -171,6 +172,10 @@ export const boardStageFields = {
   name: text,
   description: text.optional(),
   labels: texts,
+  links: z
+    .array(linkSchema)
+    .optional()
+    .describe('Links to where the stage and its targets run.'),
   environment: stageEnvironment
     .optional()
     .describe('The environment whose rules apply to the stage.'),

@@ -46,7 +46,8 @@ export function checkConditionSource(
   if (!hasTemplate(config.value)) {
     return checkLiteralConfiguration(check);
   }
-  checkExpressions(config, conditionScope(watch, reach), report);
+  const scope = stageScope(watch.get('target').exists, [SECRETS]);
+  checkExpressions(config, { ...scope, secret: reach?.secret }, report);
   checkKnownValues({
     ...check,
     secretFields: source.secretFields,
@@ -55,17 +56,20 @@ export function checkConditionSource(
   return undefined;
 }
 
-function conditionScope(watch: Cursor, reach?: DocumentReach): ExpressionScope {
-  const target = watch.get('target').exists ? ['target'] : [];
+/** The scope of expressions that are evaluated outside a promotion. */
+export function stageScope(
+  hasTarget: boolean,
+  more: string[] = [],
+): ExpressionScope {
+  const target = hasTarget ? ['target'] : [];
   return {
-    variables: ['freight', 'stage', ...target, 'pipeline', 'entity', SECRETS],
+    variables: ['freight', 'stage', ...target, 'pipeline', 'entity', ...more],
     members: {
       freight: FREIGHT_FIELDS,
       stage: STAGE_FIELDS,
       target: TARGET_FIELDS,
       pipeline: PIPELINE_FIELDS,
     },
-    secret: reach?.secret,
   };
 }
 

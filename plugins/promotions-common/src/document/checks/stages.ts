@@ -10,6 +10,7 @@ import { DocumentReach, DocumentRegistry } from '../registry';
 import { Report } from '../Report';
 import { formatList } from '../../lib/sentences';
 import { didYouMean, formatValue } from '../../lib/suggest';
+import { checkLinks } from './links';
 import { checkPhases } from './phases';
 import { checkTarget, targetNames } from './targets';
 
@@ -41,6 +42,7 @@ export function* checkStages(
     checkHealthy(stage, report);
     checkTogether(spec, stage, report);
     checkPhases(stage, report);
+    yield* checkLinks(stage, report);
     yield* checkGates(stage.get('gates').items(), {
       ...options,
       targets,

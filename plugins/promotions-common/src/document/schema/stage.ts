@@ -20,10 +20,25 @@ const MIN_INTERVAL = 1_000;
 /** Milliseconds. */
 const MIN_TIMEOUT = 100;
 
+const linksField = (owner: string) =>
+  z
+    .array(
+      z.strictObject({
+        title: z.string().min(1).max(40).describe('Text of the link.'),
+        url: z
+          .string()
+          .describe('An `http` or `https` URL, which can contain `${{ }}`.'),
+      }),
+    )
+    .max(5)
+    .describe(`Links to where the ${owner} runs, such as a dashboard.`)
+    .optional();
+
 const targetSchema = z
   .strictObject({
     name: nameField('Name of the target, as used in deployment events.'),
     labels: labelsField('Labels of the target.').optional(),
+    links: linksField('target'),
   })
   .describe('A destination that the stage deploys to.');
 
@@ -59,6 +74,7 @@ export const stageSchema = z
     labels: labelsField(
       'Labels of the stage, for use in policies and expressions.',
     ).optional(),
+    links: linksField('stage'),
     environment: nameField(
       'Environment that the stage belongs to, if it cannot be inferred from its steps.',
     ).optional(),

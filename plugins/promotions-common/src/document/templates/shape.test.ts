@@ -49,6 +49,15 @@ describe('a template', () => {
     expect(pipeline?.stages[0].description).toBe('1.20 3 eu');
   });
 
+  it('fills in its part of a link, and leaves the rest', () => {
+    const { pipeline } = render([
+      "name: dev, links: [{ title: Logs, url: 'https://h/${{ entity.metadata.name }}/${{ stage.name }}' }]",
+    ]);
+    expect(pipeline?.stages[0].links).toEqual([
+      { title: 'Logs', url: 'https://h/shop/${{ stage.name }}' },
+    ]);
+  });
+
   it('accepts quoted values from a component, and a number in a label', () => {
     const { pipeline } = render(
       [

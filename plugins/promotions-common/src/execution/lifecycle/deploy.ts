@@ -158,9 +158,7 @@ export function evaluateTargets(options: {
   const possible = stage.targets.length - failed.length - declined.length;
   if (failed.length > 0 && possible < required) {
     const why = failed
-      .map(target =>
-        target.message ? `${target.target} (${target.message})` : target.target,
-      )
+      .map(({ target, message }) => `${target}${parenthetical(message)}`)
       .join(', ');
     return {
       state: 'Failed',

@@ -68,6 +68,23 @@ describe('the plan of a release', () => {
     }
   });
 
+  it('does not depend on links, even if it reads whole targets', () => {
+    const links = [{ title: 'Logs', url: 'https://h/${{ freight.alias }}' }];
+    const [without, withLinks] = [{}, { links }].map(more =>
+      stageOf({
+        ...more,
+        targets: [{ name: 'eu', ...more }],
+        promotion: { vars: { all: '${{ stage }}' }, steps: [{ uses: 'wait' }] },
+      }),
+    );
+    expect(withLinks.links).toHaveLength(2);
+    expect(releasePlan(withLinks, facts())).toEqual(
+      releasePlan(without, facts()),
+    );
+    // Watches, runs and earlier releases read only the other fields.
+    expect({ ...withLinks, links: undefined }).toEqual(without);
+  });
+
   it('is the same for the copy that a promotion stores', () => {
     const stage = stageOf({
       targets: [{ name: 'eu' }, { name: 'us' }],

@@ -47,7 +47,7 @@ describe('VersionsPage', () => {
     expect(row).toHaveTextContent('Running in dev');
     expect(row).toHaveTextContent('Rolled back by hand in qa');
     expect(row).toHaveTextContent('Reported by a target in eu (prod)');
-    expect(row).toHaveTextContent(/Withdrawn.*Tag deleted/);
+    expect(row).toHaveTextContent(/Removed at source.*Tag deleted/);
     expect(row).toHaveTextContent('2 older versions');
     expect(screen.getByText('Reject everywhere')).toBeInTheDocument();
 

@@ -38,15 +38,15 @@ describe('a withdrawn version', () => {
     render('id-of-calm-fox', {}, '?freight=id-of-calm-fox');
     const tile = await screen.findByRole('option', { name: /^6.6.0/ });
     expect(tile.querySelector('[data-kind=problem]')).toHaveTextContent(
-      'Withdrawn',
+      'Removed at source',
     );
-    expect(screen.getByText(/^Withdrawn.*was deleted/)).toBeVisible();
+    expect(screen.getByText(/^Removed at source.*was deleted/)).toBeVisible();
     await userEvent.click(
       await screen.findByLabelText('Promote 6.6.0 to prod'),
     );
     const dialog = within(await screen.findByRole('dialog'));
     expect(
-      await dialog.findByText('Do not ship: 6.6.0 was withdrawn'),
+      await dialog.findByText('Do not ship: 6.6.0 was removed at its source'),
     ).toBeVisible();
     expect(dialog.getByText(REASON)).toBeVisible();
     expect(dialog.getByText('Promote anyway')).toBeVisible();
@@ -55,21 +55,21 @@ describe('a withdrawn version', () => {
   it('is named on the card of a stage that skips it', async () => {
     render('id-of-calm-fox');
     expect(
-      (await prod()).getByText('Do not ship: 6.6.0 was withdrawn'),
+      (await prod()).getByText('Skips 6.6.0 (Removed at source)'),
     ).toBeVisible();
   });
 
   it('is marked on the card of a stage that runs it', async () => {
     render('id-of-quiet-heron');
     const card = await prod();
-    expect(card.getByText('Do not ship: 6.5.1 was withdrawn')).toBeVisible();
-    expect(card.getByText(/was deleted.*not suggested/)).toBeVisible();
+    expect(card.getByTitle(REASON)).toHaveTextContent('Removed at source');
+    expect(screen.queryByText(/Do not ship/)).toBeNull();
   });
 
   it('has only a short mark on the card of an upstream stage', async () => {
     render('id-of-calm-fox');
     const staging = await screen.findByRole('article', { name: 'staging' });
-    expect(staging).toHaveTextContent('Withdrawn');
+    expect(staging).toHaveTextContent('Removed at source');
     expect(staging).not.toHaveTextContent('Do not ship');
   });
 });

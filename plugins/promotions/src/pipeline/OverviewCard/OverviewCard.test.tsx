@@ -67,9 +67,7 @@ describe('OverviewCard', () => {
       new FakePromotionsApi({ ...board, freight }),
     );
     expect(
-      (
-        await screen.findAllByText('Do not ship: 6.6.0 was withdrawn')
-      )[0].closest('li'),
+      (await screen.findAllByText('Removed at source'))[0].closest('li'),
     ).toHaveTextContent(/^dev/);
   });
 

@@ -14,10 +14,10 @@ import { layoutStages } from '../board/layers';
 import { nextOffer } from '../board/nextOffer';
 import { queuedVerdict } from '../board/waiting';
 import { Hint, StatusBadge, useVersion, VersionSwatch } from '../../ui';
-import { DoNotShip } from '../StageGraph/DoNotShip';
+import { DoNotShip, RunningMark } from '../StageGraph/DoNotShip';
 import { NextVerdict } from '../StageGraph/NextVerdict';
 import { RequestBadge } from '../../promotion/Requests';
-import { useCardLabel } from '../StageGraph/Findings';
+import { useLabelWithVersion } from '../StageGraph/Findings';
 import styles from './OverviewCard.module.css';
 
 /** Shows the stages in a row, in promotion order. */
@@ -97,12 +97,11 @@ export function StageLine(props: {
             )}
             <FindingBadges stage={stage} nameOf={id => namesOf([id])} />
             {running.map(freight => (
-              <DoNotShip
+              <RunningMark
                 key={freight}
+                stages={board.stages}
                 stage={stage}
                 freight={freightById.get(freight)}
-                name={namesOf([freight])}
-                isCompact
               />
             ))}
             {upcoming && (
@@ -137,24 +136,16 @@ function FindingBadges(props: {
   stage: BoardStage;
   nameOf(freight: string): string;
 }) {
-  const { stage, nameOf } = props;
-  const label = useCardLabel(props);
-  return findingsOf(stage)
+  const label = useLabelWithVersion(props);
+  return findingsOf(props.stage)
     .filter(
       (it, index) =>
         index === 0 ||
         (!it.detailOf && (it.tone !== 'waiting' || it.needs === 'owners')),
     )
-    .map((finding, index) => {
-      const { tone, freight, promotionId, runId } = finding;
-      const isAboutOther =
-        (promotionId ?? runId) !== undefined &&
-        freight.some(id => !stage.actual?.freight.includes(id));
-      return (
-        <StatusBadge key={index} tone={tone} plain>
-          {label(finding)}
-          {isAboutOther && `: ${freight.map(nameOf).join(', ')}`}
-        </StatusBadge>
-      );
-    });
+    .map((finding, index) => (
+      <StatusBadge key={index} tone={finding.tone} plain>
+        {label(finding)}
+      </StatusBadge>
+    ));
 }

@@ -132,7 +132,7 @@ describe('PromotionsTab', () => {
     expect(prod.getByText('Drifted')).toBeVisible();
 
     const checks = within(await stage('checks'));
-    expect(checks.getByText('Pass-through')).toBeVisible();
+    expect(checks.getByText('Deploys nothing')).toBeVisible();
     expect(
       checks.queryByRole('button', { name: /^Promote/ }),
     ).not.toBeInTheDocument();

@@ -32,12 +32,14 @@ export function CardActions(
   props: Props & {
     /** Whether the pending rollback is listed below, with its requirements. */
     isRequestListed?: boolean;
+    /** Optional. Defaults to those of all findings. */
+    actions?: ButtonAction[];
   },
 ) {
   const t = useTexts();
   const { board, stage, isCompact, isRequestListed } = props;
   const { rollback } = stage;
-  const actions = buttonActions(stage);
+  const { actions = buttonActions(stage) } = props;
   const { permitted, primary, deadEnd } = usePermittedActions(
     board.pipeline.id,
     stage,

@@ -11,79 +11,93 @@ import { useShortList } from '../../ui/useShortList';
 import { useCardLabel } from './Findings';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { hasKind } from '../../model/findings';
+import type { StageCardProps } from './props';
 import styles from './StageCard.module.css';
 
-interface ConditionListProps {
+interface Props {
   stage: BoardStage;
-  checks: StageCheck[];
   nameOf(freight: string): string;
   onOpen(check: StageCheck): void;
 }
 
-/** The conditions of the current version. Each opens its reason and history. */
-export function ConditionList(props: ConditionListProps) {
+/** Returns the handler that opens the details of a card's condition. */
+export function openCheck({ stage, onOpen }: StageCardProps) {
+  return ({ kind, type }: StageCheck) =>
+    kind === 'finding'
+      ? onOpen(stage.name, 'now')
+      : onOpen(stage.name, 'conditions', type);
+}
+
+/** The conditions of the promoted version. */
+export function ConditionList(
+  props: Props & { checks: StageCheck[]; label?: string },
+) {
+  const t = useTexts();
+  const { label = t('graph.conditions') } = props;
+  return (
+    <ul className={styles.checks} aria-label={label}>
+      {props.checks.map((check, index) => (
+        <li key={index} className={styles.check}>
+          <ConditionBadge {...props} check={check} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Opens the reason and history of a condition. A failing one says where, and since when. */
+export function ConditionBadge(props: Props & { check: StageCheck }) {
   const t = useTexts();
   const short = useShortList(2);
   const kindLabel = useFindingLabel();
   const findingLabel = useCardLabel(props);
-  const labelOf = (check: StageCheck) => {
+  const { check } = props;
+  const { tone, share, message, finding } = check;
+  const labelOf = () => {
     // The label of a finding would not tell custom health checks apart.
-    if (
-      check.finding &&
-      (check.kind !== 'condition' || check.type === 'Healthy')
-    ) {
-      return findingLabel(check.finding);
+    if (finding && (check.kind !== 'condition' || check.name === 'Healthy')) {
+      return findingLabel(finding);
     }
     return check.kind === 'task' || check.kind === 'condition'
       ? resultLabel(t, check, props)
       : kindLabel({ kind: check.status });
   };
+  const isFine = tone === 'success' || tone === 'neutral';
+  const failing =
+    check.kind === 'condition' &&
+    !isFine &&
+    (finding || check.status === 'False') &&
+    check;
   return (
-    <ul className={styles.checks} aria-label={t('graph.conditions')}>
-      {props.checks.map(check => {
-        const { type, tone, share, message, finding } = check;
-        const label = labelOf(check);
-        const isFine = tone === 'success' || tone === 'neutral';
-        const failing =
-          check.kind === 'condition' &&
-          !isFine &&
-          (finding || check.status === 'False') &&
-          check;
-        return (
-          <li key={check.kind === 'task' ? check.task.id : `${type} ${label}`}>
-            <button
-              type="button"
-              className={styles.plainButton}
-              title={message}
-              onClick={() => props.onOpen(check)}
-            >
-              <StatusBadge tone={tone} plain={isFine}>
-                {share && !failing
-                  ? t('stageCard.share', {
-                      label,
-                      done: String(share.done),
-                      total: String(share.total),
-                    })
-                  : label}
-              </StatusBadge>
-            </button>
-            <span className={styles.secondary}>
-              {share &&
-                failing &&
-                failing.targets.length > 0 &&
-                `${t('stageCard.onTargets', {
-                  names: short(failing.targets),
-                })} `}
-              {finding ? (
-                <Age finding={finding} />
-              ) : (
-                failing && <Since at={failing.condition.lastTransitionAt} />
-              )}
-            </span>
-          </li>
-        );
-      })}
-    </ul>
+    <>
+      <button
+        type="button"
+        className={styles.plainButton}
+        title={message}
+        onClick={() => props.onOpen(check)}
+      >
+        <StatusBadge tone={tone} plain={isFine}>
+          {share && share.total > 1 && !failing
+            ? t('stageCard.share', {
+                label: labelOf(),
+                done: String(share.done),
+                total: String(share.total),
+              })
+            : labelOf()}
+        </StatusBadge>
+      </button>
+      <span className={styles.secondary}>
+        {share &&
+          failing &&
+          failing.targets.length > 0 &&
+          `${t('stageCard.onTargets', { names: short(failing.targets) })} `}
+        {finding ? (
+          <Age finding={finding} />
+        ) : (
+          failing && <Since at={failing.condition.lastTransitionAt} />
+        )}
+      </span>
+    </>
   );
 }
 
@@ -109,7 +123,7 @@ function Age({ finding }: { finding: Finding }) {
 function resultLabel(
   t: Texts,
   check: StageCheck & { kind: 'task' | 'condition' },
-  { stage, nameOf }: ConditionListProps,
+  { stage, nameOf }: Props,
 ): string {
   if (check.kind === 'task') {
     const { state, title, name } = check.task;
@@ -132,7 +146,7 @@ const HEALTH_LABELS = {
 
 function conditionLabel(
   t: Texts,
-  { type, status }: { type: string; status: string },
+  { name: type, status }: { name: string; status: string },
 ): string {
   if (type === 'Healthy' && Object.hasOwn(HEALTH_LABELS, status)) {
     return t(HEALTH_LABELS[status as keyof typeof HEALTH_LABELS]);

@@ -1,18 +1,17 @@
-import {
-  findingsOf,
-  hasDrift,
-  isProblemTone,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { hasDrift } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
+import { hasIncident } from '../board/incident';
 import { stageChecks } from '../board/stageChecks';
 import { StatusBadge } from '../../ui';
 import { ActualVersions } from './ActualVersions';
 import { ConditionCounts } from './ConditionCounts';
-import { ConditionList } from './ConditionList';
-import { DoNotShip } from './DoNotShip';
-import { LogLink } from './LogLink';
+import { ConditionList, openCheck } from './ConditionList';
+import { RunningMark } from './DoNotShip';
+import { Incident } from './Incident';
+import { RunLogLink } from './LogLink';
 import { CardPartProps } from './props';
+import { StageLinks } from './StageLinks';
 import { VersionNote } from './VersionNote';
 import { cardFindings } from '../board/cardFindings';
 import { FindingLines, FindingMessage } from './Findings';
@@ -21,19 +20,12 @@ import styles from './StageCard.module.css';
 /** The upper half of a card: the actual versions and their conditions. */
 export function CurrentVersion(props: CardPartProps) {
   const t = useTexts();
-  const { stage, live, nameOf, onOpen, isCompact } = props;
-  const label = useFindingLabel();
-  const { lead, current, upper } = cardFindings(stage);
-  const checks = stageChecks(stage);
-  const { actual } = stage;
+  const { board, stage, live } = props;
   const promoted = stage.current
     .map(({ freight }) => freight)
     .filter(id => !stage.overwritten?.includes(id));
-  const logged = findingsOf(stage).find(
-    it => it.runId && isProblemTone(it.tone),
-  );
   const runningOrArriving = new Set([
-    ...(actual?.freight ?? []),
+    ...(stage.actual?.freight ?? []),
     ...(hasDrift(stage) ? [] : promoted),
   ]);
   return (
@@ -45,6 +37,27 @@ export function CurrentVersion(props: CardPartProps) {
           {t('stageStatus.passesOn')}
         </p>
       )}
+      {hasIncident(stage) ? <Incident {...props} /> : <Conditions {...props} />}
+      {[...runningOrArriving].map(id => (
+        <RunningMark
+          key={id}
+          stages={board.stages}
+          stage={stage}
+          freight={live.freightById.get(id)}
+        />
+      ))}
+    </div>
+  );
+}
+
+function Conditions(props: CardPartProps) {
+  const t = useTexts();
+  const label = useFindingLabel();
+  const { stage, onOpen, isCompact } = props;
+  const { lead, current, upper } = cardFindings(stage);
+  const checks = stageChecks(stage);
+  return (
+    <>
       {isCompact && checks.length > 0 && (
         <div className={styles.inline}>
           <StatusBadge tone={current.tone}>{label(current)}</StatusBadge>
@@ -59,37 +72,12 @@ export function CurrentVersion(props: CardPartProps) {
         </div>
       )}
       {!isCompact && checks.length > 0 && (
-        <ConditionList
-          stage={stage}
-          checks={checks}
-          nameOf={nameOf}
-          onOpen={({ kind, type }) =>
-            kind === 'finding'
-              ? onOpen(stage.name, 'now')
-              : onOpen(stage.name, 'conditions', type)
-          }
-        />
+        <ConditionList {...props} checks={checks} onOpen={openCheck(props)} />
       )}
       {lead && <FindingMessage {...props} finding={lead} />}
-      {logged?.promotionId && (
-        <LogLink
-          promotionId={logged.promotionId}
-          freight={logged.freight.map(nameOf).join(', ')}
-          stage={stage.name}
-        />
-      )}
+      <RunLogLink {...props} />
       <FindingLines {...props} findings={upper} />
-      {[...runningOrArriving].map(freight => (
-        <DoNotShip
-          key={freight}
-          {...props}
-          freight={live.freightById.get(freight)}
-          name={nameOf(freight)}
-          isUpstream={props.board.stages.some(it =>
-            it.upstreams.includes(stage.name),
-          )}
-        />
-      ))}
-    </div>
+      {!isCompact && <StageLinks stage={stage} />}
+    </>
   );
 }

@@ -8,14 +8,16 @@ import {
   memberDecisions,
   sentence,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { useTexts } from '../../texts/useTexts';
+import { Texts, useTexts } from '../../texts/useTexts';
 import {
+  ReasonNotToShip,
   reasonNotToShip,
   reasonTitle,
 } from '../../promotion/Decision/doNotShip';
 import { StatusBadge } from '../../ui';
 import { Message } from './Message';
 import { CardPartProps } from './props';
+import styles from './StageCard.module.css';
 
 /** Says why a version should not ship, and what that prevents, if it is so. */
 export function DoNotShip(props: {
@@ -25,8 +27,6 @@ export function DoNotShip(props: {
   decision?: MemberDecision;
   /** Whether the stage passes the version over, which needs no action. */
   isSkipped?: boolean;
-  /** Whether the stage runs it and feeds others, whose cards have the warning. */
-  isUpstream?: boolean;
   isCompact?: boolean;
 }) {
   const t = useTexts();
@@ -36,17 +36,17 @@ export function DoNotShip(props: {
     return null;
   }
   const { kind, cause, stages, isAttempt } = reason;
-  if (props.isUpstream) {
-    return kind === 'rejected' || kind === 'withdrawn' ? (
-      <StatusBadge tone="warning" plain>
-        {t(`freight.${kind}`)}
-      </StatusBadge>
-    ) : null;
+  if (props.isSkipped) {
+    return (
+      <p className={styles.secondary} title={cause}>
+        {t('doNotShip.skipped', { freight: name, mark: markOf(t, reason) })}
+      </p>
+    );
   }
   const prevents = t(`doNotShip.prevents.${kind}`);
   return (
     <>
-      <StatusBadge tone={props.isSkipped ? 'neutral' : 'warning'} plain>
+      <StatusBadge tone="warning" plain>
         {stages
           ? t(isAttempt ? 'doNotShip.attemptedIn' : 'doNotShip.rolledBackIn', {
               freight: name,
@@ -61,7 +61,34 @@ export function DoNotShip(props: {
   );
 }
 
-/** The same for each version of a decision. */
+/** Marks a version that a stage already runs. The cards of later stages warn against it. */
+export function RunningMark(props: {
+  stages: BoardStage[];
+  stage: BoardStage;
+  freight: FreightWithStatus | undefined;
+}) {
+  const t = useTexts();
+  const { stages, stage, freight } = props;
+  const reason = freight && reasonNotToShip(stage, freight);
+  const isFinal = !stages.some(it => it.upstreams.includes(stage.name));
+  return reason && (isFinal || reason.kind !== 'rolledBack') ? (
+    <span className={styles.inline} title={reason.cause}>
+      <StatusBadge tone={isFinal ? 'warning' : 'neutral'} plain>
+        {markOf(t, reason)}
+      </StatusBadge>
+    </span>
+  ) : null;
+}
+
+function markOf(t: Texts, { kind, stages = [], isAttempt }: ReasonNotToShip) {
+  return kind === 'rejected' || kind === 'withdrawn'
+    ? t(`freight.${kind}`)
+    : `${t(
+        isAttempt ? 'freight.attemptedIn' : 'freight.rolledBackIn',
+      )} ${stages.join(', ')}`;
+}
+
+/** `DoNotShip` for each version of a decision. */
 export function MembersNotToShip(
   props: CardPartProps & { decision: Decision },
 ) {

@@ -28,15 +28,38 @@ export function useCardLabel({ stage, nameOf }: Omit<Props, 'isCompact'>) {
       : label(finding);
 }
 
+/** Like `useCardLabel`, but also names a system, or a version that the stage does not run. */
+export function useLabelWithVersion(props: Omit<Props, 'isCompact'>) {
+  const { stage, nameOf } = props;
+  const label = useCardLabel(props);
+  return (finding: Finding): string => {
+    const { kind, freight, promotionId, runId, cause } = finding;
+    const isAboutOther =
+      ((promotionId ?? runId) !== undefined || kind === 'needsApproval') &&
+      freight.some(id => !stage.actual?.freight.includes(id));
+    const subject = isAboutOther
+      ? freight.map(nameOf).join(', ')
+      : kind === 'outage' && cause.system;
+    return subject ? `${label(finding)}: ${subject}` : label(finding);
+  };
+}
+
 /** The sentence of a finding, and its first action unless a button has it. */
-export function FindingMessage(props: Props & { finding: Finding }) {
+export function FindingMessage(
+  props: Props & {
+    finding: Finding;
+    /** Replaces the sentence. */
+    text?: string;
+  },
+) {
   const { stage, finding, isCompact } = props;
   const sentenceOf = useFindingSentence(stage, props.nameOf);
+  const { text = sentenceOf(finding) } = props;
   const advice = !isCompact && adviceBesideButtons(finding);
   return (
     <>
-      {(!isCompact || isProblemTone(finding.tone)) && (
-        <Message text={sentenceOf(finding)} tone={finding.tone} />
+      {text && (!isCompact || isProblemTone(finding.tone)) && (
+        <Message text={text} tone={finding.tone} />
       )}
       {advice && <Message text={advice} isAdvice />}
     </>

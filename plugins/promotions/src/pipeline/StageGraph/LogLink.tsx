@@ -1,6 +1,11 @@
 import { Link } from '@backstage/ui';
+import {
+  findingsOf,
+  isProblemTone,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
+import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
 
 /** Links to the page of a promotion, unless the app disables that page. */
@@ -22,5 +27,19 @@ export function LogLink(props: {
     >
       {t('graph.openRun')}
     </Link>
+  ) : null;
+}
+
+/** Links to the log of a deployment or verification that has a problem. */
+export function RunLogLink({ stage, nameOf }: CardPartProps) {
+  const finding = findingsOf(stage).find(
+    it => it.runId && isProblemTone(it.tone),
+  );
+  return finding?.promotionId ? (
+    <LogLink
+      promotionId={finding.promotionId}
+      freight={finding.freight.map(nameOf).join(', ')}
+      stage={stage.name}
+    />
   ) : null;
 }

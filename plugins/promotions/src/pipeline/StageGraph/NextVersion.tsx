@@ -8,10 +8,7 @@ import { memberIds, membersWithWarnings } from '../../model/freightSets';
 import { moveOf } from '../../model/rollback';
 import { NextOffer } from '../board/nextOffer';
 import { awaitedBy } from './rootCauses';
-import {
-  ActionButton,
-  ActionButtonProps,
-} from '../../promotion/FindingActions';
+import { ActionButton } from '../../promotion/FindingActions';
 import { Contacts } from './Contacts';
 import { MembersNotToShip } from './DoNotShip';
 import { NextVerdict } from './NextVerdict';
@@ -22,12 +19,6 @@ import { WhyNot } from './WhyNot';
 import { promotionDraft } from '../../promotion/PromoteDialog';
 import styles from './StageCard.module.css';
 
-const ACTIONS = {
-  forward: 'promote',
-  return: 'rollback',
-  down: 'downgrade',
-} as const;
-
 /** Shows the suggested or selected version, its requirements and its action. */
 export function NextVersion(
   props: CardPartProps &
@@ -37,7 +28,7 @@ export function NextVersion(
     },
 ) {
   const t = useTexts();
-  const { stage, decision, state, selected, isSecondary } = props;
+  const { stage, decision, action, selected, isSecondary } = props;
   const ids = memberIds(decision);
   const freight = ids.map(props.nameOf).join(', ');
   const hasFailed = stage.failures?.some(it => it.freight === decision.freight);
@@ -45,15 +36,13 @@ export function NextVersion(
   const isReady = decision.verdict === 'Eligible';
   const { stages } = props.board;
   const { freightById } = props.live;
-  const move = moveOf(stage, decision.freight, freightById);
-  const isOlder = move !== 'forward';
-  const kind = actionOf(state, move, hasFailed);
+  const isOlder = moveOf(stage, decision.freight, freightById) !== 'forward';
   const label = selected ? 'stageCard.selected' : 'stageCard.next';
   const hasOtherAction =
     !selected && adviceOf(findingsOf(stage)[0]) !== undefined;
-  const button = kind && (
+  const button = action && (
     <ActionButton
-      kind={kind}
+      kind={action}
       freight={freight}
       stage={stage.name}
       isSecondary={
@@ -105,15 +94,4 @@ export function NextVersion(
       </div>
     </div>
   );
-}
-
-function actionOf(
-  state: NextOffer['state'],
-  move: keyof typeof ACTIONS,
-  hasFailed = false,
-): ActionButtonProps['kind'] | undefined {
-  if (state.kind !== 'eligible') {
-    return state.kind === 'requestable' ? 'request' : undefined;
-  }
-  return hasFailed ? 'again' : ACTIONS[move];
 }

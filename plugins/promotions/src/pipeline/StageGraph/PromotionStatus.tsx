@@ -7,6 +7,7 @@ import { RelativeTime, StatusBadge } from '../../ui';
 import { LogLink } from './LogLink';
 import { Message } from './Message';
 import { CardPartProps } from './props';
+import { StageLinks } from './StageLinks';
 import { VersionHeading } from './VersionHeading';
 import { hasKind, promotionOf } from '../../model/findings';
 import { cardFindings } from '../board/cardFindings';
@@ -16,11 +17,14 @@ import styles from './PromotionStatus.module.css';
 
 /** Shows the running promotion, or the last one if it did not succeed. */
 export function PromotionStatus(
-  props: Pick<CardPartProps, 'stage' | 'live' | 'nameOf' | 'isCompact'>,
+  props: Pick<CardPartProps, 'stage' | 'live' | 'nameOf' | 'isCompact'> & {
+    /** Whether another finding has the card's one sentence. */
+    isBrief?: boolean;
+  },
 ) {
   const t = useTexts();
   const label = useFindingLabel();
-  const { stage, nameOf, isCompact } = props;
+  const { stage, nameOf, isCompact, isBrief } = props;
   const finding = cardFindings(stage).promotion;
   const promotion = finding && promotionOf(stage, finding);
   const { tone, freight = [] } = finding ?? {};
@@ -57,8 +61,10 @@ export function PromotionStatus(
           value={progress && (100 * progress.done) / progress.count}
         />
       )}
-      {!isWorking && <FindingMessage {...props} finding={finding} />}
-      {isWorking && !isCompact && finding.cause.message && (
+      {!isWorking && !isBrief && (
+        <FindingMessage {...props} finding={finding} />
+      )}
+      {isWorking && !isCompact && !isBrief && finding.cause.message && (
         <Message text={finding.cause.message} tone={finding.tone} />
       )}
       <div className={cardStyles.inline}>
@@ -74,6 +80,7 @@ export function PromotionStatus(
             <RelativeTime at={promotion.finishedAt} />
           </span>
         )}
+        <StageLinks stage={stage} links={finding.links ?? []} />
         <LogLink
           promotionId={promotion.id}
           freight={freight.map(nameOf).join(', ')}

@@ -74,7 +74,7 @@ describe('running version', () => {
     );
     expect(rows(prod, 'Conditions')).toEqual([
       expect.stringMatching(/^Unhealthy\s*on us for \d+ \w+$/),
-      'Deployed 1/1',
+      'Deployed',
       'Smoke test',
       'Verified',
       'ErrorBudget: Low',
@@ -454,7 +454,7 @@ describe('promotion', () => {
     );
     await prod.findByText('Step 2 of 2');
     expect(prod.getByTestId('current-version')).toHaveTextContent(
-      /^6\.5\.1.*HealthyDeployed 1\/1Verified$/,
+      /^6\.5\.1.*HealthyDeployedVerified$/,
     );
     expect(prod.getByTestId('promotion-status')).toHaveTextContent(
       /^6\.6\.0Promotion failed.* to prod failed: The branch is protected\./,
@@ -508,7 +508,7 @@ describe('promotion', () => {
       deploy: 'Progressing',
     });
     expect(rows(await card(apiWith({ run })), 'Conditions')).toContain(
-      'Deploying 1/1',
+      'Deploying',
     );
   });
 

@@ -9,6 +9,7 @@ import {
 import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { freezeState } from '../../model/freezeState';
+import { hasIncident } from '../board/incident';
 import styles from './StageCard.module.css';
 
 /**
@@ -43,7 +44,8 @@ export function StageFlags(props: {
       <LockOpenIcon fontSize="inherit" />,
     ],
     stage.autoPromotion.enabled &&
-      stage.holds.length === 0 && [
+      stage.holds.length === 0 &&
+      !hasIncident(stage) && [
         t('graph.auto.on'),
         <FlashAutoIcon fontSize="inherit" />,
         stage.autoPromotion.message,

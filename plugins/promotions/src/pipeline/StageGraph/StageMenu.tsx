@@ -9,6 +9,9 @@ import { useTexts } from '../../texts/useTexts';
 import { automationActions } from '../../model/automationActions';
 import { memberIds } from '../../model/freightSets';
 import { menuClassName } from '../../ui';
+import { promotionDraft } from '../../promotion/PromoteDialog';
+import { hasIncident } from '../board/incident';
+import { nextOffer } from '../board/nextOffer';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
 
@@ -24,8 +27,17 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
     stage.permissions.promote &&
     stage.rerunnable?.includes('verification') &&
     stage.run;
+  const { next } =
+    hasIncident(stage) && !props.selected
+      ? nextOffer({ stage, freightById: props.live.freightById })
+      : {};
   // The stage's name also opens its details.
-  if (!rollback && !verifyAgain && pause.length + resume.length === 0) {
+  if (
+    !rollback &&
+    !next &&
+    !verifyAgain &&
+    pause.length + resume.length === 0
+  ) {
     return null;
   }
   const run = async (request: () => Promise<unknown>) => {
@@ -58,6 +70,17 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
           >
             {t('action.rollback', {
               freight: memberIds(rollback).map(props.nameOf).join(', '),
+            })}
+          </MenuItem>
+        )}
+        {next?.action && (
+          <MenuItem
+            onAction={() =>
+              props.onDraft(promotionDraft(stage, next.decision.freight))
+            }
+          >
+            {t(`action.${next.action}`, {
+              freight: memberIds(next.decision).map(props.nameOf).join(', '),
             })}
           </MenuItem>
         )}

@@ -1,13 +1,15 @@
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { isLiveRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useDecisions } from '../board/useDecisions';
 import { useTexts } from '../../texts/useTexts';
 import { isDecisionFor, memberIds } from '../../model/freightSets';
 import { requestedRollback, skippedVersion } from '../../model/rollback';
 import { nextOffer } from '../board/nextOffer';
-import { buttonActions } from '../../model/findings';
+import { cardButtons, hasIncident, incidentParts } from '../board/incident';
 import { cardFindings } from '../board/cardFindings';
 import { FindingLines } from './Findings';
 import { DoNotShip } from './DoNotShip';
+import { FurtherFindings } from './Incident';
 import { Message } from './Message';
 import { NextVersion } from './NextVersion';
 import { PromotionStatus } from './PromotionStatus';
@@ -30,7 +32,8 @@ export function Upcoming(props: CardPartProps) {
   const t = useTexts();
   const { stage, live, selected, decisions, nameOf } = props;
   const { freightById } = live;
-  const { next, note } = nextOffer({
+  const incident = hasIncident(stage) ? incidentParts(stage) : undefined;
+  const offer = nextOffer({
     stage,
     freightById,
     selection: selected
@@ -40,14 +43,20 @@ export function Upcoming(props: CardPartProps) {
         }
       : undefined,
   });
-  const queuedDecision = useQueuedDecision(props);
-  const [queued] = stage.queue;
-  const skipped = selected ? undefined : skippedVersion(stage, freightById);
+  const { note } = offer;
+  // In an incident, the next version waits in the menu.
+  const next = incident && !selected ? undefined : offer.next;
+  const requests = incident?.requests ?? stage.queue;
+  const [queued] = requests;
+  const queuedDecision = useQueuedDecision(props, queued);
+  const skipped =
+    selected || incident ? undefined : skippedVersion(stage, freightById);
+  const actions = cardButtons(stage);
+  const { lead, lower } = cardFindings(stage);
   // A selected version would compete with the actions for another one.
   const isAboutSelection = selected !== undefined && next !== undefined;
   const isRollbackListed =
-    !isAboutSelection &&
-    buttonActions(stage).some(({ kind }) => kind === 'rollBack');
+    !isAboutSelection && actions.some(({ kind }) => kind === 'rollBack');
   const isNextListed = next !== undefined && !next.isSecondary;
   const listed = [
     queuedDecision,
@@ -56,7 +65,7 @@ export function Upcoming(props: CardPartProps) {
   ];
   const checklists = [...(stage.asks ?? []), isNextListed && next.decision];
   // A checklist shows the missing approval.
-  const lines = cardFindings(stage).lower.filter(
+  const lines = lower.filter(
     ({ kind, freight }) =>
       kind !== 'needsApproval' ||
       !checklists.some(it => it && memberIds(it).includes(freight[0])),
@@ -74,8 +83,12 @@ export function Upcoming(props: CardPartProps) {
   );
   return (
     <div className={styles.upcoming} data-testid="upcoming">
-      {(stage.promotion || !isAboutSelection) && <PromotionStatus {...props} />}
-      <FindingLines {...props} findings={lines} />
+      {(stage.promotion || !isAboutSelection) &&
+        (incident?.hasPromotion ?? true) && (
+          <PromotionStatus {...props} isBrief={Boolean(incident && lead)} />
+        )}
+      {!incident && <FindingLines {...props} findings={lines} />}
+      {incident && !lead && <FurtherFindings {...props} />}
       {stage.asks?.map(decision => (
         <RequirementChecklist
           key={decision.requirements[0].id}
@@ -86,6 +99,7 @@ export function Upcoming(props: CardPartProps) {
       {!isAboutSelection && (
         <CardActions
           {...props}
+          actions={actions}
           isRequestListed={queued && queued === requestedRollback(stage)}
         />
       )}
@@ -96,7 +110,7 @@ export function Upcoming(props: CardPartProps) {
           decision={queuedDecision}
         />
       )}
-      {stage.queue
+      {requests
         .filter(it => it !== queued && !isLiveRequest(it))
         .map(it => (
           <QueuedPromotion key={it.id} {...props} promotion={it} />
@@ -122,9 +136,11 @@ export function Upcoming(props: CardPartProps) {
  * Returns the current decision for the first queued promotion. It takes a
  * request only if the board suggests another version.
  */
-function useQueuedDecision({ board, stage, isCompact }: CardPartProps) {
-  const { suggestion, rollback, queue } = stage;
-  const [queued] = queue;
+function useQueuedDecision(
+  { board, stage, isCompact }: CardPartProps,
+  queued: Promotion | undefined,
+) {
+  const { suggestion, rollback } = stage;
   const isSuggested =
     queued && suggestion && isDecisionFor(suggestion, queued.freight);
   const { byStage } = useDecisions(

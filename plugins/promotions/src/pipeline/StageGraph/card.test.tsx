@@ -154,7 +154,7 @@ describe('NowTab', () => {
       expect.stringMatching(
         /^Frozen: year-end for another (2 hr|1 hr 59 min)Nobody is there to fix it\.$/,
       ),
-      'Frozen: outage until liftedThe shop is down.',
+      'Frozen: outage until endedThe shop is down.',
       expect.stringMatching(/^Freeze fair starts in 1 day 2[23] hrNobody/),
     ]);
   });

@@ -60,7 +60,7 @@ describe('GroupCard', () => {
     const group = await open('?freight=id-of-calm-fox');
     expect(await group.findByText('8 × Ready')).toBeVisible();
     expect(group.getByText('3 × Waiting')).toBeVisible();
-    expect(group.getByText('1 promotion queued')).toBeVisible();
+    expect(group.getByText('1 promotion waiting')).toBeVisible();
     expect(group.getByText('36 passing')).toBeVisible();
   });
 

@@ -83,7 +83,7 @@ describe('a request on the card', () => {
     const { card } = await render({ queue });
     const { textContent } = card.getByTestId('upcoming');
     expect(textContent).toMatch(/6.6.0Needs approval.*6.5.0Rejected/);
-    expect(textContent).not.toMatch('more queued');
+    expect(textContent).not.toMatch('more waiting');
   });
 
   it('asks for no approvals in the panel once it is rejected', async () => {

@@ -79,7 +79,7 @@ describe('WhyTab', () => {
       await panel.findByRole('link', { name: 'View rollback' }),
     ).toBeVisible();
     await userEvent.click(panel.getByRole('tab', { name: 'Status' }));
-    expect(panel.getByText('1 rollback queued')).toBeVisible();
+    expect(panel.getByText('1 rollback waiting')).toBeVisible();
   });
 
   it('shows the remaining time of an override', async () => {

@@ -8,13 +8,22 @@ import {
   released,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOlder } from '../../model/artifactChanges';
-import { PromoteState, promoteState } from './promoteState';
-import { buttonActions, hasKind } from '../../model/findings';
+import { moveOf } from '../../model/rollback';
+import { promoteState } from './promoteState';
+import { cardButtons, hasIncident } from './incident';
+import { hasKind } from '../../model/findings';
+
+const MOVES = {
+  forward: 'promote',
+  return: 'rollback',
+  down: 'downgrade',
+} as const;
 
 /** The version that a card offers to promote. */
 export interface NextOffer {
   decision: Decision;
-  state: PromoteState;
+  /** Its button. Absent if that could only fail. */
+  action?: 'promote' | 'rollback' | 'downgrade' | 'again' | 'request';
   /** Whether the card is mainly about another version. */
   isSecondary: boolean;
 }
@@ -30,23 +39,24 @@ export function nextOffer(options: {
   note?: 'upToDate' | 'nothing' | 'checking' | 'current';
 } {
   const { stage, freightById, selection } = options;
-  const actions = buttonActions(stage).filter(it => it.button !== 'resume');
+  const isIncident = hasIncident(stage);
+  const actions = cardButtons(stage).filter(it => it.button !== 'resume');
   const decision = selection ? selection.decision : stage.suggestion;
   const freight = decision && freightById.get(decision.freight);
   const current = stage.current.find(
     ({ origin }) => origin === freight?.origin,
   );
-  const state = promoteState({
+  const { kind } = promoteState({
     stage,
     decision,
     checking: selection?.checking,
   });
-  const { kind } = state;
   const failed = findingsOf(stage)
     .filter(it => released(it).state === 'promotionFailed')
     .flatMap(it => it.freight);
 
-  const isBusy = Boolean(actions[0] ?? stage.promotion ?? stage.queue[0]);
+  const isBusy =
+    isIncident || Boolean(actions[0] ?? stage.promotion ?? stage.queue[0]);
   if (kind === 'checking' || kind === 'current' || kind === 'nothing') {
     const atRest = kind === 'current' ? 'upToDate' : kind;
     return isBusy && !selection ? {} : { note: selection ? kind : atRest };
@@ -55,16 +65,21 @@ export function nextOffer(options: {
   if (!decision || kind === 'underWay' || failed.includes(decision.freight)) {
     return {};
   }
+  const ifEligible = stage.failures?.some(it => it.freight === decision.freight)
+    ? 'again'
+    : MOVES[moveOf(stage, decision.freight, freightById)];
+  const otherwise = kind === 'requestable' ? 'request' : undefined;
+  const action = kind === 'eligible' ? ifEligible : otherwise;
   const isRunning = current?.freight === decision.freight;
   if (selection) {
     return stage.controlFlow && isRunning
       ? {}
-      : { next: { decision, state, isSecondary: false } };
+      : { next: { decision, action, isSecondary: false } };
   }
   // Next to a problem or a promotion, only a way forward is of interest.
   const isWayForward =
-    (kind === 'eligible' || kind === 'requestable') &&
-    !actions.some(action => action.freight.includes(decision.freight)) &&
+    action !== undefined &&
+    !actions.some(it => it.freight.includes(decision.freight)) &&
     !failed.some(
       id =>
         freightById.get(id)?.origin === freight?.origin &&
@@ -73,7 +88,7 @@ export function nextOffer(options: {
     );
   return isRunning || (isBusy && !isWayForward)
     ? {}
-    : { next: { decision, state, isSecondary: isBusy } };
+    : { next: { decision, action, isSecondary: isBusy } };
 }
 
 /** Returns the ID of the freight that is ready, and that no policy will promote. */

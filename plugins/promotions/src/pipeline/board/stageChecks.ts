@@ -34,11 +34,15 @@ export type StageCheck = {
   message?: string;
   /** The finding that gives it its label and tone. */
   finding?: KnownFinding;
+  /** Also set if it is not green, because the stage's health is in doubt. */
+  hasPassed?: boolean;
   /** The targets that have this result, if the check counts targets. */
   share?: { done: number; total: number };
 } & (
   | {
       kind: 'condition';
+      /** The type to display. */
+      name: string;
       condition: Condition;
       status: string;
       /** The targets that have this result. */
@@ -73,16 +77,19 @@ const DERIVED_TYPES = new Set([
 export function stageChecks(stage: BoardStage): StageCheck[] {
   const { run, controlFlow, current } = stage;
   const hasVersion = !controlFlow && current.length > 0;
-  const reported = hasVersion ? reportedChecks(stage) : [];
+  const reported = (hasVersion ? reportedChecks(stage) : []).map(check => ({
+    ...check,
+    hasPassed: check.tone === 'success',
+  }));
   const standing = standingOfRun(stage);
   const ofRun = (
     hasVersion && run && standing !== 'replaced' ? runChecks(stage, run) : []
-  ).map(
-    (check): StageCheck =>
-      check.tone === 'success' && standing === 'doubted'
-        ? { ...check, tone: 'neutral' }
-        : check,
-  );
+  ).map((check): StageCheck => {
+    const tone = standing === 'doubted' ? 'neutral' : 'success';
+    return check.tone === 'success'
+      ? { ...check, tone, hasPassed: true }
+      : check;
+  });
   const checks = [
     ...reported.filter(check => isHealthCheck(stage, check)),
     ...ofRun,
@@ -111,14 +118,20 @@ function findingCheck(stage: BoardStage, finding: KnownFinding) {
   } as const;
 }
 
+/** The health check of an Argo CD or Flux step has a generated type. */
+function displayType({ type, source }: Condition): string {
+  return /^step:(argocd|flux)$/.test(source) ? 'Healthy' : type;
+}
+
 /** One check per condition type, with the worst result of all targets. */
 function reportedChecks(stage: BoardStage): StageCheck[] {
   const all = stage.conditions
     .filter(each => !DERIVED_TYPES.has(each.type) && !isRollback(each))
     .map(condition => conditionResult(stage, condition));
-  return [...new Set(all.map(({ condition }) => condition.type))].map(type => {
+  const names = new Set(all.map(({ condition }) => displayType(condition)));
+  return [...names].map(name => {
     const results = all
-      .filter(({ condition }) => condition.type === type)
+      .filter(({ condition }) => displayType(condition) === name)
       .sort((a, b) => severity(a.tone) - severity(b.tone));
     const [worst] = results;
     const { condition } = worst;
@@ -131,10 +144,11 @@ function reportedChecks(stage: BoardStage): StageCheck[] {
     );
     return {
       kind: 'condition',
-      type,
+      type: condition.type,
+      name,
       ...worst,
-      targets: alike.flatMap(other => other.condition.target ?? []),
-      message: condition.message ?? condition.reason,
+      targets: [...new Set(alike.flatMap(it => it.condition.target ?? []))],
+      message: condition.message,
       share:
         results.length > 1
           ? { done: alike.length, total: results.length }
@@ -173,7 +187,8 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
   return [
     ...phase('Deployed', 'deploying', 'rollingBack').map(it => ({
       ...it,
-      share,
+      // Once every target has the version, it waits only for health.
+      share: share?.done === share?.total ? undefined : share,
     })),
     ...phase('Deployed', 'deployFailed'),
     ...deployed,

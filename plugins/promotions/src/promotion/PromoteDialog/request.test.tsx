@@ -106,7 +106,7 @@ describe('promotion requests', () => {
       prod.getByRole('button', { name: 'Details of prod' }),
     );
     const panel = within(await screen.findByRole('dialog'));
-    expect(panel.getByText('1 promotion queued')).toBeVisible();
+    expect(panel.getByText('1 promotion waiting')).toBeVisible();
     expect(panel.getByText('The window opens at 09:00.')).toBeVisible();
   });
 

@@ -10,7 +10,7 @@ import { PromotionsTab } from '../../pipeline/PromotionsTab';
 
 const SUSPECT = 'id-of-calm-fox';
 const WARNING = 'Rolled back in staging by jane: It leaks memory.';
-const SKIPPED = 'Do not ship: 6.6.0 was rolled back in staging';
+const SKIPPED = 'Skips 6.6.0 (Rolled back in staging)';
 const EMPTY = { current: [], run: undefined, suggestion: undefined };
 
 /** prod runs 6.5.1, and staging was rolled back from 6.6.0. */

@@ -307,7 +307,7 @@ describe('an Argo CD notification', () => {
     const withHealth = (health: string) =>
       argoCd(application({ phase: 'Succeeded', health, message }));
     expect(withHealth('Degraded')).toMatchObject({
-      message: 'Application podinfo-prod is Degraded and Synced.',
+      message: 'Application podinfo-prod is Degraded.',
     });
     expect(withHealth('Healthy')).toMatchObject({ message });
   });

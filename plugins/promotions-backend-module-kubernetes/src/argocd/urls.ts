@@ -1,0 +1,27 @@
+import { Config } from '@backstage/config';
+import { z } from 'zod';
+import { readList } from '../readList';
+import { ObjectLocation } from '../watch/objects';
+
+const addressSchema = z.strictObject({
+  cluster: z.string().min(1),
+  url: z.string().regex(/^https?:\/\/[^\s@?#/][^\s@?#]*$/, {
+    error: 'Expected an http or https URL without credentials or a query',
+  }),
+});
+
+export type ArgoCdAddress = z.output<typeof addressSchema>;
+
+/** Reads the address of Argo CD's web interface for each cluster. */
+export function readArgoCdAddresses(config: Config): ArgoCdAddress[] {
+  return readList(config, 'promotions.kubernetes.argocd', addressSchema);
+}
+
+/** The path with a namespace also works for Applications in Argo CD's own. */
+export function applicationUrl(
+  addresses: ArgoCdAddress[],
+  { cluster, namespace, name }: ObjectLocation,
+): string | undefined {
+  const base = addresses.find(it => it.cluster === cluster)?.url;
+  return base && `${base.replace(/\/$/, '')}/applications/${namespace}/${name}`;
+}

@@ -1,0 +1,153 @@
+import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+import { guardedBoard } from '../../__testUtils__/boards';
+import {
+  ago,
+  BOB,
+  makeCondition,
+  makeDecision,
+  makePromotion,
+  makeTask,
+  permissions,
+} from '../../__testUtils__/build';
+import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { renderOnEntity } from '../../__testUtils__/render';
+import { PromotionsTab } from '../PromotionsTab';
+
+const health = (target: string, status: string) =>
+  makeCondition('prod', 'Healthy', { target, status, message: 'HTTP 503' });
+
+const link = (title: string, target?: string) => ({
+  title,
+  target,
+  url: `https://example.com/${target ?? title}`,
+});
+
+const targets = ['eu', 'us'].map(name => ({ name, labels: {} }));
+const links = [link('Argo CD', 'eu'), link('Argo CD', 'us'), link('Logs')];
+
+/** prod runs 6.5.1, can return to 6.5.0, and 6.6.0 is ready. */
+async function card(prod: Partial<BoardStage>) {
+  const board = guardedBoard({
+    tasks: [makeTask('smoke', { title: 'Smoke test' })],
+    rollback: makeDecision('prod', 'brave-otter'),
+    suggestion: makeDecision('prod', 'calm-fox'),
+    ...prod,
+  });
+  renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+  return within(await screen.findByRole('article', { name: 'prod' }));
+}
+
+const textsOf = (elements: HTMLElement[]) => elements.map(it => it.textContent);
+
+describe('the card of an incident', () => {
+  const unhealthy = {
+    conditions: [
+      health('eu', 'True'),
+      health('us', 'False'),
+      makeCondition('prod', 'Scan', { status: 'False' }),
+    ],
+  };
+
+  it('has one sentence, and folds the passing conditions', async () => {
+    const prod = await card(unhealthy);
+    expect(prod.getByTestId('current-version')).toHaveTextContent(
+      /Unhealthyon us for 15 minHTTP 503Scan failingfor 15 min3 conditions pass$/,
+    );
+    await userEvent.click(
+      prod.getByRole('button', { expanded: false, name: /pass$/ }),
+    );
+    expect(
+      prod.getByRole('list', { name: 'Passing conditions' }),
+    ).toHaveTextContent('DeployedSmoke testVerified');
+  });
+
+  it('has one button, and the next version in its menu', async () => {
+    const prod = await card(unhealthy);
+    expect(prod.getByTestId('upcoming')).toHaveTextContent(
+      /^Roll back to 6.5.0$/,
+    );
+    await userEvent.click(prod.getByLabelText('Actions for prod'));
+    await userEvent.click(
+      screen.getByRole('menuitem', { name: 'Promote 6.6.0' }),
+    );
+    expect(await screen.findByRole('dialog')).toHaveTextContent('6.5.1→6.6.0');
+  });
+
+  it('has one line for each further finding, which opens its details', async () => {
+    const prod = await card({
+      ...unhealthy,
+      permissions: permissions('promote', 'hold'),
+      lastPromotion: makePromotion('prod', 'loud-magpie', {
+        phase: 'Failed',
+        finishedAt: ago(1),
+        message: 'The branch is protected.',
+      }),
+      queue: [makePromotion('prod', 'calm-fox', { phase: 'Pending' })],
+      holds: [{ stage: 'prod', origin: 'app', by: BOB, at: ago(3) }],
+    });
+    const lines = within(prod.getByRole('list', { name: 'Other findings' }));
+    expect(textsOf(lines.getAllByRole('button'))).toEqual([
+      'Promotion failed: 6.4.9',
+      expect.stringMatching(/: 6.6.0$/),
+      'Automation paused',
+    ]);
+    expect(prod.getByTestId('upcoming')).toHaveTextContent(
+      /^Roll back to 6.5.0$/,
+    );
+    await userEvent.click(lines.getAllByRole('button')[0]);
+    expect(await screen.findByRole('dialog')).toHaveTextContent(
+      'The branch is protected.',
+    );
+  });
+
+  it('links only to the unhealthy target and to the stage', async () => {
+    const prod = await card({ ...unhealthy, targets, links });
+    expect(textsOf(prod.getAllByRole('link'))).toEqual([
+      'Argo CD (us)',
+      'Logs',
+    ]);
+    expect(prod.getByRole('link', { name: /^Argo CD/ })).toHaveAttribute(
+      'href',
+      'https://example.com/us',
+    );
+  });
+});
+
+describe('a calm card', () => {
+  it('lists its links, and says why one is missing', async () => {
+    const broken = { title: 'Runbook', error: 'There is no such label.' };
+    const prod = await card({ targets, links: [...links, broken] });
+    await userEvent.click(prod.getByRole('button', { name: 'Show 1 more' }));
+    expect(prod.getByRole('list', { name: 'Links of prod' })).toHaveTextContent(
+      'Argo CD (eu)Argo CD (us)LogsNo link to Runbook. There is no such label.',
+    );
+  });
+
+  it("calls the checks of Argo CD's steps health", async () => {
+    const conditions = ['eu', 'us'].map(target =>
+      makeCondition('prod', `ArgoCD.shop-${target}.0a1b2c`, {
+        target,
+        source: 'step:argocd',
+      }),
+    );
+    const healthy = conditions.map(({ type }) => type);
+    const prod = await card({ conditions, healthy });
+    expect(prod.getByRole('list', { name: 'Conditions' })).toHaveTextContent(
+      /^Healthy 2\/2DeployedSmoke testVerified$/,
+    );
+  });
+
+  it('keeps its conditions and the next version while pods are replaced', async () => {
+    const replaced = makeCondition('prod', 'Healthy', {
+      status: 'Unknown',
+      diagnosis: { health: 'notReady' },
+      lastTransitionAt: ago(1),
+    });
+    const prod = await card({ conditions: [replaced] });
+    expect(prod.getByText('Not ready')).toBeVisible();
+    expect(prod.getByText('Smoke test')).toBeVisible();
+    expect(prod.getByText('Promote 6.6.0')).toBeVisible();
+  });
+});
