@@ -35,12 +35,9 @@ export type ButtonAction = KnownAction & {
   isFirst: boolean;
 };
 
-/** Returns the buttons of a stage's first `count` findings, each once, best first. */
-export function buttonActions(
-  stage: BoardStage,
-  count?: number,
-): ButtonAction[] {
-  const findings = findingsOf(stage).slice(0, count);
+/** Returns the buttons of all findings of a stage, each once, best first. */
+export function buttonActions(stage: BoardStage): ButtonAction[] {
+  const findings = findingsOf(stage);
   const all = findings
     .flatMap(({ actions }) => actions)
     .filter(({ kind }) => Object.hasOwn(BUTTONS, kind))

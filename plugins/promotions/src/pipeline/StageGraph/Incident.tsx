@@ -2,6 +2,7 @@ import { useState } from 'react';
 import ExpandLessIcon from '@material-ui/icons/ExpandLess';
 import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
 import { Finding } from '@promotions/backstage-plugin-promotions-common';
+import { sentence } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge } from '../../ui';
 import { useFindingSentence } from '../../ui/useFindingTexts';
@@ -60,7 +61,8 @@ function textBelow(headline: StageCheck, { kind, cause, tone }: Finding) {
   }
   // The badge names the targets.
   const ofCondition = headline.share && tone === 'danger' && headline.message;
-  return cause.conditions && (ofCondition || cause.message);
+  const message = cause.conditions && (ofCondition || cause.message);
+  return message && sentence(message);
 }
 
 /** One line for each further finding that is not among the conditions. */

@@ -68,12 +68,12 @@ describe('running version', () => {
           makeCondition('prod', 'ErrorBudget', { status: 'Low' }),
           makeCondition('prod', 'PromotionTasks'),
           makeCondition('prod', 'Healthy', { target: 'eu' }),
-          makeCondition('prod', 'Healthy', { target: 'us', status: 'False' }),
+          makeCondition('prod', 'Healthy', { target: 'us' }),
         ],
       }),
     );
     expect(rows(prod, 'Conditions')).toEqual([
-      expect.stringMatching(/^Unhealthy\s*on us for \d+ \w+$/),
+      'Healthy 2/2',
       'Deployed',
       'Smoke test',
       'Verified',
@@ -491,9 +491,9 @@ describe('promotion', () => {
     });
     const rerun = jest.spyOn(api, 'rerun');
     const prod = await card(api);
-    expect(rows(prod, 'Conditions').filter(it => /fail/.test(it!))).toEqual([
+    expect(prod.getByRole('button', { name: /fail/ })).toHaveTextContent(
       'Verification failed',
-    ]);
+    );
     expect(prod.getByText(/smoke failed \(HTTP 500\)/)).toBeVisible();
     expect(prod.queryByText(/^Promote/)).toBeNull();
     await userEvent.click(prod.getByText('Verify again'));
@@ -607,7 +607,9 @@ it('counts conditions in a large pipeline, without a request per card', async ()
     const name = n === 0 ? 'prod' : `ring-${n}`;
     return makeStage(name, 'quiet-heron', {
       upstreams: n > 1 ? [`ring-${n - 1}`] : [],
-      conditions: [makeCondition(name, 'Healthy', { status: 'False' })],
+      conditions: [
+        makeCondition(name, n ? 'Healthy' : 'Scan', { status: 'False' }),
+      ],
       promotion: n % 2 ? makePromotion(name, 'calm-fox') : undefined,
       lastPromotion: makePromotion(name, 'calm-fox', { phase: 'Failed' }),
       queue: [makePromotion(name, 'brave-otter', { phase: 'Pending' })],
@@ -618,7 +620,10 @@ it('counts conditions in a large pipeline, without a request per card', async ()
   const decisions = jest.spyOn(api, 'getDecisions');
   const prod = await card(api);
   expect(prod.getByText('1 failing')).toBeVisible();
-  expect(prod.getByText('2 other')).toBeVisible();
+  expect(prod.getByText('2 passing')).toBeVisible();
+  expect(screen.getByTestId('stage-ring-2')).toHaveTextContent(
+    /Unhealthy.*2 conditions pass/,
+  );
   expect(promotions).not.toHaveBeenCalled();
   expect(decisions).not.toHaveBeenCalled();
 });

@@ -77,7 +77,7 @@ describe('a stage that was changed outside Promotions', () => {
   it('leads with what runs, and offers to keep it or to restore the promoted version', async () => {
     const { prod, upper, buttons } = await card({ ...reverted, ...runs(OLD) });
     expect(upper).toHaveTextContent(
-      /^6.5.0.*runningExpected 6.5.1. Set by Sam in 4e1c0aa7HealthyChanged outside Promotions.*prod no longer matches 6.5.1/,
+      /^6.5.0.*runningExpected 6.5.1. Set by Sam in 4e1c0aa7Changed outside Promotions5m agoHealthy$/,
     );
     expect(prod.getByRole('link', { name: '4e1c0aa7' })).toHaveAttribute(
       'href',
@@ -112,7 +112,8 @@ describe('a stage that was changed outside Promotions', () => {
     const api = apiWith(stage);
     const create = jest.spyOn(api, 'createPromotion');
     const { prod } = await card(stage, api);
-    await userEvent.click(prod.getByText('Promote 6.6.0'));
+    await userEvent.click(prod.getByLabelText('Actions for prod'));
+    await userEvent.click(screen.getByText('Promote 6.6.0'));
     await screen.findByText('Steps');
     expect(screen.getByRole('dialog')).toHaveTextContent('6.5.0→6.6.0');
     await userEvent.click(screen.getByText('Promote'));

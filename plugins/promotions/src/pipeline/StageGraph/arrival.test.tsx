@@ -203,7 +203,7 @@ describe('automatic rollback', () => {
       }),
     );
     expect(prod.getByTestId('current-version')).toHaveTextContent(
-      /prod could not be rolled back from 6.5.1.*Rolled back automatically from 6.6.0$/,
+      /prod could not be rolled back from 6.5.1.*Rolled back automatically from 6.6.0/,
     );
   });
 

@@ -53,7 +53,7 @@ describe('the card of an incident', () => {
   it('has one sentence, and folds the passing conditions', async () => {
     const prod = await card(unhealthy);
     expect(prod.getByTestId('current-version')).toHaveTextContent(
-      /Unhealthyon us for 15 minHTTP 503Scan failingfor 15 min3 conditions pass$/,
+      /Unhealthyon us for 15 minHTTP 503\.Scan failingfor 15 min3 conditions pass$/,
     );
     await userEvent.click(
       prod.getByRole('button', { expanded: false, name: /pass$/ }),
@@ -72,7 +72,9 @@ describe('the card of an incident', () => {
     await userEvent.click(
       screen.getByRole('menuitem', { name: 'Promote 6.6.0' }),
     );
-    expect(await screen.findByRole('dialog')).toHaveTextContent('6.5.1→6.6.0');
+    expect(await screen.findByRole('dialog')).toHaveTextContent(
+      /^Promote 6.6.0 to prod/,
+    );
   });
 
   it('has one line for each further finding, which opens its details', async () => {

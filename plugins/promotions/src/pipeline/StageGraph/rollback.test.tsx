@@ -234,6 +234,6 @@ describe('a user who may only promote', () => {
     expect(
       screen.queryAllByRole('menuitem', { name: 'Resume automation' }),
     ).toHaveLength(count);
-    expect(prod.queryAllByText('Resume automation')).toHaveLength(count);
+    expect(prod.queryByText('Resume automation')).toBeNull();
   });
 });

@@ -8,7 +8,12 @@ import {
   isRollbackPromotion,
   KnownFinding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { buttonActions, hasKind, promotionOf } from '../../model/findings';
+import {
+  ButtonAction,
+  buttonActions,
+  hasKind,
+  promotionOf,
+} from '../../model/findings';
 
 /** Whether something is wrong with what the stage runs or is releasing. */
 export function hasIncident(stage: BoardStage): boolean {
@@ -30,7 +35,17 @@ function leavesStageIntact(finding: KnownFinding): boolean {
 
 /** In an incident, the menu and the panel have the buttons of further findings. */
 export function cardButtons(stage: BoardStage) {
-  return buttonActions(stage, hasIncident(stage) ? 1 : undefined);
+  const all = buttonActions(stage);
+  const kinds = findingsOf(stage)[0].actions.map(({ kind }) => kind);
+  // Restore is never offered without its alternative.
+  const isOfFirst = ({ kind }: ButtonAction) =>
+    kinds.includes(kind) || (kind === 'keep' && kinds.includes('restore'));
+  return hasIncident(stage) ? all.filter(isOfFirst) : all;
+}
+
+/** A detail adds nothing to its explanation, but a pause outlasts it. */
+function isImplied({ kind, detailOf }: KnownFinding): boolean {
+  return detailOf !== undefined && kind !== 'paused';
 }
 
 /** Selects what the card of an incident shows besides its first finding. */
@@ -56,6 +71,8 @@ export function incidentParts(stage: BoardStage) {
     /** Whether to show the running promotion, or the one that is the incident. */
     hasPromotion,
     /** The findings that get one line each. */
-    further: others.filter(it => !isAtRest(it) && !hasOwnPart(it)),
+    further: others.filter(
+      it => !isAtRest(it) && !isImplied(it) && !hasOwnPart(it),
+    ),
   };
 }
