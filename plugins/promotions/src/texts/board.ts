@@ -364,7 +364,8 @@ export const boardTexts = {
     share: '{{label}} {{done}}/{{total}}',
     onTargets: 'on {{names}}',
     task: '{{name}} {{state}}',
-    passing: '{{number}} conditions pass',
+    passing_one: '{{count}} condition passes',
+    passing_other: '{{count}} conditions pass',
     passingList: 'Passing conditions',
     counts: {
       danger: '{{number}} failing',

@@ -23,7 +23,10 @@ export function Incident(props: CardPartProps) {
   const checks = stageChecks(stage);
   const headline = lead && checks.find(it => it.finding === lead);
   const others = checks.filter(it => it !== headline);
-  const failing = others.filter(it => !it.hasPassed);
+  // A stalled or unhealthy release is in progress by definition.
+  const failing = others.filter(
+    it => !it.hasPassed && !(it.tone === 'info' && it.finding?.detailOf),
+  );
   const list = { ...props, onOpen: openCheck(props) };
   return (
     <>
@@ -99,8 +102,8 @@ function PassingConditions(props: CardPartProps & { checks: StageCheck[] }) {
   const t = useTexts();
   const [isOpen, setOpen] = useState(false);
   const { checks } = props;
-  const isFolded = checks.length > 1;
   const isGreen = checks.every(({ tone }) => tone === 'success');
+  const isFolded = checks.length > 1 || !isGreen;
   const Chevron = isOpen ? ExpandLessIcon : ExpandMoreIcon;
   return (
     <>
@@ -112,7 +115,7 @@ function PassingConditions(props: CardPartProps & { checks: StageCheck[] }) {
           onClick={() => setOpen(!isOpen)}
         >
           <StatusBadge tone={isGreen ? 'success' : 'met'} plain>
-            {t('stageCard.passing', { number: String(checks.length) })}
+            {t('stageCard.passing', { count: checks.length })}
           </StatusBadge>
           <Chevron aria-hidden fontSize="inherit" />
         </button>

@@ -59,6 +59,7 @@ describe('the card of a release in progress', () => {
     const { card } = await open(deploying(STALLED));
     expect(card).toHaveAttribute('data-health', 'warning');
     expect(within(card).getByText('Stalled')).toBeVisible();
+    expect(within(card).queryByText('Deploying')).toBeNull();
     expect(card).toHaveTextContent(
       `6.5.1 in prod is stalled: ${STALLED.message}Check that the deployment tool has synced`,
     );

@@ -17,12 +17,14 @@ import {
 
 /** Whether something is wrong with what the stage runs or is releasing. */
 export function hasIncident(stage: BoardStage): boolean {
-  return findingsOf(stage).some(
-    it =>
-      (it.tone === 'danger' ||
-        (it.tone === 'warning' && it.needs !== 'nobody')) &&
-      !leavesStageIntact(it),
-  );
+  return findingsOf(stage).some(it => isUrgent(it) && !leavesStageIntact(it));
+}
+
+/** A warning that needs nobody yet may pass, unless a health check already fails. */
+function isUrgent({ kind, tone, needs }: KnownFinding): boolean {
+  return tone === 'warning'
+    ? needs !== 'nobody' || kind === 'notHealthyYet'
+    : tone === 'danger';
 }
 
 /** After these, the stage runs a good version, and the next one is the way on. */
