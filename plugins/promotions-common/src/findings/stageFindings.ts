@@ -36,6 +36,7 @@ import {
 } from './checks/waits';
 import { Check, Draft } from './Draft';
 import { withDetails } from './explanations';
+import { linksOf } from './links';
 import { nameInStage } from './namesInStage';
 import { StageFacts } from './stageFacts';
 
@@ -109,6 +110,7 @@ export function completeFinding(
       cause.by ? `${title} by ${personName(cause.by)}` : title,
       cause.message,
     ),
+    links: linksOf(finding, facts),
     actions: adviceFor(finding, facts, all).map(action => ({
       ...action,
       text: fillIn(ACTIONS[action.kind], {
