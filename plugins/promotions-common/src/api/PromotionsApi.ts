@@ -101,7 +101,11 @@ export interface PromotionsApi {
    */
   getDecisions(
     id: string,
-    query: PageQuery & { stage?: string; freight?: string },
+    query: PageQuery & {
+      stage?: string;
+      freight?: string;
+      forApprovers?: boolean;
+    },
   ): Promise<Decisions>;
   /** Lists the changes that promoting the freight would add or revert. */
   getChanges?(

@@ -12,6 +12,7 @@ import {
   hasApprovalExpired,
   isOpen,
   isSelfApproval,
+  isStepApprovalId,
   memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
@@ -22,13 +23,11 @@ export interface CurrentUser {
   belongsTo: ReadonlySet<string>;
 }
 
-/** An approval gate of a stage, with its progress for one freight. */
+/** The approval of a gate or a step, with its progress for one freight. */
 export interface GateApproval {
-  id: string;
-  policy?: string;
   gate: ApprovalGate;
   /** The gate's requirement in the decision for the freight. */
-  requirement?: Requirement;
+  requirement: Requirement;
   /** Approvals given before the gate was evaluated. */
   early: Approval[];
   /** The user who created the freight. Defaults to that of the requirement. */
@@ -47,29 +46,33 @@ export interface ApprovalActions {
   why?: 'forbidden' | 'notAsked' | 'ownRequest' | 'ownVersion';
 }
 
-export function gateApprovals(
-  stage: Pick<
-    BoardStage,
-    'name' | 'gates' | 'environment' | 'promotion' | 'queue'
-  >,
-  decision: Decision | undefined,
-  freight: FreightWithStatus | undefined,
-): GateApproval[] {
+/** Returns the rules and decisions of a requirement, if it is an approval. */
+export function gateApprovalOf(
+  stage: BoardStage,
+  requirement: Requirement,
+  freight?: FreightWithStatus,
+): GateApproval | undefined {
+  const { id, approval, details } = requirement;
+  if (approval && isStepApprovalId(id)) {
+    const { count, from } = approval;
+    const preventSelfApproval = details?.preventSelfApproval !== false;
+    return {
+      gate: { kind: 'approval', name: id, count, from, preventSelfApproval },
+      requirement,
+      early: [],
+    };
+  }
+  const gate = stage.gates.find(each => each.id === id)?.gate;
+  if (gate?.kind !== 'approval') {
+    return undefined;
+  }
   const place = { name: stage.name, environment: stage.environment?.name };
   const creator =
     freight && creatorOf(freight, place, requesterOf(stage, freight.id));
-  return stage.gates.flatMap(({ id, policy, gate }) => {
-    if (gate.kind !== 'approval') {
-      return [];
-    }
-    const requirement = decision?.requirements.find(item => item.id === id);
-    const early = requirement?.approval
-      ? []
-      : (freight?.status.approvals ?? []).filter(
-          approval => approval.stage === stage.name && approval.gate === id,
-        );
-    return { id, policy, gate, requirement, early, creator };
-  });
+  const early = (approval ? [] : freight?.status.approvals ?? []).filter(
+    it => it.stage === stage.name && it.gate === id,
+  );
+  return { gate, requirement, early, creator };
 }
 
 /**
@@ -79,7 +82,7 @@ export function approversOf(
   { gate, requirement }: GateApproval,
   owners: string[],
 ): string[] {
-  const who = requirement?.who ?? gate.from;
+  const who = requirement.who ?? gate.from;
   return who
     .filter(name => !name.startsWith('permission:'))
     .flatMap(name => (name === 'owner' ? owners : name));
@@ -106,7 +109,7 @@ export function approvalActions(options: {
   }
   const ref = me.ref.toLowerCase();
   const mine =
-    ownDecision(gateApproval.requirement?.approval, ref) ??
+    ownDecision(gateApproval.requirement.approval, ref) ??
     gateApproval.early.find(({ by }) => by.toLowerCase() === ref);
   const people = approversOf(gateApproval, owners);
   if (
@@ -122,7 +125,7 @@ export function approvalActions(options: {
   if (isMe(requestedBy)) {
     return { approve: false, reject, mine, why: 'ownRequest' };
   }
-  if (isMe(gateApproval.creator ?? requirement?.approval?.creator)) {
+  if (isMe(gateApproval.creator ?? requirement.approval?.creator)) {
     return { approve: false, reject, mine, why: 'ownVersion' };
   }
   return {
@@ -137,7 +140,7 @@ export function approvalActions(options: {
 }
 
 /** Returns a user's latest decision, even if it is ignored. */
-export function ownDecision(
+function ownDecision(
   progress: ApprovalProgress | undefined,
   ref: string,
 ): Approval | undefined {
@@ -149,12 +152,18 @@ export function ownDecision(
   );
 }
 
-/** Returns the requester of the pending or running promotion of the freight. */
+/**
+ * Returns the requester of the pending or running promotion of the freight.
+ *
+ * @param gate - The step of a task asks after its promotion has ended.
+ */
 export function requesterOf(
-  stage: Pick<BoardStage, 'promotion' | 'queue'>,
+  stage: Pick<BoardStage, 'promotion' | 'queue' | 'lastPromotion'>,
   freight: string,
+  gate = '',
 ): string | undefined {
-  return [stage.promotion, ...stage.queue].find(promotion =>
+  const ended = isStepApprovalId(gate) ? stage.lastPromotion : undefined;
+  return [stage.promotion, ...stage.queue, ended].find(promotion =>
     promotion?.freight.includes(freight),
   )?.requestedBy;
 }

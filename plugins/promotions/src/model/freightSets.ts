@@ -97,16 +97,26 @@ export function jointRequirements(decision: Decision): Requirement[] {
   return [...worst.values()];
 }
 
-/**
- * Fetches the current joint decision for the members of a pending promotion.
- */
+/** Returns the plan digests of all members. The first of each is its own. */
+export function jointPlan(decision: Decision): string | undefined {
+  return (
+    memberDecisions(decision)
+      .flatMap(member => member.plan?.split(',')[0] ?? [])
+      .join(',') || undefined
+  );
+}
+
+/** Fetches the current joint decision for the members of a set. */
 export async function fetchJointDecision(
   api: PromotionsApi,
   pipelineId: string,
   { stage, freight: ids }: Pick<Promotion, 'stage' | 'freight'>,
+  options?: { forApprovers: true },
 ): Promise<Decision | undefined> {
   const responses = await Promise.all(
-    ids.map(freight => api.getDecisions(pipelineId, { stage, freight })),
+    ids.map(freight =>
+      api.getDecisions(pipelineId, { stage, freight, ...options }),
+    ),
   );
   const found = responses.flatMap(
     ({ items }) => items.find(item => item.stage === stage) ?? [],

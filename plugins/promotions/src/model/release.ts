@@ -7,8 +7,10 @@ import {
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  ENGINE_ACTOR,
   isReleaseInProgress as isInProgress,
   releaseOutcome,
+  supersededBy,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOlder } from './artifactChanges';
 import { rolledBackBy } from './rollback';
@@ -23,7 +25,10 @@ export interface Release {
 }
 
 /** The problem of a release takes the place of its state. */
-type ReleaseStatus = ReleaseState | NonNullable<ReleaseOutcome['problem']>;
+type ReleaseStatus =
+  | ReleaseState
+  | NonNullable<ReleaseOutcome['problem']>
+  | 'Withdrawn';
 
 const TONES: Record<ReleaseStatus, Tone> = {
   unhealthy: 'danger',
@@ -36,15 +41,27 @@ const TONES: Record<ReleaseStatus, Tone> = {
   Succeeded: 'success',
   Failed: 'danger',
   Aborted: 'warning',
+  Withdrawn: 'neutral',
   Superseded: 'neutral',
   RolledBack: 'warning',
 };
 
-export function releaseStatus({
-  state,
-  problem,
-}: ReleaseOutcome): ReleaseStatus {
-  return problem ?? state;
+export function releaseStatus(
+  { state, problem }: ReleaseOutcome,
+  promotion?: Promotion,
+): ReleaseStatus {
+  return promotion && isWithdrawn(promotion) ? 'Withdrawn' : problem ?? state;
+}
+
+/** Whether a user or a service aborted the promotion before it started. */
+export function isWithdrawn(promotion: Promotion): boolean {
+  const { phase, startedAt, abortRequestedBy = ENGINE_ACTOR } = promotion;
+  return (
+    phase === 'Aborted' &&
+    !startedAt &&
+    abortRequestedBy !== ENGINE_ACTOR &&
+    supersededBy(promotion) === undefined
+  );
 }
 
 export function releaseTone(status: ReleaseStatus): Tone {

@@ -12,6 +12,8 @@ export interface TabState {
   view?: string;
   /** Type of the condition whose history the panel opens with. */
   condition?: string;
+  /** Comma-separated IDs of the freight whose request in the stage is open. */
+  request?: string;
   /** Set to `hidden` to collapse the pipeline history. */
   history?: string;
 }
@@ -19,11 +21,12 @@ export interface TabState {
 /** Marks the history entry that opening the panel has added. */
 const PANEL_ENTRY = { isPromotionsPanel: true };
 
-/** The change that closes the panel. */
+/** The change that closes the panel and the request view. */
 export const CLOSED_PANEL = {
   stage: undefined,
   view: undefined,
   condition: undefined,
+  request: undefined,
 };
 
 /**
@@ -42,6 +45,7 @@ export function useTabState(): [TabState, (change: Partial<TabState>) => void] {
     stage: params.get('stage') ?? undefined,
     view: params.get('view') ?? undefined,
     condition: params.get('condition') ?? undefined,
+    request: params.get('request') ?? undefined,
     history: params.get('history') ?? undefined,
   };
   const change = (changes: Partial<TabState>) => {

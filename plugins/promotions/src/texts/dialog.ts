@@ -40,7 +40,7 @@ export const dialogTexts = {
     breakGlassInstead: 'Override requirements instead',
     breakGlassTitle: 'Override requirements: {{freight}} to {{stage}}',
     breakGlassWarning:
-      'This bypasses the selected requirements. Your name and reason are recorded in the history.',
+      'This overrides the selected requirements. Your name and reason are recorded in the history.',
     availabilityTitle: 'Some requirements cannot be overridden',
     availability:
       'Rejections always apply. Skipping upstream stages and soak time is a separate action with its own permission.',
@@ -75,7 +75,7 @@ export const dialogTexts = {
     togetherNone: 'No version',
     togetherChanges: 'Changes in {{origin}}',
     togetherHint:
-      'Promoted together with versions from other sources. The file changes include them.',
+      'Promoted together with versions from other origins. The file changes include them.',
     promote: 'Promote',
     rollback: 'Roll back',
     restore: 'Restore',

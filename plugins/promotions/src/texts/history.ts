@@ -48,6 +48,7 @@ export const historyTexts = {
     Succeeded: 'Succeeded',
     Failed: 'Failed',
     Aborted: 'Aborted',
+    Withdrawn: 'Withdrawn',
     Superseded: 'Superseded',
     RolledBack: 'Rolled back',
     unhealthy: 'Unhealthy',
@@ -64,6 +65,7 @@ export const historyTexts = {
     },
     ended: {
       Aborted: 'Release aborted',
+      Withdrawn: 'Request withdrawn',
       RolledBack: 'Rolled back in {{stage}}',
       Superseded: 'Superseded by another release',
     },

@@ -3,7 +3,10 @@ import {
   Decisions,
   PageQuery,
 } from '@promotions/backstage-plugin-promotions-common';
-import { createDecider } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  createDecider,
+  decideForApprovers,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import {
   PipelineAccess,
@@ -15,6 +18,13 @@ import { Actor } from '../callers';
 import { findFreight } from '../lookup';
 import { withPlanDigest } from '../approvals/reviewedPlans';
 
+interface DecisionsQuery extends PageQuery {
+  stage?: string;
+  freight?: string;
+  /** Evaluates without assuming that the actor is the requester. */
+  forApprovers?: boolean;
+}
+
 /**
  * Returns decisions as if the actor requested the promotion: for one stage or
  * all, and for one freight, a page of freight or all.
@@ -25,7 +35,7 @@ import { withPlanDigest } from '../approvals/reviewedPlans';
 export async function decisions(
   access: PipelineAccess,
   pipelineId: string,
-  query: PageQuery & { stage?: string; freight?: string },
+  query: DecisionsQuery,
   actor: Actor,
 ): Promise<Decisions> {
   const { limit, cursor } = query;
@@ -50,7 +60,7 @@ export async function decisions(
 
 async function decisionsIn(
   snapshot: EngineSnapshot,
-  query: { stage?: string; freight?: string },
+  query: DecisionsQuery,
   names: string[] | undefined,
   actor: Actor,
   now: Date,
@@ -69,7 +79,9 @@ async function decisionsIn(
   );
   const items = await runInSlices(
     mapInSlices(pairs, ({ stage, freight }) => {
-      const decision = decide(stage, freight);
+      const decision = query.forApprovers
+        ? decideForApprovers({ snapshot, stage, freight, now })
+        : decide(stage, freight);
       return query.freight === undefined
         ? decision
         : withPlanDigest(snapshot, decision);

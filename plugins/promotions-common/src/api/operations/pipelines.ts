@@ -126,6 +126,12 @@ export const pipelineOperations = {
       .strictObject({
         stage: name.optional(),
         freight: freightRef.optional(),
+        forApprovers: z
+          .stringbool()
+          .optional()
+          .describe(
+            'If `true`, does not assume that the caller requests the promotion, so that their own approval counts.',
+          ),
         ...pageFields,
       })
       .refine(

@@ -84,8 +84,16 @@ export function ReleaseEntry(props: {
         )}
         {subject && <span className={styles.subject}>{subject}</span>}
         <span className={styles.outcome}>
-          <StatusBadge tone={releaseTone(releaseStatus(outcome))} plain>
-            {t(releaseLabel(releaseStatus(outcome), from !== undefined))}
+          <StatusBadge
+            tone={releaseTone(releaseStatus(outcome, promotion))}
+            plain
+          >
+            {t(
+              releaseLabel(
+                releaseStatus(outcome, promotion),
+                from !== undefined,
+              ),
+            )}
           </StatusBadge>
         </span>
       </div>

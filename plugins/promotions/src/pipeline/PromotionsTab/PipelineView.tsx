@@ -1,4 +1,4 @@
-import { useDeferredValue, useState } from 'react';
+import { useDeferredValue, useEffect, useState } from 'react';
 import { Button } from '@backstage/ui';
 import AddIcon from '@material-ui/icons/Add';
 import {
@@ -17,6 +17,7 @@ import { EntityDelivery } from '../../metrics/Summary';
 import { FreightStrip } from '../FreightStrip';
 import { NewFreightDialog } from '../NewFreightDialog';
 import { DraftDialog, PromotionDraft } from '../../promotion/PromoteDialog';
+import { RequestDialog } from '../../promotion/RequestView';
 import { StageGraph } from '../StageGraph';
 import { StagePanel } from '../StagePanel';
 import { DocumentErrors } from './DocumentErrors';
@@ -69,6 +70,18 @@ export function PipelineView(props: PipelineViewProps) {
     stage: open,
     chosen: selected ? decisions : undefined,
   });
+  // Links with `view=approvals` do not always name the version.
+  const linkedRequest =
+    open && state.view === 'approvals'
+      ? state.freight ??
+        open.queue[0]?.freight.join() ??
+        open.suggestion?.freight
+      : undefined;
+  useEffect(() => {
+    if (linkedRequest) {
+      change({ view: undefined, request: linkedRequest });
+    }
+  }, [change, linkedRequest]);
   const draftStage = draft && stageNamed(draft.stage);
   const draftFreight = draft && live.freightById.get(draft.freight);
   const changed = () => {
@@ -183,13 +196,13 @@ export function PipelineView(props: PipelineViewProps) {
             board={board}
             live={live}
             // Hidden while a dialog is open, because both trap focus.
-            stage={dialog ? undefined : open}
+            stage={dialog || state.request || linkedRequest ? undefined : open}
             decision={panelDecision}
             view={state.view}
             onChanged={changed}
             onDraft={setDraft}
             condition={state.condition}
-            onView={view => change({ view, condition: undefined })}
+            onView={(view, condition) => change({ view, condition })}
             onClose={() => change(CLOSED_PANEL)}
           />
         </>
@@ -199,6 +212,20 @@ export function PipelineView(props: PipelineViewProps) {
         pipeline.document.state === 'Good' && (
           <p className={styles.hint}>{t('tab.noStages')}</p>
         )}
+      {open && state.request && (
+        <RequestDialog
+          subject={{
+            pipelineId: pipeline.id,
+            stage: open.name,
+            freight: state.request.split(','),
+          }}
+          onChanged={changed}
+          // Returns to the panel if it was opened from there.
+          onClose={() =>
+            change(state.view ? { request: undefined } : CLOSED_PANEL)
+          }
+        />
+      )}
       {dialog && <DraftDialog {...dialog} />}
       {creating && board && (
         <NewFreightDialog

@@ -1,4 +1,4 @@
-import { Link } from '@backstage/ui';
+import { Button } from '@backstage/ui';
 import {
   Decision,
   Promotion,
@@ -7,19 +7,17 @@ import {
   isLiveRequest,
   isRollbackPromotion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { useRunHref } from '../../navigation/useRunHref';
+import { useOpenRequest } from '../../navigation/useOpenRequest';
 import { useTexts } from '../../texts/useTexts';
-import { queuedVerdict, waitingOf } from '../board/waiting';
+import { queuedVerdict } from '../board/waiting';
 import { Actor } from '../../ui';
 import { MembersNotToShip } from './DoNotShip';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import { RequirementChecklist } from './RequirementChecklist';
 import { Contacts } from './Contacts';
-import { RequestButtons } from './RequestButtons';
 import { RequestBadge } from '../../promotion/Requests';
 import { VersionHeading } from './VersionHeading';
-import { WhyNot } from './WhyNot';
 import styles from './StageCard.module.css';
 
 /** Shows a request, and the requirements that it waits for. */
@@ -32,16 +30,23 @@ export function QueuedPromotion(
 ) {
   const t = useTexts();
   const { stage, promotion, decision, isCompact } = props;
-  const href = useRunHref()(promotion.id);
-  const freight = promotion.freight.map(props.nameOf).join(', ');
+  const openRequest = useOpenRequest();
+  const open = () => openRequest(stage.name, promotion.freight);
+  const names = {
+    freight: promotion.freight.map(props.nameOf).join(', '),
+    stage: stage.name,
+  };
   const isRollback = isRollbackPromotion(promotion);
   const isLive = isLiveRequest(promotion);
   const more = isLive ? stage.queue.filter(isLiveRequest).length - 1 : 0;
-  const current = { suggestion: decision };
+  const { promote, override, abort } = stage.permissions;
+  const needsOverride = promotion.request?.state === 'needsOverride';
+  const awaitsUser = isLive ? needsOverride && override : promote || abort;
   // Otherwise it waits for its turn, or approvals can no longer start it.
   const blocking =
+    isLive &&
     decision?.verdict !== 'Eligible' &&
-    waitingOf(current, promotion) &&
+    promotion.freight.some(id => id === decision?.freight) &&
     decision;
   return (
     <div className={styles.part}>
@@ -52,7 +57,7 @@ export function QueuedPromotion(
       >
         <RequestBadge
           promotion={promotion}
-          verdict={queuedVerdict(current, promotion)}
+          verdict={queuedVerdict({ suggestion: decision }, promotion)}
         />
       </VersionHeading>
       {decision && <MembersNotToShip {...props} decision={decision} />}
@@ -60,39 +65,45 @@ export function QueuedPromotion(
         <RequirementChecklist
           {...props}
           decision={blocking}
+          // One Review button is enough.
+          me={awaitsUser ? undefined : props.me}
           isBrief={isRollback}
         />
       ) : (
         promotion.message && <Message text={promotion.message} />
       )}
-      {promotion.request?.state === 'needsOverride' &&
-        !stage.permissions.override && (
-          <p className={styles.secondary}>
-            {t('action.overrideRequested')}
-            <Contacts who={stage.contacts?.override} plain={isCompact} />
-          </p>
-        )}
-      <RequestButtons {...props} />
+      {needsOverride && !override && (
+        <p className={styles.secondary}>
+          {t('action.overrideRequested')}
+          <Contacts who={stage.contacts?.override} plain={isCompact} />
+        </p>
+      )}
       <div className={styles.inline}>
+        {awaitsUser && (
+          <Button
+            size="small"
+            variant={isLive ? 'primary' : 'secondary'}
+            aria-label={t('request.reviewOf', names)}
+            onPress={open}
+          >
+            {t('approvals.review')}
+          </Button>
+        )}
         <span className={styles.secondary}>
           {t('stageCard.requestedBy')}{' '}
           <Actor actor={promotion.requestedBy} plain={isCompact} />
           {more > 0 && `, ${t('stageCard.moreQueued', { count: more })}`}
         </span>
-        {href && (
-          <Link
-            href={href}
-            variant="body-small"
-            className={styles.link}
-            aria-label={t('stageCard.viewRequestOf', {
-              freight,
-              stage: stage.name,
-            })}
+        {!awaitsUser && (
+          <button
+            type="button"
+            className={styles.textButton}
+            aria-label={t('request.detailsOf', names)}
+            onClick={open}
           >
-            {t('stageCard.viewRequest')}
-          </Link>
+            {t('request.details')}
+          </button>
         )}
-        {blocking && <WhyNot {...props} freight={freight} />}
       </div>
     </div>
   );

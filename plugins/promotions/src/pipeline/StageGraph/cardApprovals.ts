@@ -1,16 +1,12 @@
 import {
-  ApprovalGate,
   BoardStage,
   Decision,
-  Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  isStepApprovalId,
-  memberDecisions,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   approvalActions,
   CurrentUser,
+  gateApprovalOf,
   requesterOf,
 } from '../../model/approvals';
 
@@ -44,39 +40,19 @@ export function approvableMembers(options: {
   const { stage, decision, id, me } = options;
   return memberDecisions(decision).filter(member => {
     const requirement = member.requirements.find(each => each.id === id);
-    const gate =
-      requirement?.status === 'Waiting' && gateOf(stage, requirement);
+    const gateApproval =
+      requirement?.status === 'Waiting' && gateApprovalOf(stage, requirement);
     return (
-      gate &&
+      gateApproval &&
       approvalActions({
-        gateApproval: { id, gate, requirement, early: [] },
+        gateApproval,
         me,
         // An evaluated requirement lists the owners by name.
         owners: [],
         permitted: stage.permissions.approve,
-        requestedBy:
-          requesterOf(stage, member.freight) ??
-          (isStepApprovalId(id) ? stage.lastPromotion?.requestedBy : undefined),
+        requestedBy: requesterOf(stage, member.freight, id),
         now: new Date(),
       }).approve
     );
   });
-}
-
-function gateOf(
-  { gates }: BoardStage,
-  { id, approval, details }: Requirement,
-): ApprovalGate | undefined {
-  if (approval && isStepApprovalId(id)) {
-    const { count, from } = approval;
-    return {
-      kind: 'approval',
-      name: id,
-      count,
-      from,
-      preventSelfApproval: details?.preventSelfApproval !== false,
-    };
-  }
-  const gate = gates.find(each => each.id === id)?.gate;
-  return gate?.kind === 'approval' ? gate : undefined;
 }

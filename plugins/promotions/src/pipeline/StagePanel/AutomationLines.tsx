@@ -9,7 +9,7 @@ import styles from './Now.module.css';
 export function AutomationLines(props: { stage: BoardStage }) {
   const t = useTexts();
   const { stage } = props;
-  const { enabled, policy, message } = stage.autoPromotion;
+  const { enabled, policy, message, maxAutoChange } = stage.autoPromotion;
   const { autoRollback } = stage;
   if (stage.controlFlow) {
     return null;
@@ -25,6 +25,11 @@ export function AutomationLines(props: { stage: BoardStage }) {
         <span>
           {t(enabled ? 'graph.auto.on' : 'graph.auto.off')}
           {policy && ` ${t('graph.auto.policy', { policy })}`}
+          {maxAutoChange && (
+            <span className={styles.block}>
+              {t(`policies.promotesUpTo.${maxAutoChange}`)}
+            </span>
+          )}
           {message && <span className={styles.block}>{message}</span>}
         </span>
       </p>

@@ -12,6 +12,7 @@ import { usePolling } from '../../data/usePolling';
 import { useTexts } from '../../texts/useTexts';
 import { stageConditionTone } from '../../model/tones';
 import { Hint, LoadState, Problem, RelativeTime, ToneIcon } from '../../ui';
+import { ConditionReason, ConditionSource } from './ConditionTexts';
 import styles from './ConditionHistory.module.css';
 
 const POLL_INTERVAL_MS = 10_000;
@@ -85,7 +86,7 @@ function Transition(props: {
   transition: ConditionTransition;
 }) {
   const t = useTexts();
-  const { at, from, to, reason, message, source } = props.transition;
+  const { at, from, to, reason, source } = props.transition;
   const tone = stageConditionTone(props.stage, {
     type: props.type,
     status: to,
@@ -100,13 +101,11 @@ function Transition(props: {
             ? t('panel.firstReport', { to })
             : t('panel.transition', { from, to })}
         </span>
-        {(reason || message) && (
-          <span>{[reason, message].filter(Boolean).join(': ')}</span>
-        )}
+        <ConditionReason {...props.transition} />
         <span className={styles.note}>
           <RelativeTime at={at} />
           {' · '}
-          {t('panel.source')} {source}
+          <ConditionSource source={source} />
         </span>
       </div>
     </li>

@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react';
 import {
   findingsOf,
   isAtRest,
@@ -5,12 +6,14 @@ import {
 import { useFindingSentence } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { stageChecks } from '../board/stageChecks';
-import { Section, Sentence, useVersionIn } from '../../ui';
+import { Fold, Section, Sentence, useVersionIn } from '../../ui';
 import { ConditionList } from '../StageGraph/ConditionList';
 import { PromotionStatus } from '../StageGraph/PromotionStatus';
 import type { StageCardProps } from '../StageGraph/props';
 import { CardActions } from '../StageGraph/CardActions';
 import { AutomationLines } from './AutomationLines';
+import { Conditions } from './Conditions';
+import { Configuration } from './Configuration';
 import { FreezeLines } from './FreezeLines';
 import { QueueLines } from './QueueLines';
 import { TargetList } from './TargetList';
@@ -27,11 +30,19 @@ export function NowTab(
     StageCardProps,
     'board' | 'stage' | 'live' | 'onDraft' | 'onChanged'
   > & {
-    onConditions(): void;
+    /** Scrolls to the section of this name, if there is one. */
+    view: string | undefined;
+    /** Type of the condition whose history is open at first. */
+    condition: string | undefined;
+    onCondition(type: string | undefined): void;
   },
 ) {
   const t = useTexts();
-  const { stage } = props;
+  const { stage, view, condition } = props;
+  const linked = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    linked.current?.scrollIntoView?.({ block: 'nearest' });
+  }, [view, condition]);
   const { freightById } = props.live;
   const nameOf = useVersionIn(stage, freightById);
   const sentenceOf = useFindingSentence(stage, nameOf);
@@ -49,7 +60,11 @@ export function NowTab(
       )}
       {advice && <Message text={advice} isAdvice />}
       {checks.length > 0 && (
-        <ConditionList {...part} checks={checks} onOpen={props.onConditions} />
+        <ConditionList
+          {...part}
+          checks={checks}
+          onOpen={({ type }) => props.onCondition(type)}
+        />
       )}
       <FindingLines {...part} findings={upper} isExpanded />
     </>
@@ -70,6 +85,22 @@ export function NowTab(
       )}
       <FreezeLines stage={stage} />
       <AutomationLines stage={stage} />
+      {stage.conditions.length > 0 && (
+        <div ref={view === 'conditions' ? linked : undefined}>
+          <Conditions
+            key={stage.name}
+            pipelineId={props.board.pipeline.id}
+            stage={stage}
+            nameOf={nameOf}
+            expanded={condition}
+          />
+        </div>
+      )}
+      <div ref={view === 'configuration' ? linked : undefined}>
+        <Fold title={t('panel.configuration')} open={view === 'configuration'}>
+          <Configuration stage={stage} />
+        </Fold>
+      </div>
     </>
   );
 }

@@ -1,31 +1,58 @@
+import { Button } from '@backstage/ui';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useOpenRequest } from '../../navigation/useOpenRequest';
+import { RequestBadge, Requester } from '../../promotion/Requests';
 import { useTexts } from '../../texts/useTexts';
-import { StatusBadge } from '../../ui';
-import { PendingPromotion } from './PendingPromotion';
-import styles from './QueueLines.module.css';
+import { Hint, Section } from '../../ui';
+import { queuedVerdict } from '../board/waiting';
+import shared from '../../ui/shared.module.css';
+import styles from './StagePanel.module.css';
 
+/** Lists the requests of a stage. Each opens its request view. */
 export function QueueLines(props: {
   stage: BoardStage;
   nameOf(freight: string): string;
 }) {
   const t = useTexts();
-  const { queue } = props.stage;
-  const text = queue.every(isRollbackPromotion) ? 'rollbackQueue' : 'queue';
-  return queue.length > 0 ? (
-    <div className={styles.waiting}>
-      <StatusBadge tone="waiting" plain>
-        {t(`graph.${text}`, { count: queue.length })}
-      </StatusBadge>
-      <ul className={styles.queue}>
-        {queue.map(promotion => (
-          <PendingPromotion
-            key={promotion.id}
-            {...props}
-            promotion={promotion}
-          />
-        ))}
+  const openRequest = useOpenRequest();
+  const { stage, nameOf } = props;
+  return stage.queue.length > 0 ? (
+    <Section title={t('panel.requests')} level="h3">
+      <ul className={shared.plainList}>
+        {stage.queue.map(promotion => {
+          const freight = promotion.freight.map(nameOf).join(', ');
+          return (
+            <li key={promotion.id} className={styles.item}>
+              <div className={styles.itemHead}>
+                <span className={styles.itemTitle}>
+                  {isRollbackPromotion(promotion)
+                    ? t('action.rollback', { freight })
+                    : freight}
+                </span>
+                <RequestBadge
+                  promotion={promotion}
+                  verdict={queuedVerdict(stage, promotion)}
+                />
+                <Button
+                  size="small"
+                  variant="tertiary"
+                  aria-label={t('request.detailsOf', {
+                    freight,
+                    stage: stage.name,
+                  })}
+                  onPress={() => openRequest(stage.name, promotion.freight)}
+                >
+                  {t('request.details')}
+                </Button>
+              </div>
+              <Hint>
+                <Requester promotion={promotion} />
+              </Hint>
+            </li>
+          );
+        })}
       </ul>
-    </div>
+    </Section>
   ) : null;
 }

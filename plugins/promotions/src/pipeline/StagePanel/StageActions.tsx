@@ -14,7 +14,7 @@ import { useTexts } from '../../texts/useTexts';
 import { automationActions } from '../../model/automationActions';
 import { canBreakGlass, overrideOptions } from '../../model/overrides';
 import { Hint, ReasonForm, Section } from '../../ui';
-import { Member } from './EachMember';
+import { Member } from '../../promotion/Decision';
 import styles from './StagePanel.module.css';
 
 export interface StageActionsProps {

@@ -1,4 +1,4 @@
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import {
   BgProvider,
   ButtonIcon,
@@ -15,42 +15,32 @@ import {
   BoardStage,
   Decision,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  jointDecision,
-  memberDecisions,
-  memberName,
-  findingsOf,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LiveBoard } from '../board/useBoard';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
-import { StatusBadge, useVersion } from '../../ui';
+import { StatusBadge } from '../../ui';
+import { useMembers } from '../../promotion/Decision';
 import { promotionDraft, PromotionDraft } from '../../promotion/PromoteDialog';
-import { ApprovalsTab } from './ApprovalsTab';
-import { ConditionsTab } from './ConditionsTab';
-import { ConfigurationTab } from './ConfigurationTab';
 import { HistoryTab } from './HistoryTab';
 import { NowTab } from './NowTab';
 import { WhyTab } from './WhyTab';
 import styles from './StagePanel.module.css';
 
-const VIEWS = [
-  'now',
-  'why',
-  'approvals',
-  'conditions',
-  'history',
-  'configuration',
-] as const;
+const TABS = ['now', 'why', 'history'] as const;
 
-/**
- * Maps removed views to their replacements, so that shared links keep working.
- */
-const VIEW_ALIASES: Partial<Record<string, (typeof VIEWS)[number]>> = {
+/** The tab of each value of `view`. Shared links contain all of them. */
+const TAB_BY_VIEW = {
+  now: 'now',
+  conditions: 'now',
+  configuration: 'now',
+  why: 'why',
+  approvals: 'why',
+  history: 'history',
   runs: 'history',
-};
+} as const;
 
-export type StageView = (typeof VIEWS)[number];
+export type StageView = keyof typeof TAB_BY_VIEW;
 
 export interface StagePanelProps {
   board: Board;
@@ -58,15 +48,14 @@ export interface StagePanelProps {
   /** The panel is open while this is set. */
   stage: BoardStage | undefined;
   decision: Decision | undefined;
-  /** The selected tab. Falls back to the first if it is unknown. */
+  /** The tab or section to show. Falls back to the first if it is unknown. */
   view: string | undefined;
   /** Type of the condition whose history is open at first. */
   condition?: string;
   /** Called after an action that may have changed the decision. */
   onChanged(): void;
   onDraft(draft: PromotionDraft): void;
-
-  onView(view: StageView): void;
+  onView(view: StageView, condition?: string): void;
   onClose(): void;
 }
 
@@ -100,32 +89,12 @@ function PanelBody(
 ) {
   const t = useTexts();
   const label = useFindingLabel();
-  const version = useVersion();
-  const { board, live, stage, onChanged } = props;
-  const [returned, setReturned] = useState<Record<string, Decision>>({});
-  const decisions = props.decision
-    ? memberDecisions(props.decision).map(own =>
-        newer(own, returned[own.freight]),
-      )
-    : [];
-  const decision = props.decision && jointDecision(decisions);
-  const members = decisions
-    .map(own => {
-      const freight = live.freightById.get(own.freight);
-      const name =
-        freight && decisions.length > 1
-          ? memberName(freight)
-          : version(freight, own.freight);
-      return { decision: own, freight, name };
-    })
-    // Keeps the order stable as decisions change.
-    .sort((a, b) => a.name.localeCompare(b.name));
-  const tabProps = { pipelineId: board.pipeline.id, stage, members, onChanged };
+  const { board, live, stage, decision, onChanged } = props;
+  const members = useMembers(decision, live.freightById);
   const state = findingsOf(stage)[0];
-  const view =
-    VIEWS.find(
-      name => name === (VIEW_ALIASES[props.view ?? ''] ?? props.view),
-    ) ?? VIEWS[0];
+  const [, tab] = Object.entries(TAB_BY_VIEW).find(
+    ([view]) => view === props.view,
+  ) ?? [undefined, TABS[0]];
   return (
     <>
       <div className={styles.head}>
@@ -149,11 +118,11 @@ function PanelBody(
       </div>
       <Tabs
         className={styles.tabs}
-        selectedKey={view}
+        selectedKey={tab}
         onSelectionChange={key => props.onView(key as StageView)}
       >
         <TabList>
-          {VIEWS.map(name => (
+          {TABS.map(name => (
             <Tab key={name} id={name}>
               {t(`panel.${name}`)}
             </Tab>
@@ -166,13 +135,18 @@ function PanelBody(
             live={live}
             onDraft={props.onDraft}
             onChanged={onChanged}
-            onConditions={() => props.onView('conditions')}
+            view={props.view}
+            condition={props.condition}
+            onCondition={type => props.onView('conditions', type)}
           />
         </TabPanel>
         <TabPanel id="why" className={styles.panel}>
           <WhyTab
             freightById={live.freightById}
-            {...tabProps}
+            pipelineId={board.pipeline.id}
+            stage={stage}
+            members={members}
+            onChanged={onChanged}
             stages={board.stages}
             decision={decision}
             name={members.map(({ name }) => name).join(', ')}
@@ -180,27 +154,10 @@ function PanelBody(
             onBreakGlass={() =>
               decision &&
               props.onDraft({
-                ...promotionDraft(stage, decision.freight, props.decision),
+                ...promotionDraft(stage, decision.freight, decision),
                 breakGlass: true,
               })
             }
-          />
-        </TabPanel>
-        <TabPanel id="approvals" className={styles.panel}>
-          <ApprovalsTab
-            freightById={live.freightById}
-            {...tabProps}
-            onDecision={own =>
-              setReturned(all => ({ ...all, [own.freight]: own }))
-            }
-          />
-        </TabPanel>
-        <TabPanel id="conditions" className={styles.panel}>
-          <ConditionsTab
-            expanded={props.condition}
-            freightById={live.freightById}
-            pipelineId={board.pipeline.id}
-            stage={stage}
           />
         </TabPanel>
         <TabPanel id="history" className={styles.panel}>
@@ -210,21 +167,7 @@ function PanelBody(
             live={live}
           />
         </TabPanel>
-        <TabPanel id="configuration" className={styles.panel}>
-          <ConfigurationTab stage={stage} />
-        </TabPanel>
       </Tabs>
     </>
   );
-}
-
-/**
- * Prefers the decision returned by an action until polling returns a newer one.
- */
-function newer(displayed: Decision, returned: Decision | undefined): Decision {
-  return returned &&
-    returned.stage === displayed.stage &&
-    returned.at > displayed.at
-    ? returned
-    : displayed;
 }

@@ -1,11 +1,10 @@
 import { useApi } from '@backstage/core-plugin-api';
-import { Link } from '@backstage/ui';
+import { Button, Link } from '@backstage/ui';
 import {
   BoardStage,
   Decision,
   freightVersion,
   FreightWithStatus,
-  Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   isOpen,
@@ -13,14 +12,14 @@ import {
   rootCauses,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
+import { useOpenRequest } from '../../navigation/useOpenRequest';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
-import { isListed } from '../../promotion/Decision/checklist';
+import { requirementName } from '../../promotion/Decision/requirementName';
 import { requiresAction } from '../../model/overrides';
 import { skippedVersion } from '../../model/rollback';
 import {
   Actor,
-  Fold,
   Hint,
   RelativeTime,
   Section,
@@ -30,14 +29,16 @@ import {
 import {
   DecisionTimes,
   DecisionWarnings,
-  RequirementList,
+  EachMember,
+  Member,
+  OpenRequirements,
+  RequirementActions,
+  UndoButton,
 } from '../../promotion/Decision';
 import { RootCauses } from '../RootCauses';
 import { DoNotShip } from '../StageGraph/DoNotShip';
 import { NextVerdict } from '../StageGraph/NextVerdict';
-import { EachMember, Member } from './EachMember';
 import { HoldList } from './HoldList';
-import { RequirementActions, UndoButton } from './RequirementActions';
 import { StageActions } from './StageActions';
 import shared from '../../ui/shared.module.css';
 
@@ -88,6 +89,7 @@ export function WhyTab(props: WhyTabProps) {
             </Hint>
           </div>
           <DecisionTimes decision={decision} />
+          {decision.with && <Hint>{t('panel.together')}</Hint>}
           <EachMember members={props.members}>
             {member => (
               <>
@@ -150,37 +152,36 @@ function ClearedBy(props: WhyTabProps & Member) {
   );
 }
 
-/** Lists blocking requirements first and collapses the others. */
+/** Lists the requirements. An approval is decided in the request view. */
 function Requirements(props: WhyTabProps & Member) {
   const t = useTexts();
-  const { decision } = props;
-  const blocking = decision.requirements.filter(isOpen);
-  const others = decision.requirements.filter(
-    it => !isOpen(it) && isListed(it),
-  );
-  const list = (requirements: Requirement[]) => (
-    <RequirementList
-      decision={{ ...decision, requirements }}
+  const openRequest = useOpenRequest();
+  const { stage, decision, name } = props;
+  return (
+    <OpenRequirements
+      decision={decision}
       actions={requirement => (
-        <RequirementActions {...props} requirement={requirement} />
+        <>
+          {requirement.kind === 'approval' && stage.permissions.approve && (
+            <div className={shared.buttons}>
+              <Button
+                size="small"
+                variant="secondary"
+                aria-label={t('approvals.reviewOf', {
+                  freight: name,
+                  stage: stage.name,
+                  gate: requirementName(requirement),
+                })}
+                onPress={() => openRequest(stage.name, [decision.freight])}
+              >
+                {t('approvals.review')}
+              </Button>
+            </div>
+          )}
+          <RequirementActions {...props} requirement={requirement} />
+        </>
       )}
     />
-  );
-  if (blocking.length === 0) {
-    return list(others);
-  }
-  return (
-    <>
-      {list([
-        ...blocking.filter(({ status }) => status === 'Unmet'),
-        ...blocking.filter(({ status }) => status === 'Waiting'),
-      ])}
-      {others.length > 0 && (
-        <Fold title={t('panel.others', { count: others.length })}>
-          {list(others)}
-        </Fold>
-      )}
-    </>
   );
 }
 

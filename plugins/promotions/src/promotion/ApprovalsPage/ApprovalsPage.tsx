@@ -3,72 +3,51 @@ import { useSearchParams } from 'react-router-dom';
 import { Button } from '@backstage/ui';
 import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
 import { useInbox } from './useInbox';
-import { useCurrentUser } from '../../data/useCurrentUser';
 import { useTexts } from '../../texts/useTexts';
 import { inboxKey } from './inbox';
-import { Empty, Loading, Problem, Section } from '../../ui';
-import { Decided, DecidedLine } from './DecidedLine';
-import { InboxCard } from './InboxCard';
-import { NotWaiting } from './NotWaiting';
-import styles from '../../ui/rules.module.css';
+import { CardSection, Empty, Loading, Problem } from '../../ui';
+import { RequestDialog } from '../RequestView';
+import { InboxRow } from './InboxRow';
+import shared from '../../ui/shared.module.css';
 
 const PAGE_SIZE = 20;
 
-/** Lists the approvals that are waiting for the signed-in user. */
+/**
+ * Lists the approvals that are waiting for the signed-in user. The query
+ * parameters, as in the links of notifications, open a request.
+ */
 export function ApprovalsPage() {
   const t = useTexts();
-  const me = useCurrentUser();
   const [limit, setLimit] = useState(PAGE_SIZE);
-  const [decided, setDecided] = useState<Decided>();
   const [params, setParams] = useSearchParams();
   const { pipeline, stage, freight } = Object.fromEntries(params);
-  const linked =
-    pipeline && stage && freight ? { pipeline, stage, freight } : undefined;
-  const { data, error, loading, refresh } = useInbox(
-    limit,
-    linked && { ...linked, freight: [linked.freight] },
-  );
+  const { data, error, loading, refresh } = useInbox(limit);
   return (
     <>
-      {decided && (
-        <DecidedLine
-          key={inboxKey(decided.item)}
-          decided={decided}
-          onChanged={refresh}
-          onDismiss={() => setDecided(undefined)}
-        />
-      )}
-      {loading && <Loading heights={[160, 160]} />}
+      {loading && <Loading heights={[56, 56]} />}
       {error && <Problem error={error} onRetry={refresh} />}
-      {data?.items.length === 0 && linked && !decided && (
-        <NotWaiting {...linked} />
-      )}
-      {data?.items.length === 0 && !linked && (
+      {data?.items.length === 0 && (
         <Empty title={t('inbox.empty')} hint={t('inbox.emptyHint')} />
       )}
       {data && data.items.length > 0 && (
-        <Section
+        <CardSection
           title={t('inbox.title')}
           note={`${data.items.length}${data.more ? '+' : ''}`}
         >
-          <ul className={styles.list}>
+          <ul className={shared.plainList}>
             {data.items.map(item => (
-              <li key={inboxKey(item)}>
-                <InboxCard
-                  item={item}
-                  me={me.data?.ref}
-                  onDecided={setDecided}
-                  onChanged={refresh}
-                />
-              </li>
+              <InboxRow key={inboxKey(item)} item={item} />
             ))}
           </ul>
-        </Section>
+        </CardSection>
       )}
-      {linked && (
-        <Button variant="secondary" onPress={() => setParams({})}>
-          {t('inbox.all')}
-        </Button>
+      {pipeline && stage && freight && (
+        <RequestDialog
+          subject={{ pipelineId: pipeline, stage, freight: [freight] }}
+          linksToPipeline
+          onChanged={refresh}
+          onClose={() => setParams({}, { replace: true })}
+        />
       )}
       {data?.more && limit < apiLimits.pageSize && (
         <Button

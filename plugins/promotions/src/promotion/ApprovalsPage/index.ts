@@ -1,2 +1,1 @@
 export { ApprovalsPage } from './ApprovalsPage';
-export { ReviewBanner } from './ReviewBanner';

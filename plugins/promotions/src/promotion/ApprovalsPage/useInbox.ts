@@ -14,36 +14,13 @@ export interface Inbox {
   more: boolean;
 }
 
-/** Identifies the decision that a notification links to. */
-export interface LinkedDecision {
-  pipeline: string;
-  stage: string;
-  freight: string;
-}
-
 /** Polls the approvals that are waiting for the signed-in user. */
-export function useInbox(
-  limit: number = apiLimits.pageSize,
-  only?: { pipeline: string; stage: string; freight: string[] },
-): Polled<Inbox> {
+export function useInbox(limit: number = apiLimits.pageSize): Polled<Inbox> {
   const api = useApi(promotionsApiRef);
   return usePolling({
-    key: JSON.stringify([only]),
+    key: 'inbox',
     revision: limit,
     load: async () => {
-      if (only) {
-        const { pipeline, stage, freight } = only;
-        const page = await api.listInbox({
-          limit: apiLimits.pageSize,
-          pipeline,
-        });
-        return {
-          items: page.items.filter(
-            item => item.stage === stage && freight.includes(item.freight.id),
-          ),
-          more: false,
-        };
-      }
       const { items, nextCursor } = await api.listInbox({ limit });
       return { items, more: nextCursor !== undefined };
     },

@@ -52,6 +52,7 @@ function RequirementRow(props: {
   const { status, who, url, policy, override, approval } = requirement;
   const open = isOpen(requirement);
   const title = requirementTitle(t, requirement);
+  const instructions = approval && requirement.details?.message;
   return (
     <li className={styles.row} data-status={status}>
       <ToneIcon tone={requirementTone(status)} />
@@ -62,7 +63,10 @@ function RequirementRow(props: {
             {t(`requirement.${status}`)}
           </span>
         </div>
-        {!override && (
+        {typeof instructions === 'string' && (
+          <p className={styles.message}>{instructions}</p>
+        )}
+        {!override && !(approval && status === 'Met') && (
           <p className={styles.message}>
             <RequirementMessage requirement={requirement} />
           </p>

@@ -1,6 +1,9 @@
-export { ApprovalDetails, EarlyApprovals } from './ApprovalDetails';
+export { EarlyApprovals } from './ApprovalDetails';
 export { DecisionTimes } from './DecisionTimes';
-export { PlanChanges, RunningPlan } from './PlanChanges';
+export { EachMember, useMembers, type Member } from './EachMember';
+export { OpenRequirements } from './OpenRequirements';
+export { PlanChanges } from './PlanChanges';
+export { RequirementActions, UndoButton } from './RequirementActions';
 export { RequirementList } from './RequirementList';
 export { WhoList } from './WhoList';
 export { MemberRequirements } from './MemberRequirements';

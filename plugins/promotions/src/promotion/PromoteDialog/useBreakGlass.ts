@@ -4,7 +4,6 @@ import { useApi } from '@backstage/core-plugin-api';
 import {
   CreatePromotionResponse,
   Decision,
-  memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { isConflict, isRefusal } from '../../data/errorKind';
@@ -15,6 +14,7 @@ import {
   fetchJointDecision,
   forceFor,
   isDecisionFor,
+  jointPlan,
 } from '../../model/freightSets';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { usePolling } from '../../data/usePolling';
@@ -98,16 +98,11 @@ export function useBreakGlass(options: {
   // After a conflict the user knows of the edit, and the latest one is sent.
   const [firstPlan, setFirstPlan] = useState<string>();
   const [hadConflict, setHadConflict] = useState(false);
-  // The first digest of each member is its own.
-  const latestPlan =
-    data &&
-    memberDecisions(data)
-      .flatMap(member => member.plan?.split(',')[0] ?? [])
-      .join(',');
+  const latestPlan = data && jointPlan(data);
   if (latestPlan && !firstPlan) {
     setFirstPlan(latestPlan);
   }
-  const plan = (hadConflict ? latestPlan : firstPlan) || undefined;
+  const plan = hadConflict ? latestPlan : firstPlan;
   // Likewise, only a user who knows of a decline requests the override again.
   const [isRenewal] = useState(options.isDeclined);
 

@@ -5,7 +5,12 @@ import { useRunHref } from '../../navigation/useRunHref';
 import { CurrentStage } from './useCurrentStage';
 import { useTexts } from '../../texts/useTexts';
 import { parseActor } from '../../model/actors';
-import { isInProgress, releaseOf, reportsOf } from '../../model/release';
+import {
+  isInProgress,
+  isWithdrawn,
+  releaseOf,
+  reportsOf,
+} from '../../model/release';
 import { Actor, Duration, Fact, RelativeTime } from '../../ui';
 import styles from './PromotionPage.module.css';
 
@@ -58,13 +63,21 @@ export function PromotionFacts(props: {
         {t(`run.triggers.${promotion.trigger}`)}
       </Fact>
       {reason && <Fact title={t('run.reason')}>{reason}</Fact>}
-      {abortRequestedBy && <AbortFact actor={abortRequestedBy} />}
+      {abortRequestedBy && (
+        <AbortFact promotion={promotion} actor={abortRequestedBy} />
+      )}
     </dl>
   );
 }
 
 /** The user, the newer promotion or the engine that ended the promotion. */
-function AbortFact({ actor }: { actor: string }) {
+function AbortFact({
+  promotion,
+  actor,
+}: {
+  promotion: PromotionDetails;
+  actor: string;
+}) {
   const t = useTexts();
   const runHref = useRunHref();
   const newer = supersededBy({ abortRequestedBy: actor });
@@ -82,7 +95,9 @@ function AbortFact({ actor }: { actor: string }) {
   return parseActor(actor).kind === 'system' ? (
     <Fact title={t('run.ended')}>{t('run.automatically')}</Fact>
   ) : (
-    <Fact title={t('run.aborting')}>
+    <Fact
+      title={t(isWithdrawn(promotion) ? 'request.withdrawnBy' : 'run.aborting')}
+    >
       <Actor actor={actor} />
     </Fact>
   );

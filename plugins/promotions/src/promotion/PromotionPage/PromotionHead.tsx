@@ -11,15 +11,9 @@ import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common
 import { useDocumentTitle } from './useDocumentTitle';
 import { RolledBackFreight } from './useRolledBackFreight';
 import { useTexts } from '../../texts/useTexts';
-import {
-  releaseLabel,
-  releaseOf,
-  releaseStatus,
-  releaseTone,
-} from '../../model/release';
 import { ENTITY_TAB_PATH } from '../../routes';
-import { StatusBadge, useVersion } from '../../ui';
-import { AbortButton, ConfirmRequestButton, RequestBadge } from '../Requests';
+import { useVersion } from '../../ui';
+import { AbortButton, ReleaseBadge, RequestBadge } from '../Requests';
 import styles from './PromotionPage.module.css';
 
 /**
@@ -28,13 +22,14 @@ import styles from './PromotionPage.module.css';
 export function PromotionHead(props: {
   promotion: PromotionDetails;
   rolledBack: RolledBackFreight[];
+  /** Set while the request view has the state and the actions. */
+  isTitleOnly: boolean;
   onChanged(): void;
 }) {
   const t = useTexts();
   const version = useVersion();
-  const { promotion, rolledBack } = props;
+  const { promotion, rolledBack, isTitleOnly } = props;
   const { pipeline, phase } = promotion;
-  const state = releaseStatus(releaseOf(promotion, promotion.run).outcome);
   const entityRoute = useRouteRef(entityRouteRef);
   const ref = parseEntityRef(pipeline.entityRef);
   const entityHref = entityRoute?.(entityRouteParams(ref));
@@ -43,18 +38,14 @@ export function PromotionHead(props: {
     .map(item => version(item, item.id, rolledBackFreight))
     .join(', ');
   const isRollback = rolledBack.length > 0;
-  const title = t(isRollback ? 'run.rollback.title' : 'run.title', {
-    freight,
-    stage: promotion.stage,
-  });
+  const names = { freight, stage: promotion.stage };
+  const title = t(isRollback ? 'run.rollback.title' : 'run.title', names);
   useDocumentTitle(`${title} | ${t('nav.label')}`);
   const mayAbort =
+    !isTitleOnly &&
     promotion.permissions.abort &&
     (phase === 'Pending' || phase === 'Running') &&
     !promotion.abortRequestedBy;
-  const mayConfirm =
-    promotion.permissions.confirm &&
-    promotion.request?.outdatedBy === 'recovery';
   return (
     <header className={styles.head}>
       <Link
@@ -76,15 +67,15 @@ export function PromotionHead(props: {
         <Text as="h1" variant="title-small" weight="bold">
           {title}
         </Text>
-        <span role="status">
-          {promotion.request ? (
-            <RequestBadge promotion={promotion} verdict="Waiting" />
-          ) : (
-            <StatusBadge tone={releaseTone(state)}>
-              {t(releaseLabel(state, isRollback))}
-            </StatusBadge>
-          )}
-        </span>
+        {!isTitleOnly && (
+          <span role="status">
+            {promotion.request ? (
+              <RequestBadge promotion={promotion} verdict="Waiting" />
+            ) : (
+              <ReleaseBadge promotion={promotion} isRollback={isRollback} />
+            )}
+          </span>
+        )}
         {isRollback && (
           <Text as="span" variant="body-medium" color="secondary">
             {t('history.backFrom', {
@@ -96,21 +87,14 @@ export function PromotionHead(props: {
             })}
           </Text>
         )}
-        {(mayAbort || mayConfirm) && (
+        {mayAbort && (
           <div className={styles.headActions}>
-            {mayConfirm && (
-              <ConfirmRequestButton
-                promotion={promotion}
-                onDone={props.onChanged}
-              />
-            )}
-            {mayAbort && (
-              <AbortButton
-                promotion={promotion}
-                isRollback={isRollback}
-                onDone={props.onChanged}
-              />
-            )}
+            <AbortButton
+              promotion={promotion}
+              names={names}
+              isRollback={isRollback}
+              onDone={props.onChanged}
+            />
           </div>
         )}
       </div>

@@ -13,14 +13,12 @@ import { useStageRun } from '../StageRun/useStageRun';
 import { useTexts } from '../../texts/useTexts';
 import { releaseOf } from '../../model/release';
 import { activeAnchor } from '../Steps/releaseFailure';
-import { ReviewBanner } from '../ApprovalsPage';
+import { RequestView, useRequest } from '../RequestView';
 import { RetryNotice } from '../Retry';
 import { StageRunSection } from '../StageRun';
 import { StepList } from '../Steps';
-import { StepApprovals } from './StepApprovals';
 import { CommitList } from './CommitList';
 import { CommittedFiles } from './CommittedFiles';
-import { PlanConfirmation } from './PlanConfirmation';
 import { PromotionDecision } from './PromotionDecision';
 import { PromotionFacts } from './PromotionFacts';
 import { PromotionHead } from './PromotionHead';
@@ -28,7 +26,6 @@ import { ReleaseNotice } from './ReleaseNotice';
 import { RollbackNotice } from './RollbackNotice';
 import { ShippedVersions } from './ShippedVersions';
 import { CardSection, LoadState, StaleAlert } from '../../ui';
-import { useCurrentDecision } from './useCurrentDecision';
 import styles from './PromotionPage.module.css';
 
 /** Live page of one release, with its progress, changes and decision. */
@@ -48,17 +45,25 @@ function Release(props: { promotion: PromotionDetails; refresh(): void }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { promotion: data, refresh } = props;
-  const { asks: stepApprovals = [] } = data;
   const focusRecovery = useFocusRecovery();
   const now = useCurrentStage(data.pipeline.id, data.stage);
   const run = useStageRun(data.run?.id);
   const rolledBack = useRolledBackFreight(data);
   const changes = usePromotionChanges(data);
-  const current = useCurrentDecision(data);
+  const isPending = data.phase === 'Pending';
+  const isUndecided = isPending || Boolean(data.asks?.length);
+  const request = useRequest(
+    { pipelineId: data.pipeline.id, stage: data.stage, freight: data.freight },
+    isUndecided,
+  );
+  // It fails if the stage was removed. The page then shows what was recorded.
+  const hasView = isUndecided && !request.error;
+  const isRequest = isPending && hasView;
   useRevealLog(activeAnchor(data));
   const changed = () => {
     refresh();
     run.refresh();
+    request.refresh();
   };
   const failed = releaseOf(data, data.run).outcome.state === 'Failed';
   return (
@@ -66,31 +71,31 @@ function Release(props: { promotion: PromotionDetails; refresh(): void }) {
       <PromotionHead
         promotion={data}
         rolledBack={rolledBack}
+        isTitleOnly={isRequest}
         onChanged={refresh}
       />
       <StaleAlert />
       <RollbackNotice promotion={data} from={rolledBack} />
       <RetryNotice promotion={data} />
-      <ReleaseNotice
-        promotion={data}
-        run={run.data}
-        now={now}
-        isRollback={rolledBack.length > 0}
-        onChanged={changed}
-      />
-      {(data.phase === 'Pending' || stepApprovals.length > 0) && (
-        <ReviewBanner promotion={data} onChanged={changed} />
+      {!isRequest && (
+        <ReleaseNotice
+          promotion={data}
+          run={run.data}
+          now={now}
+          isRollback={rolledBack.length > 0}
+          onChanged={changed}
+        />
       )}
       <div className={styles.columns}>
         <div className={styles.main}>
-          {data.planChange && (
-            <PlanConfirmation
-              promotion={data}
-              change={data.planChange}
-              onChanged={refresh}
-            />
+          {hasView && (
+            <CardSection title={t('request.title')}>
+              <LoadState of={request} heights={[48, 120, 120]} />
+              {request.data && (
+                <RequestView request={request.data} onChanged={changed} />
+              )}
+            </CardSection>
           )}
-          <StepApprovals decisions={stepApprovals} />
           <CardSection title={t('run.steps')}>
             <StepList
               anchored
@@ -112,12 +117,12 @@ function Release(props: { promotion: PromotionDetails; refresh(): void }) {
           )}
         </div>
         <div className={styles.side}>
-          <ShippedVersions promotion={data} changes={changes} />
+          {!hasView && <ShippedVersions promotion={data} changes={changes} />}
           <CommitList steps={data.steps} />
           <CardSection title={t('run.details')}>
             <PromotionFacts promotion={data} now={now} />
           </CardSection>
-          <PromotionDecision promotion={data} current={current} />
+          {!isRequest && <PromotionDecision promotion={data} />}
         </div>
       </div>
     </div>

@@ -5,6 +5,7 @@ import { useTexts } from '../../texts/useTexts';
 import { adviceBesideButtons, findingAbout } from '../../model/findings';
 import {
   isInProgress,
+  isWithdrawn,
   releaseOf,
   releaseTone,
   reportsOf,
@@ -75,14 +76,15 @@ export function ReleaseNotice(
     t(`release.desiredState.${promotion.desiredState}`, {
       freight: promotion.freight.map(nameOf).join(', '),
     });
+  const ended = isWithdrawn(promotion) ? 'Withdrawn' : state;
   const summary =
     finding && isOwn ? [sentenceOf(finding), advice] : [!isStepList && message];
   return (
     <>
       {!isOwn && stageNotice}
       <Notice
-        tone={releaseTone(state)}
-        title={t(state === 'Failed' ? failure : `release.ended.${state}`, {
+        tone={releaseTone(ended)}
+        title={t(ended === 'Failed' ? failure : `release.ended.${ended}`, {
           stage,
         })}
         texts={[...summary, desiredState]}

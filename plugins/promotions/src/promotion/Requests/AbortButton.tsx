@@ -11,6 +11,8 @@ import { ConfirmButton } from '../../ui';
  */
 export function AbortButton(props: {
   promotion: Pick<Promotion, 'id' | 'phase' | 'request'>;
+  /** Names a pending promotion in the dialog. */
+  names?: { freight: string; stage: string };
   isRollback?: boolean;
   size?: 'small';
   variant?: 'primary' | 'secondary';
@@ -19,20 +21,29 @@ export function AbortButton(props: {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
+  const { names, isRollback } = props;
   const { id, phase, request } = props.promotion;
   const isPending = phase === 'Pending';
   const action = isPending ? 'request.withdraw' : 'run.abort';
-  const subject =
-    props.isRollback && !isPending ? 'run.rollback.abort' : action;
+  const abort = isRollback ? 'run.rollback.abort' : 'run.abort';
   return (
     <ConfirmButton
       size={props.size}
       variant={props.variant}
       label={t(action)}
-      title={t(`${subject}Title`)}
+      title={
+        isPending && names
+          ? t('request.withdrawTitle', {
+              request: t(
+                isRollback ? 'request.rollback' : 'request.promotion',
+                names,
+              ),
+            })
+          : t(`${abort}Title`)
+      }
       help={t(`${action}Help`)}
       keep={t(isPending ? 'request.keep' : 'run.keep')}
-      confirm={t(`${subject}Confirm`)}
+      confirm={t(`${isPending ? action : abort}Confirm`)}
       failed={t(`${action}Failed`)}
       act={async () => {
         // A backend before 1.2 reports no state, and can only abort.

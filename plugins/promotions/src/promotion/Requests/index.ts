@@ -1,4 +1,5 @@
 export { AbortButton } from './AbortButton';
-export { ConfirmRequestButton } from './ConfirmRequestButton';
-export { DeclineButton } from './DeclineButton';
+export { ReleaseBadge } from './ReleaseBadge';
 export { RequestBadge } from './RequestBadge';
+export { Requester } from './Requester';
+export { RequestTitle } from './RequestTitle';

@@ -1,11 +1,14 @@
 import { useState } from 'react';
 import { Button, TextField } from '@backstage/ui';
-import { Approval } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Approval,
+  ApproveRequest,
+} from '@promotions/backstage-plugin-promotions-common';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError } from '../../ui';
 import shared from '../../ui/shared.module.css';
-import styles from './Approvals.module.css';
+import styles from './RequestView.module.css';
 
 export interface ApprovalFormProps {
   /** Used in the accessible names of the buttons. */
@@ -17,13 +20,11 @@ export interface ApprovalFormProps {
   /** Digest of the current plan. */
   plan?: string;
   onDecide(
-    decision: Approval['decision'],
-    comment: string | undefined,
-    plan: string | undefined,
+    choice: Pick<ApproveRequest, 'decision' | 'comment' | 'plan'>,
   ): Promise<unknown>;
-  onWithdraw?(): Promise<unknown>;
-  /** Called when the request fails, in which case the page may be stale. */
-  onFailed(): void;
+  onWithdraw(): Promise<unknown>;
+  /** Called after each attempt. A failure can mean that the page is stale. */
+  onSettled(): void;
 }
 
 /** Form to approve, reject with a comment, or withdraw a decision. */
@@ -46,10 +47,9 @@ export function ApprovalForm(props: ApprovalFormProps) {
     setPendingAction(kind);
     if (await run(action)) {
       setComment('');
-    } else {
-      props.onFailed();
     }
     setViewedPlan(undefined);
+    props.onSettled();
   };
   const decide = (decision: Approval['decision']) => {
     const trimmedComment = comment.trim() || undefined;
@@ -58,10 +58,14 @@ export function ApprovalForm(props: ApprovalFormProps) {
       return;
     }
     attempt(decision, () =>
-      props.onDecide(decision, trimmedComment, viewedPlan ?? props.plan),
+      props.onDecide({
+        decision,
+        comment: trimmedComment,
+        plan: viewedPlan ?? props.plan,
+      }),
     );
   };
-  if (!props.approve && !props.reject && !(mine && onWithdraw)) {
+  if (!props.approve && !props.reject && !mine) {
     return null;
   }
   const withdraw = t(
@@ -113,7 +117,7 @@ export function ApprovalForm(props: ApprovalFormProps) {
             {t('approvals.rejectAction')}
           </Button>
         )}
-        {mine && onWithdraw && (
+        {mine && (
           <Button
             size="small"
             variant="tertiary"

@@ -7,7 +7,6 @@ import { ConfirmButton } from '../../ui';
 /** Confirms a rollback that is outdated because its stage has recovered. */
 export function ConfirmRequestButton(props: {
   promotion: Promotion;
-  size?: 'small';
   onDone(): void;
 }) {
   const t = useTexts();
@@ -15,7 +14,8 @@ export function ConfirmRequestButton(props: {
   const { id, stage } = props.promotion;
   return (
     <ConfirmButton
-      size={props.size}
+      size="small"
+      variant="primary"
       label={t('request.confirm')}
       title={t('request.confirmTitle', { stage })}
       help={t('request.confirmHelp', { stage })}

@@ -4,16 +4,37 @@ import {
   Decision,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { useTexts } from '../../texts/useTexts';
-import { Hint } from '../../ui';
-import styles from './StagePanel.module.css';
+import {
+  memberDecisions,
+  memberName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { useVersion } from '../../ui';
+import styles from './Decision.module.css';
 
-/** One member of the freight set that the panel shows. */
+/** One member of the freight set of a decision. */
 export interface Member {
   decision: Decision;
   freight: FreightWithStatus | undefined;
   /** Display name of the freight. */
   name: string;
+}
+
+/** Returns the members of a decision, in an order that does not change with it. */
+export function useMembers(
+  joint: Decision | undefined,
+  freightById: ReadonlyMap<string, FreightWithStatus>,
+): Member[] {
+  const version = useVersion();
+  return (joint ? memberDecisions(joint) : [])
+    .map(decision => {
+      const freight = freightById.get(decision.freight);
+      const name =
+        freight && joint?.with
+          ? memberName(freight)
+          : version(freight, decision.freight);
+      return { decision, freight, name };
+    })
+    .sort((a, b) => a.name.localeCompare(b.name));
 }
 
 /**
@@ -24,14 +45,12 @@ export function EachMember(props: {
   members: Member[];
   children(member: Member): ReactNode;
 }) {
-  const t = useTexts();
   const { members, children } = props;
   if (members.length === 1) {
     return <>{children(members[0])}</>;
   }
   return (
     <>
-      <Hint>{t('panel.together')}</Hint>
       {members.map(member => (
         <div
           key={member.decision.freight}

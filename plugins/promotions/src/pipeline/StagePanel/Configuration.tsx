@@ -12,11 +12,11 @@ import { GateText, WindowList } from '../../promotion/Gates';
 import styles from './StagePanel.module.css';
 
 /** Describes the stage's configuration in the pipeline document. */
-export function ConfigurationTab(props: { stage: BoardStage }) {
+export function Configuration(props: { stage: BoardStage }) {
   const t = useTexts();
   const { stage } = props;
   const labels = Object.entries(stage.labels);
-  const { autoPromotion, autoRollback } = stage;
+  const { autoRollback } = stage;
   return (
     <dl className={styles.facts}>
       {stage.description && (
@@ -68,29 +68,14 @@ export function ConfigurationTab(props: { stage: BoardStage }) {
         )}
         {stage.targets.length === 0 && t('configuration.none')}
       </Fact>
-      <Fact title={t('configuration.auto')}>
-        {t(
-          autoPromotion.enabled
-            ? 'configuration.enabled'
-            : 'configuration.disabled',
-        )}
-        {autoPromotion.policy &&
-          ` ${t('graph.auto.policy', { policy: autoPromotion.policy })}`}
-        {autoPromotion.maxAutoChange && (
-          <div>{t(`policies.promotesUpTo.${autoPromotion.maxAutoChange}`)}</div>
-        )}
-        <div className={styles.hint}>{autoPromotion.message}</div>
-      </Fact>
-      <Fact title={t('configuration.rollback')}>
-        {t(
-          autoRollback.enabled
-            ? 'configuration.enabled'
-            : 'configuration.disabled',
-        )}
-        {autoRollback.policy &&
-          ` ${t('graph.auto.policy', { policy: autoRollback.policy })}`}
-        <div className={styles.hint}>{autoRollback.message}</div>
-      </Fact>
+      {!autoRollback.enabled && (
+        <Fact title={t('configuration.rollback')}>
+          {t('configuration.disabled')}
+          {autoRollback.policy &&
+            ` ${t('graph.auto.policy', { policy: autoRollback.policy })}`}
+          <div className={styles.hint}>{autoRollback.message}</div>
+        </Fact>
+      )}
       {labels.length > 0 && (
         <Fact title={t('configuration.labels')}>{labelText(stage.labels)}</Fact>
       )}

@@ -1,10 +1,7 @@
-import { useState } from 'react';
+import { ReactNode, useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
-import { Button, Text, TextField } from '@backstage/ui';
-import {
-  InboxItem,
-  Promotion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Button, TextField } from '@backstage/ui';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   isOpen,
   isRollbackPromotion,
@@ -14,60 +11,63 @@ import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { useLastingError } from '../../data/useLastingError';
 import { useTexts } from '../../texts/useTexts';
+import { jointPlan, jointRequirements } from '../../model/freightSets';
 import { scopeOfRequest } from '../../model/overrides';
-import { ActionError } from '../../ui';
-import { RequirementList } from '../Decision';
-import { DeclineButton } from '../Requests';
+import { ActionError, Section } from '../../ui';
+import { requirementTitle } from '../Decision/requirementName';
+import { DeclineButton } from './DeclineButton';
+import { RequestPartProps } from './props';
 import shared from '../../ui/shared.module.css';
-import styles from './ApprovalsPage.module.css';
 
 /** Grants or declines the override that a pending promotion requests. */
-export function OverrideForm(props: {
-  item: InboxItem;
-  promotion: Promotion;
-  gates: string[];
-  /** `choice` is undefined after a failure. */
-  onSettled(choice: 'override' | 'decline' | undefined): void;
-}) {
+export function OverrideForm(
+  props: RequestPartProps & {
+    promotion: Promotion;
+    /** Further buttons. */
+    children: ReactNode;
+  },
+) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const { busy, error, run } = useAction();
   useLastingError(error);
-  const { promotion, gates } = props;
-  const { pipeline, stage, freight, decision } = props.item;
+  const { pipelineId, promotion, decision, onChanged } = props;
+  const { stage } = promotion;
+  const [freight, ...others] = promotion.freight;
+  const gates = promotion.request?.requirements ?? [];
   const [reason, setReason] = useState(
     promotion.reason ?? t('inbox.overrideReason', { stage }),
   );
   // Polling must not accept a later edit for the user, so the first plan is
   // sent. After a failure the user knows of the edit, and the latest one is.
-  const [firstPlan] = useState(decision.plan);
-  const open = decision.requirements.filter(isOpen);
+  const [firstPlan] = useState(jointPlan(decision));
+  const open = jointRequirements(decision).filter(isOpen);
   const requirements = open.filter(({ id }) => gates.includes(id));
   const startText = isRollbackPromotion(promotion)
     ? 'dialog.passAndRollBack'
     : 'dialog.passAndPromote';
   const override = async () => {
-    await api.overrideGates(pipeline.id, {
+    await api.overrideGates(pipelineId, {
       stage,
-      freight: freight.id,
-      with: promotion.freight.filter(id => id !== freight.id),
+      freight,
+      with: others,
       ...scopeOfRequest(promotion),
       gates,
       reason,
-      plan: error ? decision.plan : firstPlan,
+      plan: error ? jointPlan(decision) : firstPlan,
     });
-    track('override', { pipelineId: pipeline.id, stage });
+    track('override', { pipelineId, stage });
   };
   return (
-    <div className={styles.gate}>
-      <Text as="h4" variant="body-medium" weight="bold">
-        {t('inbox.overrideRequested')}
-      </Text>
-      <RequirementList decision={{ ...decision, requirements }} />
+    <Section
+      title={t('inbox.overrideRequested')}
+      note={requirements.map(it => requirementTitle(t, it)).join(', ')}
+      level="h3"
+    >
       <TextField
         label={t('dialog.reason')}
-        description={t('dialog.breakGlassWarning')}
+        description={t('request.overrideHelp')}
         size="small"
         isRequired
         value={reason}
@@ -80,17 +80,17 @@ export function OverrideForm(props: {
           destructive
           isPending={busy}
           isDisabled={!reason.trim()}
-          onPress={async () =>
-            props.onSettled((await run(override)) ? 'override' : undefined)
-          }
+          onPress={() => run(override).then(onChanged)}
         >
           {t(open.length > requirements.length ? 'dialog.passOnly' : startText)}
         </Button>
         <DeclineButton
           promotion={promotion}
-          onDone={() => props.onSettled('decline')}
+          names={props.names}
+          onDone={onChanged}
         />
+        {props.children}
       </div>
-    </div>
+    </Section>
   );
 }

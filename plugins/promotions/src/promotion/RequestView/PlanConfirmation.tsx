@@ -1,24 +1,25 @@
 import { useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
-import { Button, Text } from '@backstage/ui';
-import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
+import { Button } from '@backstage/ui';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
-import { ActionError, CardSection } from '../../ui';
+import { ActionError, Section } from '../../ui';
 import { PlanChanges } from '../Decision';
-import shared from '../../ui/shared.module.css';
+import { RequestPartProps } from './props';
 
 /** Shows how the plan of a waiting request has changed, and confirms it. */
-export function PlanConfirmation(props: {
-  promotion: PromotionDetails;
-  change: NonNullable<PromotionDetails['planChange']>;
-  onChanged(): void;
-}) {
+export function PlanConfirmation(
+  props: RequestPartProps & {
+    promotion: Promotion;
+    change: NonNullable<RequestPartProps['planChange']>;
+  },
+) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { busy, error, run } = useAction();
-  const { pipelineId, stage, freight, permissions } = props.promotion;
+  const { pipelineId, stage, freight } = props.promotion;
   // Polling must not accept a later edit for the user, so the first plan is
   // sent. After a failure the user knows of the edit, and the latest one is.
   const [firstPlan] = useState(props.change.plan);
@@ -35,23 +36,20 @@ export function PlanConfirmation(props: {
     props.onChanged();
   };
   return (
-    <CardSection
-      title={t('run.planChange.title')}
-      className={shared.tightStack}
-    >
-      <Text as="p">{t('run.planChange.help', { stage })}</Text>
+    <Section title={t('run.planChange.title')} level="h3">
+      <p>{t('run.planChange.help', { stage })}</p>
       <PlanChanges
         title={t('run.planChange.changes')}
         changes={props.change.changes}
       />
       <ActionError error={error} title={t('run.planChange.failed')} />
-      {permissions.confirm && (
+      {props.stage.permissions.promote && (
         <div>
-          <Button isPending={busy} onPress={confirm}>
+          <Button size="small" isPending={busy} onPress={confirm}>
             {t('run.planChange.confirm')}
           </Button>
         </div>
       )}
-    </CardSection>
+    </Section>
   );
 }

@@ -3,72 +3,46 @@ import { Button, Link } from '@backstage/ui';
 import {
   BoardStage,
   Condition,
-  Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
 import { conditionResult, otherFreightOf } from '../../model/tones';
-import {
-  Hint,
-  RelativeTime,
-  Remaining,
-  Section,
-  Since,
-  StatusBadge,
-  useVersionIn,
-} from '../../ui';
+import { RelativeTime, Remaining, Section, Since, StatusBadge } from '../../ui';
 import { ConditionHistory } from './ConditionHistory';
+import { ConditionReason, ConditionSource } from './ConditionTexts';
 import shared from '../../ui/shared.module.css';
 import styles from './StagePanel.module.css';
 
-/**
- * Lists the current conditions of a stage and their sources, grouped by target.
- */
-export function ConditionsTab(props: {
+/** Lists the current conditions of a stage and of its targets. */
+export function Conditions(props: {
   pipelineId: string;
   stage: BoardStage;
-  freightById: ReadonlyMap<string, Freight>;
+  nameOf(freight: string): string;
   /** Type of the condition to list first, with its history open. */
   expanded?: string;
 }) {
   const t = useTexts();
-  const { pipelineId, stage } = props;
-  const nameOf = useVersionIn(stage, props.freightById);
-  if (stage.conditions.length === 0) {
-    return <Hint>{t('panel.noConditions')}</Hint>;
-  }
   const isExpanded = ({ type }: Condition) => type === props.expanded;
-  const conditions = [...stage.conditions].sort(
+  const conditions = [...props.stage.conditions].sort(
     (a, b) =>
       Number(isExpanded(b)) - Number(isExpanded(a)) ||
       // Stage-wide conditions come before those of targets.
       (a.target ?? '').localeCompare(b.target ?? ''),
   );
-  const targets = [...new Set(conditions.map(({ target }) => target))];
   return (
-    <>
-      {targets.map(target => (
-        <Section
-          key={target ?? ''}
-          level="h3"
-          title={target ? t('panel.target', { target }) : t('panel.wholeStage')}
-        >
-          <ul className={shared.plainList}>
-            {conditions
-              .filter(condition => condition.target === target)
-              .map(condition => (
-                <ConditionRow
-                  key={`${stage.name} ${condition.type}`}
-                  pipelineId={pipelineId}
-                  stage={stage}
-                  condition={condition}
-                  nameOf={nameOf}
-                  startsOpen={isExpanded(condition)}
-                />
-              ))}
-          </ul>
-        </Section>
-      ))}
-    </>
+    <Section title={t('panel.conditions')} level="h3">
+      <ul className={shared.plainList}>
+        {conditions.map(condition => (
+          <ConditionRow
+            key={`${condition.type} ${condition.target} ${isExpanded(
+              condition,
+            )}`}
+            {...props}
+            condition={condition}
+            startsOpen={isExpanded(condition)}
+          />
+        ))}
+      </ul>
+    </Section>
   );
 }
 
@@ -82,42 +56,18 @@ function ConditionRow(props: {
   const t = useTexts();
   const historyId = useId();
   const { stage, condition } = props;
-  const { type, target, status, reason, message, url } = condition;
+  const { type, target, status, url } = condition;
   const other = otherFreightOf(stage, condition);
   const [open, setOpen] = useState(props.startsOpen);
   return (
     <li className={styles.item}>
       <div className={styles.itemHead}>
-        <span className={styles.itemTitle}>{type}</span>
+        <span className={styles.itemTitle}>
+          {target ? t('panel.conditionIn', { type, target }) : type}
+        </span>
         <StatusBadge tone={conditionResult(stage, condition).tone}>
           {status}
         </StatusBadge>
-      </div>
-      {other && (
-        <p>{t('panel.aboutOther', { freight: props.nameOf(other) })}</p>
-      )}
-      {(reason || message) && (
-        <p>{[reason, message].filter(Boolean).join(': ')}</p>
-      )}
-      <p className={styles.hint}>
-        {t('panel.changed')} <RelativeTime at={condition.lastTransitionAt} />
-        {' · '}
-        {t('panel.observed')} <RelativeTime at={condition.observedAt} />
-        {' · '}
-        {t('panel.source')} {condition.source}
-      </p>
-      <Expiry condition={condition} />
-      {url && (
-        <Link
-          href={url}
-          target="_blank"
-          variant="body-small"
-          aria-label={t('panel.linkOf', { type })}
-        >
-          {t('panel.link')}
-        </Link>
-      )}
-      <div>
         <Button
           size="small"
           variant="tertiary"
@@ -133,6 +83,28 @@ function ConditionRow(props: {
           {t('panel.history')}
         </Button>
       </div>
+      {other && (
+        <p>{t('panel.aboutOther', { freight: props.nameOf(other) })}</p>
+      )}
+      <ConditionReason {...condition} />
+      <p className={styles.hint}>
+        {t('panel.changed')} <RelativeTime at={condition.lastTransitionAt} />
+        {' · '}
+        {t('panel.observed')} <RelativeTime at={condition.observedAt} />
+        {' · '}
+        <ConditionSource source={condition.source} />
+      </p>
+      <Expiry condition={condition} />
+      {url && (
+        <Link
+          href={url}
+          target="_blank"
+          variant="body-small"
+          aria-label={t('panel.linkOf', { type })}
+        >
+          {t('panel.link')}
+        </Link>
+      )}
       {open && (
         <div id={historyId}>
           <ConditionHistory

@@ -8,11 +8,11 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
-import { requirementName } from '../../promotion/Decision/requirementName';
+import { requirementName } from './requirementName';
 import { ActionError } from '../../ui';
-import styles from './StagePanel.module.css';
+import styles from './Decision.module.css';
 
-/** Buttons to revoke the override or lift the rejection of a requirement. */
+/** Buttons to withdraw the override or the rejection of a requirement. */
 export function RequirementActions(props: {
   pipelineId: string;
   stage: BoardStage;

@@ -7,16 +7,20 @@ import { useTexts } from '../../texts/useTexts';
 import { ConfirmButton } from '../../ui';
 
 /** Declines the override that a request asks for. */
-export function DeclineButton(props: { promotion: Promotion; onDone(): void }) {
+export function DeclineButton(props: {
+  promotion: Promotion;
+  names: { freight: string; stage: string };
+  onDone(): void;
+}) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const [comment, setComment] = useState('');
-  const { id, request } = props.promotion;
-  return request && api.declineRequest ? (
+  const { id } = props.promotion;
+  return api.declineRequest ? (
     <ConfirmButton
       size="small"
       label={t('request.decline')}
-      title={t('request.declineTitle')}
+      title={t('request.declineTitle', props.names)}
       help={t('request.declineHelp')}
       keep={t('dialog.cancel')}
       confirm={t('request.declineConfirm')}

@@ -1,1 +1,0 @@
-export { ApprovalForm } from './ApprovalForm';

@@ -1,0 +1,58 @@
+import { parseEntityRef } from '@backstage/catalog-model';
+import { ButtonLink, Text } from '@backstage/ui';
+import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
+import { useReviewHref } from '../../navigation/useReviewHref';
+import { useTexts } from '../../texts/useTexts';
+import { Hint } from '../../ui';
+import { RequestBadge, Requester, RequestTitle } from '../Requests';
+import { useInboxItem } from './useInboxItem';
+import shared from '../../ui/shared.module.css';
+import styles from './ApprovalsPage.module.css';
+
+/** One pending approval or override, with a link to its request view. */
+export function InboxRow({ item }: { item: InboxItem }) {
+  const t = useTexts();
+  const { pipeline, stage, promotion, gates, overridable = [] } = item;
+  const { version, subject } = useInboxItem(item);
+  const href = useReviewHref()(pipeline.id, stage, item.freight.id);
+  // Most entities have a single pipeline with the same name as the entity.
+  const hasEntityName =
+    parseEntityRef(pipeline.entityRef).name === pipeline.name;
+  return (
+    <li className={styles.row}>
+      <div className={styles.text}>
+        <div className={shared.row}>
+          <Text as="h3" variant="body-medium" weight="bold">
+            <RequestTitle
+              entityRef={pipeline.entityRef}
+              freight={version}
+              stage={stage}
+              promotion={promotion}
+            />
+          </Text>
+          <RequestBadge promotion={promotion} verdict={item.decision.verdict} />
+        </div>
+        <Hint>
+          {!hasEntityName && `${pipeline.title ?? pipeline.name} · `}
+          {promotion ? (
+            <Requester promotion={promotion} />
+          ) : (
+            t('inbox.byPolicy')
+          )}
+        </Hint>
+      </div>
+      <ButtonLink
+        size="small"
+        variant="secondary"
+        href={href}
+        aria-label={t('approvals.reviewOf', {
+          freight: subject,
+          stage,
+          gate: [...gates, ...overridable].join(', '),
+        })}
+      >
+        {t('approvals.review')}
+      </ButtonLink>
+    </li>
+  );
+}

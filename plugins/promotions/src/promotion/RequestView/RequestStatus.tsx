@@ -1,0 +1,73 @@
+import {
+  isLiveRequest,
+  isRollbackPromotion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { useTexts } from '../../texts/useTexts';
+import { releaseOf } from '../../model/release';
+import { Hint, Sentence, StatusBadge } from '../../ui';
+import { useFindingLabel } from '../../ui/useFindingTexts';
+import { ReleaseBadge, RequestBadge, Requester } from '../Requests';
+import { RequestPartProps } from './props';
+import shared from '../../ui/shared.module.css';
+
+/** The state of a request, its requester and their reason. */
+export function RequestStatus(props: RequestPartProps) {
+  const t = useTexts();
+  const { promotion, isAutomatic, hasStarted, decision } = props;
+  const isPending = promotion?.phase === 'Pending';
+  // The requirements explain a live request that waits for them.
+  const isExplained =
+    isPending && isLiveRequest(promotion) && decision.verdict !== 'Eligible';
+  const message =
+    promotion && !isExplained && releaseOf(promotion).outcome.message;
+  return (
+    <div className={shared.tightStack}>
+      <div role="status" className={shared.row}>
+        <Badge {...props} />
+        {message && (
+          <span>
+            <Sentence text={message} />
+          </span>
+        )}
+      </div>
+      {promotion && (
+        <p>
+          <Requester promotion={promotion} />
+        </p>
+      )}
+      {!isPending && !hasStarted && (
+        <Hint>
+          {t(isAutomatic ? 'inbox.byPolicy' : 'approvals.notRequested')}
+        </Hint>
+      )}
+    </div>
+  );
+}
+
+function Badge(props: RequestPartProps) {
+  const label = useFindingLabel();
+  const { promotion, decision } = props;
+  if (props.isAutomatic || props.stepApprovals.length > 0) {
+    return (
+      <StatusBadge tone="waiting">
+        {label({ kind: 'needsApproval' })}
+      </StatusBadge>
+    );
+  }
+  if (promotion && promotion.phase !== 'Pending') {
+    return (
+      <ReleaseBadge
+        promotion={promotion}
+        isRollback={isRollbackPromotion(promotion)}
+      />
+    );
+  }
+  // An eligible request waits for its turn.
+  const isQueued = promotion && decision.verdict === 'Eligible';
+  return (
+    <RequestBadge
+      promotion={promotion}
+      verdict={isQueued ? 'Waiting' : decision.verdict}
+    />
+  );
+}

@@ -1,0 +1,56 @@
+import { useTexts } from '../../texts/useTexts';
+import { DecisionWarnings, useMembers } from '../Decision';
+import { PlanConfirmation } from './PlanConfirmation';
+import { RequestPartProps } from './props';
+import { RequestActions } from './RequestActions';
+import { RequestChanges } from './RequestChanges';
+import { RequestRequirements } from './RequestRequirements';
+import { RequestStatus } from './RequestStatus';
+import { StageHealth } from './StageHealth';
+import { RequestState } from './useRequest';
+import styles from './RequestView.module.css';
+
+/** A request with its state, its changes and every decision that the user may take. */
+export function RequestView(props: {
+  request: RequestState;
+  onChanged(): void;
+}) {
+  const t = useTexts();
+  const { request, onChanged } = props;
+  const { promotion, planChange, hasStarted, stepApprovals } = request;
+  const freightById = new Map(request.freight.map(it => [it.id, it]));
+  const members = useMembers(request.decision, freightById);
+  const part: RequestPartProps = {
+    ...request,
+    pipelineId: request.board.pipeline.id,
+    freightById,
+    members,
+    names: {
+      freight: members.map(({ name }) => name).join(', '),
+      stage: request.stage.name,
+    },
+    onChanged,
+  };
+  return (
+    <article aria-label={t('request.title')} className={styles.view}>
+      <RequestStatus {...part} />
+      <StageHealth {...part} />
+      {!hasStarted && (
+        <DecisionWarnings
+          decisions={members.map(({ decision }) => decision)}
+          nameOf={id => members.find(it => it.decision.freight === id)!.name}
+        />
+      )}
+      {(!hasStarted || stepApprovals.length > 0) && (
+        <RequestChanges {...part} />
+      )}
+      {promotion && planChange && (
+        <PlanConfirmation {...part} promotion={promotion} change={planChange} />
+      )}
+      <RequestRequirements {...part} />
+      {promotion?.phase === 'Pending' && (
+        <RequestActions {...part} promotion={promotion} />
+      )}
+    </article>
+  );
+}

@@ -1,0 +1,3 @@
+export { RequestDialog } from './RequestDialog';
+export { RequestView } from './RequestView';
+export { useRequest } from './useRequest';

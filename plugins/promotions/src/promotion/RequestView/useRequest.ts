@@ -1,0 +1,161 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { NotFoundError } from '@backstage/errors';
+import {
+  Board,
+  BoardStage,
+  Decision,
+  FreightWithStatus,
+  InboxItem,
+  Promotion,
+  PromotionDetails,
+  PromotionsApi,
+} from '@promotions/backstage-plugin-promotions-common';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { promotionsApiRef } from '../../api';
+import { completeBoard } from '../../data/completeBoard';
+import { Polled, usePolling } from '../../data/usePolling';
+import { useSignalledRefresh } from '../../data/useSignalledRefresh';
+import { companionsIn, fetchJointDecision } from '../../model/freightSets';
+
+const POLL_INTERVAL_MS = 3000;
+/** Number of a stage's promotions that are searched for one that has ended. */
+const RECENT_PROMOTIONS = 20;
+
+/** Versions on their way to a stage, whether or not they were requested. */
+export interface RequestSubject {
+  pipelineId: string;
+  stage: string;
+  /** IDs of some or all members of the set. */
+  freight: string[];
+}
+
+export interface RequestState {
+  board: Board;
+  stage: BoardStage;
+  /** The members of the set, and the versions that the stage refers to. */
+  freight: FreightWithStatus[];
+  /** The request, or the promotion that it has become. */
+  promotion?: Promotion;
+  /** Whether a policy promotes the versions once they are approved. */
+  isAutomatic: boolean;
+  /** Whether the versions are being promoted, or have been. */
+  hasStarted: boolean;
+  /** The current decision, or the recorded one once it has started. */
+  decision: Decision;
+  /** The approvals that its running steps wait for. */
+  stepApprovals: Decision[];
+  planChange?: PromotionDetails['planChange'];
+  /** The user's pending approvals in the stage. */
+  inbox: InboxItem[];
+}
+
+/** Polls everything that the request view shows. */
+export function useRequest(
+  subject: RequestSubject,
+  enabled = true,
+): Polled<RequestState> {
+  const api = useApi(promotionsApiRef);
+  const polled = usePolling({
+    key: JSON.stringify(subject),
+    enabled,
+    load: () => loadRequest(api, subject),
+    interval: POLL_INTERVAL_MS,
+  });
+  useSignalledRefresh(subject.pipelineId, polled.refresh);
+  return polled;
+}
+
+async function loadRequest(
+  api: PromotionsApi,
+  subject: RequestSubject,
+): Promise<RequestState> {
+  const { pipelineId, freight: given } = subject;
+  const [board, inbox] = await Promise.all([
+    api.getBoard(pipelineId, { freightLimit: 1 }).then(completeBoard),
+    // A user can view a request without being allowed to list approvals.
+    api.listInbox({ pipeline: pipelineId }).catch(() => undefined),
+  ]);
+  const stage = board.stages.find(({ name }) => name === subject.stage);
+  if (!stage) {
+    throw new NotFoundError(`Stage ${subject.stage} not found.`);
+  }
+  const progress = await progressOf(api, subject, stage);
+  const { promotion, hasStarted } = progress;
+  const ids = promotion?.freight ?? [
+    ...new Set([...given, ...(companionsIn(stage.suggestion, given[0]) ?? [])]),
+  ];
+  const known = [...board.freight, ...(board.namedFreight ?? [])];
+  const [decision, details, ...older] = await Promise.all([
+    hasStarted && promotion
+      ? promotion.decision
+      : fetchDecision(api, { ...subject, freight: ids }, promotion),
+    promotion?.request?.outdatedBy === 'plan'
+      ? api.getPromotion(promotion.id)
+      : undefined,
+    ...ids
+      .filter(id => !known.some(it => it.id === id))
+      .map(id => api.getFreight?.(pipelineId, id)),
+  ]);
+  if (!decision) {
+    throw new NotFoundError(`Stage ${stage.name} has no decision.`);
+  }
+  return {
+    ...progress,
+    board,
+    stage,
+    freight: [...known, ...older.flatMap(it => it ?? [])],
+    decision,
+    stepApprovals: (stage.asks ?? []).filter(it => ids.includes(it.freight)),
+    planChange: details?.planChange,
+    inbox: inbox?.items.filter(it => it.stage === stage.name) ?? [],
+  };
+}
+
+/** Finds the promotion of the versions, unless it is only history. */
+async function progressOf(
+  api: PromotionsApi,
+  { pipelineId, freight: ids }: RequestSubject,
+  stage: BoardStage,
+): Promise<Pick<RequestState, 'promotion' | 'isAutomatic' | 'hasStarted'>> {
+  const hasAll = (it?: { freight: string[] }) =>
+    ids.every(id => it?.freight.includes(id));
+  const isMember = ({ freight }: { freight: string }) => ids.includes(freight);
+  const open = [...stage.queue, stage.promotion].find(hasAll);
+  if (open) {
+    const hasStarted = open.phase !== 'Pending';
+    return { promotion: open, isAutomatic: false, hasStarted };
+  }
+  const isAtStep = stage.asks?.some(isMember) ?? false;
+  if (
+    !isAtStep &&
+    findingsOf(stage).some(it => it.kind === 'needsApproval' && hasAll(it))
+  ) {
+    return { isAutomatic: true, hasStarted: false };
+  }
+  const { items } = await api.listPromotions(pipelineId, {
+    stage: stage.name,
+    limit: RECENT_PROMOTIONS,
+  });
+  const last = items.find(hasAll);
+  const hasSucceeded = last?.phase === 'Succeeded';
+  const hasStarted = hasSucceeded && (isAtStep || stage.current.some(isMember));
+  return {
+    promotion: hasStarted || !hasSucceeded ? last : undefined,
+    isAutomatic: false,
+    hasStarted,
+  };
+}
+
+/** Without a request, the backend would take the viewer for the requester. */
+function fetchDecision(
+  api: PromotionsApi,
+  subject: RequestSubject,
+  promotion: Promotion | undefined,
+) {
+  const load = (options?: { forApprovers: true }) =>
+    fetchJointDecision(api, subject.pipelineId, subject, options);
+  return promotion?.phase === 'Pending'
+    ? load()
+    : // A backend before 1.2 refuses the parameter.
+      load({ forApprovers: true }).catch(() => load());
+}
