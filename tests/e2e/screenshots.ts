@@ -29,6 +29,7 @@ async function main() {
     const rita = await browser.person('rita', LAPTOP);
     await preferFonts(rita.page);
     await rita.open('/promotions/approvals');
+    await rita.press(rita.page.getByRole('link', { name: /^Review Billing/ }));
     await rita.page.getByRole('button', { name: /^Approve/ }).waitFor();
     await take(rita, 'approvals');
 

@@ -9,7 +9,7 @@ import {
   permissions,
 } from './__testUtils__/build';
 import { FakePromotionsApi } from './__testUtils__/FakePromotionsApi';
-import { openPanel } from './__testUtils__/openPanel';
+import { openPanel, openRequest } from './__testUtils__/openPanel';
 import { renderPage } from './__testUtils__/render';
 
 /**
@@ -69,12 +69,10 @@ describe('accessible names contain the visible text', () => {
           makeApproval(JANE, { decision }),
         ],
       });
-      const panel = await openPanel(
+      const view = await openRequest(
         new FakePromotionsApi(guardedBoard({}, [requirement])),
-        'prod',
-        { view: 'Approvals' },
       );
-      await panel.findByRole('button', {
+      await view.findByRole('button', {
         name: /^Withdraw (approval|rejection)/,
       });
       expect(misnamed()).toEqual([]);
@@ -84,7 +82,10 @@ describe('accessible names contain the visible text', () => {
   it('in the approvals inbox', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     api.inbox = [makeInboxItem()];
-    renderPage('/promotions/approvals', api);
+    renderPage(
+      '/promotions/approvals?pipeline=pipeline-guarded&stage=prod&freight=id-of-calm-fox',
+      api,
+    );
     await screen.findByRole('button', { name: /^Approve/ });
     expect(misnamed()).toEqual([]);
   });

@@ -117,9 +117,8 @@ export const approving: Story = {
     // approval.
     await rolf.open(await linkSentTo(demo, 'rolf', freight.id));
     await rolf.press(rolf.button(approve));
-    await rolf.page
-      .getByText(`You approved Billing ${version} for prod.`)
-      .waitFor();
+    // The view stays open, and follows the promotion.
+    await rolf.page.getByRole('link', { name: 'View promotion' }).waitFor();
     const prod = await billing.verified(freight, 'prod');
     await demo.setChanges('billing', true);
     await ada.stage('prod').getByText(version).first().waitFor();

@@ -170,6 +170,7 @@ async function takeTour(demo: Demo, rita: Person) {
 
   const [invoices] = (await demo.board('billing')).freight;
   await rita.open('/promotions/approvals');
+  await rita.press(rita.page.getByRole('link', { name: /^Review Billing/ }));
   await rita.press(rita.page.getByRole('button', { name: /^Approve/ }));
   await new Versions(demo, 'billing').verified(invoices, 'prod');
 

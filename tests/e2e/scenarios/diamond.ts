@@ -58,7 +58,7 @@ export const diamond: Scenario[] = [
       );
       const panel = rita.page.getByRole('dialog', { name: 'Stage staging-b' });
       await panel
-        .getByRole('tab', { name: 'Conditions', selected: true })
+        .getByRole('tab', { name: 'Status', selected: true })
         .waitFor();
       await panel.getByText(/503/).first().waitFor();
 

@@ -33,7 +33,7 @@ export const registry: Scenario = {
       .waitFor();
     await rita.press(rita.button('Promote'));
     await rita.page.getByRole('dialog').waitFor({ state: 'detached' });
-    await rita.openStage('prod', 'Conditions');
+    await rita.openStage('prod', 'Status');
     const link = rita.page
       .getByRole('tabpanel')
       .locator('a[href*="/pull/"]')

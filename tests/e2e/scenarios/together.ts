@@ -27,7 +27,9 @@ export const together: Scenario = {
 
     const rita = await person('rita');
     await rita.openPromotions('packing');
-    await rita.openStage('asia', 'Approvals');
+    await rita.press(
+      rita.stage('asia').getByRole('button', { name: /^Review/ }),
+    );
     await rita.press(rita.button('Approve app 3.1.0 for asia (release)'));
     await rita.page.getByText('1 of 1 approved').first().waitFor();
     expectEqual(await running(), [], 'what runs after one approval');

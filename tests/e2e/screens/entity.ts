@@ -1,14 +1,7 @@
 import { allStates, everyday } from './scenes';
 import { DIALOG, entityPage, press, Screen, tabOf } from './Screen';
 
-const VIEWS = [
-  'now',
-  'why',
-  'approvals',
-  'conditions',
-  'history',
-  'configuration',
-];
+const VIEWS = ['now', 'why', 'conditions', 'history', 'configuration'];
 const STAGE = '[data-stage]';
 const billing = everyday(tabOf('billing'));
 const panel = (view: string) =>
@@ -57,6 +50,12 @@ export const entityScreens: Screen[] = [
     path: panel(view),
     ready: `${DIALOG} [role=tabpanel]`,
   })),
+  {
+    name: 'request view',
+    path: panel('approvals'),
+    ready: `${DIALOG} >> text="Approve"`,
+    isPictured: true,
+  },
   {
     name: 'dialog promote',
     path: everyday(tabOf('podinfo')),

@@ -38,6 +38,16 @@ export const extremeScreens: Screen[] = [
     ready: 'text=partners-',
   },
   {
+    name: 'long names request view',
+    path: longNames('/promotions/approvals'),
+    act: page =>
+      page
+        .getByRole('link', { name: /^Review .*partners-/ })
+        .first()
+        .click(),
+    ready: `${DIALOG} >> text="Approve"`,
+  },
+  {
     name: 'long names pipelines',
     path: longNames('/promotions?name=delivery-'),
     ready: 'main >> text=delivery-',

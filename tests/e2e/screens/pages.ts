@@ -205,7 +205,7 @@ export const pageScreens: Screen[] = [
   {
     name: 'promotion waiting',
     path: everyday(data => `/promotions/runs/${data.waiting}`),
-    ready: 'text=The new invoices.',
+    ready: 'article >> text=The new invoices.',
   },
   { name: 'promotion running', path: running, ready: STEPS },
   {

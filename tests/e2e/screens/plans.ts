@@ -62,8 +62,8 @@ export const planScreens: Screen[] = [
     ready: 'text=Changes since the request',
   },
   {
-    name: 'review banner with a stale approval',
+    name: 'request page with a stale approval',
     path: staleApproval(id => `/promotions/runs/${id}`),
-    ready: 'text=Your approval is requested',
+    ready: 'text=Changes since approval',
   },
 ];

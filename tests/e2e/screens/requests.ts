@@ -43,16 +43,23 @@ export const requestScreens: Screen[] = [
     isPictured: true,
   },
   {
+    name: 'request view of an override',
+    user: 'sam',
+    path: stuck(() => TAB),
+    act: press(/request for 1.0.0 in review$/),
+    ready: `${DIALOG} >> text=Override requested`,
+  },
+  {
     name: 'dialog withdraw request',
     path: stuck(() => TAB),
-    act: press('Withdraw'),
-    ready: DIALOG,
+    act: press(/request for 1.0.0 in preview$/, /^Withdraw$/),
+    ready: `${DIALOG} >> text=Keep request`,
   },
   {
     name: 'dialog decline override',
     user: 'sam',
     path: stuck(() => TAB),
-    act: press('Decline'),
-    ready: DIALOG,
+    act: press(/request for 1.0.0 in review$/, 'Decline'),
+    ready: `${DIALOG} >> text=Decline override`,
   },
 ];

@@ -20,13 +20,13 @@ export const setScreens: Screen[] = [
     ready: `${DIALOG} >> text="Steps"`,
   },
   ...['why', 'approvals'].map(view => ({
-    name: `set panel ${view}`,
+    name: `set ${view === 'why' ? 'panel' : 'request view'}`,
     path: waiting(`${TAB}?stage=europe&view=${view}`),
     ready: 'text=These versions are promoted together',
   })),
   {
     name: 'set inbox',
     path: waiting('/promotions/approvals'),
-    ready: 'text=Ships with',
+    ready: 'role=link[name=/^Review .*chart/]',
   },
 ];

@@ -25,3 +25,16 @@ export async function openPanel(
   }
   return panel;
 }
+
+/** Opens the request view of a version, by default 6.6.0 in prod. */
+export async function openRequest(
+  api: FakePromotionsApi,
+  search = '?stage=prod&request=id-of-calm-fox',
+) {
+  renderOnEntity(<PromotionsTab />, api, { search, me: api.me });
+  return findRequest();
+}
+
+export async function findRequest() {
+  return within(await screen.findByRole('article', { name: 'Request' }));
+}

@@ -7,12 +7,12 @@ import {
   makeApprovalRequirement,
   makeDecision,
   makePromotion,
+  makeRequirement,
   makeStage,
   RELEASE,
 } from '../__testUtils__/build';
 import {
   approvalActions,
-  gateApprovals,
   GateApproval,
   approversOf,
   missingApprovals,
@@ -25,9 +25,8 @@ function gateApproval(
   progress: Parameters<typeof makeApprovalRequirement>[0] = {},
   gate: Partial<GateApproval['gate']> = {},
 ): GateApproval {
-  const { id, gate: plain } = makeApprovalGate();
+  const { gate: plain } = makeApprovalGate();
   return {
-    id,
     gate: { ...(plain as GateApproval['gate']), ...gate },
     requirement: makeApprovalRequirement(progress),
     early: [],
@@ -76,7 +75,7 @@ describe('approvalActions', () => {
 
   it('allows any permitted user when the gate lists no approvers', () => {
     const item = gateApproval({}, { from: [] });
-    item.requirement!.who = ['permission:promotions.gate.approve'];
+    item.requirement.who = ['permission:promotions.gate.approve'];
     expect(
       actions(item, { me: { ref: JANE, belongsTo: new Set([JANE]) } }).approve,
     ).toBe(true);
@@ -85,7 +84,7 @@ describe('approvalActions', () => {
   it('resolves the entity owner before the gate is evaluated', () => {
     const item = {
       ...gateApproval({}, { from: ['owner'] }),
-      requirement: undefined,
+      requirement: makeRequirement('release', { status: 'NotEvaluated' }),
     };
     expect(approversOf(item, [RELEASE])).toEqual([RELEASE]);
     expect(actions(item, { owners: [RELEASE] }).approve).toBe(true);
@@ -138,26 +137,6 @@ describe('approvalActions', () => {
 });
 
 describe('stage approvals', () => {
-  it('include both evaluated and unevaluated gates', () => {
-    const gates = [
-      makeApprovalGate(),
-      makeApprovalGate({ id: 'four-eyes/two', policy: 'four-eyes' }),
-    ];
-    const decision = makeDecision('prod', 'calm-fox', [
-      makeApprovalRequirement(),
-    ]);
-    expect(
-      gateApprovals(
-        { name: 'prod', gates, queue: [] },
-        decision,
-        undefined,
-      ).map(({ id, policy, requirement }) => [id, policy, requirement?.status]),
-    ).toEqual([
-      ['release', undefined, 'Waiting'],
-      ['four-eyes/two', 'four-eyes', undefined],
-    ]);
-  });
-
   it('are counted as missing across open gates', () => {
     expect(
       missingApprovals(

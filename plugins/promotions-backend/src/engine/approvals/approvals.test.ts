@@ -245,6 +245,22 @@ describeEachDatabase('approving', databases => {
     });
   });
 
+  it('counts in the decision for approvers, who are not taken for the requester', async () => {
+    const setup = await createTestEngine(
+      databases,
+      withGates(approvalGate('release')),
+    );
+    const freight = await setup.freight('1.0.0');
+    await vote(setup, freight, ADA);
+    const verdict = async (forApprovers: boolean) => {
+      const query = { stage: 'dev', freight, forApprovers };
+      return (await setup.engine.decisions(setup.id, query, ADA)).items[0]
+        .verdict;
+    };
+    expect(await verdict(true)).toBe('Eligible');
+    expect(await verdict(false)).toBe('Waiting');
+  });
+
   it('is idempotent', async () => {
     const setup = await createTestEngine(
       databases,

@@ -163,6 +163,7 @@ describe('FleetAttention', () => {
     const list = await group('Needs my approval 1');
     expect(list.queryByRole('button')).toBeNull();
     await userEvent.click(list.getByRole('link', { name: /^Review podinfo/ }));
+    await screen.findByText('Approve');
     expect(await screen.findByRole('article')).toHaveTextContent(
       /6\.5\.1.*6\.6\.0.*ApproveReject/,
     );

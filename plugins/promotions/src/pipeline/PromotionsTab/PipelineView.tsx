@@ -220,10 +220,8 @@ export function PipelineView(props: PipelineViewProps) {
             freight: state.request.split(','),
           }}
           onChanged={changed}
-          // Returns to the panel if it was opened from there.
-          onClose={() =>
-            change(state.view ? { request: undefined } : CLOSED_PANEL)
-          }
+          // With another key, this replaces the history entry instead of going back.
+          onClose={() => change({ ...CLOSED_PANEL, freight: state.freight })}
         />
       )}
       {dialog && <DraftDialog {...dialog} />}

@@ -221,7 +221,7 @@ describe('checklist', () => {
     const panel = await screen.findByRole('dialog', { name: /staging-b/ });
     expect(
       within(panel).getByRole('tab', { selected: true }),
-    ).toHaveTextContent('Conditions');
+    ).toHaveTextContent('Status');
   });
 });
 
@@ -248,7 +248,8 @@ describe('approval', () => {
     const prod = await card(api);
     await userEvent.click(await prod.findByRole('button', REVIEW));
     await screen.findByText('Add a cart');
-    expect(screen.getByRole('tabpanel')).toHaveTextContent(
+    await screen.findByText('Approve');
+    expect(screen.getByRole('dialog')).toHaveTextContent(
       /6\.5\.1.*6\.6\.0.*Add a cart.*Files changed.*ApproveReject/,
     );
     expect(approve).not.toHaveBeenCalled();
@@ -319,7 +320,7 @@ describe('approval', () => {
         asks: [makeDecision('prod', 'calm-fox', [step])],
       }),
     );
-    expect(await prod.findByRole('link', { name: /^Review/ })).toBeVisible();
+    expect(await prod.findByRole('button', { name: /^Review/ })).toBeVisible();
     expect(prod.getByText('Check the dashboard.')).toBeVisible();
   });
 
@@ -336,13 +337,13 @@ describe('approval', () => {
   it('is offered to the requester if the step allows that', async () => {
     const details = { preventSelfApproval: false };
     const prod = await card(asking(JANE, { details }));
-    expect(await prod.findByRole('link', { name: /^Review/ })).toBeVisible();
+    expect(await prod.findByRole('button', { name: /^Review/ })).toBeVisible();
   });
 
   it('warns if the step runs an outdated plan', async () => {
     const runningPlanChanges = [{ path: 'freight.alias', before: '"a"' }];
     const prod = await card(asking(TOM, { runningPlanChanges }));
-    expect(await prod.findByRole('link', { name: /^Review/ })).toBeVisible();
+    expect(await prod.findByRole('button', { name: /^Review/ })).toBeVisible();
     expect(
       prod.getByText('This promotion runs an outdated plan'),
     ).toBeVisible();

@@ -1,20 +1,19 @@
 import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
   ago,
   BOB,
-  makeApprovalRequirement,
   makeCondition,
   makeDecision,
   makeFreeze,
   makeOverride,
   makePromotion,
-  makeRequirement,
   permissions,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
-import { openPanel } from '../../__testUtils__/openPanel';
+import { findRequest, openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
@@ -159,30 +158,15 @@ describe('NowTab', () => {
     ]);
   });
 
-  it('shows the blockers and requester of pending promotions', async () => {
-    const prod = await now({
-      queue: [pending],
-      suggestion: makeDecision('prod', 'calm-fox', [
-        makeApprovalRequirement(),
-        makeRequirement('database', {
-          kind: 'lock',
-          status: 'Waiting',
-          message: 'billing holds the lock shared-database.',
-        }),
-      ]),
-    });
-    const item = prod.getByText(/needs 1 more approval/).closest('li')!;
-    expect(item).toHaveTextContent(/^6.6.0 needs 1 more approval/);
-    expect(item).toHaveTextContent('billing holds the lock shared-database.');
-    expect(item).toHaveTextContent('requested by bob');
-  });
-
-  it("falls back to the promotion's message without a matching decision", async () => {
-    const prod = await now({
-      queue: [pending],
-      suggestion: makeDecision('prod', 'loud-magpie'),
-    });
-    expect(prod.getByText('Waits for its turn.')).toBeVisible();
+  it('lists the requests, each with its request view', async () => {
+    const prod = await now({ queue: [pending] });
+    expect(prod.getByRole('region', { name: 'Requests' })).toHaveTextContent(
+      /6.6.0Waiting.*Waits for its turn.Requested by bob/,
+    );
+    await userEvent.click(
+      prod.getByRole('button', { name: /^Details of the request/ }),
+    );
+    expect((await findRequest()).getByText('1 of 2 approved')).toBeVisible();
   });
 
   it('shows the policies and why automatic promotion is off', async () => {

@@ -1,6 +1,5 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { ConflictError } from '@backstage/errors';
 import {
   BoardStage,
   CreatePromotionResponse,
@@ -17,7 +16,7 @@ import {
   permissions,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
-import { openPanel } from '../../__testUtils__/openPanel';
+import { findRequest, openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../PromotionsTab';
 
@@ -32,19 +31,12 @@ async function render(prod: Partial<BoardStage>) {
   const rollback = makeDecision('prod', 'brave-otter', [
     makeApprovalRequirement(),
   ]);
-  const api = Object.assign(
-    new FakePromotionsApi(
-      guardedBoard({
-        permissions: permissions('promote', 'abort', 'override'),
-        rollback,
-        ...prod,
-      }),
-    ),
-    {
-      withdrawRequest: jest.fn(),
-      declineRequest: jest.fn(),
-      confirmRequest: jest.fn(),
-    },
+  const api = new FakePromotionsApi(
+    guardedBoard({
+      permissions: permissions('promote', 'abort', 'override'),
+      rollback,
+      ...prod,
+    }),
   );
   api.decisions = [rollback];
   renderOnEntity(<PromotionsTab />, api);
@@ -57,21 +49,28 @@ const press = async (text: string) =>
 
 describe('a request on the card', () => {
   it.each([
-    ['needsApproval', 'Needs approval', ['Override']],
-    ['needsOverride', 'Needs override', ['Override', 'Decline']],
-    ['rejected', 'Rejected', ['Withdraw']],
-    ['declined', 'Declined', ['Withdraw']],
-    ['unattainable', 'Cannot be met', ['Withdraw']],
-    ['outdated', 'Request outdated', ['Confirm', 'Withdraw']],
-  ] as const)('in the state %s says "%s"', async (state, label, buttons) => {
-    const { card } = await render({ queue: [rollbackIn({ state })] });
-    expect(card.getByText(label)).toBeVisible();
-    expect(
-      card
-        .getAllByText(/^(Override|Decline|Confirm|Withdraw)$/)
-        .map(it => it.textContent),
-    ).toEqual(buttons);
-  });
+    ['needsApproval', 'Needs approval', 'Details'],
+    ['needsOverride', 'Needs override', 'Review'],
+    ['rejected', 'Rejected', 'Review'],
+    ['declined', 'Declined', 'Review'],
+    ['unattainable', 'Cannot be met', 'Review'],
+    ['outdated', 'Request outdated', 'Review'],
+  ] as const)(
+    'in the state %s says "%s", and opens with %s',
+    async (state, label, button) => {
+      const { card } = await render({ queue: [rollbackIn({ state })] });
+      expect(card.getByText(label)).toBeVisible();
+      expect(
+        card.queryByText(/^(View request|Override|Decline|Withdraw)$/),
+      ).toBeNull();
+      await userEvent.click(
+        card.getByRole('button', {
+          name: new RegExp(`^${button} .*request for 6.5.0`),
+        }),
+      );
+      expect((await findRequest()).getByText(label)).toBeVisible();
+    },
+  );
 
   it('shows a rejected request after the live one, not in its count', async () => {
     const live = makePromotion('prod', 'calm-fox', {
@@ -96,30 +95,9 @@ describe('a request on the card', () => {
       guardedBoard({ queue: [request], suggestion }),
     );
     const panel = await openPanel(api, 'prod', { view: 'Status' });
-    const item = panel.getByRole('link', { name: '6.5.0' }).closest('li');
+    const item = panel.getByRole('region', { name: 'Requests' });
     expect(item).toHaveTextContent(message);
     expect(item).not.toHaveTextContent(/approval/);
-  });
-
-  it('is declined with a comment', async () => {
-    const request = rollbackIn({ state: 'needsOverride' });
-    const { api } = await render({ queue: [request] });
-    await press('Decline');
-    await userEvent.type(screen.getByLabelText('Comment'), 'No');
-    await press('Decline override');
-    expect(api.declineRequest).toHaveBeenCalledWith(request.id, {
-      comment: 'No',
-    });
-  });
-
-  it('says why it can no longer be withdrawn', async () => {
-    const queue = [rollbackIn({ state: 'outdated' })];
-    const { api } = await render({ queue });
-    const message = 'The rollback has already started.';
-    api.withdrawRequest.mockRejectedValue(new ConflictError(message));
-    await press('Withdraw');
-    await press('Withdraw request');
-    expect(await screen.findByText(message)).toBeVisible();
   });
 });
 

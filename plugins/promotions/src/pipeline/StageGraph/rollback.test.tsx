@@ -167,7 +167,11 @@ describe('an unhealthy stage', () => {
   it('lets an administrator finish a requested rollback', async () => {
     const request = makePromotion('prod', 'brave-otter', {
       phase: 'Pending',
-      request: { state: 'needsOverride', since: ago(1) },
+      request: {
+        state: 'needsOverride',
+        since: ago(1),
+        requirements: [freeze.id],
+      },
       rollback: { from: ['id-of-quiet-heron'] },
     });
     const api = unhealthy(
@@ -176,7 +180,7 @@ describe('an unhealthy stage', () => {
     );
     const override = jest.spyOn(api, 'overrideGates');
     await userEvent.click(
-      (await card(api)).getByRole('button', { name: 'Override' }),
+      (await card(api)).getByRole('button', { name: /^Review the request/ }),
     );
     await confirm('Override and roll back');
     expect(override.mock.lastCall?.[1]).toMatchObject({

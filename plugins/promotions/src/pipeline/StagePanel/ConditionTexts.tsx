@@ -34,6 +34,6 @@ export function ConditionSource({ source }: { source: string }) {
       </>
     );
   }
-  const isStep = /^(promotion|task):/.test(source);
+  const isStep = /^(step|promotion|task):/.test(source);
   return <>{t(isStep ? 'panel.byStep' : 'panel.byCheck', { name })}</>;
 }

@@ -1,10 +1,10 @@
 import { Button } from '@backstage/ui';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { rolledBackBy } from '../../model/rollback';
 import { useOpenRequest } from '../../navigation/useOpenRequest';
 import { RequestBadge, Requester } from '../../promotion/Requests';
 import { useTexts } from '../../texts/useTexts';
-import { Hint, Section } from '../../ui';
+import { Hint, Section, Sentence } from '../../ui';
 import { queuedVerdict } from '../board/waiting';
 import shared from '../../ui/shared.module.css';
 import styles from './StagePanel.module.css';
@@ -22,13 +22,13 @@ export function QueueLines(props: {
       <ul className={shared.plainList}>
         {stage.queue.map(promotion => {
           const freight = promotion.freight.map(nameOf).join(', ');
+          const from = rolledBackBy(promotion).map(nameOf).join(', ');
           return (
             <li key={promotion.id} className={styles.item}>
               <div className={styles.itemHead}>
                 <span className={styles.itemTitle}>
-                  {isRollbackPromotion(promotion)
-                    ? t('action.rollback', { freight })
-                    : freight}
+                  {freight}
+                  {from && ` ${t('rolledBack.pending', { freight: from })}`}
                 </span>
                 <RequestBadge
                   promotion={promotion}
@@ -46,6 +46,11 @@ export function QueueLines(props: {
                   {t('request.details')}
                 </Button>
               </div>
+              {promotion.message && (
+                <p>
+                  <Sentence text={promotion.message} />
+                </p>
+              )}
               <Hint>
                 <Requester promotion={promotion} />
               </Hint>

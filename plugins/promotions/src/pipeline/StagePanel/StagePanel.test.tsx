@@ -1,4 +1,4 @@
-import { screen, waitFor } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { busyBoard, straightBoard } from '../../__testUtils__/boards';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -99,35 +99,51 @@ describe('StagePanel', () => {
 
   it('lists the conditions with their reasons', async () => {
     const panel = await openPanel(new FakePromotionsApi(busyBoard()), 'prod', {
-      view: 'Conditions',
+      view: 'Status',
     });
     expect(
       panel.getByText(
-        'NotPromoted: us reports 6.4.2-hotfix, which is not the version promoted to prod.',
+        'Not promoted: us reports 6.4.2-hotfix, which is not the version promoted to prod.',
       ),
     ).toBeVisible();
-    expect(panel.getAllByText(/Source: probe:http/)).toHaveLength(3);
+    expect(panel.getAllByText(/Reported by the http check/)).toHaveLength(3);
   });
 
-  it('opens the conditions tab from a condition chip', async () => {
+  it('opens the history of a condition from its chip', async () => {
     const panel = await openPanel(new FakePromotionsApi(busyBoard()), 'prod', {
       view: 'Status',
     });
     await userEvent.click(
       await panel.findByRole('button', { name: 'ErrorBudget unknown' }),
     );
-    expect(panel.getByRole('tab', { name: 'Conditions' })).toHaveAttribute(
-      'aria-selected',
-      'true',
-    );
+    expect(
+      panel.getByRole('button', { name: /^History of ErrorBudget/ }),
+    ).toHaveAttribute('aria-expanded', 'true');
+  });
+
+  it.each([
+    ['now', 'Status'],
+    ['conditions', 'Status'],
+    ['configuration', 'Status'],
+    ['why', 'Requirements'],
+    ['history', 'History'],
+    ['runs', 'History'],
+    ['constructor', 'Status'],
+  ])('has three tabs, and opens view=%s on %s', async (view, tab) => {
+    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()), {
+      search: `?stage=prod&view=${view}`,
+    });
+    expect(
+      (await screen.findAllByRole('tab')).map(it => it.textContent),
+    ).toEqual(['Status', 'Requirements', 'History']);
+    expect(screen.getByRole('tab', { selected: true })).toHaveTextContent(tab);
   });
 
   it('describes the configuration', async () => {
-    const panel = await openPanel(
-      new FakePromotionsApi(straightBoard()),
-      'prod',
-      { view: 'Configuration' },
-    );
+    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()), {
+      search: '?stage=prod&view=configuration',
+    });
+    const panel = within(await screen.findByRole('dialog'));
     expect(panel.getByText('app from staging')).toBeVisible();
     expect(
       panel.getByText(

@@ -31,21 +31,25 @@ const transitions = (): ConditionTransition[] => [
 ];
 
 const open = (api: FakePromotionsApi) =>
-  openPanel(api, 'prod', { view: 'Conditions' });
+  openPanel(api, 'prod', { view: 'Status' });
 
-describe('ConditionsTab', () => {
-  it('groups conditions by target and shows their source', async () => {
+describe('the conditions in the panel', () => {
+  it('name their target and reporter, without codes', async () => {
+    const healthy = makeCondition('prod', 'Healthy', {
+      target: 'us',
+      reason: 'AsExpected',
+      message: 'HTTP 200',
+      source: 'probe:http',
+    });
+    const [, incident] = conditions();
     const panel = await open(
-      new FakePromotionsApi(guardedBoard({ conditions: conditions() })),
+      new FakePromotionsApi(guardedBoard({ conditions: [healthy, incident] })),
     );
-    const whole = within(
-      panel.getByRole('region', { name: 'Stage conditions' }),
+    const list = panel.getByRole('region', { name: 'Conditions' });
+    expect(list).toHaveTextContent(
+      /Incident.*Reported by service pager.*Healthy in us.*HTTP 200.*Reported by the http check/,
     );
-    expect(whole.getByText('Incident')).toBeVisible();
-    expect(whole.getByText(/Source: service:pager/)).toBeVisible();
-    const target = within(panel.getByRole('region', { name: 'Target us' }));
-    expect(target.getByText('Healthy')).toBeVisible();
-    expect(target.queryByText('Incident')).not.toBeInTheDocument();
+    expect(list).not.toHaveTextContent(/expected|probe:/i);
   });
 
   it('shows when conditions expire or have expired', async () => {

@@ -11,7 +11,7 @@ import {
   permissions,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
-import { openPanel } from '../../__testUtils__/openPanel';
+import { openPanel, openRequest } from '../../__testUtils__/openPanel';
 
 const [image, chart] = ['calm-fox', 'new-chart'].map(alias =>
   makeDecision('prod', alias, [
@@ -80,8 +80,9 @@ describe('StagePanel for a set', () => {
   it('approves the member whose button is pressed', async () => {
     const api = apiWith(next);
     const approve = jest.spyOn(api, 'approve').mockResolvedValue(chart);
-    const panel = await openPanel(api, 'prod', { view: 'Approvals' });
-    const member = within(panel.getByLabelText('chart 2.0.0'));
+    const view = await openRequest(api);
+    const list = within(view.getByRole('region', { name: 'Requirements' }));
+    const member = within(list.getByLabelText('chart 2.0.0'));
     await userEvent.click(await member.findByText('Approve'));
     expect(approve.mock.lastCall?.[1].freight).toBe(chart.freight);
   });

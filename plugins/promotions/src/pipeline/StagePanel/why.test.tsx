@@ -79,7 +79,7 @@ describe('WhyTab', () => {
       await panel.findByRole('link', { name: 'View rollback' }),
     ).toBeVisible();
     await userEvent.click(panel.getByRole('tab', { name: 'Status' }));
-    expect(panel.getByText('1 rollback queued')).toBeVisible();
+    expect(panel.getByText('6.6.0 (rollback from 6.5.1)')).toBeVisible();
   });
 
   it('shows the remaining time of an override', async () => {
@@ -234,18 +234,18 @@ describe('overridden gate', () => {
     expect(item).toHaveTextContent(/Reason: The shop is down\./);
     expect(item).toHaveTextContent(/valid for (55 min|54 min \d+ sec)/);
     expect(
-      panel.queryByRole('button', { name: /^Revoke/ }),
+      panel.queryByRole('button', { name: /^Withdraw override/ }),
     ).not.toBeInTheDocument();
   });
 
-  it('can be revoked with permission', async () => {
+  it('can be withdrawn with permission', async () => {
     const api = new FakePromotionsApi(
       guardedBoard({ permissions: permissions('override') }, [overridden()]),
     );
     const revoke = jest.spyOn(api, 'revokeOverride');
     const panel = await openPanel(api, 'prod');
     await userEvent.click(
-      panel.getByRole('button', { name: 'Revoke override of year-end' }),
+      panel.getByRole('button', { name: 'Withdraw override of year-end' }),
     );
     expect(revoke).toHaveBeenCalledWith(
       'pipeline-guarded',
@@ -340,14 +340,6 @@ describe('stage actions', () => {
     const panel = await openPanel(new FakePromotionsApi(board), 'prod');
     expect(
       panel.queryByRole('button', { name: /^Reject/ }),
-    ).not.toBeInTheDocument();
-    await userEvent.click(panel.getByRole('tab', { name: 'Approvals' }));
-    await waitFor(() =>
-      expect(panel.queryByRole('status')).not.toBeInTheDocument(),
-    );
-    expect(panel.getByText(/^Approvals for 6/)).toBeVisible();
-    expect(
-      panel.queryByRole('button', { name: /^(Approve|Reject)/ }),
     ).not.toBeInTheDocument();
   });
 

@@ -10,6 +10,7 @@ import {
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
+import { findRequest } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../../pipeline/PromotionsTab';
 
@@ -103,11 +104,11 @@ describe('promotion requests', () => {
       'Requested by jane',
     );
     await userEvent.click(
-      prod.getByRole('button', { name: 'Details of prod' }),
+      prod.getByRole('button', { name: /^Details of the request/ }),
     );
-    const panel = within(await screen.findByRole('dialog'));
-    expect(panel.getByText('1 promotion queued')).toBeVisible();
-    expect(panel.getByText('The window opens at 09:00.')).toBeVisible();
+    const view = await findRequest();
+    expect(view.getByText(/Release of the week$/)).toBeVisible();
+    expect(view.getByText('The window opens at 09:00.')).toBeVisible();
   });
 
   it('offers a request when the freight stops being eligible while the dialog is open', async () => {

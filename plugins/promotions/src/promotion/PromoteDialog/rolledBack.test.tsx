@@ -4,7 +4,7 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { guardedBoard } from '../../__testUtils__/boards';
 import { ago, JANE, makeDecision } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
-import { openPanel } from '../../__testUtils__/openPanel';
+import { openPanel, openRequest } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '../../pipeline/PromotionsTab';
 
@@ -124,12 +124,9 @@ describe('rolled-back version', () => {
     expect(panel.queryByText('No version to promote.')).toBeNull();
   });
 
-  it('shows a warning to approvers in the panel', async () => {
-    const panel = await openPanel(apiWith(), 'prod', {
-      freight: SUSPECT,
-      view: 'Approvals',
-    });
-    expect(await panel.findByText(WARNING)).toBeVisible();
+  it('shows a warning to approvers', async () => {
+    const view = await openRequest(apiWith(), `?stage=prod&request=${SUSPECT}`);
+    expect(view.getByText(WARNING)).toBeVisible();
   });
 
   it('can be promoted after a warning', async () => {

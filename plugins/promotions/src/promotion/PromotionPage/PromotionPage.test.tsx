@@ -80,7 +80,7 @@ describe('PromotionPage', () => {
     );
     openPage(api);
     const now = within(
-      await screen.findByRole('region', { name: 'Current requirements' }),
+      await screen.findByRole('region', { name: 'Requirements' }),
     );
     expect(await now.findByText('Window: office-hours')).toBeVisible();
     expect(now.getByText(/^next update/)).toHaveTextContent(/in (30|29) min/);
@@ -177,24 +177,24 @@ describe('PromotionPage', () => {
   });
 
   it("shows a step's pending approval", async () => {
-    openPage(
-      apiWith({
-        asks: [
-          makeDecision('prod', 'calm-fox', [
-            makeRequirement('step:sign-off', {
-              kind: 'approval',
-              status: 'Waiting',
-              message: 'Waits for 1 approval of release.',
-            }),
-          ]),
-        ],
-        permissions: { abort: true, approve: true },
-      }),
-    );
-    const asks = within(
+    const asks = [
+      makeDecision('prod', 'calm-fox', [
+        makeRequirement('step:sign-off', {
+          kind: 'approval',
+          status: 'Waiting',
+          message: 'Waits for 1 approval of release.',
+        }),
+      ]),
+    ];
+    const pipeline = { ...makeDetails().pipeline, id: 'pipeline-guarded' };
+    const promotion = makeDetails({ id: 'one', pipeline, asks });
+    const api = new FakePromotionsApi(guardedBoard({ promotion, asks }));
+    api.promotions.set('one', promotion);
+    openPage(api);
+    const section = within(
       await screen.findByRole('region', { name: 'Approval required' }),
     );
-    expect(asks.getByText('Waits for 1 approval of release.')).toBeVisible();
+    expect(section.getByText('Waits for 1 approval of release.')).toBeVisible();
   });
 
   it('links the pull request at the steps that open it and wait for it', async () => {

@@ -1,16 +1,26 @@
-import { screen, within } from '@testing-library/react';
+import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
+  BOB,
   JANE,
+  ago,
   makeApproval,
   makeApprovalRequirement,
   makeDecision,
   makeDetails,
-  makeInboxItem,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
+import { findRequest } from '../../__testUtils__/openPanel';
 import { renderPage } from '../../__testUtils__/render';
+
+const request = makeDetails({
+  id: 'one',
+  pipeline: { ...makeDetails().pipeline, id: 'pipeline-guarded' },
+  phase: 'Pending',
+  startedAt: undefined,
+  requestedBy: BOB,
+});
 
 it("approves on the request's page, below the change and the cause of a stale approval", async () => {
   const change = {
@@ -33,34 +43,37 @@ it("approves on the request's page, below the change and the cause of a stale ap
     [makeApprovalRequirement({ ignored })],
     { plan: 'new' },
   );
-  const api = new FakePromotionsApi(guardedBoard());
-  const item = makeInboxItem({ decision });
-  api.inbox = [item, makeInboxItem({ stage: 'staging' })];
-  api.promotions.set(
-    'one',
-    makeDetails({
-      id: 'one',
-      pipelineId: item.pipeline.id,
-      stage: 'prod',
-      phase: 'Pending',
-    }),
+  const api = new FakePromotionsApi(
+    guardedBoard({ queue: [request], suggestion: decision }),
   );
+  api.promotions.set('one', request);
   const approve = jest.spyOn(api, 'approve');
   renderPage('/promotions/runs/one', api);
 
-  const banner = await screen.findByRole('region', {
-    name: 'Your approval is requested',
-  });
-  expect(banner).toHaveTextContent(
+  const view = await findRequest();
+  const button = await view.findByRole('button', { name: /^Approve/ });
+  expect(screen.getByRole('article')).toHaveTextContent(
     /6\.5\.1.*6\.6\.0.*Step 3 \(git-commit\): message.*ApproveReject/,
   );
-  expect(banner).not.toHaveTextContent(/step-3|staging/);
-  await userEvent.click(
-    within(banner).getByRole('button', { name: /^Approve/ }),
-  );
+  expect(screen.getByRole('article')).not.toHaveTextContent('step-3');
+  await userEvent.click(button);
   expect(approve.mock.lastCall).toMatchObject([
-    item.pipeline.id,
-    { stage: 'prod', freight: item.freight.id, plan: 'new' },
+    'pipeline-guarded',
+    { stage: 'prod', freight: 'id-of-calm-fox', plan: 'new' },
   ]);
-  expect(await screen.findByText(/^You approved/)).toBeVisible();
+  expect(await view.findByText('2 of 2 approved')).toBeVisible();
+});
+
+it('calls a request that a user has withdrawn withdrawn, not aborted', async () => {
+  const api = new FakePromotionsApi(guardedBoard());
+  api.promotions.set('one', {
+    ...request,
+    phase: 'Aborted',
+    finishedAt: ago(0),
+    abortRequestedBy: BOB,
+  });
+  renderPage('/promotions/runs/one', api);
+  expect(await screen.findByText('Withdrawn')).toBeVisible();
+  expect(screen.getByText('Request withdrawn')).toBeVisible();
+  expect(screen.queryByText(/abort/i)).toBeNull();
 });

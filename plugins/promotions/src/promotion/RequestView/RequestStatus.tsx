@@ -35,7 +35,7 @@ export function RequestStatus(props: RequestPartProps) {
           <Requester promotion={promotion} />
         </p>
       )}
-      {!isPending && !hasStarted && (
+      {!isPending && !hasStarted && props.stepApprovals.length === 0 && (
         <Hint>
           {t(isAutomatic ? 'inbox.byPolicy' : 'approvals.notRequested')}
         </Hint>

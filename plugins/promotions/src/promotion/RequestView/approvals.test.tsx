@@ -1,6 +1,7 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { ConflictError } from '@backstage/errors';
+import { ApprovalGate } from '@promotions/backstage-plugin-promotions-common';
 import { frozenRequirements, guardedBoard } from '../../__testUtils__/boards';
 import {
   BOB,
@@ -8,39 +9,43 @@ import {
   makeApproval,
   makeApprovalGate,
   makeApprovalRequirement,
+  makeDecision,
+  makeFreight,
+  makeInboxItem,
   makePromotion,
+  makeRequirement,
   permissions,
   TOM,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
-import { openPanel } from '../../__testUtils__/openPanel';
+import {
+  findRequest,
+  openPanel,
+  openRequest as open,
+} from '../../__testUtils__/openPanel';
 
 const APPROVE = 'Approve 6.6.0 for prod (release)';
 const REJECT = 'Reject 6.6.0 for prod (release)';
 const WITHDRAW = 'Withdraw approval: 6.6.0 for prod (release)';
 
-const open = (api: FakePromotionsApi) =>
-  openPanel(api, 'prod', { view: 'Approvals' });
-
-type Panel = Awaited<ReturnType<typeof open>>;
+type View = Awaited<ReturnType<typeof open>>;
 
 /**
  * Waits for the given reason, then returns whether the approve button is
  * absent.
  */
-async function offersNothing(panel: Panel, why: string): Promise<boolean> {
-  await panel.findByText(why);
-  return panel.queryByRole('button', { name: APPROVE }) === null;
+async function offersNothing(view: View, why: string): Promise<boolean> {
+  await view.findByText(why);
+  return view.queryByRole('button', { name: APPROVE }) === null;
 }
 
-describe('ApprovalsTab', () => {
+describe('an approval in the request view', () => {
   it('shows the progress, decisions and approvers', async () => {
-    const panel = await open(new FakePromotionsApi(guardedBoard()));
-    expect(panel.getByText('Approvals for 6.6.0 in prod')).toBeVisible();
-    expect(panel.getByText('1 of 2 approved')).toBeVisible();
-    expect(panel.getByText('1 more required')).toBeVisible();
-    const decisions = within(panel.getByRole('list', { name: 'Decisions' }));
+    const view = await open(new FakePromotionsApi(guardedBoard()));
+    expect(view.getByText('1 of 2 approved')).toBeVisible();
+    expect(view.getByText('1 more required')).toBeVisible();
+    const decisions = within(view.getByRole('list', { name: 'Decisions' }));
     expect(decisions.getByRole('listitem')).toHaveTextContent(
       /^bob approved, 10 minutes ago.*Notes are written\.$/,
     );
@@ -48,13 +53,10 @@ describe('ApprovalsTab', () => {
       'href',
       '/catalog/default/user/bob',
     );
-    expect(panel.getAllByRole('link', { name: /release/ })[0]).toHaveAttribute(
+    expect(view.getAllByRole('link', { name: /release/ })[0]).toHaveAttribute(
       'href',
       '/catalog/default/group/release',
     );
-    expect(
-      panel.getByText('Requesters cannot approve their own promotions.'),
-    ).toBeVisible();
   });
 
   it.each([true, false])('says whether a request is open: %s', async isOpen => {
@@ -62,8 +64,8 @@ describe('ApprovalsTab', () => {
     const prod = board.stages.find(({ name }) => name === 'prod')!;
     const request = makePromotion('prod', 'calm-fox', { phase: 'Pending' });
     prod.queue = isOpen ? [request] : [];
-    const panel = await open(new FakePromotionsApi(board));
-    expect(panel.queryByText(/^No request for this/) === null).toBe(isOpen);
+    const view = await open(new FakePromotionsApi(board));
+    expect(view.queryByText(/^No request for this/) === null).toBe(isOpen);
   });
 
   it('shows approvals given before the gate is evaluated', async () => {
@@ -82,16 +84,16 @@ describe('ApprovalsTab', () => {
           }
         : item,
     );
-    const panel = await open(new FakePromotionsApi({ ...board, freight }));
+    const view = await open(new FakePromotionsApi({ ...board, freight }));
     expect(
-      within(panel.getByRole('list', { name: 'Decisions' })).getByRole(
+      within(view.getByRole('list', { name: 'Decisions' })).getByRole(
         'listitem',
       ),
     ).toHaveTextContent(/^jane approved, 10 minutes ago.*Looks fine\.$/);
     // It can be withdrawn, but not given again.
-    expect(await panel.findByRole('button', { name: WITHDRAW })).toBeVisible();
+    expect(await view.findByRole('button', { name: WITHDRAW })).toBeVisible();
     expect(
-      panel.queryByRole('button', { name: APPROVE }),
+      view.queryByRole('button', { name: APPROVE }),
     ).not.toBeInTheDocument();
   });
 
@@ -104,29 +106,29 @@ describe('ApprovalsTab', () => {
       ignored: [{ ...makeApproval(TOM), why: 'tom is not asked.' }],
       unknown: ['group:default/gone'],
     });
-    const panel = await open(
+    const view = await open(
       new FakePromotionsApi(guardedBoard({}, [requirement])),
     );
     const items = within(
-      panel.getByRole('list', { name: 'Decisions' }),
+      view.getByRole('list', { name: 'Decisions' }),
     ).getAllByRole('listitem');
     expect(items[0]).toHaveTextContent(/^bob rejected.*Too soon\.$/);
     expect(items[1]).toHaveTextContent(
       /^tom approved.*not counted.*tom is not asked\.$/,
     );
-    expect(panel.getByText('Not found in the catalog:')).toBeVisible();
-    expect(panel.getByRole('link', { name: /gone/ })).toBeVisible();
+    expect(view.getByText('Not found in the catalog:')).toBeVisible();
+    expect(view.getByRole('link', { name: /gone/ })).toBeVisible();
   });
 
   it('lets members of nested groups approve', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const approve = jest.spyOn(api, 'approve');
-    const panel = await open(api);
+    const view = await open(api);
     await fill(
-      await panel.findByRole('textbox', { name: 'Comment' }),
+      await view.findByRole('textbox', { name: 'Comment' }),
       'Looks good',
     );
-    await userEvent.click(panel.getByRole('button', { name: APPROVE }));
+    await userEvent.click(view.getByRole('button', { name: APPROVE }));
     expect(approve).toHaveBeenCalledWith('pipeline-guarded', {
       stage: 'prod',
       freight: 'id-of-calm-fox',
@@ -134,35 +136,37 @@ describe('ApprovalsTab', () => {
       decision: 'approve',
       comment: 'Looks good',
     });
-    expect(await panel.findByText('2 of 2 approved')).toBeVisible();
-    expect(panel.queryByRole('button', { name: APPROVE })).toBeNull();
-    expect(panel.getByRole('button', { name: WITHDRAW })).toBeVisible();
+    expect(await view.findByText('2 of 2 approved')).toBeVisible();
+    expect(view.queryByRole('button', { name: APPROVE })).toBeNull();
+    expect(view.getByRole('button', { name: WITHDRAW })).toBeVisible();
   });
 
   it('requires a comment to reject', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const approve = jest.spyOn(api, 'approve');
-    const panel = await open(api);
-    await userEvent.click(await panel.findByRole('button', { name: REJECT }));
-    expect(panel.getByRole('alert')).toHaveTextContent(
+    const view = await open(api);
+    await userEvent.click(await view.findByRole('button', { name: REJECT }));
+    expect(view.getByRole('alert')).toHaveTextContent(
       'Enter a comment to reject.',
     );
     expect(approve).not.toHaveBeenCalled();
-    await fill(panel.getByRole('textbox', { name: 'Comment' }), 'Too soon');
-    await userEvent.click(panel.getByRole('button', { name: REJECT }));
+    await fill(view.getByRole('textbox', { name: 'Comment' }), 'Too soon');
+    await userEvent.click(view.getByRole('button', { name: REJECT }));
     expect(approve.mock.lastCall?.[1]).toMatchObject({
       decision: 'reject',
       comment: 'Too soon',
     });
-    expect(await panel.findByText(/rejected/)).toBeVisible();
+    expect(
+      await view.findByRole('button', { name: /^Withdraw rejection/ }),
+    ).toBeVisible();
   });
 
   it('does not approve on Enter in the comment field', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const approve = jest.spyOn(api, 'approve');
-    const panel = await open(api);
+    const view = await open(api);
     await userEvent.type(
-      await panel.findByRole('textbox', { name: 'Comment' }),
+      await view.findByRole('textbox', { name: 'Comment' }),
       'Hm{Enter}',
     );
     expect(approve).not.toHaveBeenCalled();
@@ -175,25 +179,25 @@ describe('ApprovalsTab', () => {
     });
     const api = new FakePromotionsApi(guardedBoard({}, [requirement]));
     const withdraw = jest.spyOn(api, 'withdrawApproval');
-    const panel = await open(api);
-    await userEvent.click(await panel.findByRole('button', { name: WITHDRAW }));
+    const view = await open(api);
+    await userEvent.click(await view.findByRole('button', { name: WITHDRAW }));
     expect(withdraw).toHaveBeenCalledWith('pipeline-guarded', {
       stage: 'prod',
       freight: 'id-of-calm-fox',
       gate: 'release',
     });
-    expect(await panel.findByText('1 of 2 approved')).toBeVisible();
+    expect(await view.findByText('1 of 2 approved')).toBeVisible();
   });
 
   it('hides the buttons without permission', async () => {
-    const panel = await open(
+    const view = await open(
       new FakePromotionsApi(
         guardedBoard({ permissions: permissions('promote') }),
       ),
     );
     expect(
       await offersNothing(
-        panel,
+        view,
         'You do not have permission to approve in this stage.',
       ),
     ).toBe(true);
@@ -213,10 +217,10 @@ describe('ApprovalsTab', () => {
   it('does not offer to approve a version that the user created', async () => {
     const board = guardedBoard();
     const freight = board.freight.map(it => ({ ...it, createdBy: JANE }));
-    const panel = await open(new FakePromotionsApi({ ...board, freight }));
+    const view = await open(new FakePromotionsApi({ ...board, freight }));
     expect(
       await offersNothing(
-        panel,
+        view,
         'You created this version, so you can approve it only when another user requests it.',
       ),
     ).toBe(true);
@@ -227,18 +231,18 @@ describe('ApprovalsTab', () => {
       phase: 'Pending',
       requestedBy: JANE,
     });
-    const panel = await open(
+    const view = await open(
       new FakePromotionsApi(guardedBoard({ queue: [waiting] })),
     );
     expect(
-      await offersNothing(panel, 'You cannot approve your own request.'),
+      await offersNothing(view, 'You cannot approve your own request.'),
     ).toBe(true);
   });
 
   it('refreshes after a conflict', async () => {
     const api = new FakePromotionsApi(guardedBoard());
-    const panel = await open(api);
-    const button = await panel.findByRole('button', { name: APPROVE });
+    const view = await open(api);
+    const button = await view.findByRole('button', { name: APPROVE });
     jest.spyOn(api, 'approve').mockImplementation(async () => {
       api.boards.set(
         'pipeline-guarded',
@@ -252,32 +256,93 @@ describe('ApprovalsTab', () => {
       throw new ConflictError('The freight is gone.');
     });
     await userEvent.click(button);
-    expect(await panel.findByRole('alert')).toHaveTextContent(
+    expect(await view.findByRole('alert')).toHaveTextContent(
       'The freight is gone.',
     );
-    expect(await panel.findByText('2 of 2 approved')).toBeVisible();
+    expect(await view.findByText('2 of 2 approved')).toBeVisible();
   });
 
-  it('shows unevaluated gates and their policies', async () => {
-    const api = new FakePromotionsApi(
-      guardedBoard({
-        gates: [
-          makeApprovalGate({ id: 'four-eyes/release', policy: 'four-eyes' }),
-        ],
+  it('counts the approval of a user who has not requested the version', async () => {
+    const api = new FakePromotionsApi(guardedBoard());
+    const decisions = jest.spyOn(api, 'getDecisions');
+    await open(api);
+    expect(decisions).toHaveBeenCalledWith('pipeline-guarded', {
+      stage: 'prod',
+      freight: 'id-of-calm-fox',
+      forApprovers: true,
+    });
+  });
+
+  it('is offered to an approver whose groups only the backend can read', async () => {
+    const api = new FakePromotionsApi(guardedBoard());
+    api.me = TOM;
+    api.inbox = [makeInboxItem()];
+    const view = await open(api);
+    expect(await view.findByRole('button', { name: APPROVE })).toBeVisible();
+  });
+
+  it('can be given again after it has expired', async () => {
+    const ignored = [{ ...makeApproval(JANE), why: 'It has expired.' }];
+    const { gate } = makeApprovalGate();
+    const gates = [
+      makeApprovalGate({
+        gate: { ...(gate as ApprovalGate), expiresAfter: 60_000 },
       }),
+    ];
+    const view = await open(
+      new FakePromotionsApi(
+        guardedBoard({ gates }, [makeApprovalRequirement({ ignored })]),
+      ),
     );
-    const panel = await open(api);
-    expect(panel.getByText('Required by policy four-eyes')).toBeVisible();
-    expect(await panel.findByRole('button', { name: APPROVE })).toBeVisible();
+    expect(await view.findByRole('button', { name: APPROVE })).toBeVisible();
   });
 
-  it('shows an empty state without approval gates', async () => {
-    const panel = await open(
-      new FakePromotionsApi(guardedBoard({ gates: [] })),
+  it('is reached from the panel before it is evaluated', async () => {
+    const api = new FakePromotionsApi(guardedBoard({}, frozenRequirements()));
+    const panel = await openPanel(api, 'prod');
+    await userEvent.click(panel.getByRole('button', { name: /^Review 6.6.0/ }));
+    const view = await findRequest();
+    expect(await view.findByRole('button', { name: APPROVE })).toBeVisible();
+  });
+
+  it('is not offered for a version that the stage never takes', async () => {
+    await open(
+      new FakePromotionsApi(
+        guardedBoard({}, [
+          makeRequirement('origin', { status: 'Unmet' }),
+          makeApprovalRequirement(),
+        ]),
+      ),
     );
-    expect(
-      panel.getByText('This stage does not require approval.'),
-    ).toBeVisible();
-    await waitFor(() => expect(screen.queryByRole('status')).toBeNull());
+    await act(() => jest.advanceTimersByTimeAsync(1000));
+    expect(screen.getByText('1 of 2 approved')).toBeVisible();
+    expect(screen.queryByRole('button', { name: APPROVE })).toBeNull();
+  });
+
+  it('covers the whole set at a step', async () => {
+    const chart = makeFreight('new-chart', '2.0.0', { origin: 'chart' });
+    const step = makeApprovalRequirement({}, { id: 'step:ask' });
+    const board = guardedBoard({
+      promotion: makePromotion('prod', 'calm-fox', {
+        requestedBy: TOM,
+        freight: ['id-of-calm-fox', chart.id],
+      }),
+      asks: [makeDecision('prod', 'calm-fox', [step], { plan: 'attempt' })],
+    });
+    const api = new FakePromotionsApi({
+      ...board,
+      freight: [...board.freight, chart],
+    });
+    const approve = jest.spyOn(api, 'approve');
+    const view = await open(api);
+    expect(view.getByText(/covers all versions/)).toBeVisible();
+    await userEvent.click(
+      await view.findByRole('button', { name: /^Approve/ }),
+    );
+    expect(approve.mock.lastCall?.[1]).toMatchObject({
+      gate: 'step:ask',
+      with: [chart.id],
+      plan: 'attempt',
+    });
   });
 });

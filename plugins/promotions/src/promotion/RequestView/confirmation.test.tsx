@@ -1,32 +1,37 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { ConflictError } from '@backstage/errors';
-import { straightBoard } from '../../__testUtils__/boards';
-import { makeDetails } from '../../__testUtils__/build';
+import { guardedBoard } from '../../__testUtils__/boards';
+import { ago, makeDetails, permissions } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
-import { renderPage } from '../../__testUtils__/render';
+import { openRequest } from '../../__testUtils__/openPanel';
 
-const request = (plan: string, confirm = true) =>
+const request = (plan: string) =>
   makeDetails({
     id: 'one',
     phase: 'Pending',
+    request: { state: 'outdated', outdatedBy: 'plan', since: ago(1) },
     planChange: {
       plan,
       changes: [{ path: 'vars.replicas', before: '3', after: `"${plan}"` }],
     },
-    permissions: { abort: false, confirm },
   });
 
-function open(confirm: boolean) {
-  const api = new FakePromotionsApi(straightBoard());
-  api.promotions.set('one', request('shown', confirm));
-  renderPage('/promotions/runs/one', api);
+async function open(mayPromote: boolean) {
+  const api = new FakePromotionsApi(
+    guardedBoard({
+      queue: [request('shown')],
+      permissions: mayPromote ? permissions('promote') : permissions(),
+    }),
+  );
+  api.promotions.set('one', request('shown'));
+  await openRequest(api);
   return api;
 }
 
 describe('a request whose plan has changed', () => {
   it('confirms the plan that was shown, and the latest after a conflict', async () => {
-    const api = open(true);
+    const api = await open(true);
     const create = jest
       .spyOn(api, 'createPromotion')
       .mockRejectedValue(new ConflictError('The plan has changed.'));
@@ -44,7 +49,7 @@ describe('a request whose plan has changed', () => {
   });
 
   it('shows only the changes to a user who may not promote', async () => {
-    open(false);
+    await open(false);
     expect(
       await screen.findByRole('list', { name: 'Changes since the request' }),
     ).toHaveTextContent('vars.replicas');
