@@ -45,7 +45,7 @@ export const TOUR_STEPS: TourStep[] = [
   },
   {
     title: 'Approve a release',
-    text: 'Billing needs two release managers. Ada has requested a promotion, and Rolf has approved it. Your approval starts it.',
+    text: 'Billing needs two release managers. Ada has requested a promotion, and Rolf has approved it. Select Review, and then Approve to start it.',
     links: [page('Open your approvals', 'approvals')],
   },
   {
