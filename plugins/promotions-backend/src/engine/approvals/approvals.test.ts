@@ -251,10 +251,10 @@ describeEachDatabase('approving', databases => {
       withGates(approvalGate('release')),
     );
     const freight = await setup.freight('1.0.0');
-    await vote(setup, freight, ADA);
+    await vote(setup, freight, RITA);
     const verdict = async (forApprovers: boolean) => {
       const query = { stage: 'dev', freight, forApprovers };
-      return (await setup.engine.decisions(setup.id, query, ADA)).items[0]
+      return (await setup.engine.decisions(setup.id, query, RITA)).items[0]
         .verdict;
     };
     expect(await verdict(true)).toBe('Eligible');

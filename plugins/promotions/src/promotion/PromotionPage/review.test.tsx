@@ -52,10 +52,12 @@ it("approves on the request's page, below the change and the cause of a stale ap
 
   const view = await findRequest();
   const button = await view.findByRole('button', { name: /^Approve/ });
-  expect(screen.getByRole('article')).toHaveTextContent(
+  expect(screen.getByRole('article', { name: 'Request' })).toHaveTextContent(
     /6\.5\.1.*6\.6\.0.*Step 3 \(git-commit\): message.*ApproveReject/,
   );
-  expect(screen.getByRole('article')).not.toHaveTextContent('step-3');
+  expect(
+    screen.getByRole('article', { name: 'Request' }),
+  ).not.toHaveTextContent('step-3');
   await userEvent.click(button);
   expect(approve.mock.lastCall).toMatchObject([
     'pipeline-guarded',

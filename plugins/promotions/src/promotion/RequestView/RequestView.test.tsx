@@ -222,7 +222,7 @@ describe('the request view', () => {
     expect(dialog).toHaveTextContent('Keep request');
     await press('Withdraw request');
     expect(await view.findByText('Withdrawn')).toBeVisible();
-    expect(screen.queryByText('Aborted')).toBeNull();
+    expect(view.queryByText('Aborted')).toBeNull();
   });
 
   it('says why it can no longer be withdrawn', async () => {

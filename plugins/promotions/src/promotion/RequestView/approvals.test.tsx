@@ -326,6 +326,10 @@ describe('an approval in the request view', () => {
       promotion: makePromotion('prod', 'calm-fox', {
         requestedBy: TOM,
         freight: ['id-of-calm-fox', chart.id],
+        decision: {
+          ...makeDecision('prod', 'calm-fox'),
+          with: [makeDecision('prod', 'new-chart')],
+        },
       }),
       asks: [makeDecision('prod', 'calm-fox', [step], { plan: 'attempt' })],
     });
