@@ -60,7 +60,7 @@ export const diamond: Scenario[] = [
       await panel
         .getByRole('tab', { name: 'Status', selected: true })
         .waitFor();
-      await panel.getByText(/503/).first().waitFor();
+      await panel.locator('details[open]').getByText(/503/).first().waitFor();
 
       // Back closes the panel. The card names the same cause.
       await rita.page.goBack();

@@ -1,19 +1,20 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { PromotionsTab } from '../pipeline/PromotionsTab';
+import { StageView } from '../pipeline/StagePanel';
 import { FakePromotionsApi } from './FakePromotionsApi';
 import { renderOnEntity } from './render';
 
-/** Opens the panel of a stage at the given tab. Defaults to *Requirements*. */
+/** Opens the panel of a stage at the given tab or section. Defaults to *Requirements*. */
 export async function openPanel(
   api: FakePromotionsApi,
   stage: string,
-  options: { view?: string; freight?: string } = {},
+  options: { view?: string; section?: StageView; freight?: string } = {},
 ) {
-  const { view, freight } = options;
+  const { view, section = 'why', freight } = options;
   const search = new URLSearchParams({
     stage,
-    view: 'why',
+    view: section,
     ...(freight && { freight }),
   });
   renderOnEntity(<PromotionsTab />, api, { search: `?${search}`, me: api.me });

@@ -94,7 +94,7 @@ describe('NowTab', () => {
       prod.getByText('Rolled back automatically from 6.6.0'),
     ).toBeVisible();
     // Shown once, although the hold has the same reason.
-    expect(prod.getByText(/6.5.1: 6.6.0 failed in prod/)).toBeVisible();
+    expect(prod.getByText(/6.6.0 failed in prod/)).toBeVisible();
     expect(prod.getByText('Automation paused')).toBeVisible();
     expect(prod.queryByText(/RolledBack/)).not.toBeInTheDocument();
   });

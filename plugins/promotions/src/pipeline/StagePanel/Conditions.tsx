@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
 import { conditionResult, otherFreightOf } from '../../model/tones';
-import { RelativeTime, Remaining, Section, Since, StatusBadge } from '../../ui';
+import { RelativeTime, Remaining, Since, StatusBadge } from '../../ui';
 import { ConditionHistory } from './ConditionHistory';
 import { ConditionReason, ConditionSource } from './ConditionTexts';
 import shared from '../../ui/shared.module.css';
@@ -20,7 +20,6 @@ export function Conditions(props: {
   /** Type of the condition to list first, with its history open. */
   expanded?: string;
 }) {
-  const t = useTexts();
   const isExpanded = ({ type }: Condition) => type === props.expanded;
   const conditions = [...props.stage.conditions].sort(
     (a, b) =>
@@ -29,20 +28,16 @@ export function Conditions(props: {
       (a.target ?? '').localeCompare(b.target ?? ''),
   );
   return (
-    <Section title={t('panel.conditions')} level="h3">
-      <ul className={shared.plainList}>
-        {conditions.map(condition => (
-          <ConditionRow
-            key={`${condition.type} ${condition.target} ${isExpanded(
-              condition,
-            )}`}
-            {...props}
-            condition={condition}
-            startsOpen={isExpanded(condition)}
-          />
-        ))}
-      </ul>
-    </Section>
+    <ul className={shared.plainList}>
+      {conditions.map(condition => (
+        <ConditionRow
+          key={`${condition.type} ${condition.target}`}
+          {...props}
+          condition={condition}
+          startsOpen={isExpanded(condition)}
+        />
+      ))}
+    </ul>
   );
 }
 

@@ -30,7 +30,7 @@ export function NowTab(
     StageCardProps,
     'board' | 'stage' | 'live' | 'onDraft' | 'onChanged'
   > & {
-    /** Scrolls to the section of this name, if there is one. */
+    /** Expands the section of this name, if there is one. */
     view: string | undefined;
     /** Type of the condition whose history is open at first. */
     condition: string | undefined;
@@ -87,13 +87,18 @@ export function NowTab(
       <AutomationLines stage={stage} />
       {stage.conditions.length > 0 && (
         <div ref={view === 'conditions' ? linked : undefined}>
-          <Conditions
-            key={stage.name}
-            pipelineId={props.board.pipeline.id}
-            stage={stage}
-            nameOf={nameOf}
-            expanded={condition}
-          />
+          <Fold
+            key={`${stage.name} ${condition}`}
+            title={t('panel.conditions')}
+            open={view === 'conditions'}
+          >
+            <Conditions
+              pipelineId={props.board.pipeline.id}
+              stage={stage}
+              nameOf={nameOf}
+              expanded={condition}
+            />
+          </Fold>
         </div>
       )}
       <div ref={view === 'configuration' ? linked : undefined}>

@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { busyBoard, straightBoard } from '../../__testUtils__/boards';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -99,7 +99,7 @@ describe('StagePanel', () => {
 
   it('lists the conditions with their reasons', async () => {
     const panel = await openPanel(new FakePromotionsApi(busyBoard()), 'prod', {
-      view: 'Status',
+      section: 'conditions',
     });
     expect(
       panel.getByText(
@@ -140,10 +140,11 @@ describe('StagePanel', () => {
   });
 
   it('describes the configuration', async () => {
-    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()), {
-      search: '?stage=prod&view=configuration',
-    });
-    const panel = within(await screen.findByRole('dialog'));
+    const panel = await openPanel(
+      new FakePromotionsApi(straightBoard()),
+      'prod',
+      { section: 'configuration' },
+    );
     expect(panel.getByText('app from staging')).toBeVisible();
     expect(
       panel.getByText(

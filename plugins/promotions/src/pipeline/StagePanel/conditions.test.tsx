@@ -31,7 +31,7 @@ const transitions = (): ConditionTransition[] => [
 ];
 
 const open = (api: FakePromotionsApi) =>
-  openPanel(api, 'prod', { view: 'Status' });
+  openPanel(api, 'prod', { section: 'conditions' });
 
 describe('the conditions in the panel', () => {
   it('name their target and reporter, without codes', async () => {
@@ -45,7 +45,7 @@ describe('the conditions in the panel', () => {
     const panel = await open(
       new FakePromotionsApi(guardedBoard({ conditions: [healthy, incident] })),
     );
-    const list = panel.getByRole('region', { name: 'Conditions' });
+    const list = panel.getByText('Conditions').closest('details');
     expect(list).toHaveTextContent(
       /Incident.*Reported by service pager.*Healthy in us.*HTTP 200.*Reported by the http check/,
     );
