@@ -34,6 +34,7 @@ export const registry: Scenario = {
     await rita.press(rita.button('Promote'));
     await rita.page.getByRole('dialog').waitFor({ state: 'detached' });
     await rita.openStage('prod', 'Status');
+    await rita.press(rita.page.locator('summary', { hasText: 'Conditions' }));
     const link = rita.page
       .getByRole('tabpanel')
       .locator('a[href*="/pull/"]')
