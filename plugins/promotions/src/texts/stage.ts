@@ -71,8 +71,6 @@ export const stageTexts = {
   },
   approvals: {
     progress: '{{given}} of {{needed}} approved',
-    missing_one: '{{count}} more required',
-    missing_other: '{{count}} more required',
     approve: 'approved',
     reject: 'rejected',
     ignored: 'not counted',
@@ -87,7 +85,6 @@ export const stageTexts = {
     absent: 'not set',
     decisions: 'Decisions',
     yours: 'Your decision',
-    nobody: 'No decisions yet.',
     unknown: 'Not found in the catalog:',
     expiresAfter: 'Approvals expire after {{duration}}.',
     notRequested: 'No request for this version is open.',
@@ -113,6 +110,9 @@ export const stageTexts = {
       'You created this version, so you can approve it only when another user requests it.',
     failed: 'Could not save your decision',
     // Unused, but apps may translate them.
+    missing_one: '{{count}} more required',
+    missing_other: '{{count}} more required',
+    nobody: 'No decisions yet.',
     enough: 'All required approvals received',
     from: 'Approvers:',
     fromAnyone: 'anyone with permission to approve in this stage',

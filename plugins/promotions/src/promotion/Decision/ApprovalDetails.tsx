@@ -11,8 +11,7 @@ import styles from './Decision.module.css';
 /** Shows the progress of an approval gate and each approver's decision. */
 export function ApprovalDetails(props: { progress: ApprovalProgress }) {
   const t = useTexts();
-  const { count, missing, approvals, rejections, ignored, unknown } =
-    props.progress;
+  const { count, approvals, rejections, ignored, unknown } = props.progress;
   const isEmpty = approvals.length + rejections.length + ignored.length === 0;
   // Approvers of the same plan share one list of changes.
   const changesByPlan = new Map(
@@ -28,12 +27,9 @@ export function ApprovalDetails(props: { progress: ApprovalProgress }) {
             given: String(approvals.length),
             needed: String(count),
           })}
-        </strong>{' '}
-        {missing > 0 && t('approvals.missing', { count: missing })}
+        </strong>
       </p>
-      {isEmpty ? (
-        <p className={styles.meta}>{t('approvals.nobody')}</p>
-      ) : (
+      {!isEmpty && (
         <ul className={styles.people} aria-label={t('approvals.decisions')}>
           {[...rejections, ...approvals].map(approval => (
             <ApprovalItem key={approval.by} approval={approval} />

@@ -15,9 +15,11 @@ export function RequestStatus(props: RequestPartProps) {
   const t = useTexts();
   const { promotion, isAutomatic, hasStarted, decision } = props;
   const isPending = promotion?.phase === 'Pending';
-  // The requirements explain a live request that waits for them.
+  // The requirements name what it waits for, or who has rejected it.
   const isExplained =
-    isPending && isLiveRequest(promotion) && decision.verdict !== 'Eligible';
+    isPending &&
+    decision.verdict !== 'Eligible' &&
+    (isLiveRequest(promotion) || promotion.request?.state === 'rejected');
   const message =
     promotion && !isExplained && releaseOf(promotion).outcome.message;
   return (

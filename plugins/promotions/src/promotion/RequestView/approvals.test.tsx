@@ -44,7 +44,6 @@ describe('an approval in the request view', () => {
   it('shows the progress, decisions and approvers', async () => {
     const view = await open(new FakePromotionsApi(guardedBoard()));
     expect(view.getByText('1 of 2 approved')).toBeVisible();
-    expect(view.getByText('1 more required')).toBeVisible();
     const decisions = within(view.getByRole('list', { name: 'Decisions' }));
     expect(decisions.getByRole('listitem')).toHaveTextContent(
       /^bob approved, 10 minutes ago.*Notes are written\.$/,
