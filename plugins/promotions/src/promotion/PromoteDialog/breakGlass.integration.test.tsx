@@ -102,7 +102,7 @@ describe('BreakGlassDialog', () => {
   it('shows a warning and preselects the blocking requirements', async () => {
     const dialog = await openDialog(apiWith());
     expect(
-      dialog.getByText(/^This bypasses the selected requirements/),
+      dialog.getByText(/^This overrides the selected requirements/),
     ).toBeVisible();
     expect(
       await dialog.findByRole('checkbox', { name: /^Freeze: year-end/ }),
