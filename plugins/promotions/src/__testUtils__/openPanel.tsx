@@ -1,19 +1,20 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { PromotionsTab } from '../pipeline/PromotionsTab';
+import { StageView } from '../pipeline/StagePanel';
 import { FakePromotionsApi } from './FakePromotionsApi';
 import { renderOnEntity } from './render';
 
-/** Opens the panel of a stage at the given tab. Defaults to *Requirements*. */
+/** Opens the panel of a stage at the given tab or section. Defaults to *Requirements*. */
 export async function openPanel(
   api: FakePromotionsApi,
   stage: string,
-  options: { view?: string; freight?: string } = {},
+  options: { view?: string; section?: StageView; freight?: string } = {},
 ) {
-  const { view, freight } = options;
+  const { view, section = 'why', freight } = options;
   const search = new URLSearchParams({
     stage,
-    view: 'why',
+    view: section,
     ...(freight && { freight }),
   });
   renderOnEntity(<PromotionsTab />, api, { search: `?${search}`, me: api.me });
@@ -24,4 +25,17 @@ export async function openPanel(
     await userEvent.click(panel.getByRole('tab', { name: view }));
   }
   return panel;
+}
+
+/** Opens the request view of a version, by default 6.6.0 in prod. */
+export async function openRequest(
+  api: FakePromotionsApi,
+  search = '?stage=prod&request=id-of-calm-fox',
+) {
+  renderOnEntity(<PromotionsTab />, api, { search, me: api.me });
+  return findRequest();
+}
+
+export async function findRequest() {
+  return within(await screen.findByRole('article', { name: 'Request' }));
 }

@@ -181,6 +181,7 @@ describe('FleetAttention', () => {
     const review = await list.findByRole('link', { name: /^Review podinfo/ });
     expect(list.queryByRole('button')).toBeNull();
     await userEvent.click(review);
+    await screen.findByText('Approve');
     expect(await screen.findByRole('article')).toHaveTextContent(
       /6\.5\.1.*6\.6\.0.*ApproveReject/,
     );
