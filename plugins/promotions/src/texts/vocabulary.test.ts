@@ -8,6 +8,14 @@ const KEY_NAMES = /\b(freights?|gates?|holds?)\b/i;
 const REPLACED: Array<[RegExp, string]> = [
   [/approvals page/i, 'Needs my approval'],
   [/\b(deployment and|abort) checks\b/i, 'verification or tasks'],
+  [/\bqueued\b/i, 'waiting'],
+  [/desired state/i, 'what git has'],
+  [/\bbypass/i, 'override'],
+  [/until lifted/i, 'until ended'],
+  [/\b(revoke|undo)\b/i, 'withdraw'],
+  [/^Delay:/, 'Wait:'],
+  [/pass-through/i, 'Deploys nothing'],
+  [/^Writes$/, 'what the step changes'],
   [/\w\(\)/, 'words instead of a function name'],
 ];
 

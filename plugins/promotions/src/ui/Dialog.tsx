@@ -19,6 +19,8 @@ interface DialogProps
   title: ReactNode;
   /** Disables the close button and, by default, closing by a click outside. */
   busy?: boolean;
+  /** Set if the URL opens it, so that it already has a history entry. */
+  isInUrl?: boolean;
   onClose(): void;
   closeLabel: string;
   closeButton?: Pick<ComponentProps<typeof Button>, 'ref' | 'variant'>;
@@ -33,6 +35,7 @@ interface DialogProps
 export function Dialog({
   title,
   busy,
+  isInUrl,
   onClose,
   closeLabel,
   closeButton,
@@ -41,7 +44,7 @@ export function Dialog({
   children,
   ...overlay
 }: DialogProps) {
-  useCloseOnBack(overlay.isOpen ?? true, onClose);
+  useCloseOnBack(!isInUrl && (overlay.isOpen ?? true), onClose);
   return (
     <PlainDialog
       isOpen

@@ -104,7 +104,7 @@ describe('the card of an incident', () => {
     );
   });
 
-  it('links only to the unhealthy target and to the stage', async () => {
+  it('links only to the unhealthy target and to the stage, and to the rest in the panel', async () => {
     const prod = await card({ ...unhealthy, targets, links });
     expect(textsOf(prod.getAllByRole('link'))).toEqual([
       'Argo CD (us)',
@@ -113,6 +113,11 @@ describe('the card of an incident', () => {
     expect(prod.getByRole('link', { name: /^Argo CD/ })).toHaveAttribute(
       'href',
       'https://example.com/us',
+    );
+    await userEvent.click(prod.getByRole('button', { name: 'Details of prod' }));
+    const panel = within(await screen.findByRole('dialog'));
+    expect(panel.getByRole('list', { name: 'Links of prod' })).toHaveTextContent(
+      'Argo CD (eu)Argo CD (us)Logs',
     );
   });
 });

@@ -22,6 +22,7 @@ import { adviceBesideButtons } from '../../model/findings';
 import { cardFindings } from '../board/cardFindings';
 import { FindingLines } from '../StageGraph/Findings';
 import { Message } from '../StageGraph/Message';
+import { StageLinks } from '../StageGraph/StageLinks';
 import styles from './Now.module.css';
 
 /** Shows the findings and the actions of the card, and the facts behind them. */
@@ -76,6 +77,7 @@ export function NowTab(
       <FindingLines {...part} findings={lower} isExpanded />
       <CardActions {...part} />
       {isPromotionFirst && running}
+      <StageLinks stage={stage} />
       <QueueLines stage={stage} nameOf={nameOf} />
       <VersionFacts stage={stage} freightById={freightById} />
       {stage.targets.length > 0 && (

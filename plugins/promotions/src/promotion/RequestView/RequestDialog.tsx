@@ -58,6 +58,7 @@ export function RequestDialog(props: {
         )
       }
       width={680}
+      isInUrl
       onClose={props.onClose}
       closeLabel={t('dialog.close')}
       aside={links.map(

@@ -1,10 +1,11 @@
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   isLiveRequest,
   isRollbackPromotion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { releaseOf } from '../../model/release';
-import { Hint, Sentence, StatusBadge } from '../../ui';
+import { Hint, Sentence, StatusBadge, useReleaseMessage } from '../../ui';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { ReleaseBadge, RequestBadge, Requester } from '../Requests';
 import { RequestPartProps } from './props';
@@ -20,17 +21,11 @@ export function RequestStatus(props: RequestPartProps) {
     isPending &&
     decision.verdict !== 'Eligible' &&
     (isLiveRequest(promotion) || promotion.request?.state === 'rejected');
-  const message =
-    promotion && !isExplained && releaseOf(promotion).outcome.message;
   return (
     <div className={shared.tightStack}>
       <div role="status" className={shared.row}>
         <Badge {...props} />
-        {message && (
-          <span>
-            <Sentence text={message} />
-          </span>
-        )}
+        {promotion && !isExplained && <Outcome promotion={promotion} />}
       </div>
       {promotion && (
         <p>
@@ -44,6 +39,15 @@ export function RequestStatus(props: RequestPartProps) {
       )}
     </div>
   );
+}
+
+function Outcome({ promotion }: { promotion: Promotion }) {
+  const message = useReleaseMessage(releaseOf(promotion));
+  return message ? (
+    <span>
+      <Sentence text={message} />
+    </span>
+  ) : null;
 }
 
 function Badge(props: RequestPartProps) {
