@@ -4,6 +4,7 @@ import { WatchedCondition } from '@promotions/backstage-plugin-promotions-node';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { Cluster, ClusterError, Kind, KubeObject } from '../cluster';
+import { ChangeQueue } from './ChangeQueue';
 import { matchesLabels } from './labelSelector';
 
 /**
@@ -16,9 +17,13 @@ const CONNECTION_SECONDS = 30;
 const IDLE_TIMEOUT_MS = 60 * 60_000;
 const MIN_BACKOFF_MS = 500;
 const MAX_BACKOFF_MS = 30_000;
-const NOTIFY_BATCH_SIZE = 25;
-/** Lets the next batch fill, and other work run. */
-const NOTIFY_PAUSE_MS = 50;
+/** The pause lets the next batch fill, and other work run. */
+const URGENT_PACE = { batchSize: 25, pauseMs: 50 };
+/**
+ * Each push gives every object of a shared branch a new commit. Handling those
+ * at once would stall releases, and the other plugins of the backend.
+ */
+const NEW_COMMIT_PACE = { batchSize: 10, pauseMs: 400 };
 
 interface Entry<T> {
   /** The cached result. Without a `state`, the object does not exist. */
@@ -49,9 +54,9 @@ export interface WatchedKind<T> {
 export class ObjectWatch<T> {
   readonly #entries = new Map<string, Entry<T>>();
   readonly #selections = new Map<string, Selection>();
-  readonly #due = new Set<Entry<unknown>>();
+  readonly #urgent: ChangeQueue;
+  readonly #newCommits: ChangeQueue;
   #state: 'idle' | 'connecting' | 'live' = 'idle';
-  #isNotifying = false;
   #failures = 0;
 
   /** The cluster does not allow this watch. */
@@ -67,7 +72,10 @@ export class ObjectWatch<T> {
       signal: AbortSignal;
       logger: LoggerService;
     },
-  ) {}
+  ) {
+    this.#urgent = new ChangeQueue(URGENT_PACE, options.signal);
+    this.#newCommits = new ChangeQueue(NEW_COMMIT_PACE, options.signal);
+  }
 
   /**
    * Nothing was requested recently, so the watch has no objects and no
@@ -181,7 +189,7 @@ export class ObjectWatch<T> {
     }
     if (status === 403 && !this.isForbidden) {
       this.isForbidden = true;
-      this.#all().forEach(entry => this.#notify(entry));
+      this.#all().forEach(entry => this.#urgent.add(entry));
     }
     this.#setState('connecting');
   }
@@ -204,7 +212,7 @@ export class ObjectWatch<T> {
   #invalidate(entry: Entry<unknown>) {
     entry.known = undefined;
     entry.changes++;
-    this.#notify(entry);
+    this.#urgent.add(entry);
   }
 
   /** A selection is listed again only when an object enters or leaves it. */
@@ -240,33 +248,12 @@ export class ObjectWatch<T> {
       // The condition's own read will report the error.
       entry.known = undefined;
     }
-    if (
-      !cached ||
-      !entry.known ||
-      !isDeepStrictEqual(cached.state, entry.known.state)
-    ) {
-      this.#notify(entry);
+    const { known } = entry;
+    if (!cached || !known || exceptCommits(cached) !== exceptCommits(known)) {
+      this.#urgent.add(entry);
+    } else if (!isDeepStrictEqual(cached.state, known.state)) {
+      this.#newCommits.add(entry);
     }
-  }
-
-  #notify(entry: Entry<unknown>) {
-    this.#due.add(entry);
-    if (!this.#isNotifying) {
-      void this.#notifyAll();
-    }
-  }
-
-  /** Notifies in batches, each of which is one write, because a commit can change thousands of objects. */
-  async #notifyAll() {
-    this.#isNotifying = true;
-    while (this.#due.size > 0 && !this.options.signal.aborted) {
-      const batch = [...this.#due].slice(0, NOTIFY_BATCH_SIZE);
-      batch.forEach(entry => this.#due.delete(entry));
-      const conditions = batch.flatMap(it => [...it.conditions.values()]);
-      await Promise.all(conditions.map(condition => condition.changed()));
-      await this.#pause(NOTIFY_PAUSE_MS);
-    }
-    this.#isNotifying = false;
   }
 
   /** Evicts unused entries and returns whether any remain. */
@@ -291,6 +278,11 @@ export class ObjectWatch<T> {
 
 function newEntry(): Entry<never> {
   return { changes: 0, requestedAt: 0, conditions: new Map() };
+}
+
+/** Serializes a cached state without its commit hashes. */
+function exceptCommits({ state }: { state?: unknown }): string {
+  return JSON.stringify([state]).replace(/\b[0-9a-f]{40}\b/g, '');
 }
 
 function keyOf({ namespace, name }: { namespace?: string; name: string }) {
