@@ -62,10 +62,7 @@ export const pictures: Picture[] = [
       await rita.open('/promotions/approvals');
       const { page } = rita;
       await page.getByText('v4.12.1').first().waitFor();
-      const review = page.getByRole('link', { name: /^Review/ });
-      if (await review.count()) {
-        await review.first().click();
-      }
+      await page.getByRole('link', { name: /^Review Billing/ }).click();
       await page.getByRole('button', { name: /^Approve/ }).waitFor();
     },
   },

@@ -41,8 +41,8 @@ async function take(picture: Picture, demo: Demo, browser: Browser) {
   try {
     await preferFonts(page);
     const part = await picture.open(person, demo);
-    await savePicture(part ?? page, path.join(images, `${name}.png`));
     await expectFonts(page);
+    await savePicture(part ?? page, path.join(images, `${name}.png`));
   } finally {
     await person.leave();
   }

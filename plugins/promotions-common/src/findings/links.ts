@@ -76,6 +76,9 @@ export function linksOf(
   { kind, cause }: Draft,
   { links = [], targets }: StageFacts,
 ): StageLink[] | undefined {
+  if (!ON_TARGET.includes(kind)) {
+    return undefined;
+  }
   const named = [
     ...(cause.conditions ?? []).flatMap(({ target }) => target ?? []),
     ...targets
@@ -89,5 +92,5 @@ export function linksOf(
   const selected = [...new Set(ofTargets), ...links.filter(it => !it.target)]
     .filter(({ url }) => url)
     .slice(0, MAX_LINKS_OF_FINDING);
-  return ON_TARGET.includes(kind) && selected.length > 0 ? selected : undefined;
+  return selected.length > 0 ? selected : undefined;
 }

@@ -69,12 +69,6 @@ export const historyTexts = {
       RolledBack: 'Rolled back in {{stage}}',
       Superseded: 'Superseded by another release',
     },
-    by: {
-      aborted: 'Aborted by {{name}}.',
-      tasksAborted: 'Tasks aborted by {{name}}.',
-      withdrawn: 'Withdrawn by {{name}}.',
-      rolledBack: 'Rolled back by {{name}}.',
-    },
     desiredState: {
       Changed: 'Git already has {{freight}}.',
       Unknown: 'Git may already have {{freight}}.',

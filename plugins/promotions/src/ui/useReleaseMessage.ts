@@ -1,25 +1,16 @@
+import { personName } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useDisplayName } from '../data/useDisplayName';
-import { parseActor } from '../model/actors';
 import { Release } from '../model/release';
-import { useTexts } from '../texts/useTexts';
 
 /** The message of a release, with the display name of a user who ended it. */
 export function useReleaseMessage({ promotion, outcome }: Release) {
-  const t = useTexts();
   const displayName = useDisplayName();
   const { state, message } = outcome;
   const by = state === 'Aborted' ? promotion.abortRequestedBy : outcome.by;
-  if (!by || parseActor(by).kind !== 'entity') {
-    return message;
-  }
-  const name = displayName(by);
-  if (state === 'RolledBack') {
-    return `${message ?? ''} ${t('release.by.rolledBack', { name })}`.trim();
-  }
-  if (state !== 'Aborted') {
-    return t('release.by.tasksAborted', { name });
-  }
-  return promotion.startedAt
-    ? t('release.by.aborted', { name })
-    : t('release.by.withdrawn', { name });
+  return by?.startsWith('user:')
+    ? message?.replace(
+        ` by ${personName(by)}.`,
+        () => ` by ${displayName(by)}.`,
+      )
+    : message;
 }

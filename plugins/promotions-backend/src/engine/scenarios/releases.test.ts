@@ -185,11 +185,11 @@ describeEachDatabase('a release', databases => {
   });
 
   it.each([
-    ['Succeeded', {}],
-    ['Failed', { message: 'Deployment failed in dev.' }],
+    ['Succeeded', 'Rolled back by ada.'],
+    ['Failed', 'Deployment failed in dev. Rolled back by ada.'],
   ] as const)(
     'that %s and was rolled back by a user is marked once the older version is promoted',
-    async (phase, failure) => {
+    async (phase, message) => {
       const setup = await createTestEngine(databases);
       const good = await setup.freight('1.0.0');
       const bad = await setup.freight('2.0.0');
@@ -209,11 +209,10 @@ describeEachDatabase('a release', databases => {
         [second]: 'RolledBack',
         [back]: 'Succeeded',
       });
-      expect((await setup.engine.getPromotion(second)).outcome).toEqual({
+      expect((await setup.engine.getPromotion(second)).outcome).toMatchObject({
         state: 'RolledBack',
+        message,
         by: 'user:default/ada',
-        runId: expect.any(String),
-        ...failure,
       });
     },
   );

@@ -54,8 +54,8 @@ export class LogSink {
     const write =
       (level: Level): LoggerService['info'] =>
       (message, meta) => {
-        // A failed step is for the pipeline's owners to fix, not for operators.
-        backendLogger[level === 'error' ? 'info' : level](message, meta);
+        // A step's problems are for the pipeline's owners to fix, not for operators.
+        backendLogger[level === 'debug' ? level : 'info'](message, meta);
         this.#enqueue({
           step: step.index,
           attempt: step.attempts,

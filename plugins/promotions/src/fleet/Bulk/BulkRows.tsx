@@ -9,7 +9,7 @@ import { useTexts } from '../../texts/useTexts';
 import { isPossible } from './bulk';
 import { componentName } from './componentName';
 import { CommitsFold } from '../../promotion/Changes';
-import { Hint, StatusBadge, TableHead } from '../../ui';
+import { Hint, Sentence, StatusBadge, TableHead } from '../../ui';
 import tables from '../../ui/table.module.css';
 import styles from './Bulk.module.css';
 
@@ -167,7 +167,11 @@ function Line(props: {
         <StatusBadge plain tone={TONES[state]}>
           {t(`bulk.state.${state}`)}
         </StatusBadge>
-        {message && <Hint>{message}</Hint>}
+        {message && (
+          <Hint>
+            <Sentence text={message} />
+          </Hint>
+        )}
         {warnings.length > 0 && (
           <div>
             <StatusBadge plain tone="warning">

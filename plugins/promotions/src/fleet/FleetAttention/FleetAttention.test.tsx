@@ -39,6 +39,16 @@ function open(fleet: FakeMatrix, ...inbox: FakePromotionsApi['inbox']) {
 }
 
 describe('FleetAttention', () => {
+  it('lists an outage behind more paused pipelines than it loads', async () => {
+    const paused = Array.from({ length: 201 }, (_, n) =>
+      having(`p${n}`, finding('paused', 'neutral')),
+    );
+    const findings = [finding('unhealthy', 'danger')];
+    const live = makeMatrixStage('live', { unhealthy: true, findings });
+    open(new FakeMatrix([...paused, rowWith('z', live)]));
+    expect((await lines())[0]).toBe('z live Unhealthy View');
+  });
+
   it('lists each stage once, most urgent first, with its cause, age and button', async () => {
     open(
       new FakeMatrix([

@@ -21,6 +21,8 @@ export const NEEDS_ATTENTION: MatrixState[] = [
   'invalidDocument',
 ];
 
+const URGENT: MatrixState[] = ['unhealthy', 'stalled', 'abortedPartway'];
+
 type StateQuery = Required<Pick<MatrixQuery, 'state'>> &
   Pick<MatrixQuery, 'mine'>;
 
@@ -42,8 +44,19 @@ export function useStagesInState(query: StateQuery): Polled<StagesInState> {
     key: JSON.stringify(query),
     load: async () => {
       const page = await api.getMatrix({ ...query, limit: MAX_PIPELINES });
+      // Pages are in order of name, so paused pipelines could hide an outage.
+      const urgent =
+        page.nextCursor && matches(['needsAttention'])
+          ? await api.getMatrix({
+              ...query,
+              state: URGENT,
+              limit: MAX_PIPELINES,
+            })
+          : undefined;
+      const rows = [...page.items, ...(urgent?.items ?? [])];
+      const unique = new Map(rows.map(row => [row.pipelineId, row]));
       return {
-        items: page.items.flatMap(row => [
+        items: [...unique.values()].flatMap(row => [
           ...row.cells
             .flatMap(cell => cell.stages)
             .filter(stage => matches(matrixStatesOf(stage)))

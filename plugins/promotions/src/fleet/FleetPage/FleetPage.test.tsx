@@ -22,7 +22,9 @@ describe('fleet navigation', () => {
       await links.findByRole('link', { name: 'Needs my approval (2)' }),
     );
     expect(
-      await screen.findByRole('article', { name: 'podinfo 6.6.0 to prod' }),
+      await screen.findByRole('link', {
+        name: /^Review podinfo 6.6.0 for prod/,
+      }),
     ).toBeVisible();
     expect(
       (await nav()).getByRole('link', { name: 'Needs my approval (2)' }),

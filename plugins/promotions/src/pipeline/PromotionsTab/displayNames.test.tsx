@@ -35,17 +35,30 @@ it.each<[string, Partial<Promotion>]>([
     {
       abortRequestedBy: BOB,
       startedAt: undefined,
-      outcome: { state: 'Aborted' },
+      outcome: { state: 'Aborted', message: 'Withdrawn by bob.' },
     },
   ],
   [
-    'Aborted by Bob Builder.',
-    { abortRequestedBy: BOB, startedAt: ago(9), outcome: { state: 'Aborted' } },
+    'Aborted by Bob Builder. Cleanup failed.',
+    {
+      abortRequestedBy: BOB,
+      startedAt: ago(9),
+      outcome: { state: 'Aborted', message: 'Aborted by bob. Cleanup failed.' },
+    },
   ],
-  ['Tasks aborted by Bob Builder.', { outcome: { state: 'Failed', by: BOB } }],
+  [
+    'Tasks aborted by Bob Builder.',
+    { outcome: { state: 'Failed', by: BOB, message: 'Tasks aborted by bob.' } },
+  ],
   [
     'It failed. Rolled back by Bob Builder.',
-    { outcome: { state: 'RolledBack', by: BOB, message: 'It failed.' } },
+    {
+      outcome: {
+        state: 'RolledBack',
+        by: BOB,
+        message: 'It failed. Rolled back by bob.',
+      },
+    },
   ],
 ])('says "%s" in the history', async (text, promotion) => {
   const api = new FakePromotionsApi(straightBoard());

@@ -156,6 +156,11 @@ function fetchDecision(
     fetchJointDecision(api, subject.pipelineId, subject, options);
   return promotion?.phase === 'Pending'
     ? load()
-    : // A backend before 1.2 refuses the parameter.
-      load({ forApprovers: true }).catch(() => load());
+    : load({ forApprovers: true }).catch(error => {
+        // A backend before 1.2 refuses the parameter.
+        if (error.statusCode !== 400) {
+          throw error;
+        }
+        return load();
+      });
 }

@@ -90,7 +90,9 @@ export function targetKey({ entityRef, pipeline, stage, target }: SentEvent) {
 
 /** Several objects can map to one target. If one is the stored one, nothing was missed. */
 function wasMissed(event: SentEvent, all: SentEvent[], stored: LatestReport) {
-  const isAccountedFor = !stored.reports && all.some(it => matches(it, stored));
+  const isAccountedFor =
+    !stored.reports &&
+    all.some(it => it.phase === stored.phase && matches(it, stored));
   return !isAccountedFor && isNews(event, all, stored);
 }
 
