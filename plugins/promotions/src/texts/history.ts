@@ -69,6 +69,7 @@ export const historyTexts = {
       RolledBack: 'Rolled back in {{stage}}',
       Superseded: 'Superseded by another release',
     },
+    abortedBy: 'Aborted by {{name}}.',
     desiredState: {
       Changed: 'Git already has {{freight}}.',
       Unknown: 'Git may already have {{freight}}.',

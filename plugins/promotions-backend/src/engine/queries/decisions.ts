@@ -18,7 +18,7 @@ import { Actor } from '../callers';
 import { findFreight } from '../lookup';
 import { withPlanDigest } from '../approvals/reviewedPlans';
 
-interface DecisionsQuery extends PageQuery {
+export interface DecisionsQuery extends PageQuery {
   stage?: string;
   freight?: string;
   /** Evaluates without assuming that the actor is the requester. */

@@ -47,7 +47,7 @@ export function StageRunSection(props: {
           {run.message && !props.hideFailure && (
             <p className={styles.message}>
               {run.abortedBy ? (
-                t('release.by.aborted', { name: displayName(run.abortedBy) })
+                t('release.abortedBy', { name: displayName(run.abortedBy) })
               ) : (
                 <Sentence text={run.message} />
               )}
