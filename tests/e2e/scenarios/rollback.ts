@@ -155,7 +155,9 @@ async function verifiedInProd(demo: Demo, count: number): Promise<Freight[]> {
   for (;;) {
     const { freight }: Board = await demo.board('podinfo');
     const good = freight.filter(({ status }) => status.verifiedIn.prod);
-    if (good.length >= count) {
+    // After a failed promotion, the card offers the next version only in its menu.
+    const { findings = [] } = await podinfo.stage('prod');
+    if (good.length >= count && !findings.some(it => it.tone === 'danger')) {
       return good;
     }
     await podinfo.promoteThrough(
