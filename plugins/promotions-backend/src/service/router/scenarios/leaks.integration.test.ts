@@ -69,7 +69,7 @@ function requestsFor({
     confirmPipeline: [{ params: pipeline, body: { continues: null } }],
     getDecisions: [
       { params: pipeline, query: { freight: young } },
-      { params: pipeline, query: { freight: young, forApprovers: true } },
+      { params: pipeline, query: { freight: young, forApprovers: 'true' } },
       { params: pipeline, query: { freight: 'old-otter' } },
       ...inEach(stage => ({ params: pipeline, query: { stage } })),
     ],
