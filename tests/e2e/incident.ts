@@ -21,7 +21,12 @@ export async function createIncident(
 ) {
   const pipeline = await TestPipeline.create(demo, name, [
     stageAfter([], 'staging'),
-    stageAfter(['staging'], 'prod', { healthy: ['Healthy'] }),
+    stageAfter(['staging'], 'prod', {
+      healthy: ['Healthy'],
+      links: [
+        { title: 'Dashboard', url: `https://grafana.example.com/d/${name}` },
+      ],
+    }),
     ...moreStages,
   ]);
   const reportHealth = (status: string, message: string) =>
@@ -34,7 +39,8 @@ export async function createIncident(
   const versions: string[] = [];
   for (const [minor, subject] of SUBJECTS.entries()) {
     const commit = await withClone(demo, REPOSITORY, async clone => {
-      await clone.git('commit', '--allow-empty', '-qm', subject);
+      const author = '--author=Ada Owner <ada@example.com>';
+      await clone.git('commit', '--allow-empty', author, '-qm', subject);
       await clone.git('push', '-q');
       return clone.git('rev-parse', 'HEAD');
     });

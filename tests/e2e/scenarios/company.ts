@@ -147,6 +147,7 @@ async function takeTour(demo: Demo, rita: Person) {
   await shipNewest('podinfo', 'staging', 'prod');
 
   await rita.open('/tour');
+  await rita.page.getByText(/^1 of \d+ done$/).waitFor();
   await follow(/^Search for/);
   // The commits of the history are indexed half a minute after the start.
   await rita.page
@@ -156,10 +157,10 @@ async function takeTour(demo: Demo, rita: Person) {
   await rita.page.goto(demo.clusterUrl);
   await rita.button('Revert in git: podinfo in prod').click();
   await rita.openPromotions('podinfo');
-  await rita
-    .stage('prod')
-    .getByRole('button', { name: /^Restore/ })
-    .waitFor();
+  await rita.press(rita.stage('prod').getByRole('button', { name: /^Keep/ }));
+  const dialog = rita.page.getByRole('dialog');
+  await waitUntilEnabled(dialog.getByRole('button').last());
+  expectEqual(await dialog.getByText(/Do not ship/).count(), 0, 'warnings');
 
   await rita.openPromotions('checkout');
   await rita.stage('prod').getByText(/503/).first().waitFor();
@@ -170,6 +171,7 @@ async function takeTour(demo: Demo, rita: Person) {
 
   const [invoices] = (await demo.board('billing')).freight;
   await rita.open('/promotions/approvals');
+  await rita.press(rita.page.getByRole('link', { name: /^Review Billing/ }));
   await rita.press(rita.page.getByRole('button', { name: /^Approve/ }));
   await new Versions(demo, 'billing').verified(invoices, 'prod');
 

@@ -58,9 +58,9 @@ export const diamond: Scenario[] = [
       );
       const panel = rita.page.getByRole('dialog', { name: 'Stage staging-b' });
       await panel
-        .getByRole('tab', { name: 'Conditions', selected: true })
+        .getByRole('tab', { name: 'Status', selected: true })
         .waitFor();
-      await panel.getByText(/503/).first().waitFor();
+      await panel.locator('details[open]').getByText(/503/).first().waitFor();
 
       // Back closes the panel. The card names the same cause.
       await rita.page.goBack();

@@ -38,7 +38,7 @@ export const pageScreens: Screen[] = [
   {
     name: 'pipelines filter',
     path: '/promotions',
-    act: press('Status'),
+    act: press('Filters', 'Status'),
     ready: '[role=listbox]',
   },
   {
@@ -127,7 +127,7 @@ export const pageScreens: Screen[] = [
         await more.click();
         await rows.nth(shown).waitFor();
       }
-      await policy.getByText('Details').click();
+      await policy.getByRole('button', { name: 'Details' }).click();
     },
     ready: 'text=Changed values',
   },
@@ -205,7 +205,7 @@ export const pageScreens: Screen[] = [
   {
     name: 'promotion waiting',
     path: everyday(data => `/promotions/runs/${data.waiting}`),
-    ready: 'text=The new invoices.',
+    ready: 'article >> text=The new invoices.',
   },
   { name: 'promotion running', path: running, ready: STEPS },
   {

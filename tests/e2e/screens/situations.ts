@@ -257,7 +257,7 @@ function situationsOf(
     rollingBack: { promotion: { ...running, ...rollback } },
     mergeBlocked: pullRequest({
       reason: 'Blocked',
-      message: 'Frozen until freeze year-end is lifted: Inventory.',
+      message: 'Frozen until freeze year-end is ended: Inventory.',
     }),
     waitingForMerge: pullRequest({}),
     notHealthyYet: {
@@ -440,7 +440,7 @@ export const situationScreens: Screen[] = [
     name: 'situations fleet',
     path: incident('/promotions'),
     mockApi: fleet,
-    ready: 'role=group[name=/^Not ready/]',
+    ready: 'role=region[name="Needs attention"] >> text=Not ready',
   },
   {
     name: 'situations panel',

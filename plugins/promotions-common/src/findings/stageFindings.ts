@@ -2,6 +2,7 @@ import {
   entityName,
   formatList,
   instantName,
+  personName,
   sentence,
   withCause,
 } from '../lib/sentences';
@@ -35,6 +36,7 @@ import {
 } from './checks/waits';
 import { Check, Draft } from './Draft';
 import { withDetails } from './explanations';
+import { linksOf } from './links';
 import { nameInStage } from './namesInStage';
 import { StageFacts } from './stageFacts';
 
@@ -104,7 +106,11 @@ export function completeFinding(
     ...fields,
     label,
     title: sentence(title),
-    summary: withCause(title, cause.message),
+    summary: withCause(
+      cause.by ? `${title} by ${personName(cause.by)}` : title,
+      cause.message,
+    ),
+    links: linksOf(finding, facts),
     actions: adviceFor(finding, facts, all).map(action => ({
       ...action,
       text: fillIn(ACTIONS[action.kind], {

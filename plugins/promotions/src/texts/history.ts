@@ -48,6 +48,7 @@ export const historyTexts = {
     Succeeded: 'Succeeded',
     Failed: 'Failed',
     Aborted: 'Aborted',
+    Withdrawn: 'Withdrawn',
     Superseded: 'Superseded',
     RolledBack: 'Rolled back',
     unhealthy: 'Unhealthy',
@@ -64,13 +65,14 @@ export const historyTexts = {
     },
     ended: {
       Aborted: 'Release aborted',
+      Withdrawn: 'Request withdrawn',
       RolledBack: 'Rolled back in {{stage}}',
       Superseded: 'Superseded by another release',
     },
+    abortedBy: 'Aborted by {{name}}.',
     desiredState: {
-      Changed:
-        'Its steps had already changed the desired state to {{freight}}.',
-      Unknown: 'Its steps may have changed the desired state to {{freight}}.',
+      Changed: 'Git already has {{freight}}.',
+      Unknown: 'Git may already have {{freight}}.',
     },
     failedParts: 'Failures',
     openStage: 'Open {{stage}}',
@@ -93,7 +95,9 @@ export const historyTexts = {
       tasks: 'Promotion task failed on',
       health: 'Unhealthy since',
     },
+    // Unused, but apps may translate it.
     observed: 'reported by {{source}} on',
+    observedOn: 'observed on',
     openFailed: 'View failed promotion',
   },
 } as const;

@@ -7,6 +7,8 @@ import {
   DialogHeader,
   DialogProps as PlainDialogProps,
 } from '@backstage/ui';
+import { useCloseOnBack } from '../navigation/useCloseOnBack';
+import { themeClassName } from './themeClassName';
 import styles from './common.module.css';
 
 interface DialogProps
@@ -17,6 +19,8 @@ interface DialogProps
   title: ReactNode;
   /** Disables the close button and, by default, closing by a click outside. */
   busy?: boolean;
+  /** Set if the URL opens it, so that it already has a history entry. */
+  isInUrl?: boolean;
   onClose(): void;
   closeLabel: string;
   closeButton?: Pick<ComponentProps<typeof Button>, 'ref' | 'variant'>;
@@ -31,6 +35,7 @@ interface DialogProps
 export function Dialog({
   title,
   busy,
+  isInUrl,
   onClose,
   closeLabel,
   closeButton,
@@ -39,12 +44,13 @@ export function Dialog({
   children,
   ...overlay
 }: DialogProps) {
+  useCloseOnBack(!isInUrl && (overlay.isOpen ?? true), onClose);
   return (
     <PlainDialog
       isOpen
       isDismissable={!busy}
       onOpenChange={open => !open && onClose()}
-      className={styles.dialog}
+      className={`${styles.dialog} ${themeClassName}`}
       {...overlay}
     >
       <DialogHeader>{title}</DialogHeader>

@@ -212,6 +212,7 @@ describeEachDatabase('a release', databases => {
       expect((await setup.engine.getPromotion(second)).outcome).toMatchObject({
         state: 'RolledBack',
         message,
+        by: 'user:default/ada',
       });
     },
   );

@@ -5,6 +5,7 @@ import {
   FindingNotification,
   FINDINGS,
   isRollbackPromotion,
+  parenthetical,
   personName,
   promotionPhrase,
   sentence,
@@ -29,14 +30,14 @@ const STALE_UNLESS_PENDING: FindingKind[] = [
 ];
 
 /** The finding's own action tells the requester whom to ask. */
-const OVERRIDE_ACTION = 'Override or decline it on the Approvals page.';
+const OVERRIDE_ACTION = 'Override or decline it under Needs my approval.';
 
 /** Builds the notification of a finding, with its sentence and its first action. */
 export function findingDraft(subject: Subject): MessageDraft | undefined {
   const { kind, entry, pipeline, promotion, environmentOwners = [] } = subject;
   const { finding, details, to } =
     dataOf(entry, 'finding') ?? ofEarlierVersion(subject);
-  const { needs, tone, cause, title } = finding;
+  const { needs, tone, cause, title, links = [] } = finding;
   const requester = promoter(promotion);
   // It has started or ended since.
   if (
@@ -67,13 +68,16 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     except: users(actor ? [actor] : []),
     title,
     body: [
-      cause.message && sentence(cause.message),
+      cause.by
+        ? withCause(`By ${personName(cause.by)}`, cause.message)
+        : cause.message && sentence(cause.message),
       ...details
         .filter(it => it.needs !== 'nobody')
         .map(it =>
           it.cause.message === finding.cause.message ? it.title : it.summary,
         ),
       action,
+      ...links.map(it => `${it.title}${parenthetical(it.target)}: ${it.url}`),
     ],
     severity:
       tone === 'danger' ||
@@ -160,12 +164,13 @@ function ofEarlierVersion(subject: Subject) {
       kind,
       tone,
       title: sentence(fillIn(template, { stage, freight, request })),
-      cause: { message: entry.message, origin: undefined },
+      cause: { message: entry.message, origin: undefined, by: undefined },
       needs:
         kind === 'promotionFailed' || kind === 'requestOutdated'
           ? 'requester'
           : 'owners',
       actions: [],
+      links: undefined,
     },
     to: undefined,
     details: [] as FindingNotification['details'],

@@ -130,8 +130,12 @@ export function releaseOutcome(options: {
     );
   }
   if (rollback) {
-    const message = rollback.reason ?? rollbackMessage(run, rollback.by);
-    return { ...outcome('RolledBack', message), runId: run.id };
+    const { reason, by } = rollback;
+    return {
+      ...outcome('RolledBack', reason ?? rollbackMessage(run, by)),
+      ...(by && !reason && { by }),
+      runId: run.id,
+    };
   }
   const result = withProblem(outcome(stateOf(run), messageOf(run)), run);
   return {
@@ -139,6 +143,7 @@ export function releaseOutcome(options: {
     ...(promotion.unchanged && {
       message: `${describeEarlierRun(run)} ${result.message ?? ''}`.trim(),
     }),
+    ...(run.abortedBy && { by: run.abortedBy }),
     runId: run.id,
   };
 }
@@ -170,11 +175,11 @@ function stateOf(run: StageRun): ReleaseState {
     : run.state;
 }
 
-/** Distinguishes aborted checks from an aborted promotion. */
+/** Distinguishes aborted tasks from an aborted promotion. */
 function messageOf({ abortedBy, message }: StageRun): string {
   return abortedBy === undefined
     ? message
-    : `Checks aborted by ${personName(abortedBy)}.`;
+    : `Tasks aborted by ${personName(abortedBy)}.`;
 }
 
 /** Keeps a failure message, but drops a success message. */

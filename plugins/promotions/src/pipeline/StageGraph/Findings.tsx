@@ -4,7 +4,11 @@ import { adviceBesideButtons } from '../../model/findings';
 import { rolledBackBy } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
 import { Sentence, ToneIcon } from '../../ui';
-import { useFindingLabel, useFindingSentence } from '../../ui/useFindingTexts';
+import {
+  useFindingCause,
+  useFindingLabel,
+  useFindingSentence,
+} from '../../ui/useFindingTexts';
 import { stageChecks } from '../board/stageChecks';
 import { Message } from './Message';
 import { CardPartProps } from './props';
@@ -28,15 +32,38 @@ export function useCardLabel({ stage, nameOf }: Omit<Props, 'isCompact'>) {
       : label(finding);
 }
 
+/** Like `useCardLabel`, but also names a system, or a version that the stage does not run. */
+export function useLabelWithVersion(props: Omit<Props, 'isCompact'>) {
+  const { stage, nameOf } = props;
+  const label = useCardLabel(props);
+  return (finding: Finding): string => {
+    const { kind, freight, promotionId, runId, cause } = finding;
+    const isAboutOther =
+      ((promotionId ?? runId) !== undefined || kind === 'needsApproval') &&
+      freight.some(id => !stage.actual?.freight.includes(id));
+    const subject = isAboutOther
+      ? freight.map(nameOf).join(', ')
+      : kind === 'outage' && cause.system;
+    return subject ? `${label(finding)}: ${subject}` : label(finding);
+  };
+}
+
 /** The sentence of a finding, and its first action unless a button has it. */
-export function FindingMessage(props: Props & { finding: Finding }) {
+export function FindingMessage(
+  props: Props & {
+    finding: Finding;
+    /** Replaces the sentence. */
+    text?: string;
+  },
+) {
   const { stage, finding, isCompact } = props;
   const sentenceOf = useFindingSentence(stage, props.nameOf);
+  const { text = sentenceOf(finding) } = props;
   const advice = !isCompact && adviceBesideButtons(finding);
   return (
     <>
-      {(!isCompact || isProblemTone(finding.tone)) && (
-        <Message text={sentenceOf(finding)} tone={finding.tone} />
+      {text && (!isCompact || isProblemTone(finding.tone)) && (
+        <Message text={text} tone={finding.tone} />
       )}
       {advice && <Message text={advice} isAdvice />}
     </>
@@ -59,6 +86,7 @@ export function FindingLines(
   // The label of these would repeat their badge among the conditions.
   const hasBadge = (finding: Finding) =>
     checks.some(it => it.finding === finding);
+  const causeOf = useFindingCause();
   const hasText = ({ detailOf }: Finding) =>
     isExpanded || !(isCompact || detailOf);
   const findings = props.findings.filter(it => hasText(it) || !hasBadge(it));
@@ -81,7 +109,7 @@ export function FindingLines(
         const text =
           hasBadge(finding) || cause.system || hasOnlySubject
             ? sentence
-            : cause.message;
+            : causeOf(cause);
         return (
           <li key={index} title={full} data-detail={Boolean(detailOf)}>
             <ToneIcon tone={tone} />

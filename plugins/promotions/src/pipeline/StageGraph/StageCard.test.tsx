@@ -68,13 +68,13 @@ describe('running version', () => {
           makeCondition('prod', 'ErrorBudget', { status: 'Low' }),
           makeCondition('prod', 'PromotionTasks'),
           makeCondition('prod', 'Healthy', { target: 'eu' }),
-          makeCondition('prod', 'Healthy', { target: 'us', status: 'False' }),
+          makeCondition('prod', 'Healthy', { target: 'us' }),
         ],
       }),
     );
     expect(rows(prod, 'Conditions')).toEqual([
-      expect.stringMatching(/^Unhealthy\s*on us for \d+ \w+$/),
-      'Deployed 1/1',
+      'Healthy 2/2',
+      'Deployed',
       'Smoke test',
       'Verified',
       'ErrorBudget: Low',
@@ -221,7 +221,7 @@ describe('checklist', () => {
     const panel = await screen.findByRole('dialog', { name: /staging-b/ });
     expect(
       within(panel).getByRole('tab', { selected: true }),
-    ).toHaveTextContent('Conditions');
+    ).toHaveTextContent('Status');
   });
 });
 
@@ -248,7 +248,8 @@ describe('approval', () => {
     const prod = await card(api);
     await userEvent.click(await prod.findByRole('button', REVIEW));
     await screen.findByText('Add a cart');
-    expect(screen.getByRole('tabpanel')).toHaveTextContent(
+    await screen.findByText('Approve');
+    expect(screen.getByRole('dialog')).toHaveTextContent(
       /6\.5\.1.*6\.6\.0.*Add a cart.*Files changed.*ApproveReject/,
     );
     expect(approve).not.toHaveBeenCalled();
@@ -319,7 +320,7 @@ describe('approval', () => {
         asks: [makeDecision('prod', 'calm-fox', [step])],
       }),
     );
-    expect(await prod.findByRole('link', { name: /^Review/ })).toBeVisible();
+    expect(await prod.findByRole('button', { name: /^Review/ })).toBeVisible();
     expect(prod.getByText('Check the dashboard.')).toBeVisible();
   });
 
@@ -336,13 +337,13 @@ describe('approval', () => {
   it('is offered to the requester if the step allows that', async () => {
     const details = { preventSelfApproval: false };
     const prod = await card(asking(JANE, { details }));
-    expect(await prod.findByRole('link', { name: /^Review/ })).toBeVisible();
+    expect(await prod.findByRole('button', { name: /^Review/ })).toBeVisible();
   });
 
   it('warns if the step runs an outdated plan', async () => {
     const runningPlanChanges = [{ path: 'freight.alias', before: '"a"' }];
     const prod = await card(asking(TOM, { runningPlanChanges }));
-    expect(await prod.findByRole('link', { name: /^Review/ })).toBeVisible();
+    expect(await prod.findByRole('button', { name: /^Review/ })).toBeVisible();
     expect(
       prod.getByText('This promotion runs an outdated plan'),
     ).toBeVisible();
@@ -454,7 +455,7 @@ describe('promotion', () => {
     );
     await prod.findByText('Step 2 of 2');
     expect(prod.getByTestId('current-version')).toHaveTextContent(
-      /^6\.5\.1.*HealthyDeployed 1\/1Verified$/,
+      /^6\.5\.1.*HealthyDeployedVerified$/,
     );
     expect(prod.getByTestId('promotion-status')).toHaveTextContent(
       /^6\.6\.0Promotion failed.* to prod failed: The branch is protected\./,
@@ -491,9 +492,9 @@ describe('promotion', () => {
     });
     const rerun = jest.spyOn(api, 'rerun');
     const prod = await card(api);
-    expect(rows(prod, 'Conditions').filter(it => /fail/.test(it!))).toEqual([
+    expect(prod.getByRole('button', { name: /fail/ })).toHaveTextContent(
       'Verification failed',
-    ]);
+    );
     expect(prod.getByText(/smoke failed \(HTTP 500\)/)).toBeVisible();
     expect(prod.queryByText(/^Promote/)).toBeNull();
     await userEvent.click(prod.getByText('Verify again'));
@@ -508,7 +509,7 @@ describe('promotion', () => {
       deploy: 'Progressing',
     });
     expect(rows(await card(apiWith({ run })), 'Conditions')).toContain(
-      'Deploying 1/1',
+      'Deploying',
     );
   });
 
@@ -607,7 +608,9 @@ it('counts conditions in a large pipeline, without a request per card', async ()
     const name = n === 0 ? 'prod' : `ring-${n}`;
     return makeStage(name, 'quiet-heron', {
       upstreams: n > 1 ? [`ring-${n - 1}`] : [],
-      conditions: [makeCondition(name, 'Healthy', { status: 'False' })],
+      conditions: [
+        makeCondition(name, n ? 'Healthy' : 'Scan', { status: 'False' }),
+      ],
       promotion: n % 2 ? makePromotion(name, 'calm-fox') : undefined,
       lastPromotion: makePromotion(name, 'calm-fox', { phase: 'Failed' }),
       queue: [makePromotion(name, 'brave-otter', { phase: 'Pending' })],
@@ -618,7 +621,10 @@ it('counts conditions in a large pipeline, without a request per card', async ()
   const decisions = jest.spyOn(api, 'getDecisions');
   const prod = await card(api);
   expect(prod.getByText('1 failing')).toBeVisible();
-  expect(prod.getByText('2 other')).toBeVisible();
+  expect(prod.getByText('2 passing')).toBeVisible();
+  expect(screen.getByTestId('stage-ring-2')).toHaveTextContent(
+    /Unhealthy.*2 conditions pass/,
+  );
   expect(promotions).not.toHaveBeenCalled();
   expect(decisions).not.toHaveBeenCalled();
 });

@@ -5,13 +5,14 @@ import { useTexts } from '../../texts/useTexts';
 import { adviceBesideButtons, findingAbout } from '../../model/findings';
 import {
   isInProgress,
+  isWithdrawn,
   releaseOf,
   releaseTone,
   reportsOf,
 } from '../../model/release';
 import { Tone } from '../../model/tones';
 import { FailedPart, releaseFailure } from '../Steps/releaseFailure';
-import { Sentence, useVersionIn } from '../../ui';
+import { Sentence, useReleaseMessage, useVersionIn } from '../../ui';
 import { useFindingSentence } from '../../ui/useFindingTexts';
 import { NextActions, NextActionsProps } from './NextActions';
 import styles from './PromotionPage.module.css';
@@ -23,10 +24,9 @@ export function ReleaseNotice(
   const t = useTexts();
   const { promotion, now } = props;
   const { stage } = promotion;
-  const { state, message, problem } = releaseOf(
-    promotion,
-    promotion.run,
-  ).outcome;
+  const release = releaseOf(promotion, promotion.run);
+  const { state, problem } = release.outcome;
+  const message = useReleaseMessage(release);
   const nameOf = useVersionIn(
     now.stage,
     new Map([
@@ -75,14 +75,15 @@ export function ReleaseNotice(
     t(`release.desiredState.${promotion.desiredState}`, {
       freight: promotion.freight.map(nameOf).join(', '),
     });
+  const ended = isWithdrawn(promotion) ? 'Withdrawn' : state;
   const summary =
     finding && isOwn ? [sentenceOf(finding), advice] : [!isStepList && message];
   return (
     <>
       {!isOwn && stageNotice}
       <Notice
-        tone={releaseTone(state)}
-        title={t(state === 'Failed' ? failure : `release.ended.${state}`, {
+        tone={releaseTone(ended)}
+        title={t(ended === 'Failed' ? failure : `release.ended.${ended}`, {
           stage,
         })}
         texts={[...summary, desiredState]}

@@ -1,0 +1,96 @@
+import { ReactNode, useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import { Button, TextField } from '@backstage/ui';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import {
+  isOpen,
+  isRollbackPromotion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { promotionsApiRef } from '../../api';
+import { useAction } from '../../data/useAction';
+import { useActionAnalytics } from '../../data/useActionAnalytics';
+import { useLastingError } from '../../data/useLastingError';
+import { useTexts } from '../../texts/useTexts';
+import { jointPlan, jointRequirements } from '../../model/freightSets';
+import { scopeOfRequest } from '../../model/overrides';
+import { ActionError, Section } from '../../ui';
+import { requirementTitle } from '../Decision/requirementName';
+import { DeclineButton } from './DeclineButton';
+import { RequestPartProps } from './props';
+import shared from '../../ui/shared.module.css';
+
+/** Grants or declines the override that a pending promotion requests. */
+export function OverrideForm(
+  props: RequestPartProps & {
+    promotion: Promotion;
+    /** Further buttons. */
+    children: ReactNode;
+  },
+) {
+  const t = useTexts();
+  const api = useApi(promotionsApiRef);
+  const track = useActionAnalytics();
+  const { busy, error, run } = useAction();
+  useLastingError(error);
+  const { pipelineId, promotion, decision, onChanged } = props;
+  const { stage } = promotion;
+  const [freight, ...others] = promotion.freight;
+  const gates = promotion.request?.requirements ?? [];
+  const [reason, setReason] = useState(
+    promotion.reason ?? t('inbox.overrideReason', { stage }),
+  );
+  // Polling must not accept a later edit for the user, so the first plan is
+  // sent. After a failure the user knows of the edit, and the latest one is.
+  const [firstPlan] = useState(jointPlan(decision));
+  const open = jointRequirements(decision).filter(isOpen);
+  const requirements = open.filter(({ id }) => gates.includes(id));
+  const startText = isRollbackPromotion(promotion)
+    ? 'dialog.passAndRollBack'
+    : 'dialog.passAndPromote';
+  const override = async () => {
+    await api.overrideGates(pipelineId, {
+      stage,
+      freight,
+      with: others,
+      ...scopeOfRequest(promotion),
+      gates,
+      reason,
+      plan: error ? jointPlan(decision) : firstPlan,
+    });
+    track('override', { pipelineId, stage });
+  };
+  return (
+    <Section
+      title={t('inbox.overrideRequested')}
+      note={requirements.map(it => requirementTitle(t, it)).join(', ')}
+      level="h3"
+    >
+      <TextField
+        label={t('dialog.reason')}
+        description={t('request.overrideHelp')}
+        size="small"
+        isRequired
+        value={reason}
+        onChange={setReason}
+      />
+      <ActionError error={error} title={t('panel.failed')} />
+      <div className={shared.buttons}>
+        <Button
+          size="small"
+          destructive
+          isPending={busy}
+          isDisabled={!reason.trim()}
+          onPress={() => run(override).then(onChanged)}
+        >
+          {t(open.length > requirements.length ? 'dialog.passOnly' : startText)}
+        </Button>
+        <DeclineButton
+          promotion={promotion}
+          names={props.names}
+          onDone={onChanged}
+        />
+        {props.children}
+      </div>
+    </Section>
+  );
+}

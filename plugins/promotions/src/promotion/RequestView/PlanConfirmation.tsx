@@ -1,0 +1,55 @@
+import { useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import { Button } from '@backstage/ui';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { promotionsApiRef } from '../../api';
+import { useAction } from '../../data/useAction';
+import { useTexts } from '../../texts/useTexts';
+import { ActionError, Section } from '../../ui';
+import { PlanChanges } from '../Decision';
+import { RequestPartProps } from './props';
+
+/** Shows how the plan of a waiting request has changed, and confirms it. */
+export function PlanConfirmation(
+  props: RequestPartProps & {
+    promotion: Promotion;
+    change: NonNullable<RequestPartProps['planChange']>;
+  },
+) {
+  const t = useTexts();
+  const api = useApi(promotionsApiRef);
+  const { busy, error, run } = useAction();
+  const { pipelineId, stage, freight } = props.promotion;
+  // Polling must not accept a later edit for the user, so the first plan is
+  // sent. After a failure the user knows of the edit, and the latest one is.
+  const [firstPlan] = useState(props.change.plan);
+  const confirm = async () => {
+    await run(() =>
+      api.createPromotion(pipelineId, {
+        stage,
+        freight: freight[0],
+        with: freight.slice(1),
+        plan: error ? props.change.plan : firstPlan,
+        request: true,
+      }),
+    );
+    props.onChanged();
+  };
+  return (
+    <Section title={t('run.planChange.title')} level="h3">
+      <p>{t('run.planChange.help', { stage })}</p>
+      <PlanChanges
+        title={t('run.planChange.changes')}
+        changes={props.change.changes}
+      />
+      <ActionError error={error} title={t('run.planChange.failed')} />
+      {props.stage.permissions.promote && (
+        <div>
+          <Button size="small" isPending={busy} onPress={confirm}>
+            {t('run.planChange.confirm')}
+          </Button>
+        </div>
+      )}
+    </Section>
+  );
+}
