@@ -12,7 +12,7 @@ describe('reports a document error when', () => {
           frieght: []
       `),
       [
-        'spec.stages[0].frieght 7:7 Unknown key `frieght`. Did you mean `freight`? Valid keys: `name`, `description`, `labels`, `environment`, `freight`, `targets`, `requiredTargets`, `healthy`, `conditions`, `gates`, `promotion`, `verification`, `promotionTasks`, `failFast`, `progressDeadline` and `healthGracePeriod`.',
+        'spec.stages[0].frieght 7:7 Unknown key `frieght`. Did you mean `freight`? Valid keys: `name`, `description`, `labels`, `links`, `environment`, `freight`, `targets`, `requiredTargets`, `healthy`, `conditions`, `gates`, `promotion`, `verification`, `promotionTasks`, `failFast`, `progressDeadline` and `healthGracePeriod`.',
       ],
     ],
     [
