@@ -249,10 +249,11 @@ export class ObjectWatch<T> {
       entry.known = undefined;
     }
     const { known } = entry;
-    if (!cached || !known || exceptCommits(cached) !== exceptCommits(known)) {
+    if (!cached || !known) {
       this.#urgent.add(entry);
     } else if (!isDeepStrictEqual(cached.state, known.state)) {
-      this.#newCommits.add(entry);
+      const isOnlyCommit = exceptCommits(cached) === exceptCommits(known);
+      (isOnlyCommit ? this.#newCommits : this.#urgent).add(entry);
     }
   }
 

@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LatestReport } from '../../database/Store';
 
-/** What a poll or a watch has seen on a target. */
+/** A target's deployment, as a poll or a watch returned it. */
 type Observation = Pick<PendingEvent, 'phase' | 'imageMatch'> & {
   revision?: string;
 };

@@ -16,7 +16,7 @@ import { CardPartProps } from './props';
 import { StageLinks } from './StageLinks';
 import styles from './StageCard.module.css';
 
-/** What is wrong with a stage, and where to investigate. What is fine steps back. */
+/** Shows the first finding with its links, and collapses the passing conditions. */
 export function Incident(props: CardPartProps) {
   const { stage } = props;
   const { lead } = cardFindings(stage);

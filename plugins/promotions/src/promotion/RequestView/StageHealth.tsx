@@ -11,7 +11,7 @@ import { useFindingSentence } from '../../ui/useFindingTexts';
 import { RequestPartProps } from './props';
 import shared from '../../ui/shared.module.css';
 
-/** What the stage runs, and its problems other than those of requests. */
+/** Shows the stage's running version and its problems, except those of requests. */
 export function StageHealth({ stage, freightById }: RequestPartProps) {
   const t = useTexts();
   const sentenceOf = useFindingSentence(
