@@ -114,11 +114,13 @@ describe('the card of an incident', () => {
       'href',
       'https://example.com/us',
     );
-    await userEvent.click(prod.getByRole('button', { name: 'Details of prod' }));
-    const panel = within(await screen.findByRole('dialog'));
-    expect(panel.getByRole('list', { name: 'Links of prod' })).toHaveTextContent(
-      'Argo CD (eu)Argo CD (us)Logs',
+    await userEvent.click(
+      prod.getByRole('button', { name: 'Details of prod' }),
     );
+    const panel = within(await screen.findByRole('dialog'));
+    expect(
+      panel.getByRole('list', { name: 'Links of prod' }),
+    ).toHaveTextContent('Argo CD (eu)Argo CD (us)Logs');
   });
 });
 
