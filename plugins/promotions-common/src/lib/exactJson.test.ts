@@ -24,8 +24,14 @@ it.each([
   // A double has this value, but is printed as …400.
   '1357924680135792384',
   '1712345678.123456789',
+  '1.2345678901234567891e5',
   '1e400',
   '1e-400',
 ])('returns %s as text', literal => {
   expect(parseExactJson(literal)).toBe(literal);
+  expect(
+    [`[${literal}]`, `[${literal},1]`, `{"a":${literal}}`, `[${literal}\n]`]
+      .map(text => parseExactJson(text))
+      .map(parsed => Object.values(parsed as object)[0]),
+  ).toEqual([literal, literal, literal, literal]);
 });

@@ -1,5 +1,9 @@
-/** Only long numbers and large exponents can lose digits. A reviver is slow. */
-const MAY_LOSE_DIGITS = /[\d.]{16}|\de[+-]?\d{3}/i;
+/**
+ * Only long numbers and large exponents can lose digits. A reviver is slow, so
+ * the match must end like a number, which excludes most commit hashes.
+ */
+const MAY_LOSE_DIGITS =
+  /(?:[\d.]{16}(?:e[+-]?\d+)?|\de[+-]?\d{3,})(?:[\s,\]}]|$)/i;
 
 /** Whether converting the text of a number to a double keeps all its digits. */
 export function isExactNumber(literal: string): boolean {
