@@ -121,6 +121,41 @@ describe('an observed deployment', () => {
     expect(await see(['a', 'b'])).toEqual(['a', 'b', 'a', 'b']);
   });
 
+  it('needs no snapshot for a new commit while earlier ones await the resolver', async () => {
+    const [first, ...later] = [...'abc'].map(digit => digit.repeat(40));
+    const at = new Date(0).toISOString();
+    const stored: LatestReport = {
+      revision: first,
+      phase: 'Succeeded',
+      imageMatch: 'confirmed',
+      sender: 'seeing:here',
+      at,
+      receivedAt: at,
+    };
+    const observe = jest.fn();
+    const select = jest.fn(async () => [
+      { revision: first, imageMatch: 'confirmed' as const },
+    ]);
+    const deployments = new ObservedDeployments(
+      { readTargetReports: async () => [stored] },
+      { observe },
+      { select } as unknown as RevisionMatcher,
+    );
+    const freshReads = jest.fn();
+    for (const commit of [first, first, ...later]) {
+      await deployments.observe(
+        { ...baseProbe, pipelineId: 'shop', reportsFor: 'eu' },
+        async fresh => {
+          freshReads(fresh);
+          return seen([commit], ['shop:1']);
+        },
+      );
+    }
+    expect(observe.mock.calls.map(([, it]) => it.revision)).toEqual(later);
+    expect(select).toHaveBeenCalledTimes(1);
+    expect(freshReads).not.toHaveBeenCalledWith(true);
+  });
+
   it('suggests setting a target if the stage has several', async () => {
     const { deployments, told: reported } = setUp();
     const [probe] = withReporters(twoTargets, [baseProbe], { source });

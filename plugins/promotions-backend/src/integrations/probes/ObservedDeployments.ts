@@ -29,6 +29,9 @@ interface ProbeResult {
 
 type Place = Parameters<Store['readTargetReports']>[0][number];
 
+/** The stored report can lag behind a watch by this many commits. */
+const MAX_CONFIRMED_COMMITS = 5;
+
 /**
  * Assigns at most one reporting watch to each target, because two could keep
  * contradicting each other. Watches in the document take precedence over those
@@ -104,14 +107,11 @@ function withTargetHint(
  * them with the stored state, so a missed change does no harm.
  */
 export class ObservedDeployments {
-  readonly #reported: DataLoader<Place, LatestReport | undefined>;
-  /**
-   * The last report per target. Only one unknown revision is stored per target,
-   * so the others would otherwise be reported on every probe.
-   */
-  readonly #lastReported = new Map<string, Record<string, string>>();
-  /** By target, its last deployment if the images confirmed the version of its commit. */
-  readonly #confirmed = new Cache<{ content: string; commit: string }>();
+  readonly #stored: DataLoader<Place, LatestReport | undefined>;
+  /** By target, the state that this replica reported last. */
+  readonly #sent = new Cache<string>();
+  /** By target, the deployment whose images confirmed its version, and its latest commits. */
+  readonly #confirmed = new Cache<{ content: string; commits: string[] }>();
 
   constructor(
     store: Pick<Store, 'readTargetReports'>,
@@ -121,7 +121,7 @@ export class ObservedDeployments {
       'select' | 'isCurrent' | 'isOverdue' | 'checkImages' | 'isPromoted'
     >,
   ) {
-    this.#reported = new DataLoader(
+    this.#stored = new DataLoader(
       places => store.readTargetReports([...places]),
       {
         cache: false,
@@ -203,31 +203,23 @@ export class ObservedDeployments {
     }
     const place = { pipelineId, stage, target };
     try {
-      if (
-        (await this.#reportIfConfirmed(probe, place, first, version)) ||
-        !(await this.#findChanges(probe, place, first, version))
-      ) {
-        return first;
+      let result = first;
+      let news = await this.#findNews(probe, place, result, version);
+      if (news && !news.candidates) {
+        // Bypass this replica's cache, which may be older than another
+        // replica's report.
+        result = await runProbe(true);
+        news = await this.#findNews(probe, place, result, version);
       }
-      // Bypass this replica's cache, which may be older than another replica's
-      // report.
-      const confirmed = await runProbe(true);
-      const changes = await this.#findChanges(probe, place, confirmed, version);
-      if (changes) {
-        const sender = senderOf(probe, changes.from);
-        for (const { expected, imageMatch, ...event } of changes.events) {
-          await this.receiver.observe(sender, {
-            ...parseEvent(event),
-            expected,
-            imageMatch,
-          });
+      if (news) {
+        const { sender, events, candidates, state } = news;
+        for (const { expected, imageMatch, ...event } of events) {
+          const parsed = { ...parseEvent(event), expected, imageMatch };
+          await this.receiver.observe(sender, parsed, candidates);
         }
-        this.#lastReported.set(pipelineId, {
-          ...this.#lastReported.get(pipelineId),
-          [changes.key]: changes.reportKey,
-        });
+        this.#sent.set(JSON.stringify(place), state);
       }
-      return confirmed;
+      return result;
     } catch (error) {
       // The environment only accepts other senders, which report instead.
       if (probe.askedBy === 'step' && error instanceof NotAllowedError) {
@@ -240,10 +232,6 @@ export class ObservedDeployments {
         },
       };
     }
-  }
-
-  forget(pipelineId: string) {
-    this.#lastReported.delete(pipelineId);
   }
 
   /** Discards a status that is about another version than the stage should run. */
@@ -276,57 +264,7 @@ export class ObservedDeployments {
     return { ...probeResult, outcome: { report: { ...report, deployment } } };
   }
 
-  /**
-   * Handles a deployment that differs from the confirmed one at most in its
-   * commit, as after each push to a shared branch. It needs no snapshot, because
-   * the resolver compares it, and no second read, because the images are the same.
-   *
-   * @returns false for any other deployment
-   */
-  async #reportIfConfirmed(
-    probe: Probe,
-    place: Place,
-    result: ProbeResult,
-    version: string | undefined,
-  ): Promise<boolean> {
-    const report =
-      'report' in result.outcome ? result.outcome.report : undefined;
-    const last = this.#confirmed.get(JSON.stringify(place));
-    if (
-      !report?.deployment ||
-      !last ||
-      last.content !== contentOf(report.deployment, version)
-    ) {
-      return false;
-    }
-    const { place: from, ...candidates } = report.deployment;
-    const sender = senderOf(probe, from);
-    const stored = await this.#reported.load(place);
-    if (
-      stored?.revision !== last.commit ||
-      stored.phase !== 'Succeeded' ||
-      stored.imageMatch !== 'confirmed' ||
-      stored.sender !== sender.name ||
-      stored.reports
-    ) {
-      return false;
-    }
-    const [revision] = candidates.revisions;
-    if (revision !== last.commit) {
-      const event = eventOf(
-        place,
-        report,
-        { revision },
-        stored,
-        result.queriedAt,
-      );
-      await this.receiver.observe(sender, parseEvent(event), candidates);
-      last.commit = revision;
-    }
-    return true;
-  }
-
-  async #findChanges(
+  async #findNews(
     { askedBy, watch }: Probe,
     place: Place,
     { outcome, queriedAt }: ProbeResult,
@@ -335,66 +273,89 @@ export class ObservedDeployments {
     if ('error' in outcome || !outcome.report.deployment) {
       return undefined;
     }
-    const { pipelineId, stage, target } = place;
     const { deployment } = outcome.report;
-    const revisions = await this.matcher.select(place, deployment);
-    const content = contentOf(deployment, version);
-    const [commit] = deployment.revisions;
-    if (
-      content &&
-      isDeepStrictEqual(revisions, [
-        { revision: commit, imageMatch: 'confirmed' },
-      ])
-    ) {
-      this.#confirmed.set(JSON.stringify(place), { content, commit });
-    } else {
-      this.#confirmed.delete(JSON.stringify(place));
-    }
-    if (revisions.length === 0) {
-      return undefined;
-    }
-    const reported = await this.#reported.load(place);
+    // The source has already passed the pipeline's grant checks.
+    const sender = {
+      name: `${watch.uses}:${deployment.place}`,
+      mayReportFor: () => true,
+    };
+    const { selected, stored, candidates } = await this.#select(
+      place,
+      deployment,
+      { sender: sender.name, version },
+    );
     // A step's health check leaves a target to another sender while that reports.
     if (
       askedBy === 'step' &&
-      reported?.sender?.startsWith(`${watch.uses}:`) === false &&
-      !(await this.matcher.isOverdue(place, reported))
+      stored?.sender?.startsWith(`${watch.uses}:`) === false &&
+      !(await this.matcher.isOverdue(place, stored))
     ) {
       return undefined;
     }
-    const events = revisions.map(selected =>
-      eventOf(place, outcome.report, selected, reported, queriedAt),
-    );
-    const key = `${stage}/${target}`;
+    const all = selected.map(it => ({ ...it, phase: deployment.phase }));
     // Report the same state again if another replica has contradicted it since.
-    const contrary = reported?.reports?.filter(
-      report => !events.some(event => matches(event, report)),
+    const contrary = stored?.reports?.filter(
+      report => !all.some(it => matches(it, report)),
     );
-    const reportKey = JSON.stringify([deployment, contrary ?? []]);
-    const isKnown = (stored: LatestReport) =>
-      (this.#lastReported.get(pipelineId)?.[key] === reportKey &&
-        events.some(event => matches(event, stored))) ||
-      events.every(
-        event =>
-          !isNews(event, events, stored) &&
-          // An old image that also survives the next release is news.
-          (!event.expected || event.expected === stored.expected),
-      );
-    return reported && isKnown(reported)
-      ? undefined
-      : { events, key, reportKey, from: deployment.place };
+    const state = JSON.stringify([deployment, contrary ?? []]);
+    const wereReported = this.#sent.get(JSON.stringify(place)) === state;
+    if (!all.some(it => isNews(it, all, stored, wereReported))) {
+      return undefined;
+    }
+    const events = all.map(it =>
+      eventOf(place, outcome.report, it, stored, queriedAt),
+    );
+    return { sender, events, candidates, state };
   }
-}
 
-/** The source has already passed the pipeline's grant checks. */
-function senderOf({ watch }: Probe, from: string) {
-  return { name: `${watch.uses}:${from}`, mayReportFor: () => true };
+  /**
+   * Selects the revisions to report. After each push to a shared branch, only
+   * the commit differs from the confirmed deployment. That needs no snapshot and
+   * no second read: the resolver gets the `candidates`, and compares them.
+   */
+  async #select(
+    place: Place,
+    deployment: SeenDeployment,
+    { sender, version }: { sender: string; version?: string },
+  ) {
+    const key = JSON.stringify(place);
+    const content = contentOf(deployment, version);
+    const [revision] = deployment.revisions;
+    const last = this.#confirmed.get(key);
+    if (last && last.content === content) {
+      const stored = await this.#stored.load(place);
+      if (
+        stored?.phase === 'Succeeded' &&
+        stored.imageMatch === 'confirmed' &&
+        stored.sender === sender &&
+        !stored.reports &&
+        last.commits.includes(stored.revision)
+      ) {
+        const commits = new Set([...last.commits, revision]);
+        last.commits = [...commits].slice(-MAX_CONFIRMED_COMMITS);
+        const { place: _, ...candidates } = deployment;
+        return { selected: [{ revision }], stored, candidates };
+      }
+    }
+    const selected = await this.matcher.select(place, deployment);
+    if (
+      content &&
+      isDeepStrictEqual(selected, [{ revision, imageMatch: 'confirmed' }])
+    ) {
+      this.#confirmed.set(key, { content, commits: [revision] });
+    } else {
+      this.#confirmed.delete(key);
+    }
+    const stored =
+      selected.length > 0 ? await this.#stored.load(place) : undefined;
+    return { selected, stored };
+  }
 }
 
 function eventOf(
   { pipelineId, stage, target }: Place,
-  { deployment, message = '', url }: ConditionReport,
-  selected: Pick<SentEvent, 'revision' | 'expected' | 'imageMatch'>,
+  { message = '', url }: ConditionReport,
+  seen: Pick<SentEvent, 'revision' | 'phase' | 'expected' | 'imageMatch'>,
   stored: LatestReport | undefined,
   queriedAt: Date,
 ): SentEvent {
@@ -402,8 +363,7 @@ function eventOf(
     pipeline: pipelineId,
     stage,
     target,
-    ...selected,
-    phase: deployment!.phase,
+    ...seen,
     message: eventMessage(message) || undefined,
     url,
   };

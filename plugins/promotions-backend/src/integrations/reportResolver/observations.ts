@@ -5,7 +5,7 @@ import {
 import { LatestReport } from '../../database/Store';
 
 /** A target's deployment, as a poll or a watch returned it. */
-type Observation = Pick<PendingEvent, 'phase' | 'imageMatch'> & {
+type Observation = Pick<PendingEvent, 'phase' | 'imageMatch' | 'expected'> & {
   revision?: string;
 };
 
@@ -14,12 +14,29 @@ type Observation = Pick<PendingEvent, 'phase' | 'imageMatch'> & {
  * and again, where a sender reports each change once.
  *
  * @param all - all that was seen on the target at the same time
+ * @param wereReported - whether the caller has reported exactly these, if it knows
  */
 export function isNews(
   seen: Observation,
   all: Observation[],
-  stored: LatestReport,
+  stored: LatestReport | undefined,
+  wereReported?: boolean,
 ): boolean {
+  if (!stored) {
+    return true;
+  }
+  // A target cannot store every revision, so the one that it has stands for all.
+  if (
+    (wereReported ?? !stored.reports) &&
+    all.some(it => it.phase === stored.phase && matches(it, stored))
+  ) {
+    return false;
+  }
+  // The old image has also survived the next release.
+  const { expected = stored.expected } = seen;
+  if (wereReported === false && expected !== stored.expected) {
+    return true;
+  }
   // The reports of origins outlast an unknown revision, so the end of that
   // revision is news even though they are the same as before.
   const isCurrent =

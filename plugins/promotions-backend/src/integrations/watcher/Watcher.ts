@@ -116,7 +116,6 @@ export class Watcher {
     this.#origins.delete(pipelineId);
     this.#scheduler.keepOnly(`${pipelineId}/`, new Set());
     this.#inputs.forget(pipelineId);
-    this.#probes.deployments?.forget(pipelineId);
   }
 
   /** Probes the conditions of a stage immediately. */

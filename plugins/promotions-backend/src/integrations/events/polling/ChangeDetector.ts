@@ -1,6 +1,6 @@
 import { LatestReport, Store } from '../../../database/Store';
 import { groupBy } from '../../../lib/groupBy';
-import { isNews, matches } from '../../reportResolver/observations';
+import { isNews } from '../../reportResolver/observations';
 import { ReportResolver } from '../../reportResolver/ReportResolver';
 import { SentEvent } from '../formats';
 import { stableId } from '../formats/text';
@@ -46,9 +46,8 @@ export class ChangeDetector {
       yield compared
         .filter(
           ({ event, stored }) =>
-            !stored ||
-            (isSettled(stored, polledAt) &&
-              wasMissed(event, byTarget.get(targetKey(event))!, stored)),
+            (!stored || isSettled(stored, polledAt)) &&
+            isNews(event, byTarget.get(targetKey(event))!, stored),
         )
         .map(item => stampAfterReport(item, polledAt));
     }
@@ -86,14 +85,6 @@ interface Compared<TEvent = SentEvent> {
 /** Returns a key that identifies the event's target. */
 export function targetKey({ entityRef, pipeline, stage, target }: SentEvent) {
   return JSON.stringify([entityRef, pipeline, stage, target]);
-}
-
-/** Several objects can map to one target. If one is the stored one, nothing was missed. */
-function wasMissed(event: SentEvent, all: SentEvent[], stored: LatestReport) {
-  const isAccountedFor =
-    !stored.reports &&
-    all.some(it => it.phase === stored.phase && matches(it, stored));
-  return !isAccountedFor && isNews(event, all, stored);
 }
 
 function isSettled({ receivedAt }: LatestReport, polledAt: Date): boolean {
