@@ -36,15 +36,12 @@ describeEachDatabase('a renamed stage', databases => {
         versionFields: () => [{ path: 'a.yaml', key: 'tag' }],
       }),
     });
-    const declare = (name: string) => {
-      const targets = [{ name, labels: {} }];
-      const stages = [
-        {
-          ...stage(name),
-          targets,
-          promotion: { vars: {}, steps, manual: false },
-        },
-      ];
+    const declare = (...names: string[]) => {
+      const stages = names.map(name => ({
+        ...stage(name),
+        targets: [{ name, labels: {} }],
+        promotion: { vars: {}, steps, manual: false },
+      }));
       const document = goodDocument({ pipeline: pipeline({ stages }) });
       return store.savePipelineDocument(document, when(0));
     };
@@ -74,6 +71,18 @@ describeEachDatabase('a renamed stage', databases => {
     await expect(
       store.extendLease(work, lease!.fence, when(2), 60_000),
     ).rejects.toThrow(LeaseLostError);
+  });
+
+  it('keeps its former name and its records if a new stage takes that name', async () => {
+    const { store, declare, id } = await setUp();
+    await declare('development');
+
+    await declare('dev', 'development');
+
+    const { stages } = (await store.readSnapshot(id))!.pipeline;
+    expect(stages.map(it => it.formerNames)).toEqual([undefined, ['dev']]);
+    const { items } = await store.listTimeline(id, { stage: 'dev', limit: 10 });
+    expect(items).toEqual([]);
   });
 
   it('receives the reports that were stored under its former name', async () => {

@@ -56,6 +56,8 @@ export interface WorkHost {
   facts(): Promise<PromotionFacts>;
   /** The component's present reference. The one in `facts` can predate a rename. */
   currentEntityRef?(): string | undefined;
+  /** The stage's former names, except those that another stage has taken since. */
+  formerNames?(): string[] | undefined;
   /**
    * Creates the outbound client of a step. It calls `beforeEffect` before side
    * effects.

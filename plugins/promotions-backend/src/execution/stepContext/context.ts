@@ -197,6 +197,7 @@ export function createStepContext(
     await host.beforeEffect(options.withdrawing);
     options.signal.throwIfAborted();
   };
+  const formerNames = host.formerNames?.();
   const copies = structuredClone({
     state: stepOutputs(
       stage.promotion.steps,
@@ -209,7 +210,8 @@ export function createStepContext(
       entityRef: host.currentEntityRef?.() ?? facts.pipeline.entityRef,
     },
     entity: facts.entity,
-    stage,
+    // Steps close the pull requests that they find under these names.
+    stage: formerNames ? { ...stage, formerNames } : stage,
     promotion: promotionOfStep(session, options.index),
     task,
     target: stage.targets.find(({ name }) => name === step.target),

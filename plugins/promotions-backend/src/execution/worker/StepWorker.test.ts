@@ -46,9 +46,17 @@ const NO_GIT = {
 const directory = createMockDirectory();
 
 /** An engine without workers, whose stages all take freight directly. */
-async function setUp(databases: TestDatabases, runners: StepRunner[]) {
+async function setUp(
+  databases: TestDatabases,
+  runners: StepRunner[],
+  formerNames?: string[],
+) {
   const { promotion } = stageWith(runners.map(({ uses }) => ({ uses })));
-  const stages = STAGES.map(name => ({ ...stage(name), promotion }));
+  const stages = STAGES.map(name => ({
+    ...stage(name),
+    promotion,
+    ...(name === 'one' && formerNames && { formerNames }),
+  }));
   const { id, store, engine, startWorker, snapshot, stop, ...setup } =
     await createTestEngine(databases, {
       pipeline: pipeline({ stages }),
@@ -110,6 +118,18 @@ const succeed = runnerOf('succeed', () => ({ status: 'Succeeded' }));
 describeEachDatabase('a worker', databases => {
   let setup: Setup;
   afterEach(() => setup?.stop());
+
+  it('gives steps no former name that another stage has taken', async () => {
+    let names: string[] | undefined;
+    const record = runnerOf('record', context => {
+      names = context.stage.formerNames;
+      return { status: 'Succeeded' };
+    });
+    setup = await setUp(databases, [record], ['first', 'two']);
+    setup.worker();
+    await ended(setup, await setup.promote());
+    expect(names).toEqual(['first']);
+  });
 
   it('gives steps the new component and the earlier pipeline name after a rename', async () => {
     const names: string[] = [];

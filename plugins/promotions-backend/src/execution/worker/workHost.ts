@@ -46,6 +46,7 @@ export interface WorkDependencies {
     | 'readPromotionChanges'
     | 'readPromotedRevisions'
     | 'saveStepChanges'
+    | 'readWatched'
     | 'readWorkFacts'
     | 'recordWork'
     | 'saveSteps'
@@ -106,6 +107,7 @@ export function workHost(
   const retryOptions = { halt: renewer.signal, logger };
   // Grants apply to the entity as it is now, not as it was pinned.
   let current: PromotionFacts | undefined;
+  let { formerNames } = work.plan.stage;
   let attemptedOwnedWrite = false;
   const allowedSecrets = work.plan.keepsSecrets ? secretNames(work) : [];
   // A step must not fail because of the engine, such as when the database
@@ -129,8 +131,15 @@ export function workHost(
     runner: uses => registry.steps.get(uses),
     facts: async () => {
       current = await readFacts(store, work);
+      if (formerNames) {
+        const stored = await store.readWatched(work.pipelineId);
+        formerNames = formerNames.filter(
+          name => !stored?.pipeline.stages.some(it => it.name === name),
+        );
+      }
       return withPinnedInputs(current);
     },
+    formerNames: () => formerNames,
     currentEntityRef: () => current?.pipeline.entityRef,
     outbound: (facts, beforeEffect, readOnly) => {
       const { entity, pipeline } = current ?? facts;
