@@ -1,5 +1,6 @@
 import { backfillChangeLog } from '../../database/backfillChangeLog';
 import { startDelivery } from '../../fleet/delivery/startDelivery';
+import { resultWithin } from '../../lib/timeout';
 import { dueWork } from '../../queue/dueWork';
 import { workHandlers } from './workHandlers';
 import { indexCommits } from '../../integrations/comparison/indexCommits';
@@ -154,7 +155,8 @@ export function runInBackground(
     // Stop concurrently: the queue waits for jobs that the worker has to end
     // and release.
     await Promise.all([
-      watcher.stop(),
+      // A poll can hang until its timeout. Another replica repeats it.
+      resultWithin(config.limits.drain, watcher.stop()),
       queue.stop(),
       worker.stop(stopGitReads),
     ]);
