@@ -48,6 +48,8 @@ export function pushingStage(
 export interface SharedBranchOptions extends Pick<BackendOptions, 'database'> {
   /** The stages of each pipeline, by its name. */
   pipelines: Record<string, object[]>;
+  /** The origins of pipelines, by name. Polled every second. */
+  origins?: Record<string, object[]>;
   policies?: object[];
   environments?: object[];
   bundles?: object;
@@ -59,6 +61,7 @@ export async function startOnBranch(
   remote: BareRemote,
   {
     pipelines,
+    origins,
     policies = [],
     environments = [],
     bundles,
@@ -73,7 +76,7 @@ export async function startOnBranch(
         apiVersion: 'promotions/v1alpha1',
         kind: 'Pipeline',
         metadata: { name },
-        spec: { stages, tasks: bundles },
+        spec: { origins: origins?.[name], stages, tasks: bundles },
       }),
     ]),
   );
@@ -83,6 +86,7 @@ export async function startOnBranch(
     documents,
     config: {
       promotions: {
+        ...(origins && { discovery: { interval: '1s' } }),
         policies,
         environments,
         senders: [

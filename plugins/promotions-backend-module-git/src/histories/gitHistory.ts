@@ -37,9 +37,10 @@ export function createGitHistory(
       const { commit, among, outbound, repository } = query;
       // Check access before reading the cache.
       const access = await resolveAccess(outbound, repository);
-      return histories.get(JSON.stringify([access.url, commit, among]), () =>
-        findHeld(cache, access, query),
-      );
+      const key = JSON.stringify([access.url, commit, among]);
+      const found = histories.get(key, () => findHeld(cache, access, query));
+      // A missing commit is not cached, because it may be pushed later.
+      return (await ignoreUnknownCommit(found)) ?? [];
     },
     async describe({ commit, outbound, repository, signal }) {
       const found = cache.fetch(
@@ -81,20 +82,18 @@ export function createGitHistory(
             directory => compareCommits(directory, query),
           ),
       );
-      // A missing commit is not cached, because it may be pushed later.
       return ignoreUnknownCommit(found);
     },
   };
 }
 
-/** Empty if the commit does not exist. */
-async function findHeld(
+function findHeld(
   cache: RepositoryCache,
   access: Access,
   { commit, among, signal }: HistoryQuery,
 ): Promise<string[]> {
   // Fetch by hash, because the branch is unknown.
-  const found = cache.fetch(
+  return cache.fetch(
     access,
     { ref: commit, detail: 'commits', signal },
     async directory => {
@@ -113,7 +112,6 @@ async function findHeld(
       return held.filter(item => !undone?.includes(item));
     },
   );
-  return (await ignoreUnknownCommit(found)) ?? [];
 }
 
 /** Finds the ancestors whose files are all back to what they were before. */

@@ -154,7 +154,8 @@ export class DesiredStateObserver {
   }
 
   /**
-   * Like `readCommit`, for several commits.
+   * Like `readCommit`, for several commits. One that the repository lacks has
+   * an entry without a value.
    *
    * @param snapshot - Optional. Saves reading the pipeline.
    */
@@ -163,8 +164,8 @@ export class DesiredStateObserver {
     { stage: name, target }: Scope,
     commits: string[],
     snapshot?: EngineSnapshot,
-  ): Promise<Map<string, CommitFields>> {
-    const found = new Map<string, CommitFields>();
+  ): Promise<Map<string, CommitFields | undefined>> {
+    const found = new Map<string, CommitFields | undefined>();
     const records = await this.reader.records(pipelineId, {
       stage: name,
       snapshot,
@@ -184,7 +185,7 @@ export class DesiredStateObserver {
       stage,
       steps,
     ).filter(it => (it.target ?? target) === target)) {
-      const unread = commits.filter(commit => !found.has(commit));
+      const unread = commits.filter(commit => !found.get(commit));
       if (unread.length === 0) {
         break;
       }
@@ -202,7 +203,7 @@ export class DesiredStateObserver {
               fields.every(field => hasValue(it.fields, field))),
         );
       // The report may be the first sign of an outside change.
-      if (![...(readings?.values() ?? [])].every(isStored)) {
+      if (![...(readings?.values() ?? [])].every(it => !it || isStored(it))) {
         await this.observe(pipelineId, {
           scopes: [{ stage: name, target: destination.target }],
         });
@@ -345,13 +346,15 @@ export class DesiredStateObserver {
   }
 }
 
-/** Omits commits that do not exist, or in which the fields name nothing. */
+/** Omits the commits in which the fields name nothing. */
 async function readEach(reader: PlaceReader, commits: string[]) {
-  const readings = new Map<string, CommitFields>();
+  const readings = new Map<string, CommitFields | undefined>();
   for (const commit of commits) {
-    const reading =
-      (await reader.git.has(commit)) &&
-      (await reader.readAt(commit).catch(undefinedIfTerminal));
+    if (!(await reader.git.has(commit))) {
+      readings.set(commit, undefined);
+      continue;
+    }
+    const reading = await reader.readAt(commit).catch(undefinedIfTerminal);
     if (reading && (reading.freight.length > 0 || reading.value)) {
       const { fields, written, freight, hashes } = reading;
       const { repository, branch } = reader.known.place;

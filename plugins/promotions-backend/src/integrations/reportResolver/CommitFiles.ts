@@ -4,8 +4,11 @@ import { VersionFiles } from '../../execution/desiredState/DesiredStateObserver'
 import { StageReader } from '../../execution/desiredState/StageReader';
 import { resultWithin } from '../../lib/timeout';
 
-/** How long the reports of one commit wait for git, in total. */
-const MAX_WAIT_MS = 2_000;
+/**
+ * How long the reports of one commit wait for git, in total. After that, every
+ * target of the branch needs a snapshot.
+ */
+const MAX_WAIT_MS = 5_000;
 /** The targets of a branch report a commit within minutes, and never again. */
 const LOOKUP_TTL_MS = 10 * 60_000;
 /** Estimated memory of a path and its hash. */
@@ -55,7 +58,7 @@ export class CommitFiles {
         .flatMap(({ hashes }) => [...hashes.keys()]);
       lookup = {
         paths: new Set(paths),
-        // The pass that processes the event instead reports the error.
+        // The search that follows reports the error.
         hashes: this.#read(target, commit, paths).catch(() => undefined),
         deadline: Date.now() + MAX_WAIT_MS,
       };

@@ -212,6 +212,28 @@ describeEachDatabase('EventIntake', databases => {
     }
   });
 
+  it('does not count the wait for a write against that write', async () => {
+    jest.useFakeTimers();
+    const intake = new EventIntake({
+      store: {
+        findDeclared: async () => {
+          await new Promise(done => setTimeout(done, 8_000));
+          return [];
+        },
+        readDeclared: jest.fn(),
+        findDuplicateEvents: async () => [false],
+        insertReports: jest.fn(),
+      },
+      now: () => when(1),
+      limits: { batch: 1 },
+    });
+    const outcomes = Promise.allSettled(
+      [1, 2].map(number => intake.accept(anEvent(number), CLUSTER)),
+    );
+    await jest.advanceTimersByTimeAsync(20_000).finally(jest.useRealTimers);
+    expect(await outcomes).toMatchObject([{ value: {} }, { value: {} }]);
+  });
+
   it('asks the sender to retry after a database error', async () => {
     let down = true;
     const { take, pending } = await setUp(databases, {

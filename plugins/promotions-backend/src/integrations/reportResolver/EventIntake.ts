@@ -19,7 +19,7 @@ export interface IntakeLimits {
   delayMs: number;
   /** Maximum number of queued events. Further events are rejected. */
   waiting: number;
-  /** How long an event may wait before it is rejected. */
+  /** How long an event may wait for its write, and how long that may take. */
   timeoutMs: number;
 }
 
@@ -186,7 +186,12 @@ export class EventIntake {
 
   async #writeNext(): Promise<void> {
     const batch = [...this.#waiting].slice(0, this.#limits.batch);
-    batch.forEach(arrival => this.#waiting.delete(arrival));
+    for (const arrival of batch) {
+      this.#waiting.delete(arrival);
+      // Under load, the oldest events would otherwise be stored, and yet all
+      // time out and be sent again.
+      arrival.timeout.refresh();
+    }
     this.#hasManyRepeats =
       batch.filter(
         ({ event }) =>

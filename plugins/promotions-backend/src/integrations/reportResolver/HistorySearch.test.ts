@@ -1,4 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
+import { cacheBudget } from '@promotions/backstage-plugin-promotions-node/engine';
 import { pipeline } from '@promotions/testkit/fixtures';
 import { outboundTo } from '@promotions/testkit/engine';
 import { EngineSnapshot } from '../../engine/changePipeline';
@@ -20,6 +21,7 @@ async function setUp() {
     outboundFor: () => outboundTo(),
     onResult: () => {},
     timeoutMs: 1_000,
+    now: () => new Date(),
     logger,
   });
   const ask = async () => {
@@ -29,7 +31,7 @@ async function setUp() {
     await jest.advanceTimersByTimeAsync(0);
   };
   await ask();
-  return { histories, ask, logger, signal: held.mock.calls[0][0].signal };
+  return { histories, held, ask, logger, signal: held.mock.calls[0][0].signal };
 }
 
 describe('a history search that ignores its signal', () => {
@@ -71,5 +73,56 @@ describe('a history search that ignores its signal', () => {
     await jest.advanceTimersByTimeAsync(0);
     expect(signal.aborted).toBe(true);
     expect(jest.getTimerCount()).toBe(0);
+  });
+});
+
+describe('history searches under load', () => {
+  const { bytes } = cacheBudget;
+  beforeEach(() => jest.useFakeTimers());
+  afterEach(() => {
+    jest.useRealTimers();
+    cacheBudget.bytes = bytes;
+  });
+  const lookupIn = (repository: string) => ({
+    commit: 'new',
+    among: [{ repository, commit: 'old' }],
+  });
+
+  it('do not time out while they wait for each other', async () => {
+    const { histories, held } = await setUp();
+    let last: Promise<unknown> = Promise.resolve();
+    held.mockImplementation(() => {
+      last = last.then(() => new Promise(done => setTimeout(done, 40)));
+      return last.then(() => ['old']);
+    });
+    const ids = Array.from({ length: 100 }, (_, n) => `p${n}`);
+
+    ids.forEach(id => void histories.request(id, [lookupIn('deploy')]));
+    await jest.advanceTimersByTimeAsync(5_000);
+
+    expect(ids.filter(id => !histories.resultsFor(id))).toEqual([]);
+  });
+
+  it('of a repository that hangs fail together, and delay no other', async () => {
+    const { histories, held } = await setUp();
+    held.mockImplementation(async ({ repository }) =>
+      repository === 'down' ? new Promise(() => {}) : ['old'],
+    );
+    for (let n = 0; n < 100; n++) {
+      void histories.request(`p${n}`, [lookupIn('down')]);
+    }
+
+    await histories.request('other', [lookupIn('up')]);
+    expect(histories.resultsFor('other')).toBeDefined();
+
+    await jest.advanceTimersByTimeAsync(1_000);
+    expect(histories.hasFailed('p99', lookupIn('down'))).toBe(true);
+  });
+
+  it('keep a result for its pass although the caches are full', async () => {
+    const { histories } = await setUp();
+    cacheBudget.bytes = 0;
+    await histories.request('other', [lookupIn('deploy')]);
+    expect(histories.resultsFor('other')).toBeDefined();
   });
 });

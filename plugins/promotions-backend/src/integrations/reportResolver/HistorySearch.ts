@@ -6,9 +6,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   CommitHistory,
+  HistoryQuery,
   isTerminal,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { LRUCache } from 'lru-cache';
+import pLimit, { Limit } from 'p-limit';
 import { Outbounds, stagesOf } from '../../outbound';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
@@ -23,6 +26,13 @@ import { resultWithin, withTimeoutMessage } from '../../lib/timeout';
 const MAX_RESULTS = 100;
 /** How long a caller waits for git by default. */
 const MAX_WAIT_MS = 1_000;
+/**
+ * Git serves a repository's searches one by one. If all ran at once, their
+ * timeouts would expire while they wait, and their retries would wait again.
+ */
+const MAX_SEARCHES_PER_REPOSITORY = 20;
+/** How long a reported commit may take to reach the git host's replica. */
+const MAX_REPLICATION_MS = 5 * 60_000;
 
 export interface HistorySearchOptions {
   store: Pick<Store, 'readSnapshot'>;
@@ -33,10 +43,18 @@ export interface HistorySearchOptions {
   /** Called when a result is available for the pipeline. */
   onResult(pipelineId: string): void;
   timeoutMs: number;
+  now(): Date;
   logger: LoggerService;
 }
 
 type SearchResults = Record<string, CommitReading>;
+
+interface SearchQueue {
+  limit: Limit;
+  size: number;
+  /** Whether the last search that ended has failed. */
+  isFailing?: boolean;
+}
 
 /**
  * Finds out which version a reported commit has. The engine pass that uses a
@@ -44,7 +62,17 @@ type SearchResults = Record<string, CommitReading>;
  */
 export class HistorySearch {
   readonly #results = new Cache<SearchResults>();
+  /** Not in the shared budget: a result that is evicted before its pass is searched again. */
+  readonly #recent = new LRUCache<string, SearchResults>({
+    max: 1_000,
+    ttl: 60_000,
+    ttlAutopurge: true,
+  });
   readonly #failed = new Cache<true>();
+  /** By commit, when it was first found to be missing. */
+  readonly #missingSince = new Cache<number>();
+  /** By repository, while it has searches. */
+  readonly #queues = new Map<string, SearchQueue>();
   readonly #running = new Map<string, Promise<SearchResults>>();
   /** By commit, when the first of its running searches started. */
   readonly #startedAt = new Map<string, number>();
@@ -53,7 +81,7 @@ export class HistorySearch {
   constructor(private readonly options: HistorySearchOptions) {}
 
   resultsFor(pipelineId: string): SearchResults | undefined {
-    return this.#results.get(pipelineId);
+    return this.#results.get(pipelineId) ?? this.#recent.get(pipelineId);
   }
 
   /** Runs the searches that are not already running. Never rejects. */
@@ -70,9 +98,12 @@ export class HistorySearch {
     );
   }
 
-  /** Whether the last search that ended has failed. Another may be running. */
+  /** Whether its last search, or that of its repository, has failed. Another may be running. */
   hasFailed(pipelineId: string, lookup: HistoryLookup): boolean {
-    return this.#failed.has(searchKey(pipelineId, lookup));
+    return (
+      this.#failed.has(searchKey(pipelineId, lookup)) ||
+      this.#queues.get(repositoryOf(lookup))?.isFailing === true
+    );
   }
 
   /** Adds the results of the searches that end in time. The others continue, and call `onResult`. */
@@ -121,7 +152,7 @@ export class HistorySearch {
     for (const group of groupBy(fresh, it => JSON.stringify(it.place))) {
       const first = group.filter(it => !this.#startedAt.has(it.commit));
       first.forEach(({ commit }) => this.#startedAt.set(commit, Date.now()));
-      const search = this.#search(pipelineId, group, snapshot).finally(() => {
+      const search = this.#enqueue(pipelineId, group, snapshot).finally(() => {
         group.forEach(it => this.#running.delete(keyOf(it)));
         first.forEach(({ commit }) => this.#startedAt.delete(commit));
       });
@@ -131,46 +162,88 @@ export class HistorySearch {
   }
 
   /** @param lookups - all of the same place */
-  async #search(
+  async #enqueue(
     pipelineId: string,
     lookups: HistoryLookup[],
     snapshot: EngineSnapshot | undefined,
   ): Promise<SearchResults> {
-    const { logger, timeoutMs, readCommits } = this.options;
+    const { logger, timeoutMs } = this.options;
+    const stopped = this.#stopped.signal;
+    const repository = repositoryOf(lookups[0]);
+    const queue = this.#queues.get(repository) ?? {
+      limit: pLimit(MAX_SEARCHES_PER_REPOSITORY),
+      size: 0,
+    };
+    this.#queues.set(repository, queue);
+    queue.size++;
+    let results: SearchResults = {};
+    try {
+      results = await queue.limit(() =>
+        withTimeoutMessage(
+          timeoutMs,
+          `Timed out after ${timeoutMs} ms.`,
+          signal => this.#search(pipelineId, lookups, snapshot, signal),
+          stopped,
+        ),
+      );
+      queue.isFailing = false;
+      this.#cacheResults(pipelineId, results);
+    } catch (error) {
+      if (stopped.aborted) {
+        return results;
+      }
+      queue.isFailing = true;
+      const { commit } = lookups.at(-1)!;
+      logger.warn(`Failed to read reported commit ${commit}`, error as Error);
+    } finally {
+      if (--queue.size === 0) {
+        this.#queues.delete(repository);
+      }
+    }
+    // The resolver retries those without a result.
+    for (const lookup of lookups) {
+      const key = searchKey(pipelineId, lookup);
+      if (results[lookupKey(lookup)]) {
+        this.#failed.delete(key);
+      } else {
+        this.#failed.set(key, true);
+      }
+    }
+    return results;
+  }
+
+  /** Omits the missing commits that may still arrive. */
+  async #search(
+    pipelineId: string,
+    lookups: HistoryLookup[],
+    snapshot: EngineSnapshot | undefined,
+    signal: AbortSignal,
+  ): Promise<SearchResults> {
     const [{ place }] = lookups;
     const commits = [...new Set(lookups.map(({ commit }) => commit))];
+    const readings =
+      place &&
+      (await this.options.readCommits(pipelineId, place, commits, snapshot));
     const results: SearchResults = {};
-    const search = async (signal: AbortSignal) => {
-      const readings =
-        place && (await readCommits(pipelineId, place, commits, snapshot));
-      for (const lookup of lookups) {
-        results[lookupKey(lookup)] ??= readings?.get(lookup.commit) ?? {
-          contains: await this.#find(pipelineId, lookup, signal),
-        };
+    for (const [lookup] of groupBy(lookups, lookupKey)) {
+      const { commit, among } = lookup;
+      const fields = readings?.get(commit);
+      const { contains, isMissing } =
+        fields || among.length === 0
+          ? { contains: [], isMissing: !fields && readings?.has(commit) }
+          : await this.#find(pipelineId, lookup, signal);
+      if (!isMissing || !this.#mayArrive(commit)) {
+        results[lookupKey(lookup)] = fields ?? { contains };
       }
-    };
-    try {
-      const message = `Timed out after ${timeoutMs} ms.`;
-      await withTimeoutMessage(
-        timeoutMs,
-        message,
-        search,
-        this.#stopped.signal,
-      );
-      this.#cacheResults(pipelineId, results);
-      lookups.forEach(it => this.#failed.delete(searchKey(pipelineId, it)));
-      return results;
-    } catch (error) {
-      // The resolver retries the search.
-      if (!this.#stopped.signal.aborted) {
-        lookups.forEach(it =>
-          this.#failed.set(searchKey(pipelineId, it), true),
-        );
-      }
-      const commit = commits.at(-1);
-      logger.warn(`Failed to read reported commit ${commit}`, error as Error);
-      return {};
     }
+    return results;
+  }
+
+  #mayArrive(commit: string): boolean {
+    const now = this.options.now().getTime();
+    const since = this.#missingSince.get(commit) ?? now;
+    this.#missingSince.set(commit, since);
+    return now - since < MAX_REPLICATION_MS;
   }
 
   /**
@@ -181,15 +254,13 @@ export class HistorySearch {
     pipelineId: string,
     { commit, among }: HistoryLookup,
     signal: AbortSignal,
-  ): Promise<string[]> {
+  ): Promise<{ contains: string[]; isMissing: boolean }> {
     const { store, histories, outboundFor, logger } = this.options;
-    const snapshot =
-      among.length > 0 &&
-      (await store.readSnapshot(pipelineId, { partial: true }));
+    const snapshot = await store.readSnapshot(pipelineId, { partial: true });
     if (!snapshot) {
-      return [];
+      return { contains: [], isMissing: false };
     }
-    const held: string[] = [];
+    const found: Array<string[] | undefined> = [];
     for (const repository of new Set(among.map(item => item.repository))) {
       const own = among.filter(item => item.repository === repository);
       for (const history of histories()) {
@@ -204,15 +275,27 @@ export class HistorySearch {
           logger,
         };
         signal.throwIfAborted();
-        held.push(...(await history.held(query).catch(emptyIfTerminal)));
+        try {
+          found.push(await ancestorsIn(history, query));
+        } catch (error) {
+          // A repository that does not exist or is not granted has no matches.
+          if (!isTerminal(error)) {
+            throw error;
+          }
+        }
       }
     }
-    return held;
+    return {
+      contains: found.flatMap(it => it ?? []),
+      isMissing: found.length > 0 && found.every(it => !it),
+    };
   }
 
   #cacheResults(pipelineId: string, results: SearchResults) {
     const all = Object.entries({ ...this.resultsFor(pipelineId), ...results });
-    this.#results.set(pipelineId, Object.fromEntries(all.slice(-MAX_RESULTS)));
+    const latest = Object.fromEntries(all.slice(-MAX_RESULTS));
+    this.#results.set(pipelineId, latest);
+    this.#recent.set(pipelineId, latest);
   }
 }
 
@@ -220,10 +303,16 @@ function searchKey(pipelineId: string, lookup: HistoryLookup): string {
   return `${pipelineId} ${lookupKey(lookup)}`;
 }
 
-/** Treats a repository that is missing or not granted as having no matches. */
-function emptyIfTerminal(error: unknown): string[] {
-  if (isTerminal(error)) {
-    return [];
+function repositoryOf({ among }: HistoryLookup): string {
+  return among.at(0)?.repository ?? '';
+}
+
+/** Returns undefined if the repository lacks the commit. */
+async function ancestorsIn(history: CommitHistory, query: HistoryQuery) {
+  const held = await history.held(query);
+  if (held.length > 0 || !history.describe) {
+    return held;
   }
-  throw error;
+  // The commit may have arrived since the first call.
+  return (await history.describe(query)) && history.held(query);
 }

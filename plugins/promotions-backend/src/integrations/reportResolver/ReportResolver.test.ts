@@ -39,6 +39,19 @@ describeEachDatabase('a stored report', databases => {
     expect(await store.pipelinesWithDueReports(access.now())).toEqual([]);
   });
 
+  it('is retried with a few other pipelines at a time', async () => {
+    const { access } = await setUp(databases);
+    const ids = Array.from({ length: 100 }, (_, n) => `p${n}`);
+    jest.spyOn(access.store, 'pipelinesWithDueReports').mockResolvedValue(ids);
+    const read = jest.spyOn(access.store, 'readReports');
+
+    await createTestResolver(access).resolveDue();
+
+    const batches = read.mock.calls.map(([batch]) => batch);
+    expect(batches.flat()).toEqual(ids);
+    expect(Math.max(...batches.map(it => it.length))).toBeLessThanOrEqual(10);
+  });
+
   it('reaches the engine once if two replicas resolve it', async () => {
     const { id, engine, store, access, events, advanceSeconds } = await setUp(
       databases,

@@ -24,6 +24,8 @@ import { createRevisionMatcher, RevisionMatcher } from './RevisionMatcher';
 const MAX_RESPONSE_WAIT_MS = 5_000;
 /** Maximum number of pipelines whose snapshots are in use at a time. */
 const MAX_CONCURRENT_PIPELINES = 50;
+/** Under load, every report looks abandoned. Most are resolved before their turn. */
+const MAX_CONCURRENT_RETRIES = 10;
 
 const NO_MATCH: EventOutcome = {
   status: 202,
@@ -73,6 +75,7 @@ export class ReportResolver {
     this.commits = new HistorySearch({
       ...options,
       store,
+      now,
       readCommits: (...args) => observer.readCommits(...args),
       onResult: id => {
         this.#withResults.add(id);
@@ -140,7 +143,8 @@ export class ReportResolver {
   async resolveDue(): Promise<void> {
     const { store, now } = this.options.access;
     const ids = await store.pipelinesWithDueReports(now());
-    await Promise.all(ids.map(id => this.#resolve(id)));
+    const limit = pLimit(MAX_CONCURRENT_RETRIES);
+    await Promise.all(ids.map(id => limit(() => this.#resolve(id))));
   }
 
   /** Ends the reads of git, and waits for the reports in progress. */

@@ -115,7 +115,7 @@ export function resolutionOf(
   if (!isPending) {
     return { report, event: event && { ...event, isRetry: true } };
   }
-  if (snapshot && isSuperseded(snapshot, report.event)) {
+  if (snapshot && isSuperseded(snapshot, report.event, age)) {
     return { report, outcome: 'The reported commit could not be read.' };
   }
   if (age > MAX_AGE_MS) {

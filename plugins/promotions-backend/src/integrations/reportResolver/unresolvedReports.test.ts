@@ -6,6 +6,7 @@ import {
   lookupFor,
   PendingEvent,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CommitHistory } from '@promotions/backstage-plugin-promotions-node';
 import {
   describeEachDatabase,
   describeSqlite,
@@ -46,8 +47,9 @@ async function setUp(databases: TestDatabases, pipeline?: Pipeline) {
   await engine.createPromotion(id, { stage: 'dev', freight: freight.id }, ADA);
   await test.finish('dev');
   const held = jest.fn().mockRejectedValue(new Error('502 Bad Gateway'));
+  const history: CommitHistory = { held };
   const reports = createTestResolver(access, {
-    histories: () => [{ held }],
+    histories: () => [history],
     timeoutMs: 1_200,
   });
   const eventOf = (revision: string, phase: PendingEvent['phase']) => {
@@ -66,6 +68,7 @@ async function setUp(databases: TestDatabases, pipeline?: Pipeline) {
   return {
     ...test,
     held,
+    history,
     reports,
     eventOf,
     send: async (
@@ -229,6 +232,19 @@ describeSqlite('while git is down', databases => {
     expect(await unresolved()).toEqual([]);
   });
 
+  it('deferred successes do not pile up, but a failure stays', async () => {
+    const { send, retryAfter, unresolved } = await setUp(databases);
+    const failed = 'd'.repeat(40);
+    await send(failed, 'Failed');
+    await send(LATER, 'Succeeded');
+    await send(LATEST, 'Succeeded');
+    await retryAfter(5);
+    expect(await unresolved()).toEqual([failed, LATER, LATEST]);
+
+    await retryAfter(600);
+    expect(await unresolved()).toEqual([failed, LATEST]);
+  });
+
   it('a deferred success outlasts a report for one of two origins', async () => {
     const { send, retryAfter, unresolved } = await setUp(
       databases,
@@ -274,5 +290,22 @@ describeSqlite('while git is down', databases => {
     expect(await messages()).toContain(
       `Event ignored: revision ${LATER} of target dev (Failed) could not be read.`,
     );
+  });
+});
+
+describeSqlite('a commit that the repository lacks', databases => {
+  it('is drift only after five minutes', async () => {
+    const test = await setUp(databases);
+    test.held.mockResolvedValue([]);
+    test.history.describe = async () => undefined;
+    const target = async () => (await test.snapshot()).targets[0];
+
+    await test.send(LATER, 'Succeeded');
+    expect(await target()).toMatchObject({ revision: LATER, drift: false });
+
+    await test.retryAfter(300);
+    await until(async () => (await test.unresolved()).length === 0);
+    await test.settle();
+    expect(await target()).toMatchObject({ revision: LATER, drift: true });
   });
 });

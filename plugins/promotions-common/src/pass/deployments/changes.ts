@@ -121,7 +121,10 @@ export function deploymentChanges(options: {
   return changes;
 }
 
-/** The timeline kind of a report. A stage without a version has none to drift from. */
+/**
+ * The timeline kind of a report. A stage without a version has none to drift
+ * from, although the released field `drift` is set for whatever was not promoted.
+ */
 export function reportKind(
   { current }: PipelineSnapshot,
   stage: string,

@@ -2,6 +2,9 @@ import { withReport } from '../../execution/lifecycle/targetReports';
 import { PendingEvent, PipelineSnapshot, TargetState } from '../../model';
 import { mainOrigins } from '../../versions';
 
+/** Until then, an earlier commit may be readable sooner than the latest one. */
+const MAX_OVERTAKEN_MS = 10 * 60_000;
+
 /**
  * Whether an accepted failure is about to become an event. A pass that ignored
  * it could verify or promote the failed version.
@@ -24,6 +27,7 @@ export function hasNewFailure(
 export function isSuperseded(
   { pipeline, targets, freight }: PipelineSnapshot,
   event: PendingEvent,
+  ageMs: number,
 ): boolean {
   const stage = pipeline.stages.find(({ name }) => name === event.stage);
   const known = targets.find(
@@ -33,13 +37,21 @@ export function isSuperseded(
     return false;
   }
   const report = { ...event, drift: false };
+  const origins = mainOrigins(stage.freight);
+  // Otherwise, an outage would leave a report to retry for each commit and target.
+  const isOvertaken =
+    ageMs > MAX_OVERTAKEN_MS &&
+    origins.length === 1 &&
+    known.phase === 'Succeeded' &&
+    known.at > event.at;
   return event.phase === 'Failed'
     ? known.phase === 'Failed' &&
         known.revision === event.revision &&
         known.at > event.at
-    : mainOrigins(stage.freight).every(
-        origin => !withReport({ stage, freight, known, report, origin }),
-      );
+    : isOvertaken ||
+        origins.every(
+          origin => !withReport({ stage, freight, known, report, origin }),
+        );
 }
 
 /** Whether the backend will retry the report of the target's failure. */
