@@ -102,7 +102,7 @@ export class HistorySearch {
   hasFailed(pipelineId: string, lookup: HistoryLookup): boolean {
     return (
       this.#failed.has(searchKey(pipelineId, lookup)) ||
-      this.#queues.get(repositoryOf(lookup))?.isFailing === true
+      this.#queues.get(queueKey(pipelineId, lookup))?.isFailing === true
     );
   }
 
@@ -169,7 +169,7 @@ export class HistorySearch {
   ): Promise<SearchResults> {
     const { logger, timeoutMs } = this.options;
     const stopped = this.#stopped.signal;
-    const repository = repositoryOf(lookups[0]);
+    const repository = queueKey(pipelineId, lookups[0]);
     const queue = this.#queues.get(repository) ?? {
       limit: pLimit(MAX_SEARCHES_PER_REPOSITORY),
       size: 0,
@@ -303,8 +303,9 @@ function searchKey(pipelineId: string, lookup: HistoryLookup): string {
   return `${pipelineId} ${lookupKey(lookup)}`;
 }
 
-function repositoryOf({ among }: HistoryLookup): string {
-  return among.at(0)?.repository ?? '';
+/** Pipelines whose repository is unknown must not share its failures. */
+function queueKey(pipelineId: string, { among }: HistoryLookup): string {
+  return among.at(0)?.repository ?? pipelineId;
 }
 
 /** Returns undefined if the repository lacks the commit. */
