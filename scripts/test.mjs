@@ -9,7 +9,7 @@ import { ensureInstalled } from './lib/install.mjs';
 import { ensurePrograms } from './lib/programs.mjs';
 import { root } from './lib/root.mjs';
 import { runStages } from './lib/runStages.mjs';
-import { stagesOf } from './lib/stages.mjs';
+import { stagesOf, withArguments } from './lib/stages.mjs';
 import { rememberTools, withTools } from './lib/tools.mjs';
 
 const [suite, ...args] = process.argv.slice(2);
@@ -56,10 +56,6 @@ function stageNamed(name) {
     throw new Error(`Unknown stage "${name}". Use one of: ${names}.`);
   }
   return stage;
-}
-
-function withArguments(stage, more) {
-  return { ...stage, command: [...stage.command, ...more] };
 }
 
 function orExit(action) {

@@ -1,11 +1,38 @@
 /**
+ * Files and folders of unit tests that the integration suite runs instead of
+ * `npm test`, which has a time limit. They play whole releases or take seconds
+ * per file. The tests of single rules, routes and steps stay in `npm test`.
+ */
+export const SCENARIO_TESTS = [
+  'packages/cli/src/commands/restore.test.ts',
+  'packages/cli/src/validate/command.test.ts',
+  'plugins/promotions-backend/src/database/migrations/outsideMigration.test.ts',
+  'plugins/promotions-backend/src/engine/approvals/approvedPlans.test.ts',
+  'plugins/promotions-backend/src/engine/approvals/boundPlans.test.ts',
+  'plugins/promotions-backend/src/engine/scenarios/',
+  'plugins/promotions-backend/src/execution/scenarios/',
+  'plugins/promotions-backend/src/execution/steps/yaml-update/properties.test.ts',
+  'plugins/promotions-backend/src/integrations/events/polling/argocd.test.ts',
+  'plugins/promotions-backend/src/integrations/probes/clusterChanges.test.ts',
+  'plugins/promotions-backend/src/service/router/routes/objections.test.ts',
+  'plugins/promotions-backend/src/service/router/scenarios/',
+  'plugins/promotions-backend-module-git/src/filters/filters.test.ts',
+  'plugins/promotions-backend-module-git/src/steps/outages.test.ts',
+  'plugins/promotions-backend-module-oci/src/sources/idleImages.test.ts',
+  'tests/docs/events.test.ts',
+];
+
+/**
  * Integration tests that the release suite runs instead of CI, which has a time
- * limit. Each takes a minute or more, and faster tests cover its main path.
+ * limit. Each takes half a minute or more, and faster tests cover its main path.
  */
 export const SLOW_TESTS = [
   'plugins/promotions-backend/src/engine/queries/readBack',
   'plugins/promotions-backend/src/execution/scenarios/badDays/properties',
+  'plugins/promotions-backend/src/fleet/delivery/histories',
   'plugins/promotions-backend/src/outbound/environments/gainsOverTime',
+  'plugins/promotions-backend-module-git/src/desiredState/badDays/properties',
+  'plugins/promotions-backend-module-git/src/desiredState/restartCost',
   'plugins/promotions-backend-module-git/src/sources/RepositoryCache',
   'plugins/promotions-backend-module-git/src/steps/crashes',
   'plugins/promotions-backend-module-github/src/enoughTargets',

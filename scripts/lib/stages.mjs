@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { readReports, reportProblems } from './apiReports.mjs';
 import { dependencyHash } from './install.mjs';
 import { cacheDir, fromRoot, root } from './root.mjs';
-import { SLOW_TESTS } from './slowTests.mjs';
+import { SCENARIO_TESTS, SLOW_TESTS } from './slowTests.mjs';
 import { slowestFiles } from './slowestFiles.mjs';
 
 const node = (...args) => [process.execPath, ...args];
@@ -85,6 +85,12 @@ const INTEGRATION_PROGRAMS = [
   'crane',
 ];
 
+/** The slowest property tests, which only the stage `properties` runs. */
+const SLOW_PROPERTIES = [
+  '.properties.test.ts',
+  'promotions-common/src/rules/decision/properties.test.ts',
+];
+
 const ALL_ON_POSTGRES = {
   PROMOTIONS_TEST_SUITE: 'integration',
   PROMOTIONS_POSTGRES_TESTS: 'all',
@@ -95,6 +101,7 @@ const ALL_ON_POSTGRES = {
  * - `command`: the program and its arguments
  * - `programs`: the names in programs.mjs that must be available
  * - `env`: added to the environment
+ * - `filteredEnv`: overrides `env` if the caller passes arguments
  * - `background`: runs beside the other stages, at the lowest priority. Only
  *   for stages without timeouts.
  * - `before()`
@@ -143,16 +150,25 @@ export const suites = {
   },
   test: {
     scripts: {
-      command: node('--test', '--test-reporter=spec', 'scripts/**/*.test.mjs'),
+      command: node(
+        '--test',
+        '--test-reporter=spec',
+        // The default on two cores is one file at a time, but these mostly wait.
+        '--test-concurrency=4',
+        'scripts/**/*.test.mjs',
+      ),
       programs: ['git'],
     },
     vectors: { command: typescript('tests/vectors/run.ts'), background: true },
     unit: {
       ...jest('unit', {
         PROMOTIONS_TEST_SUITE: 'unit',
-        // The slowest ones. The stage `properties` runs them with more cases.
-        PROMOTIONS_OMITTED_TESTS: '.properties.test.ts',
+        PROMOTIONS_OMITTED_TESTS: [
+          ...SLOW_PROPERTIES,
+          ...SCENARIO_TESTS,
+        ].join(),
       }),
+      filteredEnv: { PROMOTIONS_OMITTED_TESTS: SLOW_PROPERTIES.join() },
       programs: ['git'],
     },
   },
@@ -167,6 +183,17 @@ export const suites = {
       '(promotions-common/.*|partialSnapshots.)properties',
       'windows/monthly',
     ),
+    scenarios: {
+      ...jest(
+        'scenarios',
+        {
+          PROMOTIONS_TEST_SUITE: 'unit',
+          PROMOTIONS_OMITTED_TESTS: SLOW_PROPERTIES.join(),
+        },
+        ...SCENARIO_TESTS,
+      ),
+      programs: ['git'],
+    },
     integration: {
       ...jest('integration', {
         PROMOTIONS_TEST_SUITE: 'integration',
@@ -262,6 +289,15 @@ export const suites = {
     },
   },
 };
+
+/** Passes the caller's arguments, such as a filter, to the command of a stage. */
+export function withArguments(stage, more) {
+  return {
+    ...stage,
+    command: [...stage.command, ...more],
+    env: { ...stage.env, ...(more.length > 0 && stage.filteredEnv) },
+  };
+}
 
 /** The stages of a suite, or of all suites, each with its `name`. */
 export function stagesOf(suite) {

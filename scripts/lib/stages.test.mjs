@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
 import { fromRoot } from './root.mjs';
-import { stagesOf } from './stages.mjs';
+import { stagesOf, withArguments } from './stages.mjs';
 
 /** Runs .ci/run with a simulated npm, which fails for one command. */
 function runCi(failing, failures = 2) {
@@ -68,6 +68,28 @@ test('CI includes the property tests and the faults around a push', () => {
     '--only',
     'push',
   ]);
+});
+
+test('CI runs the scenarios that npm test omits', () => {
+  const [unit, scenarios] = [
+    stagesOf('test').find(stage => stage.name === 'unit'),
+    stagesOf('integration').find(stage => stage.name === 'scenarios'),
+  ];
+  const omitted = unit.env.PROMOTIONS_OMITTED_TESTS.split(',');
+  const elsewhere = scenarios.env.PROMOTIONS_OMITTED_TESTS.split(',');
+  assert.equal(scenarios.env.PROMOTIONS_TEST_SUITE, 'unit');
+  for (const path of omitted.filter(it => !elsewhere.includes(it))) {
+    assert.ok(fs.existsSync(fromRoot(path)), path);
+    assert.ok(scenarios.command.includes(path), path);
+  }
+});
+
+test('the unit stage includes the scenarios only if it has a filter', () => {
+  const unit = stagesOf('test').find(stage => stage.name === 'unit');
+  const omitted = args =>
+    withArguments(unit, args).env.PROMOTIONS_OMITTED_TESTS;
+  assert.match(omitted([]), /scenarios/);
+  assert.doesNotMatch(omitted(['src/engine']), /scenarios/);
 });
 
 test('the release suite runs every test that CI omits', () => {

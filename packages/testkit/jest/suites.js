@@ -17,13 +17,14 @@ function selectedSuite() {
 const isIntegrationFile = file => file.includes('.integration.test.');
 
 /**
- * Whether `PROMOTIONS_OMITTED_TESTS`, a comma-separated list, names the file.
+ * Whether `PROMOTIONS_OMITTED_TESTS`, a comma-separated list, names the file or
+ * one of its folders.
  *
  * @param {string} file
  */
 const isOmitted = file =>
   (process.env.PROMOTIONS_OMITTED_TESTS?.split(',') ?? []).some(
-    name => name && file.endsWith(name),
+    name => name && file.includes(name),
   );
 
 /** @param {string} title - of a `describe` block */
