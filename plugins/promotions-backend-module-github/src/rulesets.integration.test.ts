@@ -360,6 +360,8 @@ exit 1`,
           'Commits must have verified signatures.',
         ),
       });
+      const { findings } = await scenario.stage();
+      expect(findings?.[0].kind).toBe('promotionFailed');
     }),
   );
 });

@@ -1,5 +1,5 @@
 import { Finding } from '@promotions/backstage-plugin-promotions-common';
-import { isProblemTone } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import { MINUTE } from './Backend';
 import { adviceName, followAdvice } from './followAdvice';
 import { Surfaces } from './Surfaces';
@@ -43,7 +43,7 @@ export class Referee {
       const advice = adviceName(world, first);
       this.expect(!followed.includes(advice!), `leads back to ${advice}`);
       this.expect(
-        advice !== undefined || !isProblemTone(first.tone),
+        advice !== undefined || !isProblem(first),
         `${first.kind} has no action`,
       );
       this.expect(followed.length < MAX_ACTIONS, 'the advice does not end');
@@ -88,8 +88,8 @@ export class Referee {
       this.expect(finding !== undefined, `${name} is missing\n${kinds}`);
       this.expect(
         !DOWN.includes(shownAs[0]) ||
-          [finding ?? first, first].every(it => isProblemTone(it.tone)),
-        `${name} is neither red nor orange\n${kinds}`,
+          [finding ?? first, first].every(it => isProblem(it)),
+        `${name} is not shown as a problem\n${kinds}`,
       );
     }
     this.expect(

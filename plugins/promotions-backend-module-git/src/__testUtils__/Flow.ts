@@ -147,3 +147,16 @@ export async function pushWithRestarts(
   }
   return result;
 }
+
+/** Matches the result of a push that has failed without writing anything. */
+export function unwritten(message: string | RegExp) {
+  return {
+    status: 'Errored',
+    message:
+      typeof message === 'string'
+        ? expect.stringContaining(message)
+        : expect.stringMatching(message),
+    terminal: true,
+    left: [],
+  };
+}

@@ -6,8 +6,8 @@ import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { GitError } from '../git/Git';
 import { isAccessDeniedError } from '../git/remote';
 
-/** Attempts that have sent a push without learning its outcome. */
-export const uncertainAttempts = new WeakSet<StepContext<unknown>>();
+/** Attempts that have sent a push which the server did not refuse. */
+export const writingAttempts = new WeakSet<StepContext<unknown>>();
 
 /** Whether the server refused a request, which then changed nothing. */
 export function isRejection(error: unknown): boolean {
@@ -19,32 +19,31 @@ export function isRejection(error: unknown): boolean {
 }
 
 /**
- * Reports that a rejected push has written nothing, unless an earlier push of
- * the step may have landed.
+ * Reports that a failed step has written nothing, unless one of its pushes may
+ * have landed. The server, a grant or a guard can refuse a push.
  */
-export function reportingRejections<
-  C extends StepContext<unknown>,
-  R extends { status: string },
->(run: (context: C) => Promise<R>) {
-  // The last attempt of each step, if all so far have only waited or restarted.
-  const harmless = new Cache<number>();
+export function reportingUnwritten<C extends StepContext<unknown>, R>(
+  run: (context: C) => Promise<R>,
+) {
+  // The last attempt of each step, if none so far has written.
+  const unwritten = new Cache<number>();
   return async (context: C) => {
     const { attempt, idempotencyKey: key } = context;
     const isUntouched = () =>
-      attempt === (harmless.get(key) ?? 0) + 1 &&
-      !uncertainAttempts.has(context);
+      attempt === (unwritten.get(key) ?? 0) + 1 &&
+      !writingAttempts.has(context);
     try {
-      const result = await run(context);
-      if (result.status === 'Running' && isUntouched()) {
-        harmless.set(key, attempt);
-      }
-      return result;
+      return await run(context);
     } catch (error) {
-      if (!isTerminal(error) || !isRejection(error) || !isUntouched()) {
+      if (!isTerminal(error) || !isUntouched()) {
         throw error;
       }
       const { message } = error as Error;
       return { status: 'Errored' as const, message, terminal: true, left: [] };
+    } finally {
+      if (isUntouched()) {
+        unwritten.set(key, attempt);
+      }
     }
   };
 }

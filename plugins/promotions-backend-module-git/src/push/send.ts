@@ -10,7 +10,7 @@ import { translateErrors } from '../git/remote';
 import { fetchBranch } from '../git/unpublished';
 import { WorkRepository } from '../git/WorkRepository';
 import { LostRace } from './outcome';
-import { isRejection, uncertainAttempts } from './rejections';
+import { isRejection, writingAttempts } from './rejections';
 
 /** A `git-push` step and its destination. */
 export interface Push {
@@ -56,6 +56,10 @@ export async function send(
   const ref = `refs/heads/${branch}`;
   // The tip descends from the expected commit, so this cannot discard commits.
   const expected = isExact ? [`--force-with-lease=${ref}:${remote}`] : [];
+  const mayHaveWritten = () =>
+    [context, ...sharedWith.map(push => push.context)].forEach(each =>
+      writingAttempts.add(each),
+    );
   try {
     const { stderr } = await translateErrors(access, () =>
       repository.git(['push', ...expected, '--', access.url, `${tip}:${ref}`], {
@@ -63,15 +67,14 @@ export async function send(
         access,
       }),
     );
+    mayHaveWritten();
     // An earlier attempt already pushed it.
     return isExact && /^Everything up-to-date$/m.test(stderr)
       ? { kind: 'lost', error: new Error(stderr), remote, isUnsent: true }
       : undefined;
   } catch (error) {
     if (!isRejection(error) && !isLostRace(error)) {
-      for (const each of [context, ...sharedWith.map(push => push.context)]) {
-        uncertainAttempts.add(each);
-      }
+      mayHaveWritten();
     }
     context.signal.throwIfAborted();
     if (!(error instanceof GitError)) {

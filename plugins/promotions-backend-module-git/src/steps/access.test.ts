@@ -5,7 +5,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { BareRemote } from '@promotions/testkit/git';
 import { setEnvironment } from '@promotions/testkit/net';
-import { openOutbound, runStep, setValue } from '../__testUtils__/Flow';
+import {
+  openOutbound,
+  runStep,
+  setValue,
+  unwritten,
+} from '../__testUtils__/Flow';
 
 const run = promisify(execFile);
 const credentials = { username: 'bot', password: 'p/ss word' };
@@ -47,7 +52,7 @@ describe('access of the git steps', () => {
     await clone();
     await expect(
       runStep('git-push', {}, { workDir, outbound }),
-    ).rejects.toThrow('No grant covers this.');
+    ).resolves.toEqual(unwritten('No grant covers this.'));
     expect(requested).toEqual([remote.url, remote.url]);
   });
 
@@ -138,7 +143,7 @@ describe('access of the git steps', () => {
     await clone();
     await expect(
       runStep('git-push', { targetBranch: '-f' }, granted()),
-    ).rejects.toThrow('is not a valid branch name');
+    ).resolves.toEqual(unwritten('is not a valid branch name'));
   });
 
   it('ignores hooks and configuration written into the clone', async () => {

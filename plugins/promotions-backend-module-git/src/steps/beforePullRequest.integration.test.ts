@@ -6,6 +6,7 @@ import {
   openOutbound,
   runStep,
   setValue,
+  unwritten,
 } from '../__testUtils__/Flow';
 
 const credentials = { username: 'x-access-token', password: 'token' };
@@ -107,12 +108,16 @@ describe('the git steps before a pull request', () => {
 
   it('refuse to bypass reviews for commits of others', async () => {
     await remote.commit('Mine', { 'extra.txt': 'x' }, 'taken');
-    await expect(propose('taken', '2')).rejects.toThrow('did not create');
+    await expect(propose('taken', '2')).resolves.toEqual(
+      unwritten('did not create'),
+    );
   });
 
   it('accept the commit of an earlier attempt, but no imitation of it', async () => {
     const { output } = await propose('again', '2');
     expect((await propose('again', '2')).output?.commit).toBe(output?.commit);
-    await expect(propose('again', '3')).rejects.toThrow('did not create');
+    await expect(propose('again', '3')).resolves.toEqual(
+      unwritten('did not create'),
+    );
   });
 });

@@ -3,7 +3,12 @@ import { freight } from '@promotions/testkit/fixtures';
 import { BareRemote } from '@promotions/testkit/git';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ContextOverrides, openOutbound, runStep } from '../__testUtils__/Flow';
+import {
+  ContextOverrides,
+  openOutbound,
+  runStep,
+  unwritten,
+} from '../__testUtils__/Flow';
 
 describe('git-clone of a commit or tag', () => {
   let remote: BareRemote;
@@ -107,10 +112,9 @@ describe('git-clone of a commit or tag', () => {
     };
 
     it('requires a target branch', async () => {
-      await expect(push(old, {})).rejects.toMatchObject({
-        message: expect.stringContaining('Set `targetBranch`'),
-        terminal: true,
-      });
+      await expect(push(old, {})).resolves.toEqual(
+        unwritten('Set `targetBranch`'),
+      );
     });
 
     it('moves the branch forward, and back only with `force`', async () => {
@@ -118,8 +122,8 @@ describe('git-clone of a commit or tag', () => {
       await push(old, { targetBranch });
       await push(side, { targetBranch });
       expect(await remote.served('rev-parse', 'live')).toBe(side);
-      await expect(push(old, { targetBranch })).rejects.toThrow(
-        'Clone that branch',
+      await expect(push(old, { targetBranch })).resolves.toEqual(
+        unwritten('Clone that branch'),
       );
       const { output } = await push(old, { targetBranch, force: true });
       expect(await remote.served('show', 'live:version')).toBe('old');
@@ -147,7 +151,7 @@ describe('git-clone of a commit or tag', () => {
             { targetBranch, force: true },
             { workDir, outbound },
           ),
-        ).rejects.toThrow('Owned.');
+        ).resolves.toEqual(unwritten('Owned.'));
       }
     });
   });

@@ -8,6 +8,7 @@ import {
   pushWithRestarts,
   runStep,
   setValue,
+  unwritten,
 } from '../__testUtils__/Flow';
 
 const VALUES = 'image: none\nreplicas: 1\n';
@@ -78,8 +79,8 @@ describe('git-push', () => {
       }),
     };
     await change('1.0');
-    await expect(push({}, { outbound })).rejects.toThrow(
-      'It belongs to production.',
+    await expect(push({}, { outbound })).resolves.toEqual(
+      unwritten('It belongs to production.'),
     );
     expect(calls).toEqual([
       { branch: 'main' },
@@ -159,7 +160,7 @@ describe('git-push', () => {
         },
       },
     );
-    await expect(lost).rejects.toThrow('Lease lost.');
+    await expect(lost).resolves.toEqual(unwritten('Lease lost.'));
     expect(calls).toEqual([['Begin']]);
     expect(await remote.subjects()).toEqual(['Begin']);
     await expect(remote.server.pushes.read()).resolves.toEqual([]);
@@ -309,8 +310,10 @@ describe('git-push', () => {
         { targetBranch: 'next' },
         { workDir: remote.workDir('two'), promotion: { id: 'second' } },
       ),
-    ).rejects.toThrow(
-      /branch "next" .* has conflicting changes in "dev\/values.yaml"/,
+    ).resolves.toEqual(
+      unwritten(
+        /branch "next" .* has conflicting changes in "dev\/values.yaml"/,
+      ),
     );
     expect(await remote.subjects()).toEqual(['Begin']);
   });
@@ -319,8 +322,8 @@ describe('git-push', () => {
     await remote.commit('On next', {}, 'next');
     await clone(undefined, { branch: 'next' });
     await remote.served('update-ref', '-d', 'refs/heads/next');
-    await expect(push()).rejects.toThrow(
-      `Branch "next" of ${repositoryName(remote.url)} was deleted`,
+    await expect(push()).resolves.toEqual(
+      unwritten(`Branch "next" of ${repositoryName(remote.url)} was deleted`),
     );
   });
 

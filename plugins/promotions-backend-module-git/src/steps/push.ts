@@ -15,7 +15,7 @@ import { basesOn, targetBranchOf } from '../push/destination';
 import { Affected, Outcome } from '../push/outcome';
 import { pushAlone } from '../push/pushAlone';
 import { PushQueue } from '../push/PushQueue';
-import { reportingRejections } from '../push/rejections';
+import { reportingUnwritten } from '../push/rejections';
 import { Push } from '../push/send';
 import { stepResultOf } from '../push/stepResult';
 import { describeUnsignedPush } from '../push/unsignedPushes';
@@ -104,8 +104,8 @@ export function createGitPushRunner(
         warning => ({ warning }),
         error => (isTerminal(error) ? undefined : Promise.reject(error)),
       ),
-    run: retryingOnlyOutages(
-      reportingRejections(async context => {
+    run: reportingUnwritten(
+      retryingOnlyOutages(async context => {
         const { path } = context.config;
         const repository = await WorkRepository.open(
           { workDir: context.workDir, path },

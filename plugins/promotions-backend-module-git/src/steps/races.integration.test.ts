@@ -8,6 +8,8 @@ import {
   pushWithRestarts,
   runStep,
   setValue,
+  openOutbound,
+  unwritten,
 } from '../__testUtils__/Flow';
 import { createGitPushRunner } from './push';
 
@@ -85,8 +87,8 @@ describe('concurrent pushes', () => {
   it('fail after maxAttempts, and can be retried', async () => {
     const parts = await prepare();
     loseRaces(2);
-    await expect(push(parts, { maxAttempts: 2 })).rejects.toThrow(
-      'lost to a concurrent push 2 times',
+    await expect(push(parts, { maxAttempts: 2 })).resolves.toEqual(
+      unwritten('lost to a concurrent push 2 times'),
     );
     const again = await push(parts, { maxAttempts: 2 });
     expect(again.output).toMatchObject({ pushed: true });
@@ -142,8 +144,8 @@ describe('concurrent pushes', () => {
     await writeFile(lock, '');
     // The backoff between the attempts adds up to about 15 seconds.
     jest.spyOn(timers, 'setTimeout').mockResolvedValue(undefined);
-    await expect(runStep('git-push', {}, parts)).rejects.toThrow(
-      /failed to update ref|cannot lock ref/,
+    await expect(runStep('git-push', {}, parts)).resolves.toEqual(
+      unwritten(/failed to update ref|cannot lock ref/),
     );
   });
 
@@ -211,6 +213,21 @@ describe('concurrent pushes', () => {
       expect((await runStep('git-push', {}, busy)).status).toBe('Running');
       const result = await runStep('git-push', {}, { ...parts, attempt: 2 });
       expect(result.left).toEqual([]);
+    });
+
+    it('have written nothing after an outage before the push', async () => {
+      const runner = createGitPushRunner(committer);
+      const parts = { ...(await prepare()), runner };
+      const outbound = {
+        ...openOutbound(),
+        repository: () => Promise.reject(new Error('No token')),
+      };
+      await expect(
+        runStep('git-push', {}, { ...parts, outbound }),
+      ).rejects.toThrow('No token');
+      expect(await runStep('git-push', {}, { ...parts, attempt: 2 })).toEqual(
+        unwritten('main is protected'),
+      );
     });
 
     it('may have written in an interrupted attempt', async () => {

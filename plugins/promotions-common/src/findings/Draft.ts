@@ -31,8 +31,16 @@ export function draft(
   kind: FindingKind,
   fields: Partial<Omit<Draft, 'kind'>> = {},
 ): Draft {
-  const { tone } = FINDINGS[kind];
-  return { kind, tone, freight: [], cause: {}, needs: 'nobody', ...fields };
+  const { tone = FINDINGS[kind].tone, needs = 'nobody' } = fields;
+  return {
+    kind,
+    freight: [],
+    cause: {},
+    ...fields,
+    needs,
+    // Orange means that a person is needed.
+    tone: tone === 'warning' && needs === 'nobody' ? 'waiting' : tone,
+  };
 }
 
 export function currentIds({ current }: Pick<StageFacts, 'current'>): string[] {

@@ -499,11 +499,11 @@ describe('health', () => {
   });
 
   it.each(['notReady', 'noResponse'])(
-    '%s is orange at once, and needs the owners after five minutes',
+    '%s is gray at once, and needs the owners after five minutes',
     kind => {
       const since = at(60);
       expect(findings(down(kind), 64)).toMatchObject([
-        { kind, tone: 'warning', needs: 'nobody', since },
+        { kind, tone: 'waiting', needs: 'nobody', since },
       ]);
       expect(findings(down(kind), 65)).toMatchObject([
         { kind, tone: 'danger', needs: 'owners', since },

@@ -192,6 +192,8 @@ export const memberDecisionFields = {
           .describe(
             'Set if another version was rolled back: the names of its artifacts that this one would bring back.',
           ),
+        by: text.optional().describe('The user who requested the rollback.'),
+        reason: text.optional().describe('The reason for the rollback.'),
         message: text,
       }),
     )

@@ -1,6 +1,6 @@
 /**
- * `danger` and `warning` mean that something is wrong. Ordinary waiting is
- * `waiting`.
+ * `danger` and `warning` mean that something is wrong. A warning that needs
+ * nobody is `waiting`, like ordinary waiting.
  */
 export const TONES = [
   'danger',
@@ -432,7 +432,9 @@ export function fillIn(
   return template.replace(/{{(\w+)}}/g, (_, name) => values[name] ?? '');
 }
 
-/** Whether the tone says that something is wrong. */
-export function isProblemTone(tone: string): boolean {
+/** Whether something is wrong, even if it needs nobody yet. */
+export function isProblem(finding: { kind: string; tone: string }): boolean {
+  const usual = FINDINGS[finding.kind as FindingKind]?.tone;
+  const tone = finding.tone === 'waiting' ? usual : finding.tone;
   return tone === 'danger' || tone === 'warning';
 }

@@ -29,6 +29,9 @@ export const releaseOutcomeFields = {
   by: text
     .optional()
     .describe('The user who rolled it back, or who aborted its tasks.'),
+  failure: text
+    .optional()
+    .describe('Why it had failed, if a user then rolled it back.'),
   runId: text.optional().describe('Id of the stage run that followed, if any.'),
   problem: z
     .enum(['unhealthy', 'stalled'])

@@ -12,8 +12,7 @@ import { useLanguage } from '../texts/useLanguage';
 import { usePages } from '../data/usePages';
 import { useTexts } from '../texts/useTexts';
 import { durationText } from '../model/time';
-import { ExactTime, Hint, LoadMore, LoadState, StatusBadge } from '../ui';
-import { Rows } from './Rows';
+import { ExactTime, Hint, LoadMore, LoadState, Rows, StatusBadge } from '../ui';
 import { Metric, NO_VALUE } from './useMetricFormatter';
 import styles from './Delivery.module.css';
 

@@ -1,4 +1,3 @@
 export { MetricsPage } from './MetricsPage';
 export { Choice } from './Choice';
 export { DayFields, RangeChoice } from './RangeFields';
-export { Rows } from './Rows';

@@ -310,6 +310,8 @@ export const boardTexts = {
     rerunTasks: 'Rerun tasks',
     rerunTasksIn: 'Rerun tasks in {{stage}}',
     resumeIn: 'Resume automation in {{stage}}',
+    investigate: 'Investigate',
+    investigateIn: 'Investigate {{stage}}',
     allowMerge: 'Override',
     allowMergeIn: 'Override for {{freight}} in {{stage}}',
     merge: 'View pull request',

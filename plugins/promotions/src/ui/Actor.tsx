@@ -10,26 +10,34 @@ export interface ActorProps {
   plain?: boolean;
 }
 
-/** Shows an actor. Users and groups link to their entity pages. */
-export function Actor(props: ActorProps) {
+/** Returns a function that gives the display name of any actor. */
+export function useActorName(): (actor: string) => string {
   const t = useTexts();
   const displayName = useDisplayName();
-  const actor = parseActor(props.actor);
-  switch (actor.kind) {
-    case 'entity':
-      return props.plain ? (
-        <>{displayName(actor.entityRef)}</>
-      ) : (
-        <EntityRefLink entityRef={actor.entityRef} hideIcon disableTooltip />
-      );
-    case 'permission': {
-      const label = permissionText(actor.name);
-      const what: string = label ? t(label) : actor.name;
-      return <>{t('actor.permission', { what })}</>;
+  return ref => {
+    const actor = parseActor(ref);
+    switch (actor.kind) {
+      case 'entity':
+        return displayName(ref);
+      case 'permission': {
+        const label = permissionText(actor.name);
+        const what: string = label ? t(label) : actor.name;
+        return t('actor.permission', { what });
+      }
+      case 'system':
+        return t('actor.system');
+      default:
+        return t(`actor.${actor.kind}`, { name: actor.name });
     }
-    case 'system':
-      return <>{t('actor.system')}</>;
-    default:
-      return <>{t(`actor.${actor.kind}`, { name: actor.name })}</>;
-  }
+  };
+}
+
+/** Shows an actor. Users and groups link to their entity pages. */
+export function Actor({ actor, plain }: ActorProps) {
+  const nameOf = useActorName();
+  return parseActor(actor).kind === 'entity' && !plain ? (
+    <EntityRefLink entityRef={actor} hideIcon disableTooltip />
+  ) : (
+    <>{nameOf(actor)}</>
+  );
 }

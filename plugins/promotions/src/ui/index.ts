@@ -26,6 +26,7 @@ export * from './Problem';
 export * from './ReasonForm';
 export * from './RelativeTime';
 export * from './Remaining';
+export * from './Rows';
 export * from './RuleCard';
 export * from './RuleList';
 export * from './Section';

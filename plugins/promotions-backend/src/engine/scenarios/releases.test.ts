@@ -185,11 +185,15 @@ describeEachDatabase('a release', databases => {
   });
 
   it.each([
-    ['Succeeded', 'Rolled back by ada.'],
-    ['Failed', 'Deployment failed in dev. Rolled back by ada.'],
+    ['Succeeded', 'Rolled back by ada.', {}],
+    [
+      'Failed',
+      'Deployment failed in dev. Rolled back by ada.',
+      { failure: 'Deployment failed in dev.' },
+    ],
   ] as const)(
     'that %s and was rolled back by a user is marked once the older version is promoted',
-    async (phase, message) => {
+    async (phase, message, more) => {
       const setup = await createTestEngine(databases);
       const good = await setup.freight('1.0.0');
       const bad = await setup.freight('2.0.0');
@@ -213,6 +217,7 @@ describeEachDatabase('a release', databases => {
         state: 'RolledBack',
         message,
         by: 'user:default/ada',
+        ...more,
       });
     },
   );

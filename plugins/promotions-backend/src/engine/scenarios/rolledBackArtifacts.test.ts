@@ -112,8 +112,10 @@ describeEachDatabase('an artifact that a rollback removed', databases => {
             kind: 'rolledBack',
             stage: 'dev',
             artifacts: ['orders 1.2.0'],
+            by: 'user:default/ada',
+            reason: 'It crashes.',
             message:
-              'It contains orders 1.2.0. Rolled back in dev manually: It crashes.',
+              'It contains orders 1.2.0. Rolled back in dev by ada: It crashes.',
           },
         ],
       });

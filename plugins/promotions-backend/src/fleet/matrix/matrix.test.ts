@@ -122,7 +122,11 @@ describeEachDatabase('matrix', databases => {
         .filter(({ kind }) => kind === 'paused');
     const since = api.state.now.toISOString();
     expect(await pauses()).toMatchObject([
-      { since, message: expect.stringContaining('Load test') },
+      {
+        since,
+        by: expect.stringMatching(/^user:/),
+        message: expect.stringContaining('Load test'),
+      },
     ]);
     api.state.policy = onlyStage('prod');
     expect(await pauses()).toEqual([

@@ -35,7 +35,11 @@ export async function toRow(
         // A cause can name a hidden stage.
         findings: seesCauses
           ? stage.findings
-          : stage.findings?.map(it => ({ ...it, message: undefined })),
+          : stage.findings?.map(it => ({
+              ...it,
+              by: undefined,
+              message: undefined,
+            })),
         freeze: [...freezes].find(([key]) => stage.freezes?.includes(key))?.[1],
         promotable: promotable || undefined,
       },

@@ -164,9 +164,10 @@ function projectStage(
         tone,
         needs,
         since,
-        message: needsListing({ kind, needs })
-          ? cause.message?.slice(0, MAX_CAUSE_LENGTH)
-          : undefined,
+        ...(needsListing({ kind, needs }) && {
+          by: cause.by,
+          message: cause.message?.slice(0, MAX_CAUSE_LENGTH),
+        }),
       })),
     rolledBackFrom:
       named(replaced)

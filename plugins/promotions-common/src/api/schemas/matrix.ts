@@ -105,6 +105,11 @@ export const matrixStageFields = {
         tone: findingFields.tone,
         needs: findingFields.needs,
         since: findingFields.since,
+        by: text
+          .optional()
+          .describe(
+            'The user who caused it. Omitted in the same cases as `message`.',
+          ),
         message: text
           .optional()
           .describe(

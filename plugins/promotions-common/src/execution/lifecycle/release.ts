@@ -131,9 +131,12 @@ export function releaseOutcome(options: {
   }
   if (rollback) {
     const { reason, by } = rollback;
+    // A success message would contradict the state.
+    const failure = stateOf(run) === 'Failed' ? messageOf(run) : undefined;
+    const summary = [failure, by && `Rolled back by ${personName(by)}.`];
     return {
-      ...outcome('RolledBack', reason ?? rollbackMessage(run, by)),
-      ...(by && !reason && { by }),
+      ...outcome('RolledBack', reason ?? summary.filter(Boolean).join(' ')),
+      ...(by && !reason && { by, ...(failure && { failure }) }),
       runId: run.id,
     };
   }
@@ -180,16 +183,6 @@ function messageOf({ abortedBy, message }: StageRun): string {
   return abortedBy === undefined
     ? message
     : `Tasks aborted by ${personName(abortedBy)}.`;
-}
-
-/** Keeps a failure message, but drops a success message. */
-function rollbackMessage(run: StageRun, by: string | undefined): string {
-  return [
-    stateOf(run) === 'Failed' && messageOf(run),
-    by && `Rolled back by ${personName(by)}.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
 }
 
 function outcome(state: ReleaseState, message?: string): ReleaseOutcome {

@@ -187,7 +187,7 @@ function findingOf(
     cause,
     dueAt,
     needs: isDue ? 'owners' : 'nobody',
-    ...(health !== 'unhealthy' && !isDue && { tone: 'warning' }),
+    ...(health !== 'unhealthy' && !isDue && { tone: 'waiting' }),
   });
 }
 

@@ -1,9 +1,4 @@
-import {
-  formatList,
-  personName,
-  sentence,
-  withCause,
-} from '../../lib/sentences';
+import { formatList, personName, withCause } from '../../lib/sentences';
 import { Decision, Freight } from '../../model';
 import { freightVersion } from '../../versions';
 import { memberDecisions } from '../decision/together';
@@ -27,9 +22,10 @@ export function toWarnings(objections: Objection[]): Warning[] {
         stage,
         ...(rollback?.ineffective && { ineffective: true }),
         ...(artifacts && { artifacts }),
+        ...(rollback?.kind === 'user' && { by: rollback.by }),
+        ...(rollback?.reason && { reason: rollback.reason }),
       };
-      const where = `${stage}${rollback ? describeRollback(rollback) : ''}`;
-      return { ...warning, message: warningText(warning, where) };
+      return { ...warning, message: warningText(warning, mannerOf(rollback)) };
     });
 }
 
@@ -54,26 +50,33 @@ export function warningsToForce(
 }
 
 /** Returns the warning for a caller who cannot view its stage. */
-export function withoutStage({ stage: _, ...warning }: Warning): Warning {
-  return { ...warning, message: warningText(warning, HIDDEN_STAGE) };
+export function withoutStage(full: Warning): Warning {
+  const { stage: _stage, by: _by, reason: _reason, ...warning } = full;
+  return { ...warning, message: warningText(warning) };
 }
 
-function warningText(
-  { kind, ineffective, artifacts }: Omit<Warning, 'message'>,
-  where: string,
-): string {
+/** Returns the message of a warning, with another name for its user. */
+export function warningMessage(
+  warning: Warning,
+  nameOf: (by: string) => string,
+) {
+  return warning.by
+    ? warningText(warning, ` by ${nameOf(warning.by)}`)
+    : warning.message;
+}
+
+function warningText(warning: Omit<Warning, 'message'>, manner = ''): string {
+  const { kind, stage = HIDDEN_STAGE, ineffective, artifacts } = warning;
   const rollback = ineffective ? 'Rollback attempted' : 'Rolled back';
   const what =
     kind === 'rolledBack' ? rollback : 'Passed, and then failed verification';
   const contents = artifacts ? `It contains ${formatList(artifacts)}. ` : '';
-  return sentence(`${contents}${what} in ${where}`);
+  return withCause(`${contents}${what} in ${stage}${manner}`, warning.reason);
 }
 
-/** Names no user, because pages could not show the display name. */
-function describeRollback(mark: NonNullable<Objection['rollback']>): string {
-  const { kind, reason } = mark;
-  const how = kind === 'policy' ? 'automatically' : 'manually';
-  return ` ${how}${reason ? `: ${reason}` : ''}`;
+function mannerOf(mark: Objection['rollback']): string | undefined {
+  const who = mark?.kind === 'cluster' ? 'hand' : personName(mark?.by ?? '');
+  return mark && (mark.kind === 'policy' ? ' automatically' : ` by ${who}`);
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Board, BoardStage } from '../../api';
 import { DOWN } from '../../findings/Draft';
 import { lastOfEachKind, StageFacts } from '../../findings/stageFacts';
 import { stageFindings } from '../../findings/stageFindings';
-import { Finding, FindingKind, isProblemTone, KnownFinding } from '../../model';
+import { Finding, FindingKind, isProblem, KnownFinding } from '../../model';
 
 /** The part of a board that findings refer to. */
 export type FindingsBoard = Partial<
@@ -27,11 +27,10 @@ export function findingsOf(
 }
 
 /** Whether something is wrong, or somebody must act. */
-export function needsAttention({
-  tone,
-  needs,
-}: Pick<Finding, 'tone' | 'needs'>) {
-  return isProblemTone(tone) || needs !== 'nobody';
+export function needsAttention(
+  finding: Pick<Finding, 'kind' | 'tone' | 'needs'>,
+) {
+  return isProblem(finding) || finding.needs !== 'nobody';
 }
 
 /** Returns the text of the first action, unless the finding is ordinary waiting. */

@@ -13,7 +13,7 @@ import {
   fillIn,
   FreightWithStatus,
   isLiveRequest,
-  isProblemTone,
+  isProblem,
   KnownFinding,
 } from '../../model';
 import { isOpen } from '../../pass/gates';
@@ -131,7 +131,7 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
   // Only a question about one version gets other advice than the stage's card.
   // Even that must not be to promote it, which would supersede a rollback.
   const isLeading =
-    isProblemTone(first.tone) &&
+    isProblem(first) &&
     (!options.decision ||
       [stage.promotion, ...stage.queue].some(isRollbackPromotion));
   const action =
@@ -159,9 +159,9 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
 }
 
 function hinders(finding: KnownFinding, stage: BoardStage, ids: string[]) {
-  const { tone, promotionId, freight } = finding;
+  const { promotionId, freight } = finding;
   return (
-    !isProblemTone(tone) ||
+    !isProblem(finding) ||
     (promotionId !== undefined && promotionId === stage.promotion?.id) ||
     freight.some(id => ids.includes(id))
   );

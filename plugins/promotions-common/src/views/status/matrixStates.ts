@@ -1,7 +1,7 @@
 import type { MatrixQuery, MatrixRow, MatrixStage } from '../../api';
 import { FAR_BEHIND_VERSIONS } from '../../api/schemas/matrix';
 import { byUrgency } from '../../findings/stageFindings';
-import { FindingKind, FINDINGS, isProblemTone } from '../../model';
+import { FindingKind, FINDINGS, isProblem } from '../../model';
 
 /** A value of the matrix's state filter. */
 export type MatrixState = NonNullable<MatrixQuery['state']>[number];
@@ -35,7 +35,7 @@ export function matrixFindings(stage: FindingFields): MatrixFinding[] {
   }
   return all.sort(byUrgency).map(it => ({
     ...it,
-    needs: isProblemTone(it.tone) ? 'owners' : 'nobody',
+    needs: isProblem(it) ? 'owners' : 'nobody',
   }));
 }
 

@@ -1,10 +1,9 @@
 import { ReactNode } from 'react';
 import { Policy } from '@promotions/backstage-plugin-promotions-common';
-import { Rows } from '../../metrics';
 import { useLanguage } from '../../texts/useLanguage';
 import { useTexts } from '../../texts/useTexts';
 import { durationText } from '../../model/time';
-import { Hint, Warnings } from '../../ui';
+import { Hint, Rows, Warnings } from '../../ui';
 import { GateText } from '../../promotion/Gates';
 import { RuleSource, ScopeFacts } from '../ScopeFacts';
 

@@ -1,7 +1,10 @@
 import { useState } from 'react';
 import { Button, Checkbox, Link } from '@backstage/ui';
 import { BulkRow } from '@promotions/backstage-plugin-promotions-common';
-import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  memberDecisions,
+  warningMessage,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { BulkResult } from './useBulkRun';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useRunHref } from '../../navigation/useRunHref';
@@ -9,7 +12,7 @@ import { useTexts } from '../../texts/useTexts';
 import { isPossible } from './bulk';
 import { componentName } from './componentName';
 import { CommitsFold } from '../../promotion/Changes';
-import { Hint, Sentence, StatusBadge, TableHead } from '../../ui';
+import { Hint, Sentence, StatusBadge, TableHead, useActorName } from '../../ui';
 import tables from '../../ui/table.module.css';
 import styles from './Bulk.module.css';
 
@@ -123,6 +126,7 @@ function Line(props: {
   const t = useTexts();
   const hrefOf = usePipelineHref();
   const runHref = useRunHref();
+  const actorName = useActorName();
   const name = componentName(pipeline);
   const message =
     (result ?? row).message ??
@@ -131,7 +135,7 @@ function Line(props: {
     row.decision?.overwrites,
     ...(row.decision ? memberDecisions(row.decision) : [])
       .flatMap(own => own.warnings ?? [])
-      .map(warning => warning.message),
+      .map(warning => warningMessage(warning, actorName)),
   ].filter(Boolean);
   return (
     <tr>

@@ -15,12 +15,12 @@ import {
   CsvButton,
   Empty,
   ExactTime,
-  LoadMore,
   Loading,
+  LoadMore,
   Problem,
+  Rows,
   Section,
 } from '../../ui';
-import { Rows } from '../../metrics';
 import { AllowedBy, Change, Status } from './cells';
 import { csvRows } from './csvRows';
 import { detailsOf } from './details';

@@ -97,14 +97,18 @@ describe('FleetAttention', () => {
         having(
           'c',
           finding('verified', 'success', { needs: 'nobody' }),
-          finding('paused', 'waiting', { needs: 'nobody' }),
+          finding('paused', 'waiting', {
+            needs: 'nobody',
+            by: 'user:default/bob',
+            message: 'Load test.',
+          }),
         ),
       ]),
     );
     expect(await lines()).toEqual([
       'b live Rolled back 23h ago View',
       'a live Automation paused 1d ago View',
-      'c live Automation paused View',
+      'c live Automation paused by bob: Load test. View',
     ]);
   });
 

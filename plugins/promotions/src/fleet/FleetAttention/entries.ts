@@ -4,6 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   byUrgency,
+  isProblem,
   MatrixFinding,
   matrixFindings,
   needsListing,
@@ -15,23 +16,18 @@ import { StagesInState } from './useStagesInState';
 const MAX_ROLLBACK_AGE_MS = DAY;
 
 /** A line of the list: an approval, a stage's finding, or an invalid document. */
-export type Entry = Pick<MatrixFinding, 'kind' | 'tone'> &
-  (
-    | { approval: InboxItem }
-    | { row: MatrixRow; stage?: string; finding?: MatrixFinding }
-  );
-
-/** An invalid document stops no stage, so it follows the stages' problems. */
-const INVALID_DOCUMENT = { kind: 'originFailing', tone: 'warning' } as const;
+export type Entry =
+  | { approval: InboxItem }
+  | { row: MatrixRow; stage?: string; finding?: MatrixFinding };
 
 /** Returns at most one finding per stage and the approvals, most urgent first. */
 export function entriesOf(
   stages: StagesInState['items'],
   approvals: InboxItem[],
 ): Entry[] {
-  const ofStages = stages.flatMap(({ row, stage }): Entry[] => {
+  const ofStages = stages.flatMap(({ row, stage }) => {
     if (!stage) {
-      return [{ ...INVALID_DOCUMENT, row }];
+      return [];
     }
     const isMineToOverride = approvals.some(
       it =>
@@ -47,10 +43,18 @@ export function entriesOf(
     );
     return finding ? [{ ...finding, row, stage: stage.name, finding }] : [];
   });
-  const ofApprovals = approvals.map(
-    (approval): Entry => ({ kind: 'needsApproval', tone: 'waiting', approval }),
-  );
-  return [...ofStages, ...ofApprovals].sort(byUrgency);
+  const ofApprovals = approvals.map(approval => ({
+    kind: 'needsApproval',
+    tone: 'waiting',
+    approval,
+  }));
+  const all = [...ofStages, ...ofApprovals].sort(byUrgency);
+  return [
+    ...all.filter(isProblem),
+    // An invalid document stops no stage, so it follows the stages' problems.
+    ...stages.flatMap(({ row, stage }) => (stage ? [] : { row })),
+    ...all.filter(it => !isProblem(it)),
+  ];
 }
 
 function isOldRollback({ kind, since }: MatrixFinding): boolean {

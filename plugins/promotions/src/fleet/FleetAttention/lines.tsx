@@ -1,3 +1,4 @@
+import { ReactNode } from 'react';
 import { ButtonLink } from '@backstage/ui';
 import {
   InboxItem,
@@ -9,11 +10,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Tone } from '../../model/tones';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
-import { useReviewHref } from '../../navigation/useReviewHref';
 import { useInboxItem } from '../../promotion/ApprovalsPage/useInboxItem';
+import { ReviewButton } from '../../promotion/Requests';
 import { useTexts } from '../../texts/useTexts';
 import { RelativeTime, Sentence, StatusBadge } from '../../ui';
-import { useFindingLabel } from '../../ui/useFindingTexts';
+import { useFindingCause, useFindingLabel } from '../../ui/useFindingTexts';
 import { fullNameOf } from '../MatrixPage/rows';
 import styles from './FleetAttention.module.css';
 
@@ -25,6 +26,7 @@ export function FindingLine(props: {
 }) {
   const t = useTexts();
   const label = useFindingLabel();
+  const causeOf = useFindingCause();
   const hrefOf = usePipelineHref();
   const { row, stage, finding } = props;
   const component = fullNameOf(row);
@@ -34,25 +36,29 @@ export function FindingLine(props: {
       stage={stage}
       tone={finding?.tone ?? 'danger'}
       status={finding ? label(finding) : t('matrix.states.invalidDocument')}
-      cause={finding?.message}
+      cause={finding && causeOf(finding)}
       since={finding?.since}
-      action={t('fleetAttention.view')}
-      actionName={t('fleetAttention.viewOf', {
-        name: [component, stage].join(' ').trim(),
-      })}
-      href={hrefOf(
-        { id: row.pipelineId, entityRef: row.entityRef },
-        stage ? { stage } : {},
-      )}
-    />
+    >
+      <ButtonLink
+        variant="tertiary"
+        aria-label={t('fleetAttention.viewOf', {
+          name: [component, stage].join(' ').trim(),
+        })}
+        href={hrefOf(
+          { id: row.pipelineId, entityRef: row.entityRef },
+          stage ? { stage } : {},
+        )}
+      >
+        {t('fleetAttention.view')}
+      </ButtonLink>
+    </Line>
   );
 }
 
 export function ApprovalLine({ item }: { item: InboxItem }) {
   const t = useTexts();
-  const { pipeline, stage, freight, promotion, gates, overridable = [] } = item;
-  const { component, version, subject } = useInboxItem(item);
-  const hrefOf = useReviewHref();
+  const { stage, promotion } = item;
+  const { component, version, review } = useInboxItem(item);
   return (
     <Line
       component={component}
@@ -65,14 +71,9 @@ export function ApprovalLine({ item }: { item: InboxItem }) {
           : version
       }
       since={promotion?.request?.since ?? promotion?.createdAt}
-      action={t('approvals.review')}
-      actionName={t('approvals.reviewOf', {
-        freight: subject,
-        stage,
-        gate: [...gates, ...overridable].join(', '),
-      })}
-      href={hrefOf(pipeline.id, stage, freight.id)}
-    />
+    >
+      <ReviewButton {...review} variant="tertiary" />
+    </Line>
   );
 }
 
@@ -83,10 +84,8 @@ function Line(props: {
   status: string;
   cause: string | undefined;
   since: string | undefined;
-  action: string;
-  /** Accessible name of the button. */
-  actionName: string;
-  href: string | undefined;
+  /** The button. */
+  children: ReactNode;
 }) {
   const { component, stage = '', cause, since } = props;
   return (
@@ -105,13 +104,7 @@ function Line(props: {
         )}
       </span>{' '}
       <small>{since && <RelativeTime at={since} narrow />}</small>{' '}
-      <ButtonLink
-        variant="tertiary"
-        aria-label={props.actionName}
-        href={props.href}
-      >
-        {props.action}
-      </ButtonLink>
+      {props.children}
     </li>
   );
 }

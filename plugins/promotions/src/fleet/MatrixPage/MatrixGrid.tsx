@@ -15,7 +15,7 @@ import {
 import { useGridFocus } from './useGridFocus';
 import { useTexts } from '../../texts/useTexts';
 import { useViewport } from '../../ui/useViewport';
-import { GridColumn } from './columns';
+import { finalColumn, GridColumn } from './columns';
 import { columnsIn, edgesOf, NAME_HEIGHT } from './layout';
 import { RowRange } from './pages';
 import { linesOf } from './rows';
@@ -54,6 +54,7 @@ export function MatrixGrid(props: {
   const grid = useRef<HTMLDivElement>(null);
   const [rem] = useState(fontSize);
   const lines = useMemo(() => linesOf(rows, order), [rows, order]);
+  const pinned = useMemo(() => finalColumn(rows, columns), [rows, columns]);
   const viewport = useViewport(grid, 'down');
   const edges = useMemo(
     () => edgesOf(lines, columns, rem, isPhone),
@@ -130,6 +131,7 @@ export function MatrixGrid(props: {
         <PipelineCells
           row={row}
           columns={columns}
+          pinned={pinned}
           isPhone={isPhone}
           tabStop={index === focus.row ? focus.column : undefined}
           isSelected={isSelected}
@@ -177,6 +179,7 @@ export function MatrixGrid(props: {
                 role="columnheader"
                 key={column.name}
                 className={styles.cell}
+                data-pinned={column.name === pinned}
                 title={(column.folded ?? [column])
                   .map(({ name, title = name }) => title)
                   .join(', ')}

@@ -16,6 +16,8 @@ import styles from './MatrixPage.module.css';
 export const PipelineCells = memo(function Cells(props: {
   row: MatrixRow;
   columns: GridColumn[];
+  /** Name of the column that stays in view. */
+  pinned?: string;
   isPhone: boolean;
   /** Column of the grid's tab stop, if it is in this row. */
   tabStop?: number;
@@ -71,6 +73,7 @@ export const PipelineCells = memo(function Cells(props: {
             role="gridcell"
             key={column.name}
             className={styles.cell}
+            data-pinned={column.name === props.pinned}
             tabIndex={cell ? undefined : tabIndex(index + 2)}
           >
             {cell ? (

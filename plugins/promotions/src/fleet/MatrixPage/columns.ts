@@ -126,3 +126,11 @@ export function cellIn(
     }
   );
 }
+
+/** Returns the name of the column in which most pipelines end: production. */
+export function finalColumn(rows: MatrixRow[], columns: GridColumn[]) {
+  const lastFirst = columns.filter(({ folded }) => !folded).reverse();
+  const ends = rows.map(row => lastFirst.find(column => cellIn(row, column)));
+  const count = (column: GridColumn) => ends.filter(it => it === column).length;
+  return lastFirst.sort((a, b) => count(b) - count(a)).at(0)?.name;
+}

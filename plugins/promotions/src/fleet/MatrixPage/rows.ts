@@ -8,7 +8,7 @@ import {
   behindOf,
   byUrgency,
   CsvRows,
-  isProblemTone,
+  isProblem,
   matrixFindings,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { shortRef } from '../../model/fleetFilter';
@@ -62,7 +62,7 @@ export function fullNameOf(row: MatrixRow): string {
 export const firstFinding = (stage: MatrixStage) => matrixFindings(stage)[0];
 
 export function hasProblem(stage: MatrixStage): boolean {
-  return isProblemTone(firstFinding(stage).tone);
+  return isProblem(firstFinding(stage));
 }
 
 /**

@@ -221,8 +221,7 @@ export function PipelineView(props: PipelineViewProps) {
             freight: state.request.split(','),
           }}
           onChanged={changed}
-          // With another key, this replaces the history entry instead of going back.
-          onClose={() => change({ ...CLOSED_PANEL, freight: state.freight })}
+          onClose={() => change(CLOSED_PANEL)}
         />
       )}
       {dialog && <DraftDialog {...dialog} />}

@@ -1,11 +1,17 @@
-import { waitFor } from '@testing-library/react';
+import { screen, waitFor } from '@testing-library/react';
 import { TestApiProvider } from '@backstage/frontend-test-utils';
 import { DefaultEntityPresentationApi } from '@backstage/plugin-catalog';
 import { entityPresentationApiRef } from '@backstage/plugin-catalog-react';
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { guardedBoard, straightBoard } from '../../__testUtils__/boards';
-import { ago, BOB, makePromotion } from '../../__testUtils__/build';
+import {
+  ago,
+  BOB,
+  makeDecision,
+  makePromotion,
+  makeRequirement,
+} from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PromotionsTab } from '.';
@@ -43,6 +49,8 @@ it.each<[string, Partial<Promotion>]>([
     {
       abortRequestedBy: BOB,
       startedAt: ago(9),
+      message: "Aborted by bob. Cleanup failed. Step 'undo': HTTP 500",
+      cause: 'Aborted by bob. Cleanup failed. HTTP 500',
       outcome: { state: 'Aborted', message: 'Aborted by bob. Cleanup failed.' },
     },
   ],
@@ -56,6 +64,7 @@ it.each<[string, Partial<Promotion>]>([
       outcome: {
         state: 'RolledBack',
         by: BOB,
+        failure: 'It failed.',
         message: 'It failed. Rolled back by bob.',
       },
     },
@@ -75,4 +84,64 @@ it('names the user in the sentence of a finding', async () => {
   await waitFor(() =>
     expect(document.body).toHaveTextContent(/paused.* by Bob Builder/),
   );
+});
+
+it('names the user in the warning about a rolled-back version', async () => {
+  const warning = {
+    kind: 'rolledBack',
+    stage: 'staging',
+    by: BOB,
+    reason: 'It leaks.',
+    message: 'Rolled back in staging by bob: It leaks.',
+  } as const;
+  const suggestion = makeDecision('prod', 'calm-fox', [], {
+    warnings: [warning],
+  });
+  openTab(new FakePromotionsApi(guardedBoard({ suggestion })));
+
+  expect(
+    await screen.findByText(/Rolled back in staging by Bob Builder: It leaks/),
+  ).toBeVisible();
+});
+
+describe('a refusal', () => {
+  const rejected = makeDecision('prod', 'calm-fox', [
+    makeRequirement('rejected', {
+      kind: 'rejected',
+      status: 'Unmet',
+      message: 'Rejected by bob: No.',
+      details: { by: BOB, reason: 'No.' },
+    }),
+  ]);
+
+  it.each([
+    ['Rejected', { state: 'rejected' }],
+    [
+      'Declined',
+      { state: 'declined', declined: { by: BOB, at: ago(1), comment: 'No.' } },
+    ],
+  ] as const)('of a request names the user: %s', async (word, request) => {
+    const promotion = makePromotion('prod', 'calm-fox', {
+      phase: 'Pending',
+      message: `${word} by bob: No.`,
+      request: { ...request, since: ago(1) },
+    });
+    const board = guardedBoard({ queue: [promotion], suggestion: rejected });
+    openTab(new FakePromotionsApi(board));
+
+    expect(
+      await screen.findByText(`${word} by Bob Builder: No.`),
+    ).toBeVisible();
+  });
+
+  it("names the user in its requirement's tooltip", async () => {
+    const queue = [makePromotion('prod', 'calm-fox', { phase: 'Pending' })];
+    openTab(
+      new FakePromotionsApi(guardedBoard({ queue, suggestion: rejected })),
+    );
+
+    expect(
+      await screen.findByTitle('Rejected by Bob Builder: No.'),
+    ).toBeVisible();
+  });
 });

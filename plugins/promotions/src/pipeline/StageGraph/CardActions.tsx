@@ -17,6 +17,7 @@ import { CardPartProps } from './props';
 import { RequirementProgress, RequirementTitle } from './RequirementLabels';
 import { ButtonAction, buttonActions } from '../../model/findings';
 import {
+  ActionButton,
   FindingButton,
   usePermittedActions,
 } from '../../promotion/FindingActions';
@@ -34,6 +35,8 @@ export function CardActions(
     isRequestListed?: boolean;
     /** Optional. Defaults to those of all findings. */
     actions?: ButtonAction[];
+    /** Adds a primary button that opens the panel, if no action is primary. */
+    onInvestigate?(): void;
   },
 ) {
   const t = useTexts();
@@ -55,9 +58,18 @@ export function CardActions(
     actions.some(isPromotion) &&
     !permitted.some(isPromotion) &&
     !isRequestListed;
-  return permitted.length > 0 || isForbidden ? (
+  const investigate = !primary && props.onInvestigate;
+  return permitted.length > 0 || isForbidden || investigate ? (
     <div className={styles.part} data-testid="situation-actions">
       <div className={styles.actions}>
+        {investigate && (
+          <ActionButton
+            kind="investigate"
+            freight=""
+            stage={stage.name}
+            onPress={investigate}
+          />
+        )}
         {permitted.map(action => (
           <FindingButton
             key={`${action.button} ${action.freight} ${action.promotionId}`}

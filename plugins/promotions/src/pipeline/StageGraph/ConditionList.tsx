@@ -1,4 +1,4 @@
-import { isProblemTone } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   BoardStage,
   Finding,
@@ -103,11 +103,11 @@ export function ConditionBadge(props: Props & { check: StageCheck }) {
 
 /** How long a problem has lasted, or when it happened. A stall's cause has its duration. */
 function Age({ finding }: { finding: Finding }) {
-  const { since, tone, cause, detailOf } = finding;
+  const { since, cause, detailOf } = finding;
   if (
     !since ||
     detailOf ||
-    !isProblemTone(tone) ||
+    !isProblem(finding) ||
     hasKind(finding, 'stalled', 'rollbackStalled')
   ) {
     return null;

@@ -7,6 +7,7 @@ import {
 import {
   memberDecisions,
   sentence,
+  warningMessage,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Texts, useTexts } from '../../texts/useTexts';
 import {
@@ -14,7 +15,7 @@ import {
   reasonNotToShip,
   reasonTitle,
 } from '../../promotion/Decision/doNotShip';
-import { StatusBadge } from '../../ui';
+import { StatusBadge, useActorName } from '../../ui';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
@@ -30,12 +31,14 @@ export function DoNotShip(props: {
   isCompact?: boolean;
 }) {
   const t = useTexts();
+  const actorName = useActorName();
   const { stage, freight, name, decision } = props;
   const reason = freight && reasonNotToShip(stage, freight, decision);
   if (!reason) {
     return null;
   }
-  const { kind, cause, stages, isAttempt } = reason;
+  const { kind, warning, stages, isAttempt } = reason;
+  const cause = warning ? warningMessage(warning, actorName) : reason.cause;
   if (props.isSkipped) {
     return (
       <p className={styles.secondary} title={cause}>

@@ -1,5 +1,5 @@
 import { Finding } from '@promotions/backstage-plugin-promotions-common';
-import { isProblemTone } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import { adviceBesideButtons } from '../../model/findings';
 import { rolledBackBy } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
@@ -62,7 +62,7 @@ export function FindingMessage(
   const advice = !isCompact && adviceBesideButtons(finding);
   return (
     <>
-      {text && (!isCompact || isProblemTone(finding.tone)) && (
+      {text && (!isCompact || isProblem(finding)) && (
         <Message text={text} tone={finding.tone} />
       )}
       {advice && <Message text={advice} isAdvice />}

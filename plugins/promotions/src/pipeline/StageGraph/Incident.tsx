@@ -7,7 +7,7 @@ import { useTexts } from '../../texts/useTexts';
 import { StatusBadge } from '../../ui';
 import { useFindingSentence } from '../../ui/useFindingTexts';
 import { cardFindings } from '../board/cardFindings';
-import { incidentParts } from '../board/incident';
+import { furtherFindings } from '../board/incident';
 import { StageCheck, stageChecks } from '../board/stageChecks';
 import { ConditionBadge, ConditionList, openCheck } from './ConditionList';
 import { FindingMessage, useLabelWithVersion } from './Findings';
@@ -75,7 +75,7 @@ export function FurtherFindings(props: CardPartProps) {
   const labelOf = useLabelWithVersion(props);
   const sentenceOf = useFindingSentence(stage, nameOf);
   const checks = stageChecks(stage);
-  const findings = incidentParts(stage).further.filter(
+  const findings = furtherFindings(stage).filter(
     finding => !checks.some(it => it.finding === finding),
   );
   return findings.length === 0 ? null : (

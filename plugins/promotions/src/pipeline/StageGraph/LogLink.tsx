@@ -1,7 +1,7 @@
 import { Link } from '@backstage/ui';
 import {
   findingsOf,
-  isProblemTone,
+  isProblem,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
@@ -32,9 +32,7 @@ export function LogLink(props: {
 
 /** Links to the log of a deployment or verification that has a problem. */
 export function RunLogLink({ stage, nameOf }: CardPartProps) {
-  const finding = findingsOf(stage).find(
-    it => it.runId && isProblemTone(it.tone),
-  );
+  const finding = findingsOf(stage).find(it => it.runId && isProblem(it));
   return finding?.promotionId ? (
     <LogLink
       promotionId={finding.promotionId}

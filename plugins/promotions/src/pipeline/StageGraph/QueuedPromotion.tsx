@@ -1,4 +1,3 @@
-import { Button } from '@backstage/ui';
 import {
   Decision,
   Promotion,
@@ -11,12 +10,17 @@ import { useOpenRequest } from '../../navigation/useOpenRequest';
 import { useTexts } from '../../texts/useTexts';
 import { queuedVerdict } from '../board/waiting';
 import { Actor } from '../../ui';
+import { awaitsDecision } from './cardApprovals';
 import { MembersNotToShip } from './DoNotShip';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import { RequirementChecklist } from './RequirementChecklist';
 import { Contacts } from './Contacts';
-import { RequestBadge } from '../../promotion/Requests';
+import {
+  RequestBadge,
+  ReviewButton,
+  useRequestMessage,
+} from '../../promotion/Requests';
 import { VersionHeading } from './VersionHeading';
 import styles from './StageCard.module.css';
 
@@ -39,9 +43,9 @@ export function QueuedPromotion(
   const isRollback = isRollbackPromotion(promotion);
   const isLive = isLiveRequest(promotion);
   const more = isLive ? stage.queue.filter(isLiveRequest).length - 1 : 0;
-  const { promote, override, abort } = stage.permissions;
+  const message = useRequestMessage()(promotion, decision);
   const needsOverride = promotion.request?.state === 'needsOverride';
-  const awaitsUser = isLive ? needsOverride && override : promote || abort;
+  const awaitsUser = awaitsDecision(stage, promotion);
   // Otherwise it waits for its turn, or approvals can no longer start it.
   const blocking =
     isLive &&
@@ -70,9 +74,9 @@ export function QueuedPromotion(
           isBrief={isRollback}
         />
       ) : (
-        promotion.message && <Message text={promotion.message} />
+        message && <Message text={message} />
       )}
-      {needsOverride && !override && (
+      {needsOverride && !stage.permissions.override && (
         <p className={styles.secondary}>
           {t('action.overrideRequested')}
           <Contacts who={stage.contacts?.override} plain={isCompact} />
@@ -80,14 +84,13 @@ export function QueuedPromotion(
       )}
       <div className={styles.inline}>
         {awaitsUser && (
-          <Button
-            size="small"
-            variant={isLive ? 'primary' : 'secondary'}
-            aria-label={t('request.reviewOf', names)}
+          <ReviewButton
+            {...names}
+            variant={
+              isLive && !props.isReviewSecondary ? 'primary' : 'secondary'
+            }
             onPress={open}
-          >
-            {t('approvals.review')}
-          </Button>
+          />
         )}
         <span className={styles.secondary}>
           {t('stageCard.requestedBy')}{' '}

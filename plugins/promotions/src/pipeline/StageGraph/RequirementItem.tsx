@@ -9,15 +9,21 @@ import {
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
-import { RequirementMessage } from '../../promotion/Decision/RequirementMessage';
+import { useOpenRequest } from '../../navigation/useOpenRequest';
+import {
+  RequirementMessage,
+  useRequirementMessage,
+} from '../../promotion/Decision/RequirementMessage';
+import { requirementName } from '../../promotion/Decision/requirementName';
+import { ReviewButton } from '../../promotion/Requests';
 import { useTexts } from '../../texts/useTexts';
+import { approvableMembers } from './cardApprovals';
 import { causesOf } from './rootCauses';
 import { Actors, StatusBadge } from '../../ui';
 import { RootCauses } from '../RootCauses';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import { RequirementProgress, RequirementTitle } from './RequirementLabels';
-import { ReviewButton } from './ReviewButton';
 import cardStyles from './StageCard.module.css';
 import styles from './RequirementChecklist.module.css';
 
@@ -42,7 +48,14 @@ interface RequirementItemProps extends CardPartProps {
 /** One requirement, with its cause and its action if it is not met. */
 export function RequirementItem(props: RequirementItemProps) {
   const t = useTexts();
-  const { requirement } = props;
+  const openRequest = useOpenRequest();
+  const messageOf = useRequirementMessage();
+  const { stage, decision, requirement, me } = props;
+  const { id, kind } = requirement;
+  const approvable =
+    me && kind === 'approval'
+      ? approvableMembers({ stage, decision, id, me }).map(it => it.freight)
+      : [];
   const Icon = ICONS[requirement.status];
   // An approval step can have instructions for its approvers.
   const stepMessage = requirement.approval && requirement.details?.message;
@@ -50,7 +63,7 @@ export function RequirementItem(props: RequirementItemProps) {
     <li className={styles.item} data-status={requirement.status}>
       <Icon aria-hidden fontSize="inherit" className={styles.icon} />
       <div className={styles.line}>
-        <span className={styles.title} title={requirement.message}>
+        <span className={styles.title} title={messageOf(requirement)}>
           <VisuallyHidden>
             {t(`requirement.${requirement.status}`)}:{' '}
           </VisuallyHidden>
@@ -59,20 +72,28 @@ export function RequirementItem(props: RequirementItemProps) {
         <span className={styles.progress}>
           <RequirementProgress {...props} />
         </span>
-        <ReviewButton {...props} />
-      </div>
-      {isOpen(requirement) &&
-        !(props.isBrief && requirement.kind === 'freeze') && (
-          <div className={styles.reason}>
-            {typeof stepMessage === 'string' && <Message text={stepMessage} />}
-            {requirement.runningPlanChanges && (
-              <StatusBadge tone="warning" plain>
-                {t('approvals.runningChanges')}
-              </StatusBadge>
-            )}
-            <Reason {...props} />
-          </div>
+        {approvable.length > 0 && (
+          <ReviewButton
+            className={styles.approve}
+            variant={props.isReviewSecondary ? 'secondary' : 'primary'}
+            freight={approvable.map(props.nameOf).join(', ')}
+            stage={stage.name}
+            gate={requirementName(requirement)}
+            onPress={() => openRequest(stage.name, approvable)}
+          />
         )}
+      </div>
+      {isOpen(requirement) && !(props.isBrief && kind === 'freeze') && (
+        <div className={styles.reason}>
+          {typeof stepMessage === 'string' && <Message text={stepMessage} />}
+          {requirement.runningPlanChanges && (
+            <StatusBadge tone="warning" plain>
+              {t('approvals.runningChanges')}
+            </StatusBadge>
+          )}
+          <Reason {...props} />
+        </div>
+      )}
     </li>
   );
 }

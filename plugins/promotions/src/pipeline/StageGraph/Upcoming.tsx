@@ -5,8 +5,14 @@ import { useTexts } from '../../texts/useTexts';
 import { isDecisionFor, memberIds } from '../../model/freightSets';
 import { requestedRollback, skippedVersion } from '../../model/rollback';
 import { nextOffer } from '../board/nextOffer';
-import { cardButtons, hasIncident, incidentParts } from '../board/incident';
+import {
+  cardButtons,
+  hasIncident,
+  incidentPromotion,
+  remedyRequests,
+} from '../board/incident';
 import { cardFindings } from '../board/cardFindings';
+import { awaitsApproval, awaitsDecision } from './cardApprovals';
 import { FindingLines } from './Findings';
 import { DoNotShip } from './DoNotShip';
 import { FurtherFindings } from './Incident';
@@ -32,7 +38,7 @@ export function Upcoming(props: CardPartProps) {
   const t = useTexts();
   const { stage, live, selected, decisions, nameOf } = props;
   const { freightById } = live;
-  const incident = hasIncident(stage) ? incidentParts(stage) : undefined;
+  const incident = hasIncident(stage);
   const offer = nextOffer({
     stage,
     freightById,
@@ -46,7 +52,7 @@ export function Upcoming(props: CardPartProps) {
   const { note } = offer;
   // In an incident, the next version waits in the menu.
   const next = incident && !selected ? undefined : offer.next;
-  const requests = incident?.requests ?? stage.queue;
+  const requests = incident ? remedyRequests(stage) : stage.queue;
   const [queued] = requests;
   const queuedDecision = useQueuedDecision(props, queued);
   const skipped =
@@ -70,6 +76,14 @@ export function Upcoming(props: CardPartProps) {
       kind !== 'needsApproval' ||
       !checklists.some(it => it && memberIds(it).includes(freight[0])),
   );
+  // An incident has one primary button: its first action, Review or Investigate.
+  const isReviewSecondary = incident && actions.some(it => it.isFirst);
+  const hasReview =
+    (queued && isLiveRequest(queued) && awaitsDecision(stage, queued)) ||
+    [queuedDecision, ...(stage.asks ?? [])].some(
+      it => it && props.me && awaitsApproval(stage, it, props.me),
+    );
+  const part = { ...props, isReviewSecondary };
   const flags = (
     <StageFlags
       stage={stage}
@@ -84,7 +98,7 @@ export function Upcoming(props: CardPartProps) {
   return (
     <div className={styles.upcoming} data-testid="upcoming">
       {(stage.promotion || !isAboutSelection) &&
-        (incident?.hasPromotion ?? true) && (
+        (!incident || incidentPromotion(stage)) && (
           <PromotionStatus {...props} isBrief={Boolean(incident && lead)} />
         )}
       {!incident && <FindingLines {...props} findings={lines} />}
@@ -92,7 +106,7 @@ export function Upcoming(props: CardPartProps) {
       {stage.asks?.map(decision => (
         <RequirementChecklist
           key={decision.requirements[0].id}
-          {...props}
+          {...part}
           decision={decision}
         />
       ))}
@@ -100,12 +114,17 @@ export function Upcoming(props: CardPartProps) {
         <CardActions
           {...props}
           actions={actions}
+          onInvestigate={
+            incident && (isReviewSecondary || !hasReview)
+              ? () => props.onOpen(stage.name, 'now')
+              : undefined
+          }
           isRequestListed={queued && queued === requestedRollback(stage)}
         />
       )}
       {queued && (
         <QueuedPromotion
-          {...props}
+          {...part}
           promotion={queued}
           decision={queuedDecision}
         />

@@ -1,8 +1,12 @@
 import {
   BoardStage,
   Decision,
+  Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isLiveRequest,
+  memberDecisions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   approvalActions,
   CurrentUser,
@@ -24,10 +28,29 @@ export function awaitsApprovalBy(stage: BoardStage, me: CurrentUser): boolean {
   const requested =
     suggestion && requesterOf(stage, suggestion.freight) ? [suggestion] : [];
   return [...stepApprovals, ...requested].some(decision =>
-    decision.requirements.some(
-      ({ id }) => approvableMembers({ stage, decision, id, me }).length > 0,
-    ),
+    awaitsApproval(stage, decision, me),
   );
+}
+
+/** Whether a requirement of the decision waits for the user's approval. */
+export function awaitsApproval(
+  stage: BoardStage,
+  decision: Decision,
+  me: CurrentUser,
+): boolean {
+  return decision.requirements.some(
+    ({ id }) => approvableMembers({ stage, decision, id, me }).length > 0,
+  );
+}
+
+/** Whether the user can override, confirm or withdraw a request that needs it. */
+export function awaitsDecision(
+  { permissions }: BoardStage,
+  promotion: Promotion,
+) {
+  return isLiveRequest(promotion)
+    ? promotion.request?.state === 'needsOverride' && permissions.override
+    : permissions.promote || permissions.abort;
 }
 
 /** Returns the members of a decision that wait for the user's approval. */

@@ -156,6 +156,10 @@ describe('a calm card', () => {
     });
     const prod = await card({ conditions: [replaced] });
     expect(prod.getByText('Not ready')).toBeVisible();
+    expect(screen.getByTestId('stage-prod')).toHaveAttribute(
+      'data-health',
+      'waiting',
+    );
     expect(prod.getByText('Smoke test')).toBeVisible();
     expect(prod.getByText('Promote 6.6.0')).toBeVisible();
   });

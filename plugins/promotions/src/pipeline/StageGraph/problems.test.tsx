@@ -65,6 +65,31 @@ describe('the card of a release in progress', () => {
     );
   });
 
+  it.each([
+    ['Roll back to 6.5.0', UNHEALTHY, ['promote']],
+    ['Investigate', UNHEALTHY, []],
+    ['Investigate', STALLED, ['promote']],
+  ] as const)('has one primary button: %s (%#)', async (name, problem, may) => {
+    const { card } = await open({
+      ...deploying(problem),
+      permissions: permissions(...may),
+    });
+    expect(
+      within(card)
+        .getAllByRole('button')
+        .filter(it => it.dataset.variant === 'primary')
+        .map(it => it.textContent),
+    ).toEqual([name]);
+  });
+
+  it('opens the panel to investigate', async () => {
+    await open(deploying(STALLED));
+    await userEvent.click(screen.getByLabelText('Investigate prod'));
+    expect(
+      await screen.findByRole('dialog', { name: 'Stage prod' }),
+    ).toHaveTextContent('Check that the deployment tool has synced');
+  });
+
   it('offers to abort a promotion that has a problem', async () => {
     const promotion = makePromotion('prod', 'calm-fox', {
       phase: 'Running',

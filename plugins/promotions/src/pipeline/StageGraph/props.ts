@@ -34,4 +34,6 @@ export interface StageCardProps extends StageGraphProps {
 export interface CardPartProps extends StageCardProps {
   /** Returns the display name for a freight ID. */
   nameOf(freight: string): string;
+  /** Whether another button than Review is the card's primary one. */
+  isReviewSecondary?: boolean;
 }

@@ -2,7 +2,11 @@ import { Button } from '@backstage/ui';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { rolledBackBy } from '../../model/rollback';
 import { useOpenRequest } from '../../navigation/useOpenRequest';
-import { RequestBadge, Requester } from '../../promotion/Requests';
+import {
+  RequestBadge,
+  Requester,
+  useRequestMessage,
+} from '../../promotion/Requests';
 import { useTexts } from '../../texts/useTexts';
 import { Hint, Section, Sentence } from '../../ui';
 import { queuedVerdict } from '../board/waiting';
@@ -16,6 +20,7 @@ export function QueueLines(props: {
 }) {
   const t = useTexts();
   const openRequest = useOpenRequest();
+  const messageOf = useRequestMessage();
   const { stage, nameOf } = props;
   return stage.queue.length > 0 ? (
     <Section title={t('panel.requests')} level="h3">
@@ -23,6 +28,7 @@ export function QueueLines(props: {
         {stage.queue.map(promotion => {
           const freight = promotion.freight.map(nameOf).join(', ');
           const from = rolledBackBy(promotion).map(nameOf).join(', ');
+          const message = messageOf(promotion, stage.suggestion);
           return (
             <li key={promotion.id} className={styles.item}>
               <div className={styles.itemHead}>
@@ -46,9 +52,9 @@ export function QueueLines(props: {
                   {t('request.details')}
                 </Button>
               </div>
-              {promotion.message && (
+              {message && (
                 <p>
-                  <Sentence text={promotion.message} />
+                  <Sentence text={message} />
                 </p>
               )}
               <Hint>

@@ -1,5 +1,5 @@
 import { useApi } from '@backstage/core-plugin-api';
-import { Button, Link } from '@backstage/ui';
+import { Link } from '@backstage/ui';
 import {
   BoardStage,
   Decision,
@@ -14,6 +14,7 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useOpenRequest } from '../../navigation/useOpenRequest';
 import { useRunHref } from '../../navigation/useRunHref';
+import { ReviewButton } from '../../promotion/Requests';
 import { useTexts } from '../../texts/useTexts';
 import { requirementName } from '../../promotion/Decision/requirementName';
 import { requiresAction } from '../../model/overrides';
@@ -154,7 +155,6 @@ function ClearedBy(props: WhyTabProps & Member) {
 
 /** Lists the requirements. An approval is decided in the request view. */
 function Requirements(props: WhyTabProps & Member) {
-  const t = useTexts();
   const openRequest = useOpenRequest();
   const { stage, decision, name } = props;
   return (
@@ -164,18 +164,13 @@ function Requirements(props: WhyTabProps & Member) {
         <>
           {requirement.kind === 'approval' && stage.permissions.approve && (
             <div className={shared.buttons}>
-              <Button
-                size="small"
+              <ReviewButton
                 variant="secondary"
-                aria-label={t('approvals.reviewOf', {
-                  freight: name,
-                  stage: stage.name,
-                  gate: requirementName(requirement),
-                })}
+                freight={name}
+                stage={stage.name}
+                gate={requirementName(requirement)}
                 onPress={() => openRequest(stage.name, [decision.freight])}
-              >
-                {t('approvals.review')}
-              </Button>
+              />
             </div>
           )}
           <RequirementActions {...props} requirement={requirement} />

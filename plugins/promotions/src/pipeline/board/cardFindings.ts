@@ -2,7 +2,7 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
   findingsOf,
   isAtRest,
-  isProblemTone,
+  isProblem,
   KnownFinding,
   released,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -20,7 +20,9 @@ export function cardFindings(stage: BoardStage) {
   for (const finding of all.slice(1)) {
     // A detail stays with its explanation.
     if (!finding.detailOf) {
-      const isUpcoming = finding === promotion || finding.tone === 'waiting';
+      const isUpcoming =
+        finding === promotion ||
+        (finding.tone === 'waiting' && !isProblem(finding));
       lines = lead && !isUpcoming ? upper : lower;
     }
     // The lower half has its own parts for promotions and requests.
@@ -36,7 +38,7 @@ export function cardFindings(stage: BoardStage) {
   const health = all.find(
     it =>
       !promotionOf(stage, it) ||
-      (isProblemTone(it.tone) && it.kind !== 'promotionFailed'),
+      (isProblem(it) && it.kind !== 'promotionFailed'),
   );
   return {
     /** The first finding, if it belongs to the upper half. */

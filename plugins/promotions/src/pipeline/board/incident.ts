@@ -8,23 +8,17 @@ import {
   isRollbackPromotion,
   KnownFinding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import {
-  ButtonAction,
-  buttonActions,
-  hasKind,
-  promotionOf,
-} from '../../model/findings';
+import { ButtonAction, buttonActions, hasKind } from '../../model/findings';
+import { cardFindings } from './cardFindings';
 
 /** Whether something is wrong with what the stage runs or is releasing. */
 export function hasIncident(stage: BoardStage): boolean {
   return findingsOf(stage).some(it => isUrgent(it) && !leavesStageIntact(it));
 }
 
-/** A warning that needs nobody yet may pass, unless a health check already fails. */
-function isUrgent({ kind, tone, needs }: KnownFinding): boolean {
-  return tone === 'warning'
-    ? needs !== 'nobody' || kind === 'notHealthyYet'
-    : tone === 'danger';
+/** A problem that needs nobody yet may pass, unless a health check already fails. */
+function isUrgent({ kind, tone }: KnownFinding): boolean {
+  return tone === 'danger' || tone === 'warning' || kind === 'notHealthyYet';
 }
 
 /** After these, the stage runs a good version, and the next one is the way on. */
@@ -45,36 +39,38 @@ export function cardButtons(stage: BoardStage) {
   return hasIncident(stage) ? all.filter(isOfFirst) : all;
 }
 
-/** A detail adds nothing to its explanation, but a pause outlasts it. */
-function isImplied({ kind, detailOf }: KnownFinding): boolean {
-  return detailOf !== undefined && kind !== 'paused';
+/** Returns the requests that can end an incident. */
+export function remedyRequests(stage: BoardStage): Promotion[] {
+  const [{ promotionId, actions }] = findingsOf(stage);
+  return stage.queue.filter(
+    request =>
+      isRollbackPromotion(request) ||
+      request.id === promotionId ||
+      actions.some(it => it.freight.includes(request.freight[0])),
+  );
 }
 
-/** Selects what the card of an incident shows besides its first finding. */
-export function incidentParts(stage: BoardStage) {
-  const [first, ...others] = findingsOf(stage);
-  const isRemedy = (request: Promotion) =>
-    isRollbackPromotion(request) ||
-    first.promotionId === request.id ||
-    first.actions.some(it => it.freight.includes(request.freight[0]));
-  const requests = stage.queue.filter(isRemedy);
-  const promotion = [first, ...others].find(it => promotionOf(stage, it));
-  const hasPromotion =
-    promotion === first || promotion?.promotionId === stage.promotion?.id;
-  const hasOwnPart = (it: KnownFinding) =>
-    (hasPromotion && it === promotion) ||
-    (hasKind(it, 'promoting') && !it.runId) ||
-    requests.some(({ id }) => id === it.promotionId) ||
+/** Returns the finding of the promotion that runs, or that is the incident. */
+export function incidentPromotion(stage: BoardStage) {
+  const { lead, promotion } = cardFindings(stage);
+  return !lead || promotion?.promotionId === stage.promotion?.id
+    ? promotion
+    : undefined;
+}
+
+/** Returns the findings of an incident that no other part of its card shows. */
+export function furtherFindings(stage: BoardStage): KnownFinding[] {
+  const isShownAsPromotion = (it: KnownFinding) =>
+    it === incidentPromotion(stage) || (hasKind(it, 'promoting') && !it.runId);
+  const isShownAsRequest = (it: KnownFinding) =>
+    remedyRequests(stage).some(({ id }) => id === it.promotionId) ||
     (hasKind(it, 'needsApproval') &&
       stage.asks?.some(({ freight }) => freight === it.freight[0]));
-  return {
-    /** The requests that can end the incident. */
-    requests,
-    /** Whether to show the running promotion, or the one that is the incident. */
-    hasPromotion,
-    /** The findings that get one line each. */
-    further: others.filter(
-      it => !isAtRest(it) && !isImplied(it) && !hasOwnPart(it),
-    ),
-  };
+  return (
+    findingsOf(stage)
+      .slice(1)
+      // A detail adds nothing to its explanation, but a pause outlasts it.
+      .filter(it => !isAtRest(it) && (!it.detailOf || it.kind === 'paused'))
+      .filter(it => !isShownAsPromotion(it) && !isShownAsRequest(it))
+  );
 }

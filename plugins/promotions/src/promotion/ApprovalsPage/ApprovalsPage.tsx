@@ -1,5 +1,5 @@
-import { useState } from 'react';
-import { useSearchParams } from 'react-router-dom';
+import { useRef, useState } from 'react';
+import { useNavigate, useSearchParams } from 'react-router-dom';
 import { Button } from '@backstage/ui';
 import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
 import { useInbox } from './useInbox';
@@ -22,6 +22,18 @@ export function ApprovalsPage() {
   const [params, setParams] = useSearchParams();
   const { pipeline, stage, freight } = Object.fromEntries(params);
   const { data, error, loading, refresh } = useInbox(limit);
+  const navigate = useNavigate();
+  // A request that was opened from the list has its own history entry.
+  const followsList = useRef(false);
+  followsList.current ||= !freight;
+  const close = () => {
+    if (followsList.current) {
+      followsList.current = false;
+      navigate(-1);
+    } else {
+      setParams({}, { replace: true });
+    }
+  };
   return (
     <>
       {loading && <Loading heights={[56, 56]} />}
@@ -46,7 +58,7 @@ export function ApprovalsPage() {
           subject={{ pipelineId: pipeline, stage, freight: [freight] }}
           linksToPipeline
           onChanged={refresh}
-          onClose={() => setParams({}, { replace: true })}
+          onClose={close}
         />
       )}
       {data?.more && limit < apiLimits.pageSize && (

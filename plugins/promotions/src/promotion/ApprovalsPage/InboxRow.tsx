@@ -1,10 +1,14 @@
 import { parseEntityRef } from '@backstage/catalog-model';
-import { ButtonLink, Text } from '@backstage/ui';
+import { Text } from '@backstage/ui';
 import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
-import { useReviewHref } from '../../navigation/useReviewHref';
 import { useTexts } from '../../texts/useTexts';
 import { Hint } from '../../ui';
-import { RequestBadge, Requester, RequestTitle } from '../Requests';
+import {
+  RequestBadge,
+  Requester,
+  RequestTitle,
+  ReviewButton,
+} from '../Requests';
 import { useInboxItem } from './useInboxItem';
 import shared from '../../ui/shared.module.css';
 import styles from './ApprovalsPage.module.css';
@@ -12,9 +16,8 @@ import styles from './ApprovalsPage.module.css';
 /** One pending approval or override, with a link to its request view. */
 export function InboxRow({ item }: { item: InboxItem }) {
   const t = useTexts();
-  const { pipeline, stage, promotion, gates, overridable = [] } = item;
-  const { version, subject } = useInboxItem(item);
-  const href = useReviewHref()(pipeline.id, stage, item.freight.id);
+  const { pipeline, stage, promotion } = item;
+  const { version, review } = useInboxItem(item);
   // Most entities have a single pipeline with the same name as the entity.
   const hasEntityName =
     parseEntityRef(pipeline.entityRef).name === pipeline.name;
@@ -41,18 +44,7 @@ export function InboxRow({ item }: { item: InboxItem }) {
           )}
         </Hint>
       </div>
-      <ButtonLink
-        size="small"
-        variant="secondary"
-        href={href}
-        aria-label={t('approvals.reviewOf', {
-          freight: subject,
-          stage,
-          gate: [...gates, ...overridable].join(', '),
-        })}
-      >
-        {t('approvals.review')}
-      </ButtonLink>
+      <ReviewButton {...review} variant="secondary" />
     </li>
   );
 }

@@ -1,8 +1,9 @@
 import { Alert } from '@backstage/ui';
 import { MemberDecision } from '@promotions/backstage-plugin-promotions-common';
+import { warningMessage } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { reasonTitle, strongestWarning } from './doNotShip';
-import { Sentence } from '../../ui';
+import { Sentence, useActorName } from '../../ui';
 
 /**
  * One alert each for an outside change, a setup problem, and every
@@ -13,6 +14,7 @@ export function DecisionWarnings(props: {
   nameOf(freight: string): string;
 }) {
   const t = useTexts();
+  const actorName = useActorName();
   const first = props.decisions.at(0);
   return (
     <>
@@ -42,7 +44,9 @@ export function DecisionWarnings(props: {
               })}
               description={
                 <Sentence
-                  text={warnings.map(({ message }) => message).join(' ')}
+                  text={warnings
+                    .map(it => warningMessage(it, actorName))
+                    .join(' ')}
                 />
               }
             />

@@ -7,6 +7,7 @@ import {
   kindOfWarning,
   Objection,
   objectionsInStatus,
+  Warning,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The text that names a version that should not ship, by reason. */
@@ -26,17 +27,17 @@ export interface ReasonNotToShip {
   stages?: string[];
   /** Whether those rollbacks had no effect. */
   isAttempt?: boolean;
+  /** The warning that gives the cause instead. */
+  warning?: Warning;
 }
 
 /** Returns the main reason among the warnings of a decision, which has some. */
-export function strongestWarning(
-  warnings: NonNullable<MemberDecision['warnings']>,
-): ReasonNotToShip {
+export function strongestWarning(warnings: Warning[]): ReasonNotToShip {
   const warning = warnings.find(it => !it.ineffective) ?? warnings[0];
   const isArtifact = kindOfWarning(warning) === 'rolledBackArtifact';
   return {
     kind: isArtifact ? 'reintroduces' : warning.kind,
-    cause: warning.message,
+    warning,
     isAttempt: warning.ineffective,
   };
 }

@@ -24,6 +24,7 @@ const ARIA_LABEL_KEYS = {
   rerunTasks: 'rerunTasksIn',
   allowMerge: 'allowMergeIn',
   resume: 'resumeIn',
+  investigate: 'investigateIn',
 } as const;
 
 /** A button that acts on a stage. */

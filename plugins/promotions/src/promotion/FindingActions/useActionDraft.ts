@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   findingsOf,
-  isProblemTone,
+  isProblem,
   KnownAction,
   needsOverride,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -25,7 +25,7 @@ export function useActionDraft(
     kind,
     freight: [freight, ...others],
   }: Pick<KnownAction, 'kind' | 'freight'>): PromotionDraft => {
-    const problems = findingsOf(stage).filter(it => isProblemTone(it.tone));
+    const problems = findingsOf(stage).filter(isProblem);
     const problem =
       problems.find(({ actions }) => actions.some(it => it.kind === kind)) ??
       problems.at(0);

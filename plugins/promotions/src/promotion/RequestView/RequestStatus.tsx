@@ -7,7 +7,12 @@ import { useTexts } from '../../texts/useTexts';
 import { releaseOf } from '../../model/release';
 import { Hint, Sentence, StatusBadge, useReleaseMessage } from '../../ui';
 import { useFindingLabel } from '../../ui/useFindingTexts';
-import { ReleaseBadge, RequestBadge, Requester } from '../Requests';
+import {
+  ReleaseBadge,
+  RequestBadge,
+  Requester,
+  useRequestMessage,
+} from '../Requests';
 import { RequestPartProps } from './props';
 import shared from '../../ui/shared.module.css';
 
@@ -42,7 +47,9 @@ export function RequestStatus(props: RequestPartProps) {
 }
 
 function Outcome({ promotion }: { promotion: Promotion }) {
-  const message = useReleaseMessage(releaseOf(promotion));
+  const ofRequest = useRequestMessage()(promotion);
+  const ofRelease = useReleaseMessage(releaseOf(promotion));
+  const message = promotion.request?.declined ? ofRequest : ofRelease;
   return message ? (
     <span>
       <Sentence text={message} />

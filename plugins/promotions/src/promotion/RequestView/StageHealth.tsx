@@ -1,7 +1,7 @@
 import {
   findingsOf,
   isAtRest,
-  isProblemTone,
+  isProblem,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { hasKind } from '../../model/findings';
@@ -23,7 +23,7 @@ export function StageHealth({ stage, freightById }: RequestPartProps) {
       !stage.queue.some(({ id }) => id === it.promotionId) &&
       !hasKind(it, 'needsApproval', 'requestRejected', 'requestUnattainable'),
   );
-  const main = findings.filter(it => isAtRest(it) || isProblemTone(it.tone));
+  const main = findings.filter(it => isAtRest(it) || isProblem(it));
   const checks = stage.conditions.filter(it => isHealthCheck(stage, it));
   const isHealthy =
     checks.length > 0 &&

@@ -16,6 +16,7 @@ import { completeBoard } from '../../data/completeBoard';
 import { Polled, usePolling } from '../../data/usePolling';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
 import { companionsIn, fetchJointDecision } from '../../model/freightSets';
+import { isInProgress, releaseOf } from '../../model/release';
 
 const POLL_INTERVAL_MS = 3000;
 /** Number of a stage's promotions that are searched for one that has ended. */
@@ -49,7 +50,7 @@ export interface RequestState {
   inbox: InboxItem[];
 }
 
-/** Polls everything that the request view shows. */
+/** Polls everything that the request view shows, until its release has ended. */
 export function useRequest(
   subject: RequestSubject,
   enabled = true,
@@ -59,10 +60,16 @@ export function useRequest(
     key: JSON.stringify(subject),
     enabled,
     load: () => loadRequest(api, subject),
-    interval: POLL_INTERVAL_MS,
+    interval: data => (data && hasEnded(data) ? undefined : POLL_INTERVAL_MS),
   });
   useSignalledRefresh(subject.pipelineId, polled.refresh);
   return polled;
+}
+
+function hasEnded({ promotion }: RequestState): boolean {
+  return (
+    promotion !== undefined && !isInProgress(releaseOf(promotion).outcome.state)
+  );
 }
 
 async function loadRequest(

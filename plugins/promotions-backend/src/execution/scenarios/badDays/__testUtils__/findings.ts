@@ -1,6 +1,6 @@
 import {
   FindingNotification,
-  isProblemTone,
+  isProblem,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { boardStages } from '@promotions/testkit/engine';
 import { readSources } from '../../../../database/pipelines/sources';
@@ -12,7 +12,7 @@ import { MAX_REPORT_DELAY, POLL_INTERVAL, RESPONSE_TIME, Site } from './world';
 const DOWN = ['unhealthy', 'unhealthyRollout', 'notHealthyYet'];
 
 /**
- * A target that is down has a red or orange finding, of which the last stage
+ * A target that is down has a problem finding, of which the last stage
  * notifies. The fleet leads with the same finding as the board.
  */
 export async function checkFindings(simulation: Simulation) {
@@ -46,7 +46,7 @@ export async function checkFindings(simulation: Simulation) {
     }
     simulation.note('down', name);
     referee.expect(
-      findings.some(it => DOWN.includes(it.kind) && isProblemTone(it.tone)),
+      findings.some(it => DOWN.includes(it.kind) && isProblem(it)),
       site,
       `is down, but has only ${findings.map(it => it.kind)}.`,
     );

@@ -3,7 +3,7 @@ import ExpandLessIcon from '@material-ui/icons/ExpandLess';
 import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
 import { ButtonIcon } from '@backstage/ui';
 import { useTexts } from '../texts/useTexts';
-import tables from '../ui/table.module.css';
+import tables from './table.module.css';
 import styles from './Rows.module.css';
 
 interface Layout<T> {
