@@ -133,15 +133,20 @@ describe('a refusal', () => {
       await screen.findByText(`${word} by Bob Builder: No.`),
     ).toBeVisible();
   });
+});
 
-  it("names the user in its requirement's tooltip", async () => {
-    const queue = [makePromotion('prod', 'calm-fox', { phase: 'Pending' })];
-    openTab(
-      new FakePromotionsApi(guardedBoard({ queue, suggestion: rejected })),
-    );
+it('names the user in the tooltip of a requirement', async () => {
+  const suggestion = makeDecision('prod', 'calm-fox', [
+    makeRequirement('freeze/year-end', {
+      kind: 'freeze',
+      status: 'Unmet',
+      message: 'Frozen.',
+      details: { freeze: { createdBy: BOB } },
+    }),
+  ]);
+  openTab(new FakePromotionsApi(guardedBoard({ suggestion })));
 
-    expect(
-      await screen.findByTitle('Rejected by Bob Builder: No.'),
-    ).toBeVisible();
-  });
+  expect(
+    await screen.findByTitle('Frozen. Created by Bob Builder.'),
+  ).toBeVisible();
 });

@@ -91,10 +91,10 @@ describe('running version', () => {
     expect(history.mock.calls[0].slice(1, 3)).toEqual(['prod', 'Healthy']);
   });
 
-  it('warns about a health check that fails while deploying', async () => {
+  it('shows a health check that fails while deploying in gray', async () => {
     await card(new FakePromotionsApi(diamondBoard()));
     const staging = screen.getByRole('article', { name: 'staging-b' });
-    expect(staging).toHaveAttribute('data-health', 'warning');
+    expect(staging).toHaveAttribute('data-health', 'waiting');
     expect(staging).toHaveTextContent(/Not healthy yet.*ECONNREFUSED/);
     await userEvent.click(
       within(staging).getByRole('button', { name: 'Not healthy yet' }),

@@ -171,7 +171,7 @@ describe('a stage that was changed outside Promotions', () => {
     const conditions = [makeCondition('prod', 'Healthy', { status: 'False' })];
     const { upper, buttons } = await card({ ...reverted, conditions });
     expect(upper).toHaveTextContent('Unhealthy');
-    expect(buttons).toEqual(['Restore 6.5.1', 'Keep 6.5.0']);
+    expect(buttons).toEqual(['Investigate', 'Restore 6.5.1', 'Keep 6.5.0']);
   });
 
   it('is quiet if the change only undid a failed promotion', async () => {

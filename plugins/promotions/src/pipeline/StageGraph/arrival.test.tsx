@@ -176,7 +176,7 @@ describe('automatic rollback', () => {
     });
 
   it.each([
-    ['GracePeriod', 'Unknown', 'Rollback pending', 'warning'],
+    ['GracePeriod', 'Unknown', 'Rollback pending', 'waiting'],
     ['NotPossible', 'False', 'Not rolled back', 'danger'],
   ])('shows %s on the card', async (reason, status, text, tone) => {
     const prod = await card(withStatus({ reason, status }));

@@ -142,11 +142,11 @@ describe('the card of a verified stage', () => {
     ).toEqual(['Restore 6.5.1', 'Keep 6.5.0']);
   });
 
-  it("advises to revert a person's commit, and has no primary button", async () => {
+  it("advises to revert a person's commit, and offers to investigate", async () => {
     const prod = await card(apiWith(personsCommit));
     expect(prod).toHaveTextContent('Revert commit 4e1c0aa7');
     expect(within(prod).queryByRole('button', { name: ROLL_BACK })).toBeNull();
-    expect(primaryIn(prod)).toEqual([]);
+    expect(primaryIn(prod)).toEqual(['Investigate']);
   });
 
   it('is not green during an outage', async () => {
@@ -250,9 +250,9 @@ describe('the card, the overview card and the promotion page', () => {
       promotion.id,
       makeDetails({ ...promotion, pipeline: { id, name, entityRef } }),
     );
-    const expectAction = (element: Element) =>
+    const expectAction = (element: Element, fallback: string[] = []) =>
       waitFor(() => {
-        expect(primaryIn(element)).toEqual(button ? [button] : []);
+        expect(primaryIn(element)).toEqual(button ? [button] : fallback);
         expect(element).toHaveTextContent(button ?? advice);
       });
 
@@ -261,7 +261,7 @@ describe('the card, the overview card and the promotion page', () => {
     expect(article).toHaveTextContent(
       sentence.replace(/^prod is .*?: /, 'for 10 min'),
     );
-    await expectAction(article);
+    await expectAction(article, ['Investigate']);
     cleanup();
 
     renderOnEntity(<OverviewCard />, api);

@@ -135,7 +135,7 @@ describe('an unhealthy stage', () => {
       /admins\.$/,
     );
     const upcoming = prod.getByTestId('upcoming');
-    expect(upcoming).toHaveTextContent(/^Rollback to6.5.0/);
+    expect(upcoming).toHaveTextContent(/^InvestigateRollback to6.5.0/);
     expect(upcoming.textContent!.match(/Year end/g)).toHaveLength(1);
     expect(upcoming).not.toHaveTextContent(/Next|Upstream|No deployments/);
     expect(prod.queryByRole('button', ROLL_BACK)).toBeNull();
