@@ -31,6 +31,11 @@ interface TableDefinition<Item> {
    * behind in an earlier pipeline.
    */
   liftPermission?: StagePermission;
+  /**
+   * Returns the properties that no longer apply to an item. A replica of an
+   * earlier release updates a row without clearing the columns it does not know.
+   */
+  staleProperties?(item: Item): ReadonlyArray<keyof Item>;
 }
 
 /**
@@ -45,6 +50,7 @@ export class Table<Item extends object> {
   readonly keyColumns: readonly string[];
   readonly #order: readonly string[];
   readonly #properties: ReadonlyArray<Property<Item>>;
+  readonly #staleProperties: TableDefinition<Item>['staleProperties'];
 
   constructor({
     name,
@@ -52,9 +58,11 @@ export class Table<Item extends object> {
     columns,
     order,
     liftPermission,
+    staleProperties,
   }: TableDefinition<Item>) {
     this.name = name;
     this.liftPermission = liftPermission;
+    this.#staleProperties = staleProperties;
     this.#key = key;
     this.#properties = Object.entries(columns) as Property<Item>[];
     this.keyColumns = key.map(property => columns[property].name);
@@ -84,6 +92,9 @@ export class Table<Item extends object> {
       if (stored !== null && stored !== undefined && stored !== absent) {
         item[property] = fromStored(stored) as Item[typeof property];
       }
+    }
+    for (const property of this.#staleProperties?.(item as Item) ?? []) {
+      delete item[property];
     }
     return item as Item;
   }

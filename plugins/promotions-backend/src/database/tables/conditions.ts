@@ -8,6 +8,8 @@ export const WHOLE_STAGE = '';
 export const conditions = new Table<Condition>({
   name: 'conditions',
   key: ['stage', 'target', 'type'],
+  staleProperties: ({ status }) =>
+    status === 'True' ? ['healthyUntil', 'downSince'] : [],
   columns: {
     type: text('type'),
     stage: text('stage'),
