@@ -2,12 +2,14 @@
  * npm test -- upgrade: a rolling update from each earlier release on PostgreSQL,
  * the way back, and the update again. Whenever a replica is replaced, promotions
  * are in the middle of a step, and others wait. Name a version to run only its
- * cases: npm test -- upgrade -- 1.0.0
+ * cases: npm test -- upgrade -- 1.1.0
  */
+import { TestGithub } from '@promotions/testkit/github';
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { parse } from 'yaml';
 import { readPage } from '../docs/lib/pages';
+import { checkLeftovers, checkLinks } from './lib/compatibility';
 import { extractRelease } from './lib/extractRelease';
 import { checkAll } from './lib/invariants';
 import { finishJourney, Journey, startJourney } from './lib/journey';
@@ -15,6 +17,7 @@ import { Replica } from './lib/Replica';
 import { Report } from './lib/Report';
 import { TestCluster } from './lib/TestCluster';
 import { until } from './lib/until';
+import { WaitingForGit } from './lib/WaitingForGit';
 import { WaitingWork } from './lib/WaitingWork';
 
 interface Release {
@@ -22,19 +25,23 @@ interface Release {
   commit: string;
   /** The setting without which it does not start on a migrated database. */
   settingToGoBack?: object;
+  /** Whether pull requests and unresolved reports are in flight too. */
+  waitsForGit?: boolean;
 }
 
 const RELEASES: Release[] = [
+  { version: '1.1.0', commit: '10f03c30', waitsForGit: true },
   { version: '1.0.0', commit: 'f4697f5' },
   { version: '0.1.0', commit: '802c373', settingToGoBack: documentedSetting() },
 ];
 
-/** The pipelines of each replacement. One more waits for a whole rollout. */
+/** The pipelines of each replacement. Two more wait for a whole rollout. */
 const PIPELINES = [
-  { running: ['app-0', 'app-1', 'app-2'], waiting: 'app-3' },
-  { running: ['app-4', 'app-5', 'app-6'], waiting: 'app-7' },
+  { running: ['app-0', 'app-1', 'app-2'], waiting: 'app-3', git: 'app-9' },
+  { running: ['app-4', 'app-5', 'app-6'], waiting: 'app-7', git: 'app-10' },
 ];
-const WAITING_THROUGHOUT = 'app-8';
+const THROUGHOUT = { waiting: 'app-8', git: 'app-11' };
+const WITH_LINKS = 'app-12';
 
 const results = path.resolve(__dirname, '../../.test-results/upgrade');
 
@@ -58,24 +65,40 @@ async function main(): Promise<boolean> {
 }
 
 async function updateAndGoBack(
-  { version, commit, settingToGoBack: config }: Release,
+  { version, commit, settingToGoBack: config, waitsForGit }: Release,
   report: Report,
 ) {
   const release = extractRelease(commit);
+  const github = waitsForGit ? await TestGithub.start() : undefined;
   const cluster = await TestCluster.start({
     name: version,
-    pipelines: 9,
+    pipelines: 13,
     leaseMs: 20_000,
     results,
     release,
+    github,
   });
-  const rollOutCase = (name: string, deployment: Deployment) =>
-    report.case(name, () => rollOut(cluster, report, deployment));
+  const rollOutCase = async (name: string, deployment: Deployment) => {
+    await report.case(name, () => rollOut(cluster, report, deployment));
+    if (version === '1.1.0') {
+      await report.case(`a document with links, ${name}`, () =>
+        checkLinks(cluster, WITH_LINKS, deployment.release ? 'Broken' : 'Good'),
+      );
+    }
+  };
   try {
-    await WaitingWork.prepare(cluster, [
-      WAITING_THROUGHOUT,
-      ...PIPELINES.map(({ waiting }) => waiting),
-    ]);
+    const all = [THROUGHOUT, ...PIPELINES];
+    await WaitingWork.prepare(
+      cluster,
+      all.map(({ waiting }) => waiting),
+    );
+    if (github) {
+      await WaitingForGit.prepare(
+        cluster,
+        github,
+        all.map(({ git }) => git),
+      );
+    }
     await rollOutCase(`update from ${version}`, {});
     if (config) {
       await report.case(`${version} needs the documented setting`, () =>
@@ -86,6 +109,7 @@ async function updateAndGoBack(
     await rollOutCase(`update from ${version} again`, {});
   } finally {
     await cluster.stop();
+    await github?.stop();
   }
 }
 
@@ -100,31 +124,49 @@ async function rollOut(
   const { replicas } = cluster;
   const problems: string[] = [];
   const journeys: Journey[] = [];
-  const throughout = await WaitingWork.start(
-    cluster,
-    replicas[0],
-    WAITING_THROUGHOUT,
-  );
+  const throughout = await startWaiting(cluster, replicas[0], THROUGHOUT);
   for (const [n, replica] of replicas.entries()) {
-    const { running, waiting } = PIPELINES[n];
-    const work = await WaitingWork.start(cluster, replica, waiting);
+    const { running } = PIPELINES[n];
+    const waiting = await startWaiting(cluster, replica, PIPELINES[n]);
     journeys.push(
       ...(await replaceUnderLoad(cluster, running, replica, deployment)),
     );
     report.injected('replaced replica');
-    problems.push(
-      ...(await throughout.checkAfterReading(replica)),
-      ...(await work.checkAfterReading(replica)),
-      ...(await work.finish(replica)),
-    );
+    for (const work of [...throughout, ...waiting]) {
+      problems.push(...(await work.checkAfterReading(replica)));
+    }
+    // Both versions rebuild the rows of the matrix, and read each other's.
+    for (const each of replicas) {
+      await cluster.clientOf(each).request('/fleet/matrix');
+    }
+    for (const work of waiting) {
+      problems.push(...(await work.finish(replica)));
+    }
+  }
+  for (const work of throughout) {
+    problems.push(...(await work.finish(replicas[0])));
   }
   return [
     ...problems,
-    ...(await throughout.finish(replicas[0])),
+    ...(deployment.release
+      ? []
+      : await checkLeftovers(cluster, THROUGHOUT.waiting)),
     ...(await checkAll(cluster, report, journeys, {
       trace: await run.trace(),
     })),
   ];
+}
+
+async function startWaiting(
+  cluster: TestCluster,
+  replica: Replica,
+  { waiting, git }: typeof THROUGHOUT,
+): Promise<Array<WaitingWork | WaitingForGit>> {
+  const { github } = cluster.options;
+  return Promise.all([
+    WaitingWork.start(cluster, replica, waiting),
+    ...(github ? [WaitingForGit.start(cluster, github, replica, git)] : []),
+  ]);
 }
 
 async function replaceUnderLoad(

@@ -18,6 +18,8 @@ export interface ReplicaOptions {
   effectsHost: string;
   /** Share of the cache budget that the process may use. Defaults to all. */
   cacheShare?: number;
+  /** Whether to load the GitHub module. */
+  hasGithub?: boolean;
 }
 
 /** One backend process, which can be killed and restarted. */
@@ -86,6 +88,7 @@ export class Replica {
           FAULTS_RELEASE: this.release,
           FAULTS_EFFECTS_HOST: effectsHost,
           FAULTS_CACHE_SHARE: this.options.cacheShare?.toString(),
+          ...(this.options.hasGithub && { FAULTS_GITHUB: 'true' }),
           FAULTS_CLOCK_OFFSET: String(this.clockOffsetMs),
           // A replacement for a killed process is traced too.
           ...(this.#armed && { FAULTS_ARMED: JSON.stringify(this.#armed) }),

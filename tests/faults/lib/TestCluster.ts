@@ -1,4 +1,5 @@
 import { GitServer } from '@promotions/testkit/git';
+import type { TestGithub } from '@promotions/testkit/github';
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs/promises';
 import os from 'node:os';
@@ -42,6 +43,8 @@ export interface TestClusterOptions {
   release?: string;
   /** See `ReplicaOptions`. */
   cacheShare?: number;
+  /** A second git host that the replicas may use. The caller stops it. */
+  github?: TestGithub;
 }
 
 /** Settings of a case that differ from those of its cluster. */
@@ -277,6 +280,7 @@ export class TestCluster {
           logFile: path.join(options.results, `${options.name}-${name}.log`),
           effectsHost: effects.host,
           cacheShare: options.cacheShare,
+          hasGithub: options.github !== undefined,
         }),
       );
     }
@@ -312,6 +316,7 @@ export class TestCluster {
         entitiesFile: this.#entities,
         effectsHost: this.effects.host,
         gitUrl: this.git.baseUrl,
+        github: this.options.github,
         token: this.#token,
         senderSecret: this.#secret,
         leaseMs: leaseMs ?? this.options.leaseMs,

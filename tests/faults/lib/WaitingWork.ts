@@ -1,5 +1,6 @@
 import { Client } from './Client';
 import { deployment, waitForPromotion } from './journey';
+import { createVersion, readPipeline, reread } from './pipelines';
 import { Replica } from './Replica';
 import { TestCluster } from './TestCluster';
 import { until } from './until';
@@ -17,8 +18,6 @@ const GATES = {
 type GatedStage = keyof typeof GATES;
 
 const GATED_STAGES = Object.keys(GATES) as GatedStage[];
-
-let versionCount = 0;
 
 /**
  * Promotions that wait in every stage of one pipeline:
@@ -63,21 +62,9 @@ export class WaitingWork {
     name: string,
   ): Promise<WaitingWork> {
     const client = cluster.clientOf(replica);
-    const { items } = await client.request(
-      `/pipelines?entityRef=component:default/${name}`,
-    );
-    const { id } = items[0];
-    await reread(client, id);
-    const createVersion = async () => {
-      const version = `2.${++versionCount}.0`;
-      const artifacts = [{ kind: 'generic', name: 'app', version }];
-      const freight = await client.request(`/pipelines/${id}/freight`, {
-        body: { artifacts },
-      });
-      return { version, id: freight.id };
-    };
-    const older = await createVersion();
-    const newer = await createVersion();
+    const id = await readPipeline(client, name);
+    const older = await createVersion(client, id);
+    const newer = await createVersion(client, id);
     const promote = (stage: string, freight: string) =>
       client.request(`/pipelines/${id}/promotions`, {
         body: { stage, freight, request: true },
@@ -210,14 +197,6 @@ export class WaitingWork {
 
 function as(user: string) {
   return { Authorization: `Bearer ${userToken(user)}` };
-}
-
-async function reread(client: Client, id: string) {
-  await client.request(`/pipelines/${id}/refresh`, { method: 'POST' });
-  const { document: status } = await client.request(`/pipelines/${id}`);
-  if (status.state !== 'Good') {
-    throw new Error(`Invalid document: ${JSON.stringify(status.errors)}`);
-  }
 }
 
 function document(name: string, repository: string): object {

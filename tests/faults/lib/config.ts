@@ -1,3 +1,5 @@
+import type { TestGithub } from '@promotions/testkit/github';
+
 export interface ConfigOptions {
   port: number;
   database: { host: string; port: number; user: string; password: string };
@@ -5,6 +7,7 @@ export interface ConfigOptions {
   entitiesFile: string;
   effectsHost: string;
   gitUrl: string;
+  github?: TestGithub;
   token: string;
   senderSecret: string;
   leaseMs: number;
@@ -19,7 +22,7 @@ export const SENDER = 'cluster';
 
 /** A production-like app configuration for one of two replicas. */
 export function replicaConfig(options: ConfigOptions): object {
-  const { port, effectsHost } = options;
+  const { port, effectsHost, github } = options;
   const baseUrl = `http://127.0.0.1:${port}`;
   return {
     app: { title: 'Faults', baseUrl },
@@ -55,6 +58,7 @@ export function replicaConfig(options: ConfigOptions): object {
         },
       ],
     },
+    ...(github && { integrations: { github: [github.integration] } }),
     permission: { enabled: false },
     catalog: {
       rules: [{ allow: ['Component'] }],
@@ -71,10 +75,12 @@ export function replicaConfig(options: ConfigOptions): object {
           name: 'faults',
           repositories: [
             { url: `${options.gitUrl}/git/*`, allowLoopback: true },
+            ...(github ? [github.grant] : []),
           ],
           hosts: [{ host: effectsHost, allowLoopback: true }],
         },
       ],
+      ...(github && { git: { pullRequests: { interval: { seconds: 1 } } } }),
       senders: [{ name: SENDER, secrets: [options.senderSecret] }],
       policies: [
         { name: 'production-follows', stages: ['prod'], autoPromotion: true },

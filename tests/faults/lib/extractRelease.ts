@@ -3,9 +3,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 
 const ROOT = path.resolve(__dirname, '../../..');
-const PLUGINS = ['common', 'node', 'backend', 'backend-module-git'].map(
-  name => `promotions-${name}`,
-);
+const PLUGINS = [
+  'common',
+  'node',
+  'backend',
+  'backend-module-git',
+  'backend-module-github',
+].map(name => `promotions-${name}`);
 
 /**
  * Extracts the source of the packages that a replica loads from an earlier

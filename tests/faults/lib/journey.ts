@@ -1,3 +1,4 @@
+import { findPipeline } from './pipelines';
 import { TestCluster } from './TestCluster';
 import { until } from './until';
 
@@ -27,10 +28,7 @@ export async function startJourney(
   journeyCount += 1;
   const version = `1.${journeyCount}.0`;
   const client = cluster.client();
-  const { items } = await client.request(
-    `/pipelines?entityRef=component:default/${pipeline}`,
-  );
-  const pipelineId = items[0].id;
+  const pipelineId = await findPipeline(client, pipeline);
   const artifacts = [{ kind: 'generic', name: 'app', version }];
   const { id: freight } = await client.request(
     `/pipelines/${pipelineId}/freight`,

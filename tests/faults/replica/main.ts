@@ -18,6 +18,7 @@ const {
   FAULTS_EFFECTS_HOST: effectsHost = '',
   FAULTS_ARMED: armedFromStart,
   FAULTS_CACHE_SHARE: cacheShare,
+  FAULTS_GITHUB: hasGithub,
 } = process.env;
 
 const points = new FaultPoints(replica);
@@ -71,6 +72,11 @@ async function start() {
   backend.add(
     import('@promotions/backstage-plugin-promotions-backend-module-git'),
   );
+  if (hasGithub) {
+    backend.add(
+      import('@promotions/backstage-plugin-promotions-backend-module-github'),
+    );
+  }
   await backend.start();
   const plugin = require.resolve(
     '@promotions/backstage-plugin-promotions-backend',

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { GitServer, GitServerOptions } from '../git/GitServer';
+import { sendText } from '../http';
 import { SimulatedGithub } from './SimulatedGithub';
 import { SimulatedRepository } from './SimulatedRepository';
 
@@ -25,6 +26,8 @@ export class TestGithub extends SimulatedGithub {
   readonly integration: { host: string; apiBaseUrl: string };
   /** An entry of a grant's `repositories` that allows all repositories. */
   readonly grant;
+  /** Names of the repositories whose git requests fail with HTTP 503. */
+  readonly unavailable = new Set<string>();
   readonly #rawBaseUrl: string;
 
   private constructor(
@@ -63,7 +66,14 @@ export class TestGithub extends SimulatedGithub {
     await server.start();
     // The simulation needs the port, so it is attached after the start.
     const github = new TestGithub(server, name, options);
-    serverOptions.forge = (req, res) => github.serve(req, res);
+    serverOptions.forge = async (req, res) => {
+      const [, repository] = /^\/git\/([^/]+)\.git\//.exec(req.url ?? '') ?? [];
+      if (!github.unavailable.has(repository)) {
+        return github.serve(req, res);
+      }
+      sendText(res, 503, 'Service unavailable.\n');
+      return true;
+    };
     return github;
   }
 
