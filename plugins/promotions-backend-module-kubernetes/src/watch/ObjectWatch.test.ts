@@ -1,6 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { until } from '@promotions/testkit/engine';
 import { PassThrough } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
 import { Cluster, Kind } from '../cluster';
 import { ObjectWatch } from './ObjectWatch';
 
@@ -50,6 +51,42 @@ it('reports a change of health before a backlog of new commits', async () => {
     revision: 'b'.repeat(40),
   });
   await until(() => notified.includes(names[20]));
+  stopped.abort();
+  events.end();
+});
+
+it('does not cache a list from which an object was deleted meanwhile', async () => {
+  const events = new PassThrough({ objectMode: true });
+  const stopped = new AbortController();
+  const watch = new ObjectWatch({
+    kind: { plural: 'applications' } as Kind,
+    stateOf: () => ({}),
+    cluster: {
+      list: async () => ({ items: [], resourceVersion: '1' }),
+      watch: () => events,
+    } as unknown as Cluster,
+    scope: 'cluster main',
+    signal: stopped.signal,
+    logger: mockServices.logger.mock(),
+  });
+  const changed = jest.fn();
+  const select = (list: () => Promise<string[]>) =>
+    watch.select(
+      { namespace: 'apps', selector: 'team=a' },
+      { key: 'health', changed },
+      list,
+    );
+  await select(async () => ['web']);
+  await until(() => changed.mock.calls.length > 0);
+
+  await select(async () => {
+    const metadata = { namespace: 'apps', name: 'web' };
+    events.write({ type: 'DELETED', object: { metadata } });
+    await setImmediate();
+    return ['web'];
+  });
+
+  expect(await select(async () => [])).toEqual([]);
   stopped.abort();
   events.end();
 });

@@ -227,6 +227,9 @@ export class ObjectWatch<T> {
           matches !== Boolean(selection.known?.state?.includes(metadata.name))
         ) {
           this.#invalidate(selection);
+        } else if (!selection.known) {
+          // A list in progress may still have the object.
+          selection.changes++;
         }
       }
     }

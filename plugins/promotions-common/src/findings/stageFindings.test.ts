@@ -645,6 +645,11 @@ describe('two things at once', () => {
     expect(kinds({ ...CASES[a][0], ...CASES[b][0] })).toEqual(expected);
   });
 
+  it('leads with a health problem that needs nobody yet', () => {
+    const facts = { ...CASES.notHealthyYet[0], ...CASES.originFailing[0] };
+    expect(kinds(facts)[0]).toBe('notHealthyYet');
+  });
+
   it('explains unknown health by the promotion during which it began', () => {
     const since = (minute: number) => ({
       ...partway(failed),

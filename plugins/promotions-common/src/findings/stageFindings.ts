@@ -10,6 +10,7 @@ import {
   ACTIONS,
   fillIn,
   FINDING_KINDS,
+  isProblem,
   FINDINGS,
   KnownFinding,
 } from '../model';
@@ -152,7 +153,8 @@ export function byUrgency(
   a: { kind: string; tone: string },
   b: { kind: string; tone: string },
 ): number {
-  const toneRank = ({ tone }: typeof a) => ['warning', 'danger'].indexOf(tone);
+  const toneRank = (it: typeof a) =>
+    it.tone === 'danger' ? 2 : Number(isProblem(it));
   const kindRank = ({ kind }: typeof a) =>
     FINDING_KINDS.findIndex(it => it === kind);
   return toneRank(b) - toneRank(a) || kindRank(a) - kindRank(b);

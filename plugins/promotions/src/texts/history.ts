@@ -70,7 +70,6 @@ export const historyTexts = {
       Superseded: 'Superseded by another release',
     },
     abortedBy: 'Aborted by {{name}}.',
-    cleanupFailed: 'Aborted by {{name}}. Cleanup failed.',
     tasksAbortedBy: 'Tasks aborted by {{name}}.',
     withdrawnBy: 'Withdrawn by {{name}}.',
     rolledBackBy: 'Rolled back by {{name}}.',

@@ -21,8 +21,9 @@ export function useReleaseMessage({ promotion, outcome }: Release) {
       ? message
       : t('release.tasksAbortedBy', { name });
   }
-  // The cause omits the names of failed steps, so it differs only if one failed.
+  // The cause differs only if a cleanup step failed, which the message explains.
   const { cause = promotion.message, startedAt } = promotion;
-  const key = cause === promotion.message ? 'abortedBy' : 'cleanupFailed';
-  return t(`release.${startedAt ? key : 'withdrawnBy'}`, { name });
+  return cause === promotion.message
+    ? t(`release.${startedAt ? 'abortedBy' : 'withdrawnBy'}`, { name })
+    : message;
 }

@@ -1,10 +1,8 @@
-import { Finding } from '@promotions/backstage-plugin-promotions-common';
+import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Comparison } from './Comparison';
 
 /** The kinds of notification that are always a finding of a stage. */
 const OF_FINDING = /^\w+ (stage-\w+|changed-outside|drift): /;
-
-const isProblem = ({ tone }: Finding) => ['danger', 'warning'].includes(tone);
 
 /** `status`, `why` and the matrix lead with the board's first finding and action. */
 export async function checkFirstFinding(comparison: Comparison) {

@@ -114,7 +114,7 @@ describeEachDatabase('a release in progress', databases => {
       await report('2.0.0');
       await health('False');
       await pass(59);
-      expect(await card()).toMatchObject({ tone: 'warning' });
+      expect(await card()).toMatchObject({ tone: 'waiting' });
       expect(await notifications()).toEqual([]);
 
       await pass(1);
@@ -164,7 +164,7 @@ describeEachDatabase('a release in progress', databases => {
       await report('2.0.0');
       await health('False');
       await pass(4 * MINUTE);
-      expect((await card()).tone).toBe('warning');
+      expect((await card()).tone).toBe('waiting');
       await pass(MINUTE);
       expect((await card()).tone).toBe('danger');
     });

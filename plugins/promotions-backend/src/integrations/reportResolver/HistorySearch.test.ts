@@ -12,11 +12,12 @@ async function setUp() {
     .mockReturnValueOnce(new Promise(() => {}))
     .mockResolvedValue(['old']);
   const logger = mockServices.logger.mock();
+  const readCommits = jest.fn().mockResolvedValue(new Map());
   const histories = new HistorySearch({
     store: {
       readSnapshot: jest.fn().mockResolvedValue({ pipeline: pipeline() }),
     },
-    readCommits: async () => new Map(),
+    readCommits,
     histories: () => [{ held }],
     outboundFor: () => outboundTo(),
     onResult: () => {},
@@ -31,7 +32,8 @@ async function setUp() {
     await jest.advanceTimersByTimeAsync(0);
   };
   await ask();
-  return { histories, held, ask, logger, signal: held.mock.calls[0][0].signal };
+  const { signal } = held.mock.calls[0][0];
+  return { histories, held, readCommits, ask, logger, signal };
 }
 
 describe('a history search that ignores its signal', () => {
@@ -73,6 +75,29 @@ describe('a history search that ignores its signal', () => {
     await jest.advanceTimersByTimeAsync(0);
     expect(signal.aborted).toBe(true);
     expect(jest.getTimerCount()).toBe(0);
+  });
+});
+
+describe('a commit that arrives during its search', () => {
+  beforeEach(() => jest.useFakeTimers());
+  afterEach(() => jest.useRealTimers());
+
+  it('has the version in its files, not that of its ancestor', async () => {
+    const { histories, readCommits } = await setUp();
+    const fields = { freight: ['edited'] };
+    readCommits
+      .mockResolvedValueOnce(new Map([['late', undefined]]))
+      .mockResolvedValueOnce(new Map([['late', fields]]));
+
+    await histories.request('other', [
+      {
+        commit: 'late',
+        place: { stage: 'dev', target: 'web' },
+        among: [{ repository: 'shop', commit: 'old' }],
+      },
+    ]);
+
+    expect(Object.values(histories.resultsFor('other')!)).toEqual([fields]);
   });
 });
 

@@ -221,17 +221,21 @@ export class HistorySearch {
   ): Promise<SearchResults> {
     const [{ place }] = lookups;
     const commits = [...new Set(lookups.map(({ commit }) => commit))];
-    const readings =
-      place &&
-      (await this.options.readCommits(pipelineId, place, commits, snapshot));
+    const read = (some: string[]) =>
+      place && this.options.readCommits(pipelineId, place, some, snapshot);
+    const readings = await read(commits);
     const results: SearchResults = {};
     for (const [lookup] of groupBy(lookups, lookupKey)) {
       const { commit, among } = lookup;
-      const fields = readings?.get(commit);
+      let fields = readings?.get(commit);
       const { contains, isMissing } =
         fields || among.length === 0
           ? { contains: [], isMissing: !fields && readings?.has(commit) }
           : await this.#find(pipelineId, lookup, signal);
+      if (contains.length > 0 && readings?.has(commit)) {
+        // It may have arrived meanwhile, and its files outrank its ancestry.
+        fields = (await read([commit]))?.get(commit);
+      }
       if (!isMissing || !this.#mayArrive(commit)) {
         results[lookupKey(lookup)] = fields ?? { contains };
       }

@@ -4,7 +4,10 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  isProblem,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';
@@ -141,7 +144,8 @@ function FindingBadges(props: {
     .filter(
       (it, index) =>
         index === 0 ||
-        (!it.detailOf && (it.tone !== 'waiting' || it.needs === 'owners')),
+        (!it.detailOf &&
+          (it.tone !== 'waiting' || it.needs === 'owners' || isProblem(it))),
     )
     .map((finding, index) => (
       <StatusBadge key={index} tone={finding.tone} plain>

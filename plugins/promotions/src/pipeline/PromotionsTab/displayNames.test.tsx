@@ -45,13 +45,16 @@ it.each<[string, Partial<Promotion>]>([
     },
   ],
   [
-    'Aborted by Bob Builder. Cleanup failed.',
+    "Aborted by bob. Cleanup failed. Step 'undo': HTTP 500",
     {
       abortRequestedBy: BOB,
       startedAt: ago(9),
       message: "Aborted by bob. Cleanup failed. Step 'undo': HTTP 500",
       cause: 'Aborted by bob. Cleanup failed. HTTP 500',
-      outcome: { state: 'Aborted', message: 'Aborted by bob. Cleanup failed.' },
+      outcome: {
+        state: 'Aborted',
+        message: "Aborted by bob. Cleanup failed. Step 'undo': HTTP 500",
+      },
     },
   ],
   [
