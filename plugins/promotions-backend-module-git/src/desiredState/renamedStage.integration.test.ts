@@ -54,6 +54,7 @@ describePostgres('a renamed stage', databases => {
       expect(await remote.file('prod.yaml')).toContain('1.1.0');
       const [view] = (await client.getBoard(id)).stages;
       expect(view).toMatchObject({
+        formerNames: ['prod'],
         current: [{ freight }],
         desired: [{ freight: [freight] }],
       });

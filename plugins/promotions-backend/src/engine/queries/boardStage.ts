@@ -96,6 +96,7 @@ export function buildStage(options: {
   const links = stageLinks(snapshot, stage);
   return {
     name: stage.name,
+    ...(stage.formerNames && { formerNames: stage.formerNames }),
     description: stage.description,
     labels: stage.labels,
     ...(links.length > 0 && { links }),

@@ -170,6 +170,10 @@ const stageEnvironment: Schema<StageEnvironment> = z.object(
 /** @public */
 export const boardStageFields = {
   name: text,
+  formerNames: z
+    .array(text)
+    .optional()
+    .describe('Names that the stage had before it was renamed.'),
   description: text.optional(),
   labels: texts,
   links: z

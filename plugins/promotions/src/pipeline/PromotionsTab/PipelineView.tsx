@@ -11,6 +11,7 @@ import { useRestoreFocus } from '../../navigation/useRestoreFocus';
 import { usePanelDecision } from './usePanelDecision';
 import { CLOSED_PANEL, TabState } from '../../navigation/useTabState';
 import { useTexts } from '../../texts/useTexts';
+import { findStage } from '../../model/findStage';
 import { StageSnapshot } from '../../model/stageSnapshot';
 import { AutomationPausedAlert, Loading, Problem, useVersion } from '../../ui';
 import { EntityDelivery } from '../../metrics/Summary';
@@ -63,7 +64,7 @@ export function PipelineView(props: PipelineViewProps) {
 
   const pipeline = board?.pipeline ?? props.pipeline;
   const stageNamed = (name: string | undefined) =>
-    board?.stages.find(stage => stage.name === name);
+    board && name ? findStage(board, name) : undefined;
   const open = stageNamed(state.stage);
   const panelDecision = usePanelDecision({
     board,

@@ -15,6 +15,7 @@ import { promotionsApiRef } from '../../api';
 import { completeBoard } from '../../data/completeBoard';
 import { Polled, usePolling } from '../../data/usePolling';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
+import { findStage } from '../../model/findStage';
 import { companionsIn, fetchJointDecision } from '../../model/freightSets';
 import { isInProgress, releaseOf } from '../../model/release';
 
@@ -82,7 +83,7 @@ async function loadRequest(
     // A user can view a request without being allowed to list approvals.
     api.listInbox({ pipeline: pipelineId }).catch(() => undefined),
   ]);
-  const stage = board.stages.find(({ name }) => name === subject.stage);
+  const stage = findStage(board, subject.stage);
   if (!stage) {
     throw new NotFoundError(`Stage ${subject.stage} not found.`);
   }
@@ -95,7 +96,11 @@ async function loadRequest(
   const [decision, details, ...older] = await Promise.all([
     hasStarted && promotion
       ? promotion.decision
-      : fetchDecision(api, { ...subject, freight: ids }, promotion),
+      : fetchDecision(
+          api,
+          { pipelineId, stage: stage.name, freight: ids },
+          promotion,
+        ),
     promotion?.request?.outdatedBy === 'plan'
       ? api.getPromotion(promotion.id)
       : undefined,
