@@ -46,9 +46,6 @@ const MEANINGS: Partial<Record<string, string>> = {
     'Resume the resource. If it is meant to stay suspended, define a health check for its kind in argocd-cm.',
 };
 
-const PERSIST_HEALTH =
-  'Argo CD names the resources only with `controller.resource.health.persist`.';
-
 export type ReportConfig = ObjectLocation &
   z.output<z.ZodObject<typeof reportFields>>;
 
@@ -90,18 +87,16 @@ function reportOf(
   const { name, synced, promoted } = config;
   const { status, reason, provisional, diagnosis } = state;
   const health = reason === ROLLOUT_PAUSED ? 'Suspended' : reason;
-  const isUnnamed =
-    !state.unhealthy?.length &&
-    ['Degraded', 'Progressing', 'Suspended'].includes(health);
-  const hint = [MEANINGS[health], isUnnamed && PERSIST_HEALTH].filter(Boolean);
   const report = {
     ...(synced && status === 'True' && state.isOutOfSync
       ? { status: 'False', reason: reason === 'Healthy' ? 'OutOfSync' : reason }
       : { status, reason }),
     message: [
       controllerText(`Application ${name} ${state.description}`),
-      ...hint,
-    ].join(' '),
+      MEANINGS[health],
+    ]
+      .filter(Boolean)
+      .join(' '),
     ...(provisional && { provisional }),
     ...(diagnosis && { diagnosis }),
   };

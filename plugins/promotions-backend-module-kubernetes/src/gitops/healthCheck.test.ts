@@ -103,7 +103,7 @@ it('explains how to continue with a Suspended Application', async () => {
   expect(await probe(argoCdCondition, { promoted }, object)).toMatchObject({
     status: 'Unknown',
     reason: 'Suspended',
-    message: expect.stringMatching(/Resume the resource.*health\.persist/),
+    message: expect.stringMatching(/Resume the resource.*argocd-cm\.$/),
   });
 });
 

@@ -90,7 +90,7 @@ export const rollbackScenarios: Scenario[] = [
       expect(message).toContain(
         shop.argoCd.persistsHealth
           ? 'Deployment cart is Degraded'
-          : 'controller.resource.health.persist',
+          : `Application ${shop.name} is Degraded`,
       );
     },
   },
