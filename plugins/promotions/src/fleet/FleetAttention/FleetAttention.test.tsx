@@ -2,7 +2,7 @@ import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { MatrixFinding } from '@promotions/backstage-plugin-promotions-common/engine';
 import { guardedBoard } from '../../__testUtils__/boards';
-import { ago, makeInboxItem } from '../../__testUtils__/build';
+import { ago, makeInboxItem, makePromotion } from '../../__testUtils__/build';
 import {
   FakeMatrix,
   makeMatrixStage,
@@ -126,6 +126,23 @@ describe('FleetAttention', () => {
     expect(await lines()).toEqual([
       expect.stringContaining('Stalled'),
       expect.stringMatching(/Review$/),
+    ]);
+  });
+
+  it('lists a rollback that waits for the user first', async () => {
+    const promotion = makePromotion('live', 'calm-fox', {
+      rollback: { from: ['id-of-quiet-heron'] },
+    });
+    open(
+      new FakeMatrix([having('z', finding('stalled', 'warning'))]),
+      makeInboxItem(),
+      makeInboxItem({ stage: 'live', promotion }),
+    );
+    await (await section()).findByText('Stalled');
+    expect(await lines()).toEqual([
+      expect.stringContaining('Roll back to 6.6.0'),
+      expect.stringContaining('Stalled'),
+      expect.stringContaining('Needs my approval 6.6.0'),
     ]);
   });
 

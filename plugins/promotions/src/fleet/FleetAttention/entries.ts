@@ -10,6 +10,7 @@ import {
   needsListing,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DAY } from '../../model/time';
+import { isRollback } from '../../promotion/ApprovalsPage/inbox';
 import { StagesInState } from './useStagesInState';
 
 /** After this time, only the pause that a rollback has left is listed. */
@@ -43,13 +44,17 @@ export function entriesOf(
     );
     return finding ? [{ ...finding, row, stage: stage.name, finding }] : [];
   });
-  const ofApprovals = approvals.map(approval => ({
-    kind: 'needsApproval',
-    tone: 'waiting',
-    approval,
-  }));
+  const ofApprovals = approvals
+    .filter(it => !isRollback(it))
+    .map(approval => ({
+      kind: 'needsApproval',
+      tone: 'waiting',
+      approval,
+    }));
   const all = [...ofStages, ...ofApprovals].sort(byUrgency);
   return [
+    // An incident lasts until its rollback is approved.
+    ...approvals.filter(isRollback).map(approval => ({ approval })),
     ...all.filter(isProblem),
     // An invalid document stops no stage, so it follows the stages' problems.
     ...stages.flatMap(({ row, stage }) => (stage ? [] : { row })),

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { NotAllowedError } from '@backstage/errors';
 import { InboxItem } from '@promotions/backstage-plugin-promotions-common';
 import { guardedBoard } from '../../__testUtils__/boards';
-import { makeInboxItem } from '../../__testUtils__/build';
+import { makeInboxItem, makePromotion } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { findRequest } from '../../__testUtils__/openPanel';
 import { renderPage } from '../../__testUtils__/render';
@@ -61,6 +61,24 @@ describe('Needs my approval', () => {
       'href',
       '/catalog/default/component/podinfo/promotions?pipeline=pipeline-guarded',
     );
+  });
+
+  it("opens a link with the stage's former name", async () => {
+    const api = new FakePromotionsApi(guardedBoard({ formerNames: ['live'] }));
+    renderPage(LINK.replace('stage=prod', 'stage=live'), api);
+    expect((await findRequest()).getByText('1 of 2 approved')).toBeVisible();
+  });
+
+  it('lists a rollback before a full page of older requests', async () => {
+    const older = Array.from({ length: 20 }, (_, index) =>
+      makeInboxItem({ stage: `prod-${index}` }),
+    );
+    const promotion = makePromotion('prod', 'calm-fox', {
+      rollback: { from: ['id-of-quiet-heron'] },
+    });
+    renderPage(PAGE, apiWith(...older, makeInboxItem({ promotion })));
+    const [first] = await screen.findAllByText(/podinfo .*6\.6\.0/);
+    expect(first).toHaveTextContent('Roll back podinfo in prod to 6.6.0');
   });
 
   it('loads more items', async () => {

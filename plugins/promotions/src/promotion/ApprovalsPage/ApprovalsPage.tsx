@@ -1,7 +1,6 @@
 import { useRef, useState } from 'react';
 import { useNavigate, useSearchParams } from 'react-router-dom';
 import { Button } from '@backstage/ui';
-import { apiLimits } from '@promotions/backstage-plugin-promotions-common';
 import { useInbox } from './useInbox';
 import { useTexts } from '../../texts/useTexts';
 import { inboxKey } from './inbox';
@@ -21,7 +20,7 @@ export function ApprovalsPage() {
   const [limit, setLimit] = useState(PAGE_SIZE);
   const [params, setParams] = useSearchParams();
   const { pipeline, stage, freight } = Object.fromEntries(params);
-  const { data, error, loading, refresh } = useInbox(limit);
+  const { data, error, loading, refresh } = useInbox();
   const navigate = useNavigate();
   // A request that was opened from the list has its own history entry.
   const followsList = useRef(false);
@@ -47,7 +46,7 @@ export function ApprovalsPage() {
           note={`${data.items.length}${data.more ? '+' : ''}`}
         >
           <ul className={shared.plainList}>
-            {data.items.map(item => (
+            {data.items.slice(0, limit).map(item => (
               <InboxRow key={inboxKey(item)} item={item} />
             ))}
           </ul>
@@ -61,15 +60,8 @@ export function ApprovalsPage() {
           onClose={close}
         />
       )}
-      {data?.more && limit < apiLimits.pageSize && (
-        <Button
-          variant="secondary"
-          onPress={() =>
-            setLimit(previous =>
-              Math.min(apiLimits.pageSize, previous + PAGE_SIZE),
-            )
-          }
-        >
+      {data && limit < data.items.length && (
+        <Button variant="secondary" onPress={() => setLimit(limit + PAGE_SIZE)}>
           {t('inbox.more')}
         </Button>
       )}

@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { Polled, usePolling } from '../../data/usePolling';
+import { isRollback } from './inbox';
 
 const POLL_INTERVAL_MS = 10_000;
 
@@ -14,15 +15,22 @@ export interface Inbox {
   more: boolean;
 }
 
-/** Polls the approvals that are waiting for the signed-in user. */
-export function useInbox(limit: number = apiLimits.pageSize): Polled<Inbox> {
+/** Polls the approvals that are waiting for the signed-in user, rollbacks first. */
+export function useInbox(): Polled<Inbox> {
   const api = useApi(promotionsApiRef);
   return usePolling({
     key: 'inbox',
-    revision: limit,
     load: async () => {
-      const { items, nextCursor } = await api.listInbox({ limit });
-      return { items, more: nextCursor !== undefined };
+      const { items, nextCursor } = await api.listInbox({
+        limit: apiLimits.pageSize,
+      });
+      return {
+        items: [
+          ...items.filter(isRollback),
+          ...items.filter(it => !isRollback(it)),
+        ],
+        more: nextCursor !== undefined,
+      };
     },
     interval: POLL_INTERVAL_MS,
     same: (a, b) => withoutTimestamps(a) === withoutTimestamps(b),
