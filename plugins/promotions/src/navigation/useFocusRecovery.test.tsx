@@ -3,13 +3,15 @@ import { render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useFocusRecovery } from './useFocusRecovery';
 
-function Page(props: { done?: boolean; dialog?: boolean }) {
+function Page(props: { done?: boolean; dialog?: boolean; empty?: boolean }) {
   return (
     <div {...useFocusRecovery()}>
-      <article>
-        {!props.done && <button>Approve</button>}
-        <button>Withdraw</button>
-      </article>
+      {!props.empty && (
+        <article>
+          {!props.done && <button>Approve</button>}
+          <button>Withdraw</button>
+        </article>
+      )}
       {props.dialog &&
         createPortal(
           <div role="dialog">
@@ -38,6 +40,14 @@ describe('useFocusRecovery', () => {
     await userEvent.click(screen.getByText('Confirm'));
     rerender(<Page done />);
     await waitFor(() => expect(screen.getByRole('article')).toHaveFocus());
+  });
+
+  it('draws no ring around the whole page', async () => {
+    const { container, rerender } = render(<Page />);
+    await userEvent.tab();
+    rerender(<Page empty />);
+    await waitFor(() => expect(container.firstChild).toHaveFocus());
+    expect(container.firstChild).toHaveStyle({ outline: 'none' });
   });
 
   it('does nothing after the user has moved the focus', async () => {

@@ -75,6 +75,10 @@ function focusNearest(trail: HTMLElement[]): void {
           { once: true },
         );
       }
+      // A ring around a whole page or dialog points at nothing.
+      if (element === trail.at(-1)) {
+        element.style.outline = 'none';
+      }
       element.focus({ preventScroll: true });
     }
   }

@@ -131,6 +131,14 @@ describe('MatrixPage', () => {
     await waitFor(() => expect(screen.queryByText('shop')).toBeNull());
   });
 
+  it('separates a freeze from the number of versions behind', async () => {
+    const live = makeMatrixStage('live', { freeze: { title: 'sale' } }, 1);
+    await open([rowWith('cart', live)]);
+    expect(
+      screen.getByRole('link', { name: /Frozen, 1 behind$/ }),
+    ).toBeVisible();
+  });
+
   it('folds rare columns without hiding their problems', async () => {
     const rows = manyRows(10);
     rows[0].cells.push(

@@ -116,7 +116,8 @@ export function StageTile(props: {
         {isFrozen && (
           <small className={styles.frozen}>
             <AcUnitIcon fontSize="inherit" />
-            {t('matrix.states.frozen')}{' '}
+            {t('matrix.states.frozen')}
+            {behind > 0 && ','}{' '}
           </small>
         )}
         {behind > 0 && (

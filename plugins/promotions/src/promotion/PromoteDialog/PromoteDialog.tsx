@@ -86,7 +86,11 @@ export function PromoteDialog(props: PromoteDialogProps) {
     ),
   });
   const hasWarnings = decision && needsConfirmation(decision);
-  const title = t(`dialog.${verb}Title`, names);
+  // Only the decision shows whether this promotes or requests.
+  const title =
+    !decision && verb === 'promote'
+      ? t('inbox.heading', names)
+      : t(`dialog.${verb}Title`, names);
 
   return (
     <Dialog
@@ -107,18 +111,13 @@ export function PromoteDialog(props: PromoteDialogProps) {
         )
       }
       actions={
-        refused ? (
-          props.blockedAction
-        ) : (
-          <Button
-            isPending={busy}
-            // Disabled until the dry run returns a decision.
-            isDisabled={!decision}
-            onPress={() => promote.submit(reason)}
-          >
-            {t(hasWarnings ? `dialog.anyway.${verb}` : `dialog.${verb}`)}
-          </Button>
-        )
+        refused
+          ? props.blockedAction
+          : decision && (
+              <Button isPending={busy} onPress={() => promote.submit(reason)}>
+                {t(hasWarnings ? `dialog.anyway.${verb}` : `dialog.${verb}`)}
+              </Button>
+            )
       }
     >
       <div className={styles.body}>

@@ -40,6 +40,17 @@ describe('promotion requests', () => {
     );
   });
 
+  it('offers no action until the decision has loaded', async () => {
+    const api = new FakePromotionsApi(guardedBoard());
+    jest.spyOn(api, 'createPromotion').mockReturnValue(new Promise(() => {}));
+    renderOnEntity(<PromotionsTab />, api);
+    await userEvent.click(
+      await screen.findByRole('button', { name: /^Request / }),
+    );
+    const dialog = await screen.findByRole('dialog', { name: '6.6.0 to prod' });
+    expect(within(dialog).queryByText('Promote')).toBeNull();
+  });
+
   it('lists the waiting requirements and who is notified', async () => {
     const dialog = await openDialog(new FakePromotionsApi(guardedBoard()));
     const waits = within(

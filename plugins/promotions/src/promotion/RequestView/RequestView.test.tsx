@@ -164,6 +164,26 @@ describe('the request view', () => {
     });
   });
 
+  it('shows a requested override above the requirements', async () => {
+    const queue = [
+      requestIn({ state: 'needsOverride', requirements: [FREEZE] }),
+    ];
+    const view = await openRequest(apiWith({ queue }));
+    const headings = view.getAllByRole('heading', {
+      name: /^(Overr|Requirem)/,
+    });
+    expect(headings.map(it => it.textContent)).toEqual([
+      'Override requested',
+      'Requirements',
+    ]);
+  });
+
+  it("opens from a link with the stage's former name", async () => {
+    const api = apiWith({ formerNames: ['live'] });
+    const view = await openRequest(api, '?stage=live&request=id-of-calm-fox');
+    expect(view.getByText('Status of prod')).toBeVisible();
+  });
+
   it('opens the override dialog for a request that did not ask for one', async () => {
     await openRequest(apiWith({ queue: [requestIn({ state: 'waiting' })] }));
     await press('Override requirements');

@@ -31,6 +31,13 @@ export function RequestView(props: {
     },
     onChanged,
   };
+  const actions = promotion?.phase === 'Pending' && (
+    <RequestActions {...part} promotion={promotion} />
+  );
+  // Below the requirements, the buttons of the override would be out of view.
+  const decidesOverride =
+    promotion?.request?.state === 'needsOverride' &&
+    request.stage.permissions.override;
   return (
     <article aria-label={t('request.title')} className={styles.view}>
       <RequestStatus {...part} />
@@ -47,10 +54,9 @@ export function RequestView(props: {
       {promotion && planChange && (
         <PlanConfirmation {...part} promotion={promotion} change={planChange} />
       )}
+      {decidesOverride && actions}
       <RequestRequirements {...part} />
-      {promotion?.phase === 'Pending' && (
-        <RequestActions {...part} promotion={promotion} />
-      )}
+      {!decidesOverride && actions}
     </article>
   );
 }
