@@ -95,7 +95,7 @@ it('makes a pull request a draft during a freeze, and logs who merges it anyway'
   const first = await freeze();
   await until(async () => (await pull()).draft);
   expect((await pull()).body).toContain(
-    '> **Do not merge.** Frozen until freeze year-end is ended: Inventory.',
+    '> **Do not merge.** Frozen until further notice (year-end): Inventory.',
   );
   await expect(
     deploy.api('POST /pulls/1/merge', { Do: 'merge' }),

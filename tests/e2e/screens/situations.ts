@@ -257,7 +257,7 @@ function situationsOf(
     rollingBack: { promotion: { ...running, ...rollback } },
     mergeBlocked: pullRequest({
       reason: 'Blocked',
-      message: 'Frozen until freeze year-end is ended: Inventory.',
+      message: 'Frozen until further notice (year-end): Inventory.',
     }),
     waitingForMerge: pullRequest({}),
     notHealthyYet: {

@@ -89,7 +89,7 @@ export const ROLLBACKS: Case[] = [
       rolledBack(
         ['omar'],
         'prod was rolled back to 1.0.0.',
-        'By olga: It replaced 2.0.0 (Login fails)',
+        'By olga: Login fails',
       ),
       {
         ...rolledBack(['olga'], 'prod was rolled back to 1.0.0.'),

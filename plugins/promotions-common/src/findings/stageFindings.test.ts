@@ -761,6 +761,12 @@ describe('advice follows the cause', () => {
     });
   });
 
+  it('says that the pull request is that of a rollback', () => {
+    expect(findings({ promotion: rollback, ...pullRequest() })[0].summary).toBe(
+      '1.0.0 enters prod when its pull request is merged: The merge starts the rollback.',
+    );
+  });
+
   it('says that a rollback needs an override, and then who can grant it', () => {
     const requirements = [{ kind: 'freeze', status: 'Waiting' }];
     const frozen = { ...unhealthy, rollback: { freight: 'v1', requirements } };

@@ -1,9 +1,7 @@
 import { hasPassed } from '../../execution/lifecycle';
-import { parenthetical } from '../../lib/sentences';
 import { isPresentRollback } from '../../model/conditionTypes';
-import { isRollbackPromotion, rolledBackBy } from '../../rules/rollbackMarks';
+import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
-import { nameInStage } from '../namesInStage';
 import { releaseOf } from '../releases';
 
 /** Reports an automatic rollback that waits for its grace period, or is not possible. */
@@ -37,11 +35,6 @@ export const checkRolledBack: Check = facts => {
   ) {
     return [];
   }
-  const from = nameInStage(facts, facts.freight, rolledBackBy(last));
-  const byUser = {
-    by: last.requestedBy,
-    message: `It replaced ${from}${parenthetical(last.reason)}`,
-  };
   // A user knows of their own rollback, and of one after which they resumed.
   const isOpen =
     last.rollbackOf !== undefined &&
@@ -50,7 +43,10 @@ export const checkRolledBack: Check = facts => {
     draft('rolledBack', {
       ...releaseOf(last).subject,
       since: last.finishedAt,
-      cause: last.trigger === 'person' ? byUser : { message: last.reason },
+      cause: {
+        ...(last.trigger === 'person' && { by: last.requestedBy }),
+        message: last.reason,
+      },
       ...(isOpen ? { needs: 'owners' } : { tone: 'neutral' }),
     }),
   ];

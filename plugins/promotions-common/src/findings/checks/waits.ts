@@ -73,7 +73,7 @@ export const checkPullRequests: Check = facts =>
     const forPerson = open.find(({ reason }) => reason !== 'Merging');
     const { url, message, lastTransitionAt } = conflict ?? forPerson ?? open[0];
     const purpose = release.isRollback
-      ? 'It is a rollback'
+      ? 'The merge starts the rollback'
       : warningAbout(facts, release);
     const wait = draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
       ...release.subject,

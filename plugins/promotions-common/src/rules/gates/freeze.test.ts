@@ -75,7 +75,7 @@ describe('a freeze', () => {
     });
     expect(answer).toMatchObject({
       status: 'Unmet',
-      message: 'Frozen until freeze holidays is ended: Nobody is on call.',
+      message: 'Frozen until further notice (holidays): Nobody is on call.',
     });
     expect(answer).not.toHaveProperty('until');
   });

@@ -94,7 +94,7 @@ function messageOf(
       ? `Freeze ${name} starts ${change}.`
       : `Freeze ${name} has ended.`;
   }
-  const end = change ?? `freeze ${name} is ended`;
+  const end = change ?? `further notice (${name})`;
   return `Frozen until ${end}: ${sentence(freeze.reason)}`;
 }
 

@@ -106,7 +106,7 @@ describe('running version', () => {
 
   it.each([
     ['policy', 'Rolled back automatically from 6.6.0', /^Smoke test failed/],
-    ['person', 'Rolled back from 6.6.0', /replaced 6.6.0 \(Smoke test failed/],
+    ['person', 'Rolled back from 6.6.0', /^by \w+: Smoke test failed/],
   ] as const)('mentions a rollback by a %s', async (trigger, text, cause) => {
     const lastPromotion = makePromotion('prod', 'quiet-heron', {
       phase: 'Succeeded',
