@@ -117,9 +117,9 @@ export function StageTile(props: {
           <small className={styles.frozen}>
             <AcUnitIcon fontSize="inherit" />
             {t('matrix.states.frozen')}
-            {behind > 0 && ','}{' '}
+            {behind > 0 && ','}
           </small>
-        )}
+        )}{' '}
         {behind > 0 && (
           <small className={styles.behind}>
             {t('matrix.behind', { number: String(behind) })}
