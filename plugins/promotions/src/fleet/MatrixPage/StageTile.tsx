@@ -116,9 +116,10 @@ export function StageTile(props: {
         {isFrozen && (
           <small className={styles.frozen}>
             <AcUnitIcon fontSize="inherit" />
-            {t('matrix.states.frozen')}{' '}
+            {t('matrix.states.frozen')}
+            {behind > 0 && ','}
           </small>
-        )}
+        )}{' '}
         {behind > 0 && (
           <small className={styles.behind}>
             {t('matrix.behind', { number: String(behind) })}
