@@ -12,6 +12,7 @@ import { memberIds } from '../../model/freightSets';
 import { groupStagesByState } from '../board/groups';
 import { layoutStages } from '../board/layers';
 import { nextOffer } from '../board/nextOffer';
+import { rankedRequests } from '../board/requests';
 import { queuedVerdict } from '../board/waiting';
 import { Hint, StatusBadge, useVersion, VersionSwatch } from '../../ui';
 import { DoNotShip, RunningMark } from '../StageGraph/DoNotShip';
@@ -53,7 +54,7 @@ export function StageLine(props: {
       {tiles.map(([stage, ...others]) => {
         const running = stage.actual?.freight ?? [];
         const { next } = nextOffer({ stage, freightById });
-        const [queued] = stage.queue;
+        const [queued] = rankedRequests(stage);
         const upcoming = queued
           ? {
               ids: queued.freight,

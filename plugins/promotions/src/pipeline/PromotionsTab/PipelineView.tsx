@@ -6,6 +6,7 @@ import {
   CreatePromotionResponse,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
+import { rankedRequests } from '../board/requests';
 import { useDecisions } from '../board/useDecisions';
 import { useRestoreFocus } from '../../navigation/useRestoreFocus';
 import { usePanelDecision } from './usePanelDecision';
@@ -74,7 +75,7 @@ export function PipelineView(props: PipelineViewProps) {
   const linkedRequest =
     open && state.view === 'approvals'
       ? state.freight ??
-        open.queue[0]?.freight.join() ??
+        rankedRequests(open)[0]?.freight.join() ??
         open.suggestion?.freight
       : undefined;
   useEffect(() => {

@@ -4,6 +4,7 @@ import {
   Decision,
 } from '@promotions/backstage-plugin-promotions-common';
 import { companionsIn, isDecisionFor } from '../../model/freightSets';
+import { rankedRequests } from '../board/requests';
 import { StageDecisions, useDecisions } from '../board/useDecisions';
 
 /**
@@ -22,7 +23,7 @@ export function usePanelDecision(options: {
   const own = stage && chosen?.byStage.get(stage.name);
   const queued = chosen
     ? stage?.queue.find(({ freight }) => own && freight.includes(own.freight))
-    : stage?.queue[0];
+    : stage && rankedRequests(stage)[0];
   const inSet = own && !queued && companionsIn(suggestion, own.freight);
   const loaded = chosen && !inSet ? own : suggestion;
   const isLoaded = loaded && queued && isDecisionFor(loaded, queued.freight);

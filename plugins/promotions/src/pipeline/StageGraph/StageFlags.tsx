@@ -18,6 +18,8 @@ import styles from './StageCard.module.css';
  */
 export function StageFlags(props: {
   stage: BoardStage;
+  /** The versions above the flags, whose overrides count. Optional. Defaults to all. */
+  freight?: string[];
   /** The requirements that the card lists. A freeze among them needs no flag. */
   listed: Requirement[];
   /** Text to show before the flags. */
@@ -33,14 +35,17 @@ export function StageFlags(props: {
         each => each.id === `freeze/${freeze.name}` && isOpen(each),
       ),
   );
+  const overrides = stage.overrides.filter(
+    it => props.freight?.includes(it.freight) ?? true,
+  );
   const flags: Array<[string, ReactElement, string?] | false | undefined> = [
     frozen && [
       t('graph.frozen', { name: frozen.title ?? frozen.name }),
       <AcUnitIcon fontSize="inherit" />,
       frozen.reason,
     ],
-    stage.overrides.length > 0 && [
-      t('graph.overrides', { count: stage.overrides.length }),
+    overrides.length > 0 && [
+      t('graph.overrides', { count: overrides.length }),
       <LockOpenIcon fontSize="inherit" />,
     ],
     stage.autoPromotion.enabled &&

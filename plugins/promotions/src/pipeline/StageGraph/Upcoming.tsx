@@ -5,12 +5,8 @@ import { useTexts } from '../../texts/useTexts';
 import { isDecisionFor, memberIds } from '../../model/freightSets';
 import { requestedRollback, skippedVersion } from '../../model/rollback';
 import { nextOffer } from '../board/nextOffer';
-import {
-  cardButtons,
-  hasIncident,
-  incidentPromotion,
-  remedyRequests,
-} from '../board/incident';
+import { cardButtons, hasIncident, incidentPromotion } from '../board/incident';
+import { rankedRequests, remedyRequests } from '../board/requests';
 import { cardFindings } from '../board/cardFindings';
 import { awaitsApproval, awaitsDecision } from './cardApprovals';
 import { FindingLines } from './Findings';
@@ -52,7 +48,7 @@ export function Upcoming(props: CardPartProps) {
   const { note } = offer;
   // In an incident, the next version waits in the menu.
   const next = incident && !selected ? undefined : offer.next;
-  const requests = incident ? remedyRequests(stage) : stage.queue;
+  const requests = incident ? remedyRequests(stage) : rankedRequests(stage);
   const [queued] = requests;
   const queuedDecision = useQueuedDecision(props, queued);
   const skipped =
@@ -87,6 +83,11 @@ export function Upcoming(props: CardPartProps) {
   const flags = (
     <StageFlags
       stage={stage}
+      freight={
+        isNextListed
+          ? memberIds(next.decision)
+          : (queued ?? stage.promotion)?.freight
+      }
       listed={listed.flatMap(each => (each ? each.requirements : []))}
       note={
         note && !(note === 'upToDate' && skipped)

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import {
   BoardStage,
@@ -12,6 +12,7 @@ import {
   makeApprovalRequirement,
   makeCondition,
   makeDecision,
+  makeOverride,
   makePromotion,
   permissions,
 } from '../../__testUtils__/build';
@@ -83,6 +84,64 @@ describe('a request on the card', () => {
     const { textContent } = card.getByTestId('upcoming');
     expect(textContent).toMatch(/6.6.0Needs approval.*6.5.0Rejected/);
     expect(textContent).not.toMatch('more waiting');
+  });
+
+  describe('next to an earlier request', () => {
+    const release = makePromotion('prod', 'calm-fox', {
+      id: 'release',
+      phase: 'Pending',
+      request: { state: 'needsApproval', since: ago(9) },
+    });
+    const suggestion = makeDecision('prod', 'calm-fox', [
+      makeApprovalRequirement(),
+    ]);
+    const both = {
+      permissions: permissions('promote'),
+      queue: [release, rollbackIn({ state: 'needsOverride' })],
+      suggestion,
+    };
+
+    const notReady = {
+      status: 'Unknown',
+      diagnosis: { health: 'notReady' as const },
+      lastTransitionAt: ago(1),
+    };
+
+    it.each([
+      ['healthy', { status: 'True' }],
+      ['not ready', notReady],
+      ['unhealthy', { status: 'False' }],
+    ])('is the rollback while the stage is %s', async (_, health) => {
+      const conditions = [makeCondition('prod', 'Healthy', health)];
+      const { card } = await render({ ...both, conditions });
+      const upcoming = card.getByTestId('upcoming');
+      expect(upcoming).toHaveTextContent(
+        /Rollback to6.5.0.*Needs override.*1 more waiting/,
+      );
+      expect(upcoming).not.toHaveTextContent('6.6.0');
+      await userEvent.click(card.getByText('Details'));
+      expect((await findRequest()).getByText('Needs override')).toBeVisible();
+    });
+
+    it('is the rollback in the requirements of the panel', async () => {
+      const api = new FakePromotionsApi(guardedBoard(both));
+      api.decisions = [makeDecision('prod', 'brave-otter'), suggestion];
+      const panel = await openPanel(api, 'prod', { view: 'Requirements' });
+      await waitFor(() =>
+        expect(panel.getByRole('tabpanel')).toHaveTextContent('6.5.0'),
+      );
+    });
+
+    it('counts only its own overrides', async () => {
+      const { card } = await render({
+        ...both,
+        overrides: [
+          makeOverride('freeze/end', { freight: 'id-of-brave-otter' }),
+          makeOverride('office-hours'),
+        ],
+      });
+      expect(card.getByText('1 requirement overridden')).toBeVisible();
+    });
   });
 
   it('asks for no approvals in the panel once it is rejected', async () => {

@@ -1,15 +1,12 @@
-import {
-  BoardStage,
-  Promotion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
   findingsOf,
   isAtRest,
-  isRollbackPromotion,
   KnownFinding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ButtonAction, buttonActions, hasKind } from '../../model/findings';
 import { cardFindings } from './cardFindings';
+import { remedyRequests } from './requests';
 
 /** Whether something is wrong with what the stage runs or is releasing. */
 export function hasIncident(stage: BoardStage): boolean {
@@ -37,17 +34,6 @@ export function cardButtons(stage: BoardStage) {
   const isOfFirst = ({ kind }: ButtonAction) =>
     kinds.includes(kind) || (kind === 'keep' && kinds.includes('restore'));
   return hasIncident(stage) ? all.filter(isOfFirst) : all;
-}
-
-/** Returns the requests that can end an incident. */
-export function remedyRequests(stage: BoardStage): Promotion[] {
-  const [{ promotionId, actions }] = findingsOf(stage);
-  return stage.queue.filter(
-    request =>
-      isRollbackPromotion(request) ||
-      request.id === promotionId ||
-      actions.some(it => it.freight.includes(request.freight[0])),
-  );
 }
 
 /** Returns the finding of the promotion that runs, or that is the incident. */
