@@ -153,6 +153,43 @@ describe('the desired state of a stage with pull requests', () => {
   );
 
   it.concurrent(
+    'names a change by hand until the pull request to keep it is merged',
+    withScenario(async s => {
+      const byHand = (tag: string) => ({
+        'dev/values.yaml': `team: none\nimage:\n  tag: ${tag}\n`,
+      });
+      // The second key gives the pull request something to change.
+      await s.open(
+        s.strategy().replace('set: {', 'set: { team: shop,'),
+        AUTOMATIC,
+      );
+      await s.repo.commit(byHand('1.0.0'));
+      const kept = await release(s, '2.0.0');
+      await release(s, '3.0.0');
+      const commit = await s.repo.commit(byHand('2.0.0'));
+      await poll(s);
+
+      const id = await s.request(kept);
+      await stageWhen(s, it =>
+        it.findings?.some(({ kind }) => kind === 'waitingForMerge'),
+      );
+      await poll(s);
+
+      expect((await s.stage()).findings?.[0]).toMatchObject({
+        kind: 'changedOutside',
+        cause: { commits: [commit] },
+        actions: [{ kind: 'merge' }],
+      });
+
+      await s.repo.merge(3, 'squash');
+      await s.ended(id);
+      const { desired, holds } = await s.stage();
+      expect(desired?.[0].change).toBeUndefined();
+      expect(holds.map(it => it.cause)).not.toContain('outsideChange');
+    }),
+  );
+
+  it.concurrent(
     'goes forward from the version that a revert restored',
     withScenario(async s => {
       await s.open(s.strategy(), AUTOMATIC);

@@ -143,7 +143,7 @@ export const STAGES: Case[] = [
       toOwners(
         'changed-outside',
         'prod no longer matches 1.0.0.',
-        'Promote 1.0.0 to prod to restore it.',
+        'Restore 1.0.0 by promoting it to prod.',
       ),
     ],
   },

@@ -71,7 +71,7 @@ it('shows what git has, and restores the promoted version with a warning', async
   const hash = commit.slice(0, 8);
   const change = `Dev changed prod to 1.0.0 outside Promotions (commit ${hash}).`;
   expect((await cli('why shop')).stdout).toContain(
-    `prod no longer matches 2.0.0: ${change}\n  Next: Promote 1.0.0 to prod to keep it. Or: Promote 2.0.0 to prod to restore it.`,
+    `prod no longer matches 2.0.0: ${change}\n  Next: Keep 1.0.0 by promoting it to prod. Or: Restore 2.0.0 by promoting it to prod.`,
   );
   expect((await cli('why shop prod 1.0.0')).stdout).toContain(change);
   expect((await cli('status shop')).stdout).toMatch(

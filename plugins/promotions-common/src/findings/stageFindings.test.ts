@@ -780,6 +780,19 @@ describe('advice follows the cause', () => {
     ]);
   });
 
+  it('finds no drift while a promotion keeps what git has and the target runs', () => {
+    const keeping = {
+      promotion: rollback,
+      targets: [{ name: 'eu', state: { drift: true, freight: 'v1' } }],
+      ...pullRequest(),
+    };
+    const inGit = (id: string) => ({
+      desired: [{ stage: 'prod', freight: [id] }],
+    });
+    expect(kinds({ ...keeping, ...inGit('v1') })).not.toContain('drifted');
+    expect(kinds({ ...keeping, ...inGit('v2') })).toContain('drifted');
+  });
+
   it('does not advise keeping a version that has broken the stage', () => {
     const facts = { ...reverted, ...unhealthy };
     expect(actionsOf(facts, 'changedOutside')).toEqual([

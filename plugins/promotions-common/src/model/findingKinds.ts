@@ -328,8 +328,8 @@ export function isAtRest(finding: { kind: string }): boolean {
 export const ACTIONS = {
   rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',
   noWayBack: '{{noWayBack}}',
-  keep: 'Promote {{freight}} to {{stage}} to keep it.',
-  restore: 'Promote {{freight}} to {{stage}} to restore it.',
+  keep: 'Keep {{freight}} by promoting it to {{stage}}.',
+  restore: 'Restore {{freight}} by promoting it to {{stage}}.',
   redeploy:
     'Promote {{freight}} to {{stage}} again to recreate what was deleted.',
   verifyAgain: 'Read the log and fix the problem. Then verify {{stage}} again.',

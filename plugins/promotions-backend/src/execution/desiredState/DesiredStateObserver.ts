@@ -76,7 +76,8 @@ export class DesiredStateObserver {
    *
    * @param options - `scopes` defaults to all stages. Without `fresh`, recent branch
    * heads are enough as long as they show nothing new. `abandoned` is a promotion
-   * that is about to end without having changed its stage.
+   * that is about to end without having changed its stage, and `finished` one
+   * whose steps have all ended.
    * @returns false if concurrent changes prevented it
    */
   async observe(
@@ -85,10 +86,11 @@ export class DesiredStateObserver {
       scopes?: Scope[];
       fresh?: boolean;
       abandoned?: string;
+      finished?: string;
     } = {},
   ): Promise<boolean> {
     const { access } = this.options;
-    const { scopes, abandoned } = options;
+    const { scopes, abandoned, finished } = options;
     let { fresh = true } = options;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++, fresh = true) {
       // Records first: a write that they call complete must be in the head.
@@ -99,7 +101,7 @@ export class DesiredStateObserver {
       const found = await this.#observeAll(
         abandoned ? withoutPromotion(records, abandoned) : records,
         scopes,
-        { fresh },
+        { fresh, finished },
       );
       this.reader.signal.throwIfAborted();
       // A push that started meanwhile would look like an outside change.
@@ -259,7 +261,7 @@ export class DesiredStateObserver {
   async #observeAll(
     records: Records,
     scopes: Scope[] | undefined,
-    { fresh, isShared }: Pick<Source, 'fresh' | 'isShared'>,
+    { fresh, ...options }: Pick<Source, 'fresh' | 'isShared' | 'finished'>,
   ): Promise<Observation[]> {
     const found: Array<Observation | undefined> = [];
     const listed = new Set<string>();
@@ -280,7 +282,7 @@ export class DesiredStateObserver {
             stage,
             destination,
             fresh: fresh && !listed.has(key),
-            isShared,
+            ...options,
           };
           listed.add(key);
           found.push(await this.#observe(source));
@@ -306,6 +308,7 @@ export class DesiredStateObserver {
           stored && source.isShared
             ? { ...stored, searchedCommit: head }
             : stored,
+        finished: source.finished,
         others: otherWrites(source, place),
         isComplete:
           ids.size < RECENT_PROMOTIONS ||

@@ -183,6 +183,7 @@ export class PushGuard {
     await this.observer.observe(pipelineId, {
       scopes: [{ stage: stage.name }],
       abandoned: mayLand ? undefined : ref.id,
+      finished: ref.id,
     });
     return [];
   }

@@ -49,6 +49,8 @@ export interface Source extends Records {
   fresh: boolean;
   /** Whether other pipelines read the same commits. */
   isShared?: boolean;
+  /** ID of a running promotion whose steps have all ended. */
+  finished?: string;
 }
 
 /** Reads what stages have written, and opens their branches with their grants. */

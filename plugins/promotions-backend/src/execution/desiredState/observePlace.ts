@@ -31,6 +31,8 @@ interface Context {
   others: Write[];
   /** Whether the writes include all since the last observation. */
   isComplete: boolean;
+  /** ID of a running promotion whose steps have all ended. */
+  finished?: string;
 }
 
 /**
@@ -48,19 +50,25 @@ export async function observePlace(
     return undefined;
   }
   const { fields, freight, value, write } = reading;
+  const commits = await newOutsideCommits(context);
+  const isKnown =
+    commits.length === 0 &&
+    stored?.change &&
+    fieldChanges(stored.fields, fields, reader.known.snapshot.freight)
+      .length === 0;
+  if (isKnown && isBeingKept(context, stored)) {
+    const { searchedPromotion, change } = stored;
+    const read = { commit: head, searchedCommit: head, fields, freight, value };
+    const state = { ...reader.known.place, ...read, change, searchedPromotion };
+    return { state, commits };
+  }
   const arrived = write && reader.pending.includes(write) ? write : undefined;
   const expected = arrived ?? reader.expected;
-  const commits = await newOutsideCommits(context);
   const effect = expected
     ? effectOfChange(context, expected, reading)
     : effectWithoutRecord(context, commits, reading);
   let change: OutsideChange | undefined;
   if (effect) {
-    const isKnown =
-      commits.length === 0 &&
-      stored?.change &&
-      fieldChanges(stored.fields, fields, reader.known.snapshot.freight)
-        .length === 0;
     if (!isKnown && commits.length === 0) {
       commits.push({ ...(await causeOf(context)), freight, value });
     }
@@ -88,6 +96,24 @@ export async function observePlace(
       ?.promotionId,
   };
   return { state, commits };
+}
+
+/**
+ * Whether a promotion of the versions that an outside change has set is yet to
+ * land. Until it does, the values are the work of that change.
+ */
+function isBeingKept(
+  { reader: { known }, finished }: Context,
+  stored: StoredDesiredState,
+): boolean {
+  return known.snapshot.promotions.some(
+    ({ id, stage, phase, freight }) =>
+      stage === known.stage.name &&
+      phase === 'Running' &&
+      id !== finished &&
+      freight.some(it => stored.freight.includes(it)) &&
+      !known.writes.some(it => it.promotionId === id && it.commit),
+  );
 }
 
 /**

@@ -190,7 +190,8 @@ describeEachDatabase('trouble in a stage', databases => {
         recipients: { entityRef: OWNERS },
         payload: {
           title: 'podinfo: dev has drifted from 2.0.0.',
-          description: 'dev reports 9.9.9. Promote 2.0.0 to dev to restore it.',
+          description:
+            'dev reports 9.9.9. Restore 2.0.0 by promoting it to dev.',
         },
       },
     ]);

@@ -49,7 +49,9 @@ export const checkDrift: Check = facts => {
   const drifted = driftedTargets(facts);
   // Targets run another version until a rollout reaches them.
   const isExpected =
-    (rollout(facts) && !isUndoneOnTarget(facts)) || isDeployedLate(facts);
+    (rollout(facts) && !isUndoneOnTarget(facts)) ||
+    isDeployedLate(facts) ||
+    drifted.every(({ report }) => isBeingKept(facts, report.freight));
   if (drifted.length === 0 || facts.current.length === 0 || isExpected) {
     return [];
   }
@@ -72,6 +74,12 @@ export const checkDrift: Check = facts => {
     }),
   ];
 };
+
+/** Whether git has the version, and the running promotion makes it the promoted one. */
+function isBeingKept({ promotion, desired }: StageFacts, id = ''): boolean {
+  const hasIt = (it?: { freight: string[] }) => !!it?.freight.includes(id);
+  return hasIt(promotion) && desired.length > 0 && desired.every(hasIt);
+}
 
 /**
  * Whether a target has left the version since its promotion. One that has yet

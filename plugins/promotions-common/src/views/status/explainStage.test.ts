@@ -179,7 +179,7 @@ describe('explainStage', () => {
       { ...eligible, ...reporting({ phase: 'Failed', running: 'v2' }) },
       'Released',
       '2.0.0 is released in prod. prod has drifted from 2.0.0: eu reports 9.0.0.',
-      /^Promote 2.0.0 to prod to restore/,
+      /^Restore 2.0.0 by promoting it to prod/,
     ],
     [
       { ...eligible, ...unhealthy },

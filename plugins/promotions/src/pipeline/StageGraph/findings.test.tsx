@@ -204,7 +204,7 @@ describe('the card, the overview card and the promotion page', () => {
       'a change by hand that is unhealthy',
       { ...changedByHand, ...unhealthy },
       'prod is unhealthy: HTTP 503.',
-      'Promote 6.5.1 to prod to restore it.',
+      'Restore 6.5.1 by promoting it to prod.',
       'Restore 6.5.1',
     ],
     [
