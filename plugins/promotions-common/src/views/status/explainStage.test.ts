@@ -173,7 +173,7 @@ describe('explainStage', () => {
       { ...eligible, ...reporting({ phase: 'Succeeded' }) },
       'Drifted',
       'prod has drifted from 2.0.0: eu reports 9.0.0.',
-      /^Promote 2.0.0 to prod/,
+      /^Restore 2.0.0 by promoting it to prod/,
     ],
     [
       { ...eligible, ...reporting({ phase: 'Failed', running: 'v2' }) },
