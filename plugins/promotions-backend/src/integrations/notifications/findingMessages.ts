@@ -82,8 +82,6 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     severity:
       tone === 'danger' ||
       kind === 'changed-outside' ||
-      // Backstage shows `normal` with a check mark, as if it were merged.
-      finding.kind === 'waitingForMerge' ||
       isRollbackPromotion(promotion)
         ? 'high'
         : 'normal',

@@ -321,14 +321,6 @@ describe('an approval notification', () => {
     });
   });
 
-  it('does not mark a pull request to merge as done', () => {
-    const merge = found('waitingForMerge', {
-      tone: 'waiting',
-      needs: 'owners',
-    });
-    expect(notify(merge)?.payload.severity).toBe('high');
-  });
-
   it('explains that the gate applies to one member of a set', () => {
     const actual = build('approval-wanted', entry('approval.asked'), {
       members: [member('app', 'f1'), member('chart')],
