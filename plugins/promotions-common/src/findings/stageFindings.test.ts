@@ -499,11 +499,11 @@ describe('health', () => {
   });
 
   it.each(['notReady', 'noResponse'])(
-    '%s is orange at once, and needs the owners after five minutes',
+    '%s is gray at once, and needs the owners after five minutes',
     kind => {
       const since = at(60);
       expect(findings(down(kind), 64)).toMatchObject([
-        { kind, tone: 'warning', needs: 'nobody', since },
+        { kind, tone: 'waiting', needs: 'nobody', since },
       ]);
       expect(findings(down(kind), 65)).toMatchObject([
         { kind, tone: 'danger', needs: 'owners', since },
@@ -645,6 +645,11 @@ describe('two things at once', () => {
     expect(kinds({ ...CASES[a][0], ...CASES[b][0] })).toEqual(expected);
   });
 
+  it('leads with a health problem that needs nobody yet', () => {
+    const facts = { ...CASES.notHealthyYet[0], ...CASES.originFailing[0] };
+    expect(kinds(facts)[0]).toBe('notHealthyYet');
+  });
+
   it('explains unknown health by the promotion during which it began', () => {
     const since = (minute: number) => ({
       ...partway(failed),
@@ -761,6 +766,12 @@ describe('advice follows the cause', () => {
     });
   });
 
+  it('says that the pull request is that of a rollback', () => {
+    expect(findings({ promotion: rollback, ...pullRequest() })[0].summary).toBe(
+      '1.0.0 enters prod when its pull request is merged: The merge starts the rollback.',
+    );
+  });
+
   it('says that a rollback needs an override, and then who can grant it', () => {
     const requirements = [{ kind: 'freeze', status: 'Waiting' }];
     const frozen = { ...unhealthy, rollback: { freight: 'v1', requirements } };
@@ -778,6 +789,19 @@ describe('advice follows the cause', () => {
     expect(actionsOf({ ...reverted, ...keep }, 'changedOutside')).toEqual([
       'approve v1',
     ]);
+  });
+
+  it('finds no drift while a promotion keeps what git has and the target runs', () => {
+    const keeping = {
+      promotion: rollback,
+      targets: [{ name: 'eu', state: { drift: true, freight: 'v1' } }],
+      ...pullRequest(),
+    };
+    const inGit = (id: string) => ({
+      desired: [{ stage: 'prod', freight: [id] }],
+    });
+    expect(kinds({ ...keeping, ...inGit('v1') })).not.toContain('drifted');
+    expect(kinds({ ...keeping, ...inGit('v2') })).toContain('drifted');
   });
 
   it('does not advise keeping a version that has broken the stage', () => {

@@ -1,6 +1,6 @@
 /**
- * `danger` and `warning` mean that something is wrong. Ordinary waiting is
- * `waiting`.
+ * `danger` and `warning` mean that something is wrong. A warning that needs
+ * nobody is `waiting`, like ordinary waiting.
  */
 export const TONES = [
   'danger',
@@ -328,8 +328,8 @@ export function isAtRest(finding: { kind: string }): boolean {
 export const ACTIONS = {
   rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',
   noWayBack: '{{noWayBack}}',
-  keep: 'Promote {{freight}} to {{stage}} to keep it.',
-  restore: 'Promote {{freight}} to {{stage}} to restore it.',
+  keep: 'Keep {{freight}} by promoting it to {{stage}}.',
+  restore: 'Restore {{freight}} by promoting it to {{stage}}.',
   redeploy:
     'Promote {{freight}} to {{stage}} again to recreate what was deleted.',
   verifyAgain: 'Read the log and fix the problem. Then verify {{stage}} again.',
@@ -432,7 +432,9 @@ export function fillIn(
   return template.replace(/{{(\w+)}}/g, (_, name) => values[name] ?? '');
 }
 
-/** Whether the tone says that something is wrong. */
-export function isProblemTone(tone: string): boolean {
+/** Whether something is wrong, even if it needs nobody yet. */
+export function isProblem(finding: { kind: string; tone: string }): boolean {
+  const usual = FINDINGS[finding.kind as FindingKind]?.tone;
+  const tone = finding.tone === 'waiting' ? usual : finding.tone;
   return tone === 'danger' || tone === 'warning';
 }

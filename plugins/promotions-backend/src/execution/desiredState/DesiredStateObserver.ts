@@ -76,7 +76,8 @@ export class DesiredStateObserver {
    *
    * @param options - `scopes` defaults to all stages. Without `fresh`, recent branch
    * heads are enough as long as they show nothing new. `abandoned` is a promotion
-   * that is about to end without having changed its stage.
+   * that is about to end without having changed its stage, and `finished` one
+   * whose steps have all ended.
    * @returns false if concurrent changes prevented it
    */
   async observe(
@@ -85,10 +86,11 @@ export class DesiredStateObserver {
       scopes?: Scope[];
       fresh?: boolean;
       abandoned?: string;
+      finished?: string;
     } = {},
   ): Promise<boolean> {
     const { access } = this.options;
-    const { scopes, abandoned } = options;
+    const { scopes, abandoned, finished } = options;
     let { fresh = true } = options;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++, fresh = true) {
       // Records first: a write that they call complete must be in the head.
@@ -99,7 +101,7 @@ export class DesiredStateObserver {
       const found = await this.#observeAll(
         abandoned ? withoutPromotion(records, abandoned) : records,
         scopes,
-        { fresh },
+        { fresh, finished },
       );
       this.reader.signal.throwIfAborted();
       // A push that started meanwhile would look like an outside change.
@@ -154,7 +156,8 @@ export class DesiredStateObserver {
   }
 
   /**
-   * Like `readCommit`, for several commits.
+   * Like `readCommit`, for several commits. One that the repository lacks has
+   * an entry without a value.
    *
    * @param snapshot - Optional. Saves reading the pipeline.
    */
@@ -163,8 +166,8 @@ export class DesiredStateObserver {
     { stage: name, target }: Scope,
     commits: string[],
     snapshot?: EngineSnapshot,
-  ): Promise<Map<string, CommitFields>> {
-    const found = new Map<string, CommitFields>();
+  ): Promise<Map<string, CommitFields | undefined>> {
+    const found = new Map<string, CommitFields | undefined>();
     const records = await this.reader.records(pipelineId, {
       stage: name,
       snapshot,
@@ -184,7 +187,7 @@ export class DesiredStateObserver {
       stage,
       steps,
     ).filter(it => (it.target ?? target) === target)) {
-      const unread = commits.filter(commit => !found.has(commit));
+      const unread = commits.filter(commit => !found.get(commit));
       if (unread.length === 0) {
         break;
       }
@@ -202,7 +205,7 @@ export class DesiredStateObserver {
               fields.every(field => hasValue(it.fields, field))),
         );
       // The report may be the first sign of an outside change.
-      if (![...(readings?.values() ?? [])].every(isStored)) {
+      if (![...(readings?.values() ?? [])].every(it => !it || isStored(it))) {
         await this.observe(pipelineId, {
           scopes: [{ stage: name, target: destination.target }],
         });
@@ -258,7 +261,7 @@ export class DesiredStateObserver {
   async #observeAll(
     records: Records,
     scopes: Scope[] | undefined,
-    { fresh, isShared }: Pick<Source, 'fresh' | 'isShared'>,
+    { fresh, ...options }: Pick<Source, 'fresh' | 'isShared' | 'finished'>,
   ): Promise<Observation[]> {
     const found: Array<Observation | undefined> = [];
     const listed = new Set<string>();
@@ -279,7 +282,7 @@ export class DesiredStateObserver {
             stage,
             destination,
             fresh: fresh && !listed.has(key),
-            isShared,
+            ...options,
           };
           listed.add(key);
           found.push(await this.#observe(source));
@@ -305,6 +308,7 @@ export class DesiredStateObserver {
           stored && source.isShared
             ? { ...stored, searchedCommit: head }
             : stored,
+        finished: source.finished,
         others: otherWrites(source, place),
         isComplete:
           ids.size < RECENT_PROMOTIONS ||
@@ -345,13 +349,15 @@ export class DesiredStateObserver {
   }
 }
 
-/** Omits commits that do not exist, or in which the fields name nothing. */
+/** Omits the commits in which the fields name nothing. */
 async function readEach(reader: PlaceReader, commits: string[]) {
-  const readings = new Map<string, CommitFields>();
+  const readings = new Map<string, CommitFields | undefined>();
   for (const commit of commits) {
-    const reading =
-      (await reader.git.has(commit)) &&
-      (await reader.readAt(commit).catch(undefinedIfTerminal));
+    if (!(await reader.git.has(commit))) {
+      readings.set(commit, undefined);
+      continue;
+    }
+    const reading = await reader.readAt(commit).catch(undefinedIfTerminal);
     if (reading && (reading.freight.length > 0 || reading.value)) {
       const { fields, written, freight, hashes } = reading;
       const { repository, branch } = reader.known.place;

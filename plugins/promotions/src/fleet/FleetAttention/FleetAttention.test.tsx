@@ -2,7 +2,7 @@ import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { MatrixFinding } from '@promotions/backstage-plugin-promotions-common/engine';
 import { guardedBoard } from '../../__testUtils__/boards';
-import { ago, makeInboxItem } from '../../__testUtils__/build';
+import { ago, makeInboxItem, makePromotion } from '../../__testUtils__/build';
 import {
   FakeMatrix,
   makeMatrixStage,
@@ -97,14 +97,18 @@ describe('FleetAttention', () => {
         having(
           'c',
           finding('verified', 'success', { needs: 'nobody' }),
-          finding('paused', 'waiting', { needs: 'nobody' }),
+          finding('paused', 'waiting', {
+            needs: 'nobody',
+            by: 'user:default/bob',
+            message: 'Load test.',
+          }),
         ),
       ]),
     );
     expect(await lines()).toEqual([
       'b live Rolled back 23h ago View',
       'a live Automation paused 1d ago View',
-      'c live Automation paused View',
+      'c live Automation paused by bob: Load test. View',
     ]);
   });
 
@@ -122,6 +126,23 @@ describe('FleetAttention', () => {
     expect(await lines()).toEqual([
       expect.stringContaining('Stalled'),
       expect.stringMatching(/Review$/),
+    ]);
+  });
+
+  it('lists a rollback that waits for the user first', async () => {
+    const promotion = makePromotion('live', 'calm-fox', {
+      rollback: { from: ['id-of-quiet-heron'] },
+    });
+    open(
+      new FakeMatrix([having('z', finding('stalled', 'warning'))]),
+      makeInboxItem(),
+      makeInboxItem({ stage: 'live', promotion }),
+    );
+    await (await section()).findByText('Stalled');
+    expect(await lines()).toEqual([
+      expect.stringContaining('Roll back to 6.6.0'),
+      expect.stringContaining('Stalled'),
+      expect.stringContaining('Needs my approval 6.6.0'),
     ]);
   });
 

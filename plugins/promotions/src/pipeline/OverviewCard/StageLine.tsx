@@ -4,7 +4,10 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  isProblem,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';
@@ -12,6 +15,7 @@ import { memberIds } from '../../model/freightSets';
 import { groupStagesByState } from '../board/groups';
 import { layoutStages } from '../board/layers';
 import { nextOffer } from '../board/nextOffer';
+import { rankedRequests } from '../board/requests';
 import { queuedVerdict } from '../board/waiting';
 import { Hint, StatusBadge, useVersion, VersionSwatch } from '../../ui';
 import { DoNotShip, RunningMark } from '../StageGraph/DoNotShip';
@@ -53,7 +57,7 @@ export function StageLine(props: {
       {tiles.map(([stage, ...others]) => {
         const running = stage.actual?.freight ?? [];
         const { next } = nextOffer({ stage, freightById });
-        const [queued] = stage.queue;
+        const [queued] = rankedRequests(stage);
         const upcoming = queued
           ? {
               ids: queued.freight,
@@ -141,7 +145,8 @@ function FindingBadges(props: {
     .filter(
       (it, index) =>
         index === 0 ||
-        (!it.detailOf && (it.tone !== 'waiting' || it.needs === 'owners')),
+        (!it.detailOf &&
+          (it.tone !== 'waiting' || it.needs === 'owners' || isProblem(it))),
     )
     .map((finding, index) => (
       <StatusBadge key={index} tone={finding.tone} plain>

@@ -6,11 +6,13 @@ import {
   CreatePromotionResponse,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
+import { rankedRequests } from '../board/requests';
 import { useDecisions } from '../board/useDecisions';
 import { useRestoreFocus } from '../../navigation/useRestoreFocus';
 import { usePanelDecision } from './usePanelDecision';
 import { CLOSED_PANEL, TabState } from '../../navigation/useTabState';
 import { useTexts } from '../../texts/useTexts';
+import { findStage } from '../../model/findStage';
 import { StageSnapshot } from '../../model/stageSnapshot';
 import { AutomationPausedAlert, Loading, Problem, useVersion } from '../../ui';
 import { EntityDelivery } from '../../metrics/Summary';
@@ -63,7 +65,7 @@ export function PipelineView(props: PipelineViewProps) {
 
   const pipeline = board?.pipeline ?? props.pipeline;
   const stageNamed = (name: string | undefined) =>
-    board?.stages.find(stage => stage.name === name);
+    board && name ? findStage(board, name) : undefined;
   const open = stageNamed(state.stage);
   const panelDecision = usePanelDecision({
     board,
@@ -74,7 +76,7 @@ export function PipelineView(props: PipelineViewProps) {
   const linkedRequest =
     open && state.view === 'approvals'
       ? state.freight ??
-        open.queue[0]?.freight.join() ??
+        rankedRequests(open)[0]?.freight.join() ??
         open.suggestion?.freight
       : undefined;
   useEffect(() => {
@@ -221,8 +223,7 @@ export function PipelineView(props: PipelineViewProps) {
             freight: state.request.split(','),
           }}
           onChanged={changed}
-          // With another key, this replaces the history entry instead of going back.
-          onClose={() => change({ ...CLOSED_PANEL, freight: state.freight })}
+          onClose={() => change(CLOSED_PANEL)}
         />
       )}
       {dialog && <DraftDialog {...dialog} />}

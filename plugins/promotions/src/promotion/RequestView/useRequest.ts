@@ -15,7 +15,9 @@ import { promotionsApiRef } from '../../api';
 import { completeBoard } from '../../data/completeBoard';
 import { Polled, usePolling } from '../../data/usePolling';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
+import { findStage } from '../../model/findStage';
 import { companionsIn, fetchJointDecision } from '../../model/freightSets';
+import { isInProgress, releaseOf } from '../../model/release';
 
 const POLL_INTERVAL_MS = 3000;
 /** Number of a stage's promotions that are searched for one that has ended. */
@@ -49,7 +51,7 @@ export interface RequestState {
   inbox: InboxItem[];
 }
 
-/** Polls everything that the request view shows. */
+/** Polls everything that the request view shows, until its release has ended. */
 export function useRequest(
   subject: RequestSubject,
   enabled = true,
@@ -59,10 +61,16 @@ export function useRequest(
     key: JSON.stringify(subject),
     enabled,
     load: () => loadRequest(api, subject),
-    interval: POLL_INTERVAL_MS,
+    interval: data => (data && hasEnded(data) ? undefined : POLL_INTERVAL_MS),
   });
   useSignalledRefresh(subject.pipelineId, polled.refresh);
   return polled;
+}
+
+function hasEnded({ promotion }: RequestState): boolean {
+  return (
+    promotion !== undefined && !isInProgress(releaseOf(promotion).outcome.state)
+  );
 }
 
 async function loadRequest(
@@ -75,7 +83,7 @@ async function loadRequest(
     // A user can view a request without being allowed to list approvals.
     api.listInbox({ pipeline: pipelineId }).catch(() => undefined),
   ]);
-  const stage = board.stages.find(({ name }) => name === subject.stage);
+  const stage = findStage(board, subject.stage);
   if (!stage) {
     throw new NotFoundError(`Stage ${subject.stage} not found.`);
   }
@@ -88,7 +96,11 @@ async function loadRequest(
   const [decision, details, ...older] = await Promise.all([
     hasStarted && promotion
       ? promotion.decision
-      : fetchDecision(api, { ...subject, freight: ids }, promotion),
+      : fetchDecision(
+          api,
+          { pipelineId, stage: stage.name, freight: ids },
+          promotion,
+        ),
     promotion?.request?.outdatedBy === 'plan'
       ? api.getPromotion(promotion.id)
       : undefined,
