@@ -5,13 +5,16 @@
  */
 export const SCENARIO_TESTS = [
   'packages/cli/src/commands/restore.test.ts',
+  'packages/cli/src/init/draftPipeline.test.ts',
   'packages/cli/src/validate/command.test.ts',
   'plugins/promotions-backend/src/database/migrations/outsideMigration.test.ts',
   'plugins/promotions-backend/src/engine/approvals/approvedPlans.test.ts',
   'plugins/promotions-backend/src/engine/approvals/boundPlans.test.ts',
+  'plugins/promotions-backend/src/engine/InputRefresher.test.ts',
   'plugins/promotions-backend/src/engine/scenarios/',
   'plugins/promotions-backend/src/execution/scenarios/',
   'plugins/promotions-backend/src/execution/steps/yaml-update/properties.test.ts',
+  'plugins/promotions-backend/src/execution/worker/StepWorker.test.ts',
   'plugins/promotions-backend/src/integrations/events/polling/argocd.test.ts',
   'plugins/promotions-backend/src/integrations/probes/clusterChanges.test.ts',
   'plugins/promotions-backend/src/service/router/routes/objections.test.ts',

@@ -182,11 +182,13 @@ describeEachDatabase('rolling back', databases => {
         {
           kind: 'rolledBack',
           stage: 'staging',
+          by: 'user:default/ada',
+          reason: 'It leaks.',
           message: expect.stringMatching(/Rolled back in staging .*It leaks/),
         },
       ]);
       const hidden = hideStages(decision, ({ stage }) => stage === 'staging');
-      expect(JSON.stringify(hidden.warnings)).not.toMatch(/staging|leaks/);
+      expect(JSON.stringify(hidden.warnings)).not.toMatch(/staging|leaks|ada/);
     });
 
     it('so a policy promotes it only after it is verified there again', async () => {

@@ -8,7 +8,7 @@ import { resultWithin } from '../../lib/timeout';
  * How long the reports of one commit wait for git, in total. After that, every
  * target of the branch needs a snapshot.
  */
-const MAX_WAIT_MS = 5_000;
+const MAX_WAIT_MS = 2_000;
 /** The targets of a branch report a commit within minutes, and never again. */
 const LOOKUP_TTL_MS = 10 * 60_000;
 /** Estimated memory of a path and its hash. */
