@@ -7,7 +7,7 @@ import { ObjectWatch } from './ObjectWatch';
 
 const OBJECTS = 100;
 
-it('reports a change of health before a backlog of new commits', async () => {
+function setUp() {
   const events = new PassThrough({ objectMode: true });
   const stopped = new AbortController();
   const watch = new ObjectWatch({
@@ -21,6 +21,15 @@ it('reports a change of health before a backlog of new commits', async () => {
     signal: stopped.signal,
     logger: mockServices.logger.mock(),
   });
+  const stop = () => {
+    stopped.abort();
+    events.end();
+  };
+  return { watch, events, stop };
+}
+
+it('reports a change of health before a backlog of new commits', async () => {
+  const { watch, events, stop } = setUp();
   const names = Array.from({ length: OBJECTS }, (_, n) => `app-${n}`);
   const notified: string[] = [];
   const read = (name: string) =>
@@ -51,24 +60,11 @@ it('reports a change of health before a backlog of new commits', async () => {
     revision: 'b'.repeat(40),
   });
   await until(() => notified.includes(names[20]));
-  stopped.abort();
-  events.end();
+  stop();
 });
 
 it('does not cache a list from which an object was deleted meanwhile', async () => {
-  const events = new PassThrough({ objectMode: true });
-  const stopped = new AbortController();
-  const watch = new ObjectWatch({
-    kind: { plural: 'applications' } as Kind,
-    stateOf: () => ({}),
-    cluster: {
-      list: async () => ({ items: [], resourceVersion: '1' }),
-      watch: () => events,
-    } as unknown as Cluster,
-    scope: 'cluster main',
-    signal: stopped.signal,
-    logger: mockServices.logger.mock(),
-  });
+  const { watch, events, stop } = setUp();
   const changed = jest.fn();
   const select = (list: () => Promise<string[]>) =>
     watch.select(
@@ -87,6 +83,5 @@ it('does not cache a list from which an object was deleted meanwhile', async () 
   });
 
   expect(await select(async () => [])).toEqual([]);
-  stopped.abort();
-  events.end();
+  stop();
 });
