@@ -26,12 +26,6 @@ export const releaseOutcomeFields = {
   message: text
     .optional()
     .describe('What it is waiting for, or why it failed.'),
-  by: text
-    .optional()
-    .describe('The user who rolled it back, or who aborted its tasks.'),
-  failure: text
-    .optional()
-    .describe('Why it had failed, if a user then rolled it back.'),
   runId: text.optional().describe('Id of the stage run that followed, if any.'),
   problem: z
     .enum(['unhealthy', 'stalled'])

@@ -69,10 +69,6 @@ export const historyTexts = {
       RolledBack: 'Rolled back in {{stage}}',
       Superseded: 'Superseded by another release',
     },
-    abortedBy: 'Aborted by {{name}}.',
-    tasksAbortedBy: 'Tasks aborted by {{name}}.',
-    withdrawnBy: 'Withdrawn by {{name}}.',
-    rolledBackBy: 'Rolled back by {{name}}.',
     desiredState: {
       Changed: 'Git already has {{freight}}.',
       Unknown: 'Git may already have {{freight}}.',

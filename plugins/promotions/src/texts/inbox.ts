@@ -32,7 +32,6 @@ export const inboxTexts = {
     withdrawConfirm: 'Withdraw request',
     withdrawFailed: 'Not withdrawn',
     withdrawnBy: 'Withdrawn by',
-    declinedBy: 'Declined by {{name}}',
     keep: 'Keep request',
     confirm: 'Confirm',
     confirmTitle: 'Still roll back {{stage}}?',

@@ -1,9 +1,10 @@
 import { Fragment } from 'react';
 import { messageParts } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Actor } from './Actor';
 import { ExactTime } from './ExactTime';
 import styles from './common.module.css';
 
-/** Renders a backend message, with its code spans and with local times. */
+/** Renders a backend message, with code spans, local times and display names. */
 export function Sentence(props: { text: string }) {
   return (
     <>
@@ -11,6 +12,7 @@ export function Sentence(props: { text: string }) {
         <Fragment key={index}>
           {kind === 'text' && value}
           {kind === 'code' && <code className={styles.code}>{value}</code>}
+          {kind === 'person' && <Actor actor={value} plain />}
           {kind === 'instant' && <ExactTime at={value} />}
         </Fragment>
       ))}

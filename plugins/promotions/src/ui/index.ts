@@ -38,6 +38,5 @@ export * from './TableHead';
 export * from './themeClassName';
 export * from './Time';
 export * from './ToneIcon';
-export * from './useReleaseMessage';
 export * from './VersionSwatch';
 export * from './Warnings';

@@ -185,15 +185,11 @@ describeEachDatabase('a release', databases => {
   });
 
   it.each([
-    ['Succeeded', 'Rolled back by ada.', {}],
-    [
-      'Failed',
-      'Deployment failed in dev. Rolled back by ada.',
-      { failure: 'Deployment failed in dev.' },
-    ],
+    ['Succeeded', 'Rolled back by ada.'],
+    ['Failed', 'Deployment failed in dev. Rolled back by ada.'],
   ] as const)(
     'that %s and was rolled back by a user is marked once the older version is promoted',
-    async (phase, message, more) => {
+    async (phase, message) => {
       const setup = await createTestEngine(databases);
       const good = await setup.freight('1.0.0');
       const bad = await setup.freight('2.0.0');
@@ -216,8 +212,6 @@ describeEachDatabase('a release', databases => {
       expect((await setup.engine.getPromotion(second)).outcome).toMatchObject({
         state: 'RolledBack',
         message,
-        by: 'user:default/ada',
-        ...more,
       });
     },
   );

@@ -125,7 +125,6 @@ describe('releaseOutcome', () => {
     expect(stateOf('Succeeded', aborted)).toEqual({
       state: 'Failed',
       message: 'Tasks aborted by ada.',
-      by: 'user:default/ada',
       runId: 'r1',
     });
   });

@@ -136,7 +136,6 @@ export function releaseOutcome(options: {
     const summary = [failure, by && `Rolled back by ${personName(by)}.`];
     return {
       ...outcome('RolledBack', reason ?? summary.filter(Boolean).join(' ')),
-      ...(by && !reason && { by, ...(failure && { failure }) }),
       runId: run.id,
     };
   }
@@ -146,7 +145,6 @@ export function releaseOutcome(options: {
     ...(promotion.unchanged && {
       message: `${describeEarlierRun(run)} ${result.message ?? ''}`.trim(),
     }),
-    ...(run.abortedBy && { by: run.abortedBy }),
     runId: run.id,
   };
 }

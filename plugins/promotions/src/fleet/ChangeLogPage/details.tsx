@@ -1,7 +1,7 @@
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
 import { PlanChanges } from '../../promotion/Decision/PlanChanges';
 import { Texts } from '../../texts/useTexts';
-import { Actor, Hint } from '../../ui';
+import { Actor, Hint, Sentence } from '../../ui';
 
 /** Returns the reasons, decisions and changed values of an entry, if it has any. */
 export function detailsOf(t: Texts, entry: ChangeLogEntry) {
@@ -18,9 +18,10 @@ export function detailsOf(t: Texts, entry: ChangeLogEntry) {
       note,
     })),
   ];
+  const message = entry.release?.message ?? entry.message;
   const notes = [
     reason && t('changeLog.reason', { reason }),
-    entry.release?.message ?? entry.message,
+    message && <Sentence text={message} />,
     document?.location,
     document?.blob && `${t('changeLog.blob')}: ${document.blob}`,
     ...unknown.map(gap => t(`changeLog.unknown.${gap}`)),
@@ -33,8 +34,8 @@ export function detailsOf(t: Texts, entry: ChangeLogEntry) {
           {note && `: ${note}`}
         </Hint>
       ))}
-      {notes.map(note => (
-        <Hint key={note}>{note}</Hint>
+      {notes.map((note, index) => (
+        <Hint key={index}>{note}</Hint>
       ))}
       <PlanChanges title={t('changeLog.changes')} changes={changes} />
     </>

@@ -20,7 +20,6 @@ import {
   Duration,
   Sentence,
   StatusBadge,
-  useReleaseMessage,
   useVersion,
   VersionSwatch,
 } from '../../ui';
@@ -50,9 +49,8 @@ export function ReleaseEntry(props: {
   // Overriding while promoting stores the reason with both.
   const hasOwnReason = reason && !overrides.some(it => it.reason === reason);
   const isManual = trigger !== 'policy';
-  const message = useReleaseMessage(release);
   const statusMessage =
-    (outcome.state !== 'Succeeded' && message) ||
+    (outcome.state !== 'Succeeded' && outcome.message) ||
     // The reason for an automatic rollback. A user's reason is shown
     // separately.
     (!isManual && reason);

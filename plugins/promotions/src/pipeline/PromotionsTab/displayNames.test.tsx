@@ -3,7 +3,8 @@ import { TestApiProvider } from '@backstage/frontend-test-utils';
 import { DefaultEntityPresentationApi } from '@backstage/plugin-catalog';
 import { entityPresentationApiRef } from '@backstage/plugin-catalog-react';
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { ReleaseOutcome } from '@promotions/backstage-plugin-promotions-common';
+import { abortedBy } from '@promotions/backstage-plugin-promotions-common/engine';
 import { guardedBoard, straightBoard } from '../../__testUtils__/boards';
 import {
   ago,
@@ -35,46 +36,34 @@ function openTab(api: FakePromotionsApi) {
   );
 }
 
-it.each<[string, Partial<Promotion>]>([
+it.each<[string, ReleaseOutcome]>([
   [
     'Withdrawn by Bob Builder.',
-    {
-      abortRequestedBy: BOB,
-      startedAt: undefined,
-      outcome: { state: 'Aborted', message: 'Withdrawn by bob.' },
-    },
+    { state: 'Aborted', message: 'Withdrawn by bob.' },
   ],
   [
-    "Aborted by bob. Cleanup failed. Step 'undo': HTTP 500",
-    {
-      abortRequestedBy: BOB,
-      startedAt: ago(9),
-      message: "Aborted by bob. Cleanup failed. Step 'undo': HTTP 500",
-      cause: 'Aborted by bob. Cleanup failed. HTTP 500',
-      outcome: {
-        state: 'Aborted',
-        message: "Aborted by bob. Cleanup failed. Step 'undo': HTTP 500",
-      },
-    },
+    'Aborted by Bob Builder. Cleanup failed.',
+    { state: 'Aborted', message: `${abortedBy(BOB)} Cleanup failed.` },
   ],
   [
     'Tasks aborted by Bob Builder.',
-    { outcome: { state: 'Failed', by: BOB, message: 'Tasks aborted by bob.' } },
+    { state: 'Failed', message: 'Tasks aborted by bob.' },
   ],
   [
     'It failed. Rolled back by Bob Builder.',
-    {
-      outcome: {
-        state: 'RolledBack',
-        by: BOB,
-        failure: 'It failed.',
-        message: 'It failed. Rolled back by bob.',
-      },
-    },
+    { state: 'RolledBack', message: 'It failed. Rolled back by bob.' },
   ],
-])('says "%s" in the history', async (text, promotion) => {
+  [
+    'Rejected by Bob Builder: It leaks.',
+    { state: 'Aborted', message: 'Rejected by bob: It leaks.' },
+  ],
+  [
+    'Rejected by Kyverno: No limits.',
+    { state: 'Failed', message: 'Rejected by Kyverno: No limits.' },
+  ],
+])('says "%s" in the history', async (text, outcome) => {
   const api = new FakePromotionsApi(straightBoard());
-  api.released = [makePromotion('prod', 'quiet-heron', promotion)];
+  api.released = [makePromotion('prod', 'quiet-heron', { outcome })];
   openTab(api);
 
   await waitFor(() => expect(document.body).toHaveTextContent(text));
@@ -132,9 +121,12 @@ describe('a refusal', () => {
     const board = guardedBoard({ queue: [promotion], suggestion: rejected });
     openTab(new FakePromotionsApi(board));
 
-    expect(
-      await screen.findByText(`${word} by Bob Builder: No.`),
-    ).toBeVisible();
+    // The card and the history.
+    await waitFor(() =>
+      expect(screen.getAllByText(`${word} by Bob Builder: No.`)).toHaveLength(
+        2,
+      ),
+    );
   });
 });
 

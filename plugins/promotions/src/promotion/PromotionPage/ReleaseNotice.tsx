@@ -12,7 +12,7 @@ import {
 } from '../../model/release';
 import { Tone } from '../../model/tones';
 import { FailedPart, releaseFailure } from '../Steps/releaseFailure';
-import { Sentence, useReleaseMessage, useVersionIn } from '../../ui';
+import { Sentence, useVersionIn } from '../../ui';
 import { useFindingSentence } from '../../ui/useFindingTexts';
 import { NextActions, NextActionsProps } from './NextActions';
 import styles from './PromotionPage.module.css';
@@ -24,9 +24,8 @@ export function ReleaseNotice(
   const t = useTexts();
   const { promotion, now } = props;
   const { stage } = promotion;
-  const release = releaseOf(promotion, promotion.run);
-  const { state, problem } = release.outcome;
-  const message = useReleaseMessage(release);
+  const { outcome } = releaseOf(promotion, promotion.run);
+  const { state, problem, message } = outcome;
   const nameOf = useVersionIn(
     now.stage,
     new Map([

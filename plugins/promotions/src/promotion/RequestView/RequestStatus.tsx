@@ -5,14 +5,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { releaseOf } from '../../model/release';
-import { Hint, Sentence, StatusBadge, useReleaseMessage } from '../../ui';
+import { Hint, Sentence, StatusBadge } from '../../ui';
 import { useFindingLabel } from '../../ui/useFindingTexts';
-import {
-  ReleaseBadge,
-  RequestBadge,
-  Requester,
-  useRequestMessage,
-} from '../Requests';
+import { ReleaseBadge, RequestBadge, Requester } from '../Requests';
 import { RequestPartProps } from './props';
 import shared from '../../ui/shared.module.css';
 
@@ -47,9 +42,7 @@ export function RequestStatus(props: RequestPartProps) {
 }
 
 function Outcome({ promotion }: { promotion: Promotion }) {
-  const ofRequest = useRequestMessage()(promotion);
-  const ofRelease = useReleaseMessage(releaseOf(promotion));
-  const message = promotion.request?.declined ? ofRequest : ofRelease;
+  const { message } = releaseOf(promotion).outcome;
   return message ? (
     <span>
       <Sentence text={message} />

@@ -1,5 +1,4 @@
 import { StageRunDetails } from '@promotions/backstage-plugin-promotions-common';
-import { useDisplayName } from '../../data/useDisplayName';
 import { Polled } from '../../data/usePolling';
 import { useTexts } from '../../texts/useTexts';
 import { earlierRounds, runPhases } from './stageRun';
@@ -22,7 +21,6 @@ export function StageRunSection(props: {
   onChanged?(): void;
 }) {
   const t = useTexts();
-  const displayName = useDisplayName();
   const { title, level, onChanged } = props;
   const { data: run, error, loading, refresh } = props.live;
   const changed = () => {
@@ -46,11 +44,7 @@ export function StageRunSection(props: {
         <>
           {run.message && !props.hideFailure && (
             <p className={styles.message}>
-              {run.abortedBy ? (
-                t('release.abortedBy', { name: displayName(run.abortedBy) })
-              ) : (
-                <Sentence text={run.message} />
-              )}
+              <Sentence text={run.message} />
             </p>
           )}
           <PhaseList phases={runPhases(run, run.tasks)} />
