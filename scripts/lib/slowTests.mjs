@@ -38,6 +38,7 @@ export const SLOW_TESTS = [
   'plugins/promotions-backend-module-git/src/desiredState/restartCost',
   'plugins/promotions-backend-module-git/src/sources/RepositoryCache',
   'plugins/promotions-backend-module-git/src/steps/crashes',
+  'plugins/promotions-backend-module-gitea/src/GiteaPullRequests',
   'plugins/promotions-backend-module-github/src/enoughTargets',
   'plugins/promotions-backend-module-github/src/indirectWrites',
   'plugins/promotions-backend-module-github/src/monorepo',
@@ -48,4 +49,5 @@ export const SLOW_TESTS = [
   'tests/docs/recipeRoles',
   'tests/import/kargo',
   'tests/journeys/renames',
+  'tests/journeys/simulated',
 ].map(name => `${name}.integration.test.ts`);

@@ -21,7 +21,7 @@ const FLAGS = [
 ];
 
 /** Names of the demo's users on their sign-in buttons. */
-const NAMES = {
+export const NAMES = {
   guest: 'Gil Guest',
   ada: 'Ada Owner',
   ben: 'Ben Builder',

@@ -4,26 +4,37 @@ import { Scenario, ScenarioContext } from '../Scenario';
 import { screens } from '../screens';
 import { findProblems } from '../screens/checks';
 import { entityScreens } from '../screens/entity';
-import { extremeScreens } from '../screens/extremes';
+import { pageScreens } from '../screens/pages';
+import { requestScreens } from '../screens/requests';
 import { Screen } from '../screens/Screen';
+import { situationScreens } from '../screens/situations';
+import { stateScreens } from '../screens/states';
 import { Scheme, visit } from '../screens/visit';
 
 const PICTURES = path.resolve(__dirname, '../../../.test-results/e2e');
 
+const mainScreens = [
+  ...stateScreens,
+  ...entityScreens,
+  ...situationScreens,
+  ...requestScreens,
+  ...pageScreens.filter(({ act }) => !act),
+];
+
 export const accessible: Scenario[] = [
   {
-    name: 'every ordinary screen passes axe in light, fits 360 px, breaks no word, and honors reduced motion',
+    name: 'the main screens pass axe in light, fit 360 px, break no word, show display names, and honor reduced motion',
+    run: context => check(context, mainScreens, 'light'),
+  },
+  {
+    name: 'all other screens pass the same checks in light',
+    releaseOnly: true,
     run: context =>
       check(
         context,
-        screens.filter(screen => !extremeScreens.includes(screen)),
+        screens.filter(screen => !mainScreens.includes(screen)),
         'light',
       ),
-  },
-  {
-    name: 'the screens with long names and large pipelines pass the same checks in light',
-    releaseOnly: true,
-    run: context => check(context, extremeScreens, 'light'),
   },
   {
     name: "the entity's tab, panels and dialogs pass axe in dark",

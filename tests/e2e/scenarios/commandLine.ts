@@ -12,6 +12,7 @@ const root = path.resolve(__dirname, '../../..');
 
 export const commandLine: Scenario = {
   name: 'the packed command line releases a version to production in one line',
+  releaseOnly: true,
   async run({ demo }) {
     const cwd = await fs.mkdtemp(path.join(os.tmpdir(), 'promotions-ci-'));
     try {

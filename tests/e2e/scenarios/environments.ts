@@ -8,6 +8,7 @@ const FILE = 'promotions.yaml';
 export const environments: Scenario[] = [
   {
     name: "renaming a stage or hiding its paths does not bypass production's protection",
+    releaseOnly: true,
     async run({ demo, person }) {
       const { id } = await demo.pipeline('podinfo');
       const ada = await person('ada');

@@ -1,6 +1,7 @@
 import type Axe from 'axe-core';
 import fs from 'node:fs/promises';
 import { Page } from 'playwright-core';
+import { NAMES } from '../Browser';
 import { brokenWords } from './brokenWords';
 import { DIALOG } from './Screen';
 import { resize, Scheme, WIDTHS } from './visit';
@@ -29,6 +30,7 @@ export async function findProblems(
   // These checks do not depend on the color scheme.
   if (scheme === 'light') {
     problems.push(...(await motion(page)));
+    problems.push(...(await userNames(page)));
     problems.push(...(await wordBreaks(page)));
     await resize(page, WIDTHS.laptop);
     problems.push(...(await wordBreaks(page)));
@@ -77,6 +79,13 @@ async function wordBreaks(page: Page): Promise<string[]> {
   return words.map(
     word => `breaks at ${page.viewportSize()!.width} px: ${word}`,
   );
+}
+
+/** Finds users who are shown without their display name. */
+async function userNames(page: Page): Promise<string[]> {
+  const byline = new RegExp(`\\b[Bb]y (${Object.keys(NAMES).join('|')})\\b`);
+  const lines = (await pluginRoot(page).innerText()).split('\n');
+  return lines.filter(it => byline.test(it)).map(it => `user name: ${it}`);
 }
 
 /** Finds elements that animate despite prefers-reduced-motion. */
