@@ -27,6 +27,26 @@ export function personName(ref: string): string {
   return ref.replace(/^user:(default\/)?/, '');
 }
 
+/**
+ * How messages name users: results of `personName` at the end of a clause. Refs
+ * are in lower case, so a display name or a product does not match.
+ */
+const BYLINE =
+  /\b((?:Aborted|Approved|Declined|Rejected|Rolled back|Tasks aborted|Withdrawn|already requested) by )([a-z\d_./-]+?(?:(?:, | and )[a-z\d_./-]+?)*)(?=[.:](?:\s|$)| \()/g;
+
+/** Replaces the user names in a message, which may have been stored long ago. */
+export function withUserNames(
+  message: string,
+  nameOf: (ref: string) => string,
+): string {
+  const rename = (name: string) =>
+    nameOf(name.includes('/') ? `user:${name}` : `user:default/${name}`);
+  return message.replace(BYLINE, (_, verb: string, names: string) => {
+    const parts = names.split(/(, | and )/);
+    return verb + parts.map((it, at) => (at % 2 ? it : rename(it))).join('');
+  });
+}
+
 /** Returns an entity ref without its kind and the default namespace. */
 export function entityName(ref: string): string {
   return ref.replace(/^[^:/]+:/, '').replace(/^default\//, '');
@@ -44,36 +64,18 @@ export function instantName(instant: string): string {
 /** The markup of messages: a code span, or the result of `instantName`. */
 const MARKUP = /(`[^`]+`|\b\d{4}-\d\d-\d\d \d\d:\d\d UTC\b)/;
 
-/** A result of `personName` at the end of a clause, and the words before it. */
-const BYLINE =
-  /\b((?:Aborted|Tasks aborted|Declined|Rejected|Rolled back|Withdrawn|already requested) by )([\w./-]*\w)(?=[.:](?:\s|$))/;
-
-interface MessagePart {
-  kind: 'text' | 'code' | 'instant' | 'person';
-  /** A timestamp for an instant, and an entity ref for a person. */
-  value: string;
-}
-
-/** Splits a message into its text and the values that a page can show better. */
-export function messageParts(message: string): MessagePart[] {
-  return message.split(MARKUP).flatMap((value, index): MessagePart[] => {
+/** Splits a message at its markup. The value of an instant is a timestamp. */
+export function messageParts(
+  message: string,
+): Array<{ kind: 'text' | 'code' | 'instant'; value: string }> {
+  return message.split(MARKUP).map((value, index) => {
     if (index % 2 === 1 && value.startsWith('`')) {
-      return [{ kind: 'code', value: value.slice(1, -1) }];
+      return { kind: 'code', value: value.slice(1, -1) };
     }
     const instant = `${value.slice(0, 10)}T${value.slice(11, 16)}:00.000Z`;
     // A reason or a log line can contain a date that does not exist.
     return index % 2 === 1 && !Number.isNaN(Date.parse(instant))
-      ? [{ kind: 'instant', value: instant }]
-      : splitAtPeople(value);
-  });
-}
-
-function splitAtPeople(text: string): MessagePart[] {
-  // Each match adds both of its groups, of which the name is the second.
-  return text.split(BYLINE).map((value, index) => {
-    const namespace = value.includes('/') ? '' : 'default/';
-    return index % 3 === 2
-      ? { kind: 'person', value: `user:${namespace}${value}` }
+      ? { kind: 'instant', value: instant }
       : { kind: 'text', value };
   });
 }

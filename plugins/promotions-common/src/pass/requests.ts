@@ -65,7 +65,7 @@ export function assessRequest(
   const decided = decision
     ? fromDecision(snapshot, promotion, decision)
     : unattainable(
-        `Stage ${promotion.stage} no longer accepts promotions. Abort the promotion, or restore the stage.`,
+        `Stage ${promotion.stage} no longer accepts promotions. Withdraw the request, or restore the stage.`,
       );
   // Confirming a rejected request would not help.
   const { message, ...verdict } =
@@ -127,7 +127,7 @@ function whySuspended(
   const since = `since the ${promotionNoun(promotion)} was requested`;
   if (hasStageMoved(snapshot, promotion)) {
     return unattainable(
-      `${stage} has moved to another environment ${since}. Abort it, and request it again.`,
+      `${stage} has moved to another environment ${since}. Withdraw it, and request it again.`,
     );
   }
   if (request?.declined) {

@@ -1,18 +1,27 @@
 import { Fragment } from 'react';
-import { messageParts } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Actor } from './Actor';
+import {
+  messageParts,
+  withUserNames,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { useDisplayName } from '../data/useDisplayName';
 import { ExactTime } from './ExactTime';
 import styles from './common.module.css';
 
+/** Returns a function that puts display names into a backend message. */
+export function useDisplayNames(): (message: string) => string {
+  const displayName = useDisplayName();
+  return message => withUserNames(message, displayName);
+}
+
 /** Renders a backend message, with code spans, local times and display names. */
 export function Sentence(props: { text: string }) {
+  const withNames = useDisplayNames();
   return (
     <>
-      {messageParts(props.text).map(({ kind, value }, index) => (
+      {messageParts(withNames(props.text)).map(({ kind, value }, index) => (
         <Fragment key={index}>
           {kind === 'text' && value}
           {kind === 'code' && <code className={styles.code}>{value}</code>}
-          {kind === 'person' && <Actor actor={value} plain />}
           {kind === 'instant' && <ExactTime at={value} />}
         </Fragment>
       ))}

@@ -10,6 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useDisplayName } from '../data/useDisplayName';
 import { useTexts } from '../texts/useTexts';
+import { useDisplayNames } from './Sentence';
 
 /** A later backend can send other kinds, which have no translation. */
 const isKnown = (kind: string): kind is FindingKind =>
@@ -43,8 +44,11 @@ export function useFindingLabel() {
 export function useFindingCause() {
   const t = useTexts();
   const displayName = useDisplayName();
+  const withNames = useDisplayNames();
   return ({ by, message }: Finding['cause']) =>
-    by ? withCause(t('actor.by', { name: displayName(by) }), message) : message;
+    by
+      ? withCause(t('actor.by', { name: displayName(by) }), message)
+      : message && withNames(message);
 }
 
 /** Translates the sentence of a finding, and adds its cause. */
@@ -71,6 +75,6 @@ export function useFindingSentence(
     });
     return cause.by
       ? `${text} ${causeOf(cause)}`
-      : withCause(text, cause.message);
+      : withCause(text, causeOf(cause));
   };
 }

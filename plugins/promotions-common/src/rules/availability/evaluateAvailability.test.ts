@@ -91,7 +91,7 @@ describe('rejection', () => {
       soak: 'NotEvaluated',
     });
     expect(message('rejected')).toBe(
-      'ada rejected it for the whole pipeline: CVE-1. Blocked until the rejection is withdrawn.',
+      'Rejected by ada: CVE-1. Blocked in the whole pipeline until the rejection is withdrawn.',
     );
   });
 

@@ -60,7 +60,7 @@ describe('availability requirements', () => {
       kind: 'rejected',
       status: 'Unmet',
       message:
-        'rita rejected it for the whole pipeline: It leaks. Blocked until the rejection is withdrawn.',
+        'Rejected by rita: It leaks. Blocked in the whole pipeline until the rejection is withdrawn.',
       since: minutesAgo(5),
       details: rejection,
     });

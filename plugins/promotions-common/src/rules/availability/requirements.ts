@@ -6,7 +6,12 @@ import {
   Requirement,
   Stage,
 } from '../../model';
-import { formatList, personName, sentence } from '../../lib/sentences';
+import {
+  formatList,
+  personName,
+  withCause,
+  sentence,
+} from '../../lib/sentences';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import { AvailabilityFacts, UpstreamFacts } from './assess';
 import { ApplyingRejection } from './rejections';
@@ -147,15 +152,16 @@ function notRejected(lifted: AvailabilityFacts['lifted']): Requirement {
 
 function rejected({ of, ...rejection }: ApplyingRejection): Requirement {
   const where = rejection.stage ?? 'the whole pipeline';
-  const who = personName(rejection.by);
-  const subject = of ? `the same artifacts (${of.alias})` : 'it';
+  const cause = withCause(
+    `Rejected by ${personName(rejection.by)}`,
+    rejection.reason,
+  );
+  const other = of ? ` It has the same artifacts as ${of.alias}.` : '';
   return {
     id: 'rejected',
     kind: 'rejected',
     status: 'Unmet',
-    message: `${who} rejected ${subject} for ${where}: ${sentence(
-      rejection.reason,
-    )} Blocked until the rejection is withdrawn.`,
+    message: `${cause}${other} Blocked in ${where} until the rejection is withdrawn.`,
     since: rejection.at,
     details: { ...rejection, ...(of && { freight: of.id }) },
   };

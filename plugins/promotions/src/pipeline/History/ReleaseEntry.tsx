@@ -19,6 +19,7 @@ import {
   Actor,
   Duration,
   Sentence,
+  useDisplayNames,
   StatusBadge,
   useVersion,
   VersionSwatch,
@@ -49,6 +50,7 @@ export function ReleaseEntry(props: {
   // Overriding while promoting stores the reason with both.
   const hasOwnReason = reason && !overrides.some(it => it.reason === reason);
   const isManual = trigger !== 'policy';
+  const withNames = useDisplayNames();
   const statusMessage =
     (outcome.state !== 'Succeeded' && outcome.message) ||
     // The reason for an automatic rollback. A user's reason is shown
@@ -98,7 +100,7 @@ export function ReleaseEntry(props: {
         </span>
       </div>
       {statusMessage && (
-        <p className={styles.statusMessage} title={statusMessage}>
+        <p className={styles.statusMessage} title={withNames(statusMessage)}>
           <Sentence text={statusMessage} />
         </p>
       )}

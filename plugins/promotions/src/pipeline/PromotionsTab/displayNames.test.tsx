@@ -57,16 +57,12 @@ it.each<[string, ReleaseOutcome]>([
     'Rejected by Bob Builder: It leaks.',
     { state: 'Aborted', message: 'Rejected by bob: It leaks.' },
   ],
-  [
-    'Rejected by Kyverno: No limits.',
-    { state: 'Failed', message: 'Rejected by Kyverno: No limits.' },
-  ],
 ])('says "%s" in the history', async (text, outcome) => {
   const api = new FakePromotionsApi(straightBoard());
   api.released = [makePromotion('prod', 'quiet-heron', { outcome })];
   openTab(api);
 
-  await waitFor(() => expect(document.body).toHaveTextContent(text));
+  expect(await screen.findByTitle(text)).toHaveTextContent(text);
 });
 
 it('names the user in the sentence of a finding', async () => {

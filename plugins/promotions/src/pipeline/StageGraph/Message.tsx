@@ -1,5 +1,5 @@
 import { Tone } from '../../model/tones';
-import { Sentence } from '../../ui';
+import { Sentence, useDisplayNames } from '../../ui';
 import styles from './StageCard.module.css';
 
 /** A backend message, cut off after a few lines. The tooltip has all of it. */
@@ -9,10 +9,11 @@ export function Message(props: {
   isAdvice?: boolean;
 }) {
   const { text, tone, isAdvice } = props;
+  const withNames = useDisplayNames();
   return (
     <p
       className={styles.message}
-      title={text}
+      title={withNames(text)}
       data-tone={tone}
       data-advice={isAdvice}
     >

@@ -14,7 +14,14 @@ import { useTexts } from '../../texts/useTexts';
 import { jointRequirements } from '../../model/freightSets';
 import { overrideOptions, scopeOfRequest } from '../../model/overrides';
 import { moveOf, rollbackIntent } from '../../model/rollback';
-import { ActionError, Dialog, Loading, Problem, useVersion } from '../../ui';
+import {
+  ActionError,
+  Dialog,
+  Loading,
+  Problem,
+  Sentence,
+  useVersion,
+} from '../../ui';
 import { DecisionWarnings } from '../Decision';
 import { Companions } from './Companions';
 import { Expiry, expiryAt, ExpiryField } from './ExpiryField';
@@ -209,7 +216,12 @@ export function BreakGlassDialog(props: DraftDialogProps) {
           </>
         )}
         {refusal && unmet.length === 0 && (
-          <Alert role="alert" status="warning" icon title={refusal} />
+          <Alert
+            role="alert"
+            status="warning"
+            icon
+            title={<Sentence text={refusal} />}
+          />
         )}
         <ActionError error={breakGlass.error} title={t('panel.failed')} />
       </form>

@@ -7,7 +7,7 @@ import { Promote } from './usePromote';
 import { useTexts } from '../../texts/useTexts';
 import { withOpenRequirements } from '../../model/freightSets';
 import { isListed } from '../Decision/checklist';
-import { Fold } from '../../ui';
+import { Fold, Sentence } from '../../ui';
 import { MemberRequirements, Verdict } from '../Decision';
 import { WaitingRequirements } from './WaitingRequirements';
 import shared from '../../ui/shared.module.css';
@@ -43,7 +43,7 @@ export function DecisionPart(props: {
           role="status"
           status={effect.kind === 'refuse' ? 'warning' : 'info'}
           icon
-          title={effect.message}
+          title={<Sentence text={effect.message} />}
         />
       )}
       {offer === 'request' && (
