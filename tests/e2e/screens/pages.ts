@@ -68,7 +68,8 @@ export const pageScreens: Screen[] = [
   {
     name: 'calendar',
     path: everyday('/promotions/calendar'),
-    ready: 'text=Frozen: audit',
+    // A phone lists only a day's first rules, which other scenarios may have made.
+    ready: 'text=/^Frozen: /',
   },
   {
     name: 'freezes',
