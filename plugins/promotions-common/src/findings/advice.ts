@@ -73,6 +73,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   outage: ['fixOutage'],
   healthUnknown: afterUnknownHealth,
   originFailing: ({ cause }) => [cause.system ? 'fixOutage' : 'fixOrigin'],
+  runsRejected: ['rollBack'],
   aborting: ['wait'],
   mergeBlocked: ['waitForMergeBlock', 'overrideMergeBlock'],
   waitingForMerge: ({ needs }) => [needs === 'nobody' && 'wait', 'merge'],
@@ -144,6 +145,7 @@ const ENDED_BY_RELEASE: FindingKind[] = [
   'changeIneffective',
   'changedOutside',
   'drifted',
+  'runsRejected',
 ];
 
 /**

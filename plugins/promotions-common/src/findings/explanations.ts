@@ -81,6 +81,7 @@ const EXPLANATIONS: Explanation[] = [
     explains: ['drifted'],
   },
   { by: ['notStopped'], explains: ['abortedPartway'], when: isSameRelease },
+  { by: ['notStopped'], explains: ['runsRejected'] },
   { by: ['drifted'], explains: ['deploying'] },
   {
     by: ['changedOutside', 'drifted', 'failedPartway', 'abortedPartway'],

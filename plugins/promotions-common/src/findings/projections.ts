@@ -118,6 +118,7 @@ const RELEASED: Record<FindingKind, Released> = {
   outage: { cause: 'waiting' },
   healthUnknown: { cause: 'waiting', notification: 'stage-unhealthy' },
   originFailing: { cause: 'origin', notification: 'document-broken' },
+  runsRejected: { cause: 'failed' },
   aborting: { ...BUSY, state: 'promoting' },
   mergeBlocked: BUSY,
   waitingForMerge: MERGE,

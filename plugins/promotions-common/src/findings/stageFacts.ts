@@ -24,6 +24,7 @@ import {
   OriginNote,
   PipelineSnapshot,
   Promotion,
+  Rejection,
   Stage,
   StageRun,
   StageTask,
@@ -32,7 +33,9 @@ import {
   TaskPhase,
 } from '../model';
 import { StageLink } from '../model/link';
+import { isRejectedFor } from '../rules/availability/rejections';
 import { desiredStateViews, VersionRecords } from '../rules/desired';
+import { finalStages } from '../rules/finalStages';
 import { uncheckedSetup } from '../rules/gates/setup';
 import {
   describeObjection,
@@ -78,6 +81,8 @@ export interface StageFacts {
   lastSuccess?: Promotion;
   /** What has arisen against the versions of recent promotions since their request. */
   objections?: Array<{ promotion: Promotion; objection: Objection }>;
+  /** The rejections of what a final stage runs. Earlier stages soon move on. */
+  rejections?: Array<Rejection & { freight: string }>;
   /** IDs of the freight that waits for its approvers. */
   awaitingApproval: string[];
   blockedApprovals?: BlockedApproval[];
@@ -203,6 +208,7 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
           )
         : [],
     ),
+    rejections: rejectionsIn(source, stage, current),
     ...approvalFacts(inStage(source.waits), inStage(source.approvals ?? [])),
     holds: inStage(source.holds),
     originNotes: source.originNotes ?? [],
@@ -215,6 +221,22 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     overrideContacts: source.overrideContacts,
     uncheckedSetup: uncheckedSetup(source, stage),
   };
+}
+
+function rejectionsIn(
+  { freight, pipeline }: ObjectionRecords,
+  stage: Stage,
+  current: CurrentFreight[],
+): StageFacts['rejections'] {
+  const all = current.flatMap(({ freight: id }) => {
+    const rejection = freight
+      .find(it => it.id === id)
+      ?.status.rejections.find(it => isRejectedFor(stage, it));
+    return rejection ? { ...rejection, freight: id } : [];
+  });
+  return all.length > 0 && finalStages(pipeline).includes(stage.name)
+    ? all
+    : undefined;
 }
 
 export function isOpenPullRequest({ type, status }: Condition): boolean {

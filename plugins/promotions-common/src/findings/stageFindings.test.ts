@@ -105,6 +105,15 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     '2.0.0 was released to prod before it could be stopped: Another stage rolled the version back after this request.',
     'rollBack v1',
   ],
+  runsRejected: [
+    {
+      rejections: [
+        { freight: 'v2', by: 'user:default/sam', reason: 'It leaks' },
+      ],
+    },
+    'prod runs 2.0.0, which was rejected by sam: It leaks.',
+    'rollBack v1',
+  ],
   unhealthyRollout: [
     {
       promotion: {

@@ -23,6 +23,7 @@ import { checkDrift, checkGit } from './checks/outsideChanges';
 import {
   checkEndedPromotions,
   checkNotStopped,
+  checkRejected,
   checkRunningPromotion,
 } from './checks/promotions';
 import { checkApprovals, checkRequests } from './checks/requests';
@@ -48,6 +49,7 @@ const OTHER_CHECKS: Check[] = [
   checkRunningPromotion,
   checkEndedPromotions,
   checkNotStopped,
+  checkRejected,
   checkStalls,
   checkPullRequests,
   checkUnwantedMerges,

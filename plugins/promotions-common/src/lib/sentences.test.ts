@@ -1,4 +1,5 @@
 import { abortedBy } from '../execution/steps';
+import { Approval } from '../model';
 import { describeRejections } from '../rules/gates/approval/message';
 import { stopReason } from '../rules/objections/messages';
 import { withUserNames } from './sentences';
@@ -13,7 +14,7 @@ it.each([
   ['a stop', stopReason({ kind: 'rejected', by: ADA, at, reason: 'It leaks' })],
   [
     "an approver's rejection",
-    describeRejections([{ by: ADA, at, decision: 'reject', comment: 'No' }]),
+    describeRejections([{ by: ADA, comment: 'No' } as Approval]),
   ],
 ])('finds the user in the message of %s', (_, message) => {
   expect(named(message)).toContain(` by <${ADA}>`);

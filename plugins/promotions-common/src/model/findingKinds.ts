@@ -140,6 +140,11 @@ export const FINDINGS = {
     'No new versions can arrive',
     'No new version can arrive from {{origin}}',
   ),
+  runsRejected: kind(
+    'warning',
+    'Rejected',
+    '{{stage}} runs {{freight}}, which was rejected',
+  ),
   aborting: kind(
     'info',
     'Aborting',

@@ -30,6 +30,8 @@ export const calendarTexts = {
     none: 'Nothing starts or stops now.',
     promote: '{{component}}: {{versions}} will be promoted to {{stage}}',
     rollBack: '{{component}}: {{stage}} will be rolled back to {{versions}}',
+    queue:
+      '{{component}}: {{versions}} is next for {{stage}}, and can supersede the promotion before it',
     supersede:
       '{{component}}: the pull request of {{versions}} for {{stage}} will be closed as superseded',
     blockMerge:

@@ -1,4 +1,8 @@
-import { Board } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Board,
+  freightVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import { isUnlisted } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   isSubscribed,
   originNotesOf,
@@ -11,7 +15,7 @@ export type DiscoveryNotes = Pick<Board, 'originNotes' | 'excludedVersions'>;
 /** Explains what the active document's subscriptions fail on or leave out. */
 export async function readDiscoveryNotes(
   store: Store,
-  { pipelineId, pipeline }: EngineSnapshot,
+  { pipelineId, pipeline, freight }: EngineSnapshot,
 ): Promise<DiscoveryNotes> {
   if (pipeline.origins.every(origin => origin.subscriptions.length === 0)) {
     return {};
@@ -20,9 +24,18 @@ export async function readDiscoveryNotes(
   const originNotes = originNotesOf(pipeline, states);
   const excludedVersions = states
     .filter(state => isSubscribed(pipeline, state))
-    .flatMap(({ origin, excluded = [] }) =>
-      excluded.map(exclusion => ({ origin, ...exclusion })),
-    );
+    .flatMap(({ origin, excluded = [] }) => {
+      // What a stage had before its first promotion is a version without a poll.
+      const adopted = freight
+        .filter(it => it.origin === origin && isUnlisted(it))
+        .map(it => freightVersion(it));
+      return excluded.map(({ reason, versions: all, count }) => {
+        const versions = all.filter(it => !adopted.includes(it));
+        const omitted = all.length - versions.length;
+        return { origin, reason, versions, count: count - omitted };
+      });
+    })
+    .filter(({ count }) => count > 0);
   return {
     ...(originNotes.length > 0 && { originNotes }),
     ...(excludedVersions.length > 0 && { excludedVersions }),

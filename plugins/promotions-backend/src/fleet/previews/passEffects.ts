@@ -60,7 +60,10 @@ function kindOf(
       after.phase === 'Pending' &&
       all.some(it => supersededBy(it) === after.id);
     const kind = isRollbackPromotion(after) ? 'rollBack' : 'promote';
-    return after.phase === 'Running' || isNext ? kind : undefined;
+    if (after.phase === 'Running' || isNext) {
+      return kind;
+    }
+    return awaitsTurn(after) && !awaitsTurn(before) ? 'queue' : undefined;
   }
   if (after.abortRequestedBy) {
     return supersededBy(after) && !before.abortRequestedBy
@@ -72,4 +75,11 @@ function kindOf(
   );
   const kind = is ? 'blockMerge' : 'allowMerge';
   return was === is ? undefined : kind;
+}
+
+function awaitsTurn(promotion: Promotion | undefined): boolean {
+  return (
+    promotion?.request?.state === 'waiting' &&
+    promotion.decision?.verdict === 'Eligible'
+  );
 }

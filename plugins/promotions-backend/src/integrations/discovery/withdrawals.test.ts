@@ -1,4 +1,5 @@
 import {
+  ENGINE_ACTOR,
   selectCandidates,
   suggestRollback,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -186,5 +187,19 @@ describeEachDatabase('a source that reports withdrawals', databases => {
     ]);
     await poll(listing('1.0.0'));
     expect(await excluded()).toBeUndefined();
+  });
+
+  it('does not list a baseline as left out', async () => {
+    const { poll, store, access, id } = await setUp(databases);
+    const excluded = [{ reason: 'Too old.', versions: ['0.9.0', '1.0.0'] }];
+    await poll({ images: { artifacts: [image('1.0.0')], excluded } });
+    const snapshot = await readSnapshot(access, id);
+    const freight = [{ ...snapshot.freight[0], createdBy: ENGINE_ACTOR }];
+
+    expect(
+      await readDiscoveryNotes(store, { ...snapshot, freight }),
+    ).toMatchObject({
+      excludedVersions: [{ versions: ['0.9.0'], count: 1 }],
+    });
   });
 });

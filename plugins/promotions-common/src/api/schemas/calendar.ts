@@ -38,12 +38,13 @@ const effectFields = {
           .enum([
             'promote',
             'rollBack',
+            'queue',
             'supersede',
             'blockMerge',
             'allowMerge',
           ])
           .describe(
-            'A promotion or rollback starts, or a pull request is closed, becomes a draft or can be merged.',
+            'A promotion or rollback starts, a request only waits for its turn, or a pull request is closed, becomes a draft or can be merged.',
           ),
         pipelineId: text,
         entityRef: text,

@@ -28,7 +28,7 @@ function describeHold(hold: Hold, all: Hold[]): Draft['cause'] {
     none: 'an automatic rollback',
   }[hold.cause ?? hold.after ?? 'none'];
   return {
-    message: `${cause} paused ${subject}. Users who may promote can resume it`,
+    message: `after ${cause}. Users who may promote can resume ${subject}`,
   };
 }
 

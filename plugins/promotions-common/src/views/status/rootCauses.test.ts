@@ -109,7 +109,7 @@ describe('rootCauses', () => {
     ],
     [
       { holds: [{ origin: 'app', by: 'policy:safe' }] },
-      'paused | qa | an automatic rollback paused it. Users who may promote can resume it',
+      'paused | qa | after an automatic rollback. Users who may promote can resume it',
     ],
     [suggests('v2'), 'notPromoted | qa'],
     [suggests('v1', approval), 'notPromoted | qa'],

@@ -5,6 +5,7 @@ import {
   MemberDecision,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  findingsOf,
   memberDecisions,
   sentence,
   warningMessage,
@@ -74,7 +75,10 @@ export function RunningMark(props: {
   const { stages, stage, freight } = props;
   const reason = freight && reasonNotToShip(stage, freight);
   const isFinal = !stages.some(it => it.upstreams.includes(stage.name));
-  return reason && (isFinal || reason.kind !== 'rolledBack') ? (
+  const hasFinding =
+    reason?.kind === 'rejected' &&
+    findingsOf(stage).some(({ kind }) => kind === 'runsRejected');
+  return reason && !hasFinding && (isFinal || reason.kind !== 'rolledBack') ? (
     <span className={styles.inline} title={reason.cause}>
       <StatusBadge tone={isFinal ? 'warning' : 'neutral'} plain>
         {markOf(t, reason)}

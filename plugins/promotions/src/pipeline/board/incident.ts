@@ -18,10 +18,10 @@ function isUrgent({ kind, tone }: KnownFinding): boolean {
   return tone === 'danger' || tone === 'warning' || kind === 'notHealthyYet';
 }
 
-/** After these, the stage runs a good version, and the next one is the way on. */
+/** After these, the stage still works, and the next version is a way on. */
 function leavesStageIntact(finding: KnownFinding): boolean {
   return (
-    hasKind(finding, 'promotionFailed', 'rolledBack') ||
+    hasKind(finding, 'promotionFailed', 'rolledBack', 'runsRejected') ||
     finding.cause.origin !== undefined
   );
 }

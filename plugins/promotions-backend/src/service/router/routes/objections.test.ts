@@ -372,6 +372,23 @@ describeSqlite('objections', databases => {
     expect((await world.stage()).findings).toMatchObject([{ tone: 'success' }]);
   });
 
+  it('reports a rejection of what production runs, until it is rolled back', async () => {
+    const world = await start();
+    await world.ship(world.subject, 'prod');
+    await RAISE.rejected(world);
+
+    expect((await world.stage()).findings?.[0]).toMatchObject({
+      kind: 'runsRejected',
+      needs: 'owners',
+      actions: [{ kind: 'rollBack', freight: [world.first] }],
+    });
+    const matrix = async () => JSON.stringify(await world.get('/fleet/matrix'));
+    expect((await matrix()).match(/"kind":"runsRejected"/g)).toHaveLength(1);
+
+    await world.ship(world.first, 'prod');
+    expect(await matrix()).not.toContain('runsRejected');
+  });
+
   it('gives the reason why there is no way back, and rolls back with force', async () => {
     const world = await start();
     await world.ship(world.subject, 'prod');

@@ -161,7 +161,9 @@ describeSqlite('a dry run', databases => {
           const { promotion } = await stage();
           const kind = promotion?.rollback ? 'rollBack' : 'promote';
           const started = promotion?.id === before?.id ? [] : [{ kind }];
-          expect(effects).toMatchObject(started);
+          expect(
+            effects.filter((it: { kind: string }) => it.kind !== 'queue'),
+          ).toMatchObject(started);
           seen.add(started[0]?.kind ?? 'nothing');
         }
       }),
@@ -169,6 +171,22 @@ describeSqlite('a dry run', databases => {
     );
     expect([...seen].sort()).toEqual(['nothing', 'promote', 'rollBack']);
   }, 60_000);
+
+  it('lists every request that the end of a freeze releases', async () => {
+    const { api, post, request } = await requestWorld(await databases.create());
+    const windows = [{ to: '2099-01-01T00:00:00Z' }];
+    const freeze = { name: 'one', reason: 'Incident', windows };
+    const { id } = (await post('/freezes', freeze).expect(201)).body;
+    await request({ freight: '1.2.0' });
+    await request({ freight: '1.1.0' });
+
+    const { body } = await api.call('get', `/freezes/${id}/end-preview`);
+
+    expect(body.effects).toMatchObject([
+      { kind: 'promote', versions: ['1.2.0'] },
+      { kind: 'queue', versions: ['1.1.0'] },
+    ]);
+  });
 
   it('says that a rollback starts now if the user takes over a request', async () => {
     const world = await requestWorld(await databases.create());
