@@ -79,13 +79,17 @@ export function promotionOf(stage: BoardStage, finding: Finding) {
       );
 }
 
-/** Returns the stage's first finding, if it needs attention and concerns the promotion. */
+/** Returns the stage's first finding, if it concerns the promotion, and needs attention or holds it up. */
 export function findingAbout(
-  { id, run, freight }: PromotionDetails,
+  { id, phase, run, freight }: PromotionDetails,
   stage: BoardStage | undefined,
 ): { finding?: Finding; isOwn?: boolean } {
   const finding = stage && findingsOf(stage)[0];
-  if (!finding || !needsAttention(finding)) {
+  const isItsWait =
+    phase === 'Running' &&
+    finding?.tone === 'waiting' &&
+    finding.promotionId === id;
+  if (!finding || !(needsAttention(finding) || isItsWait)) {
     return {};
   }
   const isOwn = finding.runId

@@ -13,6 +13,8 @@ export const dialogTexts = {
     rollbackNotice:
       'This rollback replaces the newer version {{current}} in {{stage}}.',
     olderNotice: 'This replaces the newer version {{current}} in {{stage}}.',
+    otherRequests:
+      '{{stage}} also has a request for {{freight}}, which this one can supersede.',
     asRollback: 'Record as a rollback',
     changes: 'What ships',
     artifact: 'Artifact',

@@ -23,7 +23,7 @@ export const historyTexts = {
     commit: 'Commit {{hash}}',
     commitOf: 'Commit {{hash}} of {{artifact}}',
     madeCommit: 'Deployment commit {{hash}}',
-    madeRequest: 'Deployment change #{{number}}',
+    madeRequest: 'Deployment pull request #{{number}}',
     madeAll: 'All deployment changes',
     took: 'took',
     runsFor: 'running for',

@@ -24,6 +24,7 @@ export const matrixTexts = {
     countSoFar: '{{number}}+ pipelines',
     behind: '{{number}} behind',
     waiting: 'Needs approval:',
+    override: 'Needs override:',
     incoming: 'Incoming:',
     promoted: 'Promoted {{freight}}',
     after: {

@@ -30,6 +30,18 @@ const press = async (text: string) =>
 const triggerPoll = () => fireEvent(document, new Event('visibilitychange'));
 
 describe('MatrixPage', () => {
+  it('says that an approved request needs an override', async () => {
+    const live = makeMatrixStage('live', {
+      waiting: [{ freight: 'f2', version: '1.2.0' }],
+      findings: [
+        { kind: 'verified', tone: 'success', needs: 'nobody' },
+        { kind: 'needsOverride', tone: 'waiting', needs: 'administrators' },
+      ],
+    });
+    await open([makeRow('shop', { cells: [makeCell('prod', [live])] })]);
+    expect(screen.getByText('Needs override: 1.2.0')).toBeVisible();
+  });
+
   it('shows current and waiting versions and links to the stage', async () => {
     const live = makeMatrixStage(
       'live',

@@ -219,8 +219,18 @@ function pendingVersionsText(
   for (const kind of ['waiting', 'incoming'] as const) {
     const versions = versionsOf(stages.flatMap(stage => stage[kind]));
     if (versions) {
-      return `${t(`matrix.${kind}`)} ${versions}`;
+      const key =
+        kind === 'waiting' && needsOnlyOverride(stages) ? 'override' : kind;
+      return `${t(`matrix.${key}`)} ${versions}`;
     }
   }
   return undefined;
+}
+
+function needsOnlyOverride(stages: MatrixStage[]): boolean {
+  const findings = stages.flatMap(stage => stage.findings ?? []);
+  return (
+    findings.some(({ kind }) => kind === 'needsOverride') &&
+    !findings.some(({ needs }) => needs === 'approvers')
+  );
 }

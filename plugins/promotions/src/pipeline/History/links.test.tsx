@@ -83,7 +83,7 @@ describe('history links', () => {
     ];
     renderOnEntity(<PromotionsTab />, api);
     expect((await linksIn(/^Releases, /)).slice(-3)).toEqual([
-      ['Deployment change #4', `${SHOP}/pull/4`],
+      ['Deployment pull request #4', `${SHOP}/pull/4`],
       ['Deployment commit 38851a6', `${SHOP}/commit/${HASH}`],
       ['Deployment commit aaaaaaa', page],
     ]);

@@ -59,7 +59,12 @@ export function FindingMessage(
   const { stage, finding, isCompact } = props;
   const sentenceOf = useFindingSentence(stage, props.nameOf);
   const { text = sentenceOf(finding) } = props;
-  const advice = !isCompact && adviceBesideButtons(finding);
+  // The card shows the request that will end the problem, with what it waits for.
+  const isRequested = stage.queue.some(
+    ({ id }) =>
+      id !== finding.promotionId && id === finding.actions.at(0)?.promotionId,
+  );
+  const advice = !isCompact && !isRequested && adviceBesideButtons(finding);
   return (
     <>
       {text && (!isCompact || isProblem(finding)) && (

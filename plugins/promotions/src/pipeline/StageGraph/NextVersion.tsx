@@ -40,14 +40,19 @@ export function NextVersion(
   const label = selected ? 'stageCard.selected' : 'stageCard.next';
   const hasOtherAction =
     !selected && adviceOf(findingsOf(stage)[0]) !== undefined;
+  const isPrimary = !(
+    isSecondary ||
+    hasOtherAction ||
+    hasFailed ||
+    hasWarnings ||
+    isOlder
+  );
   const button = action && (
     <ActionButton
       kind={action}
       freight={freight}
       stage={stage.name}
-      isSecondary={
-        isSecondary || hasOtherAction || hasFailed || hasWarnings || isOlder
-      }
+      isSecondary={!isPrimary}
       onPress={() => props.onDraft(promotionDraft(stage, decision.freight))}
     />
   );
@@ -74,6 +79,7 @@ export function NextVersion(
       <MembersNotToShip {...props} />
       <RequirementChecklist
         {...props}
+        isReviewSecondary={isPrimary && action !== undefined}
         awaitsUpstream={awaitedBy(stages, freightById, decision).length > 0}
       />
       {isForbidden && (

@@ -1,4 +1,5 @@
 import LinearProgress from '@material-ui/core/LinearProgress';
+import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePromotion } from '../../promotion/PromotionPage/usePromotion';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
@@ -50,7 +51,13 @@ export function PromotionStatus(
   const position = { index: `${step?.index}`, number: `${steps.length}` };
   return (
     <div className={cardStyles.part} data-testid="promotion-status">
-      <VersionHeading {...props} ids={freight}>
+      <VersionHeading
+        {...props}
+        label={
+          isRollbackPromotion(promotion) ? t('stageCard.rollbackTo') : undefined
+        }
+        ids={freight}
+      >
         <StatusBadge tone={finding.tone}>{label(finding)}</StatusBadge>
       </VersionHeading>
       {isWorking && !isCompact && (

@@ -17,7 +17,9 @@ export function StageLinks(props: {
   const t = useTexts();
   const [isExpanded, setExpanded] = useState(false);
   const { stage, links = stage.links ?? [] } = props;
-  const more = links.length - COLLAPSED_COUNT;
+  // The button would take as much room as a single link.
+  const more =
+    links.length > COLLAPSED_COUNT + 1 ? links.length - COLLAPSED_COUNT : 0;
   if (links.length === 0) {
     return null;
   }
@@ -27,7 +29,7 @@ export function StageLinks(props: {
       aria-label={t('stageLinks.of', { stage: stage.name })}
     >
       {links
-        .slice(0, isExpanded ? undefined : COLLAPSED_COUNT)
+        .slice(0, isExpanded ? undefined : links.length - more)
         .map(({ title, target, url, error = '' }, index) => {
           const name =
             target && stage.targets.length > 1

@@ -5,6 +5,7 @@ import { guardedBoard } from '../../__testUtils__/boards';
 import {
   ago,
   BOB,
+  makeApprovalRequirement,
   makeCondition,
   makeDecision,
   makePromotion,
@@ -124,11 +125,70 @@ describe('the card of an incident', () => {
   });
 });
 
+describe('the card of a stage with a requested rollback', () => {
+  const conditions = [health('eu', 'False')];
+  const rollback = { from: ['id-of-quiet-heron'] };
+
+  it('leaves the advice to the request', async () => {
+    const request = makePromotion('prod', 'brave-otter', {
+      phase: 'Pending',
+      rollback,
+      request: { state: 'needsOverride', since: ago(1) },
+    });
+    const prod = await card({ conditions, queue: [request] });
+    expect(prod.getByText(/^Override requested/)).toBeVisible();
+    expect(prod.queryByText(/to override the requirement/)).toBeNull();
+  });
+
+  it('calls it a rollback once it runs', async () => {
+    const promotion = makePromotion('prod', 'brave-otter', { rollback });
+    const prod = await card({ conditions, promotion });
+    expect(prod.getByTestId('promotion-status')).toHaveTextContent(
+      /^Rollback to6.5.0/,
+    );
+  });
+});
+
 describe('a calm card', () => {
+  it('has one primary button if the user may request and approve', async () => {
+    const approval = makeApprovalRequirement();
+    const prod = await card({
+      suggestion: makeDecision('prod', 'calm-fox', [approval]),
+    });
+    await prod.findByText('Review');
+    const primary = prod
+      .getAllByRole('button')
+      .filter(it => it.dataset.variant === 'primary');
+    expect(textsOf(primary)).toEqual(['Request promotion of 6.6.0']);
+  });
+
+  it('does not offer the version that runs, after a rejection', async () => {
+    const rejected = makePromotion('prod', 'calm-fox', {
+      phase: 'Pending',
+      request: { state: 'rejected', since: ago(1) },
+    });
+    const prod = await card({
+      current: [],
+      actual: { freight: ['id-of-quiet-heron'], source: 'running' },
+      suggestion: makeDecision('prod', 'quiet-heron'),
+      queue: [rejected],
+    });
+    expect(prod.getByText('Rejected')).toBeVisible();
+    expect(prod.queryByText(/^Promote 6.5.1/)).toBeNull();
+  });
+
+  it('names a request that a promotion can supersede, in its dialog', async () => {
+    const request = makePromotion('prod', 'brave-otter', { phase: 'Pending' });
+    const prod = await card({ queue: [request] });
+    await userEvent.click(prod.getByText('Promote 6.6.0'));
+    expect(
+      await screen.findByText(/^prod also has a request for 6.5.0/),
+    ).toBeVisible();
+  });
+
   it('lists its links, and says why one is missing', async () => {
     const broken = { title: 'Runbook', error: 'There is no such label.' };
     const prod = await card({ targets, links: [...links, broken] });
-    await userEvent.click(prod.getByRole('button', { name: 'Show 1 more' }));
     expect(prod.getByRole('list', { name: 'Links of prod' })).toHaveTextContent(
       'Argo CD (eu)Argo CD (us)LogsNo link to Runbook. There is no such label.',
     );

@@ -1,6 +1,7 @@
 import { Alert, Button, Checkbox, TextAreaField } from '@backstage/ui';
 import { ReactNode, useState } from 'react';
 import {
+  isLiveRequest,
   memberDecisions,
   outsideChangeIn,
   replacedVersion,
@@ -12,7 +13,7 @@ import { needsApproval } from '../../model/approvals';
 import { needsConfirmation } from '../../model/freightSets';
 import { canBreakGlass } from '../../model/overrides';
 import { moveOf, rollbackIntent } from '../../model/rollback';
-import { ActionError, Dialog, Loading, useVersion } from '../../ui';
+import { ActionError, Dialog, Hint, Loading, useVersion } from '../../ui';
 import { DecisionWarnings } from '../Decision';
 import { Companions } from './Companions';
 import { DecisionPart } from './DecisionPart';
@@ -85,6 +86,12 @@ export function PromoteDialog(props: PromoteDialogProps) {
       it => it.kind === 'restore' && it.freight.includes(freight.id),
     ),
   });
+  const requested = stage.queue
+    .filter(isLiveRequest)
+    .flatMap(it => it.freight)
+    .filter(id => !ids.includes(id))
+    .flatMap(id => props.freightById.get(id) ?? [])
+    .filter(({ origin }) => origin === freight.origin);
   const hasWarnings = decision && needsConfirmation(decision);
   // Only the decision shows whether this promotes or requests.
   const title =
@@ -165,6 +172,14 @@ export function PromoteDialog(props: PromoteDialogProps) {
             decision={decision}
             knownFreight={knownFreight}
           />
+        )}
+        {!refused && requested.length > 0 && (
+          <Hint>
+            {t('dialog.otherRequests', {
+              stage: stage.name,
+              freight: requested.map(it => version(it, it.id)).join(', '),
+            })}
+          </Hint>
         )}
         {!refused && (
           <TextAreaField

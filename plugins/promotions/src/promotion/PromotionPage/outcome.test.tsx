@@ -10,6 +10,7 @@ import {
   makeCondition,
   makeDecision,
   makeDetails,
+  makePromotion,
   makeRunDetails,
   makeStep,
   makeTask,
@@ -117,6 +118,27 @@ describe('release outcome', () => {
       ).toBeVisible();
     },
   );
+
+  it('leads with what blocks its pull request, as the card does', async () => {
+    const mergeBlockers = [{ gate: 'freeze/year-end', message: 'Frozen.' }];
+    const running = {
+      id: 'one',
+      phase: 'Running' as const,
+      startedAt: ago(60),
+      finishedAt: undefined,
+      progress: { at: ago(1), milestone: '', mergeBlockers },
+    };
+    const pullRequest = makeCondition('staging', 'PullRequestOpen', {
+      source: 'promotion:git-wait-for-pr',
+    });
+    open(running, {
+      promotion: makePromotion('staging', 'quiet-heron', running),
+      conditions: [pullRequest],
+    });
+    expect(
+      await screen.findByText(/must not be merged yet: Frozen/),
+    ).toBeVisible();
+  });
 
   it('is a failure when verification fails after successful steps', async () => {
     const api = open(afterBadRun);
