@@ -127,7 +127,9 @@ describeSqlite('the state of a request', databases => {
     await post(at('/rejections'), { freight: '1.2.0', reason: 'Slow' }, BEN);
 
     expect(await notified()).toEqual([
-      like(/^ada: The promotion of 1.2.0 to prod was rejected. ben .*Slow/),
+      like(
+        /^ada: The promotion of 1.2.0 to prod was rejected. Rejected by ben: Slow/,
+      ),
     ]);
   });
 
