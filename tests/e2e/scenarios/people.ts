@@ -100,7 +100,9 @@ export const people: Scenario[] = [
       const notices = await Promise.all([rita(), ada()]);
       await new Versions(demo, 'podinfo').verified(freight, 'staging');
       const late = rolf.page.getByRole('dialog');
-      await late.getByText(/was already requested by (rita|ada)/).waitFor();
+      await late
+        .getByText(/was already requested by (Rita Release|Ada Owner)/)
+        .waitFor();
       expectEqual(
         await late
           .getByRole('button', { name: 'Promote', exact: true })

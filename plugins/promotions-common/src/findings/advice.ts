@@ -73,7 +73,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   outage: ['fixOutage'],
   healthUnknown: afterUnknownHealth,
   originFailing: ({ cause }) => [cause.system ? 'fixOutage' : 'fixOrigin'],
-  runsRejected: ['rollBack'],
+  runsRejected: ['rollBack', 'withdrawRejection'],
   aborting: ['wait'],
   mergeBlocked: ['waitForMergeBlock', 'overrideMergeBlock'],
   waitingForMerge: ({ needs }) => [needs === 'nobody' && 'wait', 'merge'],

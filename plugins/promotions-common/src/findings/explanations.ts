@@ -31,6 +31,9 @@ const PARTWAY: FindingKind[] = [
 const isSameRelease = (a: Draft, b: Draft) =>
   a.promotionId === b.promotionId && a.runId === b.runId;
 
+const isSameVersion = (a: Draft, b: Draft) =>
+  b.freight.some(id => a.freight.includes(id));
+
 const isAboutPromotion = ({ runId }: Draft) => runId === undefined;
 
 /** A later outage is a new problem. */
@@ -74,14 +77,14 @@ const EXPLANATIONS: Explanation[] = [
       'verifying',
       'finishing',
     ],
-    when: (change, run) => run.freight.some(id => change.freight.includes(id)),
+    when: isSameVersion,
   },
   {
     by: ['changedOutside', 'changeIneffective', 'deployFailed', ...PARTWAY],
     explains: ['drifted'],
   },
   { by: ['notStopped'], explains: ['abortedPartway'], when: isSameRelease },
-  { by: ['notStopped'], explains: ['runsRejected'] },
+  { by: ['notStopped'], explains: ['runsRejected'], when: isSameVersion },
   { by: ['drifted'], explains: ['deploying'] },
   {
     by: ['changedOutside', 'drifted', 'failedPartway', 'abortedPartway'],

@@ -113,6 +113,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     },
     'prod runs 2.0.0, which was rejected by sam: It leaks.',
     'rollBack v1',
+    'withdrawRejection v2',
   ],
   unhealthyRollout: [
     {

@@ -112,6 +112,11 @@ describe('suggestRollback', () => {
       ],
       ['that failed', { runs: [runOf(app, failed), runOf(db)] }, 'v2'],
       [
+        'that was rejected',
+        { freight: [v1, v2, rejected(v3), ofDb(v2), ofDb(v3)] },
+        'v2',
+      ],
+      [
         'whose checks were aborted',
         {
           runs: [

@@ -158,9 +158,12 @@ function isBad(
   stage: Stage,
   entry: CurrentFreight,
 ): boolean {
+  const index = snapshotIndex(snapshot);
+  const freight = index.freight(entry.freight);
   return (
     healthFailure(snapshot, stage)?.entries.includes(entry) ||
-    hasFailed(snapshot, entry)
+    hasFailed(snapshot, entry) ||
+    Boolean(freight && index.rejections().find(stage, freight))
   );
 }
 

@@ -77,7 +77,9 @@ export function RunningMark(props: {
   const isFinal = !stages.some(it => it.upstreams.includes(stage.name));
   const hasFinding =
     reason?.kind === 'rejected' &&
-    findingsOf(stage).some(({ kind }) => kind === 'runsRejected');
+    findingsOf(stage).some(
+      it => it.kind === 'runsRejected' && it.freight[0] === freight?.id,
+    );
   return reason && !hasFinding && (isFinal || reason.kind !== 'rolledBack') ? (
     <span className={styles.inline} title={reason.cause}>
       <StatusBadge tone={isFinal ? 'warning' : 'neutral'} plain>

@@ -380,7 +380,10 @@ describeSqlite('objections', databases => {
     expect((await world.stage()).findings?.[0]).toMatchObject({
       kind: 'runsRejected',
       needs: 'owners',
-      actions: [{ kind: 'rollBack', freight: [world.first] }],
+      actions: [
+        { kind: 'rollBack', freight: [world.first] },
+        { kind: 'withdrawRejection' },
+      ],
     });
     const matrix = async () => JSON.stringify(await world.get('/fleet/matrix'));
     expect((await matrix()).match(/"kind":"runsRejected"/g)).toHaveLength(1);
