@@ -19,8 +19,8 @@ import {
   Actor,
   Duration,
   Sentence,
+  useDisplayNames,
   StatusBadge,
-  useReleaseMessage,
   useVersion,
   VersionSwatch,
 } from '../../ui';
@@ -50,9 +50,9 @@ export function ReleaseEntry(props: {
   // Overriding while promoting stores the reason with both.
   const hasOwnReason = reason && !overrides.some(it => it.reason === reason);
   const isManual = trigger !== 'policy';
-  const message = useReleaseMessage(release);
+  const withNames = useDisplayNames();
   const statusMessage =
-    (outcome.state !== 'Succeeded' && message) ||
+    (outcome.state !== 'Succeeded' && outcome.message) ||
     // The reason for an automatic rollback. A user's reason is shown
     // separately.
     (!isManual && reason);
@@ -100,7 +100,7 @@ export function ReleaseEntry(props: {
         </span>
       </div>
       {statusMessage && (
-        <p className={styles.statusMessage} title={statusMessage}>
+        <p className={styles.statusMessage} title={withNames(statusMessage)}>
           <Sentence text={statusMessage} />
         </p>
       )}
