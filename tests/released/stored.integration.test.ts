@@ -1,24 +1,10 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { findLostData } from './lib/lostData';
-import { openStored, readStored, releases } from './lib/stored';
+import { GROUPS, openStored, readStored, releases } from './lib/stored';
 
 /** Before 1.2, the matrix offered `pricing` the version that prod had rolled back. */
 const FIXED =
   'GET /fleet/matrix?limit=100 items[14].cells[2].stages[0].promotable: true became nothing';
-
-/** The state of a request is evaluated when it is read, so it needs its approvers. */
-const GROUPS = Object.entries({
-  'release-managers': ['rita', 'rolf'],
-  'team-reports': ['ada', 'rita'],
-}).map(([name, members]) => ({
-  apiVersion: 'backstage.io/v1alpha1',
-  kind: 'Group',
-  metadata: { name, namespace: 'default' },
-  relations: members.map(member => ({
-    type: 'hasMember',
-    targetRef: `user:default/${member}`,
-  })),
-}));
 
 /** Releases before 1.1 worded the same wait differently. */
 const REWORDED =

@@ -12,6 +12,20 @@ const CODE_FOLDERS = ['lib', 'record'];
 /** Tables that a migration fills. The recorded rows replace those rows. */
 const SEEDED_TABLES = ['change_log_configuration'];
 
+/** The state of a request is evaluated when it is read, so it needs its approvers. */
+export const GROUPS = Object.entries({
+  'release-managers': ['rita', 'rolf'],
+  'team-reports': ['ada', 'rita'],
+}).map(([name, members]) => ({
+  apiVersion: 'backstage.io/v1alpha1',
+  kind: 'Group',
+  metadata: { name, namespace: 'default' },
+  relations: members.map(member => ({
+    type: 'hasMember',
+    targetRef: `user:default/${member}`,
+  })),
+}));
+
 /** The data of a release, and its API's responses for that data. */
 export interface Stored {
   /** File names of the release's migrations, in order. */

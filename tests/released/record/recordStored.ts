@@ -3,7 +3,7 @@ import { createTestApi } from '@promotions/testkit/api';
 import { TestDatabase } from '@promotions/testkit/databases';
 import knexFactory, { Knex } from 'knex';
 import { ROOT } from '../../docs/lib/pages';
-import { openStored, restore, Stored } from '../lib/stored';
+import { GROUPS, openStored, restore, Stored } from '../lib/stored';
 import { readAnswers } from './answers';
 import {
   addBaseline,
@@ -52,7 +52,7 @@ export async function recordStored(
   const now = api.state.now.toISOString();
   const data = { ...(await readTables(database.knex)), now };
   // Reads from restored rows, as the test does.
-  const reader = await openStored(open(':memory:'), data);
+  const reader = await openStored(open(':memory:'), data, GROUPS);
   return { ...data, said: await readAnswers(reader, data) };
 }
 
