@@ -31,7 +31,7 @@ export const calendarTexts = {
     promote: '{{component}}: {{versions}} will be promoted to {{stage}}',
     rollBack: '{{component}}: {{stage}} will be rolled back to {{versions}}',
     queue:
-      '{{component}}: {{versions}} is queued for {{stage}}, and can supersede an earlier promotion',
+      '{{component}}: {{versions}} waits for its turn in {{stage}}, and can supersede an earlier promotion',
     supersede:
       '{{component}}: the pull request of {{versions}} for {{stage}} will be closed as superseded',
     blockMerge:
