@@ -8,6 +8,10 @@ import { until } from './until';
 const root = path.resolve(__dirname, '../../..');
 const TIMEOUT_MS = 90_000;
 
+const running = new Set<ChildProcess>();
+// A paused process does not notice that the suite has exited.
+process.on('exit', () => running.forEach(child => child.kill('SIGKILL')));
+
 export interface ReplicaOptions {
   name: string;
   port: number;
@@ -97,6 +101,8 @@ export class Replica {
       },
     );
     fs.closeSync(log);
+    running.add(child);
+    child.once('exit', () => running.delete(child));
     this.#child = child;
     this.#isReady = false;
     child.on('message', (message: FromReplica) => {
