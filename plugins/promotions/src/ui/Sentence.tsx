@@ -8,14 +8,14 @@ import { ExactTime } from './ExactTime';
 import styles from './common.module.css';
 
 /** Returns a function that puts display names into a backend message. */
-export function useDisplayNames(): (message: string) => string {
+export function useWithUserNames(): (message: string) => string {
   const displayName = useDisplayName();
   return message => withUserNames(message, displayName);
 }
 
 /** Renders a backend message, with code spans, local times and display names. */
 export function Sentence(props: { text: string }) {
-  const withNames = useDisplayNames();
+  const withNames = useWithUserNames();
   return (
     <>
       {messageParts(withNames(props.text)).map(({ kind, value }, index) => (

@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useDisplayName } from '../data/useDisplayName';
 import { useTexts } from '../texts/useTexts';
-import { useDisplayNames } from './Sentence';
+import { useWithUserNames } from './Sentence';
 
 /** A later backend can send other kinds, which have no translation. */
 const isKnown = (kind: string): kind is FindingKind =>
@@ -44,7 +44,7 @@ export function useFindingLabel() {
 export function useFindingCause() {
   const t = useTexts();
   const displayName = useDisplayName();
-  const withNames = useDisplayNames();
+  const withNames = useWithUserNames();
   return ({ by, message }: Finding['cause']) =>
     by
       ? withCause(t('actor.by', { name: displayName(by) }), message)

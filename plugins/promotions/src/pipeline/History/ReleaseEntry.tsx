@@ -19,7 +19,7 @@ import {
   Actor,
   Duration,
   Sentence,
-  useDisplayNames,
+  useWithUserNames,
   StatusBadge,
   useVersion,
   VersionSwatch,
@@ -50,7 +50,7 @@ export function ReleaseEntry(props: {
   // Overriding while promoting stores the reason with both.
   const hasOwnReason = reason && !overrides.some(it => it.reason === reason);
   const isManual = trigger !== 'policy';
-  const withNames = useDisplayNames();
+  const withNames = useWithUserNames();
   const statusMessage =
     (outcome.state !== 'Succeeded' && outcome.message) ||
     // The reason for an automatic rollback. A user's reason is shown

@@ -1,5 +1,5 @@
 import { Tone } from '../../model/tones';
-import { Sentence, useDisplayNames } from '../../ui';
+import { Sentence, useWithUserNames } from '../../ui';
 import styles from './StageCard.module.css';
 
 /** A backend message, cut off after a few lines. The tooltip has all of it. */
@@ -9,7 +9,7 @@ export function Message(props: {
   isAdvice?: boolean;
 }) {
   const { text, tone, isAdvice } = props;
-  const withNames = useDisplayNames();
+  const withNames = useWithUserNames();
   return (
     <p
       className={styles.message}
