@@ -24,7 +24,6 @@ import {
   OriginNote,
   PipelineSnapshot,
   Promotion,
-  Rejection,
   Stage,
   StageRun,
   StageTask,
@@ -33,7 +32,8 @@ import {
   TaskPhase,
 } from '../model';
 import { StageLink } from '../model/link';
-import { isRejectedFor } from '../rules/availability/rejections';
+import { ApplyingRejection } from '../rules/availability/rejections';
+import { snapshotIndex } from '../rules/decision/SnapshotIndex';
 import { desiredStateViews, VersionRecords } from '../rules/desired';
 import { finalStages } from '../rules/finalStages';
 import { uncheckedSetup } from '../rules/gates/setup';
@@ -82,7 +82,7 @@ export interface StageFacts {
   /** What has arisen against the versions of recent promotions since their request. */
   objections?: Array<{ promotion: Promotion; objection: Objection }>;
   /** The rejections of what a final stage runs. Earlier stages soon move on. */
-  rejections?: Array<Rejection & { freight: string }>;
+  rejections?: Array<ApplyingRejection & { freight: string }>;
   /** IDs of the freight that waits for its approvers. */
   awaitingApproval: string[];
   blockedApprovals?: BlockedApproval[];
@@ -136,6 +136,8 @@ export type FactSource = VersionRecords &
 export function stageFacts(source: FactSource, stage: Stage): StageFacts {
   const { name } = stage;
   const { pipeline } = source;
+  // Objections read only the records that a source has.
+  const snapshot = source as FactSource & PipelineSnapshot;
   const inStage = <T extends { stage: string }>(items: readonly T[]) =>
     items.filter(item => item.stage === name);
   const current = inStage(source.current);
@@ -203,12 +205,13 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     ...last,
     objections: [promotion, ...recent].flatMap(it =>
       it
-        ? objectionsSince(source as FactSource & PipelineSnapshot, it).map(
-            objection => ({ promotion: it, objection }),
-          )
+        ? objectionsSince(snapshot, it).map(objection => ({
+            promotion: it,
+            objection,
+          }))
         : [],
     ),
-    rejections: rejectionsIn(source, stage, current),
+    rejections: rejectionsIn(snapshot, stage, current),
     ...approvalFacts(inStage(source.waits), inStage(source.approvals ?? [])),
     holds: inStage(source.holds),
     originNotes: source.originNotes ?? [],
@@ -224,17 +227,17 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
 }
 
 function rejectionsIn(
-  { freight, pipeline }: ObjectionRecords,
+  snapshot: PipelineSnapshot,
   stage: Stage,
   current: CurrentFreight[],
 ): StageFacts['rejections'] {
+  const index = snapshotIndex(snapshot);
   const all = current.flatMap(({ freight: id }) => {
-    const rejection = freight
-      .find(it => it.id === id)
-      ?.status.rejections.find(it => isRejectedFor(stage, it));
+    const freight = index.freight(id);
+    const rejection = freight && index.rejections().find(stage, freight);
     return rejection ? { ...rejection, freight: id } : [];
   });
-  return all.length > 0 && finalStages(pipeline).includes(stage.name)
+  return all.length > 0 && finalStages(snapshot.pipeline).includes(stage.name)
     ? all
     : undefined;
 }

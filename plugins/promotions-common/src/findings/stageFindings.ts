@@ -23,9 +23,9 @@ import { checkDrift, checkGit } from './checks/outsideChanges';
 import {
   checkEndedPromotions,
   checkNotStopped,
-  checkRejected,
   checkRunningPromotion,
 } from './checks/promotions';
+import { checkRejected } from './checks/rejections';
 import { checkApprovals, checkRequests } from './checks/requests';
 import { checkAutoRollback, checkRolledBack } from './checks/rollbacks';
 import { atRest, checkRuns } from './checks/runs';

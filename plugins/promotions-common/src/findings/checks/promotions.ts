@@ -77,23 +77,6 @@ export const checkNotStopped: Check = facts => {
     .slice(0, 1);
 };
 
-/** Reports a version that was rejected after it had landed, until git has another. */
-export const checkRejected: Check = facts =>
-  (facts.rejections ?? [])
-    .filter(({ freight }) => !facts.overwritten.includes(freight))
-    .filter(
-      ({ freight }) =>
-        outsideChangeIn(facts)?.freight.includes(freight) ?? true,
-    )
-    .map(({ freight, at, by, reason }) =>
-      draft('runsRejected', {
-        freight: [freight],
-        since: at,
-        cause: { by, message: reason },
-        needs: 'owners',
-      }),
-    );
-
 function kindOf(
   facts: StageFacts,
   promotion: Promotion,

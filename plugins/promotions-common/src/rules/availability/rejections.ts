@@ -8,6 +8,11 @@ export interface ApplyingRejection extends Rejection {
   of?: FreightWithStatus;
 }
 
+/** Names the version whose rejection applies, because only that one can be withdrawn. */
+export function sameArtifactsNote({ alias }: FreightWithStatus): string {
+  return `It has the same artifacts as ${alias}.`;
+}
+
 type StageIdentity = Pick<Stage, 'name' | 'environment'>;
 
 /** Whether a rejection names the stage or its environment. */

@@ -14,7 +14,7 @@ import {
 } from '../../lib/sentences';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import { AvailabilityFacts, UpstreamFacts } from './assess';
-import { ApplyingRejection } from './rejections';
+import { ApplyingRejection, sameArtifactsNote } from './rejections';
 import { soakRequirement } from './soakRequirement';
 import { UpstreamProgress } from './upstreams';
 
@@ -156,7 +156,7 @@ function rejected({ of, ...rejection }: ApplyingRejection): Requirement {
     `Rejected by ${personName(rejection.by)}`,
     rejection.reason,
   );
-  const other = of ? ` It has the same artifacts as ${of.alias}.` : '';
+  const other = of ? ` ${sameArtifactsNote(of)}` : '';
   return {
     id: 'rejected',
     kind: 'rejected',

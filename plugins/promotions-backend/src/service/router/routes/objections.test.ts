@@ -392,6 +392,25 @@ describeSqlite('objections', databases => {
     expect(await matrix()).not.toContain('runsRejected');
   });
 
+  it('reports what production runs if a version with the same artifacts is rejected', async () => {
+    const world = await start();
+    await world.ship(world.subject, 'prod');
+    const artifacts = [
+      { kind: 'image', repository: 'ghcr.io/acme/app', tag: '2.0.0' },
+    ];
+    const { body: copy } = await world.post('freight', { artifacts });
+    await world.post('rejections', { freight: copy.id, reason: 'Bad' });
+
+    expect((await world.stage()).findings?.[0]).toMatchObject({
+      kind: 'runsRejected',
+      freight: [world.subject],
+      cause: { message: `Bad. It has the same artifacts as ${copy.alias}.` },
+    });
+    expect(JSON.stringify(await world.get('/fleet/matrix'))).toContain(
+      'runsRejected',
+    );
+  });
+
   it('gives the reason why there is no way back, and rolls back with force', async () => {
     const world = await start();
     await world.ship(world.subject, 'prod');
