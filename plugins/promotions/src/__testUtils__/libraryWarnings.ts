@@ -1,10 +1,11 @@
-/** Warnings from Material UI 4 and Backstage, which we cannot fix. */
+/** Warnings from Material UI 4, jsdom and Backstage, which we cannot fix. */
 const LIBRARY_WARNINGS = [
   /findDOMNode is deprecated/,
   /Support for defaultProps.*(MTable|Droppable)/s,
   /validateDOMNesting.*at CatalogTableToolbar/s,
   /unique "key" prop[^\n]*\n\s+at ExtensionBoundary/,
   /icons were registered as IconComponent/,
+  /processedRuleToParse is not defined/,
 ];
 
 /** Suppresses only these warnings, until mocks are restored. */

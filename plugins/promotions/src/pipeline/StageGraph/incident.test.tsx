@@ -73,9 +73,9 @@ describe('the card of an incident', () => {
     await userEvent.click(
       screen.getByRole('menuitem', { name: 'Promote 6.6.0' }),
     );
-    expect(await screen.findByRole('dialog')).toHaveTextContent(
-      /^Promote 6.6.0 to prod/,
-    );
+    expect(
+      await screen.findByRole('heading', { name: 'Promote 6.6.0 to prod' }),
+    ).toBeInTheDocument();
   });
 
   it('has one line for each further finding, which opens its details', async () => {

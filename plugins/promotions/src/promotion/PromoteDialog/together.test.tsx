@@ -46,7 +46,7 @@ describe('promoting freight of multiple origins', () => {
     expect(
       dialog.getByRole('region', { name: 'Changes in chart' }),
     ).toHaveTextContent('2.0.0');
-    const button = dialog.getByRole('button', { name: 'Promote' });
+    const button = await dialog.findByRole('button', { name: 'Promote' });
     await waitFor(() => expect(button).toBeEnabled());
     await userEvent.click(button);
     expect(create.mock.lastCall?.[1]).toEqual({
