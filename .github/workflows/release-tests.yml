@@ -9,10 +9,18 @@ permissions:
   contents: read
 
 jobs:
+  # The whole suite takes longer than one job may run.
   release:
+    strategy:
+      fail-fast: false
+      matrix:
+        stages:
+          - installation other-apps from-git mcp
+          - yarn-test all-e2e argocd
+          - upgrade slow postgres bad-days all-faults
     uses: ./.github/workflows/suite.yml
     with:
-      command: npm run test:release
+      command: npm run test:release -- ${{ matrix.stages }}
 
   # Follows the registry, so it can fail without a commit and does not block merging.
   newest-backstage:

@@ -148,3 +148,17 @@ test('no suite installs the newest Backstage, which changes without a commit', (
     [],
   );
 });
+
+test('the weekly workflow runs each release stage once', () => {
+  const workflow = fs.readFileSync(
+    fromRoot('.github/workflows/release-tests.yml'),
+    'utf8',
+  );
+  const [matrix] = workflow.match(/(?<=stages:\n)( +- .*\n)+/);
+  assert.deepEqual(
+    matrix.match(/\w[\w-]*/g).sort(),
+    stagesOf('release')
+      .map(({ name }) => name)
+      .sort(),
+  );
+});
