@@ -11,10 +11,13 @@ import { NewApp } from './NewApp';
 import { PackageSource } from './PackageSource';
 
 const NAME = 'promotions.git';
+const OCI = '@promotions/backstage-plugin-promotions-backend-module-oci';
+/** The manual's example omits this module, which the container test needs. */
+const HELM = '@promotions/backstage-plugin-promotions-backend-module-helm';
 
 /** Serves the committed state of this repository over HTTP. */
 export class GitSource implements PackageSource {
-  readonly installOptions = '--no-vendor --modules oci';
+  readonly installOptions = '--no-vendor --modules oci,helm';
 
   private constructor(
     private readonly folder: string,
@@ -54,7 +57,9 @@ export class GitSource implements PackageSource {
       added.replace(/https:[^#"]*\.git/g, `http://127.0.0.1:${port}/${NAME}`),
     );
     const manifest = JSON.parse(app.read('package.json'));
-    Object.assign(manifest.resolutions, resolutions);
+    Object.assign(manifest.resolutions, resolutions, {
+      [HELM]: resolutions[OCI].replace(OCI, HELM),
+    });
     app.write('package.json', JSON.stringify(manifest, null, 2));
   }
 

@@ -6,8 +6,8 @@
  *
  * `--packed` reuses the files in `release`. `--registry` publishes them to a
  * private registry. `--git` installs the committed state from a git server, which
- * takes ten minutes longer. The apps are defined in `apps.ts`; the default is
- * `current`.
+ * takes about 40 minutes longer. The apps are defined in `apps.ts`; the default
+ * is `current`.
  */
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
