@@ -8,4 +8,6 @@ module.exports = {
   testPathIgnorePatterns: ['/node_modules/', '\\.integration\\.test\\.'],
   // Code is several times slower in a sandbox and with coverage.
   testTimeout: 120_000,
+  // Sandboxes leak, and the backend's files fill the heap of a single worker.
+  workerIdleMemoryLimit: '1500MB',
 };
