@@ -3,7 +3,6 @@ import {
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../lib/groupBy';
 import {
   NotesRow,
@@ -105,11 +104,13 @@ export async function savePolls(
       : { ...state, failingSince: state.failingSince ?? now.toISOString() },
   );
   const failures = (all: SubscriptionNotes[]) =>
-    all
-      .filter(it => it.origin === key.origin && it.error !== undefined)
-      .map(it => [it.index, it.failingSince, it.outage]);
+    JSON.stringify(
+      all
+        .filter(it => it.origin === key.origin && it.error !== undefined)
+        .map(it => [it.index, it.failingSince, it.outage]),
+    );
   const stored = await readSubscriptionNotes(tx, key.pipelineId);
-  if (!isDeepStrictEqual(failures(stored), failures(states))) {
+  if (failures(stored) !== failures(states)) {
     await wakePipelines(tx, now, [key.pipelineId]);
   }
   await replaceSubscriptions(tx, key, states);
