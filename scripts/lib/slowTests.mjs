@@ -17,7 +17,6 @@ export const SCENARIO_TESTS = [
   'plugins/promotions-backend/src/execution/worker/StepWorker.test.ts',
   'plugins/promotions-backend/src/integrations/events/polling/argocd.test.ts',
   'plugins/promotions-backend/src/integrations/probes/clusterChanges.test.ts',
-  'plugins/promotions-backend/src/service/router/routes/objections.test.ts',
   'plugins/promotions-backend/src/service/router/scenarios/',
   'plugins/promotions-backend-module-git/src/filters/filters.test.ts',
   'plugins/promotions-backend-module-git/src/steps/outages.test.ts',

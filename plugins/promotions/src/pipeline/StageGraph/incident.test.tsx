@@ -73,8 +73,9 @@ describe('the card of an incident', () => {
     await userEvent.click(
       screen.getByRole('menuitem', { name: 'Promote 6.6.0' }),
     );
+    const dialog = within(await screen.findByRole('dialog'));
     expect(
-      await screen.findByRole('heading', { name: 'Promote 6.6.0 to prod' }),
+      await dialog.findByRole('heading', { name: 'Promote 6.6.0 to prod' }),
     ).toBeInTheDocument();
   });
 
