@@ -1,5 +1,10 @@
 import { compareInstants, toMillis } from '../lib/time/instant';
-import { ActionKind, FindingKind, isLiveRequest } from '../model';
+import {
+  ActionKind,
+  FindingKind,
+  isLiveRequest,
+  RequirementKind,
+} from '../model';
 import { driftedTargets, hasDrift, outsideChangeIn } from '../rules/desired';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
@@ -392,6 +397,9 @@ function afterDrift(_: Draft, facts: StageFacts): Candidates {
   ];
 }
 
+/** Requirements that a requester cannot meet, with any version. */
+const ABOUT_STAGE: RequirementKind[] = ['freeze', 'window', 'dependency'];
+
 function forRequirement(
   { requirement, freight }: Draft,
   facts: StageFacts,
@@ -419,7 +427,7 @@ function forRequirement(
   if (isPending && !until) {
     return 'waitForStart';
   }
-  if (status === 'Unmet') {
+  if (status === 'Unmet' && !ABOUT_STAGE.includes(kind)) {
     return 'meetRequirement';
   }
   return until ? 'waitUntil' : 'waitForRequirement';

@@ -359,7 +359,7 @@ export const ACTIONS = {
   decline: 'Decline the override under Needs my approval.',
   confirm:
     'If it is still needed, confirm it on the Promotions tab, or repeat the command.',
-  withdraw: 'Withdraw the request.',
+  withdraw: 'If the request is no longer needed, withdraw it.',
   overrideMergeBlock:
     'If it cannot wait, ask {{who}} to override the requirement for {{freight}} in {{stage}}.',
   revertCommit:

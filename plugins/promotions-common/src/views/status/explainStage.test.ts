@@ -211,6 +211,17 @@ describe('explainStage', () => {
       '2.0.0 is waiting to enter prod. Waiting for 1 approval.',
       /^Request approval for the requirement release/,
     ],
+    [
+      suggests('Blocked', {
+        id: 'freeze/year-end',
+        kind: 'freeze',
+        status: 'Unmet',
+        message: 'Frozen until further notice.',
+      }),
+      'Blocked',
+      expect.stringContaining('Frozen until further notice.'),
+      /^Wait until the requirement freeze\/year-end of prod is met\.$/,
+    ],
   ])('explains case %#', (facts, status, summary, action) => {
     const explanation = explain(facts);
 

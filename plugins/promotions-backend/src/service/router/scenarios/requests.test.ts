@@ -98,7 +98,7 @@ describeSqlite('the state of a request', databases => {
     expect(await inbox(ADMIN)).toEqual([]);
     expect(await notified()).toEqual([
       like(
-        /^ada: The rollback of prod to 1.0.0 was rejected. Rejected by ben \(Not today\).* Withdraw the request.$/,
+        /^ada: The rollback of prod to 1.0.0 was rejected. Rejected by ben \(Not today\).* If the request is no longer needed, withdraw it.$/,
       ),
     ]);
     expect(await world.matrix()).toMatchObject({
