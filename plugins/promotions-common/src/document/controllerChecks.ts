@@ -9,6 +9,7 @@ import { knownSteps } from './referencedPlaces';
 
 const MAX_TYPE_NAME_LENGTH = 48;
 const TYPE_PREFIXES = { argocd: 'ArgoCD', flux: 'Flux' };
+const GENERATED_TYPE = /^(ArgoCD|Flux)\..+\.[0-9a-f]{6}$/;
 
 export type Controller = keyof typeof TYPE_PREFIXES;
 
@@ -34,6 +35,11 @@ export function controllerCheckType(
   return [TYPE_PREFIXES[uses], name.slice(0, MAX_TYPE_NAME_LENGTH), id].join(
     '.',
   );
+}
+
+/** Returns the name that users see for a condition type, which hides generated ones. */
+export function conditionName(type: string): string {
+  return GENERATED_TYPE.test(type) ? 'Healthy' : type;
 }
 
 /** A health check that a step of the document will register. */

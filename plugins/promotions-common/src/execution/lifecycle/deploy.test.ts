@@ -1,3 +1,4 @@
+import { controllerCheckType } from '../../document/controllerChecks';
 import { Condition, Stage, TargetState } from '../../model';
 import { at, ENTERED, stage, target } from './__testUtils__/deployed';
 import { evaluateDeploy } from './deploy';
@@ -188,6 +189,17 @@ describe('the deploy phase', () => {
       message: 'Deployed to 2 of 3 targets.',
       since: at(70),
     });
+  });
+
+  it('does not show the generated type of a health check', () => {
+    const type = controllerCheckType('argocd', {
+      cluster: 'main',
+      namespace: 'argocd',
+      name: 'shop-prod',
+    });
+    expect(
+      deploy({ stage: { healthy: [type] }, targets: deployed }).message,
+    ).toBe('Waiting for the next health check.');
   });
 
   it('ignores conditions of other stages', () => {

@@ -11,6 +11,7 @@ import {
   TargetState,
   TaskState,
 } from '../../model';
+import { conditionName } from '../../document/controllerChecks';
 import { parenthetical } from '../../lib/sentences';
 import { SYNC_WINDOW_CLOSED } from '../../model/expectedWait';
 import { healthTypes } from './health';
@@ -205,7 +206,7 @@ function evaluateHealth(
         (freight === undefined || versions.includes(freight)),
     );
     if (condition?.status !== 'True') {
-      const message = describeMissing(type, place, condition);
+      const message = describeMissing(conditionName(type), place, condition);
       return { state: 'Progressing', message, since: deployed.since };
     }
     since = later(since, condition.lastTransitionAt);

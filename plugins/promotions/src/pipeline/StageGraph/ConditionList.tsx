@@ -1,4 +1,7 @@
-import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isProblem,
+  targetHealth,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   BoardStage,
   Finding,
@@ -139,17 +142,19 @@ function resultLabel(
 }
 
 const HEALTH_LABELS = {
-  True: 'stageCard.healthy',
-  False: 'stageStatus.unhealthy',
-  Unknown: 'stageCard.healthUnknown',
+  healthy: 'stageCard.healthy',
+  unhealthy: 'stageStatus.unhealthy',
+  notReady: 'stageStatus.notReady',
+  noResponse: 'stageStatus.noResponse',
+  unknown: 'stageCard.healthUnknown',
 } as const;
 
 function conditionLabel(
   t: Texts,
-  { name: type, status }: { name: string; status: string },
+  { name: type, status, condition }: StageCheck & { kind: 'condition' },
 ): string {
-  if (type === 'Healthy' && Object.hasOwn(HEALTH_LABELS, status)) {
-    return t(HEALTH_LABELS[status as keyof typeof HEALTH_LABELS]);
+  if (type === 'Healthy' && ['True', 'False', 'Unknown'].includes(status)) {
+    return t(HEALTH_LABELS[targetHealth(condition)]);
   }
   if (status === 'False' || status === 'Unknown') {
     return t(`stageCard.condition${status}`, { type });

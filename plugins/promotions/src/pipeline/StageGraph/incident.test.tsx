@@ -9,6 +9,7 @@ import {
   makeCondition,
   makeDecision,
   makePromotion,
+  makeRun,
   makeTask,
   permissions,
 } from '../../__testUtils__/build';
@@ -206,6 +207,24 @@ describe('a calm card', () => {
     const prod = await card({ conditions, healthy });
     expect(prod.getByRole('list', { name: 'Conditions' })).toHaveTextContent(
       /^Healthy 2\/2DeployedSmoke testVerified$/,
+    );
+  });
+
+  it('says that the pods of a rollout are not ready', async () => {
+    const starting = makeCondition('prod', 'Healthy', {
+      status: 'Unknown',
+      diagnosis: { health: 'notReady' },
+      lastTransitionAt: ago(1),
+    });
+    const run = makeRun('prod', 'quiet-heron', {
+      state: 'Progressing',
+      deploy: 'Progressing',
+      verification: 'Pending',
+      promotionTasks: 'Pending',
+    });
+    const prod = await card({ conditions: [starting], run, tasks: [] });
+    expect(prod.getByRole('list', { name: 'Conditions' })).toHaveTextContent(
+      /^Not readyDeploying$/,
     );
   });
 

@@ -7,6 +7,7 @@ import {
   TaskPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  conditionName,
   driftedTargets,
   FindingKind,
   findingsOf,
@@ -118,20 +119,17 @@ function findingCheck(stage: BoardStage, finding: KnownFinding) {
   } as const;
 }
 
-/** The health check of an Argo CD or Flux step has a generated type. */
-function displayType({ type, source }: Condition): string {
-  return /^step:(argocd|flux)$/.test(source) ? 'Healthy' : type;
-}
-
 /** One check per condition type, with the worst result of all targets. */
 function reportedChecks(stage: BoardStage): StageCheck[] {
   const all = stage.conditions
     .filter(each => !DERIVED_TYPES.has(each.type) && !isRollback(each))
     .map(condition => conditionResult(stage, condition));
-  const names = new Set(all.map(({ condition }) => displayType(condition)));
+  const names = new Set(
+    all.map(({ condition }) => conditionName(condition.type)),
+  );
   return [...names].map(name => {
     const results = all
-      .filter(({ condition }) => displayType(condition) === name)
+      .filter(({ condition }) => conditionName(condition.type) === name)
       .sort((a, b) => severity(a.tone) - severity(b.tone));
     const [worst] = results;
     const { condition } = worst;
