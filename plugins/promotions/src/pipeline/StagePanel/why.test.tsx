@@ -5,6 +5,8 @@ import { guardedBoard, straightBoard } from '../../__testUtils__/boards';
 import {
   ago,
   BOB,
+  JANE,
+  makeApproval,
   makeApprovalRequirement,
   makeDecision,
   makeOverride,
@@ -105,6 +107,21 @@ describe('WhyTab', () => {
     expect(approval.getByText('Can be resolved by')).toBeVisible();
     expect(approval.getByRole('link', { name: /release/ })).toBeVisible();
     expect(approval.getByText('1 of 2 approved')).toBeVisible();
+  });
+
+  it('shows that only its author can resolve a rejection', async () => {
+    const rejections = [makeApproval(JANE, { decision: 'reject' })];
+    const rejected = makeApprovalRequirement(
+      { rejections },
+      { status: 'Unmet' },
+    );
+    const panel = await openPanel(
+      new FakePromotionsApi(guardedBoard({}, [rejected])),
+      'prod',
+    );
+    expect(row(panel, 'Approval: release')).toHaveTextContent(
+      'Can be resolved byjane',
+    );
   });
 
   it('describes the permission that can meet a requirement', async () => {

@@ -49,7 +49,11 @@ function RequirementRow(props: {
 }) {
   const t = useTexts();
   const { requirement, historical } = props;
-  const { status, who, url, policy, override, approval } = requirement;
+  const { status, url, policy, override, approval } = requirement;
+  // No other approver can outvote a rejection.
+  const who = approval?.rejections.length
+    ? approval.rejections.map(({ by }) => by)
+    : requirement.who;
   const open = isOpen(requirement);
   const title = requirementTitle(t, requirement);
   const instructions = approval && requirement.details?.message;
