@@ -36,6 +36,10 @@ export async function findProblems(
     problems.push(...(await wordBreaks(page)));
     await resize(page, WIDTHS.phone);
     problems.push(...(await lastingOverflow(page)));
+    // The buttons of an alert can leave no room for its text.
+    for (const alert of await page.locator('.bui-Alert').all()) {
+      problems.push(...(await wordBreaks(page, alert)));
+    }
     // Menus only run out of space at this width.
     if (await page.locator('.bui-MenuPopover').count()) {
       problems.push(...(await lastingViolations(page)));
@@ -74,8 +78,8 @@ async function violations(page: Page): Promise<string[]> {
   });
 }
 
-async function wordBreaks(page: Page): Promise<string[]> {
-  const words = await brokenWords(pluginRoot(page));
+async function wordBreaks(page: Page, root = pluginRoot(page)) {
+  const words = await brokenWords(root);
   return words.map(
     word => `breaks at ${page.viewportSize()!.width} px: ${word}`,
   );

@@ -1,3 +1,4 @@
+import { Route } from 'playwright-core';
 import { allStates, everyday } from './scenes';
 import { DIALOG, entityPage, press, Screen, tabOf } from './Screen';
 
@@ -6,6 +7,27 @@ const STAGE = '[data-stage]';
 const billing = everyday(tabOf('billing'));
 const panel = (view: string) =>
   everyday(`${tabOf('billing')}?stage=prod&view=${view}`);
+
+/** Reports a promotion as created, without changing what other screens show. */
+async function simulatePromotion(route: Route) {
+  const request = route.request();
+  const body = request.url().endsWith('/promotions') && request.postDataJSON();
+  if (!body || body.dryRun) {
+    return route.continue();
+  }
+  const response = await route.fetch({ postData: { ...body, dryRun: true } });
+  const promotion = {
+    id: 'simulated',
+    stage: body.stage,
+    freight: [body.freight].flat(),
+    phase: 'Running',
+    createdAt: new Date().toISOString(),
+  };
+  const json = await response.json();
+  return route.fulfill({
+    json: { ...json, outcome: 'created', promotion },
+  });
+}
 
 /** A component's card and tab, with their panels and dialogs. */
 export const entityScreens: Screen[] = [
@@ -64,6 +86,13 @@ export const entityScreens: Screen[] = [
       await page.getByText('Files changed').click();
     },
     ready: `${DIALOG} >> text=values.yaml`,
+  },
+  {
+    name: 'tab with the confirmation of a promotion',
+    path: everyday(tabOf('podinfo')),
+    mockApi: simulatePromotion,
+    act: press(/^Promote .+ to staging/, /^Promote$/),
+    ready: 'role=link[name="View promotion"]',
   },
   {
     name: 'dialog request',

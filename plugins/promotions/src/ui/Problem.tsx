@@ -1,13 +1,14 @@
-import { Alert, Button } from '@backstage/ui';
+import { Button } from '@backstage/ui';
 import { useTexts } from '../texts/useTexts';
 import { errorKind, errorMessage } from '../data/errorKind';
+import { ActionAlert } from './ActionAlert';
 
 /** Alert for a failed load, with an optional retry button. */
 export function Problem(props: { error: Error; onRetry?: () => void }) {
   const t = useTexts();
   const kind = errorKind(props.error);
   return (
-    <Alert
+    <ActionAlert
       role="alert"
       icon
       status={kind === 'other' ? 'danger' : 'warning'}

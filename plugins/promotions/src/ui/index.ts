@@ -1,3 +1,4 @@
+export * from './ActionAlert';
 export * from './ActionError';
 export * from './Actor';
 export * from './Actors';

@@ -1,8 +1,9 @@
-import { Alert, Button, ButtonLink } from '@backstage/ui';
+import { Button, ButtonLink } from '@backstage/ui';
 import { CreatePromotionResponse } from '@promotions/backstage-plugin-promotions-common';
 import { isRollbackPromotion } from '../../model/rollback';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
+import { ActionAlert } from '../../ui';
 
 /**
  * Confirms that a promotion was started or requested, or that gates were
@@ -25,7 +26,7 @@ export function PromotedAlert(props: {
   const { response, stage, freight } = props;
   const href = response?.promotion && runHref(response.promotion.id);
   return (
-    <Alert
+    <ActionAlert
       role="status"
       status="info"
       icon

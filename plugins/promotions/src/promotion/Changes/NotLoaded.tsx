@@ -1,6 +1,7 @@
-import { Alert, Button } from '@backstage/ui';
+import { Button } from '@backstage/ui';
 import { useTexts } from '../../texts/useTexts';
 import { errorKind, errorMessage } from '../../data/errorKind';
+import { ActionAlert } from '../../ui';
 
 /** Non-blocking notice that optional information failed to load. */
 export function NotLoaded(props: {
@@ -19,7 +20,7 @@ export function NotLoaded(props: {
     unreachable: t('problem.unreachable'),
   };
   return (
-    <Alert
+    <ActionAlert
       role="status"
       status="info"
       icon
