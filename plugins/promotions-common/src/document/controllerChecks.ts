@@ -9,7 +9,9 @@ import { knownSteps } from './referencedPlaces';
 
 const MAX_TYPE_NAME_LENGTH = 48;
 const TYPE_PREFIXES = { argocd: 'ArgoCD', flux: 'Flux' };
-const GENERATED_TYPE = /^(ArgoCD|Flux)\..+\.[0-9a-f]{6}$/;
+const GENERATED_TYPE = new RegExp(
+  `^(${Object.values(TYPE_PREFIXES).join('|')})\\..+\\.[0-9a-f]{6}$`,
+);
 
 export type Controller = keyof typeof TYPE_PREFIXES;
 

@@ -1,10 +1,5 @@
 import { compareInstants, toMillis } from '../lib/time/instant';
-import {
-  ActionKind,
-  FindingKind,
-  isLiveRequest,
-  RequirementKind,
-} from '../model';
+import { ActionKind, FindingKind, isLiveRequest } from '../model';
 import { driftedTargets, hasDrift, outsideChangeIn } from '../rules/desired';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
@@ -126,6 +121,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   versionFailed: ['promoteAgain'],
   versionRolledBack: ['releaseFixOrRepeat'],
   versionWaiting: (finding, facts) => [forRequirement(finding, facts)],
+  versionPassedOver: ['useNewer'],
   versionNotPromoted: (_, { controlFlow, permissions }) => [
     controlFlow && 'wait',
     permissions?.promote === false ? 'askToPromote' : 'promote',
@@ -397,9 +393,6 @@ function afterDrift(_: Draft, facts: StageFacts): Candidates {
   ];
 }
 
-/** Requirements that a requester cannot meet, with any version. */
-const ABOUT_STAGE: RequirementKind[] = ['freeze', 'window', 'dependency'];
-
 function forRequirement(
   { requirement, freight }: Draft,
   facts: StageFacts,
@@ -427,7 +420,8 @@ function forRequirement(
   if (isPending && !until) {
     return 'waitForStart';
   }
-  if (status === 'Unmet' && !ABOUT_STAGE.includes(kind)) {
+  // A freeze without an end blocks every version until it is lifted.
+  if (status === 'Unmet' && kind !== 'freeze') {
     return 'meetRequirement';
   }
   return until ? 'waitUntil' : 'waitForRequirement';

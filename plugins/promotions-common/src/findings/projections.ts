@@ -154,6 +154,7 @@ const RELEASED: Record<FindingKind, Released> = {
   versionFailed: FAILED,
   versionRolledBack: { ...FAILED, cause: 'rolledBack' },
   versionWaiting: { status: 'Waiting', cause: 'blocked' },
+  versionPassedOver: { cause: 'notPromoted' },
   versionNotPromoted: { cause: 'notPromoted' },
 };
 

@@ -305,6 +305,11 @@ export const FINDINGS = {
     'Waiting',
     '{{freight}} is waiting in {{stage}}',
   ),
+  versionPassedOver: kind(
+    'neutral',
+    'Passed over',
+    '{{stage}} runs a newer version, and has not verified {{freight}}',
+  ),
   versionNotPromoted: kind(
     'neutral',
     'Not promoted',
@@ -408,6 +413,7 @@ export const ACTIONS = {
     'Resolve the rejection under the requirement {{requirement}} of {{stage}}.',
   releaseOther:
     'Release another version, or ask the approver to withdraw the rejection.',
+  useNewer: 'Use a newer version instead of {{freight}}.',
   withdrawRejection: 'Withdraw the rejection, or release another version.',
   waitUntil: 'Wait until {{until}}.',
   waitForRequirement:

@@ -421,6 +421,7 @@ export const boardTexts = {
     blocked: 'Waiting in {{stage}}',
     paused: 'Automation is paused in {{stage}}',
     notPromoted: 'Not promoted to {{stage}} yet',
+    passedOver: '{{stage}} runs a newer version',
     inProgress: 'In progress in {{stage}}',
     more_one: 'and {{count}} more stage',
     more_other: 'and {{count}} more stages',

@@ -231,7 +231,7 @@ describe('the deploy phase', () => {
     ],
     [
       { status: 'Unknown', reason: 'Http', message: 'HTTP 5.3 is odd.' },
-      'Healthy is Unknown in us (HTTP 5.3 is odd). Waiting for it to become True.',
+      'Not healthy yet in us (HTTP 5.3 is odd).',
     ],
   ])('reports which target is not healthy, and why: %j', (report, why) => {
     const message = (conditions: Condition[]) =>

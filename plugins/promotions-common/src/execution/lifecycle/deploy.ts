@@ -228,9 +228,12 @@ function describeMissing(
   }
   const { status } = condition;
   const why = parenthetical(condition.message ?? condition.reason);
-  return isHealth && status === 'False'
+  if (!isHealth) {
+    return `${type} is ${status}${where}${why}. Waiting for it to become True.`;
+  }
+  return status === 'False'
     ? `Unhealthy${where}${why}. Waiting for it to recover.`
-    : `${type} is ${status}${where}${why}. Waiting for it to become True.`;
+    : `Not healthy yet${where}${why}.`;
 }
 
 function later(a: string, b: string): string {

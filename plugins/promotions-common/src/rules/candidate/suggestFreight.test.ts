@@ -157,6 +157,57 @@ describe('suggestFreight', () => {
     expect(suggested(undefined)).toEqual(enters);
   });
 
+  describe('older freight, if the newest is rejected', () => {
+    const staging = aStage('staging', {
+      freight: [aRequest({ stages: ['dev'] })],
+    });
+    const rejections = [
+      { reason: 'CVE-1', by: 'user:default/ada', at: minutesAgo(1) },
+    ];
+    const rejected = { ...fresh, status: { ...fresh.status, rejections } };
+
+    it.each([
+      ['every stage has passed it over', {}, ['dev', 'staging'], 'f1'],
+      ['dev has passed it over', {}, ['dev'], 'f1'],
+      ['staging has passed it over', { dev: 9 }, ['dev', 'staging'], 'f1'],
+      ['it can still enter staging', { dev: 9 }, ['dev'], 'f2'],
+      ['it can still enter dev', {}, [], 'f2'],
+    ])('and %s', (_, verified, runningRejected, expected) => {
+      const status = { ...mid.status, verifiedIn: verifiedIn(verified) };
+      const snapshot = aSnapshot([aStage('dev'), staging, prod], {
+        freight: [old, { ...mid, status }, rejected],
+        current: [
+          runs('f1'),
+          ...runningRejected.map(stage => ({ ...runs('f3'), stage })),
+        ],
+      });
+      expect(
+        suggestFreight({ snapshot, stage: prod, now: NOW })?.freight.id,
+      ).toBe(expected);
+    });
+
+    it.each([
+      ['Any', 'f2'],
+      ['All', 'f1'],
+    ] as const)(
+      'and %s of two stages must verify it',
+      (availabilityStrategy, expected) => {
+        const stage = aStage('prod', {
+          freight: [
+            aRequest({ stages: ['staging', 'qa'], availabilityStrategy }),
+          ],
+        });
+        const snapshot = aSnapshot([aStage('staging'), aStage('qa'), stage], {
+          freight: [old, ready(mid), rejected],
+          current: [runs('f1'), { ...runs('f3'), stage: 'qa' }],
+        });
+        expect(suggestFreight({ snapshot, stage, now: NOW })?.freight.id).toBe(
+          expected,
+        );
+      },
+    );
+  });
+
   it('does not suggest rejected freight', () => {
     const stage = aStage('prod');
     const rejections = [

@@ -14,6 +14,7 @@ import {
   Stage,
 } from '../../model';
 import { findEffect, ObjectionRecords } from '../objections';
+import { canArrive } from './canArrive';
 import { stageFailures } from './failures';
 import { Selection } from './Selection';
 import { nextTogether } from './together';
@@ -131,8 +132,9 @@ function isTrusted(selection: Selection, freight: FreightWithStatus): boolean {
 }
 
 /**
- * Returns a filter that drops suspect freight, and failed freight unless all the
- * rest has failed or is already in git.
+ * Returns a filter that drops suspect freight, older freight that earlier stages
+ * have passed over, and failed freight unless all the rest has failed or is
+ * already in git.
  */
 function suggestible(
   selection: Selection,
@@ -142,8 +144,11 @@ function suggestible(
   const failed = new Set(
     stageFailures(index.snapshot, stage).map(({ freight }) => freight),
   );
+  const isCandidate = (freight: FreightWithStatus) =>
+    isTrusted(selection, freight) &&
+    (freight === newer[0] || canArrive(index, stage, freight));
   const isGood = (freight: FreightWithStatus) =>
-    isTrusted(selection, freight) && !failed.has(freight.id);
+    isCandidate(freight) && !failed.has(freight.id);
   const inGit = desiredStatesOf(index.snapshot, stage.name).flatMap(
     state => state.freight,
   );
@@ -151,7 +156,7 @@ function suggestible(
     return isGood;
   }
   requireNewerFreight(index.snapshot, stage.name, stage.freight);
-  return freight => isTrusted(selection, freight);
+  return isCandidate;
 }
 
 /** Maximum number of older freight to evaluate in `requestable`. */

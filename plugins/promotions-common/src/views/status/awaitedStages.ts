@@ -7,15 +7,17 @@ import { Decision } from '../../model';
  */
 export function awaitedStages(
   decision: Decision,
-  causes: ReadonlyArray<{ kind: string }>,
+  causes: ReadonlyArray<{ kind?: string; finding: { kind: string } }>,
 ): string[] {
   const unmet = memberDecisions(decision)
     .flatMap(({ requirements }) => requirements)
     .filter(({ status }) => status === 'Unmet');
   const isOrdinary =
     unmet.every(({ kind }) => kind === 'upstream' || kind === 'freeze') &&
-    !causes.some(({ kind }) =>
-      ['unhealthy', 'failed', 'rolledBack'].includes(kind),
+    !causes.some(
+      ({ kind = '', finding }) =>
+        ['unhealthy', 'failed', 'rolledBack'].includes(kind) ||
+        finding.kind === 'versionPassedOver',
     );
   const upstream = unmet.filter(({ kind }) => kind === 'upstream');
   return isOrdinary

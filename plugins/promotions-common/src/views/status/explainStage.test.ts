@@ -301,6 +301,17 @@ describe('explainStage', () => {
     });
   });
 
+  it('does not advise a downgrade upstream for a version that was passed over', () => {
+    const requirements = [{ kind: 'upstream', status: 'Unmet', who: ['dev'] }];
+    const older = { freight: 'v1', verdict: 'Blocked', requirements };
+
+    expect(explain({}, [stage('dev', current)], older)).toMatchObject({
+      summary:
+        '1.0.0 is blocked from prod. dev runs a newer version, and has not verified 1.0.0.',
+      action: 'Use a newer version instead of 1.0.0.',
+    });
+  });
+
   it('replaces an upstream requirement with its root cause, and keeps the others', () => {
     const upstream = { kind: 'upstream', status: 'Unmet' } as const;
 

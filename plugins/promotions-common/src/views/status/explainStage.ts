@@ -18,19 +18,19 @@ import {
 } from '../../model';
 import { isOpen } from '../../pass/gates';
 import { memberDecisions } from '../../rules/decision';
-import {
-  actualVersion,
-  heldName,
-  replacedVersion,
-  unpromotedInGit,
-} from '../../rules/desired';
+import { heldName, unpromotedInGit } from '../../rules/desired';
 import { warningsToForce } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
-import { compareFreight, setNameIn } from '../../versions';
+import { setNameIn } from '../../versions';
 import { awaitedStages } from './awaitedStages';
 import { adviceOf, FindingsBoard, findingsOf } from './boardFindings';
 import { failingCondition, rootCauses } from './rootCauses';
-import { attemptIn, causeFrom, versionFinding } from './versionCause';
+import {
+  attemptIn,
+  causeFrom,
+  newerVersionIn,
+  versionFinding,
+} from './versionCause';
 
 /** A finding or a requirement that holds a version back, with its fix. */
 export interface ExplainedCause {
@@ -215,7 +215,7 @@ function explainVersion(subject: Subject): Outcome {
   }
   const causes = open.map(it => explainCause(board, stage, it));
   const verb =
-    isBlocked && awaitedStages(decision, causes).length === 0
+    isBlocked && awaitedStages(decision, open).length === 0
       ? 'is blocked from'
       : 'is waiting to enter';
   return {
@@ -384,7 +384,7 @@ function explainEligible(subject: Subject): Omit<Outcome, 'causes'> {
       action: fillIn(ACTIONS.promoteAnyway, { freight: version }),
     };
   }
-  const newer = newerVersionIn(subject);
+  const newer = newerVersionIn(board, stage, decision.freight);
   return {
     status: 'Ready',
     summary: joined(`${version} is ready for ${stage.name}.`, ...warnings),
@@ -407,13 +407,6 @@ function isIn(subject: Subject, id: string): boolean {
 function isVerified({ board, stage }: Subject, id: string): boolean {
   const freight = board.freight.find(it => it.id === id);
   return Object.hasOwn(freight?.status.verifiedIn ?? {}, stage.name);
-}
-
-function newerVersionIn({ board, stage, decision }: Subject) {
-  const freight = board.freight.find(({ id }) => id === decision.freight);
-  const held = actualVersion(stage, board.freight);
-  const actual = freight && replacedVersion(held, freight, board.freight);
-  return actual && compareFreight(actual, freight) < 0 ? actual : undefined;
 }
 
 function joined(...sentences: Array<string | false | undefined>): string {

@@ -15,6 +15,7 @@ import {
   attemptIn,
   causeFrom,
   earlierFailure,
+  newerVersionIn,
   VersionCause,
   versionFinding,
 } from './versionCause';
@@ -29,7 +30,7 @@ export interface RootCause extends VersionCause {
 export interface RootCauseOptions {
   /** The stages of the caller's board. Other stages are never named. */
   stages: readonly BoardStage[];
-  /** For the names of versions. Optional. */
+  /** For the names and the order of versions. Optional. */
   board?: FindingsBoard;
   /** The name of the waiting stage. */
   stage: string;
@@ -119,6 +120,10 @@ class CauseSearch {
       (controlFlow && autoPromotion.candidate === id
         ? autoPromotion
         : undefined);
+    if (!blocker && newerVersionIn(this.#board, stage, id)) {
+      const fields = { freight: [id] };
+      return versionFinding(this.#board, stage, 'versionPassedOver', fields);
+    }
     const pause = findingsOf(stage, this.#board).find(
       ({ kind, cause }) => kind === 'paused' && cause.origin === origin,
     );

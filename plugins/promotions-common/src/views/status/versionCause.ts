@@ -9,8 +9,13 @@ import {
 import { completeFinding } from '../../findings/stageFindings';
 import { FindingKind, KnownFinding } from '../../model';
 import { isOpen } from '../../pass/gates';
-import { driftedTargets } from '../../rules/desired';
+import {
+  actualVersion,
+  driftedTargets,
+  replacedVersion,
+} from '../../rules/desired';
 import { rolledBackBy } from '../../rules/rollbackMarks';
+import { compareFreight } from '../../versions';
 import { factsOnBoard, FindingsBoard, findingsOf } from './boardFindings';
 
 /** The finding that says where one version stands in a stage. */
@@ -111,4 +116,17 @@ export function earlierFailure(
       it => it.promotionId === rollback.id && !it.runId,
     );
   return unfinished ? { ...cause, finding: unfinished } : cause;
+}
+
+/** Returns the newer version that a promotion of the freight would replace. */
+export function newerVersionIn(
+  { freight: listed = [], namedFreight = [] }: FindingsBoard,
+  stage: BoardStage,
+  id: string,
+) {
+  const known = [...listed, ...namedFreight];
+  const freight = known.find(it => it.id === id);
+  const actual =
+    freight && replacedVersion(actualVersion(stage, known), freight, known);
+  return actual && compareFreight(actual, freight) < 0 ? actual : undefined;
 }

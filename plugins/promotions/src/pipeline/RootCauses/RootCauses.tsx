@@ -17,6 +17,10 @@ const VIEWS: Record<RootCause['kind'], StageView> = {
   inProgress: 'now',
 };
 
+function labelOf({ kind, finding }: RootCause) {
+  return finding.kind === 'versionPassedOver' ? 'passedOver' : kind;
+}
+
 /** The link has the status, but _In progress_ does not say what is going on. */
 function messageOf({ kind, finding }: RootCause): string {
   return finding.cause.message ?? (kind === 'inProgress' ? finding.title : '');
@@ -43,7 +47,7 @@ export function RootCauses(props: {
       {causes.slice(0, limit).map(cause => (
         <li key={cause.stage}>
           <button type="button" onClick={() => open(cause)}>
-            {t(`rootCause.${cause.kind}`, { stage: cause.stage })}
+            {t(`rootCause.${labelOf(cause)}`, { stage: cause.stage })}
           </button>
           {cause.via.length > 0 && (
             <> {t('rootCause.via', { stages: cause.via.join(', ') })}</>

@@ -23,6 +23,7 @@ import {
   makeCondition,
   makeDecision,
   makeDetails,
+  makeFreight,
   makePromotion,
   makeRequirement,
   makeRun,
@@ -200,6 +201,20 @@ describe('checklist', () => {
     const prod = await card(apiWith({}, [rejection]));
     expect(prod.getByText('Do not ship: 6.6.0 was rejected')).toBeVisible();
     expect(prod.getByText(/^It leaks. It cannot be promoted/)).toBeVisible();
+  });
+
+  it('says that an earlier stage has passed the version over', async () => {
+    const upstream = makeRequirement('upstream', {
+      kind: 'upstream',
+      status: 'Unmet',
+      who: ['staging'],
+    });
+    const board = guardedBoard({
+      suggestion: makeDecision('prod', 'skipped', [upstream]),
+    });
+    board.freight.push(makeFreight('skipped', '6.5.2'));
+    const prod = await card(new FakePromotionsApi(board));
+    expect(rows(prod, 'Root cause')).toEqual(['staging runs a newer version']);
   });
 
   it('links to the root cause in another stage', async () => {

@@ -25,6 +25,7 @@ export function causesOf(
   return freight
     ? rootCauses({
         stages,
+        board: { freight: [...freightById.values()] },
         stage: decision.stage,
         freight,
         requirements: [requirement],

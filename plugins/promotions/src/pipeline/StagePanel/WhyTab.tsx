@@ -187,7 +187,10 @@ function Requirements(props: WhyTabProps & Member) {
 function Causes(props: WhyTabProps & Member) {
   const t = useTexts();
   const { pipelineId, stage, stages, freight, decision } = props;
-  const causes = freight ? rootCauses({ ...decision, stages, freight }) : [];
+  const board = { freight: [...props.freightById.values()] };
+  const causes = freight
+    ? rootCauses({ ...decision, stages, board, freight })
+    : [];
   const awaited = decision.requirements
     .filter(isOpen)
     .flatMap(({ who = [] }) => who)
