@@ -15,6 +15,10 @@ export const dialogTexts = {
     olderNotice: 'This replaces the newer version {{current}} in {{stage}}.',
     otherRequests:
       '{{stage}} also has a request for {{freight}}, which this one can supersede.',
+    supersedesPromotion:
+      'When this starts, it closes the open pull request of {{freight}}.',
+    supersedesRollback:
+      'When this starts, it stops the rollback to {{freight}} and closes its pull request.',
     asRollback: 'Record as a rollback',
     changes: 'What ships',
     artifact: 'Artifact',

@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { makeDecision } from './decision';
 import { JANE, makeFreight } from './freight';
+import { makeCondition } from './stage';
 import { ago } from './time';
 
 export function makePromotion(
@@ -82,4 +83,21 @@ export function makeDetails(
     permissions: { abort: true },
     ...changes,
   };
+}
+
+/** The fields of prod while its rollback to 6.5.0 waits for a merge. */
+export function waitingRollback() {
+  const promotion = makePromotion('prod', 'brave-otter', {
+    id: 'rollback',
+    phase: 'Running',
+    createdAt: ago(9),
+    startedAt: ago(9),
+    rollback: { from: ['id-of-quiet-heron'] },
+  });
+  const pullRequest = makeCondition('prod', 'PullRequestOpen', {
+    source: 'promotion:git-wait-for-pr',
+    freight: 'id-of-brave-otter',
+    observedAt: ago(2),
+  });
+  return { promotion, conditions: [pullRequest] };
 }

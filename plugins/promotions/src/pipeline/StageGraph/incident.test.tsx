@@ -12,6 +12,7 @@ import {
   makeRun,
   makeTask,
   permissions,
+  waitingRollback,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
@@ -177,6 +178,14 @@ describe('a calm card', () => {
     });
     expect(prod.getByText('Rejected')).toBeVisible();
     expect(prod.queryByText(/^Promote 6.5.1/)).toBeNull();
+  });
+
+  it("warns that a promotion will close a rollback's pull request", async () => {
+    const prod = await card(waitingRollback());
+    await userEvent.click(prod.getByText('Promote 6.6.0'));
+    expect(
+      await screen.findByText(/it stops the rollback to 6.5.0 and closes its/),
+    ).toBeVisible();
   });
 
   it('names a request that a promotion can supersede, in its dialog', async () => {

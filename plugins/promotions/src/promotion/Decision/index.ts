@@ -10,3 +10,4 @@ export { MemberRequirements } from './MemberRequirements';
 export { DecisionWarnings } from './DecisionWarnings';
 export { RequirementMessage } from './RequirementMessage';
 export { Verdict } from './Verdict';
+export { SupersededPromotion } from './SupersededPromotion';

@@ -22,7 +22,7 @@ import {
   Sentence,
   useVersion,
 } from '../../ui';
-import { DecisionWarnings } from '../Decision';
+import { DecisionWarnings, SupersededPromotion } from '../Decision';
 import { Companions } from './Companions';
 import { Expiry, expiryAt, ExpiryField } from './ExpiryField';
 import { GateChoice } from './GateChoice';
@@ -157,6 +157,12 @@ export function BreakGlassDialog(props: DraftDialogProps) {
             nameOf={id => version(props.freightById.get(id), id)}
           />
         )}
+        <SupersededPromotion
+          stage={stage}
+          freight={ids}
+          freightById={props.freightById}
+          request={waiting}
+        />
         <FreightChanges {...props} isRollback={isRollback} />
         <Companions {...props} />
         {!decision && !breakGlass.loadError && <Loading heights={[24, 24]} />}

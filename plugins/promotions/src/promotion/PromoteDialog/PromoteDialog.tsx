@@ -14,7 +14,7 @@ import { needsConfirmation } from '../../model/freightSets';
 import { canBreakGlass } from '../../model/overrides';
 import { moveOf, rollbackIntent } from '../../model/rollback';
 import { ActionError, Dialog, Hint, Loading, useVersion } from '../../ui';
-import { DecisionWarnings } from '../Decision';
+import { DecisionWarnings, SupersededPromotion } from '../Decision';
 import { Companions } from './Companions';
 import { DecisionPart } from './DecisionPart';
 import { StepsPreview } from './StepsPreview';
@@ -151,6 +151,13 @@ export function PromoteDialog(props: PromoteDialogProps) {
           <DecisionWarnings
             decisions={memberDecisions(decision)}
             nameOf={id => version(props.freightById.get(id), id)}
+          />
+        )}
+        {!refused && (
+          <SupersededPromotion
+            stage={stage}
+            freight={ids}
+            freightById={props.freightById}
           />
         )}
         <FreightChanges {...props} isRollback={rollback} />

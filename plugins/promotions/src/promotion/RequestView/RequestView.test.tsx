@@ -18,6 +18,7 @@ import {
   makePromotion,
   makeRequirement,
   permissions,
+  waitingRollback,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openRequest } from '../../__testUtils__/openPanel';
@@ -61,6 +62,20 @@ const press = async (name: string) =>
   userEvent.click(await screen.findByRole('button', { name }));
 
 describe('the request view', () => {
+  it("warns that it will close a rollback's pull request", async () => {
+    const view = await openRequest(
+      new FakePromotionsApi(
+        guardedBoard({
+          ...waitingRollback(),
+          queue: [requestIn({ state: 'needsApproval' }, { createdAt: ago(1) })],
+        }),
+      ),
+    );
+    expect(
+      await view.findByText(/it stops the rollback to 6.5.0 and closes its/),
+    ).toBeVisible();
+  });
+
   it("shows the state, the requester, the stage's health and what ships", async () => {
     const health = { status: 'False', message: 'HTTP 503' };
     const api = new FakePromotionsApi(

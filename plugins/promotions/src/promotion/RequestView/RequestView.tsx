@@ -1,5 +1,5 @@
 import { useTexts } from '../../texts/useTexts';
-import { DecisionWarnings, useMembers } from '../Decision';
+import { DecisionWarnings, SupersededPromotion, useMembers } from '../Decision';
 import { PlanConfirmation } from './PlanConfirmation';
 import { RequestPartProps } from './props';
 import { RequestActions } from './RequestActions';
@@ -46,6 +46,14 @@ export function RequestView(props: {
         <DecisionWarnings
           decisions={members.map(({ decision }) => decision)}
           nameOf={id => members.find(it => it.decision.freight === id)!.name}
+        />
+      )}
+      {!hasStarted && (
+        <SupersededPromotion
+          stage={request.stage}
+          freight={members.map(it => it.decision.freight)}
+          freightById={freightById}
+          request={promotion}
         />
       )}
       {(!hasStarted || stepApprovals.length > 0) && (
