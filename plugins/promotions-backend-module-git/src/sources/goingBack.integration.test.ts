@@ -140,7 +140,8 @@ it('withdraws deleted and moved tags, and explains the others', async () => {
   expect(await poll(({ withdrawn }) => withdrawn.length)).toMatchObject({
     versions: ['v1.0.0', 'v0.9.0'],
     withdrawn: ['Tag v1.0.0 was deleted.'],
-    suggested: 'v0.9.0',
+    // v0.9.0 would reach prod only through a downgrade of dev.
+    suggested: undefined,
   });
   await remote.served('tag', 'v1.0.0', commit);
   await poll(
