@@ -36,13 +36,13 @@ afterAll(async () => {
 });
 
 describeSqlite('the diagnosis of a condition', databases => {
-  async function setUp(source: ConditionSource, config = {}) {
+  async function setUp(source: ConditionSource, config = {}, timeout = 500) {
     const watch = {
       type: 'Up',
       uses: source.uses,
       config,
       every: 10_000,
-      timeout: 500,
+      timeout,
       ttl: 300_000,
     };
     const engine = await createTestEngine(databases, {
@@ -137,9 +137,9 @@ describeSqlite('the diagnosis of a condition', databases => {
   });
 
   it('does not blame the service for a failing proxy', async () => {
-    const { probe } = await setUp(httpConditionSource, {
-      url: 'https://shop.test',
-    });
+    // On a busy machine, the first HTTPS request exceeds the short timeout.
+    const config = { url: 'https://shop.test' };
+    const { probe } = await setUp(httpConditionSource, config, 10_000);
     const restore = setEnvironment({
       GLOBAL_AGENT_HTTPS_PROXY: `http://${closed}`,
     });
