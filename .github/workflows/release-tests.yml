@@ -4,6 +4,7 @@ on:
   schedule:
     - cron: '17 3 * * 1'
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -22,8 +23,9 @@ jobs:
     with:
       command: npm run test:release -- ${{ matrix.stages }}
 
-  # Follows the registry, so it can fail without a commit and does not block merging.
+  # Follows the registry, so it can fail without a commit and must not block a tag.
   newest-backstage:
+    if: github.ref_type != 'tag'
     uses: ./.github/workflows/suite.yml
     with:
       command: npm run test:release -- installation -- newest

@@ -38,13 +38,16 @@ jobs:
           - npm run check
           - npm test
           - npm run test:integration
-          - npm run test:release
     uses: ./.github/workflows/suite.yml
     with:
       command: ${{ matrix.command }}
 
+  release-tests:
+    needs: pack
+    uses: ./.github/workflows/release-tests.yml
+
   attach:
-    needs: test
+    needs: [test, release-tests]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

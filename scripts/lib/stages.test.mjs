@@ -162,3 +162,13 @@ test('the weekly workflow runs each release stage once', () => {
       .sort(),
   );
 });
+
+test('a tag waits for the release stages, in the jobs of the weekly workflow', () => {
+  const workflow = fs.readFileSync(
+    fromRoot('.github/workflows/release.yml'),
+    'utf8',
+  );
+  assert.match(workflow, /uses: .*\/release-tests\.yml/);
+  assert.match(workflow, /attach:\n +needs: .*\brelease-tests\b/);
+  assert.doesNotMatch(workflow, /test:release/);
+});
