@@ -1,9 +1,10 @@
 // Runs in a package's directory before it is packed. This includes installation
 // from a git URL, where nothing has been built yet.
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { headCommit } from './lib/release/commit.mjs';
-import { root } from './lib/root.mjs';
+import { cacheDir, fromRoot, root } from './lib/root.mjs';
 
 if (process.env.npm_config_user_agent?.startsWith('npm/')) {
   fail(
@@ -11,8 +12,7 @@ if (process.env.npm_config_user_agent?.startsWith('npm/')) {
   );
 }
 if (!process.env.PROMOTIONS_BUILT) {
-  // Type declarations are generated for the whole repository at once.
-  run(['build:types'], root);
+  buildTypes();
   run(['backstage-cli', 'package', 'build']);
 }
 run(['backstage-cli', 'package', 'prepack']);
@@ -24,6 +24,28 @@ manifest.gitHead = headCommit();
 delete manifest.exports?.['./internal'];
 delete manifest.typesVersions?.['*']?.internal;
 writeFileSync('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
+
+/**
+ * Like `yarn build:types`, but for this package only. Yarn builds each package
+ * in its own clone, and the types of the whole repository take minutes.
+ */
+function buildTypes() {
+  const project = resolve(cacheDir, 'tsconfig.prepack.json');
+  mkdirSync(cacheDir, { recursive: true });
+  writeFileSync(
+    project,
+    JSON.stringify({
+      extends: fromRoot('tsconfig.build.json'),
+      include: [
+        resolve('src'),
+        fromRoot('plugins/*/src/*.d.ts'),
+        fromRoot('plugins/promotions-common/src/deprecated.ts'),
+      ],
+    }),
+  );
+  run(['tsc', '--project', project, '--noCheck'], root);
+  run(['node', 'scripts/markDeprecated.mjs'], root);
+}
 
 function run(args, cwd = process.cwd()) {
   const { status } = spawnSync('yarn', args, {
