@@ -2,7 +2,7 @@
 // from a git URL, where nothing has been built yet.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { headCommit } from './lib/release/commit.mjs';
 import { cacheDir, fromRoot, root } from './lib/root.mjs';
 
@@ -26,11 +26,11 @@ delete manifest.typesVersions?.['*']?.internal;
 writeFileSync('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
 
 /**
- * Like `yarn build:types`, but for this package only. Yarn builds each package
- * in its own clone, and the types of the whole repository take minutes.
+ * Emits this package's type declarations without type checking. Yarn builds each
+ * package in its own clone, where `yarn build:types` would take minutes.
  */
 function buildTypes() {
-  const project = resolve(cacheDir, 'tsconfig.prepack.json');
+  const project = resolve(cacheDir, `tsconfig.${basename(process.cwd())}.json`);
   mkdirSync(cacheDir, { recursive: true });
   writeFileSync(
     project,
@@ -38,7 +38,9 @@ function buildTypes() {
       extends: fromRoot('tsconfig.build.json'),
       include: [
         resolve('src'),
+        // Ambient module declarations.
         fromRoot('plugins/*/src/*.d.ts'),
+        // The input of markDeprecated.mjs.
         fromRoot('plugins/promotions-common/src/deprecated.ts'),
       ],
     }),

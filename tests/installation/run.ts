@@ -6,7 +6,7 @@
  *
  * `--packed` reuses the files in `release`. `--registry` publishes them to a
  * private registry. `--git` installs the committed state from a git server, which
- * takes about 40 minutes longer. The apps are defined in `apps.ts`; the default
+ * builds each package separately. The apps are defined in `apps.ts`; the default
  * is `current`.
  */
 import { execFileSync } from 'node:child_process';
