@@ -23,7 +23,7 @@ jobs:
     with:
       command: npm run test:release -- ${{ matrix.stages }}
 
-  # Follows the registry, so it can fail without a commit and must not block a tag.
+  # Follows the registry, so it can fail without a commit and must not block a release.
   newest-backstage:
     if: github.ref_type != 'tag'
     uses: ./.github/workflows/suite.yml

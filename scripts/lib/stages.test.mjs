@@ -149,7 +149,7 @@ test('no suite installs the newest Backstage, which changes without a commit', (
   );
 });
 
-test('the weekly workflow runs each release stage once', () => {
+test('release-tests.yml runs each release stage once', () => {
   const workflow = fs.readFileSync(
     fromRoot('.github/workflows/release-tests.yml'),
     'utf8',
@@ -163,7 +163,7 @@ test('the weekly workflow runs each release stage once', () => {
   );
 });
 
-test('a tag waits for the release stages, in the jobs of the weekly workflow', () => {
+test('release.yml attaches the packages only after release-tests.yml passes', () => {
   const workflow = fs.readFileSync(
     fromRoot('.github/workflows/release.yml'),
     'utf8',
