@@ -20,6 +20,7 @@ import {
   makePromotion,
   makeRequirement,
   permissions,
+  waitingRollback,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
@@ -97,6 +98,15 @@ describe('BreakGlassDialog', () => {
         screen.getByRole('button', { name: 'Details of prod' }),
       ).toHaveFocus(),
     );
+  });
+
+  it("warns that it will close a rollback's pull request", async () => {
+    const dialog = await openDialog(
+      apiWith(frozenRequirements(), waitingRollback()),
+    );
+    expect(
+      dialog.getByText(/it stops the rollback to 6.5.0 and closes its/),
+    ).toBeVisible();
   });
 
   it('shows a warning and preselects the blocking requirements', async () => {
