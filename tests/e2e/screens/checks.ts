@@ -30,12 +30,14 @@ export async function findProblems(
   // These checks do not depend on the color scheme.
   if (scheme === 'light') {
     problems.push(...(await motion(page)));
-    problems.push(...(await userNames(page)));
+    // A link shows the user name until the catalog has responded.
+    problems.push(...(await lasting(userNames, page)));
     problems.push(...(await wordBreaks(page)));
     await resize(page, WIDTHS.laptop);
     problems.push(...(await wordBreaks(page)));
     await resize(page, WIDTHS.phone);
-    problems.push(...(await lastingOverflow(page)));
+    // The home page's grid takes a moment to follow a resized window.
+    problems.push(...(await lasting(overflow, page)));
     // The buttons of an alert can leave no room for its text.
     for (const alert of await page.locator('.bui-Alert').all()) {
       problems.push(...(await wordBreaks(page, alert)));
@@ -110,11 +112,14 @@ function motion(page: Page): Promise<string[]> {
   );
 }
 
-/** The home page's grid takes a moment to follow a resized window. */
-async function lastingOverflow(page: Page): Promise<string[]> {
+/** Returns the problems that a check still finds after three seconds. */
+async function lasting(
+  check: (page: Page) => Promise<string[]>,
+  page: Page,
+): Promise<string[]> {
   const end = Date.now() + 3_000;
   for (;;) {
-    const problems = await overflow(page);
+    const problems = await check(page);
     if (problems.length === 0 || Date.now() > end) {
       return problems;
     }
