@@ -1,10 +1,10 @@
-import { createTranslationRef } from '@backstage/frontend-plugin-api';
 import { boardTexts } from './texts/board';
 import { bulkTexts } from './texts/bulk';
 import { calendarTexts } from './texts/calendar';
 import { changeLogTexts } from './texts/changeLog';
 import { changesTexts } from './texts/changes';
 import { filterTexts } from './texts/filters';
+import { createTextsRef } from './texts/createTextsRef';
 import { deliveryTexts } from './texts/delivery';
 import { dialogTexts } from './texts/dialog';
 import { fleetTexts } from './texts/fleet';
@@ -23,7 +23,7 @@ import { templateTexts } from './texts/templates';
  *
  * @public
  */
-export const promotionsTranslationRef = createTranslationRef({
+export const promotionsTranslationRef = createTextsRef({
   id: 'promotions',
   messages: {
     ...boardTexts,

@@ -1,4 +1,7 @@
-import { useTranslationRef } from '@backstage/frontend-plugin-api';
+import {
+  TranslationRef,
+  useTranslationRef,
+} from '@backstage/frontend-plugin-api';
 import { promotionsTranslationRef } from '../translation';
 
 type FlattenedMessages = typeof promotionsTranslationRef.T;
@@ -40,5 +43,6 @@ export interface Texts {
 
 /** Returns the plugin's translation function. */
 export function useTexts(): Texts {
-  return useTranslationRef(promotionsTranslationRef).t as unknown as Texts;
+  const ref = promotionsTranslationRef as unknown as TranslationRef;
+  return useTranslationRef(ref).t as unknown as Texts;
 }
