@@ -1,11 +1,32 @@
 import '@testing-library/jest-dom';
-import { act, cleanup, configure } from '@testing-library/react';
+import {
+  act,
+  cleanup,
+  configure,
+  getConfig,
+  prettyDOM,
+} from '@testing-library/react';
 import { SWRConfig } from 'swr';
 import { hideLibraryWarnings } from './__testUtils__/libraryWarnings';
 
 // In simulated time: above the 3 s polls that tests wait for, and below the
 // 10 s polls, which would hide a missing refresh.
 configure({ asyncUtilTimeout: 9000 });
+
+// Printing the page is slow, and a wait discards the errors of its attempts.
+// When it times out, it calls this again with the diagnostics enabled.
+configure({
+  getElementError(message, container) {
+    const isAttempt = Reflect.get(
+      getConfig(),
+      '_disableExpensiveErrorDiagnostics',
+    );
+    const page = isAttempt ? '' : `\n\n${prettyDOM(container)}`;
+    return Object.assign(new Error(`${message ?? ''}${page}`), {
+      name: 'TestingLibraryElementError',
+    });
+  },
+});
 
 // With fake timers, `waitFor` and `findBy` advance the clock instead of
 // sleeping. The clock also runs by itself, because user-event awaits a timer.

@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { PromotionsTab } from '../pipeline/PromotionsTab';
+import { Stages } from './Stages';
 import { StageView } from '../pipeline/StagePanel';
 import { FakePromotionsApi } from './FakePromotionsApi';
 import { renderOnEntity } from './render';
@@ -17,7 +17,7 @@ export async function openPanel(
     view: section,
     ...(freight && { freight }),
   });
-  renderOnEntity(<PromotionsTab />, api, { search: `?${search}`, me: api.me });
+  renderOnEntity(<Stages />, api, { search: `?${search}`, me: api.me });
   const panel = within(
     await screen.findByRole('dialog', { name: `Stage ${stage}` }),
   );
@@ -32,7 +32,7 @@ export async function openRequest(
   api: FakePromotionsApi,
   search = '?stage=prod&request=id-of-calm-fox',
 ) {
-  renderOnEntity(<PromotionsTab />, api, { search, me: api.me });
+  renderOnEntity(<Stages />, api, { search, me: api.me });
   return findRequest();
 }
 

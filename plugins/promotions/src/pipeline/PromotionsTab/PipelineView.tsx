@@ -1,6 +1,4 @@
-import { useDeferredValue, useEffect, useState } from 'react';
-import { Button } from '@backstage/ui';
-import AddIcon from '@material-ui/icons/Add';
+import { ReactNode, useDeferredValue, useEffect, useState } from 'react';
 import {
   Board,
   CreatePromotionResponse,
@@ -15,9 +13,6 @@ import { useTexts } from '../../texts/useTexts';
 import { findStage } from '../../model/findStage';
 import { StageSnapshot } from '../../model/stageSnapshot';
 import { AutomationPausedAlert, Loading, Problem, useVersion } from '../../ui';
-import { EntityDelivery } from '../../metrics/Summary';
-import { FreightStrip } from '../FreightStrip';
-import { NewFreightDialog } from '../NewFreightDialog';
 import { DraftDialog, PromotionDraft } from '../../promotion/PromoteDialog';
 import { RequestDialog } from '../../promotion/RequestView';
 import { StageGraph } from '../StageGraph';
@@ -25,7 +20,6 @@ import { StagePanel } from '../StagePanel';
 import { DocumentErrors } from './DocumentErrors';
 import { DocumentWarnings } from './DocumentWarnings';
 import { IdentityNotice } from './IdentityNotice';
-import { PipelineHistory } from './PipelineHistory';
 import { wasAlreadyPromoted, PromotedAlert } from './PromotedAlert';
 import { TabHead } from './TabHead';
 import { LiveBoard } from '../board/useBoard';
@@ -38,25 +32,32 @@ export interface PipelineViewProps {
   state: TabState;
   change(changes: Partial<TabState>): void;
   onRefreshed(): void;
+  /** Renders the sections below the stages. */
+  children?(context: SectionContext): ReactNode;
+}
+
+export interface SectionContext {
+  board: Board;
+  /** ID of the selected freight. */
+  selected: string | undefined;
+  /** Called after an action that may have changed the board. */
+  onChanged(): void;
 }
 
 const EMPTY_SELECTION = { ...CLOSED_PANEL, freight: undefined };
 
-/** Shows the document status, freight and stages of one pipeline. */
+/** Shows the document status and the stages of one pipeline. */
 export function PipelineView(props: PipelineViewProps) {
   const t = useTexts();
   const version = useVersion();
   const { live, state, change } = props;
   const { board, error } = live;
-  // The stages are painted first, without waiting for the sections below them.
-  const hasPaintedStages = useDeferredValue(board !== undefined);
   const selected =
     state.freight && live.freightById.has(state.freight)
       ? state.freight
       : undefined;
   const decisions = useDecisions(board, selected);
   const [draft, setDraft] = useState<PromotionDraft>();
-  const [creating, setCreating] = useState(false);
   const [done, setDone] = useState<
     Omit<PromotionDraft, keyof StageSnapshot> & {
       response: CreatePromotionResponse | undefined;
@@ -64,6 +65,7 @@ export function PipelineView(props: PipelineViewProps) {
   >();
 
   const pipeline = board?.pipeline ?? props.pipeline;
+  const hasStages = board !== undefined && board.stages.length > 0;
   const stageNamed = (name: string | undefined) =>
     board && name ? findStage(board, name) : undefined;
   const open = stageNamed(state.stage);
@@ -149,7 +151,7 @@ export function PipelineView(props: PipelineViewProps) {
         )}
       {live.loading && <Loading heights={[200, 320]} />}
       {error && <Problem error={error} onRetry={live.refresh} />}
-      {board && board.stages.length > 0 && (
+      {hasStages && (
         <>
           {decisions.error && selected && <Problem error={decisions.error} />}
           <StageGraph
@@ -163,52 +165,26 @@ export function PipelineView(props: PipelineViewProps) {
             }
             onChanged={changed}
           />
-          {hasPaintedStages && (
-            <>
-              <FreightStrip
-                board={board}
-                live={live}
-                selected={selected}
-                onSelect={freight => change({ freight })}
-                onChanged={changed}
-                actions={
-                  board.permissions.createFreight && (
-                    <Button
-                      size="small"
-                      variant="secondary"
-                      iconStart={<AddIcon aria-hidden fontSize="inherit" />}
-                      onPress={() => setCreating(true)}
-                    >
-                      {t('tab.newFreight')}
-                    </Button>
-                  )
-                }
-              />
-              <PipelineHistory
-                pipelineId={pipeline.id}
-                live={live}
-                open={state.history !== 'hidden'}
-                onToggle={show =>
-                  change({ history: show ? undefined : 'hidden' })
-                }
-              />
-              <EntityDelivery board={board} />
-            </>
-          )}
-          <StagePanel
-            board={board}
-            live={live}
-            // Hidden while a dialog is open, because both trap focus.
-            stage={dialog || state.request || linkedRequest ? undefined : open}
-            decision={panelDecision}
-            view={state.view}
-            onChanged={changed}
-            onDraft={setDraft}
-            condition={state.condition}
-            onView={(view, condition) => change({ view, condition })}
-            onClose={() => change(CLOSED_PANEL)}
-          />
         </>
+      )}
+      {/* The stages are painted first, without waiting for these sections. */}
+      <Deferred>
+        {hasStages && props.children?.({ board, selected, onChanged: changed })}
+      </Deferred>
+      {hasStages && (
+        <StagePanel
+          board={board}
+          live={live}
+          // Hidden while a dialog is open, because both trap focus.
+          stage={dialog || state.request || linkedRequest ? undefined : open}
+          decision={panelDecision}
+          view={state.view}
+          onChanged={changed}
+          onDraft={setDraft}
+          condition={state.condition}
+          onView={(view, condition) => change({ view, condition })}
+          onClose={() => change(CLOSED_PANEL)}
+        />
       )}
       {board &&
         board.stages.length === 0 &&
@@ -227,20 +203,13 @@ export function PipelineView(props: PipelineViewProps) {
         />
       )}
       {dialog && <DraftDialog {...dialog} />}
-      {creating && board && (
-        <NewFreightDialog
-          pipelineId={pipeline.id}
-          origins={board.origins}
-          onClose={() => setCreating(false)}
-          onCreated={freight => {
-            setCreating(false);
-            live.refresh();
-            change({ freight: freight.id });
-          }}
-        />
-      )}
     </>
   );
+}
+
+/** Shows its children one render after they appear. */
+function Deferred({ children }: { children: ReactNode }) {
+  return useDeferredValue(Boolean(children)) ? <>{children}</> : null;
 }
 
 /** Whether the user's promotion has finished, which hides its confirmation. */

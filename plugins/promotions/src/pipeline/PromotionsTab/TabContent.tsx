@@ -5,6 +5,7 @@ import { useTexts } from '../../texts/useTexts';
 import { isPromotionsAvailable } from '../HasPipelinePicker/hasPipeline';
 import { AddPipeline } from '../AddPipeline';
 import { Empty, LoadState, StaleAlert, themeClassName } from '../../ui';
+import { PipelineSections } from './PipelineSections';
 import { PipelineView } from './PipelineView';
 import { Polled } from '../../data/usePolling';
 import { LiveBoard } from '../board/useBoard';
@@ -50,7 +51,16 @@ export function TabContent(props: TabContentProps) {
         state={state}
         change={change}
         onRefreshed={refresh}
-      />
+      >
+        {context => (
+          <PipelineSections
+            {...context}
+            live={live}
+            state={state}
+            change={change}
+          />
+        )}
+      </PipelineView>
     </div>
   );
 }

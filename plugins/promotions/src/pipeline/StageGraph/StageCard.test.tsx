@@ -36,14 +36,14 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 /** prod runs 6.5.1, and 6.6.0 is next. */
 const apiWith = (prod: Partial<BoardStage> = {}, all?: Requirement[]) =>
   new FakePromotionsApi(guardedBoard(prod, all));
 
 async function card(api: FakePromotionsApi, me = JANE) {
-  renderOnEntity(<PromotionsTab />, api, { me });
+  renderOnEntity(<Stages />, api, { me });
   return within(await screen.findByRole('article', { name: 'prod' }));
 }
 

@@ -1,7 +1,6 @@
 import { KeyboardEvent, useId, useRef } from 'react';
 import { VisuallyHidden } from '@backstage/ui';
 import { useCurrentUser } from '../../data/useCurrentUser';
-import { useEdgePaths } from './useEdgePaths';
 import { useFocusAfter } from './useFocusAfter';
 import { useGraphView } from './useGraphView';
 import { useTexts } from '../../texts/useTexts';
@@ -15,6 +14,7 @@ import {
 } from '../../navigation/focusStage';
 import { GROUPING_THRESHOLD } from '../board/groups';
 import { edgesWithinRows } from '../board/layers';
+import { Edges } from './Edges';
 import { GraphTools } from './GraphTools';
 import { GroupCard } from './GroupCard';
 import { StageGraphProps } from './props';
@@ -26,7 +26,6 @@ import styles from './StageGraph.module.css';
 export function StageGraph(props: StageGraphProps) {
   const { board } = props;
   const t = useTexts();
-  const arrow = useId();
   const helpId = useId();
   const frame = useRef<HTMLDivElement>(null);
   const track = useRef<HTMLDivElement>(null);
@@ -42,7 +41,6 @@ export function StageGraph(props: StageGraphProps) {
     board.stages.length > GROUPING_THRESHOLD ||
     layout.columns.some(column => column.length > 2);
   const edges = edgesWithinRows(layout, zoom.perRow);
-  const paths = useEdgePaths(track, edges, zoom.scale);
   const byName = new Map(board.stages.map(stage => [stage.name, stage]));
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
@@ -104,28 +102,7 @@ export function StageGraph(props: StageGraphProps) {
             onKeyDown={onKeyDown}
             role="presentation"
           >
-            <svg aria-hidden className={styles.edges}>
-              <defs>
-                <marker
-                  id={arrow}
-                  viewBox="0 0 8 8"
-                  refX="8"
-                  refY="4"
-                  markerWidth="6"
-                  markerHeight="6"
-                  orient="auto"
-                >
-                  <path className={styles.arrow} d="M 0 0 L 8 4 L 0 8 z" />
-                </marker>
-              </defs>
-              {paths.map(edge => (
-                <path
-                  key={`${edge.from} ${edge.to}`}
-                  d={edge.path}
-                  markerEnd={`url(#${arrow})`}
-                />
-              ))}
-            </svg>
+            <Edges edges={edges} scale={zoom.scale} />
             {layout.columns.map(column => (
               <ul key={column[0]} className={styles.column}>
                 {column.map(name => (

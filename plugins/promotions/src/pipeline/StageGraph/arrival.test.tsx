@@ -18,7 +18,7 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const NEW = 'id-of-calm-fox';
 const RUNNING = 'id-of-quiet-heron';
@@ -28,7 +28,7 @@ const apiWith = (prod: Partial<BoardStage>) =>
   new FakePromotionsApi(guardedBoard(prod));
 
 async function card(api: FakePromotionsApi) {
-  renderOnEntity(<PromotionsTab />, api);
+  renderOnEntity(<Stages />, api);
   return within(await screen.findByRole('article', { name: 'prod' }));
 }
 

@@ -15,10 +15,10 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { findRequest, openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 async function card(prod: Partial<BoardStage>) {
-  renderOnEntity(<PromotionsTab />, new FakePromotionsApi(guardedBoard(prod)));
+  renderOnEntity(<Stages />, new FakePromotionsApi(guardedBoard(prod)));
   return within(await screen.findByRole('article', { name: 'prod' }));
 }
 

@@ -4,7 +4,7 @@ import { straightBoard } from '../../__testUtils__/boards';
 import { makeBoard, makePromotion, makeStage } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 it('offers the log and a retry on a compact card, without a request until it is pressed', async () => {
   const failed = makePromotion('ring-0', 'calm-fox', { phase: 'Failed' });
@@ -22,7 +22,7 @@ it('offers the log and a retry on a compact card, without a request until it is 
   const retryPromotion = jest.fn().mockResolvedValue({ promotion: failed });
   const api = new FakePromotionsApi(makeBoard(stages, straightBoard().freight));
   renderOnEntity(
-    <PromotionsTab />,
+    <Stages />,
     Object.assign(api, { previewRetry, retryPromotion }),
   );
   const card = within(await screen.findByTestId('stage-ring-0'));

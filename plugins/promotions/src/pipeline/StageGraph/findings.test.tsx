@@ -17,7 +17,7 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity, renderPage } from '../../__testUtils__/render';
 import { OverviewCard } from '../OverviewCard';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const ROLL_BACK = /^Roll back to 6.5.0/;
 const PULL_REQUEST = 'https://git.example.com/pull/7';
@@ -40,7 +40,7 @@ const apiWith = (prod: Partial<BoardStage>) =>
   );
 
 async function card(api: FakePromotionsApi) {
-  renderOnEntity(<PromotionsTab />, api);
+  renderOnEntity(<Stages />, api);
   return screen.findByRole('article', { name: 'prod' });
 }
 

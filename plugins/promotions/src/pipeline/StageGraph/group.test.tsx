@@ -12,7 +12,7 @@ import {
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const REGIONS = Array.from({ length: 12 }, (_, index) => `region-${index}`);
 
@@ -49,7 +49,7 @@ function manyStages() {
 const GROUP = '12 parallel stages';
 
 async function open(search?: string) {
-  renderOnEntity(<PromotionsTab />, new FakePromotionsApi(manyStages()), {
+  renderOnEntity(<Stages />, new FakePromotionsApi(manyStages()), {
     search,
   });
   return within(await screen.findByRole('article', { name: GROUP }));
@@ -77,7 +77,7 @@ describe('GroupCard', () => {
     first.conditions = [
       makeCondition(first.name, 'Healthy', { status: 'False' }),
     ];
-    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+    renderOnEntity(<Stages />, new FakePromotionsApi(board));
     const group = within(await screen.findByRole('article', { name: GROUP }));
     expect(group.getByText('1 Deploying')).toBeVisible();
     expect(group.getByText('1 Not healthy yet')).toBeVisible();
@@ -121,10 +121,7 @@ describe('stage graph sizing', () => {
         upstreams: n > 0 ? [`ring-${n - 1}`] : [],
       }),
     );
-    renderOnEntity(
-      <PromotionsTab />,
-      new FakePromotionsApi(makeBoard(rings, [])),
-    );
+    renderOnEntity(<Stages />, new FakePromotionsApi(makeBoard(rings, [])));
     const last = await screen.findByRole('article', { name: 'ring-8' });
     const track = last.closest<HTMLElement>('[data-columns]')!;
     expect(track.style.transform).toBe('');
@@ -140,7 +137,7 @@ describe('stage graph sizing', () => {
       state: 'Failed',
       verification: 'Failed',
     });
-    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+    renderOnEntity(<Stages />, new FakePromotionsApi(board));
     const button = within(
       await screen.findByRole('list', { name: 'Needs attention' }),
     ).getByRole('button');
@@ -152,7 +149,7 @@ describe('stage graph sizing', () => {
   it('keeps the focus in the toolbar after fitting by keyboard', async () => {
     // Too narrow for three columns.
     jest.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(650);
-    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()));
+    renderOnEntity(<Stages />, new FakePromotionsApi(straightBoard()));
     const zoomIn = await screen.findByRole('button', { name: 'Zoom in' });
     await userEvent.click(zoomIn);
     act(() => screen.getByRole('button', { name: 'Fit' }).focus());

@@ -16,7 +16,7 @@ import {
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const health = (target: string, status: string) =>
   makeCondition('prod', 'Healthy', { target, status, message: 'HTTP 503' });
@@ -38,7 +38,7 @@ async function card(prod: Partial<BoardStage>) {
     suggestion: makeDecision('prod', 'calm-fox'),
     ...prod,
   });
-  renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+  renderOnEntity(<Stages />, new FakePromotionsApi(board));
   return within(await screen.findByRole('article', { name: 'prod' }));
 }
 

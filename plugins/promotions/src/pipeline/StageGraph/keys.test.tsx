@@ -5,7 +5,7 @@ import { makeBoard, makeStage } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { buttonOfStage } from '../../navigation/focusStage';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 it('moves between wrapped rows with the Up and Down keys', async () => {
   // jsdom has no layout. This width fits three columns.
@@ -17,7 +17,7 @@ it('moves between wrapped rows with the Up and Down keys', async () => {
       }),
   );
   const board = makeBoard(stages, straightBoard().freight);
-  renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+  renderOnEntity(<Stages />, new FakePromotionsApi(board));
   await screen.findAllByRole('article');
   act(() => buttonOfStage('test')?.focus());
 

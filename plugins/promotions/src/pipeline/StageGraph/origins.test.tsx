@@ -2,7 +2,7 @@ import { screen } from '@testing-library/react';
 import { straightBoard } from '../../__testUtils__/boards';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 it('names the alternative origin of a version, and hides an overwritten one', async () => {
   const board = straightBoard();
@@ -13,7 +13,7 @@ it('names the alternative origin of a version, and hides an overwritten one', as
   );
   dev.current = [...dev.current, { ...old, stage: dev.name, origin: 'legacy' }];
   dev.overwritten = [old.freight];
-  renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+  renderOnEntity(<Stages />, new FakePromotionsApi(board));
 
   const [card] = await screen.findAllByTestId('current-version');
   expect(card).toHaveTextContent('hotfix, ');

@@ -14,7 +14,7 @@ import {
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const UNHEALTHY = {
   kind: 'unhealthy',
@@ -31,7 +31,7 @@ const STALLED = {
 /** prod runs 6.5.1. */
 async function open(prod: Partial<BoardStage>, board: Partial<Board> = {}) {
   const api = new FakePromotionsApi({ ...guardedBoard(prod), ...board });
-  renderOnEntity(<PromotionsTab />, api);
+  renderOnEntity(<Stages />, api);
   return { api, card: await screen.findByRole('article', { name: 'prod' }) };
 }
 

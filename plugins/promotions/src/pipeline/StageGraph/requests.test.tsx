@@ -19,7 +19,7 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { findRequest, openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const rollbackIn = (request: Omit<RequestStatus, 'since'>) =>
   makePromotion('prod', 'brave-otter', {
@@ -40,7 +40,7 @@ async function render(prod: Partial<BoardStage>) {
     }),
   );
   api.decisions = [rollback];
-  renderOnEntity(<PromotionsTab />, api);
+  renderOnEntity(<Stages />, api);
   const card = within(await screen.findByRole('article', { name: 'prod' }));
   return { api, card };
 }
@@ -166,7 +166,7 @@ it('does not warn of a withdrawn version that the stage has copied', async () =>
   board.freight = board.freight.map(it =>
     it.alias === 'calm-fox' ? { ...it, withdrawn } : it,
   );
-  renderOnEntity(<PromotionsTab />, new FakePromotionsApi(board));
+  renderOnEntity(<Stages />, new FakePromotionsApi(board));
   const card = await screen.findByRole('article', { name: 'prod' });
   expect(card).toHaveTextContent('6.6.0');
   expect(card).not.toHaveTextContent(withdrawn.reason);

@@ -18,7 +18,7 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const ROLL_BACK = { name: 'Roll back to 6.5.0 in prod' };
 const REASON = 'prod is unhealthy: HTTP 503.';
@@ -53,7 +53,7 @@ function unhealthy(prod: Partial<BoardStage> = {}, blockers?: Requirement[]) {
 }
 
 async function card(api: FakePromotionsApi) {
-  renderOnEntity(<PromotionsTab />, api);
+  renderOnEntity(<Stages />, api);
   return within(await screen.findByRole('article', { name: 'prod' }));
 }
 
@@ -67,7 +67,7 @@ describe('an unhealthy stage', () => {
   it('rolls back after a confirmation of what leaves and what returns', async () => {
     const api = unhealthy();
     const create = jest.spyOn(api, 'createPromotion');
-    const { actions } = renderOnEntity(<PromotionsTab />, api);
+    const { actions } = renderOnEntity(<Stages />, api);
     const button = await screen.findByRole('button', ROLL_BACK);
     expect(button).toHaveAttribute('data-variant', 'primary');
     await userEvent.click(button);

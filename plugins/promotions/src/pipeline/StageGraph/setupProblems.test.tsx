@@ -5,7 +5,7 @@ import { guardedBoard } from '../../__testUtils__/boards';
 import { makeDecision, makeRequirement } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const MESSAGE = 'Application argocd/shop not found in cluster main.';
 
@@ -14,7 +14,7 @@ async function card(suggestion: Decision) {
   jest
     .spyOn(api, 'createPromotion')
     .mockResolvedValue({ outcome: 'dryRun', steps: [], decision: suggestion });
-  renderOnEntity(<PromotionsTab />, api);
+  renderOnEntity(<Stages />, api);
   return screen.findByRole('article', { name: 'prod' });
 }
 

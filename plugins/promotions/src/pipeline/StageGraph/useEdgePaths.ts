@@ -14,18 +14,18 @@ export interface EdgePath extends GraphEdge {
 /**
  * Computes the edge paths between stage cards and updates them on layout
  * changes. Cards are found by their `data-stage` attribute within the
- * container.
+ * parent of `svg`.
  */
 export function useEdgePaths(
-  container: RefObject<HTMLElement>,
+  svg: RefObject<SVGElement>,
   edges: GraphEdge[],
-  /** Zoom factor of the container. */
+  /** Zoom factor of the graph. */
   scale: number,
 ): EdgePath[] {
   const [paths, setPaths] = useState<EdgePath[]>([]);
   const edgesKey = JSON.stringify(edges);
   useLayoutEffect(() => {
-    const element = container.current;
+    const element = svg.current?.parentElement;
     if (!element) {
       return undefined;
     }
@@ -76,6 +76,6 @@ export function useEdgePaths(
     observer.observe(element);
     cards.forEach(card => observer.observe(card));
     return () => observer.disconnect();
-  }, [container, edgesKey, scale]);
+  }, [svg, edgesKey, scale]);
   return paths;
 }

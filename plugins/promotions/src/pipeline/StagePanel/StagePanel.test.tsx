@@ -5,11 +5,11 @@ import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
 import { openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 describe('StagePanel', () => {
   it('opens from the card and closes with Escape', async () => {
-    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()));
+    renderOnEntity(<Stages />, new FakePromotionsApi(straightBoard()));
     await userEvent.click(
       await screen.findByRole('button', { name: 'Details of prod' }),
     );
@@ -130,7 +130,7 @@ describe('StagePanel', () => {
     ['runs', 'History'],
     ['constructor', 'Status'],
   ])('has three tabs, and opens view=%s on %s', async (view, tab) => {
-    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(straightBoard()), {
+    renderOnEntity(<Stages />, new FakePromotionsApi(straightBoard()), {
       search: `?stage=prod&view=${view}`,
     });
     expect(

@@ -36,6 +36,8 @@ export interface LiveBoard {
 
 interface FreightCache {
   pipelineId?: string;
+  /** The latest board whose freight is included. */
+  board?: Board;
   freight: FreightWithStatus[];
   /** `undefined` before the first page loads, `null` after the last. */
   cursor?: string | null;
@@ -68,23 +70,17 @@ export function useBoard(
   const [loadingOlder, setLoadingOlder] = useState(false);
   const older = cache.pipelineId === pipelineId ? cache : EMPTY_CACHE;
 
-  // Keep freight that newer freight has pushed out of later responses.
-  useEffect(() => {
-    if (data) {
-      setCache(previous => {
-        const current =
-          previous.pipelineId === pipelineId ? previous : EMPTY_CACHE;
-        return {
-          pipelineId,
-          freight: mergeFreight(freightOf(data), current.freight),
-          cursor:
-            current.cursor === undefined
-              ? data.nextFreightCursor
-              : current.cursor,
-        };
-      });
-    }
-  }, [data, pipelineId]);
+  // Keep freight that newer freight has pushed out of later responses. In an
+  // effect, this would render the whole tab twice for each board.
+  if (data && data !== older.board) {
+    setCache({
+      pipelineId,
+      board: data,
+      freight: mergeFreight(freightOf(data), older.freight),
+      cursor:
+        older.cursor === undefined ? data.nextFreightCursor : older.cursor,
+    });
+  }
 
   // A response may arrive after the user has switched to another pipeline.
   const add = useCallback(
@@ -154,10 +150,7 @@ export function useBoard(
     [api, add, pipelineId],
   );
 
-  const freight = useMemo(
-    () => (data ? mergeFreight(freightOf(data), older.freight) : []),
-    [data, older.freight],
-  );
+  const { freight } = data ? older : EMPTY_CACHE;
   const freightById = useMemo(
     () => new Map(freight.map(item => [item.id, item])),
     [freight],

@@ -11,13 +11,13 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../../pipeline/PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 async function openDialog(
   api: FakePromotionsApi,
   options: { search?: string; button?: string } = {},
 ) {
-  renderOnEntity(<PromotionsTab />, api, options);
+  renderOnEntity(<Stages />, api, options);
   await userEvent.click(
     await screen.findByRole('button', {
       name: options.button ?? 'Promote 6.6.0 to staging',

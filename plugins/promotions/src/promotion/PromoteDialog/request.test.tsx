@@ -12,10 +12,10 @@ import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
 import { findRequest } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../../pipeline/PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 async function openDialog(api: FakePromotionsApi) {
-  renderOnEntity(<PromotionsTab />, api);
+  renderOnEntity(<Stages />, api);
   await userEvent.click(
     await screen.findByRole('button', {
       name: 'Request promotion of 6.6.0 to prod',
@@ -30,7 +30,7 @@ async function openDialog(api: FakePromotionsApi) {
 
 describe('promotion requests', () => {
   it('shows a request button with the reason for waiting', async () => {
-    renderOnEntity(<PromotionsTab />, new FakePromotionsApi(guardedBoard()));
+    renderOnEntity(<Stages />, new FakePromotionsApi(guardedBoard()));
     const button = await screen.findByRole('button', {
       name: 'Request promotion of 6.6.0 to prod',
     });
@@ -43,7 +43,7 @@ describe('promotion requests', () => {
   it('offers no action until the decision has loaded', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     jest.spyOn(api, 'createPromotion').mockReturnValue(new Promise(() => {}));
-    renderOnEntity(<PromotionsTab />, api);
+    renderOnEntity(<Stages />, api);
     await userEvent.click(
       await screen.findByRole('button', { name: /^Request / }),
     );
@@ -74,7 +74,7 @@ describe('promotion requests', () => {
       makeRequirement('hours', { kind: 'window', status: 'Waiting' }),
     ]);
     renderOnEntity(
-      <PromotionsTab />,
+      <Stages />,
       new FakePromotionsApi(guardedBoard({ suggestion })),
     );
     await userEvent.click(
@@ -127,7 +127,7 @@ describe('promotion requests', () => {
       guardedBoard({ suggestion: makeDecision('prod', 'calm-fox') }),
     );
     const create = jest.spyOn(api, 'createPromotion');
-    renderOnEntity(<PromotionsTab />, api);
+    renderOnEntity(<Stages />, api);
     await userEvent.click(
       await screen.findByRole('button', { name: 'Promote 6.6.0 to prod' }),
     );
@@ -151,7 +151,7 @@ describe('promotion requests', () => {
 
   it('is hidden without the promote permission', async () => {
     renderOnEntity(
-      <PromotionsTab />,
+      <Stages />,
       new FakePromotionsApi(guardedBoard({ permissions: permissions() })),
     );
     const prod = within(await screen.findByRole('article', { name: 'prod' }));

@@ -8,7 +8,7 @@ import {
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../../pipeline/PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const many = (count: number) =>
   Array.from({ length: count }, (_, index) =>
@@ -27,7 +27,7 @@ async function openDialog(
   api: FakePromotionsApi,
   options: { search?: string; button?: string; part?: string } = {},
 ) {
-  renderOnEntity(<PromotionsTab />, api, options);
+  renderOnEntity(<Stages />, api, options);
   await userEvent.click(
     await screen.findByRole('button', {
       name: options.button ?? 'Promote 6.6.0 to staging',

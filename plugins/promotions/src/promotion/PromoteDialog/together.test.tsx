@@ -14,7 +14,7 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../../pipeline/PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 
 const image = makeDecision('prod', 'calm-fox');
 
@@ -32,7 +32,7 @@ function apiWith(stage: Partial<BoardStage>) {
 async function openDialog(suggestion: Decision, name: string) {
   const api = apiWith({ suggestion });
   const create = jest.spyOn(api, 'createPromotion');
-  renderOnEntity(<PromotionsTab />, api);
+  renderOnEntity(<Stages />, api);
   await userEvent.click(await screen.findByRole('button', { name }));
   return { create, dialog: within(await screen.findByRole('dialog')) };
 }

@@ -7,7 +7,7 @@ import { ago, makeInboxItem, makePromotion } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { findRequest } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
-import { PromotionsTab } from '../../pipeline/PromotionsTab';
+import { Stages } from '../../__testUtils__/Stages';
 import { ApprovalsPage } from '../ApprovalsPage/ApprovalsPage';
 import { RequestDialog } from './RequestDialog';
 
@@ -19,7 +19,7 @@ function Navigation() {
 afterEach(() => jest.useRealTimers());
 
 it.each<[string, ReactElement]>([
-  ['tab', <PromotionsTab />],
+  ['tab', <Stages />],
   ['inbox', <ApprovalsPage />],
 ])('removes its history entry when it closes on the %s', async (_, page) => {
   const item = makeInboxItem();
