@@ -23,12 +23,15 @@ export function freightVersion(
 export function freightVersions(
   freights: ReadonlyArray<Pick<Freight, 'id' | 'alias' | 'artifacts'>>,
 ): string[] {
+  const idsByVersion = new Map<string, Set<string>>();
+  for (const freight of freights) {
+    const version = freightVersion(freight);
+    const ids = idsByVersion.get(version) ?? new Set();
+    idsByVersion.set(version, ids.add(freight.id));
+  }
   return freights.map(freight => {
     const version = freightVersion(freight);
-    const isShared = freights.some(
-      other => other.id !== freight.id && freightVersion(other) === version,
-    );
-    return isShared ? freightName(freight) : version;
+    return idsByVersion.get(version)!.size > 1 ? freightName(freight) : version;
   });
 }
 
