@@ -15,7 +15,9 @@ const MAX_KEYS = 10_000;
 export class RateLimit {
   readonly #options: RateLimitOptions;
   readonly #buckets = new LRUCache<string, { left: number; at: number }>({
-    max: MAX_KEYS,
+    // `max` would allocate all entries in advance.
+    maxSize: MAX_KEYS,
+    sizeCalculation: () => 1,
   });
 
   constructor(options: RateLimitOptions) {
