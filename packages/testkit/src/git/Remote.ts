@@ -1,11 +1,7 @@
-import { execFile } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { promisify } from 'node:util';
 import { BareRemote, DEVELOPER_IDENTITY } from './BareRemote';
-import { isolatedEnvironment } from './git';
-
-const run = promisify(execFile);
+import { git, isolatedEnvironment } from './git';
 
 /**
  * A developer's git environment, isolated from this machine's configuration.
@@ -33,10 +29,10 @@ export class Remote extends BareRemote {
   }
 
   async git(...args: string[]): Promise<string> {
-    const { stdout } = await run('git', args, {
+    const stdout = await git(args, {
       cwd: this.cloneDir,
       env: {
-        ...developerEnvironment,
+        ...DEVELOPER_IDENTITY,
         ...(this.committedAt && { GIT_COMMITTER_DATE: this.committedAt }),
       },
     });

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { launchGit } from './launchGit';
 
 export interface GitCall {
   cwd: string;
@@ -20,27 +20,12 @@ export async function gitBytes(args: string[], call: GitCall): Promise<Buffer> {
   // Commits follow the clock of this process, which the demo simulates.
   const now = gitDate(new Date());
   const dates = { GIT_AUTHOR_DATE: now, GIT_COMMITTER_DATE: now };
-  const child = spawn('git', args, {
-    cwd: call.cwd,
-    env: { ...isolatedEnvironment(), ...dates, ...call.env },
-    stdio: ['pipe', 'pipe', 'pipe'],
-  });
-  const out: Buffer[] = [];
-  const err: Buffer[] = [];
-  child.stdout.on('data', chunk => out.push(chunk));
-  child.stderr.on('data', chunk => err.push(chunk));
-  // git may exit without reading its input.
-  child.stdin.on('error', () => {});
-  child.stdin.end(call.input ?? '');
-  const code = await new Promise<number | null>((resolve, reject) => {
-    child.once('error', reject);
-    child.once('close', resolve);
-  });
-  if (code !== 0) {
-    const stderr = Buffer.concat(err).toString('utf8').trim();
-    throw new Error(`git ${args[0]} failed: ${stderr || `code ${code}`}`);
+  const env = { ...isolatedEnvironment(), ...dates, ...call.env };
+  const { stdout, failure } = await launchGit({ ...call, args, env });
+  if (failure) {
+    throw new Error(`git ${args[0]} failed: ${failure}`);
   }
-  return Buffer.concat(out);
+  return stdout;
 }
 
 /** Formats a time in git's raw date format. */

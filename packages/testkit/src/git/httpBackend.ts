@@ -1,9 +1,9 @@
-import { ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { isolatedEnvironment } from './git';
+import { launchGit } from './launchGit';
 
 /** One request to a repository over git's smart HTTP protocol. */
 export interface HttpBackendCall {
@@ -30,7 +30,8 @@ const capabilities = new Map<string, Buffer>();
 
 /** Serves requests by running `git http-backend` as a CGI program. */
 export class HttpBackend {
-  readonly #running = new Set<ChildProcess>();
+  /** For each running request, a function that ends it. */
+  readonly #running = new Set<() => Promise<void>>();
 
   async serve(
     req: IncomingMessage,
@@ -51,34 +52,32 @@ export class HttpBackend {
   }
 
   async #run(req: IncomingMessage, call: HttpBackendCall): Promise<Buffer> {
-    const child = spawn('git', ['http-backend'], {
-      env: { ...isolatedEnvironment(), ...cgi(req, call), ...call.env },
-      stdio: ['pipe', 'pipe', 'ignore'],
-    });
-    this.#running.add(child);
-    try {
-      // git may close the pipe before it has read all input.
-      child.stdin.on('error', () => {});
-      // A client disconnect is handled by the close event that follows.
-      req.on('error', () => {});
-      req.once('close', () => {
-        if (!req.readableEnded) {
-          child.stdin.destroy();
-        }
-      });
-      req.pipe(child.stdin);
-      const out: Buffer[] = [];
-      child.stdout.on('data', chunk => out.push(chunk));
-      await once(child, 'close');
-      return Buffer.concat(out);
-    } finally {
-      this.#running.delete(child);
-    }
+    const env = { ...isolatedEnvironment(), ...cgi(req, call), ...call.env };
+    const termination = new AbortController();
+    const result = buffer(req).then(
+      input =>
+        launchGit({ args: ['http-backend'], env, input }, termination.signal),
+      // The connection closed before the end of the request.
+      () => ({ stdout: Buffer.alloc(0) }),
+    );
+    const stop = async () => {
+      if (!req.complete) {
+        req.destroy();
+      }
+      // git forwards the signal to its child processes.
+      const timer = setTimeout(() => termination.abort(), GRACE_MS);
+      await result;
+      clearTimeout(timer);
+    };
+    this.#running.add(stop);
+    const { stdout } = await result;
+    this.#running.delete(stop);
+    return stdout;
   }
 
   /** Stops the running git processes and waits for them to exit. */
   async stop(): Promise<void> {
-    await Promise.all([...this.#running].map(terminate));
+    await Promise.all([...this.#running].map(stop => stop()));
   }
 }
 
@@ -92,20 +91,6 @@ async function capabilitiesKey(
     req.headers['git-protocol'] === 'version=2'
     ? readFile(join(root, repository, 'config'), 'utf8').catch(() => undefined)
     : undefined;
-}
-
-async function terminate(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) {
-    return;
-  }
-  // git forwards the signal to its child processes.
-  const killTimer = setTimeout(() => child.kill('SIGTERM'), GRACE_MS);
-  try {
-    child.stdin?.destroy();
-    await once(child, 'exit');
-  } finally {
-    clearTimeout(killTimer);
-  }
 }
 
 function cgi(
@@ -122,9 +107,7 @@ function cgi(
     CONTENT_TYPE: header('content-type'),
     REMOTE_ADDR: req.socket.remoteAddress ?? '',
     GIT_PROTOCOL: header('git-protocol'),
-    // CONTENT_LENGTH is omitted: if the client or this process died
-    // mid-request, git would wait forever for the rest. EOF marks the end of
-    // the body.
+    // Without CONTENT_LENGTH, git reads the body until EOF.
     ...(req.headers['content-encoding'] && {
       HTTP_CONTENT_ENCODING: header('content-encoding'),
     }),
