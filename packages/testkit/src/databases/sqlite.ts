@@ -1,20 +1,23 @@
 import { migrate } from '@promotions/backstage-plugin-promotions-backend/internal';
 import knexFactory, { Knex } from 'knex';
+import { Connection, RecycledConnections } from './RecycledConnections';
 import { DatabaseInstance } from './types';
 
-/** The used part of a better-sqlite3 connection. */
-interface Connection {
-  pragma(pragma: string): void;
-  serialize(): Buffer;
+/** The sources of migrated databases. */
+interface Template {
+  image: Buffer;
+  recycled: RecycledConnections;
 }
 
-let migratedImage: Promise<Buffer> | undefined;
+let migratedTemplate: Promise<Template> | undefined;
 
 /** Creates an in-memory database. Migrations run once per process. */
 export async function createSqlite(
   migrated: boolean,
 ): Promise<DatabaseInstance> {
-  const image = migrated ? await (migratedImage ??= createImage()) : undefined;
+  const template = migrated
+    ? await (migratedTemplate ??= createTemplate())
+    : undefined;
   let connected = false;
   return {
     connect() {
@@ -22,40 +25,41 @@ export async function createSqlite(
         throw new Error('SQLite does not support replicas.');
       }
       connected = true;
-      return open(image);
+      return open(template);
     },
   };
 }
 
-async function createImage(): Promise<Buffer> {
+async function createTemplate(): Promise<Template> {
   const knex = open();
   try {
     await migrate(knex);
     const connection: Connection = await knex.client.acquireConnection();
-    const image = connection.serialize();
     await knex.client.releaseConnection(connection);
-    return image;
+    return {
+      image: connection.serialize(),
+      recycled: new RecycledConnections(connection),
+    };
   } finally {
     await knex.destroy();
   }
 }
 
-function open(image?: Buffer): Knex {
-  return knexFactory({
+function open(template?: Template): Knex {
+  const knex = knexFactory({
     client: 'better-sqlite3',
     // better-sqlite3 accepts a serialized database in place of a file name.
-    connection: { filename: (image ?? ':memory:') as string },
+    connection: { filename: (template?.image ?? ':memory:') as string },
     useNullAsDefault: true,
-    pool: {
-      min: 1,
-      max: 1,
-      afterCreate: (
-        connection: Connection,
-        done: (error: Error | null, connection: Connection) => void,
-      ) => {
-        connection.pragma('foreign_keys = ON');
-        done(null, connection);
-      },
-    },
+    pool: { min: 1, max: 1 },
   });
+  if (template) {
+    const { client } = knex;
+    const openCopy = client.acquireRawConnection.bind(client);
+    client.acquireRawConnection = async () =>
+      template.recycled.take() ?? openCopy();
+    client.destroyRawConnection = async (connection: Connection) =>
+      template.recycled.release(connection);
+  }
+  return knex;
 }
