@@ -1,7 +1,7 @@
 // @ts-check
-const { createRequire } = require('node:module');
 const { speedUpComputedStyle } = require('./computedStyle');
 const { speedUpLabels } = require('./labels');
+const { removeLeakedStyleSheets } = require('./styleSheets');
 
 /** Without a nonce, Material UI searches the page for one for each style sheet. */
 const PAGE = '<!DOCTYPE html><meta property="csp-nonce" content="test">';
@@ -81,21 +81,6 @@ function installBrowserGlobals() {
     window.sessionStorage.clear();
     window.history.replaceState(null, '', '/');
   };
-}
-
-/**
- * Material UI 4 attaches an element's own style sheet while it renders, and
- * never removes it if React discards that render. Each one slows down every
- * later query, and retains the props of its element.
- */
-function removeLeakedStyleSheets() {
-  /** @type {typeof import('jss')} */
-  const { default: jss, sheets } = createRequire(
-    require.resolve('@material-ui/core'),
-  )('jss');
-  sheets.registry
-    .filter(sheet => sheet.options.link)
-    .forEach(sheet => jss.removeStyleSheet(sheet));
 }
 
 module.exports = { installBrowserGlobals };

@@ -16,26 +16,6 @@ const BROWSER_PACKAGES = [
  * @returns {import('@jest/types').Config.InitialProjectOptions}
  */
 function project(platform) {
-  const swc = (
-    /** @type {object} */ parser,
-    ignoreDynamic = platform === 'node',
-  ) =>
-    /** @type {[string, Record<string, unknown>]} */ ([
-      require.resolve('@backstage/cli/config/jestSwcTransform'),
-      {
-        // Node.js runs import() itself. Browser packages are not valid modules
-        // for Node.js, so their import() becomes require().
-        module: {
-          ignoreDynamic,
-          exportInteropAnnotation: true,
-        },
-        jsc: {
-          parser,
-          target: 'es2022',
-          transform: { react: { runtime: 'automatic' } },
-        },
-      },
-    ]);
   return {
     displayName: platform,
     rootDir: root,
@@ -44,14 +24,8 @@ function project(platform) {
     runner: require.resolve('./runner'),
     testEnvironmentOptions: { platform },
     cacheDirectory: path.join(root, 'node_modules/.cache/promotions/jest'),
-    transformIgnorePatterns: [],
-    transform: {
-      // The command line loads its own TypeScript modules with import().
-      '/packages/cli/src/.*\\.ts$': swc({ syntax: 'typescript' }, false),
-      '\\.m?js$': swc({ syntax: 'ecmascript' }),
-      '\\.ts$': swc({ syntax: 'typescript' }),
-      '\\.tsx$': swc({ syntax: 'typescript', tsx: true }),
-    },
+    // The runner compiles the files itself.
+    transform: {},
   };
 }
 

@@ -1,13 +1,15 @@
 // @ts-check
-const { createScriptTransformer } = require('@jest/transform');
 const fs = require('node:fs');
 const Module = require('node:module');
 const path = require('node:path');
+const { compile, enableBytecodeCache } = require('../compile');
 require('./workerThreads');
 
 /** Modules that may hold the state of a test. Each test file gets its own copy. */
 const PER_FILE = /\.test\.tsx?$|[\\/](__testUtils__[\\/]|setupTests\.ts$)/;
 const ES_MODULE = /^(import|export)\b(?!\()/m;
+const BACKSTAGE = /node_modules[\\/]@backstage[\\/]/;
+const COMMAND_LINE = /packages[\\/]cli[\\/]src[\\/]/;
 const ASSETS = ['.css', '.svg', '.png', '.jpg', '.gif', '.woff', '.woff2'];
 
 /** A CSS module in which each class has its own name. */
@@ -23,29 +25,35 @@ const loading = [];
 const isPerFile = file => PER_FILE.test(file) && !file.includes('node_modules');
 
 /**
- * Lets `require` load TypeScript, through Jest's transform cache. For the
- * browser platform it also loads what only a bundler can: styles, images, and
- * ES modules whose imports Node.js cannot resolve.
- *
- * @param {import('@jest/types').Config.ProjectConfig} config
+ * @param {string} file
+ * @param {string} source
  * @param {boolean} browser
  */
-async function installLoaders(config, browser) {
-  const transformer = await createScriptTransformer(config);
+function chooseModuleOptions(file, source, browser) {
+  if (browser) {
+    // Like a bundler, load only the parts of Backstage that are used.
+    return BACKSTAGE.test(file) ? { lazy: { patterns: ['.'] } } : {};
+  }
+  // Node.js runs import() itself, but cannot load the command line's TypeScript.
+  // Files without one get no option, so that `register` reuses their code.
+  return source.includes('import(') && !COMMAND_LINE.test(file)
+    ? { ignoreDynamic: true }
+    : {};
+}
+
+/**
+ * Lets `require` load TypeScript. For the browser platform it also loads what
+ * only a bundler can: styles, images, and ES modules whose imports Node.js
+ * cannot resolve.
+ *
+ * @param {boolean} browser
+ */
+function installLoaders(browser) {
   /** @type {(module: any, file: string) => void} */
   const transform = (module, file) => {
-    const { code } = transformer.transformSource(
-      file,
-      fs.readFileSync(file, 'utf8'),
-      {
-        instrument: false,
-        supportsDynamicImport: !browser,
-        supportsExportNamespaceFrom: false,
-        supportsStaticESM: false,
-        supportsTopLevelAwait: false,
-      },
-    );
-    module._compile(code, file, 'commonjs');
+    const source = fs.readFileSync(file, 'utf8');
+    const options = chooseModuleOptions(file, source, browser);
+    module._compile(compile(file, source, options), file, 'commonjs');
   };
   const loaders = require.extensions;
   const native = loaders['.js'];
@@ -71,9 +79,7 @@ async function installLoaders(config, browser) {
         : path.basename(file);
     };
   }
-  /** @type {any} */ (Module).enableCompileCache?.(
-    path.join(config.cacheDirectory, 'compiled'),
-  );
+  enableBytecodeCache();
   process.setSourceMapsEnabled(true);
   // Reading the source maps of dependencies takes seconds and much memory.
   Module.setSourceMapsSupport?.(true, { nodeModules: false });

@@ -54,7 +54,7 @@ beforeAll(() => {
 });
 afterAll(() => fs.rmSync(folder, { recursive: true }));
 
-/** Runs Jest on the files above, and returns the status of each file and test. */
+/** Runs Jest on the files above, and returns its first and last progress, and each status. */
 async function runJest(suite: string, ...patterns: string[]) {
   const [{ runner, testEnvironmentOptions }] = config.projects as Array<
     Record<string, unknown>
@@ -66,7 +66,7 @@ async function runJest(suite: string, ...patterns: string[]) {
     rootDir: folder,
     cacheDirectory: path.join(folder, '.cache'),
   };
-  const stdout = await new Promise<string>(resolve =>
+  const [stdout, stderr] = await new Promise<string[]>(resolve =>
     execFile(
       process.execPath,
       [
@@ -77,7 +77,7 @@ async function runJest(suite: string, ...patterns: string[]) {
         ...patterns,
       ],
       { env: { ...process.env, PROMOTIONS_TEST_SUITE: suite } },
-      (_, output) => resolve(output),
+      (_, ...output) => resolve(output),
     ),
   );
   const { success, testResults }: Report = JSON.parse(stdout);
@@ -85,13 +85,19 @@ async function runJest(suite: string, ...patterns: string[]) {
     [path.basename(file.name), file.status],
     ...file.assertionResults.map(({ title, status }) => [title, status]),
   ]);
-  return { success, ...Object.fromEntries(statuses) };
+  const progress = stderr.match(/(?<=^Progress: ).*(?= after \d+ s$)/gm) ?? [];
+  return {
+    success,
+    progress: [progress[0], progress.at(-1)],
+    ...Object.fromEntries(statuses),
+  };
 }
 
 describe('the Jest runner', () => {
   it('runs the unit tests with shared modules and clean globals, and reports every failure', async () => {
     expect(await runJest('unit')).toEqual({
       success: false,
+      progress: ['1 of 5 test files (20%)', '5 of 5 test files (100%)'],
       'a.test.js': 'passed',
       'leaves global changes behind': 'passed',
       'b.test.js': 'passed',
@@ -109,6 +115,7 @@ describe('the Jest runner', () => {
   it('runs all other tests in the integration suite, integration files first', async () => {
     expect(Object.entries(await runJest('integration', '/[abc]\\.'))).toEqual([
       ['success', true],
+      ['progress', ['1 of 3 test files (33%)', '3 of 3 test files (100%)']],
       ['c.integration.test.js', 'passed'],
       ['needs a program', 'passed'],
       ['a.test.js', 'passed'],

@@ -3,10 +3,14 @@ const { Worker } = require('jest-worker');
 const fs = require('node:fs');
 const { tmpdir } = require('node:os');
 const { join } = require('node:path');
+const { createProgress } = require('./progress');
 const { isIntegrationFile, isOmitted, selectedSuite } = require('./suites');
 
 /** @typedef {import('@jest/test-result').Test} Test */
 /** @typedef {import('@jest/test-result').TestResult} TestResult */
+
+/** A new worker needs as long to load and warm up as to run this many files. */
+const FILES_PER_EXTRA_WORKER = 50;
 
 /**
  * A Jest runner whose workers load each module once, instead of once per test
@@ -38,6 +42,7 @@ module.exports = class SharedModulesRunner {
     // Without cached durations Jest sorts by file size, which starts these last.
     queue.sort((a, b) => Number(tendsToBeSlow(b)) - Number(tendsToBeSlow(a)));
 
+    const countFile = createProgress(queue.length);
     const restoreTmpdir = suite === 'unit' ? useLinkedTmpdir() : undefined;
 
     // A worker has either browser globals or none, so it serves one platform.
@@ -70,6 +75,8 @@ module.exports = class SharedModulesRunner {
         } catch (error) {
           await onStart(test);
           await onFailure(test, error);
+        } finally {
+          countFile();
         }
         // A failed test may leave work running that would fail later files.
         await worker.end();
@@ -79,11 +86,19 @@ module.exports = class SharedModulesRunner {
     };
 
     const platforms = [...new Set(queue.map(platformOf))].sort();
+    /** @type {unknown[]} */
+    const started = [];
+    const needsWorker = (/** @type {unknown} */ platform) =>
+      queue.filter(test => platformOf(test) === platform).length >
+      started.filter(it => it === platform).length * FILES_PER_EXTRA_WORKER;
     await Promise.all(
       Array.from({ length: globalConfig.maxWorkers }, async (_, slot) => {
         // Workers start on different platforms, which spreads the real waiting.
-        for (let step = 0; step < platforms.length; step++) {
-          await runPlatform(platforms[(slot + step + 1) % platforms.length]);
+        let platform = platforms[(slot + 1) % platforms.length];
+        while (platform && !watcher.isInterrupted()) {
+          started.push(platform);
+          await runPlatform(platform);
+          platform = platforms.find(needsWorker);
         }
       }),
     ).finally(restoreTmpdir);
@@ -121,8 +136,9 @@ function startWorker() {
     maxRetries: 0,
     forkOptions: {
       serialization: 'json',
-      // A larger young generation means fewer garbage collections.
-      execArgv: ['--max-semi-space-size=64'],
+      // A larger young generation means fewer garbage collections. Parallel
+      // collection only adds work, because the workers occupy all cores.
+      execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'],
     },
   });
   worker.getStdout().pipe(process.stdout, { end: false });

@@ -6,6 +6,7 @@ const { dirname, join } = require('node:path');
 const { installBrowserGlobals } = require('./browser');
 const { createJestObject } = require('./jestObject');
 const loaders = require('./loaders');
+const { retainStyleSheets } = require('./styleSheets');
 const { isIntegrationFile, keepTestsOf } = require('./suites');
 
 /** @typedef {import('@jest/types').Config.ProjectConfig} ProjectConfig */
@@ -30,17 +31,17 @@ const HOOKS = /** @type {const} */ ([
  */
 const libraryHooks = [];
 
-/** @type {Promise<() => void> | undefined} */
+/** @type {(() => void) | undefined} */
 let prepared;
 
 /**
  * @param {ProjectConfig} config
- * @returns {Promise<() => void>} undoes the global changes of a test file
+ * @returns {() => void} undoes the global changes of a test file
  */
-async function prepare(config) {
+function prepare(config) {
   const browser = config.testEnvironmentOptions.platform === 'browser';
   const resetPage = browser ? installBrowserGlobals() : undefined;
-  await loaders.installLoaders(config, browser);
+  loaders.installLoaders(browser);
   const jest = createJestObject(config);
   Object.assign(globalThis, { jest });
   const env = { ...process.env };
@@ -80,7 +81,7 @@ function loadCircus(file) {
  * nothing if all tests of the file belong to the other suite
  */
 async function runFile({ path, config, globalConfig, suite }) {
-  const reset = await (prepared ??= prepare(config));
+  const reset = (prepared ??= prepare(config));
   const start = Date.now();
   let inOtherSuite = false;
   const noop = () => {};
@@ -91,6 +92,9 @@ async function runFile({ path, config, globalConfig, suite }) {
      * @param {import('@jest/types').Circus.State} state
      */
     handleTestEvent({ name }, { rootDescribeBlock: root }) {
+      if (name === 'test_fn_success' && 'document' in globalThis) {
+        retainStyleSheets();
+      }
       if (name === 'run_start' && root.children.length > 0) {
         inOtherSuite = !keepTestsOf(root, suite, isIntegrationFile(path));
         root.hooks = inOtherSuite ? [] : root.hooks;
