@@ -175,14 +175,17 @@ export const suites = {
   integration: {
     workflows: { command: ['actionlint'], programs: ['actionlint'] },
     'api-reports': { ...apiReports(), background: true },
-    // Mostly uses one core, which leaves the other to the API reports.
-    properties: jest(
-      'properties',
-      { PROMOTIONS_PROPERTY_RUNS: 'full' },
-      '--testTimeout=120000',
-      '(promotions-common/.*|partialSnapshots.)properties',
-      'windows/monthly',
-    ),
+    properties: {
+      ...jest(
+        'properties',
+        { PROMOTIONS_PROPERTY_RUNS: 'full' },
+        // In the background, a test may wait for most of the suite.
+        '--testTimeout=3600000',
+        '(promotions-common/.*|partialSnapshots.)properties',
+        'windows/monthly',
+      ),
+      background: true,
+    },
     scenarios: {
       ...jest(
         'scenarios',
