@@ -35,7 +35,7 @@ function compile(filename, source, moduleOptions) {
     .update(JSON.stringify([COMPILER_VERSION, options]))
     .update(source)
     .digest('hex');
-  const cached = path.join(CACHE, 'register', key);
+  const cached = path.join(CACHE, 'commonjs', key);
   try {
     return fs.readFileSync(cached, 'utf8');
   } catch {

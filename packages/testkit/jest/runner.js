@@ -9,7 +9,7 @@ const { isIntegrationFile, isOmitted, selectedSuite } = require('./suites');
 /** @typedef {import('@jest/test-result').Test} Test */
 /** @typedef {import('@jest/test-result').TestResult} TestResult */
 
-/** A new worker needs as long to load and warm up as to run this many files. */
+/** A new worker needs as long to load and warm up as to run this many unit test files. */
 const FILES_PER_EXTRA_WORKER = 50;
 
 /**
@@ -88,9 +88,10 @@ module.exports = class SharedModulesRunner {
     const platforms = [...new Set(queue.map(platformOf))].sort();
     /** @type {unknown[]} */
     const started = [];
+    const filesPerWorker = suite === 'unit' ? FILES_PER_EXTRA_WORKER : 0;
     const needsWorker = (/** @type {unknown} */ platform) =>
       queue.filter(test => platformOf(test) === platform).length >
-      started.filter(it => it === platform).length * FILES_PER_EXTRA_WORKER;
+      started.filter(it => it === platform).length * filesPerWorker;
     await Promise.all(
       Array.from({ length: globalConfig.maxWorkers }, async (_, slot) => {
         // Workers start on different platforms, which spreads the real waiting.

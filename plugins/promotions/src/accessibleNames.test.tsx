@@ -11,6 +11,7 @@ import {
 import { FakePromotionsApi } from './__testUtils__/FakePromotionsApi';
 import { openPanel, openRequest } from './__testUtils__/openPanel';
 import { renderPage } from './__testUtils__/render';
+import { PromotionsTab } from './pipeline/PromotionsTab';
 
 /**
  * Returns controls whose accessible name lacks their visible text, which breaks
@@ -57,6 +58,7 @@ describe('accessible names contain the visible text', () => {
       ),
       'prod',
       { freight: 'id-of-calm-fox' },
+      <PromotionsTab />,
     );
     expect(misnamed()).toEqual([]);
   });
@@ -71,6 +73,8 @@ describe('accessible names contain the visible text', () => {
       });
       const view = await openRequest(
         new FakePromotionsApi(guardedBoard({}, [requirement])),
+        undefined,
+        <PromotionsTab />,
       );
       await view.findByRole('button', {
         name: /^Withdraw (approval|rejection)/,
@@ -91,9 +95,14 @@ describe('accessible names contain the visible text', () => {
   });
 
   it('in the history', async () => {
-    await openPanel(new FakePromotionsApi(straightBoard()), 'prod', {
-      view: 'History',
-    });
+    await openPanel(
+      new FakePromotionsApi(straightBoard()),
+      'prod',
+      {
+        view: 'History',
+      },
+      <PromotionsTab />,
+    );
     expect(misnamed()).toEqual([]);
   });
 });

@@ -13,18 +13,22 @@ import { hideLibraryWarnings } from './__testUtils__/libraryWarnings';
 // 10 s polls, which would hide a missing refresh.
 configure({ asyncUtilTimeout: 9000 });
 
-// Printing the page is slow, and a wait discards the errors of its attempts.
-// When it times out, it calls this again with the diagnostics enabled.
+// Printing the page is slow, and a wait discards all errors but the last. During
+// a wait, the page is therefore printed only when the message is read.
 configure({
   getElementError(message, container) {
-    const isAttempt = Reflect.get(
+    const describe = () => `${message ?? ''}\n\n${prettyDOM(container)}`;
+    const isWaiting = Reflect.get(
       getConfig(),
       '_disableExpensiveErrorDiagnostics',
     );
-    const page = isAttempt ? '' : `\n\n${prettyDOM(container)}`;
-    return Object.assign(new Error(`${message ?? ''}${page}`), {
-      name: 'TestingLibraryElementError',
-    });
+    const error = isWaiting
+      ? Object.defineProperty(new Error(), 'message', {
+          configurable: true,
+          get: describe,
+        })
+      : new Error(describe());
+    return Object.assign(error, { name: 'TestingLibraryElementError' });
   },
 });
 

@@ -31,7 +31,10 @@ const readSettings = (connection: Connection) =>
 export class RecycledConnections {
   readonly #idle: Connection[] = [];
   readonly #settings: string;
-  /** In order of creation, so that a table precedes those that refer to it. */
+  /**
+   * In order of creation, so that a table precedes those that refer to it.
+   * `sqlite_sequence` is first, because inserts into the others update it.
+   */
   readonly #tables: Array<{ name: unknown; rows: unknown[][] }>;
 
   /** @param original - a database in the state to restore */

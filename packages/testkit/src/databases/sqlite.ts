@@ -3,7 +3,7 @@ import knexFactory, { Knex } from 'knex';
 import { Connection, RecycledConnections } from './RecycledConnections';
 import { DatabaseInstance } from './types';
 
-/** The sources of migrated databases. */
+/** A serialized migrated database, and the copies of it that are free again. */
 interface Template {
   image: Buffer;
   recycled: RecycledConnections;

@@ -7,6 +7,7 @@ const running = new Map();
 process.on('SIGINT', () => {});
 
 process.on('message', ({ id, call }) => {
+  // A message without a call terminates the command.
   if (!call) {
     running.get(id)?.kill();
     return;
@@ -14,7 +15,7 @@ process.on('message', ({ id, call }) => {
   const { args, cwd, env, input } = call;
   const respond = (error, stdout = Buffer.alloc(0), stderr = '') => {
     running.delete(id);
-    const failure = error && (`${stderr}`.trim() || `code ${error.code}`);
+    const failure = error && (`${stderr}`.trim() || error.message);
     process.send({ id, result: { stdout, failure } }, () => {});
   };
   try {

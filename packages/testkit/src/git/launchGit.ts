@@ -25,6 +25,9 @@ function startLauncher() {
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
   const fail = () => {
+    if (launcher !== child) {
+      return;
+    }
     launcher = undefined;
     const failure = 'The process that starts git has exited.';
     pending.forEach(resolve => resolve({ stdout: Buffer.alloc(0), failure }));

@@ -15,7 +15,11 @@ const openApiSchema = JSON.parse(
 );
 
 function ajv() {
-  return new Ajv2020({ strict: false, validateFormats: false });
+  return new Ajv2020({
+    strict: false,
+    validateFormats: false,
+    code: { optimize: false },
+  });
 }
 
 describe('the OpenAPI document', () => {

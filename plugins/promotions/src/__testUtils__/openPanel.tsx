@@ -10,6 +10,7 @@ export async function openPanel(
   api: FakePromotionsApi,
   stage: string,
   options: { view?: string; section?: StageView; freight?: string } = {},
+  page = <Stages />,
 ) {
   const { view, section = 'why', freight } = options;
   const search = new URLSearchParams({
@@ -17,7 +18,7 @@ export async function openPanel(
     view: section,
     ...(freight && { freight }),
   });
-  renderOnEntity(<Stages />, api, { search: `?${search}`, me: api.me });
+  renderOnEntity(page, api, { search: `?${search}`, me: api.me });
   const panel = within(
     await screen.findByRole('dialog', { name: `Stage ${stage}` }),
   );
@@ -31,8 +32,9 @@ export async function openPanel(
 export async function openRequest(
   api: FakePromotionsApi,
   search = '?stage=prod&request=id-of-calm-fox',
+  page = <Stages />,
 ) {
-  renderOnEntity(<Stages />, api, { search, me: api.me });
+  renderOnEntity(page, api, { search, me: api.me });
   return findRequest();
 }
 

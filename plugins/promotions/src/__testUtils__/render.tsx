@@ -1,5 +1,10 @@
 import { ReactElement } from 'react';
 import {
+  coreExtensionData,
+  createExtension,
+  createFrontendModule,
+} from '@backstage/frontend-plugin-api';
+import {
   mockApis,
   renderInTestApp,
   renderTestApp,
@@ -21,6 +26,19 @@ import { people, podinfo } from './entity';
 import { FakePromotionsApi } from './FakePromotionsApi';
 
 const entityPage = { '/catalog/:namespace/:kind/:name': entityRouteRef };
+
+/** Backstage's sidebar is slow to render. plugin.test.tsx uses the whole app. */
+const withoutSidebar = createFrontendModule({
+  pluginId: 'app',
+  extensions: [
+    createExtension({
+      name: 'nav',
+      attachTo: { id: 'app/layout', input: 'nav' },
+      output: [coreExtensionData.reactElement],
+      factory: () => [coreExtensionData.reactElement(<nav />)],
+    }),
+  ],
+});
 
 /** Returns the plugin's analytics events, without those of Backstage itself. */
 function actionsIn(analytics: ReturnType<typeof mockApis.analytics>) {
@@ -64,7 +82,7 @@ export function renderPage(
 ) {
   const analytics = mockApis.analytics();
   renderTestApp({
-    features: [promotionsPlugin],
+    features: [promotionsPlugin, withoutSidebar],
     apis: [
       [promotionsApiRef, api],
       [promotionsFleetApiRef, fleet],

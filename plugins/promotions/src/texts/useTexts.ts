@@ -43,6 +43,7 @@ export interface Texts {
 
 /** Returns the plugin's translation function. */
 export function useTexts(): Texts {
+  // Without the cast, TypeScript would compute `TranslationFunction` anyway.
   const ref = promotionsTranslationRef as unknown as TranslationRef;
   return useTranslationRef(ref).t as unknown as Texts;
 }

@@ -14,6 +14,7 @@ import {
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openPanel } from '../../__testUtils__/openPanel';
 import { renderOnEntity } from '../../__testUtils__/render';
+import { Stages } from '../../__testUtils__/Stages';
 import { PromotionsTab } from '../PromotionsTab';
 
 /** 6.5.0 and 6.5.1. */
@@ -61,8 +62,12 @@ const reverted: Partial<BoardStage> = {
 const apiWith = (prod: Partial<BoardStage>) =>
   new FakePromotionsApi(guardedBoard(prod));
 
-async function card(stage: Partial<BoardStage>, api = apiWith(stage)) {
-  renderOnEntity(<PromotionsTab />, api);
+async function card(
+  stage: Partial<BoardStage>,
+  api = apiWith(stage),
+  page = <Stages />,
+) {
+  renderOnEntity(page, api);
   const prod = within(await screen.findByRole('article', { name: 'prod' }));
   return {
     prod,
@@ -134,7 +139,7 @@ describe('a stage that was changed outside Promotions', () => {
   });
 
   it('has the change in its history, and no longer has the version', async () => {
-    await card(reverted);
+    await card(reverted, apiWith(reverted), <PromotionsTab />);
     expect(
       await screen.findByText(/^Sam changed prod to 6.5.0 .*commit 4e1c0aa7/),
     ).toBeVisible();
@@ -298,7 +303,11 @@ it('distinguishes a rollback in the cluster from one that had no effect', async 
       ? { ...it, status: { ...it.status, rolledBackFrom } }
       : it,
   );
-  await card({}, new FakePromotionsApi({ ...board, freight }));
+  await card(
+    {},
+    new FakePromotionsApi({ ...board, freight }),
+    <PromotionsTab />,
+  );
   await userEvent.click(screen.getByText('Rollback attempted'));
   expect(
     await screen.findByText(

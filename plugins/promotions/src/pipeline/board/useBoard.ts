@@ -68,17 +68,17 @@ export function useBoard(
 
   const [cache, setCache] = useState<FreightCache>(EMPTY_CACHE);
   const [loadingOlder, setLoadingOlder] = useState(false);
-  const older = cache.pipelineId === pipelineId ? cache : EMPTY_CACHE;
+  const cached = cache.pipelineId === pipelineId ? cache : EMPTY_CACHE;
 
   // Keep freight that newer freight has pushed out of later responses. In an
   // effect, this would render the whole tab twice for each board.
-  if (data && data !== older.board) {
+  if (data && data !== cached.board) {
     setCache({
       pipelineId,
       board: data,
-      freight: mergeFreight(freightOf(data), older.freight),
+      freight: mergeFreight(freightOf(data), cached.freight),
       cursor:
-        older.cursor === undefined ? data.nextFreightCursor : older.cursor,
+        cached.cursor === undefined ? data.nextFreightCursor : cached.cursor,
     });
   }
 
@@ -102,13 +102,13 @@ export function useBoard(
   );
 
   const loadOlder = useCallback(async () => {
-    if (!pipelineId || !older.cursor) {
+    if (!pipelineId || !cached.cursor) {
       return;
     }
     setLoadingOlder(true);
     try {
       const page = await api.listFreight(pipelineId, {
-        cursor: older.cursor,
+        cursor: cached.cursor,
         limit: OLDER_PAGE_SIZE,
       });
       add(pipelineId, page.items, { cursor: page.nextCursor ?? null });
@@ -116,12 +116,12 @@ export function useBoard(
       errorApi.post(toError(e));
     }
     setLoadingOlder(false);
-  }, [api, add, errorApi, pipelineId, older.cursor]);
+  }, [api, add, errorApi, pipelineId, cached.cursor]);
 
   const isMissing =
     requiredFreightId !== undefined &&
-    older.freight.length > 0 &&
-    !older.freight.some(({ id }) => id === requiredFreightId);
+    cached.freight.length > 0 &&
+    !cached.freight.some(({ id }) => id === requiredFreightId);
   useEffect(() => {
     if (isMissing && pipelineId) {
       api.getFreight?.(pipelineId, requiredFreightId).then(
@@ -150,7 +150,7 @@ export function useBoard(
     [api, add, pipelineId],
   );
 
-  const { freight } = data ? older : EMPTY_CACHE;
+  const { freight } = data ? cached : EMPTY_CACHE;
   const freightById = useMemo(
     () => new Map(freight.map(item => [item.id, item])),
     [freight],
@@ -162,7 +162,7 @@ export function useBoard(
     error,
     loading,
     refresh,
-    hasOlder: Boolean(older.cursor),
+    hasOlder: Boolean(cached.cursor),
     loadingOlder,
     loadOlder,
     find,
