@@ -25,8 +25,9 @@ rememberTools();
 orExit(() => ensurePrograms(programs));
 
 const { passed, failed } = await runStages(stages, {
-  // Each check uses one core. Test stages use all cores themselves.
-  concurrency: suite === 'check' ? 2 : 1,
+  // Each check uses one core, and three take about equally long. Test stages use
+  // all cores themselves.
+  concurrency: suite === 'check' ? 3 : 1,
 });
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed > 0 ? 1 : 0;
