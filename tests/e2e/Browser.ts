@@ -164,7 +164,7 @@ export class Browser {
     return new Browser(await chromium.launch(await Browser.options()), demo);
   }
 
-  /** Opens a new browser context and signs the user in. */
+  /** Opens a blank page in a new browser context, with the user signed in. */
   async person(
     user: UserName,
     options: {
@@ -172,24 +172,26 @@ export class Browser {
       height?: number;
       colorScheme?: 'light' | 'dark';
       input?: InputName;
+      /** Starts without a session, to test the sign-in page. */
+      isSignedOut?: boolean;
     } = {},
   ): Promise<Person> {
     const { width = 1440, height = 1000, colorScheme = 'light' } = options;
+    // Loading the app only to sign in would take seconds for each person.
+    const localStorage = options.isSignedOut
+      ? []
+      : [{ name: 'promotions.demo.user', value: `user:default/${user}` }];
     const context = await this.browser.newContext({
       viewport: { width, height },
       colorScheme,
       reducedMotion: 'reduce',
+      storageState: {
+        cookies: [],
+        origins: [{ origin: this.demo.url, localStorage }],
+      },
     });
     const page = await context.newPage();
     page.setDefaultTimeout(30_000);
-    await page.goto(`${this.demo.url}/catalog`);
-    await page
-      .getByRole('button', { name: `Sign in as ${NAMES[user]}` })
-      .click();
-    await page
-      .getByRole('heading', { name: /catalog/i })
-      .first()
-      .waitFor();
     return new Person(page, this.demo, INPUTS[options.input ?? 'mouse'](page));
   }
 

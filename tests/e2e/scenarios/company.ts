@@ -31,7 +31,7 @@ export const company: Scenario = {
   name: 'the demo is a company with weeks of history, and its tour works',
   history: true,
   async run({ demo, person }) {
-    const rita = await person('rita');
+    const rita = await person('rita', { isSignedOut: true });
     await signInAsSuggested(rita);
     await expectHistory(demo);
     await expectCommits(demo);
@@ -42,7 +42,6 @@ export const company: Scenario = {
 
 async function signInAsSuggested(rita: Person) {
   const { page } = rita;
-  await page.evaluate(() => localStorage.clear());
   await rita.open('/');
   await page
     .getByRole('group', { name: 'Start here' })

@@ -24,7 +24,9 @@ export const legacy: Scenario[] = [
         );
       });
 
-      const rita = await person('rita');
+      const rita = await person('rita', { isSignedOut: true });
+      await rita.open('/catalog');
+      await rita.button('Sign in as Rita Release').click();
       const link = (name: string) =>
         rita.page.getByRole('link', { name, exact: true }).first();
       // Other scenarios add components, which push these off the first page.

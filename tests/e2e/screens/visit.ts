@@ -32,7 +32,7 @@ export async function visit(
   );
   for (const { scheme, screen } of rounds) {
     const { name, user = 'rita', path } = screen;
-    const viewer = people.get(user) ?? (await person(user));
+    const viewer = people.get(user) ?? (await loadApp(await person(user)));
     people.set(user, viewer);
     const { page } = viewer;
     try {
@@ -55,6 +55,15 @@ export async function visit(
   }
   await Promise.all([...people.values()].map(viewer => viewer.leave()));
   return problems;
+}
+
+async function loadApp(viewer: Person): Promise<Person> {
+  await viewer.open('/catalog');
+  await viewer.page
+    .getByRole('heading', { name: /catalog/i })
+    .first()
+    .waitFor();
+  return viewer;
 }
 
 async function open(page: Page, path: string, screen: Screen) {
