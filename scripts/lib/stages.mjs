@@ -103,7 +103,7 @@ const ALL_ON_POSTGRES = {
  * - `env`: added to the environment
  * - `filteredEnv`: overrides `env` if the caller passes arguments
  * - `background`: runs beside the other stages, at the lowest priority. Only
- *   for stages without timeouts.
+ *   for stages that do not depend on real time.
  * - `before()`
  * - `count()`: the passed and failed tests. Defaults to the counts in the
  *   output, or to one test.
