@@ -10,6 +10,9 @@ const PODINFO = '/catalog/default/component/podinfo';
 
 const link = (name: string) => screen.findByRole('link', { name });
 
+// These tests compile Backstage's catalog pages on first use.
+jest.setTimeout(120_000);
+
 describe('legacy frontend system', () => {
   it('shows the tab for an entity with a pipeline', async () => {
     renderLegacyApp(

@@ -37,6 +37,9 @@ const mountedRoutes = {
   '/catalog/:namespace/:kind/:name': entityRouteRef,
 };
 
+// These tests compile Backstage's catalog pages on first use.
+jest.setTimeout(120_000);
+
 describe('promotionsPlugin', () => {
   it('provides the configurable extensions', () => {
     const ids = [
