@@ -26,7 +26,7 @@ const readSettings = (connection: Connection) =>
 
 /**
  * Restores the rows of used SQLite databases, so that later tests reuse their
- * compiled statements. Compiling costs a typical test more than running them.
+ * compiled statements.
  */
 export class RecycledConnections {
   readonly #idle: Connection[] = [];

@@ -20,7 +20,7 @@ export function Stages() {
   const focusRecovery = useFocusRecovery();
   return data.length > 0 ? (
     <div {...focusRecovery}>
-      <StaleAlert />{' '}
+      <StaleAlert />
       <PipelineView
         pipelines={data}
         pipeline={data[0]}
