@@ -4,6 +4,7 @@
  * per file. The tests of single rules, routes and steps stay in `npm test`.
  */
 export const SCENARIO_TESTS = [
+  'packages/backend/src/demoConfig.test.ts',
   'packages/cli/src/commands/restore.test.ts',
   'packages/cli/src/init/draftPipeline.test.ts',
   'packages/cli/src/validate/command.test.ts',
@@ -11,6 +12,7 @@ export const SCENARIO_TESTS = [
   'plugins/promotions-backend/src/database/migrations/orderMigration.test.ts',
   'plugins/promotions-backend/src/database/migrations/outsideMigration.test.ts',
   'plugins/promotions-backend/src/database/migrations/rollbackMigration.test.ts',
+  'plugins/promotions-backend/src/database/migrations/taskAuthorizationMigration.test.ts',
   'plugins/promotions-backend/src/engine/approvals/approvedPlans.test.ts',
   'plugins/promotions-backend/src/engine/approvals/boundPlans.test.ts',
   'plugins/promotions-backend/src/engine/InputRefresher.test.ts',
@@ -24,8 +26,11 @@ export const SCENARIO_TESTS = [
   'plugins/promotions-backend-module-git/src/filters/filters.test.ts',
   'plugins/promotions-backend-module-git/src/steps/outages.test.ts',
   'plugins/promotions-backend-module-oci/src/sources/idleImages.test.ts',
+  'tests/architecture/releaseTags.test.ts',
+  'tests/docs/docs.test.ts',
   'tests/docs/events.test.ts',
   'tests/docs/reference.test.ts',
+  'tests/import/configuration.test.ts',
   'tests/released/changeLog.test.ts',
   'tests/released/commands.test.ts',
 ];
@@ -35,6 +40,9 @@ export const SCENARIO_TESTS = [
  * limit. Each takes half a minute or more, and faster tests cover its main path.
  */
 export const SLOW_TESTS = [
+  'packages/cli/src/init/trial/tryPipeline',
+  'packages/cli/src/proxy',
+  'plugins/promotions-backend/src/catalog/requestBudget',
   'plugins/promotions-backend/src/engine/queries/readBack',
   'plugins/promotions-backend/src/execution/scenarios/badDays/properties',
   'plugins/promotions-backend/src/fleet/delivery/histories',
@@ -50,9 +58,13 @@ export const SLOW_TESTS = [
   'plugins/promotions-backend-module-github/src/outsideChanges',
   'plugins/promotions-backend-module-github/src/stageBranches',
   'plugins/promotions-backend-module-kubernetes/src/flux/reconcile',
+  'plugins/promotions-backend-module-oci/src/signatures/signatureSource',
   'plugins/promotions-common/src/document/budget',
+  'tests/architecture/layers',
   'tests/docs/recipeRoles',
+  'tests/docs/typescript',
   'tests/import/kargo',
+  'tests/installation/container/container',
   'tests/journeys/renames',
   'tests/journeys/simulated',
 ].map(name => `${name}.integration.test.ts`);

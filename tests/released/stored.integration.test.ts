@@ -1,4 +1,9 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  describeEachDatabase,
+  describePostgres,
+  runsOnPostgres,
+  TestDatabases,
+} from '@promotions/testkit/databases';
 import { findLostData } from './lib/lostData';
 import { GROUPS, openStored, readStored, releases } from './lib/stored';
 
@@ -18,10 +23,13 @@ const UNBLOCKED =
 const REJECTED =
   'GET /fleet/matrix?limit=100 items[13].cells[0].stages[0].promotable: true became nothing';
 
+/** Its data passes through every migration, so CI also opens it on PostgreSQL. */
+const OLDEST = 'ec5b227';
+
 describe.each(releases())('data stored by %s', release => {
   const stored = readStored(release);
 
-  describeEachDatabase('today', databases => {
+  const tests = (databases: TestDatabases) => {
     it('is complete, and the API returns the same responses', async () => {
       const api = await openStored(
         await databases.createEmpty(),
@@ -51,5 +59,10 @@ describe.each(releases())('data stored by %s', release => {
         ),
       ).toEqual([]);
     });
-  });
+  };
+
+  describeEachDatabase('today', tests);
+  if (release === OLDEST && !runsOnPostgres(__filename)) {
+    describePostgres('today', tests);
+  }
 });

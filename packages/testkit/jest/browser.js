@@ -51,6 +51,8 @@ function installBrowserGlobals() {
   });
   speedUpComputedStyle(window);
   speedUpLabels(window);
+  // Components read NODE_ENV on every render, and the native object is slow.
+  process.env = { ...process.env };
   for (const name of FROM_NODE) {
     window[name] = Reflect.get(globalThis, name);
   }

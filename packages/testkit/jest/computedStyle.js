@@ -92,11 +92,34 @@ function speedUpComputedStyle(window) {
  * @param {string} property
  */
 function rulesWith(sheets, property) {
-  return sheets
-    .flatMap(sheet => screenRules(sheet.cssRules))
-    .filter(rule => rule.selectorText && rule.style.getPropertyValue(property))
-    .reverse()
-    .map(rule => ({ rule, subjects: subjectsOf(rule.selectorText) }));
+  return sheets.flatMap(sheet => indexSheet(sheet)(property)).reverse();
+}
+
+/** @typedef {Array<{ rule: CSSStyleRule, subjects: Set<string> }>} Rules */
+
+/** @type {WeakMap<CSSStyleSheet, { length: number, find: (property: string) => Rules }>} */
+const sheetIndices = new WeakMap();
+
+/**
+ * Finds the rules of a sheet by property. Each new sheet would otherwise cause
+ * a scan of all others.
+ *
+ * @param {CSSStyleSheet} sheet
+ */
+function indexSheet(sheet) {
+  const { length } = sheet.cssRules;
+  const cached = sheetIndices.get(sheet);
+  if (cached?.length === length) {
+    return cached.find;
+  }
+  const rules = screenRules(sheet.cssRules).filter(rule => rule.selectorText);
+  const find = memoize((/** @type {string} */ property) =>
+    rules
+      .filter(rule => rule.style.getPropertyValue(property))
+      .map(rule => ({ rule, subjects: subjectsOf(rule.selectorText) })),
+  );
+  sheetIndices.set(sheet, { length, find });
+  return find;
 }
 
 /**

@@ -22,7 +22,7 @@ const CLASS_NAMES = new Proxy(
 const loading = [];
 
 /** @param {string} file */
-const isPerFile = file => PER_FILE.test(file) && !file.includes('node_modules');
+const isPerFile = file => !file.includes('node_modules') && PER_FILE.test(file);
 
 /**
  * @param {string} file

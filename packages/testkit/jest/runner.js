@@ -56,7 +56,7 @@ module.exports = class SharedModulesRunner {
       /** @type {ReturnType<typeof startWorker> | undefined} */
       let worker;
       for (let test = next(); test; test = next()) {
-        worker ??= startWorker();
+        worker ??= startWorker(suite);
         try {
           const { path, context } = test;
           const result = await worker.runFile({
@@ -130,16 +130,26 @@ function useLinkedTmpdir() {
   };
 }
 
-function startWorker() {
+/** @param {string} suite */
+function startWorker(suite) {
   const worker = new Worker(require.resolve('./worker'), {
     exposedMethods: ['runFile'],
     numWorkers: 1,
     maxRetries: 0,
     forkOptions: {
       serialization: 'json',
-      // A larger young generation means fewer garbage collections. Parallel
-      // collection only adds work, because the workers occupy all cores.
-      execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'],
+      execArgv: [
+        // Larger generations mean fewer garbage collections. Parallel
+        // collection only adds work, because the workers occupy all cores.
+        '--max-semi-space-size=64',
+        '--initial-old-space-size=768',
+        '--no-memory-reducer',
+        '--single-threaded-gc',
+        // Unit tests end before TurboFan pays off. Node.js 22 lacks the tier below it.
+        ...(suite === 'unit' && !process.version.startsWith('v22.')
+          ? ['--no-turbofan']
+          : []),
+      ],
     },
   });
   worker.getStdout().pipe(process.stdout, { end: false });

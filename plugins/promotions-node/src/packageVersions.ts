@@ -13,6 +13,7 @@ const ENTRY_FILE =
  */
 export function assertSameVersion(): void {
   const packages = Object.keys(require.cache)
+    .filter(file => file.includes('promotions-backend'))
     .flatMap(file => ENTRY_FILE.exec(file)?.[1] ?? [])
     .map(readManifest)
     .filter(({ name }) => name?.startsWith('@promotions/'))

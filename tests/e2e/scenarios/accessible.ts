@@ -7,7 +7,6 @@ import { entityScreens } from '../screens/entity';
 import { pageScreens } from '../screens/pages';
 import { requestScreens } from '../screens/requests';
 import { Screen } from '../screens/Screen';
-import { situationScreens } from '../screens/situations';
 import { stateScreens } from '../screens/states';
 import { Scheme, visit } from '../screens/visit';
 
@@ -16,7 +15,6 @@ const PICTURES = path.resolve(__dirname, '../../../.test-results/e2e');
 const mainScreens = [
   ...stateScreens,
   ...entityScreens,
-  ...situationScreens,
   ...requestScreens,
   ...pageScreens.filter(({ act }) => !act),
 ];

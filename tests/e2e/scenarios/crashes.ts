@@ -82,6 +82,7 @@ const atStep = (uses: string): Scenario => ({
 
 const withinPush: Scenario = {
   name: 'kill -9 of the backend while git-push waits for the server: one commit and one push',
+  releaseOnly: true,
   run: async ({ demo }) => {
     const caught = await holdingPushes(demo, 'podinfo-deploy', async isHeld => {
       const { id } = await promoteUntil(

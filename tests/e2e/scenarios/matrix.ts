@@ -7,6 +7,7 @@ import { Scenario } from '../Scenario';
 
 export const matrix: Scenario = {
   name: 'a platform engineer filters the matrix, saves the view, exports it, and opens a stage by keyboard',
+  releaseOnly: true,
   async run({ demo, person }) {
     await until(
       'podinfo runs in dev',

@@ -75,6 +75,7 @@ export const people: Scenario[] = [
   },
   {
     name: 'two users promote at once and a third too late: there is one promotion, and all see it',
+    releaseOnly: true,
     async run({ demo, person }) {
       const before = await until('podinfo has freight', async () => {
         const board = await demo.board('podinfo');

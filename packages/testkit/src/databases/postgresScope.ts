@@ -12,7 +12,6 @@ export const SQL_TESTS = [
   `${BACKEND}engine/queries/`,
   `${BACKEND}fleet/`,
   `${BACKEND}engine/scenarios/archivedReleases.test.ts`,
-  `${BACKEND}engine/scenarios/partialSnapshots.properties.test.ts`,
   `${BACKEND}engine/scenarios/releases.test.ts`,
   `${BACKEND}engine/scenarios/rolledBackArtifacts.test.ts`,
   `${BACKEND}engine/scenarios/stepEffects.test.ts`,
@@ -24,8 +23,6 @@ export const SQL_TESTS = [
   `${BACKEND}service/router/scenarios/promotionChanges.test.ts`,
   `${BACKEND}service/router/scenarios/rolledBackByHand.test.ts`,
   `${BACKEND}service/router/scenarios/stepApprovals.test.ts`,
-  'tests/released/changeLog.test.ts',
-  'tests/released/stored.integration.test.ts',
 ];
 
 /** Signs that a backend test depends on the database's dialect, plans or locks. */

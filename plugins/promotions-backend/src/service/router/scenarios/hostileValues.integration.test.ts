@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describePostgres } from '@promotions/testkit/databases';
 import { outcomeOf, publishedApis } from '../__testUtils__/publishedApis';
 import {
   addressOf,
@@ -21,7 +21,8 @@ function isType(parameter: string, value: string): boolean {
   );
 }
 
-describeEachDatabase('published operations', databases => {
+// SQLite accepts every value that PostgreSQL does.
+describePostgres('published operations', databases => {
   const { setUp, shared } = publishedApis(databases);
 
   const hostile: Array<[string, string]> = [
