@@ -138,6 +138,7 @@ nav:
           - reference/conditions.md
           - reference/verification.md
           - reference/release-problems.md
+          - reference/failures.md
           - reference/rollbacks.md
           - reference/desired-state.md
           - reference/fleet.md
@@ -193,3 +194,4 @@ nav:
           - contributing/decisions/0018-partial-snapshots.md
           - contributing/decisions/0019-repeated-reports.md
           - contributing/decisions/0020-findings.md
+          - contributing/decisions/0021-evidence.md

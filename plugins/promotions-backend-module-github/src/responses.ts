@@ -187,6 +187,7 @@ export function toPullRequest(response: ListedPullRequest): PullRequest {
     sourceBranch: head.ref,
     targetBranch: base.ref,
     head: head.sha,
+    mergedAt: response.merged_at ?? undefined,
     mergedBy: response.merged_by?.login,
     draft: response.draft || undefined,
     // Before the merge, this is only a test merge commit.

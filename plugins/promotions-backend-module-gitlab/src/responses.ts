@@ -25,6 +25,7 @@ export const requestSchema = z.object({
   title: z.string(),
   description: z.string().nullable(),
   draft: z.boolean().optional(),
+  merged_at: z.string().nullish(),
   merge_user: userSchema.nullish(),
   source_branch: z.string(),
   target_branch: z.string(),
@@ -110,6 +111,7 @@ export function toPullRequest(response: GitlabRequest): PullRequest {
     draft: response.draft || undefined,
     ...(state === 'merged' && {
       mergeCommit: mergeCommitOf(response),
+      mergedAt: response.merged_at ?? undefined,
       mergedBy: response.merge_user?.username,
     }),
   };

@@ -10,6 +10,7 @@ export * from './document';
 export * from './document/templates';
 export * from './document/validation';
 export * from './execution/lifecycle';
+export * from './execution/releases';
 export * from './execution/steps';
 export * from './execution/steps/missingDigests';
 export * from './expression';
@@ -67,7 +68,9 @@ export {
   findingsOf,
   needsAttention,
   standingOfRun,
+  whyNameVersion,
 } from './views/status/boardFindings';
+export * from './views/status/departures';
 export * from './views/status/explainStage';
 export * from './views/status/matrixStates';
 export * from './views/status/namedFacts';

@@ -13,6 +13,7 @@ export { ConfigError } from './ConfigError';
 export { argoCdDeployment } from './controllers/argocd';
 export * from './controllers/argocdFacts';
 export {
+  describeFailedHooks,
   type UnhealthyResource,
   unhealthyResources,
 } from './controllers/argocdResources';

@@ -24,6 +24,8 @@ export interface PullRequest {
   mergeCommit?: string;
   /** The forge's name for the user who merged it, if the response shows that. */
   mergedBy?: string;
+  /** ISO 8601 time of the merge, if the response shows that. */
+  mergedAt?: string;
   /** Set if it is a draft, which the forge does not merge. */
   draft?: boolean;
   /**

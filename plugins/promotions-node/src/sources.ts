@@ -77,6 +77,11 @@ export interface SeenDeployment {
   revisions: string[];
   phase: 'Started' | 'Succeeded' | 'Failed';
   /**
+   * Set with `Failed` if the revisions were applied, and only their health
+   * fails. The deployment then fails after the grace period.
+   */
+  applied?: boolean;
+  /**
    * Used instead of `revisions` if it is unclear which one failed. The first
    * that matches the freight which the stage is waiting for is reported.
    */

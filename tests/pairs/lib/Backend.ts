@@ -20,6 +20,7 @@ import {
   conditionVersion,
   FindingNotification,
   normalizeStage,
+  PendingEvent,
   PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TestDatabases } from '@promotions/testkit/databases';
@@ -34,6 +35,8 @@ import { MemoryStore } from './MemoryStore';
 
 export const MINUTE = 60_000;
 export const STAGE = 'live';
+/** Follows `STAGE`, unless that is final. */
+export const NEXT = 'next';
 
 export type Reading = Pick<
   Condition,
@@ -46,7 +49,7 @@ export class Backend {
   /** The result of the last write. */
   snapshot!: PipelineSnapshot;
   /** Called after each write that notifies. */
-  onNotify: (all: FindingNotification[]) => void = () => {};
+  readonly listeners: Array<(all: FindingNotification[]) => void> = [];
   readonly access: PipelineAccess;
   readonly engine: Engine;
 
@@ -59,7 +62,7 @@ export class Backend {
     const source = store as Store;
     const overrides: Partial<Store> = {
       applyChanges: (...args) => {
-        this.onNotify(args[2].notifications ?? []);
+        this.listeners.forEach(it => it(args[2].notifications ?? []));
         return source.applyChanges(...args);
       },
     };
@@ -123,9 +126,12 @@ export class Backend {
     }));
   }
 
-  async reportDeployment(revision: string, phase: 'Succeeded' | 'Failed') {
+  async reportDeployment(
+    stage: string,
+    report: Pick<PendingEvent, 'revision' | 'phase' | 'applied'>,
+  ) {
     const at = this.tick();
-    const event = { id: at, at, stage: STAGE, target: STAGE, revision, phase };
+    const event = { id: at, at, stage, target: stage, ...report };
     if (this.store instanceof MemoryStore) {
       const events = [{ ...event, sender: CLUSTER.name, receivedAt: at }];
       await this.change(snapshot => ({ ...snapshot, events }));
@@ -139,14 +145,14 @@ export class Backend {
   }
 
   /** Stores results as the watcher does, but in one write. */
-  reportProbes(readings: Record<string, Reading>) {
+  reportProbes(name: string, readings: Record<string, Reading>) {
     return this.change((snapshot, now) => {
       const at = now.toISOString();
-      const [stage] = snapshot.pipeline.stages;
+      const stage = snapshot.pipeline.stages.find(it => it.name === name)!;
       const results = stage.conditions.map(watch => ({
         ...readings[watch.type],
         type: watch.type,
-        stage: STAGE,
+        stage: name,
         freight: conditionVersion(snapshot, stage, { watch, byStep: false }),
         source: `probe:${watch.uses}`,
         observedAt: at,
@@ -177,6 +183,17 @@ export class Backend {
     );
   }
 
+  /** IDs sort by the system clock, and promotions are ordered by ID. */
+  async withSystemClock(play: () => Promise<unknown>) {
+    const { now } = Date;
+    Date.now = () => this.now;
+    try {
+      await play();
+    } finally {
+      Date.now = now;
+    }
+  }
+
   async fleetStage() {
     const { configured } = this.access;
     const { listed } = project(await this.readRow(), {
@@ -201,9 +218,9 @@ function pipelineOf(isFinal: boolean): Pipeline {
           { type: 'Available', uses: 'http' },
         ],
         promotion: {
-          steps: ['git-wait-for-pr', 'git-push', 'announce'].map(uses => ({
-            uses,
-          })),
+          steps: ['git-wait-for-pr', 'git-push', 'wait-for-deployment'].map(
+            uses => ({ uses }),
+          ),
         },
         verification: { tasks: [{ uses: 'smoke-test' }] },
         promotionTasks: [{ uses: 'tag' }],
@@ -219,6 +236,6 @@ function pipelineOf(isFinal: boolean): Pipeline {
         subscriptions: [{ uses: 'image', config: {} }],
       },
     ],
-    stages: [stageOf(STAGE), ...(isFinal ? [] : [stageOf('next', STAGE)])],
+    stages: [stageOf(STAGE), ...(isFinal ? [] : [stageOf(NEXT, STAGE)])],
   };
 }

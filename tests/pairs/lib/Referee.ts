@@ -23,14 +23,7 @@ export class Referee {
   async play(world: World, situation: string, play: () => Promise<unknown>) {
     this.#situation = situation;
     world.onNotified = sent => this.#checkNotified(world, sent);
-    // IDs sort by the system clock, and promotions are ordered by ID.
-    const { now } = Date;
-    Date.now = () => world.backend.now;
-    try {
-      await play();
-    } finally {
-      Date.now = now;
-    }
+    await world.backend.withSystemClock(play);
     return this.#check(world);
   }
 

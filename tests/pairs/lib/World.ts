@@ -2,6 +2,7 @@ import {
   Decision,
   Promotion,
   StepRecord,
+  TargetPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   FindingNotification,
@@ -10,44 +11,49 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ADA, RITA } from '@promotions/testkit/engine';
 import { Backend, MINUTE, STAGE } from './Backend';
-import { isDown, Obstacle, readings, Truth } from './truth';
+import { findSymptoms, readSymptoms } from './causes';
+import { emptyTruth, isDown, Obstacle, readings, Truth } from './truth';
 
 const LEASE_MS = 24 * 60 * MINUTE;
 const MAX_ROUNDS = 40;
 const PULL_REQUEST = 'https://git.example.com/deployments/pull/7';
 
 /** The steps of the stage. */
-const [MERGE, PUSH, ANNOUNCE] = [0, 1, 2];
+const [MERGE, PUSH, AWAIT] = [0, 1, 2];
+
+/** The phase of a deployment, by the status of its health. */
+const PHASES: Record<string, TargetPhase> = {
+  True: 'Succeeded',
+  False: 'Failed',
+  Unknown: 'Started',
+};
 
 export type Notification = FindingNotification & { at: number };
 
 /**
- * Plays everything around the engine: users, the step worker, git, the GitOps
+ * Plays everything around one stage: users, the step worker, git, the GitOps
  * controller and the health checks. Each of them updates the ground truth.
  */
 export class World {
   readonly notifications: Notification[] = [];
   /** Called at the first opportunity after notifications. */
   onNotified: (all: Notification[]) => Promise<void> = async () => {};
+  /** Called just before a promotion changes git. */
+  onPush: (promotion: Promotion) => void = () => {};
+  /** Called after each write. */
+  onWritten: () => void = () => {};
   #unreported: Notification[] = [];
 
   constructor(
     readonly backend: Backend,
-    readonly truth: Truth = {
-      versions: {},
-      faults: {},
-      obstacles: {},
-      work: {},
-      problems: {},
-      releases: [],
-      backendStartedAt: 0,
-    },
+    readonly truth: Truth = emptyTruth(),
+    readonly stage = STAGE,
   ) {
-    backend.onNotify = all => {
+    backend.listeners.push(all => {
       const sent = all.map(it => ({ ...it, at: backend.now }));
       this.notifications.push(...sent);
       this.#unreported.push(...sent);
-    };
+    });
   }
 
   async copy(): Promise<World> {
@@ -61,6 +67,7 @@ export class World {
   async write<T>(command: (backend: Backend) => Promise<T>): Promise<T> {
     this.backend.tick();
     const result = await command(this.backend);
+    this.onWritten();
     if (this.#unreported.length > 0) {
       await this.onNotified(this.#unreported.splice(0));
     }
@@ -68,7 +75,9 @@ export class World {
   }
 
   promotions(phase: Promotion['phase']): Promotion[] {
-    return this.backend.snapshot.promotions.filter(it => it.phase === phase);
+    return this.backend.snapshot.promotions.filter(
+      it => it.stage === this.stage && it.phase === phase,
+    );
   }
 
   versionOf({ freight }: { freight: string | string[] }): string {
@@ -97,7 +106,7 @@ export class World {
   }
 
   request(version: string, options?: { rollback: boolean }) {
-    const body = { stage: STAGE, freight: this.truth.versions[version] };
+    const body = { stage: this.stage, freight: this.truth.versions[version] };
     return this.write(({ engine, id }) =>
       engine.createPromotion(id, { ...body, ...options, ...this.urgent }, ADA),
     );
@@ -118,7 +127,7 @@ export class World {
       if (kind === 'approval' && status !== 'Met') {
         const vote = { gate, decision: 'approve' as const };
         await this.write(({ engine, id }) =>
-          engine.approve(id, { stage: STAGE, freight, ...vote }, RITA),
+          engine.approve(id, { stage: this.stage, freight, ...vote }, RITA),
         );
       }
     }
@@ -144,7 +153,7 @@ export class World {
     };
     const isChange = version !== truth.pushed;
     const state = {
-      stage: STAGE,
+      stage: this.stage,
       repository: 'https://git.example.com/deployments.git',
       branch: 'main',
       commit: commit.commit,
@@ -157,10 +166,15 @@ export class World {
     const commits = isByHand ? [{ ...commit, ...held }] : [];
     await this.write(backend =>
       backend.change((snapshot, now) =>
-        withDesiredState(snapshot, snapshot.pipeline.stages[0], state, {
-          commits,
-          now,
-        }),
+        withDesiredState(
+          snapshot,
+          snapshot.pipeline.stages.find(it => it.name === this.stage)!,
+          state,
+          {
+            commits,
+            now,
+          },
+        ),
       ),
     );
   }
@@ -168,20 +182,45 @@ export class World {
   async deploy(version: string, phase: 'Succeeded' | 'Failed' = 'Succeeded') {
     const { truth } = this;
     if (phase === 'Succeeded') {
+      if (truth.running !== version) {
+        truth.causes.runningSince = this.backend.now;
+      }
       truth.running = version;
+      truth.causes.isSettingLast = false;
       delete truth.faults.deleted;
       delete truth.problems.clusterRollback;
     }
-    await this.write(backend => backend.reportDeployment(version, phase));
+    truth.reported = phase === 'Failed' ? undefined : '';
+    if (phase === 'Failed') {
+      await this.#report({ revision: version, phase });
+    }
     await this.probe();
   }
 
+  get symptoms() {
+    const { causes, running } = this.truth;
+    return findSymptoms(causes, running, this.backend.now);
+  }
+
+  /** Like Argo CD's, the report for an applied version follows its health. */
   async probe() {
     const { truth, backend } = this;
+    const failing = readSymptoms(truth.causes, this.symptoms);
+    const phase = PHASES[failing.Healthy?.status ?? 'True'];
+    if (truth.reported !== undefined && truth.reported !== phase) {
+      truth.reported = phase;
+      const applied = phase === 'Failed' || undefined;
+      await this.#report({ revision: truth.running!, phase, applied });
+    }
     truth.downSince = isDown(truth)
       ? truth.downSince ?? backend.now
       : undefined;
-    await this.write(() => backend.reportProbes(readings(truth)));
+    const results = { ...readings(truth), ...failing };
+    await this.write(() => backend.reportProbes(this.stage, results));
+  }
+
+  #report(report: Parameters<Backend['reportDeployment']>[1]) {
+    return this.write(backend => backend.reportDeployment(this.stage, report));
   }
 
   /** Lets time pass, with a poll after the grace period and one at the end. */
@@ -193,8 +232,12 @@ export class World {
     }
   }
 
-  /** Runs the worker and the controller until they have nothing to do. */
-  async settle() {
+  /**
+   * Runs the worker and the controller until they have nothing to do.
+   *
+   * @returns whether they did anything
+   */
+  async settle(): Promise<boolean> {
     for (let round = 0; round < MAX_ROUNDS; round++) {
       const [running] = this.promotions('Running');
       const hasActed =
@@ -202,7 +245,7 @@ export class World {
         (await this.#sync()) ||
         (await this.#runTask());
       if (!hasActed) {
-        return;
+        return round > 0;
       }
     }
     throw new Error(`The stage has not settled after ${MAX_ROUNDS} rounds.`);
@@ -212,7 +255,8 @@ export class World {
     const { truth } = this;
     const { problems, work } = truth;
     const version = this.versionOf(promotion);
-    const obstacle = truth.obstacles[version];
+    const isInReview = truth.needsReview && !work[promotion.id]?.isMerged;
+    const obstacle = isInReview ? 'pullRequest' : truth.obstacles[version];
     if (!work[promotion.id]) {
       work[promotion.id] = await this.#claim('promotion', promotion.id);
       truth.releases.push({ from: this.backend.now });
@@ -245,14 +289,29 @@ export class World {
       if (obstacle === 'failsBeforePush') {
         return this.#finish(promotion, 'Failed', false);
       }
-      await this.#enterStep(promotion, ANNOUNCE);
+      this.onPush(promotion);
+      await this.#enterStep(promotion, AWAIT);
       await this.commit(version);
     }
-    if (obstacle === 'slowStepAfterPush') {
+    const outcome = truth.awaitsController ? this.#outcome() : 'Succeeded';
+    if (obstacle === 'slowStepAfterPush' || outcome === 'Started') {
       return false;
     }
-    const phase = obstacle === 'failsAfterPush' ? 'Failed' : 'Succeeded';
-    return this.#finish(promotion, phase, true);
+    const fails = obstacle === 'failsAfterPush' || outcome === 'Failed';
+    return this.#finish(promotion, fails ? 'Failed' : 'Succeeded', true);
+  }
+
+  /** The result of the controller's work on the last commit. */
+  #outcome(): string {
+    const { git, synced, reported } = this.truth;
+    if (git?.at !== synced) {
+      return 'Started';
+    }
+    // The sync waits for the pods. Its health check follows the rest.
+    if (reported === undefined) {
+      return 'Failed';
+    }
+    return reported === 'Started' ? reported : 'Succeeded';
   }
 
   async #awaitMerge(promotion: Promotion, reason: string): Promise<boolean> {
@@ -270,7 +329,7 @@ export class World {
     const status = ['Open', 'Conflict'].includes(reason) ? 'True' : 'False';
     await this.write(({ engine }) =>
       engine.reportFromStep(
-        { ref, fence: work.fence, pipelineId, stage: STAGE, freight },
+        { ref, fence: work.fence, pipelineId, stage: this.stage, freight },
         'git-wait-for-pr',
         [{ type: 'PullRequestOpen', status, reason, url: PULL_REQUEST }],
       ),
@@ -290,9 +349,12 @@ export class World {
       const startedAt = this.backend.tick();
       const { steps } = (await store.getPromotion(id))!;
       await store.saveSteps({ kind: 'promotion', id }, work.fence, [
-        ...steps
-          .slice(0, index)
-          .map(it => ({ ...it, state: 'Succeeded' as const })),
+        ...steps.slice(0, index).map(it => ({
+          ...it,
+          state: 'Succeeded' as const,
+          finishedAt: it.finishedAt ?? startedAt,
+          left: it.index === PUSH ? [{ revision: id, branch: 'main' }] : [],
+        })),
         { ...steps[index], state: 'Running', startedAt, ...fields },
       ]);
     }
@@ -359,14 +421,20 @@ export class World {
     }
     truth.synced = git.at;
     delete problems.stall;
-    const fails = obstacles[git.version] === 'failsToSync';
+    const fails =
+      obstacles[git.version] === 'failsToSync' ||
+      truth.causes.defects[git.version]?.symptom === 'failsMigration';
     if (fails && git.version === truth.released) {
       problems.failedRun = ['deployFailed'];
       delete problems.rolledBack;
       this.#endRollout();
     }
     await this.deploy(git.version, fails ? 'Failed' : 'Succeeded');
-    if (this.backend.snapshot.runs.every(it => it.state !== 'Progressing')) {
+    if (
+      this.backend.snapshot.runs.every(
+        it => it.stage !== this.stage || it.state !== 'Progressing',
+      )
+    ) {
       // A change by hand can end the run without its tasks.
       this.#endRollout();
     }
@@ -374,14 +442,21 @@ export class World {
   }
 
   async #runTask(): Promise<boolean> {
-    const { obstacles, problems } = this.truth;
-    const task = this.backend.snapshot.tasks.find(isUnfinished);
-    if (!task) {
+    const { obstacles, problems, causes, verificationMs = 0 } = this.truth;
+    const task = this.backend.snapshot.tasks.find(
+      it => it.stage === this.stage && isUnfinished(it),
+    );
+    const isVerification = task?.phase === 'verification';
+    const duration = isVerification ? verificationMs : 0;
+    if (!task || this.backend.now < Date.parse(task.createdAt) + duration) {
       return false;
     }
     const { fence } = await this.#claim('task', task.id);
-    const fails = obstacles[this.versionOf(task)] === task.phase;
-    const isVerification = task.phase === 'verification';
+    const version = this.versionOf(task);
+    const fails =
+      obstacles[version] === task.phase ||
+      (isVerification &&
+        causes.defects[version]?.symptom === 'failsVerification');
     delete problems.failedRun;
     if (fails) {
       problems.failedRun = [

@@ -43,6 +43,9 @@ const unblock = fix('slowStep', 'noSync');
 const promote: Perform = (world, action) =>
   world.promote(world.versionOf(action));
 
+const rollBack: Perform = (world, action) =>
+  world.promote(world.versionOf(action), { rollback: true });
+
 const resume: Perform = async world => {
   delete world.truth.problems.pause;
   await world.write(({ engine, id }) =>
@@ -63,8 +66,10 @@ async function decisionFor({ backend }: World, { freight }: Action) {
 
 /** Performs each advised action literally, as a user would. */
 const ACTIONS: Partial<Record<ActionKind, Perform>> = {
-  rollBack: (world, action) =>
-    world.promote(world.versionOf(action), { rollback: true }),
+  rollBack,
+  chooseVersion: rollBack,
+  awaitRollback: world => world.wait(6),
+  fixOlderFailure: inOrder(fixService, fix('badCommit', 'deleted')),
   keep: promote,
   restore: promote,
   redeploy: promote,

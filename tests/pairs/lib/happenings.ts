@@ -96,7 +96,7 @@ export const HARMLESS: Record<string, Happening> = {
     await world.write(({ engine, id }) => engine.setHold(id, hold, ADA));
   },
   'a freeze': async world => {
-    world.truth.isFrozen = true;
+    world.truth.frozenSince = world.backend.now;
     world.backend.configure({ freezes: [aFreeze('holidays')] });
     await world.write(({ engine, id }) => engine.reconcile(id));
   },

@@ -4,6 +4,7 @@
  */
 import { FindingKind } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Reading } from './Backend';
+import { Causes } from './causes';
 
 /** Where the release of a version goes wrong or waits, until a user fixes it. */
 export type Obstacle =
@@ -59,7 +60,18 @@ export interface Truth {
   faults: Partial<Record<Fault, string | true>>;
   obstacles: Record<string, Obstacle>;
   /** The worker's state for each running promotion. */
-  work: Record<string, { fence: number; step?: number; reason?: string }>;
+  work: Record<
+    string,
+    { fence: number; step?: number; reason?: string; isMerged?: boolean }
+  >;
+  causes: Causes;
+  /** The phase of the controller's last report for the version that runs. */
+  reported?: string;
+  /** Whether every pull request waits until a person merges it. */
+  needsReview?: boolean;
+  /** Whether the last step of a promotion waits until the controller has a result. */
+  awaitsController?: boolean;
+  verificationMs?: number;
   /** The problems that past events have left, and the findings that can say so. */
   problems: Partial<Record<Problem, FindingKind[]>>;
   /** Since when a health check has seen the target fail without a break. */
@@ -67,7 +79,7 @@ export interface Truth {
   /** When each release started, and when its last task ended. */
   releases: Array<{ from: number; to?: number }>;
   backendStartedAt: number;
-  isFrozen?: boolean;
+  frozenSince?: number;
 }
 
 export type Problem =
@@ -100,6 +112,19 @@ const SHOWN_AS: Record<Fault, FindingKind[]> = {
 
 /** The findings that say that a target is down. */
 export const DOWN: string[] = [...UNHEALTHY, 'notReady', 'noResponse'];
+
+export function emptyTruth(): Truth {
+  return {
+    versions: {},
+    faults: {},
+    obstacles: {},
+    work: {},
+    causes: { defects: {}, inStage: [], runningSince: 0 },
+    problems: {},
+    releases: [],
+    backendStartedAt: 0,
+  };
+}
 
 function unknown(message: string, diagnosis?: Reading['diagnosis']): Reading {
   return { status: 'Unknown', reason: 'ProbeFailed', message, diagnosis };
@@ -157,7 +182,7 @@ export function problemsOf(truth: Truth): Record<string, FindingKind[]> {
     .map(fault => [fault, SHOWN_AS[fault]]);
   const { openPromotion = [] } = problems;
   const mayBeBlocked =
-    truth.isFrozen && openPromotion.includes('waitingForMerge');
+    truth.frozenSince && openPromotion.includes('waitingForMerge');
   return {
     ...Object.fromEntries(faults),
     ...problems,

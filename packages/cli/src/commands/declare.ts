@@ -3,6 +3,11 @@ import type { Lazy } from '../program';
 
 const VERSION = 'version, alias or id';
 
+const NO_MARK = [
+  '--no-mark',
+  'only deploy an older version, without marking the newer one',
+] as const;
+
 /** Collects the values of an option that can be repeated. */
 export const collect = (value: string, values: string[] = []) => [
   ...values,
@@ -54,6 +59,7 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .argument('<version>', VERSION)
     .option('--with <version>', 'promote this version in the same set', collect)
     .option('--force', 'allow a current, older, rolled-back or removed version')
+    .option(...NO_MARK)
     .option('--plan <digest>', 'confirm the changed plan of a waiting request')
     .action(lazy(() => import('./promote')));
   withReleaseOptions(withWaitOptions(promote, 'an approval or time'));
@@ -80,6 +86,7 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .argument('<stage>', 'stage')
     .argument('[version]', 'defaults to the last good version')
     .option('--force', 'allow a version whose tag was deleted')
+    .option(...NO_MARK)
     .action(lazy(() => import('./rollback')));
   withReleaseOptions(
     withWaitOptions(rollback, 'an approval, time or an override'),

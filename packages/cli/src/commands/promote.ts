@@ -6,6 +6,7 @@ import { CommonOptions, findStage, runSession } from './session';
 interface Options extends CommonOptions {
   with?: string[];
   force?: boolean;
+  mark?: boolean;
   wait?: boolean;
   request?: boolean;
   reason?: string;

@@ -1,5 +1,6 @@
+import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { describeSqlite } from '@promotions/testkit/databases';
-import { startCliBackend } from '../__testUtils__/cliBackend';
+import { CliBackend, startCliBackend } from '../__testUtils__/cliBackend';
 
 describeSqlite('rollback to a withdrawn version', databases => {
   it('gives the reason, and needs --force', async () => {
@@ -87,5 +88,65 @@ describeSqlite('a declined rollback', databases => {
     } finally {
       await Promise.all([gateway.stop(), backend.stop()]);
     }
+  });
+});
+
+describeSqlite('going back', databases => {
+  let cli: CliBackend;
+
+  beforeEach(async () => {
+    const { database } = await databases.create();
+    cli = await startCliBackend(['shop'], { database });
+    for (const version of ['1.0.0', '2.0.0', '3.0.0']) {
+      await cli.run(
+        `create-version shop --artifact app=${version} --promote-to dev`,
+      );
+    }
+  });
+
+  afterEach(() => cli.backend.stop());
+
+  const read = async () => {
+    const { freight, stages } = await cli.backend.client.getBoard('shop');
+    const nameOf = (id: string) =>
+      freightVersion(freight.find(it => it.id === id)!);
+    return {
+      dev: nameOf(stages[0].current[0].freight),
+      marked: freight
+        .filter(it => it.status.rolledBackFrom?.dev)
+        .map(it => nameOf(it.id)),
+      waiting: stages[2].queue.length,
+    };
+  };
+
+  it('goes no further when a second responder runs the same command', async () => {
+    expect(await cli.run('rollback shop dev --wait')).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('2.0.0 was healthy when it was replaced'),
+    });
+    const { code, stderr } = await cli.run('rollback shop dev --wait');
+
+    expect(code).toBe(0);
+    expect(stderr).toMatch(
+      /dev was rolled back from 3.0.0 to 2.0.0 at .*, by /,
+    );
+    expect(stderr).toContain(
+      'To go further: promotions rollback shop dev 1.0.0',
+    );
+    expect(await read()).toMatchObject({ dev: '2.0.0', marked: ['3.0.0'] });
+  });
+
+  it('says what a forced downgrade would stop, and offers the way that marks nothing', async () => {
+    await cli.run('promote shop staging 3.0.0 --wait');
+    await cli.run('promote shop prod 3.0.0 --request');
+    const { code, stderr } = await cli.run('promote shop dev 2.0.0 --force');
+
+    expect(code).toBe(3);
+    expect(stderr).toContain(
+      'This marks 3.0.0 as rolled back, and stops its promotion to prod. Nothing was changed.',
+    );
+    const [, command] = stderr.match(/older version: promotions (.*)/)!;
+    expect(await cli.run(`${command} --wait`)).toMatchObject({ code: 0 });
+    expect(await read()).toEqual({ dev: '2.0.0', marked: [], waiting: 1 });
   });
 });

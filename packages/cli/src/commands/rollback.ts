@@ -1,46 +1,122 @@
-import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  Board,
+  BoardStage,
+  freightVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  describeDeparture,
+  isLiveRequest,
+  isRollbackPromotion,
+  listDepartures,
+  memberDecisions,
+  personName,
+  whyNameVersion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { releaseStages } from '../release/releaseStages';
-import { CommonOptions, findStage, runSession } from './session';
+import {
+  boardFreight,
+  CommonOptions,
+  findStage,
+  runSession,
+  Session,
+} from './session';
 
 interface Options extends CommonOptions {
   force?: boolean;
+  mark?: boolean;
   wait?: boolean;
   request?: boolean;
   reason?: string;
 }
 
 export function run(
-  [pipeline, stage, version]: string[],
+  [pipeline, name, version]: string[],
   options: Options,
   io: Io,
 ): Promise<number> {
   return runSession(pipeline, options, io, async session => {
-    const { client } = session;
+    const { client, progress } = session;
     const board = await client.getBoard(pipeline);
-    const { rollback, noWayBack, promotion } = findStage(board, stage);
-    if (promotion?.problem && !version) {
-      throw new CliError(
-        'refused',
-        `A rollback would wait for the running promotion to ${stage}, which is ${promotion.problem.kind}. Abort it with the abort command, and then roll back.`,
-      );
+    const stage = findStage(board, name);
+    for (const it of listDepartures(stage, board.freight)) {
+      progress.note(`${freightVersion(it.freight)} ${describeDeparture(it)}.`);
     }
-    const lastGood = rollback ? memberDecisions(rollback) : [];
-    const names = version ? [version] : lastGood.map(({ freight }) => freight);
-    if (names.length === 0) {
-      throw new CliError(
-        'refused',
-        noWayBack?.message ??
-          `${stage} has no earlier good version. Specify the version to roll back to.`,
-      );
-    }
+    const names = version ? [version] : findWayBack(session, board, stage);
     const members = await Promise.all(
-      names.map(name => client.getFreight(pipeline, name)),
+      names.map(each => client.getFreight(pipeline, each)),
     );
-    return releaseStages(session, [{ stage, mode: 'rollback' }], {
+    const { promotion } = stage;
+    if (promotion?.problem && !version && !isRollbackPromotion(promotion)) {
+      await assertSuperseded(session, stage, names);
+    }
+    return releaseStages(session, [{ stage: name, mode: 'rollback' }], {
       ...options,
       members,
     });
   });
+}
+
+/** Returns the last good version, or that of a rollback which the command joins. */
+function findWayBack(
+  { progress, pipeline }: Session,
+  board: Board,
+  stage: BoardStage,
+): string[] {
+  const { name, rollback, noWayBack, promotion, queue } = stage;
+  const doubt = whyNameVersion(stage);
+  if (doubt) {
+    throw new CliError(
+      'refused',
+      `${doubt}\nRun: promotions rollback ${pipeline} ${name} <version>`,
+    );
+  }
+  if (rollback) {
+    const open = [promotion, ...queue.filter(isLiveRequest)].find(
+      it => isRollbackPromotion(it) && it?.freight.includes(rollback.freight),
+    );
+    if (open) {
+      progress.note(
+        `Joining the rollback that ${personName(open.requestedBy)} requested.`,
+      );
+    }
+    return memberDecisions(rollback).map(({ freight }) => freight);
+  }
+  if (!noWayBack?.rollback) {
+    throw new CliError(
+      'refused',
+      noWayBack?.message ??
+        `${name} has no earlier good version. Specify the version to roll back to.`,
+    );
+  }
+  const further = boardFreight(board).find(it => it.id === noWayBack.freight);
+  const version = further ? freightVersion(further) : '<version>';
+  progress.note(noWayBack.message);
+  progress.note(
+    `To go further: promotions rollback ${pipeline} ${name} ${version}`,
+  );
+  return noWayBack.rollback.freight;
+}
+
+/** @throws CliError if the rollback would queue behind a promotion that is stuck */
+async function assertSuperseded(
+  { client, pipeline }: Session,
+  { name: stage, promotion }: BoardStage,
+  [freight, ...others]: string[],
+) {
+  const { effect, decision } = await client.createPromotion(pipeline, {
+    stage,
+    freight,
+    with: others.length > 0 ? others : undefined,
+    rollback: true,
+    request: true,
+    dryRun: true,
+  });
+  if (!effect?.supersedes && decision.verdict === 'Eligible') {
+    throw new CliError(
+      'refused',
+      `A rollback would wait for the running promotion to ${stage}, which is ${promotion?.problem?.kind}. Abort it with the abort command, and then roll back.`,
+    );
+  }
 }

@@ -33,6 +33,7 @@ import {
   upstreamDeadEnd,
 } from './prospects';
 import { explanationText, readStage, StageView } from './readStage';
+import { announceSideEffects } from './sideEffects';
 
 const POLL_INTERVAL_MS = 2000;
 
@@ -47,6 +48,8 @@ export interface ReleaseOptions {
   wait?: boolean;
   request?: boolean;
   force?: boolean;
+  /** False only deploys an older version. */
+  mark?: boolean;
   reason?: string;
   /** The reviewed plan. Confirms a waiting request whose plan has changed. */
   plan?: string;
@@ -107,7 +110,7 @@ export class StageRelease {
   }
 
   async #start(isFirstTry = true): Promise<Status> {
-    const { mode, wait, request, force, isIntermediate } = this.#options;
+    const { mode, wait, request, force, mark, isIntermediate } = this.#options;
     const views = await this.#read();
     const view = leastReleased(views);
     const { stage, decision, explanation } = view;
@@ -120,7 +123,16 @@ export class StageRelease {
       // Repeating a request can confirm it, or take it over.
       const mayRenew =
         pending && !isLiveRequest(pending) && (request || isObsolete);
-      if (pending && mode !== 'observe' && (this.#options.plan || mayRenew)) {
+      const open = [stage.promotion, pending].find(it => it?.id === existing);
+      // The backend explains why such a request cannot join.
+      const hasOtherIntent =
+        open?.rollback &&
+        (mode === 'rollback' || mark === false) &&
+        (open.rollback.from.length === 0) !== (mark === false);
+      if (
+        hasOtherIntent ||
+        (pending && mode !== 'observe' && (this.#options.plan || mayRenew))
+      ) {
         return this.#create(view, views);
       }
       const isWaiting =
@@ -135,7 +147,7 @@ export class StageRelease {
     if (settled) {
       return settled;
     }
-    const isChecked = mode !== 'rollback' && !force;
+    const isChecked = mode !== 'rollback' && !force && mark !== false;
     const superseded =
       isChecked && views.map(it => supersededIn(it, stage)).find(Boolean);
     if (
@@ -285,7 +297,7 @@ export class StageRelease {
 
   async #create(view: StageView, views: StageView[]): Promise<Status> {
     const { client, pipeline, progress } = this.#session;
-    const { mode, members, wait, request, force, reason } = this.#options;
+    const { mode, members, wait, request, force, mark, reason } = this.#options;
     const { name, current, promotion, queue } = view.stage;
     const [freight, ...others] = members.map(({ id }) => id);
     const isRollback = mode === 'rollback';
@@ -304,7 +316,8 @@ export class StageRelease {
       force:
         (force && views.some(it => blockingWarnings(it, true).length > 0)) ||
         undefined,
-      rollback: isRollback || (force ? undefined : false),
+      rollback: isRollback || (force || mark === false ? undefined : false),
+      mark: mark === false ? mark : undefined,
       // Joins a promotion that a policy has finished in the meantime.
       seen: [
         ...current.map(entry => entry.freight),
@@ -312,6 +325,9 @@ export class StageRelease {
       ],
     };
     try {
+      if (body.rollback !== false && mark !== false) {
+        await announceSideEffects(this.#session, view, body);
+      }
       const created = await client.createPromotion(pipeline, body, {
         idempotencyKey: randomUUID(),
       });

@@ -13,6 +13,7 @@ import {
   createTargetBranch,
   isEmptyProposal,
 } from './pullRequestPush';
+import { unpublishedAttempts } from './rejections';
 import { Push, send } from './send';
 
 /** Fetches the branch, and pushes the commits that it does not have yet. */
@@ -23,6 +24,9 @@ export async function pushAlone(
   const { repository, access, branch, context } = push;
   const state = await fetchState(push);
   const { remote, head } = state;
+  if (!state.published && state.commits.length > 0) {
+    unpublishedAttempts.add(context);
+  }
   const moved = hasMoved(push, state)
     ? remote
     : await createTargetBranch(push, state);

@@ -9,6 +9,9 @@ import { isAccessDeniedError } from '../git/remote';
 /** Attempts that have sent a push which the server did not refuse. */
 export const writingAttempts = new WeakSet<StepContext<unknown>>();
 
+/** Attempts that have seen a branch without the step's commits. */
+export const unpublishedAttempts = new WeakSet<StepContext<unknown>>();
+
 /** Whether the server refused a request, which then changed nothing. */
 export function isRejection(error: unknown): boolean {
   const cause = isTerminal(error) ? (error as Error).cause : error;
@@ -30,7 +33,8 @@ export function reportingUnwritten<C extends StepContext<unknown>, R>(
   return async (context: C) => {
     const { attempt, idempotencyKey: key } = context;
     const isUntouched = () =>
-      attempt === (unwritten.get(key) ?? 0) + 1 &&
+      (attempt === (unwritten.get(key) ?? 0) + 1 ||
+        unpublishedAttempts.has(context)) &&
       !writingAttempts.has(context);
     try {
       return await run(context);

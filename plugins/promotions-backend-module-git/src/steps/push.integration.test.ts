@@ -166,6 +166,14 @@ describe('git-push', () => {
     await expect(remote.server.pushes.read()).resolves.toEqual([]);
   });
 
+  it('reports a push that is refused after a restart as no change', async () => {
+    await change('1.0');
+    const beforeEffect = () => Promise.reject(new Error('Frozen.'));
+    await expect(push({}, { attempt: 2, beforeEffect })).resolves.toEqual(
+      unwritten('Frozen.'),
+    );
+  });
+
   it('does nothing if the commit is already pushed', async () => {
     const committed = await change('1.0');
     await push();

@@ -104,6 +104,12 @@ export function isRunning(state?: OperationState): boolean {
   return ['Running', 'Terminating'].includes(state?.phase ?? '');
 }
 
+export function hasRunningHook({ status }: Application): boolean {
+  const state = status?.operationState;
+  const resources = (isRunning(state) && state?.syncResult?.resources) || [];
+  return resources.some(it => it.hookType && it.hookPhase === 'Running');
+}
+
 export function isRefreshing({ metadata }: Application): boolean {
   return [REFRESH, HYDRATE].some(key => metadata.annotations?.[key]);
 }

@@ -23,13 +23,26 @@ export function combine(matches: Match[]): ConditionReport {
     reports.find(({ reason }) => reason !== 'Healthy') ??
     reports[0];
   return {
-    ...withWorstHealth(worst, reports),
+    ...withAllResources(withWorstHealth(worst, reports), reports),
     ...(worst.reason === 'Healthy' &&
       reports.length > 1 && {
         message: `All ${reports.length} Applications are Healthy.`,
       }),
     deployment: deploymentOf(matches),
   };
+}
+
+/** One match that already failed must not hide that another begins to. */
+function withAllResources(worst: ConditionReport, all: ConditionReport[]) {
+  const resources = all
+    .filter(it => targetHealth(it) === targetHealth(worst))
+    .flatMap(({ diagnosis }) => diagnosis?.resources ?? []);
+  return resources.length > 0
+    ? {
+        ...worst,
+        diagnosis: { ...worst.diagnosis, resources: [...new Set(resources)] },
+      }
+    : worst;
 }
 
 /** One `Unknown` match must not hide that another is down. */

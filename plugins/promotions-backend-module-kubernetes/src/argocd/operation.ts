@@ -1,8 +1,12 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
-import { expectedWaitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  expectedWaitOf,
+  sentence,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   argoCdFacts,
   argoCdState,
+  describeFailedHooks,
   isSyncOutage,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
@@ -298,8 +302,10 @@ function outcomeOf(
     : { status: 'Succeeded', revisions };
 }
 
-function syncFailure({ metadata }: Application, reason?: string): string {
-  return `The sync of ${metadata.name} failed: ${reason}`;
+function syncFailure(application: Application, reason = ''): string {
+  const hooks = describeFailedHooks(argoCdFacts(application));
+  const cause = hooks ? `${sentence(reason)}${hooks}` : reason;
+  return `The sync of ${application.metadata.name} failed: ${cause}`;
 }
 
 function notSynced(

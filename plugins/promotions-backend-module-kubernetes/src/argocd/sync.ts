@@ -17,6 +17,7 @@ import {
   Application,
   APPLICATIONS,
   automationOf,
+  hasRunningHook,
   isRefreshing,
   sourcesOf,
 } from './application';
@@ -31,6 +32,12 @@ export const syncOutput = z.object({
   revisions: z
     .array(z.string())
     .describe('Synced revisions, one for each source'),
+  isHookRunning: z
+    .boolean()
+    .optional()
+    .describe(
+      'Set while a hook runs, so that no other promotion replaces this one',
+    ),
   /** Progress of each Application while the step runs. */
   attempts: z.record(z.string(), attemptSchema).optional(),
 });
@@ -137,6 +144,7 @@ async function syncAll(
     ...syncOutput.safeParse(context.lastOutput).data?.attempts,
   };
   const waiting: Array<Extract<Progress, { status: 'Running' }>> = [];
+  let isHookRunning = false;
   const synced: Array<{ application: Application; revisions: string[] }> = [];
   for (const selected of applications) {
     const { name } = selected.metadata;
@@ -167,6 +175,7 @@ async function syncAll(
     if (progress.status === 'Running') {
       attempts[name] = progress.attempt;
       waiting.push(progress);
+      isHookRunning ||= hasRunningHook(application);
     } else {
       synced.push({ application, revisions: progress.revisions });
     }
@@ -178,7 +187,11 @@ async function syncAll(
       message: waiting.map(({ message }) => message).join(' '),
       // One Application that is stuck must not hide behind the others.
       waitingFor: waits.every(Boolean) ? waits[0] : undefined,
-      output: { revisions: [], attempts },
+      output: {
+        revisions: [],
+        attempts,
+        ...(isHookRunning && { isHookRunning }),
+      },
       retryAfterMs: POLL_MS,
     };
   }

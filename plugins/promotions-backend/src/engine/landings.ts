@@ -1,20 +1,29 @@
-import { landingOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findLanding,
+  withLanding,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import type { EngineSnapshot, PipelineAccess } from './changePipeline';
 
-/** Adds how far the running promotions have landed, from their stored plans. */
+/** Updates how far the running promotions have landed, from their stored steps. */
 export async function withLandings(
   { store, registry }: PipelineAccess,
   snapshot: EngineSnapshot,
 ): Promise<EngineSnapshot> {
-  const landings: EngineSnapshot['landings'] = {};
-  for (const { id, phase } of snapshot.promotions) {
-    const stored = phase === 'Running' && (await store.getPromotion(id));
+  let next = snapshot;
+  for (const promotion of snapshot.promotions) {
+    const { id, phase, landing } = promotion;
+    const mayChange =
+      phase === 'Running' &&
+      landing?.state !== 'landed' &&
+      snapshot.activeSteps?.some(({ work }) => work.id === id);
+    const stored = mayChange && (await store.getPromotion(id));
     if (stored) {
       const { steps } = stored.plan.stage.promotion;
-      landings[id] = landingOf(stored.steps, steps, uses =>
+      const found = findLanding(stored.steps, steps, uses =>
         registry.steps.get(uses),
       );
+      next = withLanding(next, promotion, found);
     }
   }
-  return { ...snapshot, landings };
+  return next;
 }

@@ -35,11 +35,12 @@ export async function planChange<T>(
   decide: Decide<T>,
   { deferStarts = false } = {},
 ) {
+  const landed = await withLandings(access, before);
   // Take the time after the read, which may have waited for the catalog, so
   // that nothing that expired meanwhile counts.
   const now = access.now();
   // During a rolling upgrade, old replicas store approvals without a plan.
-  const bound = withMissingPlans(before);
+  const bound = withMissingPlans(landed);
   const change = await decide(bound, now);
   const { next = bound } = change;
   const pass =
@@ -68,7 +69,7 @@ async function planWithRetries(
   snapshot: EngineSnapshot,
   options: PassOptions,
 ): Promise<Pass<EngineSnapshot>> {
-  const pass = await planWithLandings(access, snapshot, options);
+  const pass = await planWithReleases(access, snapshot, options);
   const { next, refused } = await withRetriesRechecked(
     access,
     before,
@@ -83,23 +84,6 @@ async function planWithRetries(
         options,
       )
     : { ...pass, snapshot: next };
-}
-
-/**
- * Plans a pass. If it stops a running promotion, plans it again with the steps
- * that show whether that is too late.
- */
-async function planWithLandings(
-  access: PipelineAccess,
-  snapshot: EngineSnapshot,
-  options: PassOptions,
-): Promise<Pass<EngineSnapshot>> {
-  const pass = await planWithReleases(access, snapshot, options);
-  return pass.changes.promotionsUpdated.some(
-    it => it.abortRequestedBy && !it.phase,
-  )
-    ? planWithReleases(access, await withLandings(access, snapshot), options)
-    : pass;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { SYNC_STEPS } from './controllerSteps';
 import { DocumentRegistry } from './registry';
 
 type KindNames = Partial<Record<keyof DocumentRegistry, string[]>>;
@@ -48,7 +49,7 @@ const MODULES: Record<string, KindNames> = {
   },
   helm: { steps: ['helm-template', 'helm-update-chart', 'kustomize-build'] },
   kubernetes: {
-    steps: ['argocd-sync', 'argocd-update', 'flux-reconcile', 'kubernetes-job'],
+    steps: [...SYNC_STEPS, 'kubernetes-job'],
     conditionSources: ['argocd', 'flux', 'kubernetes-workload'],
   },
   oci: {

@@ -1,4 +1,10 @@
-import { Finding, FindingKind, FINDINGS, Requirement } from '../model';
+import {
+  Finding,
+  FindingKind,
+  FINDINGS,
+  Promotion,
+  Requirement,
+} from '../model';
 import { StageFacts } from './stageFacts';
 
 /** A finding before it has its texts and actions. */
@@ -45,4 +51,9 @@ export function draft(
 
 export function currentIds({ current }: Pick<StageFacts, 'current'>): string[] {
   return current.map(({ freight }) => freight);
+}
+
+/** Names a promotion as the subject of a finding. */
+export function aboutPromotion({ id, freight }: Promotion) {
+  return { freight, promotionId: id };
 }

@@ -1,28 +1,22 @@
-import { compareInstants, toMillis } from '../lib/time/instant';
+import { hasPassed } from '../execution/lifecycle';
+import { listOpenReleases, Release } from '../execution/releases';
+import { compareInstants } from '../lib/time/instant';
 import { ActionKind, FindingKind, isLiveRequest } from '../model';
-import { driftedTargets, hasDrift, outsideChangeIn } from '../rules/desired';
+import { stallOf } from '../model/problem';
+import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
-import {
-  hasPassed,
-  MAX_RELEASE_AGE_MS,
-  OTHER_CHANGE,
-} from '../execution/lifecycle';
-import { hasSharedFailure } from './checks/health';
 import { currentIds, DOWN, Draft } from './Draft';
+import { findSuspectsOf } from './evidence';
 import {
   Advice,
+  findDoubtAboutWayBack,
   isRequested,
   possibleAction,
   wayBack,
 } from './possibleActions';
-import {
-  awaitedPullRequests,
-  openReleases,
-  Release,
-  stallOf,
-} from './releases';
 import { objectionIn, StageFacts } from './stageFacts';
+import { blamesRelease, describeFutileRollback } from './suspects';
 
 type Candidates = Array<ActionKind | false | undefined>;
 type Adviser = (finding: Draft, facts: StageFacts, all: Draft[]) => Candidates;
@@ -30,12 +24,12 @@ type Adviser = (finding: Draft, facts: StageFacts, all: Draft[]) => Candidates;
 /** The actions that can address each kind of finding, best first. */
 const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   unhealthy: afterHealthLoss,
-  unhealthyRollout: ['abort'],
+  unhealthyRollout: duringRollout,
   noResponse: whileDown,
   notReady: whileDown,
   notStopped: ['rollBack'],
-  rollbackFailed: (_, facts) => [
-    !hasSharedFailure(facts) && 'rollBack',
+  rollbackFailed: (finding, facts) => [
+    findSuspectsOf(finding, facts).at(0)?.kind !== 'workload' && 'rollBack',
     'retry',
   ],
   failedPartway: afterPartialPromotion,
@@ -45,27 +39,29 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
     !isRollbackPromotion(lastInterrupted) && 'rollBack',
   ],
   deployFailed: (finding, facts) =>
-    otherCause(facts) ?? [
-      !isAfterRollback(finding, facts) && 'rollBack',
-      'promoteAgain',
-    ],
+    addressSuspect(finding, facts, 'promoteAgain'),
   verificationFailed: afterFailedTasks('verifyAgain'),
   tasksFailed: afterFailedTasks('rerunTasks'),
   promotionFailed: ['retry'],
-  rollbackRefused: (_, facts) => otherCause(facts) ?? ['investigate'],
+  rollbackRefused: (finding, facts) =>
+    afterHealthLoss(finding, facts).filter(it => it !== 'rollBack'),
   mergeUnwanted: ['closePullRequest', 'rollBack'],
   mergeConflict: ['resolveConflict', 'abort'],
   rollbackStalled: (finding, facts) => [checkOf(finding, facts), 'abort'],
   stalled: (finding, facts) => [
     checkOf(finding, facts),
     'abort',
+    (finding.runId !== undefined || facts.yieldsToRollback) && 'rollBack',
+  ],
+  notHealthyYet: (finding, facts) => [
+    afterHealthLoss(finding, facts)[0] === 'revertCommit' && 'revertCommit',
+    'watchRollout',
     finding.runId !== undefined && 'rollBack',
   ],
-  notHealthyYet: ({ runId }) => [
-    'watchRollout',
-    runId !== undefined && 'rollBack',
+  rollbackDue: (_, { rollbackDueAt }) => [
+    rollbackDueAt !== undefined && 'awaitRollback',
+    'investigate',
   ],
-  rollbackDue: ['investigate'],
   abortedPartway: ['rollBack', 'retry'],
   changeIneffective: ['rollBack', 'restore'],
   changedOutside: afterOutsideChange,
@@ -89,6 +85,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   passesOn: [],
   rolledBack: ({ needs }) => [needs !== 'nobody' && 'releaseFixAndResume'],
   aborted: [],
+  rollbackCalledOff: ['reject'],
   workloadsUnchecked: ['checkWorkloads'],
   syncWindow: ['waitForWindow'],
   waiting: ({ needs }) => [needs === 'nobody' ? 'wait' : 'waitForPerson'],
@@ -117,6 +114,7 @@ const ADVICE: Record<FindingKind, Candidates | Adviser> = {
   paused: ({ cause }) => [cause.origin === undefined ? 'promote' : 'resume'],
   manual: ['promote'],
   allPaused: ['resumeAll'],
+  starved: ['pauseUpstream'],
   originWaiting: ['publish'],
   versionFailed: ['promoteAgain'],
   versionRolledBack: ['releaseFixOrRepeat'],
@@ -158,12 +156,10 @@ export function adviceFor(
   facts: StageFacts,
   all: Draft[],
 ): Advice[] {
-  // No release undoes the commit that a health check blames.
-  if (finding.cause.conditions && finding.cause.commits) {
-    return [possibleAction('revertCommit', finding, facts)!];
-  }
   const remedy =
-    ENDED_BY_RELEASE.includes(finding.kind) && remedyFor(finding, facts, all);
+    ENDED_BY_RELEASE.includes(finding.kind) &&
+    !(DOWN.includes(finding.kind) && outlastsRelease(finding, facts)) &&
+    remedyFor(finding, facts, all);
   const subject = remedy || finding;
   const entry = ADVICE[subject.kind];
   const kinds =
@@ -174,6 +170,16 @@ export function adviceFor(
   return actions.length === 0 && ENDED_BY_RELEASE.includes(finding.kind)
     ? [lastResort(finding, facts)]
     : actions;
+}
+
+/** Waiting for a release helps neither with a commit, nor once it has arrived. */
+function outlastsRelease(finding: Draft, facts: StageFacts): boolean {
+  const [first] = afterHealthLoss(finding, facts);
+  return (
+    first === 'revertCommit' ||
+    (first === 'fixOlderFailure' &&
+      listOpenReleases(facts).every(({ arrived }) => arrived.length > 0))
+  );
 }
 
 /** The findings that say how far a release has come. */
@@ -205,7 +211,7 @@ const MISMATCHES: FindingKind[] = [
 
 /** Returns the finding of the release that is on its way to end the problem. */
 function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
-  const release = openReleases(facts).find(it =>
+  const release = listOpenReleases(facts).find(it =>
     it.run
       ? it.subject.runId !== problem.runId &&
         it.run.deploy === 'Progressing' &&
@@ -237,7 +243,7 @@ function isAfter({ since }: Release, problem: Draft): boolean {
 /** A pull request can stay open for days, so a red stage waits only for a way back. */
 function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
   return (
-    awaitedPullRequests(facts, promotion).length === 0 ||
+    promotion.pullRequests.length === 0 ||
     promotion.isRollback ||
     isInStage(promotion.subject.freight, facts) ||
     (problem.tone !== 'danger' && isAfter(promotion, problem))
@@ -262,7 +268,8 @@ function lastResort({ freight }: Draft, { queue }: StageFacts): Advice {
 
 function whileDown(finding: Draft, facts: StageFacts): Candidates {
   const mayPass = finding.needs === 'nobody' && finding.dueAt !== undefined;
-  return [mayPass && 'watch', ...afterHealthLoss(finding, facts)];
+  const actions = afterHealthLoss(finding, facts);
+  return [mayPass && actions[0] !== 'revertCommit' && 'watch', ...actions];
 }
 
 /** The source of a suspended object works, so there is nothing to fix. */
@@ -276,68 +283,82 @@ function afterUnknownHealth(
   return [cause.system ? 'fixOutage' : !isSuspended && 'fixHealthCheck'];
 }
 
-/** A rollback is the first action only if the promoted version is the suspect. */
 function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
-  const { since = '' } = finding;
-  if (hasDrift(facts) && (outsideChangeIn(facts) || !hasSharedFailure(facts))) {
-    const changedAt =
-      outsideChangeIn(facts)?.change.committedAt ??
-      driftedTargets(facts).at(0)?.report.receivedAt ??
-      '';
-    // A change that came after the failure was an attempt to end it.
-    const isSuspect = compareInstants(since, changedAt) >= 0;
-    // After a promotion that stopped partway, the way back is the promoted version.
-    const isPartway = currentIds(facts).includes(wayBack(facts)?.freight ?? '');
-    return [!isSuspect && 'investigate', !isPartway && 'restore', 'rollBack'];
-  }
-  const changes = [facts.lastSuccess, facts.lastInterrupted].flatMap(
-    promotion => promotion?.startedAt ?? [],
-  );
-  const isSuspect = [...changes, ...facts.current.map(it => it.since)].some(
-    at => toMillis(since) - toMillis(at) < MAX_RELEASE_AGE_MS,
-  );
-  return (
-    otherCause(facts) ??
-    (isSuspect && !isAfterRollback(finding, facts)
-      ? ['rollBack', 'investigate']
-      : ['investigate', 'rollBack'])
-  );
+  return addressSuspect(finding, facts, 'investigate');
 }
 
-/** Returns the actions for a failure whose source names another cause than the version. */
-function otherCause(facts: StageFacts): Candidates | undefined {
-  const { health, runs } = facts;
-  if (health.some(({ diagnosis }) => diagnosis?.commits)) {
-    return ['revertCommit'];
+/** A rollback would queue behind a promotion that does more than wait. */
+function duringRollout(finding: Draft, facts: StageFacts): Candidates {
+  const actions = afterHealthLoss(finding, facts);
+  if (facts.yieldsToRollback) {
+    return [...actions, 'abort'];
   }
-  // Repeating a deployment recreates nothing while the first has not succeeded.
-  if (health.some(({ diagnosis }) => diagnosis?.missing)) {
-    const deploy = runs.find(it => !hasPassed(it.deploy))?.deploy;
-    return deploy === 'Failed'
-      ? ['promoteAgain', 'rollBack']
-      : [deploy ? 'checkTargets' : 'redeploy'];
-  }
-  return hasSharedFailure(facts) ||
-    health.some(({ reason }) => reason === OTHER_CHANGE)
-    ? ['investigate']
-    : undefined;
+  return actions[0] === 'revertCommit' ? ['revertCommit', 'abort'] : ['abort'];
 }
 
-/** A version that a rollback returned to has worked before. */
-function isAfterRollback({ freight }: Draft, { lastSuccess }: StageFacts) {
-  return (
-    isRollbackPromotion(lastSuccess) &&
-    freight.some(id => lastSuccess?.freight.includes(id))
-  );
+/**
+ * Leads with the action for the first suspect. Roll back is second unless that
+ * is the version.
+ *
+ * @param otherwise - the action if no suspect suggests one
+ */
+function addressSuspect(
+  finding: Draft,
+  facts: StageFacts,
+  otherwise: ActionKind,
+): Candidates {
+  const suspects = findSuspectsOf(finding, facts);
+  const [first] = suspects;
+  if (blamesRelease(suspects)) {
+    return findDoubtAboutWayBack(facts)
+      ? ['chooseVersion', otherwise]
+      : [
+          facts.rollbackDueAt !== undefined && 'awaitRollback',
+          'rollBack',
+          otherwise,
+        ].filter((it): it is ActionKind => !!it);
+  }
+  const namesCommit = suspects.some(({ commits }) => commits);
+  switch (first?.kind) {
+    case 'change': {
+      // After a promotion that stopped partway, the way back is the promoted version.
+      const isPartway = currentIds(facts).includes(
+        wayBack(facts)?.freight ?? '',
+      );
+      return [
+        first.isLate && (namesCommit ? 'revertCommit' : 'investigate'),
+        !isPartway && 'restore',
+        'rollBack',
+      ];
+    }
+    case 'missing': {
+      // Repeating a deployment recreates nothing while the first has not succeeded.
+      const deploy = facts.runs.find(it => !hasPassed(it.deploy))?.deploy;
+      return deploy === 'Failed'
+        ? ['promoteAgain', 'rollBack']
+        : [deploy ? 'checkTargets' : 'redeploy'];
+    }
+    case 'workload':
+      return ['investigate', 'rollBack'];
+    default:
+      if (namesCommit) {
+        return ['revertCommit', 'rollBack'];
+      }
+      return first && !describeFutileRollback(facts)
+        ? ['fixOlderFailure', 'rollBack']
+        : [first ? 'investigate' : otherwise, 'rollBack'];
+  }
 }
 
 /** A step can fail for many reasons, so only a target can blame the version. */
-function afterPartialPromotion(_: Draft, facts: StageFacts): Candidates {
-  const isSuspect =
-    !otherCause(facts) &&
-    (isDown(facts) ||
-      facts.targets.some(({ state }) => state?.phase === 'Failed'));
-  return isSuspect ? ['rollBack', 'retry'] : ['retry', 'rollBack'];
+function afterPartialPromotion(finding: Draft, facts: StageFacts): Candidates {
+  const isFailing =
+    isDown(facts) ||
+    facts.targets.some(({ state }) => state?.phase === 'Failed');
+  return (isFailing || facts.rollbackDueAt) &&
+    blamesRelease(findSuspectsOf(finding, facts))
+    ? addressSuspect(finding, facts, 'retry')
+    : ['retry', 'rollBack'];
 }
 
 function isDown({ health }: StageFacts): boolean {
@@ -355,7 +376,9 @@ function afterFailedTasks(rerun: 'verifyAgain' | 'rerunTasks'): Adviser {
       return ['rollBack', 'promoteAgain'];
     }
     return [
-      ...(isDown(facts) ? afterHealthLoss(finding, facts).slice(0, 1) : []),
+      ...(isDown(facts)
+        ? afterHealthLoss({ ...finding, kind: 'unhealthy' }, facts).slice(0, 1)
+        : [facts.rollbackDueAt !== undefined && ('awaitRollback' as const)]),
       run?.rerunnable?.includes(phase) ? rerun : 'promoteAgain',
       'rollBack',
     ];

@@ -7,14 +7,13 @@ import { draftFindings } from './stageFindings';
 function notified(...states: object[]): string[] {
   let incidents: Incident[] = [];
   return states.map((changes, n) => {
-    const facts = prod(changes);
+    const facts = prod({ isFinal: true, ...changes });
     const now = new Date(at(600 * (n + 1)));
     const findings = draftFindings(facts, now);
     const next = nextIncidents({
       facts,
       findings,
       incidents,
-      isFinal: true,
       now,
     });
     incidents = next.incidents;

@@ -1,12 +1,11 @@
+import { listReleases, MIN_ALERT_DELAY_MS } from '../execution/releases';
 import { compareInstants, toInstant, toMillis } from '../lib/time/instant';
 import { FindingKind, Incident } from '../model';
 import { targetHealth } from '../model/targetHealth';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
-import { MIN_ALERT_DELAY_MS } from './checks/health';
 import { DOWN, Draft } from './Draft';
 import { detailsOf } from './explanations';
 import { released } from './projections';
-import { currentReleases, Release, releaseOf } from './releases';
 import { StageFacts } from './stageFacts';
 
 /** The key of the period in which a stage is down. The delivery metrics read it. */
@@ -25,7 +24,6 @@ export interface IncidentOptions {
   findings: Draft[];
   /** The stored incidents of the stage. */
   incidents: Incident[];
-  isFinal: boolean;
   /** Findings from before this time are recorded without a notification. */
   upgradedAt?: string;
   /** When this backend started. */
@@ -38,7 +36,7 @@ export interface IncidentOptions {
  * Returns the incidents to store, and when to evaluate the stage again.
  */
 export function nextIncidents(options: IncidentOptions) {
-  const { facts, findings, isFinal, upgradedAt, upSince, now } = options;
+  const { facts, findings, upgradedAt, upSince, now } = options;
   const at = now.toISOString();
   const open = new Map(
     options.incidents
@@ -79,7 +77,7 @@ export function nextIncidents(options: IncidentOptions) {
     // After its release, the health of an earlier stage is only shown.
     const isShownOnly =
       notification === 'stage-unhealthy' &&
-      !isFinal &&
+      !facts.isFinal &&
       (finding.promotionId ?? finding.runId) === undefined;
     const isCovered = findings.some(
       it => it.needs !== 'nobody' && detailsOf(it, findings).includes(finding),
@@ -121,7 +119,7 @@ function isNotifiable(finding: Draft): boolean {
 /** Findings with the same key are the same problem to the person who is notified. */
 function occurrenceOf(
   finding: Draft,
-  { facts, isFinal }: IncidentOptions,
+  { facts }: IncidentOptions,
 ): Pick<Incident, 'key' | 'release'> {
   const { kind, promotionId, freight, cause } = finding;
   const release = releaseBehind(finding, facts);
@@ -131,7 +129,7 @@ function occurrenceOf(
       : { key: name };
   if (DOWN.includes(kind)) {
     // A fix that does not help is news, but a rerun of its checks is not.
-    return isFinal && release?.isRerun
+    return facts.isFinal && release?.isRerun
       ? { key: DOWNTIME }
       : perRelease(DOWNTIME);
   }
@@ -173,10 +171,9 @@ function isPastPullRequest(facts: StageFacts): boolean {
   );
 }
 
-function releasesOf(facts: StageFacts): Release[] {
-  const { promotion, queue } = facts;
-  const promotions = [...(promotion ? [promotion] : []), ...queue];
-  return [...promotions.map(releaseOf), ...currentReleases(facts)];
+/** An interrupted promotion has incidents of its own. */
+function releasesOf(facts: StageFacts) {
+  return listReleases(facts).filter(it => it.run || it.state !== 'interrupted');
 }
 
 function releaseBehind({ promotionId, runId }: Draft, facts: StageFacts) {

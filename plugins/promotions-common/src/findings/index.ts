@@ -1,4 +1,3 @@
-export { MIN_ALERT_DELAY_MS } from './checks/health';
 export { requestKind } from './checks/requests';
 export { stageLinks } from './links';
 export { mentionedFreight } from './namesInStage';

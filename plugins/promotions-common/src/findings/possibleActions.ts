@@ -1,15 +1,20 @@
-import { ActionKind, isLiveRequest } from '../model';
+import { formatList, instantName } from '../lib/sentences';
+import { ActionKind, FreightWithStatus, isLiveRequest } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { currentIds, Draft } from './Draft';
+import { findSuspectsOf } from './evidence';
 import { objectionDuring, StageFacts } from './stageFacts';
+import { findDoubtAbout } from './suspects';
 
 /** An action before it has its text. */
 export interface Advice
   extends Pick<Draft, 'freight' | 'promotionId' | 'runId'> {
   kind: ActionKind;
   url?: string;
+  /** Fills in the action's text. */
+  values?: Record<string, string | undefined>;
 }
 
 type InGit = Parameters<typeof outsideChangeIn>[0];
@@ -17,9 +22,10 @@ type InGit = Parameters<typeof outsideChangeIn>[0];
 /** Returns the action with its subject, unless it is not possible. */
 export function possibleAction(
   kind: ActionKind,
-  { freight, promotionId, runId, cause }: Draft,
+  finding: Draft,
   facts: StageFacts,
 ): Advice | undefined {
+  const { freight, promotionId, runId, cause } = finding;
   const inGit = replacementInGit(facts);
   const about = (ids: string[]) =>
     ids.length > 0 ? { kind, freight: ids } : undefined;
@@ -32,6 +38,26 @@ export function possibleAction(
       return about(
         decision ? memberDecisions(decision).map(it => it.freight) : [],
       );
+    }
+    case 'awaitRollback': {
+      const values = { until: instantName(facts.rollbackDueAt!) };
+      return { kind, freight, values };
+    }
+    case 'chooseVersion': {
+      const doubt = findDoubtAboutWayBack(facts);
+      const ids = memberDecisions(facts.rollback!).map(it => it.freight);
+      return { kind, freight: ids, values: { doubt } };
+    }
+    case 'revertCommit': {
+      const { commits = [] } =
+        findSuspectsOf(finding, facts).find(it => it.commits) ?? {};
+      const values = { commits: formatList(commits.map(it => it.slice(0, 8))) };
+      return { kind, freight, promotionId, runId, values };
+    }
+    case 'fixOlderFailure': {
+      const [{ resources = [] }] = findSuspectsOf(finding, facts);
+      const values = { failure: formatList(resources) || 'the failure' };
+      return { kind, freight, promotionId, runId, values };
     }
     case 'keep':
       return about(inGit && inGit.value === undefined ? inGit.freight : []);
@@ -110,6 +136,17 @@ export function wayBack(
     ![promotion, ...pending].some(it => it?.freight.includes(rollback.freight))
     ? rollback
     : undefined;
+}
+
+/** Explains why the version that Roll back offers may be no better. */
+export function findDoubtAboutWayBack(facts: StageFacts): string | undefined {
+  const ids = facts.rollback
+    ? memberDecisions(facts.rollback).map(it => it.freight)
+    : [];
+  const members = facts.freight.filter(
+    (it): it is FreightWithStatus => ids.includes(it.id) && 'status' in it,
+  );
+  return findDoubtAbout(facts, members);
 }
 
 /** An edit of the tag beside a digest leaves the promoted version in place. */

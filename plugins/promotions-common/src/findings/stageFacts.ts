@@ -1,21 +1,15 @@
-import {
-  canRerun,
-  healthConditions,
-  healthGracePeriod,
-  healthTypes,
-  isRunOf,
-  TASK_PHASES,
-} from '../execution/lifecycle';
+import { canRerun, healthTypes, TASK_PHASES } from '../execution/lifecycle';
+import { readStageRecords, StageRecords } from '../execution/releases';
 import { stepCause } from '../execution/steps/cause';
+import { isOpenPullRequest } from '../execution/steps/pullRequests';
 import { comparePending } from '../execution/steps/queueOrder';
+import { findSuperseders } from '../execution/steps/superseding';
 import { own } from '../lib/own';
 import { compareInstants, compareText } from '../lib/time/instant';
 import {
-  Condition,
   CurrentFreight,
   Decision,
   DesiredState,
-  Freight,
   FreightWithStatus,
   Hold,
   isControlFlow,
@@ -28,7 +22,6 @@ import {
   StageRun,
   StageTask,
   StepRecord,
-  TargetState,
   TaskPhase,
 } from '../model';
 import { StageLink } from '../model/link';
@@ -49,24 +42,20 @@ import { overwrittenFreight } from '../versions';
 import { approvalFacts, BlockedApproval, DatedWait } from './approvalFacts';
 
 /** Everything that the findings of a stage follow from. */
-export interface StageFacts {
-  name: string;
+export interface StageFacts extends StageRecords {
+  isFinal?: boolean;
   controlFlow: boolean;
   requests: Stage['freight'];
-  /** Known freight, for its names. */
-  freight: readonly Freight[];
-  current: CurrentFreight[];
   overwritten: string[];
   desired: DesiredState[];
-  targets: Array<Stage['targets'][number] & { state?: TargetState }>;
-  conditions: Condition[];
   /** The types of the health conditions, including those not yet reported. */
   healthy: string[];
-  health: Condition[];
-  /** The runs of the current freight, newest first. A failed one lists what can be rerun. */
+  /** A failed run lists what can be rerun. */
   runs: Array<StageRun & { rerunnable?: TaskPhase[] }>;
   tasks: StageTask[];
   promotion?: Promotion;
+  /** Whether a rollback would replace that promotion, and not queue behind it. */
+  yieldsToRollback?: boolean;
   waitingSteps: Array<
     Pick<StepRecord, 'waitingFor' | 'message'> & { uses?: string }
   >;
@@ -92,7 +81,6 @@ export interface StageFacts {
   /** Whether its policy overwrites changes made outside Promotions. */
   overwritesChanges?: boolean;
   /** In milliseconds. */
-  gracePeriod?: number;
   progressDeadline?: number;
   overrideContacts?: string[];
   /** Why the setup check expects a release to succeed even if its workloads fail. */
@@ -101,9 +89,13 @@ export interface StageFacts {
   // These take decisions or expressions, so callers add them only where they are shown.
   links?: StageLink[];
   rollback?: Decision;
+  /** When a policy rolls back, unless the failure ends first. */
+  rollbackDueAt?: string;
   noWayBack?: NoWayBack;
   permissions?: { promote: boolean };
   suggestion?: Decision;
+  /** Whether its last versions left upstream before they could come here. */
+  isStarved?: boolean;
   autoPromotion?: {
     enabled: boolean;
     reason?: string;
@@ -140,10 +132,9 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
   const snapshot = source as FactSource & PipelineSnapshot;
   const inStage = <T extends { stage: string }>(items: readonly T[]) =>
     items.filter(item => item.stage === name);
-  const current = inStage(source.current);
-  const states = inStage(source.targets);
+  const records = readStageRecords(source, stage);
+  const { current, promotions } = records;
   const tasks = inStage(source.tasks ?? []);
-  const promotions = inStage(source.promotions);
   const promotion = promotions.find(({ phase }) => phase === 'Running');
   const steps = (source.activeSteps ?? []).filter(
     ({ work }) => work.id === promotion?.id,
@@ -154,46 +145,36 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
   const ended = promotions.filter(it => it.finishedAt).sort(lastToEndFirst);
   const last = lastOfEachKind(ended);
   // A pull request can outlive its promotion.
-  const recent = inStage(source.conditions).some(isOpenPullRequest)
+  const recent = records.conditions.some(isOpenPullRequest)
     ? ended
     : [last.lastSuccess, last.lastInterrupted];
+  const isFinal = finalStages(pipeline).includes(name);
   return {
-    name,
+    ...records,
+    isFinal,
     controlFlow: isControlFlow(stage),
     requests: stage.freight,
-    freight: source.freight,
-    current,
     overwritten: overwrittenFreight(stage, current, id =>
       source.freight.find(item => item.id === id),
     ),
     desired: desiredStateViews(source, stage),
-    targets: stage.targets.map(target => ({
-      ...target,
-      state: states.find(state => state.target === target.name),
-    })),
-    conditions: inStage(source.conditions),
     healthy: healthTypes(
       stage,
       current.flatMap(({ healthChecks = [] }) => healthChecks),
     ),
-    health: healthConditions(source, stage),
-    runs: source.runs
-      .filter(run => current.some(entry => isRunOf(run, entry)))
-      .sort(
-        (a, b) =>
-          compareInstants(b.startedAt, a.startedAt) || compareText(b.id, a.id),
-      )
-      .map(run => ({
-        ...run,
-        rerunnable: TASK_PHASES.filter(
-          phase =>
-            run.state === 'Failed' &&
-            canRerun({ snapshot: { pipeline, current, tasks }, run, phase })
-              .possible,
-        ),
-      })),
+    runs: records.runs.map(run => ({
+      ...run,
+      rerunnable: TASK_PHASES.filter(
+        phase =>
+          run.state === 'Failed' &&
+          canRerun({ snapshot: { pipeline, current, tasks }, run, phase })
+            .possible,
+      ),
+    })),
     tasks,
     promotion,
+    yieldsToRollback:
+      promotion && findSuperseders(source, promotion).length > 0,
     activity: busy && stepCause(busy),
     waitingSteps: steps
       .filter(({ waitingFor }) => waitingFor)
@@ -211,14 +192,13 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
           }))
         : [],
     ),
-    rejections: rejectionsIn(snapshot, stage, current),
+    rejections: isFinal ? rejectionsIn(snapshot, stage, current) : undefined,
     ...approvalFacts(inStage(source.waits), inStage(source.approvals ?? [])),
     holds: inStage(source.holds),
     originNotes: source.originNotes ?? [],
     automationPaused: source.pausedSince !== undefined,
     overwritesChanges: own(source.autoPromotion ?? {}, name)
       ?.overwriteOutsideChanges,
-    gracePeriod: healthGracePeriod(source, stage),
     progressDeadline:
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
     overrideContacts: source.overrideContacts,
@@ -237,13 +217,7 @@ function rejectionsIn(
     const rejection = freight && index.rejections().find(stage, freight);
     return rejection ? { ...rejection, freight: id } : [];
   });
-  return all.length > 0 && finalStages(snapshot.pipeline).includes(stage.name)
-    ? all
-    : undefined;
-}
-
-export function isOpenPullRequest({ type, status }: Condition): boolean {
-  return type === 'PullRequestOpen' && status === 'True';
+  return all.length > 0 ? all : undefined;
 }
 
 function stoppingObjections({ objections = [] }: StageFacts, id?: string) {

@@ -256,6 +256,29 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     ended(aborted),
     '3.0.0 was stopped before it changed prod: Aborted by sam.',
   ],
+  rollbackCalledOff: [
+    {
+      lastInterrupted: {
+        ...rollback,
+        ...aborted,
+        finishedAt: at(30),
+        rollback: { from: ['v2'], calledOff: true },
+      },
+    },
+    '2.0.0 stays in prod, and is not marked as rolled back: To keep it from other stages, reject it.',
+    'reject v2',
+  ],
+  starved: [
+    {
+      isStarved: true,
+      suggestion: {
+        freight: 'v3',
+        requirements: [{ kind: 'soak', status: 'Waiting' }],
+      },
+    },
+    'The last three versions were replaced upstream before the verification or soak time that prod requires.',
+    'pauseUpstream',
+  ],
   rolledBack: [
     { lastSuccess: rolledBackTo2, ...autoRollback('True') },
     'prod was rolled back to 2.0.0: HTTP 503.',
@@ -722,19 +745,50 @@ describe('two things at once', () => {
 describe('advice follows the cause', () => {
   const because = (diagnosis: object) => health({ ...UNHEALTHY, diagnosis });
 
-  it("names a person's commit, and does not offer a rollback", () => {
+  it("names a person's commit, and offers a rollback second", () => {
     const [{ actions }] = findings(because({ commits: ['4e1c0aa7d00d'] }));
     expect(actions.map(({ text }) => text)).toEqual([
       'Revert commit 4e1c0aa7, which no promotion made. Then sync prod, unless it syncs automatically.',
+      'Roll back prod to 1.0.0.',
     ]);
+  });
+
+  it('names a commit that came with the version, after the version', () => {
+    const [{ summary, actions }] = findings(
+      because({ earlierCommits: ['4e1c0aa7d00d'] }),
+    );
+    expect(summary).toContain('Commit 4e1c0aa7, which no promotion made');
+    expect(actions[0].kind).toBe('rollBack');
+  });
+
+  it('waits for the parent of an Application that has its values inline', () => {
+    const state = {
+      freight: 'v1',
+      phase: 'Succeeded',
+      drift: true,
+      expected: 'v2',
+      imageMatch: 'overridden',
+      receivedAt: at(12),
+    };
+    const fields = [{ key: ['spec', 'source', 'helm', 'valuesObject', 'tag'] }];
+    const all = findings({
+      ...run(deploying),
+      targets: [{ name: 'eu', state }],
+      desired: [{ freight: ['v2'], fields }],
+    });
+    expect(all.map(({ kind }) => kind)).not.toContain('drifted');
+    expect(all.map(({ summary }) => summary).join()).toContain(
+      'which its parent has not synced yet',
+    );
   });
 
   it('does not suspect a version whose Flux object is shared', () => {
     const diagnosis = { health: 'unhealthy', shared: true };
     const facts = health({ reason: 'OtherRevision', diagnosis });
-    expect(actionsOf(facts)).toEqual(['investigate v2']);
+    expect(actionsOf(facts)).toEqual(['investigate v2', 'rollBack v1']);
     expect(actionsOf({ ...facts, ...arrivedAt(35) })).toEqual([
       'investigate v2',
+      'rollBack v1',
     ]);
   });
 

@@ -17,7 +17,12 @@ import {
 import { needsOverride } from '../rules/decision';
 import { promotionPhrase } from '../rules/rollbackMarks';
 import { adviceFor } from './advice';
-import { checkManual, checkPauses, checkSetup } from './checks/automation';
+import {
+  checkManual,
+  checkPauses,
+  checkSetup,
+  checkStarved,
+} from './checks/automation';
 import { checkHealth, checkUncheckedWorkloads } from './checks/health';
 import { checkDrift, checkGit } from './checks/outsideChanges';
 import {
@@ -27,7 +32,11 @@ import {
 } from './checks/promotions';
 import { checkRejected } from './checks/rejections';
 import { checkApprovals, checkRequests } from './checks/requests';
-import { checkAutoRollback, checkRolledBack } from './checks/rollbacks';
+import {
+  checkAutoRollback,
+  checkCalledOff,
+  checkRolledBack,
+} from './checks/rollbacks';
 import { atRest, checkRuns } from './checks/runs';
 import { checkOrigins, checkOutages } from './checks/sources';
 import {
@@ -37,6 +46,7 @@ import {
   checkStalls,
 } from './checks/waits';
 import { Check, Draft } from './Draft';
+import { withEvidence } from './evidence';
 import { withDetails } from './explanations';
 import { linksOf } from './links';
 import { nameInStage } from './namesInStage';
@@ -58,11 +68,13 @@ const OTHER_CHECKS: Check[] = [
   checkApprovals,
   checkAutoRollback,
   checkRolledBack,
+  checkCalledOff,
   checkOutages,
   checkOrigins,
   checkPauses,
   checkManual,
   checkSetup,
+  checkStarved,
   checkUncheckedWorkloads,
 ];
 
@@ -81,7 +93,7 @@ export function draftFindings(facts: StageFacts, now: Date): Draft[] {
     ...(ofVersion.length > 0 ? ofVersion : [atRest(facts)]),
     ...run(OTHER_CHECKS),
   ];
-  return withDetails(all.sort(byUrgency));
+  return withDetails(all.sort(byUrgency)).map(it => withEvidence(it, facts));
 }
 
 /** Adds the texts and the actions. */
@@ -104,7 +116,6 @@ export function completeFinding(
     system,
     request: promotionPhrase(request, nameOf(freight), stage),
   });
-  const commits = facts.health.flatMap(it => it.diagnosis?.commits ?? []);
   return {
     ...fields,
     label,
@@ -114,13 +125,12 @@ export function completeFinding(
       cause.message,
     ),
     links: linksOf(finding, facts),
-    actions: adviceFor(finding, facts, all).map(action => ({
+    actions: adviceFor(finding, facts, all).map(({ values, ...action }) => ({
       ...action,
       text: fillIn(ACTIONS[action.kind], {
         stage,
         freight: nameOf(action.freight),
         url: action.url ?? 'its pull request',
-        commits: formatList([...new Set(commits)].map(it => it.slice(0, 8))),
         obstacle: describeObstacle(facts),
         noWayBack: facts.noWayBack?.message,
         requirement: requirement?.id ?? gate,
@@ -128,6 +138,7 @@ export function completeFinding(
         who:
           formatList(overrideContacts.map(entityName), 'or') ||
           'a user with the permission promotions.gate.override',
+        ...values,
       }),
     })),
   };

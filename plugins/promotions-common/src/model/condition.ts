@@ -19,6 +19,16 @@ const diagnosis = z.object({
     .describe(
       'Revisions that no promotion made, and that were deployed just before the failure.',
     ),
+  earlierCommits: z
+    .array(text)
+    .optional()
+    .describe(
+      'Revisions that no promotion made, and that were deployed together with the version.',
+    ),
+  resources: z
+    .array(text)
+    .optional()
+    .describe('The resources that fail, such as `CronJob report`.'),
   missing: flag
     .optional()
     .describe('Whether a resource that was deployed no longer exists.'),

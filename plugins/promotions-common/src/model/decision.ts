@@ -265,3 +265,8 @@ export const candidateReasonSchema = z.enum([
 
 /** @public */
 export type CandidateReason = z.infer<typeof candidateReasonSchema>;
+
+/** Whether the requirement was evaluated and is not met. */
+export function isOpen({ status }: Pick<Requirement, 'status'>): boolean {
+  return status === 'Waiting' || status === 'Unmet';
+}

@@ -21,6 +21,8 @@ export interface PendingEvent {
   /** The freight of the reported commit, if `revision` is an image that contradicts it. */
   expected?: string;
   imageMatch?: TargetReport['imageMatch'];
+  /** Set if the phase is `Failed` although the revision was applied. */
+  applied?: boolean;
   url?: string;
   message?: string;
   /** Set by the backend: what the commit contains, unless a promotion recorded it. */

@@ -211,6 +211,11 @@ export const FINDINGS = {
     'Aborted',
     '{{freight}} was stopped before it changed {{stage}}',
   ),
+  rollbackCalledOff: kind(
+    'neutral',
+    'Rollback called off',
+    '{{freight}} stays in {{stage}}, and is not marked as rolled back',
+  ),
   workloadsUnchecked: kind(
     'neutral',
     'Workloads not checked',
@@ -287,6 +292,11 @@ export const FINDINGS = {
     'All automation paused',
     'All automation is paused',
   ),
+  starved: kind(
+    'waiting',
+    'Replaced too soon',
+    'The last three versions were replaced upstream before the verification or soak time that {{stage}} requires',
+  ),
   originWaiting: kind(
     'waiting',
     'No new versions can arrive',
@@ -338,6 +348,15 @@ export function isAtRest(finding: { kind: string }): boolean {
 export const ACTIONS = {
   rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',
   noWayBack: '{{noWayBack}}',
+  awaitRollback:
+    'A policy rolls {{stage}} back at {{until}} if it still fails. To prevent that, pause its automation.',
+  chooseVersion:
+    '{{doubt}} Choose the version to roll {{stage}} back to, or release a fixed one.',
+  fixOlderFailure:
+    'Fix {{failure}} in {{stage}}. The release is verified once the stage is healthy.',
+  reject: 'If {{freight}} must not be released, reject it.',
+  pauseUpstream:
+    'Pause automation in the previous stage until a version qualifies, or shorten the soak time.',
   keep: 'Keep {{freight}} by promoting it to {{stage}}.',
   restore: 'Restore {{freight}} by promoting it to {{stage}}.',
   redeploy:

@@ -9,6 +9,7 @@ import {
   texts,
   timestamp,
 } from './fields';
+import { healthFailureSchema } from './landing';
 import { rollbackMarkSchema } from './rollback';
 
 /** Freight and its artifacts. See `freightId` for how freight is identified. */
@@ -237,6 +238,12 @@ export const freightStatusFields = {
         verifiedAt: timestamp,
         longestSoakMs: z.number(),
         leftAt: timestamp.optional(),
+        leftWith: z
+          .array(healthFailureSchema)
+          .optional()
+          .describe(
+            'What was failing when a promotion last replaced it. Absent if that is not known.',
+          ),
         environment: text
           .optional()
           .describe('The environment of the stage at its latest verification.'),

@@ -8,6 +8,7 @@ export * from './event';
 export type { Fields, Schema } from './fields';
 export * from './finding';
 export * from './findingKinds';
+export * from './landing';
 export * from './freight';
 export * from './gates';
 export * from './originNote';

@@ -25,6 +25,13 @@ const mergeBlocker = z.object({
   message: text,
 });
 
+type Problem = z.infer<typeof problem>;
+
+/** Returns the stall of a release, which may be unhealthy as well. */
+export function stallOf(found: (Problem & { stall?: Problem }) | undefined) {
+  return found?.kind === 'stalled' ? found : found?.stall;
+}
+
 /** A freeze or a closed window that keeps a pull request from being merged. */
 export type MergeBlocker = z.infer<typeof mergeBlocker>;
 

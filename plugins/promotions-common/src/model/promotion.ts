@@ -3,6 +3,7 @@ import { HeldVersions } from './desiredState';
 import { decisionSchema } from './decision';
 import { Fields, flag, jsonObject, Schema, text, timestamp } from './fields';
 import { Freight } from './freight';
+import { landingSchema } from './landing';
 import { madeByStepsSchema } from './stepResults';
 import { conditionWatchSchema, Stage } from './pipeline';
 import { progressFields } from './problem';
@@ -230,6 +231,11 @@ export const promotionFields = {
     .optional()
     .describe(
       'For an unsuccessful promotion, whether its steps had already changed the desired state of the stage. Absent if they had not.',
+    ),
+  landing: landingSchema
+    .optional()
+    .describe(
+      'Present once a step may have changed the stage. Absent if it ended before 1.3.',
     ),
   unchanged: flag
     .optional()

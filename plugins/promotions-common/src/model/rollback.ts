@@ -38,6 +38,11 @@ export const rollbackFields = {
     .describe(
       'For an automatic rollback in an environment, the id of the promotion whose plan it runs.',
     ),
+  calledOff: flag
+    .optional()
+    .describe(
+      'Set if it was withdrawn, rejected, aborted or closed before it changed the stage.',
+    ),
 };
 
 /** Marks a promotion as a rollback. @public */
@@ -50,6 +55,8 @@ export interface NoWayBack {
   message: string;
   /** The earlier freight that is ruled out, if there is one. */
   freight?: string;
+  /** The recent rollback, if the reason is that going further needs a named version. */
+  rollback?: { promotionId?: string; by: string; freight: string[] };
 }
 
 /** @public */
@@ -79,7 +86,7 @@ export const rollbackMarkFields = {
   ineffective: flag
     .optional()
     .describe(
-      'Whether the rollback was only attempted: the tag was edited, but the digest still selects this freight.',
+      'Whether the rollback was only attempted: its promotion ended without changing the stage, or the tag was edited while the digest still selects this freight.',
     ),
 };
 

@@ -110,10 +110,7 @@ export interface PipelineSnapshot {
    * of those that are between two steps.
    */
   activeSteps?: Array<StepRecord & Pick<ApprovalStep, 'work'>>;
-  /**
-   * How far running promotions have landed, by ID. Read only for a pass that
-   * stops one. Defaults to `none`.
-   */
+  /** @deprecated Set the `landing` of a running promotion instead. */
   landings?: Record<string, 'none' | 'partial' | 'possible' | 'landed'>;
   /**
    * The defaults of the stages' settings of the same names. Without them, no

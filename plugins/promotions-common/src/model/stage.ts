@@ -39,6 +39,11 @@ export const targetReportFields = {
     .describe(
       'How the images that the target lists compare with the freight. `mixed`: finished or terminating pods have another version. `overridden`: the manifests have this image instead of the expected one, which never ran. Absent if it lists none.',
     ),
+  unhealthySince: timestamp
+    .optional()
+    .describe(
+      'Set if the phase is `Failed` only because the applied revision is unhealthy: when that was first reported.',
+    ),
   drift: flag.describe(
     'Whether the revision is unknown or was not promoted to this stage. With several origins, whether this is true for any of them.',
   ),

@@ -14,7 +14,7 @@ import { own } from '../lib/own';
 import { ABORTED_BY_PAUSE, predatesPause } from '../lib/pause';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
-import { incidentsOf } from './rollback';
+import { findFailures } from './rollback/failures';
 import { rollbackAtStart } from './rollback/rollbackAtStart';
 import { Ending, stopPromotion } from './stopPromotion';
 
@@ -122,7 +122,7 @@ function rollbackCancelled(
   const failed = promotion.rollback?.evidence?.condition;
   const isFailing =
     (failed && findCondition(snapshot, failed)?.status === 'Unknown') ||
-    incidentsOf(snapshot, stage).some(({ from }) => from.includes(rollbackOf));
+    findFailures(snapshot, stage).some(({ from }) => from.includes(rollbackOf));
   return isFailing
     ? undefined
     : ending(`The rollback is no longer needed: ${name} has recovered.`);

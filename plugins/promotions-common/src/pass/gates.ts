@@ -1,5 +1,5 @@
 import { StageGate, stageGates } from '../rules/decision';
-import { Gate, PipelineSnapshot, Requirement, Stage } from '../model';
+import { Gate, PipelineSnapshot, Stage } from '../model';
 
 type GateOf<TKind extends Gate['kind']> = Extract<Gate, { kind: TKind }>;
 
@@ -48,7 +48,4 @@ function gatesOf(snapshot: PipelineSnapshot, stage: Stage): GatesById {
   return gates;
 }
 
-/** Whether the requirement was evaluated and is not met. */
-export function isOpen({ status }: Pick<Requirement, 'status'>): boolean {
-  return status === 'Waiting' || status === 'Unmet';
-}
+export { isOpen } from '../model/decision';

@@ -5,9 +5,8 @@ import { stageLinks } from '../findings/links';
 import { stageFacts } from '../findings/stageFacts';
 import { completeFinding, draftFindings } from '../findings/stageFindings';
 import { Incident, KnownFinding, PipelineSnapshot, Wait } from '../model';
-import { finalStages } from '../rules/finalStages';
 import { datedWaits, nextApprovalIncidents } from './approvers';
-import { rollbackOffer } from './rollback';
+import { findRollbackDue, rollbackOffer } from './rollback';
 
 /**
  * A finding to notify, with the details that it explains.
@@ -41,7 +40,6 @@ export function planIncidents<S extends PipelineSnapshot>(
   }
   const upgrade = stored.find(({ key }) => key === UPGRADE);
   const incidents: Incident[] = upgrade ? [upgrade] : [];
-  const finals = finalStages(pipeline);
   const source = { ...snapshot, waits: datedWaits(snapshot, waits, now) };
   for (const stage of pipeline.stages) {
     const facts = stageFacts(source, stage);
@@ -50,7 +48,6 @@ export function planIncidents<S extends PipelineSnapshot>(
       facts,
       findings,
       incidents: stored.filter(it => it.stage === stage.name),
-      isFinal: finals.includes(stage.name),
       upgradedAt: upgrade?.startedAt,
       upSince,
       now,
@@ -84,8 +81,10 @@ export function planIncidents<S extends PipelineSnapshot>(
       }
       const offer = rollbackOffer({ snapshot, stage, now });
       const links = stageLinks(snapshot, stage);
+      const rollbackDueAt = findRollbackDue(snapshot, stage);
+      const shown = { ...facts, ...offer, rollbackDueAt, links };
       const complete = (draft: Draft) =>
-        completeFinding(draft, { ...facts, ...offer, links }, findings);
+        completeFinding(draft, shown, findings);
       notifications.push({
         stage: stage.name,
         finding: complete(finding),

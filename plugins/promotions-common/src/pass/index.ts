@@ -1,9 +1,11 @@
 export * from './changes';
 export * from './checks';
 export * from './context';
+export { withoutDeferredFailures } from './deferredFailures';
 export * from './events';
 export * from './gates';
 export type { FindingNotification } from './incidents';
+export { withLanding } from './landings';
 export * from './planPass';
 export * from './promotionName';
 export * from './promotions';

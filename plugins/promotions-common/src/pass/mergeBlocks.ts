@@ -1,4 +1,4 @@
-import { isAwaitedByStep } from '../execution/steps/phase';
+import { findAwaitedPullRequests } from '../execution/steps/pullRequests';
 import { PipelineSnapshot } from '../model';
 import { mergeBlockers } from '../rules/decision';
 
@@ -12,13 +12,12 @@ export function planMergeBlocks<S extends PipelineSnapshot>(
 ): { snapshot: S; recheckAt: string[] } {
   const recheckAt: string[] = [];
   const promotions = snapshot.promotions.map(promotion => {
-    const { phase, stage, progress, startedAt = '' } = promotion;
+    const { phase, progress } = promotion;
     if (phase !== 'Running') {
       return promotion;
     }
-    const isWaiting = snapshot.conditions.some(
-      it => it.stage === stage && isAwaitedByStep(it, startedAt),
-    );
+    const isWaiting =
+      findAwaitedPullRequests(snapshot.conditions, promotion).length > 0;
     const { blockers = [], nextChangeAt = null } = isWaiting
       ? mergeBlockers(snapshot, promotion, now)
       : {};

@@ -18,9 +18,11 @@ import {
 import { CheckRequest } from './checks';
 import { PassContext } from './context';
 import { planControlFlow } from './controlFlow';
+import { findDeferralEnds } from './deferredFailures';
 import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
 import { planExpiry } from './expiry';
 import { FindingNotification, planIncidents } from './incidents';
+import { trackLandings } from './landings';
 import { planObjections } from './objections';
 import { planMergeBlocks } from './mergeBlocks';
 import { planCancellations } from './cancellations';
@@ -29,6 +31,7 @@ import { planOutsideChanges } from './outsideChanges';
 import { planProblems } from './problems';
 import { withRequestStates } from './requests';
 import { planRollback } from './rollback';
+import { settleMarks } from './rollback/marks';
 import { planStageRuns } from './stageRuns';
 import { planStarts } from './starts';
 import { historyLookups, planTargets, resolvesFailure } from './targets';
@@ -119,7 +122,9 @@ export function planPass<S extends PipelineSnapshot>(options: {
     for (let round = 0; round < rounds; round++) {
       const before = snapshot;
       snapshot = retireOrigins(snapshot, now.toISOString());
+      snapshot = trackLandings(snapshot, now);
       PLANNERS.forEach(plan);
+      snapshot = settleMarks(snapshot, now);
       if (!options.deferStarts && !hasNewFailure(snapshot)) {
         [planAutomatic, planStarts].forEach(plan);
       }
@@ -161,14 +166,21 @@ export function planPass<S extends PipelineSnapshot>(options: {
       !(isLiveRequest(before) && isLiveRequest(after))
     );
   });
+  // A new problem lets another promotion replace the release.
+  const hasNewProblem = (['runs', 'promotions'] as const).some(list =>
+    assessed[list].some((it, n) => it.problem && !snapshot[list][n].problem),
+  );
   const waits = waitsOf({ ...context(), snapshot: assessed }, watched);
   const incidents = planIncidents(assessed, waits, now);
-  const recheckAt = [blocks, problems, incidents].flatMap(it => it.recheckAt);
+  const recheckAt = [
+    ...[blocks, problems, incidents].flatMap(it => it.recheckAt),
+    ...findDeferralEnds(snapshot, now),
+  ];
   return {
     changes,
     snapshot: incidents.snapshot,
     notifications: incidents.notifications,
-    ...(more || isReassessed
+    ...(more || isReassessed || (hasNewProblem && hasSuccessor(snapshot))
       ? { wakeAt: now.toISOString() }
       : nextWake(context(), watched, recheckAt)),
     waits,
@@ -181,4 +193,11 @@ export function planPass<S extends PipelineSnapshot>(options: {
     questions: historyLookups(snapshot),
     awaitingSetup: stagesAwaitingSetup(watched),
   };
+}
+
+/** Whether a request or a policy may be waiting for a release to end. */
+function hasSuccessor({ promotions }: PipelineSnapshot): boolean {
+  return promotions.some(
+    it => it.phase === 'Pending' || it.landing?.interrupts,
+  );
 }

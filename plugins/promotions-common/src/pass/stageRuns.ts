@@ -29,10 +29,12 @@ import {
   TaskPhase,
 } from '../model';
 import { hasReturned } from '../rules/rollbackMarks';
+import { withCause } from '../lib/sentences';
 import { own } from '../lib/own';
 import { noChanges, PassChanges } from './changes';
 import { stageConditions } from './conditions';
 import { PassContext } from './context';
+import { withoutDeferredFailures } from './deferredFailures';
 import { isRunOf } from '../execution/lifecycle/isRunOf';
 import { hasReachedEnvironment } from './reachedEnvironment';
 import { RunProgress, advanceRun } from './advanceRun';
@@ -81,6 +83,7 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
   const targets = targetStatesOf(stage, snapshot.targets).map(target =>
     settleDrift(snapshot, stage, target, changes),
   );
+  const counted = withoutDeferredFailures(snapshot, stage, targets, now);
   const sets = currentSets(current, stage);
   // Tasks and health checks would now test another version.
   const replaced = sets.filter(set =>
@@ -88,7 +91,7 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
   );
   const active = sets
     .filter(set => !replaced.includes(set))
-    .map(set => planSet(context, { stage, set, targets }, changes));
+    .map(set => planSet(context, { stage, set, targets: counted }, changes));
   supersede(
     context,
     // Without a run, the release would count as a success.
@@ -219,7 +222,10 @@ function supersede(
 ) {
   for (const run of runs.filter(({ state }) => state === 'Progressing')) {
     const message = why(run);
-    changes.runs.push(superseded(run, snapshot.tasks, message, now));
+    changes.runs.push({
+      ...superseded(run, snapshot.tasks, message, now),
+      ...findUnready(snapshot, run),
+    });
     changes.tasksUpdated.push(
       ...endUnfinished(
         snapshot.tasks.filter(task => task.runId === run.id),
@@ -227,6 +233,25 @@ function supersede(
       ),
     );
   }
+}
+
+/** Fails a deployment that was still failing when its successor landed. */
+function findUnready(
+  { promotions }: PipelineSnapshot,
+  { stage, freight, deploy, startedAt }: StageRun,
+): Partial<StageRun> | undefined {
+  const failure = promotions
+    .filter(it => it.stage === stage && !hasPassed(deploy))
+    .flatMap(({ landing }) =>
+      landing && landing.at >= startedAt ? landing.failing : [],
+    )
+    .find(({ beganWith }) => beganWith?.includes(freight));
+  return (
+    failure && {
+      deploy: 'Failed',
+      message: withCause('It never became ready', failure.message),
+    }
+  );
 }
 
 /**

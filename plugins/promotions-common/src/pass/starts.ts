@@ -27,7 +27,7 @@ import { rollbackAtStart } from './rollback/rollbackAtStart';
  * Starts at most one pending promotion per stage. The decision is re-evaluated
  * for the requester. A promotion that is not eligible stays pending with a
  * message and does not block the next one. A running promotion that only waits
- * for a merge is superseded by a later one. A starting promotion takes its
+ * for a merge or a deployment is superseded by a later one. A starting promotion takes its
  * locks, and the first to start wins.
  */
 export function planStarts(context: PassContext): PassChanges {
@@ -167,7 +167,11 @@ function supersede(
     stage: running.stage,
     freight: running.freight[0],
     promotionId: running.id,
-    message: `The ${name} was superseded by ${after} while its pull request was open.`,
+    message: `The ${name} was superseded by ${after} while ${
+      running.landing?.state === 'landed'
+        ? 'it waited for the deployment'
+        : 'its pull request was open'
+    }.`,
   });
 }
 

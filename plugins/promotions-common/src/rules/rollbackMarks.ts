@@ -56,6 +56,24 @@ export function withMark<S extends PipelineSnapshot>(
   };
 }
 
+/** Removes the mark of freight in a stage. */
+export function withoutMark<S extends PipelineSnapshot>(
+  snapshot: S,
+  id: string,
+  stage: string,
+): S {
+  const freight = snapshot.freight.map(item => {
+    if (item.id !== id) {
+      return item;
+    }
+    const { rolledBackFrom = {}, ...status } = item.status;
+    const { [stage]: _mark, ...others } = rolledBackFrom;
+    const rest = Object.keys(others).length > 0 && { rolledBackFrom: others };
+    return { ...item, status: { ...status, ...rest } };
+  });
+  return { ...snapshot, freight };
+}
+
 /** Whether a person took the version out without a promotion. */
 export function isByHand({ kind }: RollbackMark): boolean {
   return kind === 'git' || kind === 'cluster';

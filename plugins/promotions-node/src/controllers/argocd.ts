@@ -31,8 +31,10 @@ export function argoCdDeployment(
   const { phase, sources, isUnmapped, isIncomplete } = deployment;
   const revisions = sources.map(({ revision }) => revision);
   const { images, workloads } = deployment;
+  const applied = phase === 'Failed' && !isIncomplete && { applied: true };
   const seen = {
     phase,
+    ...applied,
     ...(phase === 'Succeeded' && workloads && { images, workloads }),
   };
   if (revisionFrom === 'revision' && (sources.length > 1 || isUnmapped)) {
@@ -75,7 +77,12 @@ export function argoCdDeployment(
   if (phase === 'Failed') {
     const suspects = [...selected.flatMap(item => item.suspects), ...revisions];
     return {
-      deployment: { phase, revisions: [], suspects: [...new Set(suspects)] },
+      deployment: {
+        phase,
+        ...applied,
+        revisions: [],
+        suspects: [...new Set(suspects)],
+      },
     };
   }
   return phase === 'Succeeded'

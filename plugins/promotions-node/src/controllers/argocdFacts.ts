@@ -24,6 +24,7 @@ export interface ArgoCdFacts {
     kind?: string | null;
     name?: string | null;
     status?: string | null;
+    message?: string | null;
     images?: string[] | null;
     hookType?: string | null;
     hookPhase?: string | null;
@@ -117,6 +118,7 @@ const applicationSchema = z.object({
           kind: text,
           name: text,
           status: text,
+          message: text,
           images: texts,
           hookType: text,
           hookPhase: text,

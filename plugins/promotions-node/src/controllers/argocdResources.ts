@@ -34,12 +34,32 @@ export function unhealthyResources(facts: ArgoCdFacts): UnhealthyResource[] {
 /** Returns one sentence per resource, each with a leading space. */
 export function describeResources(facts: ArgoCdFacts): string {
   const all = unhealthyResources(facts);
-  const named = all.slice(0, MAX_NAMED).map(({ kind, name, message }) => {
-    const detail = message
-      ? `: ${message.slice(0, 200).replace(/\.$/, '')}`
-      : '';
-    return ` ${kind} ${name} is ${facts.health}${detail}.`;
-  });
+  const named = all
+    .slice(0, MAX_NAMED)
+    .map(
+      ({ kind, name, message }) =>
+        ` ${kind} ${name} is ${facts.health}${detailOf(message)}.`,
+    );
   const more = all.length - named.length;
   return named.join('') + (more > 0 ? ` ${more} more are affected.` : '');
+}
+
+/** Names the hooks that failed in the last sync, each with a leading space. */
+export function describeFailedHooks({ results }: ArgoCdFacts): string {
+  return (results ?? [])
+    .filter(
+      it => it.hookType && ['Failed', 'Error'].includes(it.hookPhase ?? ''),
+    )
+    .slice(0, MAX_NAMED)
+    .map(
+      ({ hookType, kind, name, message }) =>
+        ` ${hookType} hook ${[kind, name]
+          .filter(Boolean)
+          .join(' ')} failed${detailOf(message)}.`,
+    )
+    .join('');
+}
+
+function detailOf(message?: string | null): string {
+  return message ? `: ${message.slice(0, 200).replace(/\.$/, '')}` : '';
 }

@@ -7,7 +7,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { Diagnosis } from '../diagnosis';
 import { DeployedSource, SeenDeployment } from '../sources';
 import { ArgoCdFacts } from './argocdFacts';
-import { describeResources, unhealthyResources } from './argocdResources';
+import {
+  describeFailedHooks,
+  describeResources,
+  unhealthyResources,
+} from './argocdResources';
 import { condenseError } from './condenseError';
 import { isOutage } from './outage';
 import {
@@ -86,9 +90,9 @@ export function argoCdState(facts: ArgoCdFacts): ArgoCdState {
   if (failure) {
     return {
       ...health,
-      description: `${sentence(condenseError(failure.message))} It ${
-        health.description
-      }`,
+      description: `${sentence(condenseError(failure.message))}${
+        operation === 'Failed' ? describeFailedHooks(facts) : ''
+      } It ${health.description}`,
       deployment: deploymentOf(
         facts,
         failure.isOutage ? 'Started' : 'Failed',
@@ -117,17 +121,27 @@ export function argoCdDiagnosis(
   { status, deployment }: ArgoCdState,
 ): Diagnosis | undefined {
   const images = unexpectedImages(facts, deployment);
-  const edited = images.length > 0 ? { unexpectedImages: images } : undefined;
+  const failing = unhealthyResources(facts);
+  // An autoscaler lacks metrics after most releases, which is no further failure.
+  const others = failing.filter(it => it.kind !== 'HorizontalPodAutoscaler');
+  const resources = (others.length > 0 ? others : failing).map(
+    it => `${it.kind} ${it.name}`,
+  );
+  const details = {
+    ...(images.length > 0 && { unexpectedImages: images }),
+    ...(resources.length > 0 && { resources }),
+  };
   const leftovers = leftoverWorkloads(facts).map(it => `${it.kind} ${it.name}`);
   if (status === 'True') {
     return leftovers.length > 0 ? { leftovers } : undefined;
   }
   if (status === 'False') {
-    return facts.health === 'Missing' ? { missing: true } : edited;
+    const known = Object.keys(details).length > 0 ? details : undefined;
+    return facts.health === 'Missing' ? { missing: true } : known;
   }
   const health = UNDECIDED_HEALTH[facts.health ?? ''];
   return health && !comparisonErrors(facts).fatal
-    ? { health, ...edited }
+    ? { health, ...details }
     : undefined;
 }
 

@@ -15,6 +15,7 @@ import {
 /** The button of each action that has one. */
 const BUTTONS = {
   rollBack: 'rollback',
+  chooseVersion: 'choose',
   keep: 'keep',
   restore: 'restore',
   redeploy: 'again',
@@ -60,7 +61,7 @@ export function buttonActions(stage: BoardStage): ButtonAction[] {
 export function adviceBesideButtons(finding: Finding): string | undefined {
   const kind = finding.actions.at(0)?.kind ?? '';
   return !Object.hasOwn(BUTTONS, kind) ||
-    ['redeploy', 'resolveConflict'].includes(kind)
+    ['redeploy', 'resolveConflict', 'chooseVersion'].includes(kind)
     ? adviceOf(finding)
     : undefined;
 }

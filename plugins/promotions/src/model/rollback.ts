@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   findEffect,
+  hasReturned,
   isLiveRequest,
   isRollbackPromotion,
   moveOf,
@@ -28,15 +29,32 @@ export function requestedRollback({ queue, rollback }: BoardStage) {
     .find(it => rollback && isDecisionFor(rollback, it.freight));
 }
 
-export function rolledBackIn({ status }: FreightWithStatus): string[] {
-  const marks = status.rolledBackFrom ?? {};
-  return Object.keys(marks).filter(stage => !marks[stage].ineffective);
+/**
+ * Returns how far a stage has been rolled back from the freight. `attempted`:
+ * the rollback has changed nothing. `rollingBack`: the freight still runs there.
+ */
+export function rollbackStateIn({ status }: FreightWithStatus, stage: string) {
+  const mark = status.rolledBackFrom![stage];
+  if (mark.ineffective) {
+    return 'attempted';
+  }
+  return mark.promotionId &&
+    status.currentlyIn[stage] &&
+    !hasReturned(status, stage)
+    ? 'rollingBack'
+    : 'rolledBack';
 }
 
-/** Returns the stages that still run the freight after an attempted rollback. */
-export function rollbackAttemptedIn({ status }: FreightWithStatus): string[] {
-  const marks = status.rolledBackFrom ?? {};
-  return Object.keys(marks).filter(stage => marks[stage].ineffective);
+/** Returns the stages whose rollback from the freight has a state. Defaults to any but `attempted`. */
+export function rolledBackIn(
+  freight: FreightWithStatus,
+  state?: ReturnType<typeof rollbackStateIn>,
+): string[] {
+  return Object.keys(freight.status.rolledBackFrom ?? {}).filter(stage =>
+    state
+      ? rollbackStateIn(freight, stage) === state
+      : rollbackStateIn(freight, stage) !== 'attempted',
+  );
 }
 
 /** Returns the newest version with an objection, if the stage has no other one to move on to. */

@@ -19,7 +19,24 @@ export const dialogTexts = {
       'When this starts, it closes the open pull request of {{freight}}.',
     supersedesRollback:
       'When this starts, it stops the rollback to {{freight}} and closes its pull request.',
+    supersedesWait:
+      'This replaces the promotion of {{freight}}, which is waiting for its deployment.',
     asRollback: 'Record as a rollback',
+    onlyDeploy: 'Only deploy the older version',
+    marks:
+      'This marks {{freight}} as rolled back, so that no policy promotes it to any stage.',
+    marksNothing:
+      'No version is marked. Automation is paused in {{stage}}, if it has any.',
+    stops: 'This stops the promotion of {{freight}} to {{stage}}.',
+    stopsPullRequest:
+      'This stops the promotion of {{freight}} to {{stage}}, and closes its pull request.',
+    earlierVersions: 'Earlier versions',
+    left: {
+      healthy: 'Healthy when it was replaced',
+      failing: 'Failing when it was replaced',
+      rolledBack: 'Rolled back',
+      unknown: 'Replaced',
+    },
     changes: 'What ships',
     artifact: 'Artifact',
     now: 'Before',

@@ -20,6 +20,7 @@ interface ReportedRow {
   sender: string | null;
   image_match: TargetReport['imageMatch'] | null;
   expected_freight_id: string | null;
+  unhealthy_since: Millis | null;
 }
 
 /**
@@ -94,6 +95,7 @@ export async function readTargetReports(
       't.reports',
       't.sender',
       't.image_match',
+      't.unhealthy_since',
       't.expected_freight_id',
     );
   const reported = new Map(rows.map(row => [Number(row.number), row]));
@@ -108,6 +110,9 @@ export async function readTargetReports(
         reports: fromOptionalJson(row.reports),
         sender: row.sender ?? undefined,
         imageMatch: row.image_match ?? undefined,
+        unhealthySince: row.unhealthy_since
+          ? toIso(row.unhealthy_since)
+          : undefined,
         expected: row.expected_freight_id ?? undefined,
       }
     );

@@ -45,7 +45,7 @@ interface Outgoing {
   pipelineId: string;
   /** Entries that were appended to the timeline. */
   entries: TypedTimelineEntry[];
-  /** Runs that succeeded for the first time since their promotion. */
+  /** Runs that succeeded for the first time since their promotion, or were replaced unverified. */
   released?: StageRun[];
   findings?: FindingNotification[];
   /** Other notifications that are not on the timeline. */
@@ -100,7 +100,7 @@ function rowsOf(
       row('timeline', { ...toMessage(entry), hasFindings: true }),
     ),
     ...[
-      ...releaseSuccesses(released, now),
+      ...releaseEndings(released, now),
       ...findings.map(finding => findingAlert(finding, now)),
       ...alerts,
     ].map(alert => row('notification', { ...alert, id: newId(now) })),
@@ -126,15 +126,15 @@ function findingAlert(
 }
 
 /**
- * Creates one entry per promotion whose release succeeded, so a set gets only
+ * Creates one entry per promotion whose release has ended, so a set gets only
  * one.
  */
-function releaseSuccesses(runs: StageRun[], now: Date): Alert[] {
+function releaseEndings(runs: StageRun[], now: Date): Alert[] {
   return [...new Map(runs.map(run => [promotionOfRun(run), run]))]
     .filter(([promotionId]) => promotionId !== undefined)
-    .map(([promotionId, { stage, freight, message }]) => ({
+    .map(([promotionId, { stage, freight, state, message }]) => ({
       at: now.toISOString(),
-      kind: 'release.succeeded',
+      kind: state === 'Succeeded' ? 'release.succeeded' : 'release.superseded',
       actor: 'promotions',
       stage,
       freight,

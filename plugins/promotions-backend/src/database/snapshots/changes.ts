@@ -1,3 +1,4 @@
+import { hasPassed } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { NewTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
 import { recordOutsideChanges } from '../changeLog/pipelines';
@@ -156,8 +157,10 @@ async function writeChanges(
   const entries = await appendTimeline(tx, id, timeline, now);
   await recordOutsideChanges(tx, id, entries);
   const released = (changes.runs ?? []).flatMap(({ before, after }) =>
-    after?.state === 'Succeeded' &&
-    before?.state !== 'Succeeded' &&
+    after &&
+    after.state !== before?.state &&
+    (after.state === 'Succeeded' ||
+      (after.state === 'Superseded' && !hasPassed(after.verification))) &&
     (!after.firstSucceededAt || after.redeployment)
       ? after
       : [],

@@ -33,6 +33,7 @@ export const verifications = new Table<
     verifiedAt: instant('verified_at'),
     longestSoakMs: number('longest_soak_ms'),
     leftAt: instant('left_at'),
+    leftWith: json('left_with'),
     environment: text('environment'),
     deployed: flag('deployed'),
   },

@@ -35,6 +35,7 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     retryOf: text('retry_of'),
     retryStart: json('retry_start'),
     desiredState: text('desired_state'),
+    landing: json('landing'),
     unchanged: flag('unchanged'),
     wroteToEnvironment: flag('wrote_to_environment'),
     environment: text('environment'),

@@ -5,6 +5,8 @@ import { Table } from './Table';
 export const targets = new Table<TargetState>({
   name: 'target_states',
   key: ['stage', 'target'],
+  staleProperties: ({ phase }) =>
+    phase === 'Failed' ? [] : ['unhealthySince'],
   columns: {
     stage: text('stage'),
     target: text('target'),
@@ -15,6 +17,7 @@ export const targets = new Table<TargetState>({
     running: text('running_freight_id'),
     expected: text('expected_freight_id'),
     imageMatch: text('image_match'),
+    unhealthySince: instant('unhealthy_since'),
     drift: flag('drift'),
     at: instant('at'),
     receivedAt: instant('received_at'),

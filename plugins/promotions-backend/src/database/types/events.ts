@@ -56,6 +56,7 @@ export type LatestReport = Pick<
   | 'reports'
   | 'expected'
   | 'imageMatch'
+  | 'unhealthySince'
 > & { sender?: string };
 
 /** The result of polling a sender's controller. */

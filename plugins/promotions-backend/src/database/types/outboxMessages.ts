@@ -40,6 +40,7 @@ export type ForwardedData = {
 interface AlertData {
   finding: Omit<FindingNotification, 'stage'>;
   'release.succeeded': undefined;
+  'release.superseded': undefined;
   // Only versions before 1.2 write these five.
   'approval.asked': undefined;
   'stage.drifted': undefined;

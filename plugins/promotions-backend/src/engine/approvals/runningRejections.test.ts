@@ -49,6 +49,7 @@ describeSqlite('a rejection during a promotion', databases => {
         const lease = await store.claimWork(work, 'w', access.now(), 9_000);
         const records = (await read()).steps.map((step, index) => ({
           ...step,
+          startedAt: access.now().toISOString(),
           ...changes[index],
         }));
         await store.saveSteps(work, lease!.fence, records);

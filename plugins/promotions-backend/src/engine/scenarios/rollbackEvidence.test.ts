@@ -228,7 +228,8 @@ describeEachDatabase('the evidence for an automatic rollback', databases => {
       await dev.arrive('2.0.0', 'dev');
       expect((await dev.status('3.0.0')).rolledBackFrom).toHaveProperty('dev');
       expect((await dev.status('2.0.0')).rolledBackFrom).toBeUndefined();
-      expect(await wayBack()).toBe('1.0.0');
+      const { noWayBack } = await dev.board('dev');
+      expect(dev.versionOf(noWayBack!.freight!)).toBe('1.0.0');
     });
 
     it('does not undo an aborted change days later', async () => {

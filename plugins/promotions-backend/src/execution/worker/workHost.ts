@@ -31,6 +31,7 @@ import {
   EarlierWorkStore,
   findEarlierWork,
 } from '../pullRequests/staleRequests';
+import { watchLanding } from './watchLanding';
 import { watchesOf } from './watches';
 import { Work, workOf } from '../../engine/work/work';
 
@@ -126,6 +127,7 @@ export function workHost(
     }
     throw error;
   };
+  const isLandingNews = watchLanding(work, registry.steps);
   return {
     now,
     runner: uses => registry.steps.get(uses),
@@ -186,6 +188,12 @@ export function workHost(
             store.recordWork(work.pipelineId, work.ref, now(), isOwnedWrite),
           retryOptions,
         );
+      }
+      if (work.ref.kind === 'promotion' && isLandingNews(steps)) {
+        // The steps must not depend on this pass: the next one records the landing too.
+        await engine.reconcile(work.pipelineId).catch(error => {
+          dependencies.logger.warn('Failed to record a landing', error);
+        });
       }
       dependencies.changed?.(work.pipelineId);
     },

@@ -31,7 +31,7 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 15;
+export const PROJECTION_VERSION = 16;
 
 /** A list shows one line of a finding's cause. */
 const MAX_CAUSE_LENGTH = 200;

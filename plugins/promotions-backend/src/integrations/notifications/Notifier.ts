@@ -114,6 +114,7 @@ export class Notifier {
       promotion,
       steps: promoted?.steps,
       run: isReported ? undefined : run,
+      isRolledBack: Boolean(promotion && followed?.get(promotion.id)?.rollback),
       approval,
     };
   }

@@ -26,6 +26,8 @@ export interface Subject {
   promotion?: Promotion;
   steps?: StepRecord[];
   /** The stage run that followed the promotion. */
+  /** Whether a rollback has replaced the promotion's version. */
+  isRolledBack?: boolean;
   run?: StageRun;
   approval?: PendingApproval;
   environmentOwners?: string[];

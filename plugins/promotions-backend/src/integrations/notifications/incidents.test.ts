@@ -223,7 +223,30 @@ describeEachDatabase('trouble in a stage', databases => {
       state: 'Superseded',
       message: 'Replaced by a change outside Promotions.',
     });
-    expect(await setup.deliver('promotion-ended')).toEqual([]);
+    expect(await setup.deliver('promotion-ended')).toMatchObject([
+      {
+        payload: {
+          title: 'podinfo: 3.0.0 was replaced in dev before it was verified.',
+        },
+      },
+    ]);
+  });
+
+  it('notifies a user whose release the next one replaces before it is verified', async () => {
+    const { promote, freight, finish, deliver } = await setUp();
+    await deliver('promotion-ended');
+    await promote(await freight('3.0.0'));
+    await promote(await freight('4.0.0'));
+    await finish('dev');
+    await finish('dev');
+    expect(await deliver('promotion-ended')).toMatchObject([
+      {
+        payload: {
+          title: 'podinfo: 3.0.0 was replaced in dev before it was verified.',
+        },
+        recipients: { entityRef: ['user:default/ada'] },
+      },
+    ]);
   });
 
   it("notifies the other owners of a user's rollback", async () => {

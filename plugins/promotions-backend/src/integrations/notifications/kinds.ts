@@ -17,6 +17,7 @@ const EVENT_KINDS: ByMessage<NotificationKind> = {
   'promotion.succeeded': 'promotion-ended',
   'promotion.aborted': 'promotion-ended',
   'release.succeeded': 'promotion-ended',
+  'release.superseded': 'promotion-ended',
   'step.notified': 'pipeline-message',
   'document.broken': 'document-broken',
 };

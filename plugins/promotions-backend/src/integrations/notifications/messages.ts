@@ -23,6 +23,7 @@ import {
   MAX_NAME_LENGTH,
   promotionEndedTitle,
   stepTitle,
+  supersededTitle,
   TitleTemplate,
 } from './texts';
 
@@ -32,7 +33,10 @@ const LONG_PROMOTION_MS = 60_000;
 const EVENT_DRAFTS: Partial<
   Record<NotificationKind, (subject: Subject) => MessageDraft | undefined>
 > = {
-  'promotion-ended': promotionEnded,
+  'promotion-ended': subject =>
+    subject.entry.kind === 'release.superseded'
+      ? releaseSuperseded(subject)
+      : promotionEnded(subject),
   'rolled-back': autoRollbackRequested,
   'pipeline-message': stepMessage,
   'document-broken': documentBroken,
@@ -153,6 +157,21 @@ function promotionEnded(subject: Subject): MessageDraft | undefined {
     severity: succeeded ? 'low' : 'normal',
     scope: [promotion.id],
   };
+}
+
+/** A rollback has its own notification. */
+function releaseSuperseded(subject: Subject): MessageDraft | undefined {
+  const { promotion, entry, isRolledBack } = subject;
+  return promotion?.trigger === 'person' && !isRolledBack
+    ? {
+        to: [promotion.requestedBy],
+        title: titleFor(supersededTitle, subject),
+        body: [entry.message],
+        link: promotionLink(promotion.id),
+        severity: 'normal',
+        scope: [promotion.id],
+      }
+    : undefined;
 }
 
 /** Whether the requester had to wait before, during or after the steps. */

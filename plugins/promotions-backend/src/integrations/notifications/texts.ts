@@ -40,6 +40,9 @@ export function promotionEndedTitle(promotion: Promotion): TitleTemplate {
     : (version, stage) => `${version} was promoted to ${stage}.`;
 }
 
+export const supersededTitle: TitleTemplate = (version, stage) =>
+  `${version} was replaced in ${stage} before it was verified.`;
+
 /** Sent when a policy requests the rollback, which may still have to wait. */
 export function autoRollbackTitle(
   rollback: Promotion | undefined,

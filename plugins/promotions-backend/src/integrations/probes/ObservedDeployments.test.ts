@@ -67,6 +67,7 @@ function setUp(refusal?: Error) {
         ),
       isCurrent: async (_, [{ revision }]) => revision === 'current',
       isPromoted: async () => false,
+      findEarlierCommits: async () => [],
       checkImages: async (_, { images: [image] = [] }) =>
         image === 'shop:other'
           ? { kind: 'contradicted', image, freight: 'a' }
@@ -209,6 +210,7 @@ describe('a condition without a target', () => {
   it('checks the same images again once the version has changed', async () => {
     const query = jest.fn();
     const matcher = new RevisionMatcher({
+      reader: { files: undefined, query: jest.fn() },
       query,
       commits: { read: jest.fn(), hasFailed: jest.fn() },
       now: () => new Date(0),

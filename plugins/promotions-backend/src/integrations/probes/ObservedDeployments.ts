@@ -118,7 +118,12 @@ export class ObservedDeployments {
     private readonly receiver: Pick<EventReceiver, 'observe'>,
     private readonly matcher: Pick<
       RevisionMatcher,
-      'select' | 'isCurrent' | 'isOverdue' | 'checkImages' | 'isPromoted'
+      | 'select'
+      | 'isCurrent'
+      | 'isOverdue'
+      | 'checkImages'
+      | 'isPromoted'
+      | 'findEarlierCommits'
     >,
   ) {
     this.#stored = new DataLoader(
@@ -213,8 +218,13 @@ export class ObservedDeployments {
       }
       if (news) {
         const { sender, events, candidates, state } = news;
-        for (const { expected, imageMatch, ...event } of events) {
-          const parsed = { ...parseEvent(event), expected, imageMatch };
+        for (const { expected, imageMatch, applied, ...event } of events) {
+          const parsed = {
+            ...parseEvent(event),
+            expected,
+            imageMatch,
+            applied,
+          };
           await this.receiver.observe(sender, parsed, candidates);
         }
         this.#sent.set(JSON.stringify(place), state);
@@ -292,7 +302,8 @@ export class ObservedDeployments {
     ) {
       return undefined;
     }
-    const all = selected.map(it => ({ ...it, phase: deployment.phase }));
+    const { phase, applied } = deployment;
+    const all = selected.map(it => ({ ...it, phase, applied }));
     // Report the same state again if another replica has contradicted it since.
     const contrary = stored?.reports?.filter(
       report => !all.some(it => matches(it, report)),
@@ -355,7 +366,10 @@ export class ObservedDeployments {
 function eventOf(
   { pipelineId, stage, target }: Place,
   { message = '', url }: ConditionReport,
-  seen: Pick<SentEvent, 'revision' | 'phase' | 'expected' | 'imageMatch'>,
+  seen: Pick<
+    SentEvent,
+    'revision' | 'phase' | 'expected' | 'imageMatch' | 'applied'
+  >,
   stored: LatestReport | undefined,
   queriedAt: Date,
 ): SentEvent {

@@ -14,11 +14,15 @@ const CLOCK_SKEW_MS = 30_000;
 /**
  * Marks a failure that follows a change which was deployed on top of the stage's
  * version, such as another pipeline's commit to the same application.
+ * After a release, it names the commits that came with the version.
  *
  * @param version - ID of the version that the stage should run
  */
 export async function attributeFailure(
-  matcher: Pick<RevisionMatcher, 'isCurrent' | 'isPromoted'>,
+  matcher: Pick<
+    RevisionMatcher,
+    'isCurrent' | 'isPromoted' | 'findEarlierCommits'
+  >,
   place: Parameters<RevisionMatcher['isCurrent']>[0],
   report: ConditionReport,
   version: string | undefined,
@@ -39,7 +43,10 @@ export async function attributeFailure(
     (await matcher.isCurrent(place, from, version)) &&
     !(await matcher.isPromoted(place, added, promotionId));
   if (!isOther) {
-    return report;
+    const earlierCommits = await matcher.findEarlierCommits(place, lastChange);
+    return earlierCommits?.length
+      ? { ...report, diagnosis: { ...diagnosis, earlierCommits } }
+      : report;
   }
   // No commit explains a resource that was deleted.
   const isSuspect = !unchanged && !diagnosis?.missing;

@@ -290,6 +290,7 @@ function pendingEvent({ event, sender, receivedAt }: Arrival): PendingEvent {
     phase,
     expected: event.expected,
     imageMatch: event.imageMatch,
+    applied: event.applied,
     url,
     message,
   };

@@ -82,7 +82,7 @@ export class ReportResolver {
         void this.#resolve(id).then(() => options.wake(id));
       },
     });
-    this.matcher = createRevisionMatcher(access, this.commits);
+    this.matcher = createRevisionMatcher(access, this.commits, observer.reader);
     this.#repeats = new RepeatedReports(access, observer.reader);
     this.#intake = new EventIntake({
       store,

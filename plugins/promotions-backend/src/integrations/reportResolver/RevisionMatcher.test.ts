@@ -50,6 +50,7 @@ describeSqlite('RevisionMatcher', databases => {
     } as EngineSnapshot;
     const searched: string[] = [];
     const matcher = new RevisionMatcher({
+      reader: { files: undefined, query: jest.fn() },
       query: async (_id, query) => query(snapshot),
       commits: {
         async read(unread, [lookup]) {

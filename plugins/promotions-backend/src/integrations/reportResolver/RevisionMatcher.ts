@@ -16,6 +16,9 @@ import {
   queryPipeline,
 } from '../../engine/changePipeline';
 import type { LatestReport, SeenRevisions } from '../../database/Store';
+import { StageReader } from '../../execution/desiredState/StageReader';
+import { resultWithin } from '../../lib/timeout';
+import { DeployedChange, findEarlierCommits } from './findEarlierCommits';
 import { findFailedRevision } from './findFailedRevision';
 import type { HistorySearch } from './HistorySearch';
 import { promotedSources } from './promotedSources';
@@ -45,6 +48,9 @@ interface Place {
 const SOURCES_TTL_MS = 5 * 60_000;
 const CURRENT_TTL_MS = 60_000;
 
+/** A failure is reported without its suspects rather than late. */
+const MAX_GIT_WAIT_MS = 3_000;
+
 /** How long the last sender of a target has to report a new promotion. */
 const SENDER_GRACE_MS = 10 * 60_000;
 
@@ -62,6 +68,7 @@ export class RevisionMatcher {
         query: (snapshot: EngineSnapshot) => T | Promise<T>,
       ): Promise<T | undefined>;
       commits: Pick<HistorySearch, 'read' | 'hasFailed'>;
+      reader: Pick<StageReader, 'files' | 'query'>;
       now(): Date;
     },
   ) {}
@@ -265,6 +272,19 @@ export class RevisionMatcher {
     return found ?? false;
   }
 
+  /** See `findEarlierCommits`. Undefined while git does not answer. */
+  findEarlierCommits(place: Place, change: DeployedChange) {
+    const { query, reader } = this.options;
+    const search = this.#cached([place, change], SOURCES_TTL_MS, async () => {
+      const snapshot = await query(place.pipelineId, it => it);
+      return snapshot && findEarlierCommits(reader, snapshot, place, change);
+    });
+    return resultWithin(
+      MAX_GIT_WAIT_MS,
+      search.catch(() => undefined),
+    );
+  }
+
   /** Whether the target's last sender has stayed silent about the latest promotion. */
   async isOverdue(place: Place, last: LatestReport): Promise<boolean> {
     const isOverdue = await this.#cached(
@@ -356,11 +376,13 @@ function promotedTo(snapshot: PipelineSnapshot, stage: Stage) {
 export function createRevisionMatcher(
   access: PipelineAccess,
   commits: HistorySearch,
+  reader: StageReader,
 ): RevisionMatcher {
   return new RevisionMatcher({
     query: (id, query) =>
       queryPipeline(access, id, query, { withPublished: true }),
     commits,
+    reader,
     now: access.now,
   });
 }

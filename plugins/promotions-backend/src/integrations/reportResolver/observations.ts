@@ -5,8 +5,12 @@ import {
 import { LatestReport } from '../../database/Store';
 
 /** A target's deployment, as a poll or a watch returned it. */
-type Observation = Pick<PendingEvent, 'phase' | 'imageMatch' | 'expected'> & {
+type Observation = Pick<
+  PendingEvent,
+  'phase' | 'imageMatch' | 'expected' | 'applied'
+> & {
   revision?: string;
+  unhealthySince?: string;
 };
 
 /**
@@ -52,9 +56,13 @@ export function matches(seen: Observation, report: Observation): boolean {
   const hasSameImages = seen.imageMatch
     ? seen.imageMatch === imageMatch
     : phase !== 'Succeeded' || imageMatch !== 'unconfirmed';
+  const isApplied = (it: Observation) => !!(it.applied || it.unhealthySince);
+  const hasSameCause =
+    phase !== 'Failed' || isApplied(seen) === isApplied(report);
   return (
     revision === seen.revision &&
     // Only the outcome matters: `Started` adds nothing for a reported revision.
-    ((phase === seen.phase && hasSameImages) || seen.phase === 'Started')
+    ((phase === seen.phase && hasSameImages && hasSameCause) ||
+      seen.phase === 'Started')
   );
 }

@@ -92,7 +92,14 @@ export class Narrowing {
   }
 
   response(response: CreatePromotionResponse): CreatePromotionResponse {
-    const { promotion, effect } = response;
+    const { promotion } = response;
+    const stops = response.effect?.stops?.filter(it =>
+      this.view.sees(it.stage),
+    );
+    const effect = response.effect && {
+      ...response.effect,
+      ...(stops && { stops }),
+    };
     const decision = this.decision(response.decision);
     // The message quotes requirements, which can name a hidden stage.
     const isQuoted =
@@ -102,8 +109,11 @@ export class Narrowing {
     return {
       ...response,
       ...(promotion && { promotion: this.promotion(promotion) }),
-      ...(effect &&
-        isQuoted && { effect: { ...effect, message: waitingFor(decision) } }),
+      ...(effect && {
+        effect: isQuoted
+          ? { ...effect, message: waitingFor(decision) }
+          : effect,
+      }),
       decision,
     };
   }

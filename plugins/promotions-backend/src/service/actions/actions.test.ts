@@ -18,6 +18,7 @@ import {
   DENY,
   TestApi,
 } from '@promotions/testkit/api';
+import { singleStagePipeline } from '@promotions/testkit/engine';
 import { hiddenWorld } from '../router/__testUtils__/hiddenWorld';
 import { registerActions } from '.';
 
@@ -65,6 +66,57 @@ describeSqlite('actions', databases => {
 
     expect(problems).toEqual(['All automation is paused.']);
     expect(stages[0].next.summary).toContain('All automation is paused.');
+  });
+
+  async function withReleases() {
+    const api = await createTestApi(await databases.create(), {
+      pipeline: singleStagePipeline({
+        stage: {
+          promotion: { steps: [{ uses: 'compose-output', with: { a: 'b' } }] },
+        },
+      }),
+    });
+    const { act } = registered(api);
+    const pipeline = api.id;
+    const place = { pipeline, stage: 'dev' };
+    const release = async (action: string, input: object = {}) => {
+      api.state.now = new Date(api.state.now.getTime() + 60_000);
+      await act(action, { ...place, ...input });
+      await api.finish(pipeline, 'dev');
+    };
+    for (const version of ['1.1.0', '1.2.0', '1.3.0']) {
+      const { id } = await api.freight(version);
+      await release('promote', { freight: id });
+    }
+    const dev = async () => (await act('get-status', { pipeline })).stages[0];
+    return { api, act, place, release, dev };
+  }
+
+  it('go back only once without a version', async () => {
+    const { act, place, release, dev } = await withReleases();
+    await release('rollback');
+
+    expect((await act('rollback', place)).effect).toEqual({
+      kind: 'none',
+      message: expect.stringContaining(
+        'dev was rolled back from 1.3.0 to 1.2.0',
+      ),
+    });
+    expect((await dev()).earlierVersions).toEqual([
+      expect.stringMatching(/^1.3.0 was rolled back/),
+      expect.stringMatching(/^1.1.0 was /),
+    ]);
+  });
+
+  it('deploy an older version without a mark', async () => {
+    const { api, release } = await withReleases();
+    await release('rollback', { mark: false });
+
+    const { freight, current } = (await api.store.readSnapshot(api.id))!;
+    expect(
+      freight.find(it => it.id === current[0].freight)?.artifacts,
+    ).toMatchObject([{ version: '1.2.0' }]);
+    expect(freight.filter(it => it.status.rolledBackFrom?.dev)).toEqual([]);
   });
 
   it('explain the versions of a stage page by page', async () => {

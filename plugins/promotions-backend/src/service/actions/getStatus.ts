@@ -6,7 +6,9 @@ import {
 import {
   adviceOf,
   AUTOMATION_PAUSED,
+  describeDeparture,
   findingsOf,
+  listDepartures,
   isRollbackPromotion,
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -157,6 +159,9 @@ function stageSchema(z: ActionsZod) {
     automatic: z.string().describe('Status of automatic promotion'),
     rollbackTo: text.describe('The default version of rollback'),
     noRollback: text.describe('Why there is no rollbackTo, and what to do'),
+    earlierVersions: z
+      .array(z.string())
+      .describe('How the last verified versions left the stage, latest first'),
     permissions: permissionsSchema(z),
   });
 }
@@ -188,6 +193,9 @@ function describeStage(view: BoardView, stage: BoardStage) {
     lastPromotion: lastPromotion && withVersion(lastPromotion),
     automatic: stage.autoPromotion.message,
     noRollback: stage.noWayBack?.message,
+    earlierVersions: listDepartures(stage, view.board.freight).map(
+      it => `${view.version([it.freight.id])} ${describeDeparture(it)}.`,
+    ),
     rollbackTo: rollback && view.version(freightOf(rollback)),
   };
 }

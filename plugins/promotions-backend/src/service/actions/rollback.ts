@@ -1,4 +1,5 @@
 import { ConflictError } from '@backstage/errors';
+import { whyNameVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { freightOf } from './BoardView';
 import { Invocation } from './Invocation';
 import { loadStage } from './loadStage';
@@ -14,7 +15,7 @@ export const rollbackAction = defineAction({
   name: 'rollback',
   title: 'Roll back a stage',
   description:
-    'Rolls a stage back to an earlier version, and marks the current one as rolled back. Without a version, each call goes back one verified version further, and finally to the version from before the first promotion. Call wait-for-promotion next.',
+    'Rolls a stage back to an earlier version, and marks the current one as rolled back. Without a version, it returns to the last good one, or joins a rollback of the last day. To go further, name a version from earlierVersions of get-status. Call wait-for-promotion next.',
   attributes: { readOnly: false, destructive: true, idempotent: false },
   schema: {
     input: z =>
@@ -37,15 +38,18 @@ export const rollbackAction = defineAction({
     output: submittedSchema,
   },
   run: async ({ version, ...input }, api) => {
-    const target =
+    const { note, ...target } =
       version === undefined
         ? await defaultTarget(api, input)
-        : { freight: version };
-    return submitPromotion(api, {
+        : { freight: version, note: undefined };
+    const result = await submitPromotion(api, {
       ...input,
       ...target,
       rollback: true,
     });
+    return note && result.outcome !== 'created'
+      ? { ...result, effect: { kind: 'none' as const, message: note } }
+      : result;
   },
 });
 
@@ -54,11 +58,22 @@ async function defaultTarget(
   input: { pipeline: string; stage: string },
 ) {
   const { stage } = await loadStage(api, input);
-  if (!stage.rollback) {
+  const { rollback, noWayBack } = stage;
+  const doubt = whyNameVersion(stage);
+  if (doubt) {
+    throw new ConflictError(doubt);
+  }
+  const ids = rollback ? freightOf(rollback) : noWayBack?.rollback?.freight;
+  if (!ids) {
     throw new ConflictError(
-      stage.noWayBack?.message ?? `${stage.name} has no version to roll back.`,
+      noWayBack?.message ?? `${stage.name} has no version to roll back.`,
     );
   }
-  const [freight, ...others] = freightOf(stage.rollback);
-  return { freight, ...(others.length > 0 && { with: others }) };
+  const [freight, ...others] = ids;
+  return {
+    freight,
+    ...(others.length > 0 && { with: others }),
+    // An empty `seen` joins the promotion that has already brought the version.
+    ...(!rollback && { seen: [], note: noWayBack?.message }),
+  };
 }

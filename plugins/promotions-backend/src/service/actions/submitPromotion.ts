@@ -28,6 +28,12 @@ export function submitFields(z: ActionsZod) {
       .boolean()
       .optional()
       .describe('Leaves a blocked rollback pending, and requests an override'),
+    mark: z
+      .boolean()
+      .optional()
+      .describe(
+        'False only deploys an older version, and does not mark the newer one as rolled back',
+      ),
     idempotencyKey: z
       .string()
       .optional()
@@ -57,6 +63,16 @@ export function submittedSchema(z: ActionsZod) {
         kind: z.enum(['start', 'wait', 'none', 'refuse']),
         state: z.string().optional().describe('What it waits for'),
         message: z.string(),
+        stops: z
+          .array(
+            z.object({
+              promotionId: z.string(),
+              stage: z.string(),
+              pullRequest: z.string().optional(),
+            }),
+          )
+          .optional()
+          .describe('The promotions in other stages that a rollback stops'),
       })
       .optional()
       .describe('What the request does, or would do without dryRun'),

@@ -297,6 +297,16 @@ export const boardStageFields = {
         .describe(
           'Id of the earlier freight that is ruled out, if there is one.',
         ),
+      rollback: z
+        .object({
+          promotionId: text.optional().describe('Absent if it was by hand.'),
+          by: text,
+          freight: z.array(text).describe('Ids of the freight it returned to.'),
+        })
+        .optional()
+        .describe(
+          'Present if the stage was rolled back in the last day. Going further needs a named version, such as `freight`.',
+        ),
     })
     .optional()
     .describe('Present instead of `rollback`.'),

@@ -45,6 +45,11 @@ export const createPromotionFields = {
     .describe(
       "If true, the promotion is a rollback from the stage's current or incoming freight. If false, it is not, and the request fails if the stage has a newer version. By default, a return to older freight that the stage ran before is a rollback.",
     ),
+  mark: flag
+    .optional()
+    .describe(
+      'If false, a return to an older version only deploys it. It has the requirements and the pause of a rollback, but marks no version and stops no promotion.',
+    ),
   force: flag
     .optional()
     .describe(
@@ -107,6 +112,26 @@ export const createPromotionResponseFields = {
         ),
       state: requestStatusFields.state.optional(),
       message: text,
+      marks: z
+        .array(text)
+        .optional()
+        .describe('Ids of the freight that it marks as rolled back.'),
+      stops: z
+        .array(
+          z.object({
+            promotionId: text,
+            stage: text,
+            freight: z.array(text),
+            pullRequest: text.optional().describe('URL of the one it closes.'),
+          }),
+        )
+        .optional()
+        .describe(
+          'The promotions of that freight that it stops in the other stages that you can view.',
+        ),
+      supersedes: text
+        .optional()
+        .describe('Id of the running promotion that it replaces.'),
     })
     .optional()
     .describe(

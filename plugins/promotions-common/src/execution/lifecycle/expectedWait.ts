@@ -1,5 +1,6 @@
 import { Condition, Stage, StepRecord, TargetState } from '../../model';
 import { expectedWaitOf } from '../../model/expectedWait';
+import { isOpenPullRequest } from '../steps/pullRequests';
 import { reportAbout } from './targetReports';
 
 /**
@@ -18,10 +19,10 @@ export function findExpectedWait(options: {
   const { stage, freight, targets, conditions } = options;
   const waits = conditions
     .filter(it => it.stage === stage.name)
-    .flatMap(({ type, status, reason, message, target, freight: about }) => {
+    .flatMap(condition => {
+      const { reason, message, target, freight: about } = condition;
       const isProposed =
-        type === 'PullRequestOpen' &&
-        status === 'True' &&
+        isOpenPullRequest(condition) &&
         freight.some(id => id === (about ?? id));
       const waitingFor = isProposed ? 'person' : expectedWaitOf(reason);
       return waitingFor ? { waitingFor, message, target } : [];

@@ -183,7 +183,16 @@ export function withReport(options: {
           origin,
         )
       : undefined;
-  const report = running === undefined ? reported : { ...reported, running };
+  // Each commit to a shared branch repeats the report of an unhealthy version.
+  const unhealthySince =
+    reported.unhealthySince &&
+    known &&
+    reportAbout(known, reported.freight ?? '')?.unhealthySince;
+  const report = {
+    ...reported,
+    ...(running !== undefined && { running }),
+    ...(unhealthySince && { unhealthySince }),
+  };
   const requested = mainOrigins(stage.freight);
   if (requested.length < 2 && origin !== undefined) {
     if (!known || !isOutdated(known, report)) {

@@ -11,6 +11,7 @@ export * from './openRequests';
 export * from './outputs';
 export * from './phase';
 export * from './publishedChanges';
+export * from './pullRequests';
 export * from './secretOutputs';
 export * from './superseding';
 export * from './transitions';

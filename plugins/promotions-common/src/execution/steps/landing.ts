@@ -1,5 +1,5 @@
 import { GIT_STEP } from '../../document/gitSteps';
-import { Promotion, StepDefinition, StepRecord } from '../../model';
+import { Landing, Promotion, StepDefinition, StepRecord } from '../../model';
 import { hasEnded, STEPS_THAT_WAIT_FOR_MERGE } from './phase';
 import { StepWrite, writesOf } from './writes';
 
@@ -15,23 +15,17 @@ type EffectsOf = (uses: string) =>
     }
   | undefined;
 
-/**
- * How far a running promotion has changed its stage.
- *
- * - `none`: no step may have changed any target. An open pull request has not.
- * - `partial`: a step may have, and a pull request is still to be merged.
- * - `possible`: a step may have, but no change is known to be published.
- * - `landed`: the change is published.
- */
-export type Landing = 'none' | 'partial' | 'possible' | 'landed';
+/** The part of a landing that follows from the steps. */
+export type LandedSteps = Pick<Landing, 'state' | 'at' | 'uncertain'>;
 
 const PUBLISHING = [GIT_STEP.push, ...STEPS_THAT_WAIT_FOR_MERGE];
 
-export function landingOf(
+/** Returns nothing while no step may have changed any target. An open pull request has not. */
+export function findLanding(
   steps: StepRecord[],
   definitions: Definitions,
   runnerOf: EffectsOf,
-): Landing {
+): LandedSteps | undefined {
   // A push checks for an abort just before it writes, so it can still be stopped.
   const changes = changesOf(steps, definitions, runnerOf).filter(
     ({ step, result }) =>
@@ -39,18 +33,32 @@ export function landingOf(
   );
   const remains = (kinds: readonly string[]) =>
     steps.some(step => !hasEnded(step) && kinds.includes(step.uses));
-  if (changes.length === 0) {
-    return 'none';
+  const certain = changes.filter(({ result }) => result === 'landed');
+  const [at] = (certain.length > 0 ? certain : changes)
+    .flatMap(({ step }) => timeOfChange(step) ?? [])
+    .sort();
+  if (at === undefined) {
+    return undefined;
   }
-  if (remains(STEPS_THAT_WAIT_FOR_MERGE)) {
-    return 'partial';
+  const isPublished = certain.some(it => it.branch || !remains(PUBLISHING));
+  const state = isPublished ? 'landed' : 'possible';
+  return {
+    state: remains(STEPS_THAT_WAIT_FOR_MERGE) ? 'partial' : state,
+    at,
+    ...(certain.length === 0 && { uncertain: true }),
+  };
+}
+
+/**
+ * A merge can be noticed minutes later. A push writes at its end, and any other
+ * step may write at its start.
+ */
+function timeOfChange(step: StepRecord): string | undefined {
+  const { uses, output, startedAt, finishedAt = startedAt } = step;
+  if (typeof output?.mergedAt === 'string' && finishedAt) {
+    return [output.mergedAt, finishedAt].sort()[0];
   }
-  return changes.some(
-    ({ result, branch }) =>
-      result === 'landed' && (branch || !remains(PUBLISHING)),
-  )
-    ? 'landed'
-    : 'possible';
+  return PUBLISHING.includes(uses) ? finishedAt : startedAt ?? finishedAt;
 }
 
 /** Whether the steps of a promotion have changed the stage's desired state. */
@@ -74,7 +82,7 @@ function changesOf(
 ): StepWrite<StepRecord>[] {
   const configured = steps.map(step => ({
     ...step,
-    config: definitions[step.index].with,
+    config: definitions[step.index]?.with,
   }));
   // A tag or a copied image changes nothing before the push or merge that uses it.
   const isPrepared = ({ index, target }: StepRecord) =>

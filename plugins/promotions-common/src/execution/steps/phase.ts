@@ -1,5 +1,4 @@
 import {
-  Condition,
   PromotionPhase,
   StepDefinition,
   StepRecord,
@@ -22,21 +21,6 @@ export const STEPS_THAT_WAIT_FOR_MERGE: readonly string[] = [
   GIT_STEP.waitForMerge,
   GIT_STEP.merge,
 ];
-
-/** Whether a step has reported since that time that it waits for a merge. */
-export function isAwaitedByStep(
-  { type, status, reason, source, observedAt }: Condition,
-  since: string,
-): boolean {
-  return (
-    type === 'PullRequestOpen' &&
-    status === 'True' &&
-    // The step has failed, and the promotion is about to close it.
-    reason !== 'Unmergeable' &&
-    observedAt >= since &&
-    STEPS_THAT_WAIT_FOR_MERGE.some(uses => source === `promotion:${uses}`)
-  );
-}
 
 /** Unsuccessful results, worst first. */
 const FAILURE_STATES = ['Errored', 'Failed', 'Aborted'] as const;

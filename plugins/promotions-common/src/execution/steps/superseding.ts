@@ -1,14 +1,25 @@
+import { SYNC_STEPS } from '../../document/controllerSteps';
 import { compareFreight } from '../../versions';
 import { Freight, PipelineSnapshot, Promotion } from '../../model';
 import { compareInstants, compareText } from '../../lib/time/instant';
-import { STEPS_THAT_WAIT_FOR_MERGE } from './phase';
+import { isRollbackPromotion } from '../../versions/rollbackPromotion';
+import {
+  awaitsPerson,
+  findAwaitedPullRequests,
+  isOpenPullRequest,
+} from './pullRequests';
 
-type SnapshotPart = Pick<PipelineSnapshot, 'conditions' | 'freight'>;
+type SnapshotPart = Pick<
+  PipelineSnapshot,
+  'conditions' | 'freight' | 'activeSteps'
+>;
 
 const ACTOR = 'promotion:';
 
-/** Sources of the condition while a step waits for the merge. */
-const WAITING = STEPS_THAT_WAIT_FOR_MERGE.map(uses => `${ACTOR}${uses}`);
+const WATCHING_STEPS = ['wait-for-deployment', 'wait-for-condition'];
+
+/** The steps that can wait for a deployment tool. */
+export const CONTROLLER_STEPS = [...WATCHING_STEPS, ...SYNC_STEPS];
 
 /** The actor that aborts a superseded promotion. */
 export function supersedingActor(newer: Pick<Promotion, 'id'>): string {
@@ -35,29 +46,65 @@ export function yieldsTo(
   promotion: Promotion,
   ...newer: Array<Pick<Freight, 'origin'>>
 ): boolean {
-  const { stage, phase, freight, startedAt = '' } = promotion;
-  const open = snapshot.conditions.filter(
-    condition =>
-      condition.stage === stage &&
-      condition.type === 'PullRequestOpen' &&
-      condition.status === 'True' &&
-      condition.freight !== undefined &&
-      freight.includes(condition.freight) &&
-      condition.observedAt >= startedAt,
+  const { stage, freight, startedAt = '' } = promotion;
+  const awaited = findAwaitedPullRequests(snapshot.conditions, promotion);
+  const continuesWithout = snapshot.conditions.some(
+    it =>
+      it.stage === stage &&
+      isOpenPullRequest(it) &&
+      freight.some(id => id === it.freight) &&
+      it.observedAt >= startedAt &&
+      !awaited.includes(it),
   );
   return (
-    phase === 'Running' &&
+    isCoveredBy(snapshot, promotion, newer) &&
+    awaited.length > 0 &&
+    awaited.every(awaitsPerson) &&
+    !continuesWithout
+  );
+}
+
+/**
+ * Returns what may replace a promotion that has landed and only waits for a
+ * deployment tool. An abort would terminate a hook, such as a migration.
+ */
+export function findSuperseders(
+  { activeSteps = [] }: Pick<PipelineSnapshot, 'activeSteps'>,
+  promotion: Promotion,
+): Array<'rollback' | 'user'> {
+  const steps = activeSteps.filter(({ work }) => work.id === promotion.id);
+  const onlyWaits =
+    promotion.landing !== undefined &&
+    steps.length > 0 &&
+    steps.every(
+      ({ uses, state, output }) =>
+        state === 'Running' &&
+        CONTROLLER_STEPS.includes(uses) &&
+        !output?.isHookRunning,
+    );
+  if (!onlyWaits || isRollbackPromotion(promotion)) {
+    return [];
+  }
+  return promotion.problem ||
+    steps.every(it => WATCHING_STEPS.includes(it.uses))
+    ? ['rollback', 'user']
+    : ['rollback'];
+}
+
+/** Every member of a set must be replaced. */
+export function isCoveredBy(
+  snapshot: SnapshotPart,
+  promotion: Promotion,
+  newer: Array<Pick<Freight, 'origin'>>,
+): boolean {
+  return (
+    promotion.phase === 'Running' &&
     promotion.abortRequestedBy === undefined &&
-    // Every member of a set must be replaced.
-    freight.every(id =>
+    promotion.freight.every(id =>
       newer.some(
         ({ origin }) =>
           origin === snapshot.freight.find(f => f.id === id)?.origin,
       ),
-    ) &&
-    open.length > 0 &&
-    open.every(
-      ({ source, reason }) => WAITING.includes(source) && reason !== 'Merging',
     )
   );
 }
@@ -73,8 +120,17 @@ export function isSuperseding(
   const later =
     compareInstants(pending.createdAt, running.createdAt) ||
     compareText(pending.id, running.id);
+  const members = freightOf(snapshot, pending);
+  const mayEndWait = findSuperseders(snapshot, running).some(kind =>
+    kind === 'rollback'
+      ? // A rollback of an earlier version must not stop that version's fix.
+        running.freight.some(id => pending.rollback?.from.includes(id))
+      : pending.trigger === 'person',
+  );
   return (
-    later > 0 && yieldsTo(snapshot, running, ...freightOf(snapshot, pending))
+    later > 0 &&
+    (yieldsTo(snapshot, running, ...members) ||
+      (mayEndWait && isCoveredBy(snapshot, running, members)))
   );
 }
 

@@ -62,7 +62,7 @@ export const down = (state: string, changes: object = {}) =>
 
 /** prod has run 2.0.0 since minute 10, and 1.0.0 before. Has only the fields that are read. */
 export const prod = (changes: object) =>
-  ({
+  withPromotions({
     name: 'prod',
     freight,
     requests: [{ origin: 'app', sources: { direct: true } }],
@@ -77,3 +77,14 @@ export const prod = (changes: object) =>
     ...run({}),
     ...changes,
   } as unknown as StageFacts);
+
+function withPromotions(facts: StageFacts): StageFacts {
+  const { promotion, queue, lastInterrupted, lastSuccess } = facts;
+  const promotions = [
+    promotion && { ...promotion, phase: 'Running' as const },
+    ...queue.map(it => ({ ...it, phase: 'Pending' as const })),
+    lastInterrupted,
+    lastSuccess,
+  ];
+  return { ...facts, promotions: promotions.flatMap(it => it ?? []) };
+}

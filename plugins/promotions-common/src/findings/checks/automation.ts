@@ -1,5 +1,6 @@
 import { sentence } from '../../lib/sentences';
 import { Hold, permissionToLift } from '../../model';
+import { isOpen } from '../../model/decision';
 import { isSetupProblem } from '../../rules/gates/setup';
 import { Check, currentIds, Draft, draft } from '../Draft';
 
@@ -62,3 +63,12 @@ export const checkSetup: Check = ({ suggestion }) => {
     suggestion?.requirements.find(isSetupProblem)?.message;
   return message ? [draft('setup', { cause: { message } })] : [];
 };
+
+/** Reports that versions replace each other upstream faster than they can qualify. */
+export const checkStarved: Check = ({ isStarved, suggestion }) =>
+  isStarved &&
+  suggestion?.requirements.some(
+    it => isOpen(it) && ['upstream', 'soak'].includes(it.kind),
+  )
+    ? [draft('starved')]
+    : [];

@@ -1,17 +1,19 @@
 import { mayStillRun } from '../../execution/lifecycle';
+import {
+  findAlertDelay,
+  findRollout,
+  listOpenReleases,
+  Release,
+} from '../../execution/releases';
 import { compareInstants, toMillis } from '../../lib/time/instant';
 import { sentence } from '../../lib/sentences';
 import { Condition } from '../../model';
 import { conditionAt, EXPIRED } from '../../model/conditionAt';
 import { expectedWaitOf } from '../../model/expectedWait';
 import { TargetHealth, targetHealth } from '../../model/targetHealth';
-import { failingEdit } from '../../rules/desired';
+import { stallOf } from '../../model/problem';
 import { Check, currentIds, Draft, draft } from '../Draft';
-import { openReleases, Release, rollout, stallOf } from '../releases';
 import { StageFacts } from '../stageFacts';
-
-/** Long enough for a node drain or a scale-up. */
-export const MIN_ALERT_DELAY_MS = 5 * 60_000;
 
 /** Reasons of `Unknown` for states that somebody has chosen. */
 const INTENDED = ['Suspended', 'OtherRevision'];
@@ -33,18 +35,20 @@ interface Loss {
 
 /** Reports unhealthy targets, regardless of the version that they run. */
 export const checkHealth: Check = (facts, now) => {
-  const blamed = openReleases(facts).find(
+  const affected = listOpenReleases(facts).find(
     ({ problem }) => problem?.kind === 'unhealthy',
   );
   const all = (facts.current.length > 0 ? facts.health : [])
     .map(condition => conditionAt(condition, now))
     .map(it => (isLate(facts, it) ? { ...it, ...LATE_REPORT } : it))
     .filter(condition => targetHealth(condition) !== 'healthy')
-    .flatMap(it => findingOf(facts, lossOf(facts, it), blamed, now) ?? []);
+    .flatMap(it => findingOf(facts, lossOf(facts, it), affected, now) ?? []);
   // The problem outlasts its condition's `False`, because `Unknown` is no recovery.
-  const isBlamed = all.some(it => it.kind === (blamed && kindDuring(blamed)));
+  const isShown = all.some(
+    it => it.kind === (affected && kindDuring(affected)),
+  );
   return [
-    ...(blamed && !isBlamed ? [unhealthyRelease(blamed)] : []),
+    ...(affected && !isShown ? [unhealthyRelease(affected)] : []),
     ...merged(all),
     ...unreported(facts),
   ];
@@ -60,15 +64,6 @@ export function whyUnchecked({ health }: StageFacts): string | undefined {
   return health.map(it => it.diagnosis?.unchecked).find(Boolean);
 }
 
-/** Whether every workload that fails may belong to another component. */
-export function hasSharedFailure({ health }: StageFacts): boolean {
-  const isShared = ({ diagnosis }: Condition) => diagnosis?.shared;
-  return (
-    health.some(isShared) &&
-    health.every(it => isShared(it) || targetHealth(it) !== 'unhealthy')
-  );
-}
-
 /** Joins the findings of one kind. The first to need a person describes them. */
 function merged(findings: Draft[]): Draft[] {
   const dueAt = (it: Draft) => it.dueAt ?? Number.MAX_SAFE_INTEGER;
@@ -77,8 +72,7 @@ function merged(findings: Draft[]): Draft[] {
   return [...new Set(all.map(keyOf))].map(key => {
     const alike = all.filter(it => keyOf(it) === key);
     const conditions = alike.flatMap(({ cause }) => cause.conditions ?? []);
-    const commits = alike.find(({ cause }) => cause.commits)?.cause.commits;
-    return { ...alike[0], cause: { ...alike[0].cause, conditions, commits } };
+    return { ...alike[0], cause: { ...alike[0].cause, conditions } };
   });
 }
 
@@ -89,10 +83,11 @@ function lossOf(facts: StageFacts, condition: Condition): Loss {
     health === 'unknown'
       ? [lastTransitionAt, healthyUntil].sort()[1]
       : downSince ?? lastTransitionAt;
-  const rolling = rollout(facts);
-  const release = [rolling, ...openReleases(facts).filter(it => it.run)].find(
-    it => it && compareInstants(since, it.since) > 0,
-  );
+  const rolling = findRollout(facts);
+  const release = [
+    rolling,
+    ...listOpenReleases(facts).filter(it => it.run),
+  ].find(it => it && compareInstants(since, it.since) > 0);
   const isRollingOut = rolling !== undefined && release?.key === rolling.key;
   return { condition, health, since, release, isRollingOut };
 }
@@ -127,7 +122,7 @@ function delayOf(facts: StageFacts, loss: Loss): number | undefined {
   }
   return health === 'notReady' && isRollingOut
     ? facts.progressDeadline
-    : Math.max(MIN_ALERT_DELAY_MS, facts.gracePeriod ?? 0);
+    : findAlertDelay(facts);
 }
 
 /** A probe's result expires only while no backend runs. */
@@ -160,13 +155,13 @@ function isPartOfRollout(facts: StageFacts, loss: Loss): boolean {
 function findingOf(
   facts: StageFacts,
   loss: Loss,
-  blamed: Release | undefined,
+  affected: Release | undefined,
   now: number,
 ): Draft | undefined {
   const { condition, health, since, release, isRollingOut } = loss;
   const cause = causeOf(facts, condition);
-  if (blamed && health === 'unhealthy') {
-    return { ...unhealthyRelease(blamed), since, cause };
+  if (affected && health === 'unhealthy') {
+    return { ...unhealthyRelease(affected), since, cause };
   }
   if (health === 'healthy' || isPartOfRollout(facts, loss)) {
     return undefined;
@@ -205,8 +200,6 @@ function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
   const { targets } = facts;
   const { type, status, target, message, reason, diagnosis } = condition;
   const system = diagnosis?.outage;
-  // No commit explains an image that was set in the cluster.
-  const commits = failingEdit(facts, target) ? undefined : diagnosis?.commits;
   const text = message ?? reason ?? `${type} is ${status}`;
   const named = target && targets.length > 1 ? `${target}: ${text}` : text;
   const isNew = status !== 'False' && !condition.healthyUntil;
@@ -216,7 +209,6 @@ function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
       message: isNew ? `${sentence(named)} It has never been healthy.` : named,
     }),
     conditions: [{ type, target }],
-    commits,
     system,
   };
 }

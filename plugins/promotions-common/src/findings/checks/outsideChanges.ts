@@ -4,12 +4,13 @@ import {
   outsideChangeIn,
   outsideChangeMessage,
 } from '../../rules/desired';
+import { findRollout } from '../../execution/releases';
 import { targetHealth } from '../../model/targetHealth';
 import { Check, currentIds, draft } from '../Draft';
 import { nameInStage } from '../namesInStage';
-import { rollout } from '../releases';
 import { objectionIn, StageFacts } from '../stageFacts';
 import { isDeployedLate } from './promotions';
+import { awaitsParent } from './waits';
 
 /** Reports a commit that changed the version without a promotion. */
 export const checkGit: Check = facts => {
@@ -49,7 +50,8 @@ export const checkDrift: Check = facts => {
   const drifted = driftedTargets(facts);
   // Targets run another version until a rollout reaches them.
   const isExpected =
-    (rollout(facts) && !isUndoneOnTarget(facts)) ||
+    (findRollout(facts) && !isUndoneOnTarget(facts)) ||
+    awaitsParent(facts) ||
     isDeployedLate(facts) ||
     drifted.every(({ report }) => isBeingKept(facts, report.freight));
   if (drifted.length === 0 || facts.current.length === 0 || isExpected) {

@@ -5,19 +5,22 @@ import { targetHealth } from '../../model/targetHealth';
 import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
-import { Check, currentIds, draft } from '../Draft';
-import { releaseOf } from '../releases';
+import { aboutPromotion, Check, currentIds, draft } from '../Draft';
 import { objectionDuring, StageFacts } from '../stageFacts';
-import { hasSharedFailure } from './health';
 
 export const checkRunningPromotion: Check = ({ promotion, activity }) => {
   if (!promotion) {
     return [];
   }
-  const { subject, since, isRollback } = releaseOf(promotion);
-  const progress = isRollback ? 'rollingBack' : 'promoting';
+  const progress = isRollbackPromotion(promotion) ? 'rollingBack' : 'promoting';
   const kind = promotion.abortRequestedBy ? 'aborting' : progress;
-  return [draft(kind, { ...subject, since, cause: { message: activity } })];
+  return [
+    draft(kind, {
+      ...aboutPromotion(promotion),
+      since: promotion.startedAt ?? promotion.createdAt,
+      cause: { message: activity },
+    }),
+  ];
 };
 
 /** Reports the promotions that did not succeed, until something makes up for them. */
@@ -42,10 +45,12 @@ export const checkEndedPromotions: Check = facts => {
       const isOpen =
         (isRollbackPromotion(promotion) && promotion.phase !== 'Aborted') ||
         promotion.abortRequestedBy === ENGINE_ACTOR;
-      const needs = isOpen ? 'owners' : 'requester';
+      const hasFailedInFinal =
+        facts.isFinal && isPartway && promotion.phase !== 'Aborted';
+      const needs = isOpen || hasFailedInFinal ? 'owners' : 'requester';
       return kind
         ? draft(kind, {
-            ...releaseOf(promotion).subject,
+            ...aboutPromotion(promotion),
             since: promotion.finishedAt,
             cause: { message: failureCause(promotion) },
             needs: isSettled ? 'nobody' : needs,
@@ -67,7 +72,7 @@ export const checkNotStopped: Check = facts => {
       const objection = objectionDuring(facts, promotion?.id);
       return objection && promotion?.freight.every(isInStage)
         ? draft('notStopped', {
-            ...releaseOf(promotion).subject,
+            ...aboutPromotion(promotion),
             since: promotion.finishedAt,
             cause: { message: stopReason(objection) },
             needs: 'owners',
@@ -181,7 +186,7 @@ function hasReachedNoTarget(facts: StageFacts, { freight }: Promotion) {
     desired.some(state => freight.every(id => state.freight.includes(id))) &&
     targets.length > 0 &&
     // Such a target has applied the version, but cannot report it.
-    !hasSharedFailure(facts) &&
+    !facts.health.some(({ diagnosis }) => diagnosis?.shared) &&
     targets.every(
       ({ state }) =>
         state?.phase === 'Succeeded' &&

@@ -1,7 +1,7 @@
+import { listOpenReleases } from '../../execution/releases';
 import { FindingKind, Promotion, RequestState } from '../../model';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
-import { Check, Draft, draft } from '../Draft';
-import { openReleases, releaseOf } from '../releases';
+import { aboutPromotion, Check, Draft, draft } from '../Draft';
 
 interface Row extends Pick<Draft, 'needs'> {
   kind: FindingKind;
@@ -45,10 +45,9 @@ function findingOf(promotion: Promotion, state: RequestState): Draft {
   const { kind, ofRollback = kind, needs } = BY_STATE[state];
   const { request, message, trigger } = promotion;
   const declined = state === 'declined' && request?.declined;
-  const { subject, since } = releaseOf(promotion);
   return draft(isRollbackPromotion(promotion) ? ofRollback : kind, {
-    ...subject,
-    since: request?.since ?? since,
+    ...aboutPromotion(promotion),
+    since: request?.since ?? promotion.createdAt,
     cause: declined
       ? { by: declined.by, message: declined.comment }
       : { message },
@@ -63,7 +62,7 @@ export const checkApprovals: Check = facts => {
   const all = [...blockedApprovals.map(it => it.freight), ...awaitingApproval];
   // The approval of a step or a task is about the whole set of its release.
   const setOf = (id: string) => {
-    const release = openReleases(facts).find(({ subject }) =>
+    const release = listOpenReleases(facts).find(({ subject }) =>
       subject.freight.includes(id),
     );
     return [...new Set([id, ...(release?.subject.freight ?? [])])];

@@ -1,8 +1,10 @@
-import { hasPassed } from '../../execution/lifecycle';
+import { hasPassed, MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
+import { newestStartedFirst } from '../../execution/releases';
+import { toMillis } from '../../lib/time/instant';
 import { isPresentRollback } from '../../model/conditionTypes';
-import { isRollbackPromotion } from '../../rules/rollbackMarks';
-import { Check, currentIds, draft } from '../Draft';
-import { releaseOf } from '../releases';
+import { isRollbackPromotion, rolledBackBy } from '../../rules/rollbackMarks';
+import { aboutPromotion, Check, currentIds, draft } from '../Draft';
+import { objectionIn } from '../stageFacts';
 
 /** Reports an automatic rollback that waits for its grace period, or is not possible. */
 export const checkAutoRollback: Check = ({ conditions }) => {
@@ -41,7 +43,7 @@ export const checkRolledBack: Check = facts => {
     conditions.some(it => isPresentRollback(it) && it.status === 'True');
   return [
     draft('rolledBack', {
-      ...releaseOf(last).subject,
+      ...aboutPromotion(last),
       since: last.finishedAt,
       cause: {
         ...(last.trigger === 'person' && { by: last.requestedBy }),
@@ -50,4 +52,27 @@ export const checkRolledBack: Check = facts => {
       ...(isOpen ? { needs: 'owners' } : { tone: 'neutral' }),
     }),
   ];
+};
+
+/** Reports that a rollback was called off, and nothing speaks against its version any more. */
+export const checkCalledOff: Check = (facts, now) => {
+  const [last] = [...facts.promotions].sort(newestStartedFirst);
+  const { rollback, finishedAt } = last ?? {};
+  if (!rollback?.calledOff || !finishedAt) {
+    return [];
+  }
+  const freight = rolledBackBy(last).filter(id =>
+    currentIds(facts).includes(id),
+  );
+  return freight.length > 0 &&
+    now - toMillis(finishedAt) < MAX_RELEASE_AGE_MS &&
+    !objectionIn(facts, freight)
+    ? [
+        draft('rollbackCalledOff', {
+          freight,
+          since: finishedAt,
+          cause: { message: 'To keep it from other stages, reject it' },
+        }),
+      ]
+    : [];
 };

@@ -1,11 +1,11 @@
 import { failedState, presentPhase } from '../../execution/lifecycle';
 import { nameOf as taskName } from '../../execution/lifecycle/tasks';
+import { listReleases } from '../../execution/releases';
 import { failureCause } from '../../execution/steps/cause';
 import { formatList, parenthetical } from '../../lib/sentences';
 import { StageRun } from '../../model';
 import { unpromotedInGit } from '../../rules/desired';
 import { Check, currentIds, Draft, draft } from '../Draft';
-import { currentReleases } from '../releases';
 import { StageFacts } from '../stageFacts';
 import { whyUnchecked } from './health';
 
@@ -17,7 +17,7 @@ const IN_PROGRESS = {
 
 /** Reports the deployments, verifications and tasks that run or have failed. */
 export const checkRuns: Check = facts =>
-  currentReleases(facts).flatMap(({ subject, run, since, isRollback }) => {
+  listReleases(facts).flatMap(({ subject, run, since, isRollback }) => {
     if (run?.state === 'Progressing') {
       const phase = presentPhase(run);
       const kind =

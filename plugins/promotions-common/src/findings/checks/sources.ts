@@ -1,7 +1,7 @@
+import { MIN_ALERT_DELAY_MS } from '../../execution/releases';
 import { toMillis } from '../../lib/time/instant';
 import { Check, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
-import { MIN_ALERT_DELAY_MS } from './health';
 
 /** Reports each shared system that cannot be read, once. */
 export const checkOutages: Check = (facts, now) => {

@@ -1,51 +1,52 @@
 import { findExpectedWait } from '../../execution/lifecycle';
+import {
+  findLeftOpen,
+  findRollout,
+  listOpenReleases,
+  listReleases,
+  Release,
+} from '../../execution/releases';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
+import { awaitsPerson } from '../../execution/steps/pullRequests';
+import { stallOf } from '../../model/problem';
+import { driftedTargets } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { Check, draft } from '../Draft';
-import {
-  awaitedPullRequests,
-  currentReleases,
-  leftOpen,
-  openReleases,
-  Release,
-  releaseOf,
-  stallOf,
-} from '../releases';
 import { objectionTo, StageFacts } from '../stageFacts';
 
 export const checkStalls: Check = facts =>
-  [...openReleases(facts), ...facts.queue.map(releaseOf)].flatMap(
-    ({ subject, problem, isRollback }) => {
-      const stall = stallOf(problem);
-      return stall
-        ? draft(isRollback ? 'rollbackStalled' : 'stalled', {
-            ...subject,
-            since: stall.since,
-            cause: { message: stall.message },
-            needs: 'owners',
-          })
-        : [];
-    },
-  );
-
-/** No step can close a pull request once its promotion has ended. */
-export const checkUnwantedMerges: Check = facts =>
-  currentReleases(facts).flatMap(release => {
-    const objection = objectionTo(facts, release.subject.promotionId);
-    const [open] = leftOpen(facts, release);
-    return objection && open
-      ? draft('mergeUnwanted', {
-          ...release.subject,
-          since: objection.at,
-          cause: { url: open.url, message: stopReason(objection) },
+  listReleases(facts).flatMap(({ subject, state, problem, isRollback }) => {
+    const stall = ['open', 'pending'].includes(state) && stallOf(problem);
+    return stall
+      ? draft(isRollback ? 'rollbackStalled' : 'stalled', {
+          ...subject,
+          since: stall.since,
+          cause: { message: stall.message },
           needs: 'owners',
         })
       : [];
   });
 
+/** No step can close a pull request once its promotion has ended. */
+export const checkUnwantedMerges: Check = facts =>
+  listReleases(facts)
+    .filter(({ run }) => run)
+    .flatMap(release => {
+      const objection = objectionTo(facts, release.subject.promotionId);
+      const [open] = findLeftOpen(facts, release.subject.freight);
+      return objection && open
+        ? draft('mergeUnwanted', {
+            ...release.subject,
+            since: objection.at,
+            cause: { url: open.url, message: stopReason(objection) },
+            needs: 'owners',
+          })
+        : [];
+    });
+
 export const checkPullRequests: Check = facts =>
-  openReleases(facts).flatMap(release => {
-    const open = awaitedPullRequests(facts, release);
+  listOpenReleases(facts).flatMap(release => {
+    const open = release.pullRequests;
     if (
       open.length === 0 ||
       facts.promotion?.abortRequestedBy ||
@@ -69,8 +70,7 @@ export const checkPullRequests: Check = facts =>
     if (block && !conflict) {
       return blocked;
     }
-    // A step merges such a pull request once the forge's checks have passed.
-    const forPerson = open.find(({ reason }) => reason !== 'Merging');
+    const forPerson = open.find(awaitsPerson);
     const { url, message, lastTransitionAt } = conflict ?? forPerson ?? open[0];
     const purpose = release.isRollback
       ? 'The merge starts the rollback'
@@ -92,9 +92,9 @@ function warningAbout({ objections }: StageFacts, { subject }: Release) {
 
 /** Reports sync windows, paused canaries and steps that wait for a known time. */
 export const checkExpectedWaits: Check = facts =>
-  openReleases(facts).flatMap(release => {
+  listOpenReleases(facts).flatMap(release => {
     const hasOwnFinding =
-      awaitedPullRequests(facts, release).length > 0 ||
+      release.pullRequests.length > 0 ||
       release.subject.freight.some(id => facts.awaitingApproval.includes(id));
     const wait = waitsOf(facts, release).find(
       ({ waitingFor, uses = '' }) =>
@@ -115,6 +115,9 @@ function waitsOf(
   { run, subject }: Release,
 ): StageFacts['waitingSteps'] {
   const { promotion, waitingSteps = [], targets, conditions } = facts;
+  if (awaitsParent(facts)) {
+    return [{ message: AWAITS_PARENT }];
+  }
   if (!run) {
     return waitingSteps;
   }
@@ -128,4 +131,25 @@ function waitsOf(
       conditions,
     });
   return wait ? [wait] : [];
+}
+
+const AWAITS_PARENT =
+  'The version is in the manifest of the Application, which its parent has not synced yet';
+
+/**
+ * Whether the version is inline in an Argo CD Application that has compared the
+ * commit before its parent applied it. Once the release stalls, that is drift.
+ */
+export function awaitsParent(facts: StageFacts): boolean {
+  const rollout = findRollout(facts);
+  const drifted = driftedTargets(facts);
+  return (
+    rollout !== undefined &&
+    !stallOf(rollout.problem) &&
+    drifted.length > 0 &&
+    drifted.every(({ report }) => report.imageMatch === 'overridden') &&
+    facts.desired
+      .flatMap(({ fields }) => fields)
+      .some(({ key = [] }) => /^spec\.sources?\./.test(key.join('.')))
+  );
 }

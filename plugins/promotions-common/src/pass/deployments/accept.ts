@@ -65,6 +65,10 @@ export function acceptDeployment(options: {
       phase: event.phase,
       expected: event.expected,
       ...(event.imageMatch && { imageMatch: event.imageMatch }),
+      ...(event.applied &&
+        event.phase === 'Failed' && {
+          unhealthySince: options.now.toISOString(),
+        }),
       at: new Date(event.at).toISOString(),
       receivedAt:
         previous && onlyImagesDiffer(previous, event)

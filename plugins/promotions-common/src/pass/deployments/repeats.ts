@@ -65,6 +65,7 @@ export function hasSameStatus(a: TargetState, b: TargetState): boolean {
         it.drift,
         it.expected,
         it.imageMatch,
+        it.unhealthySince !== undefined,
       ]),
     );
   return statusOf(a) === statusOf(b);

@@ -1,12 +1,29 @@
-import { healthGracePeriod } from '../../execution/lifecycle';
+import {
+  listReleases,
+  readStageRecords,
+  StageRecords,
+} from '../../execution/releases';
 import { formatDuration } from '../../lib/time';
 import { toInstant } from '../../lib/time/instant';
-import { ACTIONS, fillIn, PipelineSnapshot, StageRun } from '../../model';
-import { isObservedSince } from '../rollback';
+import {
+  ACTIONS,
+  fillIn,
+  PipelineSnapshot,
+  Stage,
+  StageRun,
+} from '../../model';
+import { isOpen } from '../gates';
 import { Watched } from '../watched';
-import { isDeploying, OpenRelease, openReleases } from './releases';
-import { activityOf, milestoneOf } from './stalled';
-import { healthLoss, isUnresolved } from './unhealthy';
+import { findHealthLoss, isObservedSince } from './healthLoss';
+import {
+  activityOf,
+  isDeploying,
+  milestoneOf,
+  TrackedRelease,
+} from './stalled';
+
+/** Requirements that wait for another system, and so notify nobody themselves. */
+const EXTERNAL_KINDS = ['check', 'condition', 'expression'];
 
 /** Steps advance without a pass, so a pass must poll for the end of their stall. */
 const STALLED_STEP_POLL_MS = 30_000;
@@ -20,7 +37,7 @@ interface Assessment extends Pick<StageRun, 'problem'> {
 
 /**
  * Records the progress of each release in progress, and whether it is unhealthy
- * or stalled. Only findings read the result.
+ * or stalled. Findings and the progress rule read the result.
  *
  * @param earlier - `runs` are those at the start of the pass
  */
@@ -37,15 +54,15 @@ export function planProblems<S extends PipelineSnapshot>(
   const recheckAt: string[] = [];
   for (const stage of pipeline.stages) {
     const deadline = stage.progressDeadline ?? releaseDefaults.progressDeadline;
-    const gracePeriod = healthGracePeriod(snapshot, stage) ?? 0;
-    const releases = openReleases(snapshot, stage, earlier.watched);
+    const records = readStageRecords(snapshot, stage);
+    const releases = selectTracked(records, stage, earlier.watched);
     for (const stored of releases) {
       const progress = progressOf(snapshot, stored, earlier.runs, now);
       const release = { ...stored, progress };
       // A running promotion is about to replace the version of a run.
-      const isReplaced = !release.promotion && releases[0].promotion;
+      const isReplaced = release.run && !releases[0].run;
       const results = [
-        assessHealth(snapshot, release, gracePeriod, now.getTime()),
+        assessHealth(records, release, now.getTime()),
         isReplaced
           ? {}
           : assessStall(snapshot, release, deadline, now.getTime()),
@@ -55,9 +72,10 @@ export function planProblems<S extends PipelineSnapshot>(
       recheckAt.push(
         ...results.flatMap(({ recheckAtMs: at }) => (at ? toInstant(at) : [])),
       );
-      for (const { id } of release.promotion
-        ? [release.promotion]
-        : release.runs) {
+      const runs = records.runs.filter(it =>
+        release.subject.freight.includes(it.freight),
+      );
+      for (const { id } of release.run ? runs : [release.promotion!]) {
         tracked.set(id, { progress, problem });
       }
     }
@@ -71,15 +89,48 @@ export function planProblems<S extends PipelineSnapshot>(
   };
 }
 
+function selectTracked(
+  records: StageRecords,
+  stage: Stage,
+  watched: readonly Watched[],
+): TrackedRelease[] {
+  const isBusy = records.promotions.some(({ phase }) => phase === 'Running');
+  return listReleases(records).flatMap(release => {
+    const obstacle =
+      release.state === 'pending' && !isBusy
+        ? findObstacle(stage, release.subject.freight, watched)
+        : undefined;
+    return release.state === 'open' || obstacle
+      ? { ...release, stage, obstacle }
+      : [];
+  });
+}
+
+/** Returns nothing while the request also waits for a person, a time or a stage. */
+function findObstacle(
+  { name }: Stage,
+  freight: string[],
+  watched: readonly Watched[],
+) {
+  const open = watched
+    .filter(it => it.stage.name === name && freight.includes(it.freight.id))
+    .flatMap(({ decision }) => decision.requirements.filter(isOpen));
+  return open.every(
+    ({ kind, until }) => EXTERNAL_KINDS.includes(kind) && !until,
+  )
+    ? open.at(0)
+    : undefined;
+}
+
 function progressOf(
   snapshot: PipelineSnapshot,
-  release: OpenRelease,
+  release: TrackedRelease,
   before: readonly StageRun[],
   now: Date,
 ): StageRun['progress'] {
   const milestone = milestoneOf(snapshot, release);
   const hasResumed = before.some(
-    ({ id, state }) => id === release.runs[0]?.id && state !== 'Progressing',
+    ({ id, state }) => id === release.run?.id && state !== 'Progressing',
   );
   return hasResumed || milestone !== (release.progress?.milestone ?? '')
     ? { at: now.toISOString(), milestone }
@@ -87,20 +138,23 @@ function progressOf(
 }
 
 function assessHealth(
-  snapshot: PipelineSnapshot,
-  release: OpenRelease,
-  gracePeriod: number,
+  records: StageRecords,
+  release: TrackedRelease,
   nowMs: number,
 ): Assessment {
-  const loss = healthLoss(snapshot, release);
+  const loss = findHealthLoss(records, release.stage, release);
   const open = release.problem?.kind === 'unhealthy' && release.problem;
   if (!loss) {
-    return open && isUnresolved(snapshot, release, open.since)
-      ? { problem: open }
-      : {};
+    // A check that has become `Unknown` since has not recovered.
+    const isUnresolved =
+      open &&
+      records.health.some(
+        it => it.status === 'Unknown' && it.lastTransitionAt >= open.since,
+      );
+    return isUnresolved ? { problem: open } : {};
   }
   const { type, target, message, reason } = loss.condition;
-  const dueAt = loss.sinceMs + gracePeriod;
+  const dueAt = loss.sinceMs + (records.gracePeriod ?? 0);
   // The incident continues when another target or phase restarts the period.
   if (!open && (dueAt > nowMs || !isObservedSince(loss.condition, dueAt))) {
     return dueAt > nowMs ? { recheckAtMs: dueAt } : {};
@@ -117,7 +171,7 @@ function assessHealth(
 
 function assessStall(
   snapshot: PipelineSnapshot,
-  release: OpenRelease,
+  release: TrackedRelease,
   deadline: number,
   nowMs: number,
 ): Assessment {

@@ -5,12 +5,25 @@ import {
   tasksOf,
 } from '../../execution/lifecycle';
 import { nameOf } from '../../execution/lifecycle/tasks';
+import { Release } from '../../execution/releases';
 import { stepName } from '../../execution/steps';
 import { formatList, parenthetical, sentence } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
-import { PipelineSnapshot, StageRun, StageTask } from '../../model';
+import {
+  PipelineSnapshot,
+  Requirement,
+  Stage,
+  StageRun,
+  StageTask,
+} from '../../model';
 import { labeledRequirementMessage } from '../../rules/candidate';
-import { arrivedTargets, isDeploying, OpenRelease } from './releases';
+
+/** A release in progress, or a request that waits for another system. */
+export interface TrackedRelease extends Release {
+  stage: Stage;
+  /** The requirement that keeps a request from starting. */
+  obstacle?: Requirement;
+}
 
 /** The current activity of a release and the time of its last progress. */
 export interface Activity {
@@ -33,13 +46,13 @@ type ActiveStep = NonNullable<PipelineSnapshot['activeSteps']>[number];
  */
 export function milestoneOf(
   snapshot: PipelineSnapshot,
-  release: OpenRelease,
+  release: TrackedRelease,
 ): string {
   if (release.obstacle) {
     return 'blocked';
   }
-  const [run] = release.runs;
-  const arrived = arrivedTargets(snapshot, release).length;
+  const { run } = release;
+  const arrived = release.arrived.length;
   return [
     run && run.round > 1 && `round ${run.round}`,
     run && !isDeploying(release) && presentPhase(run),
@@ -52,10 +65,10 @@ export function milestoneOf(
 
 export function activityOf(
   snapshot: PipelineSnapshot,
-  release: OpenRelease,
+  release: TrackedRelease,
 ): Activity {
-  const { promotion, progress, runs, obstacle } = release;
-  const milestoneAt = progress?.at ?? release.phaseStartedAt;
+  const { promotion, progress, run, obstacle } = release;
+  const milestoneAt = progress?.at ?? run?.startedAt ?? release.since;
   if (obstacle) {
     return {
       advancedAtMs: toMillis(milestoneAt),
@@ -65,20 +78,19 @@ export function activityOf(
       },
     };
   }
-  const [run] = runs;
   const phase = run && presentPhase(run);
   if (phase === 'deploy') {
     return {
       advancedAtMs: toMillis(milestoneAt),
       ...(!isDeploymentPaused(snapshot, release) && {
-        wait: deploymentWait(snapshot, release),
+        wait: deploymentWait(release),
       }),
     };
   }
-  const tasks = phase ? tasksOf(snapshot.tasks, run, phase) : [];
+  const tasks = run && phase ? tasksOf(snapshot.tasks, run, phase) : [];
   const stepsOf = (id: string) =>
     (snapshot.activeSteps ?? []).filter(({ work }) => work.id === id);
-  const open = promotion ? [promotion] : tasks.filter(isUnfinished);
+  const open = run ? tasks.filter(isUnfinished) : [promotion!];
   const times = [
     milestoneAt,
     ...tasks.flatMap(it => [it.createdAt, it.finishedAt]),
@@ -93,27 +105,30 @@ export function activityOf(
   return {
     advancedAtMs: Math.max(...times.flatMap(at => (at ? toMillis(at) : []))),
     // Without open tasks, the verification is paused until the version is back.
-    wait:
-      open.length > 0 ? waits.find(Boolean) : deploymentWait(snapshot, release),
+    wait: open.length > 0 ? waits.find(Boolean) : deploymentWait(release),
   };
 }
 
 function isDeploymentPaused(
   { targets, conditions }: PipelineSnapshot,
-  release: OpenRelease,
+  release: TrackedRelease,
 ): boolean {
   return (
     isDeploying(release) &&
-    findExpectedWait({ ...release, targets, conditions }) !== undefined
+    findExpectedWait({
+      ...release.subject,
+      stage: release.stage,
+      targets,
+      conditions,
+    }) !== undefined
   );
 }
 
-function deploymentWait(
-  snapshot: PipelineSnapshot,
-  release: OpenRelease,
-): Obstacle {
-  const { stage, runs } = release;
-  const arrived = arrivedTargets(snapshot, release);
+export function isDeploying({ run }: Release): boolean {
+  return run !== undefined && presentPhase(run) === 'deploy';
+}
+
+function deploymentWait({ stage, run, arrived }: TrackedRelease): Obstacle {
   const missing = stage.targets
     .map(({ name }) => name)
     .filter(name => !arrived.includes(name));
@@ -123,7 +138,7 @@ function deploymentWait(
         check: 'checkTargets',
       }
     : {
-        message: runs[0].message,
+        message: run!.message,
         check: 'checkRollout',
       };
 }

@@ -1,5 +1,4 @@
-export * from './health';
-export * from './incidents';
 export * from './rollback';
-export { suggestRollback, unfinishedPromotions } from './suggestRollback';
+export { findUnfinished, suggestRollback } from './suggestRollback';
 export * from './wayBack';
+export * from './sideEffects';

@@ -320,6 +320,7 @@ describe('automatic rollback', () => {
     } as const;
     const task = {
       runId: run.id,
+      stage: run.stage,
       state: 'Failed',
       readOnly: 'prod is frozen.',
     } as StageTask;

@@ -9,6 +9,7 @@ import {
   ENGINE_ACTOR,
   isControlFlow,
   permissionToLift,
+  PipelineSnapshot,
   policyActor,
   Promotion,
   Stage,
@@ -16,6 +17,7 @@ import {
 import { hasPromotionEnded } from '../state';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
+import { hasOrigin } from '../../execution/releases';
 import { own } from '../../lib/own';
 import { formatDuration } from '../../lib/time';
 import { toInstant, toMillis } from '../../lib/time/instant';
@@ -23,13 +25,14 @@ import { noChanges, PassChanges } from '../changes';
 import { PassContext } from '../context';
 import { newPromotion } from '../promotions';
 import { stopPromotion } from '../stopPromotion';
-import { isObservedSince } from './health';
-import { lastRollback, touches } from './history';
-import { RollbackIncident, incidentsOf } from './incidents';
+import { isObservedSince } from '../problems/healthLoss';
+import { FailureCase, findFailures } from './failures';
+import { lastRollback } from './lastRollback';
 import { withReleasedPlan } from './releasedPlan';
 import { newRollbackStatus, rollbackStatus } from './status';
 import {
   RollbackTarget,
+  TOO_OLD,
   chooseRollbackTarget,
   yieldsToPolicy,
 } from './rollbackTarget';
@@ -39,7 +42,7 @@ interface Case {
   context: PassContext;
   stage: Stage;
   policy: AutoRollback;
-  incident: RollbackIncident;
+  incident: FailureCase;
 }
 
 /**
@@ -69,23 +72,49 @@ export function gracePeriodEnds(context: PassContext): string[] {
     .map(toInstant);
 }
 
+/** Returns when a policy rolls a stage back, if it only waits for its grace period. */
+export function findRollbackDue(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+): string | undefined {
+  const { gracePeriod = 0 } = own(snapshot.autoRollback, stage.name) ?? {};
+  const isWaiting = (entry: CurrentFreight) =>
+    rollbackStatus(snapshot, stage, entry)?.reason === 'GracePeriod';
+  const failure =
+    snapshot.current.some(it => it.stage === stage.name && isWaiting(it)) &&
+    findFailures(snapshot, stage).find(({ entries }) =>
+      entries.some(isWaiting),
+    );
+  return failure
+    ? toInstant(toMillis(failure.evidence.since) + gracePeriod)
+    : undefined;
+}
+
 /**
  * Holds the stage when an automatic rollback starts, so that a policy does not
- * promote the next version into an incident.
+ * promote the next version into an incident. A user's rollback has had its hold
+ * since the request, unless it was called off in between.
  */
 export function holdAfterRollback(
   { snapshot, now }: PassContext,
   promotion: Promotion,
   changes: PassChanges,
 ) {
-  const { stage, requestedBy: by, rollbackOf, reason } = promotion;
+  const { stage, requestedBy: by, rollbackOf, rollback, reason } = promotion;
+  const isRevived =
+    rollback?.calledOff && own(snapshot.autoPromotion, stage)?.enabled;
   const at = now.toISOString();
   for (const { id, origin } of snapshot.freight) {
     const existing = findHold(snapshot, stage, origin);
     // Replacing a deliberate hold would let more users lift it.
     const isHeld = existing && permissionToLift(existing) === 'hold';
-    if (rollbackOf !== undefined && promotion.freight.includes(id) && !isHeld) {
-      const hold = { stage, origin, by, at, reason };
+    if (
+      (rollbackOf || isRevived) &&
+      promotion.freight.includes(id) &&
+      !isHeld
+    ) {
+      const after = isRevived ? { after: 'rollback' as const } : {};
+      const hold = { stage, origin, by, at, reason, ...after };
       changes.holdsSet.push(hold);
       changes.timeline.push({
         at,
@@ -116,7 +145,7 @@ function casesOf(context: PassContext, stage: Stage): Case[] {
   ) {
     return [];
   }
-  return incidentsOf(snapshot, stage)
+  return findFailures(snapshot, stage)
     .filter(({ entries }) => !entries.some(e => isRollingBack(context, e)))
     .map(incident => ({ context, stage, policy, incident }));
 }
@@ -129,7 +158,7 @@ function isRollingBack({ snapshot }: PassContext, entry: CurrentFreight) {
         !hasPromotionEnded(promotion) &&
         !yieldsToPolicy(promotion) &&
         isRollbackPromotion(promotion) &&
-        touches(snapshot, promotion, entry),
+        hasOrigin(snapshot, promotion.freight, entry.origin),
     );
 }
 
@@ -141,7 +170,7 @@ function planCase(each: Case, changes: PassChanges) {
     context.now.getTime() - toMillis(releasedAt) >
     MAX_RELEASE_AGE_MS + (policy.gracePeriod ?? 0);
   const back = isOld
-    ? { why: 'The release is more than a day old.' }
+    ? { why: TOO_OLD }
     : chooseRollbackTarget(
         context,
         stage,

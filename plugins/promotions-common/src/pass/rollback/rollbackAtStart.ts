@@ -7,9 +7,13 @@ import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
  */
 export function rollbackAtStart(
   snapshot: PipelineSnapshot,
-  { id, stage, freight, createdAt, rollback, rollbackOf }: Promotion,
+  { id, stage, freight, createdAt, rollback: requested, rollbackOf }: Promotion,
 ): Rollback | undefined {
-  if (!rollback || rollbackOf !== undefined) {
+  if (!requested) {
+    return undefined;
+  }
+  const { calledOff: _isRevived, ...rollback } = requested;
+  if (rollbackOf !== undefined) {
     return rollback;
   }
   const index = snapshotIndex(snapshot);

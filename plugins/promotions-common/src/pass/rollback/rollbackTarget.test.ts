@@ -9,6 +9,7 @@ import {
   NOW,
   someFreight,
 } from '../../__testUtils__/builders';
+import { stageFacts } from '../../findings/stageFacts';
 import { createDecider } from '../../rules/decision';
 import {
   Condition,
@@ -20,7 +21,7 @@ import {
   StepDefinition,
 } from '../../model';
 import { runs } from '../__testUtils__/line';
-import { incidentsOf } from './incidents';
+import { findFailures } from './failures';
 import { chooseRollbackTarget } from './rollbackTarget';
 
 const entry = runs('prod', 'bad', minutesAgo(5));
@@ -66,6 +67,8 @@ function back(
     {
       entries: [entry],
       from: ['bad'],
+      facts: stageFacts({ ...snapshot, waits: [] }, prod),
+      suspects: [{ kind: 'version', evidence: '', freight: ['bad'] }],
       evidence: { cause: 'verification', since: minutesAgo(2), message: '' },
     },
     'policy:safe',
@@ -283,7 +286,7 @@ describe('an incident is detected', () => {
       runs: [{ ...run, ...of }],
       conditions,
     });
-    return incidentsOf(snapshot, prod)[0]?.evidence.message;
+    return findFailures(snapshot, prod)[0]?.evidence.message;
   };
   const LOST = 'alias-bad is unhealthy in prod: Healthy is False.';
 

@@ -22,11 +22,12 @@ import {
   Promotion,
   Stage,
 } from '../../model';
+import { blamesRelease, findDoubtAbout } from '../../findings/suspects';
 import { compareInstants } from '../../lib/time/instant';
 import { PassContext } from '../context';
 import { isOpen } from '../gates';
-import { lastRollback } from './history';
-import { hasFailedByItself, RollbackIncident } from './incidents';
+import { FailureCase, hasFailedByItself } from './failures';
+import { lastRollback } from './lastRollback';
 import { releasedPlan } from './releasedPlan';
 import { goodBaseline, verifiedBefore } from './verifiedBefore';
 
@@ -38,6 +39,8 @@ export interface RollbackTarget {
   /** The release whose plan it runs. Absent outside environments. */
   release?: EarlierRelease;
 }
+
+export const TOO_OLD = 'The release is more than a day old.';
 
 interface Refusal {
   why: string;
@@ -58,7 +61,7 @@ export function yieldsToPolicy(promotion: Promotion): boolean {
 export function chooseRollbackTarget(
   { snapshot, now }: PassContext,
   stage: Stage,
-  incident: RollbackIncident,
+  incident: FailureCase,
   requestedBy: string,
 ): RollbackTarget | Refusal {
   const why = whyNotAutomatic(snapshot, stage, incident);
@@ -81,6 +84,10 @@ export function chooseRollbackTarget(
       };
     }
     members.push(freight);
+  }
+  const doubt = findDoubtAbout(incident.facts, members);
+  if (doubt !== undefined) {
+    return { why: doubt };
   }
   const nameOf = (id: string) =>
     versionsIn(snapshot, [id, ...incident.from])[0];
@@ -121,7 +128,7 @@ export function chooseRollbackTarget(
 /** Restoring what the stage runs promotes nothing new. */
 function isRunning(
   { targets }: PipelineSnapshot,
-  { entries }: RollbackIncident,
+  { entries }: FailureCase,
   { id, origin }: FreightWithStatus,
 ): boolean {
   return entries.some(
@@ -136,7 +143,7 @@ function isRunning(
 function whyNotAutomatic(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  { entries, evidence, doubt }: RollbackIncident,
+  { entries, evidence, suspects }: FailureCase,
 ): string | undefined {
   if (stage.promotion.manual) {
     return `The pipeline document allows only manual promotion to ${stage.name}.`;
@@ -152,6 +159,7 @@ function whyNotAutomatic(
     evidence.cause === 'health'
       ? snapshot.current.filter(entry => entry.stage === stage.name)
       : entries,
+    evidence.since,
   );
   if (earlier) {
     return earlier.phase === 'Succeeded'
@@ -168,16 +176,19 @@ function whyNotAutomatic(
           compareInstants(at, changedAt(snapshot, entry, evidence)) >= 0,
       ),
     );
-  return hold
-    ? `Automation is paused${hold.reason ? `: ${hold.reason}` : '.'}`
-    : doubt;
+  if (hold) {
+    return `Automation is paused${hold.reason ? `: ${hold.reason}` : '.'}`;
+  }
+  return blamesRelease(suspects)
+    ? suspects[0].doubt
+    : suspects.at(0)?.evidence ?? TOO_OLD;
 }
 
 /** A hold from before the release was not meant to prevent its rollback. */
 function changedAt(
   { promotions }: PipelineSnapshot,
   entry: CurrentFreight,
-  { promotionId }: RollbackIncident['evidence'],
+  { promotionId }: FailureCase['evidence'],
 ): string {
   return (
     promotions.find(({ id }) => id === promotionId)?.finishedAt ?? entry.since
@@ -188,7 +199,7 @@ function changedAt(
 function lastGood(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  { from, evidence }: RollbackIncident,
+  { from, evidence }: FailureCase,
   entry: CurrentFreight,
 ): FreightWithStatus | undefined {
   const index = snapshotIndex(snapshot);

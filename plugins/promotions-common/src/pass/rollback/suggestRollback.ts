@@ -12,16 +12,15 @@ import {
   Promotion,
   Stage,
 } from '../../model';
-import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import {
+  hasOrigin,
+  listReleases,
+  readStageRecords,
+} from '../../execution/releases';
 import { own } from '../../lib/own';
 import { compareInstants } from '../../lib/time/instant';
 import { isRunOf } from '../../execution/lifecycle/isRunOf';
-import { healthFailure } from './health';
-import {
-  interruptedFirstPromotions,
-  interruptedPromotions,
-  touches,
-} from './history';
+import { findFailures } from './failures';
 import { goodBaseline, isWayBack, verifiedBefore } from './verifiedBefore';
 
 /**
@@ -29,7 +28,7 @@ import { goodBaseline, isWayBack, verifiedBefore } from './verifiedBefore';
  * the most recently deployed verified freight that precedes the current one,
  * so that a second rollback never goes forward. With several origins, it
  * prefers one that has failed, then the latest to change. A set is rolled back
- * as a whole. After a promotion that stopped partway, or a commit of a newer
+ * as a whole. After a promotion that has landed and not succeeded, or a commit of a newer
  * version, the way back leads to the current freight, unless that has failed
  * too. The last resort is the baseline.
  *
@@ -51,10 +50,10 @@ export function suggestRollback(options: {
     .filter(entry => entry.stage === stage.name)
     .filter(entry => from === undefined || entry.freight === from)
     .sort((a, b) => compareInstants(b.since, a.since));
-  const [unfinished] = from ? [] : unfinishedPromotions(snapshot, stage);
+  const [unfinished] = from ? [] : findUnfinished(snapshot, stage);
   const kept = stays.filter(
     entry =>
-      (unfinished && touches(snapshot, unfinished, entry)) ||
+      (unfinished && hasOrigin(snapshot, unfinished.freight, entry.origin)) ||
       (!from && isBehindGit(snapshot, entry)),
   );
   if (kept.length > 0 && !kept.some(entry => hasFailed(snapshot, entry))) {
@@ -75,7 +74,9 @@ export function suggestRollback(options: {
       return decideTogether({ snapshot, stage, members, now, actor });
     }
   }
-  const bad = stays.filter(entry => isBad(snapshot, stage, entry));
+  const bad = stays.filter(
+    entry => stays.length > 1 && isBad(snapshot, stage, entry),
+  );
   const before = (entry: CurrentFreight) =>
     verifiedBefore(
       snapshot,
@@ -121,10 +122,10 @@ export function precedes(
 }
 
 /**
- * Returns the promotions of other freight that may have left the stage half
- * changed, newest first. A rollback undoes them.
+ * Returns the promotions of other freight that may have changed the stage, and
+ * are still running or did not succeed, newest first. A rollback undoes them.
  */
-export function unfinishedPromotions(
+export function findUnfinished(
   snapshot: PipelineSnapshot,
   stage: Stage,
 ): Promotion[] {
@@ -132,13 +133,10 @@ export function unfinishedPromotions(
     !snapshot.current.some(
       entry => entry.stage === stage.name && entry.freight === freight,
     ) && !isReplacedOutside(snapshot, { stage: stage.name, freight });
-  return [
-    ...interruptedPromotions(snapshot, stage),
-    ...interruptedFirstPromotions(snapshot, stage),
-  ].filter(
-    promotion =>
-      !isRollbackPromotion(promotion) && promotion.freight.some(isNew),
-  );
+  return listReleases(readStageRecords(snapshot, stage))
+    .filter(({ landing, run, isRollback }) => landing && !run && !isRollback)
+    .flatMap(({ promotion }) => promotion ?? [])
+    .filter(({ freight }) => freight.some(isNew));
 }
 
 function isBehindGit(snapshot: PipelineSnapshot, entry: CurrentFreight) {
@@ -161,7 +159,7 @@ function isBad(
   const index = snapshotIndex(snapshot);
   const freight = index.freight(entry.freight);
   return (
-    healthFailure(snapshot, stage)?.entries.includes(entry) ||
+    findFailures(snapshot, stage).some(it => it.entries.includes(entry)) ||
     hasFailed(snapshot, entry) ||
     Boolean(freight && index.rejections().find(stage, freight))
   );

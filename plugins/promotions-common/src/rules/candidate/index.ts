@@ -5,3 +5,4 @@ export * from './failures';
 export * from './selectCandidates';
 export * from './suggestFreight';
 export * from './whyNot';
+export { isStarved } from './progress';

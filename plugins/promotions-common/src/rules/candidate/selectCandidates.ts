@@ -17,6 +17,7 @@ import { own } from '../../lib/own';
 import { formatList, sentence } from '../../lib/sentences';
 import { findHold, whyNotAutomatic } from './automation';
 import { chooseFreight } from './choose';
+import { whyAwaitVerification } from './progress';
 import { Selection } from './Selection';
 import { nextTogether } from './together';
 import { whyNot } from './whyNot';
@@ -92,7 +93,8 @@ function outcome(selection: Selection, origin: string): Outcome {
     held(selection, origin) ??
     inFlight(selection, origin, freight) ??
     (freight
-      ? currentOrFailed(selection, freight, message)
+      ? currentOrFailed(selection, freight, message) ??
+        verifying(selection, origin)
       : { reason: 'none' as const, message });
   const candidate = freight?.id ?? null;
   return skipped
@@ -126,7 +128,7 @@ function outcomeOfSet(
     manualOnly(selection, members) ??
     notReady(selection, options, members) ??
     // One new member may be the fix for the others.
-    (tried.every(Boolean) ? tried[0] : undefined);
+    (tried.every(Boolean) ? tried[0] : verifying(selection, members[0].origin));
   return origin => {
     const id = members.find(member => member.origin === origin)?.id ?? null;
     const candidate = id ?? selection.current(origin)?.id ?? null;
@@ -224,6 +226,14 @@ function inFlight(
     reason: 'inFlight',
     message: promotion.phase === 'Running' ? running : pending,
   };
+}
+
+function verifying(
+  { index, stage }: Selection,
+  origin: string,
+): Skipped | undefined {
+  const message = whyAwaitVerification(index.snapshot, stage, origin);
+  return message === undefined ? undefined : { reason: 'inFlight', message };
 }
 
 /** Whether the engine aborted the promotion before it changed anything. */

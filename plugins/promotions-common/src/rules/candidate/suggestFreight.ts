@@ -1,3 +1,4 @@
+import { own } from '../../lib/own';
 import { decideTogether } from '../decision/together';
 import { desiredStatesOf } from '../desired/outsideChanges';
 import {
@@ -128,7 +129,30 @@ export function stagesWithSuggestion(
 }
 
 function isTrusted(selection: Selection, freight: FreightWithStatus): boolean {
-  return !findEffect(selection.objections(freight), 'suggest', 'no');
+  return (
+    !findEffect(selection.objections(freight), 'suggest', 'no') &&
+    !wasSkippedByRollback(selection, freight)
+  );
+}
+
+/** A rollback went back past this unverified version, which may have the same defect. */
+function wasSkippedByRollback(
+  selection: Selection,
+  freight: FreightWithStatus,
+): boolean {
+  const { name } = selection.stage;
+  return (
+    !own(freight.status.verifiedIn, name) &&
+    selection.index.newestRun(name, freight.id)?.state === 'Superseded' &&
+    selection.newer(freight.origin).some(other => {
+      const mark = own(other.status.rolledBackFrom ?? {}, name);
+      return (
+        mark &&
+        mark.at > freight.createdAt &&
+        compareFreight(other, freight) < 0
+      );
+    })
+  );
 }
 
 /**

@@ -1,7 +1,11 @@
 import { promotionPhrase } from '../rollbackMarks';
 import { freightVersion } from '../../versions';
 import { HeldLock, LockGate } from '../../model';
-import { yieldsTo } from '../../execution/steps/superseding';
+import {
+  findSuperseders,
+  isCoveredBy,
+  yieldsTo,
+} from '../../execution/steps/superseding';
 import { entityName } from '../../lib/sentences';
 import { otherSetMembers } from './otherSetMembers';
 import { GateContext, GateRule } from './GateRule';
@@ -37,12 +41,18 @@ export const lockRule: GateRule<LockGate> = {
 /** The holder of the lock, other than the promotion under evaluation. */
 function otherHolder(lock: string, context: GateContext): HeldLock | undefined {
   const { index, stage, freight } = context;
+  const { snapshot } = index;
   const members = [freight, ...otherSetMembers(context)];
   const ignored = [
     ...index.inFlight(stage.name, freight.id),
     ...index
       .promotions(stage.name)
-      .filter(running => yieldsTo(index.snapshot, running, ...members)),
+      .filter(
+        running =>
+          yieldsTo(snapshot, running, ...members) ||
+          (findSuperseders(snapshot, running).length > 0 &&
+            isCoveredBy(snapshot, running, members)),
+      ),
   ];
   return index
     .holders(lock)

@@ -38,6 +38,13 @@ export function adviceOf(finding: Finding): string | undefined {
   return needsAttention(finding) ? finding.actions.at(0)?.text : undefined;
 }
 
+/** Explains why a rollback needs a named version, if the way back may be no better. */
+export function whyNameVersion(stage: BoardStage): string | undefined {
+  return stage.findings
+    ?.flatMap(({ actions }) => actions)
+    .find(({ kind }) => kind === 'chooseVersion')?.text;
+}
+
 /** The findings under which the results of a run say nothing about what runs now. */
 const DOUBTS: FindingKind[] = [
   ...DOWN,
@@ -82,6 +89,9 @@ export function factsOnBoard(
         ...it,
       })),
     runs: run && isCurrent ? [{ ...run, rerunnable }] : [],
+    promotions: [stage.promotion, ...stage.queue, lastPromotion].flatMap(
+      it => it ?? [],
+    ),
     ...lastOfEachKind(lastPromotion ? [lastPromotion] : []),
     awaitingApproval: asks.map(({ freight }) => freight),
     originNotes: board.originNotes ?? [],

@@ -238,7 +238,7 @@ describe('explainStage', () => {
       observedAt: startedAt,
       url: 'https://git.example.com/pull/7',
     };
-    const promotion = { freight: ['v2'], startedAt };
+    const promotion = { freight: ['v2'], phase: 'Running', startedAt };
     expect(
       explain({ ...eligible, promotion, conditions: [request] }),
     ).toMatchObject({
@@ -333,7 +333,8 @@ describe('explainStage', () => {
   it('gives the advice of the card, unless it is asked about one version', () => {
     const rollback = { freight: 'v1', requirements: [] };
     const fix = { freight: 'v3', verdict: 'Eligible', requirements: [] };
-    const prod = { ...unhealthy, rollback, suggestion: fix };
+    const run = { freight: 'v2', state: 'Succeeded', startedAt: AT };
+    const prod = { ...unhealthy, run, rollback, suggestion: fix };
     expect(explain(prod).action).toBe('Roll back prod to 1.0.0.');
     expect(explain(prod, [], fix).action).toMatch(/^Promote/);
 

@@ -53,6 +53,15 @@ export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
             text={`${t('freight.rolledBackIn')} ${abbreviate(rolledBackIn)}`}
           />
         )}
+        {marks.rollingBackIn && (
+          <Chip
+            kind="problem"
+            Icon={RestoreIcon}
+            text={`${t('freight.rollingBackIn')} ${abbreviate(
+              marks.rollingBackIn,
+            )}`}
+          />
+        )}
         {marks.attemptedIn.length > 0 && (
           <Chip kind="problem" Icon={RestoreIcon} text={t('strip.attempted')} />
         )}

@@ -14,6 +14,7 @@ import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { LiveBoard } from '../board/useBoard';
+import { rollbackStateIn } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
 import { freightMarks } from './freightMarks';
 import {
@@ -70,11 +71,11 @@ export function SelectedFreight(props: SelectedFreightProps) {
         </div>
       )}
       {Object.entries(freight.status.rolledBackFrom ?? {}).map(
-        ([stage, { by, at, reason, promotionId, ineffective }]) => (
+        ([stage, { by, at, reason, promotionId }]) => (
           <div key={stage} className={styles.rejection}>
             <StatusBadge tone="warning" plain>
-              {t(ineffective ? 'freight.attemptedIn' : 'freight.rolledBackIn')}{' '}
-              {stage} <RolledBackBy by={by} promotionId={promotionId} />,{' '}
+              {t(`freight.${rollbackStateIn(freight, stage)}In`)} {stage}{' '}
+              <RolledBackBy by={by} promotionId={promotionId} />,{' '}
               <RelativeTime at={at} />
               {reason && `: ${reason}`}
             </StatusBadge>

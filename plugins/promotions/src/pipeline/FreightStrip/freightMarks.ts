@@ -3,7 +3,7 @@ import {
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import { layoutStages } from '../board/layers';
-import { rollbackAttemptedIn, rolledBackIn } from '../../model/rollback';
+import { rolledBackIn } from '../../model/rollback';
 
 /** Status of freight across stages, furthest stage first. */
 export interface FreightMarks {
@@ -18,6 +18,8 @@ export interface FreightMarks {
   rolledBackIn: string[];
   /** Stages in which a rollback had no effect. */
   attemptedIn: string[];
+  /** Stages that still run it while they are rolled back. */
+  rollingBackIn?: string[];
   withdrawn?: boolean;
   clearedFor: string[];
   /** Stages in which it has approvals and no rejection. */
@@ -39,9 +41,10 @@ export function freightMarks(
   const keysOf = (byStage: object) =>
     names.filter(name => Object.hasOwn(byStage, name));
   const verifiedIn = keysOf(status.verifiedIn);
-  const rolledBack = rolledBackIn(freight).sort(
+  const rolledBack = rolledBackIn(freight, 'rolledBack').sort(
     (a, b) => names.indexOf(a) - names.indexOf(b),
   );
+  const rollingBackIn = rolledBackIn(freight, 'rollingBack');
   const furthest = names.find(name =>
     [runsIn, verifiedIn, rolledBack].some(list => list.includes(name)),
   );
@@ -56,7 +59,8 @@ export function freightMarks(
       status.rejections.some(({ stage }) => stage === name),
     ),
     rolledBackIn: rolledBack,
-    attemptedIn: rollbackAttemptedIn(freight),
+    attemptedIn: rolledBackIn(freight, 'attempted'),
+    ...(rollingBackIn.length > 0 && { rollingBackIn }),
     ...(freight.withdrawn && { withdrawn: true }),
     clearedFor: keysOf(status.clearedFor),
     approvedFor: names.flatMap(name => approvedFor(freight, name)),

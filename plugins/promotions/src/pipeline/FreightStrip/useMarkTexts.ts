@@ -16,6 +16,7 @@ export function useMarkTexts(marks: FreightMarks) {
         ? [t('freight.rejectedFor', { stages: marks.rejectedFor.join(', ') })]
         : []),
       ...phrase(t('freight.rolledBackIn'), marks.rolledBackIn),
+      ...phrase(t('freight.rollingBackIn'), marks.rollingBackIn ?? []),
       ...phrase(t('freight.attemptedIn'), marks.attemptedIn),
     ],
     progress: [

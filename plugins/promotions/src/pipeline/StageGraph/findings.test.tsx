@@ -145,7 +145,7 @@ describe('the card of a verified stage', () => {
   it("advises to revert a person's commit, and offers to investigate", async () => {
     const prod = await card(apiWith(personsCommit));
     expect(prod).toHaveTextContent('Revert commit 4e1c0aa7');
-    expect(within(prod).queryByRole('button', { name: ROLL_BACK })).toBeNull();
+    expect(within(prod).getByRole('button', { name: ROLL_BACK })).toBeVisible();
     expect(primaryIn(prod)).toEqual(['Investigate']);
   });
 

@@ -35,7 +35,7 @@ export function useActionDraft(
       stage: stage.name,
       freight,
       with: others.length > 0 ? others : undefined,
-      isRollback: kind === 'rollBack',
+      isRollback: kind === 'rollBack' || kind === 'chooseVersion',
       breakGlass:
         kind === 'overrideMergeBlock' ||
         (decision && override && (!promote || needsOverride(decision))),

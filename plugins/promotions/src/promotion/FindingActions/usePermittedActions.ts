@@ -26,6 +26,7 @@ export function usePermittedActions(
   const mayRollBack = useMayRollBack(stage);
   const may: Partial<Record<ButtonAction['button'], boolean>> = {
     rollback: mayRollBack,
+    choose: mayRollBack,
     merge: true,
     allowMerge: stage?.permissions.override,
     abort: stage?.permissions.abort,

@@ -72,6 +72,7 @@ export function DraftDialog(props: {
       component={component}
       blockedAction={blockedAction}
       onWith={ids => onChange({ ...draft, with: ids })}
+      onFreight={freight => onChange({ ...draft, freight })}
       onBreakGlass={reason => onChange({ ...draft, breakGlass: true, reason })}
     />
   );

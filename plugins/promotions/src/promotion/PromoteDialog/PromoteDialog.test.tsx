@@ -208,6 +208,50 @@ describe('PromoteDialog', () => {
     ).toHaveAttribute('href', '/promotions/runs/theirs');
   });
 
+  it('shows what a rollback marks and stops, and can only deploy instead', async () => {
+    const board = straightBoard();
+    const earlier = board.freight.find(({ id }) => id === 'id-of-brave-otter')!;
+    Object.assign(earlier.status.verifiedIn.staging, {
+      leftAt: board.at,
+      leftWith: [{ type: 'Healthy', message: 'HTTP 503', since: board.at }],
+    });
+    const api = new FakePromotionsApi(board);
+    const submit = api.createPromotion.bind(api);
+    const marks = ['id-of-quiet-heron'];
+    const stops = [{ promotionId: 'p', stage: 'prod', freight: marks }];
+    const create = jest
+      .spyOn(api, 'createPromotion')
+      .mockImplementation(async (id, request) => ({
+        ...(await submit(id, request)),
+        effect: {
+          kind: 'start',
+          message: 'It starts now.',
+          ...(request.mark !== false && { marks, stops }),
+        },
+      }));
+    const { dialog } = await openDialog(api, {
+      search: '?freight=id-of-brave-otter',
+      button: 'Roll back to 6.5.0 in staging',
+    });
+    const stopped = 'This stops the promotion of 6.5.1 to prod.';
+    expect(await dialog.findByText(stopped)).toBeVisible();
+    expect(dialog.getByText(/^This marks 6.5.1 as rolled back/)).toBeVisible();
+    expect(
+      dialog.getByRole('radio', {
+        name: /^6.5.0 Failing when it was replaced.*HTTP 503/,
+      }),
+    ).toBeChecked();
+
+    await userEvent.click(
+      dialog.getByRole('checkbox', { name: 'Only deploy the older version' }),
+    );
+    await waitFor(() => expect(dialog.queryByText(stopped)).toBeNull());
+    await userEvent.click(
+      await dialog.findByRole('button', { name: /^(Promote|Downgrade)/ }),
+    );
+    expect(create.mock.lastCall?.[1]).toMatchObject({ mark: false });
+  });
+
   it('names what leaves and what returns in a rollback', async () => {
     const { dialog } = await openDialog(
       new FakePromotionsApi(straightBoard()),

@@ -17,6 +17,8 @@ import { ActionError, Dialog, Hint, Loading, useVersion } from '../../ui';
 import { DecisionWarnings, SupersededPromotion } from '../Decision';
 import { Companions } from './Companions';
 import { DecisionPart } from './DecisionPart';
+import { EarlierVersions } from './EarlierVersions';
+import { SideEffects } from './SideEffects';
 import { StepsPreview } from './StepsPreview';
 import { FreightChanges } from './FreightChanges';
 import { DraftDialogProps } from './props';
@@ -32,6 +34,9 @@ export interface PromoteDialogProps extends DraftDialogProps {
 
   onWith(ids: string[] | undefined): void;
 
+  /** Changes the version of a rollback. */
+  onFreight(id: string): void;
+
   /** Switches to the break-glass dialog with the reason entered so far. */
   onBreakGlass(reason: string): void;
 }
@@ -45,6 +50,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const replaced = replacedVersion(stage.actual, freight, knownFreight);
   const [reason, setReason] = useState(props.reason ?? '');
   const [isChosenRollback, setChosenRollback] = useState(false);
+  const [onlyDeploys, setOnlyDeploys] = useState(false);
   const ids = [freight.id, ...(props.with ?? [])];
   const promote = usePromote({
     pipelineId,
@@ -57,6 +63,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
       props.isRollback ||
       isChosenRollback ||
       rollbackIntent(stage, ids, props.freightById),
+    mark: onlyDeploys ? false : undefined,
     onDone: props.onDone,
   });
   const { offer, decision, steps, busy } = promote;
@@ -64,8 +71,8 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const request = offer === 'request';
   const move = moveOf(stage, freight.id, props.freightById);
   const keep = outsideChangeIn(stage)?.freight.includes(freight.id) ?? false;
-  const rollback =
-    !keep && (props.isRollback || move === 'return' || isChosenRollback);
+  const goesBack = !keep && (props.isRollback || move === 'return');
+  const rollback = (goesBack && !onlyDeploys) || (!keep && isChosenRollback);
   const names = {
     freight: [
       version(freight, freight.id, [replaced]),
@@ -74,7 +81,10 @@ export function PromoteDialog(props: PromoteDialogProps) {
     stage: stage.name,
   };
   const breakGlass =
-    stage.permissions.override && decision && canBreakGlass(decision);
+    stage.permissions.override &&
+    !onlyDeploys &&
+    decision &&
+    canBreakGlass(decision);
   const verb = verbOf({
     requestRollback: request && rollback,
     requestOverride: promote.overriders !== undefined,
@@ -147,6 +157,22 @@ export function PromoteDialog(props: PromoteDialogProps) {
             {t('dialog.asRollback')}
           </Checkbox>
         )}
+        {goesBack && !props.with?.length && (
+          <EarlierVersions {...props} busy={busy} />
+        )}
+        {goesBack && (
+          <Checkbox
+            isSelected={onlyDeploys}
+            isDisabled={busy}
+            onChange={setOnlyDeploys}
+          >
+            {t('dialog.onlyDeploy')}
+          </Checkbox>
+        )}
+        {onlyDeploys && (
+          <Hint>{t('dialog.marksNothing', { stage: stage.name })}</Hint>
+        )}
+        <SideEffects {...props} effect={promote.effect} />
         {decision && (
           <DecisionWarnings
             decisions={memberDecisions(decision)}

@@ -84,10 +84,12 @@ export function usePromote(options: {
   /** The dry run is repeated when this changes. */
   revision?: string;
   rollback: boolean | undefined;
+  /** False only deploys an older version. */
+  mark?: false;
   onDone(response: CreatePromotionResponse): void;
 }): Promote {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
-  const { rollback, revision } = options;
+  const { rollback, mark, revision } = options;
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
@@ -98,7 +100,14 @@ export function usePromote(options: {
   const [busy, setBusy] = useState(false);
   const offer = offerOf(preview);
   // The caller's arrays are new in each render.
-  const key = JSON.stringify({ stage, freight, with: others, seen, rollback });
+  const key = JSON.stringify({
+    stage,
+    freight,
+    with: others,
+    seen,
+    rollback,
+    mark,
+  });
   const target = useMemo<CreatePromotionRequest>(() => JSON.parse(key), [key]);
 
   useEffect(() => setChanged(false), [target]);
@@ -142,7 +151,10 @@ export function usePromote(options: {
         ),
       );
       const action = offer === 'request' ? 'request' : 'promote';
-      track(rollback ? 'roll-back' : action, { pipelineId, stage });
+      track(rollback && mark !== false ? 'roll-back' : action, {
+        pipelineId,
+        stage,
+      });
     } catch (e) {
       if (isRefusal(e)) {
         if (effect) {

@@ -62,7 +62,7 @@ export function holdAfter(
       ...key,
       by: actor.ref,
       at: now.toISOString(),
-      reason: rollback
+      reason: rollback?.from.length
         ? `A rollback to ${freightVersion(freight)} was requested.`
         : `${freightVersion(freight)} was promoted manually.`,
       ...(isRecovery && { after: earlier ?? 'rollback' }),

@@ -53,7 +53,7 @@ import { assertStageUnchanged, fulfillingPromotionId } from '../preconditions';
 import { holdAfter } from '../holds/holds';
 import { asRetry, assertRetryable, rollbackOfRetry } from './retries';
 import { renewRequest } from './renewRequest';
-import { rollbackIntent } from './rollbackIntent';
+import { assertSameIntent, rollbackIntent } from './rollbackIntent';
 
 /**
  * Requests the promotion of freight to a stage. The same rules apply to every
@@ -185,6 +185,8 @@ export async function decidePromotion(
       assertStageUnchanged(snapshot, named, members, request);
     } else if (renewal?.refusal) {
       throw new ConflictError(renewal.refusal);
+    } else if (!repeated) {
+      assertSameIntent(snapshot, members, request, existing);
     }
     if (mustProceed && !needsOverride(decision)) {
       assertAccepted(members, decision, request);
@@ -250,7 +252,11 @@ async function create(
   const rollback = failed
     ? rollbackOfRetry(failed)
     : rollbackIntent(snapshot, members, options.request);
-  if (options.request.rollback || rollback?.from.length) {
+  if (
+    options.request.rollback ||
+    rollback?.from.length ||
+    (rollback && options.request.mark === false)
+  ) {
     assertForced(decision, options.request);
   }
   const fresh = newPromotion({

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   assessRequest,
+  listSideEffects,
   personName,
   promotionNoun,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -79,6 +80,7 @@ function responseAfter(
   const requested = `This ${noun} was already requested by ${personName(
     promotion.requestedBy,
   )}.`;
+  const others = earlier ? {} : listSideEffects(context, promotion);
   if (promotion.phase !== 'Pending') {
     const starts =
       promotion.phase === 'Running' && earlier?.phase !== 'Running';
@@ -86,7 +88,7 @@ function responseAfter(
     return {
       ...result,
       effect: starts
-        ? { kind: 'start', message: `The ${noun} starts now.` }
+        ? { kind: 'start', message: `The ${noun} starts now.`, ...others }
         : { kind: 'none', message: reason ?? requested },
     };
   }
@@ -99,7 +101,7 @@ function responseAfter(
     effect:
       next === before
         ? { kind: 'none', state, message: `${requested} ${message}` }
-        : { kind: 'wait', state, message },
+        : { kind: 'wait', state, message, ...others },
   };
 }
 

@@ -10,6 +10,7 @@ import {
   moveFreight,
   appendTimeline,
   withHealthChecks,
+  withLanding,
   withPromotionUpdates,
   withRedeployment,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -61,7 +62,15 @@ export async function finishPromotion(
     const isStopped =
       phase === 'Aborted' && latest?.abortRequestedBy === ENGINE_ACTOR;
     const message = isStopped ? latest.message : reason;
-    const pushed = withWrittenStates(snapshot, id, written);
+    // Steps that only watch a deployment report no change, but have released.
+    const landed =
+      phase === 'Succeeded' && latest && !latest.landing
+        ? withLanding(snapshot, latest, {
+            state: 'landed',
+            at: latest.startedAt ?? at,
+          })
+        : snapshot;
+    const pushed = withWrittenStates(landed, id, written);
     const repeated =
       phase === 'Succeeded'
         ? withRedeployment(

@@ -29,7 +29,7 @@ export function assertRetryable(
  */
 export function rollbackOfRetry(failed: Promotion): Rollback | undefined {
   const from = rolledBackBy(failed);
-  return from.length > 0 ? { from } : undefined;
+  return from.length > 0 || failed.rollback ? { from } : undefined;
 }
 
 /**

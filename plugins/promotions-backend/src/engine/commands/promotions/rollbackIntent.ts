@@ -4,14 +4,15 @@ import {
   CreatePromotionRequest,
   freightVersion,
   FreightWithStatus,
+  Promotion,
   Rollback,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   desiredStateViews,
+  findUnfinished,
   moveOf,
   PipelineSnapshot,
   returnsTo,
-  unfinishedPromotions,
   versionToOverwrite,
   yieldsTo,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -26,7 +27,7 @@ import {
 export function rollbackIntent(
   snapshot: PipelineSnapshot,
   members: FreightWithStatus[],
-  { stage, rollback }: CreatePromotionRequest,
+  { stage, rollback, mark }: CreatePromotionRequest,
 ): Rollback | undefined {
   const definition = snapshot.pipeline.stages.find(it => it.name === stage);
   const byId = new Map(snapshot.freight.map(item => [item.id, item]));
@@ -43,7 +44,7 @@ export function rollbackIntent(
     item => item.stage === stage && item.phase === 'Running',
   );
   const [unfinished] =
-    rollback && definition ? unfinishedPromotions(snapshot, definition) : [];
+    rollback && definition ? findUnfinished(snapshot, definition) : [];
   const arriving = [running, unfinished].flatMap(item => item?.freight ?? []);
   const from = members.flatMap(member => {
     const present = versionToOverwrite(facts, member, byId)?.id ?? '';
@@ -77,7 +78,34 @@ export function rollbackIntent(
       returnsTo(snapshot, stage, member) &&
       versionToOverwrite(facts, member, byId)?.id === member.id,
   );
-  return ids.length > 0 || keepsRevert
-    ? { from: ran.length > 0 ? ran : ids }
-    : undefined;
+  if (ids.length === 0 && !keepsRevert) {
+    return undefined;
+  }
+  const marked = ran.length > 0 ? ran : ids;
+  return { from: mark === false ? [] : marked };
+}
+
+/** @throws ConflictError if only one of a request and the promotion that it joins marks a version */
+export function assertSameIntent(
+  snapshot: PipelineSnapshot,
+  members: FreightWithStatus[],
+  request: CreatePromotionRequest,
+  { rollback, stage }: Promotion,
+): void {
+  const marks = Boolean(rollback?.from.length);
+  if (request.mark === false && marks) {
+    throw new ConflictError(
+      `A rollback of ${stage} to this version is in progress, and marks the newer one. Abort it first.`,
+    );
+  }
+  if (
+    request.rollback &&
+    rollback &&
+    !marks &&
+    rollbackIntent(snapshot, members, request)?.from.length
+  ) {
+    throw new ConflictError(
+      `This version is already being deployed to ${stage}, without marking the newer one. Reject the newer version, or abort that promotion and roll back.`,
+    );
+  }
 }

@@ -8,6 +8,7 @@ import {
   findExpectedWait,
   hasArrived,
   reportAbout,
+  withoutDeferredFailures,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createStepRunner,
@@ -99,7 +100,12 @@ export function waitForDeploymentRunner({
       const snapshot = await readSnapshot(access, pipeline.id, {
         partial: true,
       });
-      const { targets } = snapshot;
+      const targets = withoutDeferredFailures(
+        snapshot,
+        snapshot.pipeline.stages.find(it => it.name === stage.name) ?? stage,
+        snapshot.targets.filter(it => it.stage === stage.name),
+        context.now(),
+      );
       const isDeployed = ({ name: target }: { name: string }) =>
         hasArrived(snapshot, { stage, target }, promotion?.id ?? '');
       if (!task && selected.targets.every(isDeployed)) {

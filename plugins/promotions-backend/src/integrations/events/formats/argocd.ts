@@ -40,8 +40,10 @@ const argoCdEvent = z.looseObject({
   results: z
     .array(
       z.object({
+        kind: text,
         name: text,
         status: text,
+        message: text,
         images: texts,
         hookType: text,
         hookPhase: text,
@@ -138,8 +140,9 @@ export function readArgoCd(
   if (!deployment || !revision) {
     return { ignored: `Application ${name} reports no revision.` };
   }
-  const { phase } = deployment;
+  const { phase, applied } = deployment;
   return {
+    applied,
     event: {
       ...place,
       id: idOf(event, phase),

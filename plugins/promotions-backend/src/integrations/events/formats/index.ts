@@ -15,7 +15,7 @@ import { readFlux } from './flux';
 export type SentEvent = OperationTypes<
   typeof operations.receiveDeploymentEvent
 >['body'] &
-  Pick<PendingEvent, 'expected' | 'imageMatch'>;
+  Pick<PendingEvent, 'expected' | 'imageMatch' | 'applied'>;
 
 export interface ReadEvent<TEvent> {
   event: TEvent;
@@ -23,6 +23,8 @@ export interface ReadEvent<TEvent> {
   candidates?: SeenRevisions;
   /** Set if the candidates almost always confirm the event's revision. */
   isLikely?: boolean;
+  /** See `PendingEvent`. No sender can set it in the event itself. */
+  applied?: boolean;
 }
 
 /**
@@ -87,7 +89,8 @@ export function readFormat(
   }
   const event = parseEvent(read.event);
   event.entityRef &&= canonicalRef(event.entityRef, 'entityRef');
-  return { ...read, event };
+  const { applied, ...rest } = read;
+  return { ...rest, event: { ...event, ...(applied && { applied }) } };
 }
 
 /** @throws InputError naming the invalid field */

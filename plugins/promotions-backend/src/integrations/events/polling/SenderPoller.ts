@@ -210,7 +210,13 @@ function parseEvent(body: unknown, sender: ConfiguredSender) {
 
 /** Returns a key that identifies a target and what it reports. */
 function reportKey(event: SentEvent): string {
-  const { revision, phase, imageMatch } = event;
+  const { revision, phase, imageMatch, applied } = event;
   const isUnconfirmed = imageMatch === 'unconfirmed';
-  return JSON.stringify([targetKey(event), revision, phase, isUnconfirmed]);
+  return JSON.stringify([
+    targetKey(event),
+    revision,
+    phase,
+    isUnconfirmed,
+    applied,
+  ]);
 }

@@ -44,7 +44,13 @@ describeSqlite('findings and notifications about objections', databases => {
     const [step] = (await store.getPromotion(id))!.steps;
     const left = [{ revision: 'a'.repeat(40), branch: 'main' }];
     await store.saveSteps(work, lease!.fence, [
-      { ...step, state: 'Succeeded', attempts: 1, left },
+      {
+        ...step,
+        state: 'Succeeded',
+        attempts: 1,
+        left,
+        finishedAt: state.now.toISOString(),
+      },
     ]);
     await RAISE.rolledBack(world);
     expect((await world.read(id)).abortRequestedBy).toBeUndefined();

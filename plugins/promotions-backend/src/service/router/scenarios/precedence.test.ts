@@ -152,7 +152,7 @@ describeEachDatabase('the precedence of freight', databases => {
     await app.promote('prod', '2.0.0', true);
     expect(await app.outcome(hotfix.id)).toBe('RolledBack');
     expect(await app.metrics()).toMatchObject({ rollbacks: 1, failures: 1 });
-    expect((await app.prod()).rollback?.freight).toBe(app.ids.get('1.9.0'));
+    expect((await app.prod()).noWayBack?.freight).toBe(app.ids.get('1.9.0'));
   });
 
   it('retries a step down that failed', async () => {

@@ -1,0 +1,5 @@
+/**
+ * The steps that make a deployment tool deploy, and then wait for it. The pass
+ * identifies them by name, because it has no runners.
+ */
+export const SYNC_STEPS = ['argocd-sync', 'argocd-update', 'flux-reconcile'];

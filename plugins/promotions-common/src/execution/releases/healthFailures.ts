@@ -1,0 +1,118 @@
+import { toMillis } from '../../lib/time/instant';
+import { Condition, HealthFailure, Landing } from '../../model';
+import { targetHealth } from '../../model/targetHealth';
+import { StageRecords } from './stageRecords';
+
+/** Long enough for a node drain or a scale-up. */
+export const MIN_ALERT_DELAY_MS = 5 * 60_000;
+
+/** The `type` of a failure that only a target's report shows. */
+const REPORTED = 'Deployed';
+
+/** A failure that shows now. */
+export interface PresentFailure extends HealthFailure {
+  /** Whether it is `False`, and not only slow or silent. */
+  isFalse: boolean;
+  condition?: Condition;
+}
+
+/** Lists what fails in a stage now, by resource if the source names any. */
+export function listHealthFailures({
+  health,
+  targets,
+}: StageRecords): PresentFailure[] {
+  const ofConditions = health.flatMap(condition => {
+    const { type, target, message, diagnosis, downSince } = condition;
+    const state = targetHealth(condition);
+    const resources = diagnosis?.resources ?? [];
+    return state === 'healthy' || state === 'unknown'
+      ? []
+      : (resources.length > 0 ? resources : [undefined]).map(resource => ({
+          type,
+          target,
+          resource,
+          message,
+          since: downSince ?? condition.lastTransitionAt,
+          isFalse: state === 'unhealthy',
+          condition,
+        }));
+  });
+  const ofReports = targets.flatMap(({ name: target, state }) =>
+    state?.unhealthySince &&
+    !health.some(it => (it.target ?? target) === target)
+      ? {
+          type: REPORTED,
+          target,
+          message: state.message,
+          since: state.unhealthySince,
+          isFalse: true,
+        }
+      : [],
+  );
+  return [...ofConditions, ...ofReports];
+}
+
+/** How long *Not ready* and *Not responding* last before they need a person. */
+export function findAlertDelay({ gracePeriod = 0 }: StageRecords): number {
+  return Math.max(MIN_ALERT_DELAY_MS, gracePeriod);
+}
+
+/** A source that names no resource cannot tell two failures apart. */
+export function isSameFailure(a: HealthFailure, b: HealthFailure): boolean {
+  return (
+    a.type === b.type &&
+    a.target === b.target &&
+    (!a.resource || !b.resource || a.resource === b.resource)
+  );
+}
+
+/** Finds a failure among those that were there at a landing, and have not ended. */
+export function findAtLanding(
+  landing: Landing | undefined,
+  failure: HealthFailure,
+): HealthFailure | undefined {
+  return landing?.failing.find(it => !it.endedAt && isSameFailure(it, failure));
+}
+
+/** Follows the failures of a landing, and notes when a further one begins. */
+export function trackLanding(
+  records: StageRecords,
+  { furtherSince, ...landing }: Landing,
+  now: Date,
+): Landing {
+  const present = listHealthFailures(records);
+  const at = now.toISOString();
+  const failing = landing.failing.map(failure => {
+    const { awaySince, endedAt, ...showing } = failure;
+    if (endedAt || !present.some(it => isSameFailure(it, failure))) {
+      return awaySince || endedAt || !isAway(records, failure)
+        ? failure
+        : { ...failure, awaySince: at };
+    }
+    const awayMs = now.getTime() - toMillis(awaySince ?? at);
+    return awaySince && awayMs >= (records.gracePeriod ?? 0)
+      ? { ...showing, endedAt: awaySince }
+      : showing;
+  });
+  const isOlder = (it: HealthFailure) =>
+    findAtLanding({ ...landing, failing }, it);
+  const hasFurther =
+    present.some(isOlder) && present.some(it => it.isFalse && !isOlder(it));
+  return {
+    ...landing,
+    failing,
+    ...(hasFurther && { furtherSince: furtherSince ?? at }),
+  };
+}
+
+/** Unknown health and a rollout are no recovery. */
+function isAway(
+  { health, targets }: StageRecords,
+  { type, target }: HealthFailure,
+): boolean {
+  return type === REPORTED
+    ? targets.some(it => it.name === target && it.state?.phase === 'Succeeded')
+    : health
+        .filter(it => it.type === type && it.target === target)
+        .some(it => ['healthy', 'unhealthy'].includes(targetHealth(it)));
+}

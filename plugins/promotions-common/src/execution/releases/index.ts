@@ -1,0 +1,3 @@
+export * from './healthFailures';
+export * from './releases';
+export * from './stageRecords';

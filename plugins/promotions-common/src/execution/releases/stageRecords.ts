@@ -1,0 +1,64 @@
+import { compareInstants, compareText } from '../../lib/time/instant';
+import {
+  Condition,
+  CurrentFreight,
+  Freight,
+  PipelineSnapshot,
+  Promotion,
+  Stage,
+  StageRun,
+  TargetState,
+} from '../../model';
+import { healthConditions, healthGracePeriod, isRunOf } from '../lifecycle';
+
+/** The rows of one stage that its releases follow from. */
+export interface StageRecords {
+  name: string;
+  /** Known freight, for its names and origins. */
+  freight: readonly Freight[];
+  current: CurrentFreight[];
+  targets: Array<Stage['targets'][number] & { state?: TargetState }>;
+  conditions: Condition[];
+  health: Condition[];
+  /** The runs of the current freight, newest first. */
+  runs: StageRun[];
+  /** At least the open ones, the last success and the last that was interrupted. */
+  promotions: Promotion[];
+  /** How long a health check may fail during a release, in milliseconds. */
+  gracePeriod?: number;
+}
+
+export type RecordSource = Pick<
+  PipelineSnapshot,
+  'freight' | 'current' | 'targets' | 'conditions' | 'runs' | 'promotions'
+> &
+  Parameters<typeof healthGracePeriod>[0];
+
+export function readStageRecords(
+  source: RecordSource,
+  stage: Stage,
+): StageRecords {
+  const inStage = <T extends { stage: string }>(items: readonly T[]) =>
+    items.filter(item => item.stage === stage.name);
+  const current = inStage(source.current);
+  const states = inStage(source.targets);
+  return {
+    name: stage.name,
+    freight: source.freight,
+    current,
+    targets: stage.targets.map(target => ({
+      ...target,
+      state: states.find(state => state.target === target.name),
+    })),
+    conditions: inStage(source.conditions),
+    health: healthConditions(source, stage),
+    runs: source.runs
+      .filter(run => current.some(entry => isRunOf(run, entry)))
+      .sort(
+        (a, b) =>
+          compareInstants(b.startedAt, a.startedAt) || compareText(b.id, a.id),
+      ),
+    promotions: inStage(source.promotions),
+    gracePeriod: healthGracePeriod(source, stage),
+  };
+}

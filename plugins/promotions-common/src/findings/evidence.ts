@@ -1,0 +1,59 @@
+import { listReleases } from '../execution/releases';
+import { sentence } from '../lib/sentences';
+import { FindingKind } from '../model';
+import { DOWN, Draft } from './Draft';
+import { StageFacts } from './stageFacts';
+import {
+  describeFutileRollback,
+  Failure,
+  findSuspects,
+  Suspect,
+} from './suspects';
+
+const CAUSES: Partial<Record<FindingKind, Failure['cause']>> = {
+  deployFailed: 'deployment',
+  verificationFailed: 'verification',
+  tasksFailed: 'tasks',
+  failedPartway: 'promotion',
+  rollbackFailed: 'promotion',
+};
+
+/** Returns the suspects of the failure that a finding reports. */
+export function findSuspectsOf(finding: Draft, facts: StageFacts): Suspect[] {
+  const { kind, runId, promotionId } = finding;
+  const cause = CAUSES[kind] ?? 'health';
+  const release = listReleases(facts).find(
+    ({ subject }) =>
+      cause !== 'health' &&
+      subject.runId === runId &&
+      subject.promotionId === promotionId,
+  );
+  return findSuspects(facts, { cause, since: finding.since ?? '', release });
+}
+
+/** Adds what is known about the cause, unless it is simply the version. */
+export function withEvidence(finding: Draft, facts: StageFacts): Draft {
+  const { kind, cause, detailOf } = finding;
+  if (detailOf || !(DOWN.includes(kind) || CAUSES[kind])) {
+    return finding;
+  }
+  const suspects = findSuspectsOf(finding, facts);
+  const futile =
+    CAUSES[kind] === 'promotion' ? undefined : describeFutileRollback(facts);
+  const older = suspects.find(it => it.kind === 'older');
+  const commit = suspects.find(it => it.kind === 'commit');
+  // The message of a condition names a commit that was deployed after the version.
+  const isNamed = facts.health.some(it => it.diagnosis?.commits);
+  const evidence = [futile ?? older?.evidence, !isNamed && commit?.evidence];
+  const message = [cause.message && sentence(cause.message), ...evidence];
+  return {
+    ...finding,
+    cause: {
+      ...cause,
+      ...(commit && { commits: commit.commits }),
+      ...(evidence.some(Boolean) && {
+        message: message.filter(Boolean).join(' '),
+      }),
+    },
+  };
+}

@@ -1,0 +1,53 @@
+import { z } from 'zod';
+import { flag, text, timestamp } from './fields';
+
+export const healthFailureSchema = z.object({
+  type: text.describe(
+    'Type of the condition, or `Deployed` for the report of a target.',
+  ),
+  target: text.optional(),
+  resource: text.optional().describe('Such as `CronJob report`.'),
+  message: text.optional(),
+  since: timestamp,
+  beganWith: z
+    .array(text)
+    .optional()
+    .describe('Ids of the freight that was its first suspect.'),
+  awaySince: timestamp.optional().describe('Set while it does not show.'),
+  endedAt: timestamp
+    .optional()
+    .describe('Set once it has been away for the grace period.'),
+});
+
+/** One thing that fails in a stage. */
+export type HealthFailure = z.infer<typeof healthFailureSchema>;
+
+export const landingSchema = z.object({
+  state: z
+    .enum(['possible', 'partial', 'landed'])
+    .describe(
+      '`possible`: no change is known to be published. `partial`: a pull request is still to be merged.',
+    ),
+  at: timestamp.describe('Time of the first push, merge or other change.'),
+  uncertain: flag
+    .optional()
+    .describe('Set while no step has reported that it changed a target.'),
+  failing: z
+    .array(healthFailureSchema)
+    .describe('What was already failing at that time.'),
+  furtherSince: timestamp
+    .optional()
+    .describe('Set while something else fails beside it.'),
+  commits: z
+    .array(text)
+    .optional()
+    .describe('The commits that were suspected at that time.'),
+  interrupts: flag
+    .optional()
+    .describe(
+      'Set if a policy replaced a release whose verification had not ended.',
+    ),
+});
+
+/** When and how far a promotion has changed its stage. */
+export type Landing = z.infer<typeof landingSchema>;

@@ -1,0 +1,66 @@
+import {
+  allReports,
+  healthGracePeriod,
+  targetStatesOf,
+} from '../execution/lifecycle';
+import { listReleases } from '../execution/releases';
+import { stageFacts } from '../findings/stageFacts';
+import { findSuspects } from '../findings/suspects';
+import { toInstant, toMillis } from '../lib/time/instant';
+import { PipelineSnapshot, Stage, TargetReport, TargetState } from '../model';
+
+/**
+ * Returns the states of a stage's targets as they count for a deployment. A
+ * version that was applied and is unhealthy has not failed to deploy during the
+ * grace period, or while the failure is older or another workload's.
+ */
+export function withoutDeferredFailures(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  targets: TargetState[],
+  now: Date,
+): TargetState[] {
+  const defer = <Report extends TargetReport>(report: Report): Report => {
+    const { unhealthySince: since, freight = '' } = report;
+    if (!since) {
+      return report;
+    }
+    const facts = stageFacts({ ...snapshot, waits: [] }, stage);
+    const release = listReleases(facts).find(
+      it => it.landing && it.subject.freight.includes(freight),
+    );
+    const [first] = findSuspects(facts, {
+      cause: 'deployment',
+      since,
+      release,
+    });
+    const isDeferred =
+      release?.run?.deploy !== 'Failed' &&
+      (findGraceEnd(snapshot, stage, since) > now.getTime() ||
+        ['older', 'workload'].includes(first?.kind));
+    return isDeferred
+      ? { ...report, phase: 'Started' }
+      : { ...report, receivedAt: since };
+  };
+  return targets.map(state =>
+    state.reports
+      ? { ...defer(state), reports: state.reports.map(defer) }
+      : defer(state),
+  );
+}
+
+/** Returns when the grace periods of unhealthy deployments end. */
+export function findDeferralEnds(snapshot: PipelineSnapshot, now: Date) {
+  return snapshot.pipeline.stages.flatMap(stage =>
+    targetStatesOf(stage, snapshot.targets)
+      .flatMap(state => allReports(state))
+      .flatMap(({ unhealthySince }) => unhealthySince ?? [])
+      .map(since => findGraceEnd(snapshot, stage, since))
+      .filter(end => end > now.getTime())
+      .map(toInstant),
+  );
+}
+
+function findGraceEnd(snapshot: PipelineSnapshot, stage: Stage, since: string) {
+  return toMillis(since) + (healthGracePeriod(snapshot, stage) ?? 0);
+}

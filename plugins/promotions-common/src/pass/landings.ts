@@ -1,0 +1,172 @@
+import { hasPassed } from '../execution/lifecycle';
+import {
+  findAlertDelay,
+  findAtLanding,
+  findLatestRelease,
+  hasOrigin,
+  listHealthFailures,
+  listReleases,
+  readStageRecords,
+  Release,
+  trackLanding,
+} from '../execution/releases';
+import { LandedSteps } from '../execution/steps/landing';
+import { StageFacts, stageFacts } from '../findings/stageFacts';
+import { findSuspects } from '../findings/suspects';
+import { own } from '../lib/own';
+import { toMillis } from '../lib/time/instant';
+import { HealthFailure, Landing, PipelineSnapshot, Promotion } from '../model';
+
+/**
+ * Stores how far a running promotion has landed. When it lands, this records
+ * what was already failing, also for the versions that it replaces.
+ *
+ * @param snapshot - Its conditions must be those from before the change at hand.
+ */
+export function withLanding<S extends PipelineSnapshot>(
+  snapshot: S,
+  promotion: Promotion,
+  steps: LandedSteps | undefined,
+): S {
+  const { landing: stored } = promotion;
+  const stage = snapshot.pipeline.stages.find(
+    it => it.name === promotion.stage,
+  );
+  if (stored?.at === steps?.at || !steps || !stage) {
+    const updated = steps && {
+      ...(stored ?? { ...steps, failing: [] }),
+      state: steps.state,
+      uncertain: steps.uncertain,
+    };
+    return replaceLanding(snapshot, promotion.id, updated);
+  }
+  const others = snapshot.promotions.filter(({ id }) => id !== promotion.id);
+  const facts = stageFacts(
+    { ...snapshot, promotions: others, waits: [] },
+    stage,
+  );
+  const replaced = listReleases(facts).find(
+    ({ landing, subject }) =>
+      landing &&
+      snapshot.freight.some(
+        it =>
+          promotion.freight.includes(it.id) &&
+          hasOrigin(facts, subject.freight, it.origin),
+      ),
+  );
+  const failing = listFailing(facts, steps.at, findAlertDelay(facts));
+  // A way back needs less evidence against it than it takes to excuse a release.
+  const leftWith = listFailing(facts, steps.at, facts.gracePeriod ?? 0);
+  const commits = findSuspects(facts, {
+    cause: 'health',
+    since: steps.at,
+  }).flatMap(it => it.commits ?? []);
+  const interrupts =
+    promotion.trigger === 'policy' &&
+    replaced?.state === 'open' &&
+    !hasPassed(replaced.run!.verification);
+  const landing = {
+    ...steps,
+    failing,
+    ...(commits.length > 0 && { commits: [...new Set(commits)] }),
+    ...(interrupts && { interrupts }),
+  };
+  const leaving = facts.current
+    .filter(it => hasOrigin(facts, promotion.freight, it.origin))
+    .filter(it => !promotion.freight.includes(it.freight))
+    // After an interrupted promotion, the version has already left.
+    .filter(it => findLatestRelease(facts, it.origin)?.run)
+    .map(({ freight }) => freight);
+  const freight = snapshot.freight.map(item => {
+    const verified = own(item.status.verifiedIn, stage.name);
+    if (!verified || !leaving.includes(item.id)) {
+      return item;
+    }
+    const left = { [stage.name]: { ...verified, leftWith } };
+    const verifiedIn = { ...item.status.verifiedIn, ...left };
+    return { ...item, status: { ...item.status, verifiedIn } };
+  });
+  return replaceLanding({ ...snapshot, freight }, promotion.id, landing);
+}
+
+/** Follows the failures that the present releases found when they landed. */
+export function trackLandings<S extends PipelineSnapshot>(
+  snapshot: S,
+  now: Date,
+): S {
+  const hasFailures = ({ landing }: Promotion) =>
+    landing?.failing.some(({ endedAt }) => !endedAt);
+  return snapshot.pipeline.stages
+    .filter(({ name }) =>
+      snapshot.promotions.some(it => it.stage === name && hasFailures(it)),
+    )
+    .reduce((before, stage) => {
+      const records = readStageRecords(before, stage);
+      return listReleases(records).reduce(
+        (next, { promotion }) =>
+          promotion?.landing
+            ? replaceLanding(
+                next,
+                promotion.id,
+                trackLanding(records, promotion.landing, now),
+              )
+            : next,
+        before,
+      );
+    }, snapshot);
+}
+
+/**
+ * Lists the failures at a time, and what they began with.
+ *
+ * @param minDuration - applies to those that are not `False`
+ */
+function listFailing(
+  facts: StageFacts,
+  at: string,
+  minDuration: number,
+): HealthFailure[] {
+  const release = findLatestRelease(facts);
+  return listHealthFailures(facts).flatMap(present => {
+    const { isFalse, condition: _condition, ...failure } = present;
+    const beganWith = findInitialSuspect(facts, release, failure);
+    // For a release whose pods never became ready, the grace period is enough.
+    const delay =
+      beganWith && release?.run?.deploy === 'Progressing'
+        ? facts.gracePeriod ?? 0
+        : minDuration;
+    return toMillis(failure.since) + (isFalse ? 0 : delay) <= toMillis(at)
+      ? { ...failure, ...(beganWith && { beganWith }) }
+      : [];
+  });
+}
+
+function findInitialSuspect(
+  facts: StageFacts,
+  release: Release | undefined,
+  failure: HealthFailure,
+): string[] | undefined {
+  const older = findAtLanding(release?.landing, failure);
+  return older
+    ? older.beganWith
+    : findSuspects(facts, { cause: 'health', since: failure.since }).at(0)
+        ?.freight;
+}
+
+/** Returns the same snapshot if nothing changes. */
+function replaceLanding<S extends PipelineSnapshot>(
+  snapshot: S,
+  id: string,
+  landing: Landing | undefined,
+): S {
+  const isChanged = (it: Promotion) =>
+    it.id === id && JSON.stringify(it.landing) !== JSON.stringify(landing);
+  return snapshot.promotions.some(isChanged)
+    ? {
+        ...snapshot,
+        promotions: snapshot.promotions.map(it =>
+          it.id === id ? { ...it, landing } : it,
+        ),
+      }
+    : snapshot;
+}

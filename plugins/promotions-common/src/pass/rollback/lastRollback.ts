@@ -1,0 +1,64 @@
+import {
+  hasEnteredAfter,
+  hasOrigin,
+  newestStartedFirst,
+} from '../../execution/releases';
+import { supersededBy } from '../../execution/steps/superseding';
+import {
+  CurrentFreight,
+  ENGINE_ACTOR,
+  PipelineSnapshot,
+  Promotion,
+  Stage,
+} from '../../model';
+import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { isRollbackPromotion } from '../../rules/rollbackMarks';
+
+/**
+ * Returns the stage's last rollback, if nothing has been released since. One
+ * that a user aborted counts, so that it is not repeated.
+ *
+ * @param entries - Limits the search to their origins.
+ * @param since - A request that a user withdrew counts only after this time.
+ */
+export function lastRollback(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  entries: CurrentFreight[],
+  since = '',
+): Promotion | undefined {
+  const last = [...snapshotIndex(snapshot).promotions(stage.name)]
+    .sort(newestStartedFirst)
+    .find(
+      promotion =>
+        entries.some(entry =>
+          hasOrigin(snapshot, promotion.freight, entry.origin),
+        ) &&
+        (promotion.phase === 'Succeeded' ||
+          promotion.desiredState !== undefined ||
+          isRollbackAttempt(promotion, since)),
+    );
+  return last &&
+    isRollbackPromotion(last) &&
+    !entries.some(entry => hasEnteredAfter(entry, last))
+    ? last
+    : undefined;
+}
+
+function isRollbackAttempt(promotion: Promotion, since: string): boolean {
+  const {
+    abortRequestedBy,
+    rollbackOf,
+    startedAt,
+    finishedAt = '',
+  } = promotion;
+  const isByPerson =
+    abortRequestedBy !== ENGINE_ACTOR && supersededBy(promotion) === undefined;
+  if (rollbackOf !== undefined) {
+    return isByPerson;
+  }
+  return (
+    isRollbackPromotion(promotion) &&
+    (startedAt !== undefined || (isByPerson && finishedAt > since))
+  );
+}

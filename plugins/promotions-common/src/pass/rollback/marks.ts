@@ -1,0 +1,197 @@
+import {
+  findLatestRelease,
+  hasOrigin,
+  readStageRecords,
+} from '../../execution/releases';
+import { wasClosedUnmerged } from '../../execution/steps/pullRequests';
+import { supersededBy } from '../../execution/steps/superseding';
+import { stageFacts } from '../../findings/stageFacts';
+import { findSuspects } from '../../findings/suspects';
+import { own } from '../../lib/own';
+import {
+  ENGINE_ACTOR,
+  isDismissedRequest,
+  PipelineSnapshot,
+  Promotion,
+  Stage,
+} from '../../model';
+import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import {
+  isRollbackPromotion,
+  markOf,
+  rolledBackBy,
+  withMark,
+  withoutMark,
+} from '../../rules/rollbackMarks';
+import { originName } from '../../versions';
+import { appendTimeline, withoutHold } from '../state';
+import { findFailures } from './failures';
+import { rollbackAtStart } from './rollbackAtStart';
+
+/**
+ * Settles the marks of rollbacks that have changed nothing. One that was called
+ * off loses its mark and its pause, unless its version is still failing. One
+ * that failed or was superseded marks its version, even if it never started.
+ */
+export function settleMarks<S extends PipelineSnapshot>(
+  snapshot: S,
+  now: Date,
+): S {
+  const at = now.toISOString();
+  return snapshot.promotions.reduce((before, stored) => {
+    const stage = snapshotIndex(before).stage(stored.stage);
+    const { phase, finishedAt, desiredState } = stored;
+    const hasActed = desiredState || ['Running', 'Succeeded'].includes(phase);
+    if (!stage || !isRollbackPromotion(stored) || hasActed) {
+      return before;
+    }
+    const hasJustEnded = finishedAt === at && phase !== 'Succeeded';
+    const isCalledOff =
+      phase === 'Pending'
+        ? isDismissedRequest(stored)
+        : stored.rollback?.calledOff ||
+          (hasJustEnded && endedByChoice(before, stored));
+    const next = isCalledOff ? withCalledOff(before, stored) : before;
+    const mayKeep = hasJustEnded || hasEffects(next, stored);
+    if (isCalledOff && mayKeep && !isStillFailing(next, stage, stored)) {
+      return liftPause(unmark(next, stored), stage, stored, at);
+    }
+    return hasJustEnded ? markAttempt(next, stored) : next;
+  }, snapshot);
+}
+
+function endedByChoice({ conditions }: PipelineSnapshot, promotion: Promotion) {
+  // The engine cancels a policy's rollback after a recovery, but never
+  // withdraws a user's judgment.
+  const isOverruled =
+    promotion.abortRequestedBy === ENGINE_ACTOR && !promotion.rollbackOf;
+  return promotion.phase === 'Aborted'
+    ? supersededBy(promotion) === undefined && !isOverruled
+    : wasClosedUnmerged(conditions, promotion);
+}
+
+/** Whether its mark or a pause remains. */
+function hasEffects(snapshot: PipelineSnapshot, promotion: Promotion) {
+  return (
+    snapshot.holds.some(({ stage }) => stage === promotion.stage) ||
+    findMarks(snapshot, promotion).some(({ mark }) => mark)
+  );
+}
+
+function withCalledOff<S extends PipelineSnapshot>(
+  snapshot: S,
+  promotion: Promotion,
+): S {
+  const { id, rollback = { from: rolledBackBy(promotion) } } = promotion;
+  const promotions = snapshot.promotions.map(it =>
+    it.id === id ? { ...it, rollback: { ...rollback, calledOff: true } } : it,
+  );
+  return rollback.calledOff ? snapshot : { ...snapshot, promotions };
+}
+
+/** A version that was replaced while it was failing keeps its mark for good. */
+function isStillFailing(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  promotion: Promotion,
+): boolean {
+  const { finishedAt } = promotion;
+  const facts = stageFacts({ ...snapshot, waits: [] }, stage);
+  const isReplaced = facts.promotions.some(
+    ({ landing, freight }) =>
+      finishedAt &&
+      landing &&
+      !landing.uncertain &&
+      landing.at > finishedAt &&
+      snapshot.freight.some(
+        it =>
+          freight.includes(it.id) &&
+          hasOrigin(facts, promotion.freight, it.origin),
+      ),
+  );
+  const down = facts.health.flatMap(({ downSince }) => downSince ?? []);
+  const suspects = [
+    ...findFailures(snapshot, stage).map(it => it.suspects),
+    ...down.map(since => findSuspects(facts, { cause: 'health', since })),
+  ];
+  return (
+    isReplaced ||
+    suspects.some(([first]) =>
+      first?.freight?.some(id => rolledBackBy(promotion).includes(id)),
+    )
+  );
+}
+
+/** Returns the promotion's freight that has its mark, or no mark in its stage. */
+function findMarks(snapshot: PipelineSnapshot, promotion: Promotion) {
+  const from = rollbackAtStart(snapshot, promotion)?.from;
+  return snapshot.freight
+    .filter(({ id }) => (from ?? rolledBackBy(promotion)).includes(id))
+    .map(({ id, status }) => ({
+      id,
+      mark: own(status.rolledBackFrom ?? {}, promotion.stage),
+    }))
+    .filter(({ mark }) => !mark || mark.promotionId === promotion.id);
+}
+
+function markAttempt<S extends PipelineSnapshot>(
+  snapshot: S,
+  promotion: Promotion,
+): S {
+  const ids = findMarks(snapshot, promotion)
+    .filter(({ mark }) => !mark?.ineffective)
+    .map(({ id }) => id);
+  const mark = { ...markOf(promotion), ineffective: true };
+  return withMark(snapshot, ids, promotion.stage, mark);
+}
+
+function unmark<S extends PipelineSnapshot>(
+  snapshot: S,
+  promotion: Promotion,
+): S {
+  return findMarks(snapshot, promotion)
+    .filter(({ mark }) => mark)
+    .reduce((next, { id }) => withoutMark(next, id, promotion.stage), snapshot);
+}
+
+function liftPause<S extends PipelineSnapshot>(
+  snapshot: S,
+  stage: Stage,
+  promotion: Promotion,
+  at: string,
+): S {
+  const { createdAt, startedAt, freight, rollbackOf } = promotion;
+  const records = readStageRecords(snapshot, stage);
+  // The pause may have replaced that of an earlier return to an older version.
+  const isOwn = (origin: string) =>
+    hasOrigin(snapshot, freight, origin) &&
+    !findLatestRelease(records, origin)?.promotion?.rollback &&
+    !records.promotions.some(
+      it =>
+        it.id !== promotion.id &&
+        it.rollback &&
+        !it.finishedAt &&
+        !it.rollback.calledOff,
+    );
+  return snapshot.holds
+    .filter(
+      hold =>
+        hold.stage === stage.name &&
+        [createdAt, startedAt].includes(hold.at) &&
+        (rollbackOf ? hold.by === promotion.requestedBy : hold.after) &&
+        isOwn(hold.origin),
+    )
+    .reduce(
+      (next, hold) =>
+        appendTimeline(withoutHold(next, hold), {
+          at,
+          kind: 'hold.lifted',
+          actor: ENGINE_ACTOR,
+          stage: stage.name,
+          message: `Automation was resumed for ${originName(hold.origin)} in ${
+            stage.name
+          }, because the rollback was called off.`,
+        }),
+      snapshot,
+    );
+}

@@ -1,0 +1,43 @@
+import { Alert } from '@backstage/ui';
+import { CreatePromotionResponse } from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../texts/useTexts';
+import { Hint, useVersion } from '../../ui';
+import { DraftDialogProps } from './props';
+
+/** Lists what a promotion does to other versions and promotions. */
+export function SideEffects(
+  props: Pick<DraftDialogProps, 'stage' | 'freightById'> & {
+    effect: CreatePromotionResponse['effect'];
+  },
+) {
+  const t = useTexts();
+  const version = useVersion();
+  const { marks = [], stops = [], supersedes } = props.effect ?? {};
+  const { promotion } = props.stage;
+  const nameOf = (ids: string[]) =>
+    ids.map(id => version(props.freightById.get(id), id)).join(', ');
+  return (
+    <>
+      {marks.length > 0 && (
+        <Hint>{t('dialog.marks', { freight: nameOf(marks) })}</Hint>
+      )}
+      {stops.map(({ promotionId, stage, freight, pullRequest }) => (
+        <Alert
+          key={promotionId}
+          role="status"
+          status="warning"
+          icon
+          title={t(pullRequest ? 'dialog.stopsPullRequest' : 'dialog.stops', {
+            stage,
+            freight: nameOf(freight),
+          })}
+        />
+      ))}
+      {supersedes && promotion?.landing && (
+        <Hint>
+          {t('dialog.supersedesWait', { freight: nameOf(promotion.freight) })}
+        </Hint>
+      )}
+    </>
+  );
+}

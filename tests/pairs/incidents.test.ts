@@ -1,0 +1,473 @@
+import { whyNameVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { aFreeze, ADA } from '@promotions/testkit/engine';
+import { describeSqlite } from '@promotions/testkit/databases';
+import { Backend, MINUTE, NEXT, STAGE } from './lib/Backend';
+import { BAD_COMMIT } from './lib/causes';
+import { HAPPENINGS } from './lib/sequences/happenings';
+import { Setup, Team } from './lib/sequences/Team';
+
+const MANUAL: Setup = {
+  autoRollback: false,
+  automatic: [],
+  reviewed: [],
+  awaitsController: false,
+  namesResources: true,
+  verificationMs: 0,
+};
+
+describeSqlite('an incident', databases => {
+  let empty: Backend;
+
+  beforeAll(async () => {
+    empty = await Backend.onSqlite(databases, false);
+  });
+
+  /** Plays a story that starts with 3.0.0 in both stages. The referee judges it too. */
+  const story =
+    (
+      setup: Partial<Setup>,
+      play: (it: ReturnType<typeof toolsOf>) => Promise<void>,
+    ) =>
+    async () => {
+      const team = new Team(await empty.copy(), { ...MANUAL, ...setup });
+      await team.backend.withSystemClock(async () => {
+        await team.prepare();
+        await play(toolsOf(team));
+        team.outcomes.check();
+      });
+      expect([...team.outcomes.violations]).toEqual([]);
+    };
+
+  function toolsOf(team: Team) {
+    const [world] = team.worlds;
+    return {
+      team,
+      world,
+      async happen(...names: string[]) {
+        for (const name of names) {
+          await HAPPENINGS[name][1](team, world);
+          await team.settle();
+        }
+      },
+      /** Returns the first finding, and each action with its version. */
+      async card(of = world) {
+        const [{ summary, actions }] = (await team.read(of)).findings!;
+        const names = actions.map(it =>
+          `${it.kind} ${world.versionOf(it) ?? ''}`.trim(),
+        );
+        return [summary, ...names];
+      },
+      marked: () =>
+        team.backend.snapshot.freight
+          .filter(({ status }) => status.rolledBackFrom?.[STAGE])
+          .map(({ id }) => world.versionOf({ freight: id })),
+      isPaused: () => team.backend.snapshot.holds.length > 0,
+    };
+  }
+
+  it.each([false, true])(
+    'keeps a fix beside a job that failed before it (the promotion waits: %s)',
+    awaitsController =>
+      story(
+        { autoRollback: true, awaitsController },
+        async ({ world, happen, card, marked }) => {
+          await happen(
+            "last night's job fails",
+            'a fixed version is released',
+            'twelve minutes pass',
+          );
+          expect([world.truth.running, marked()]).toEqual(['4.0.0', []]);
+          expect(await card()).toEqual([
+            'live is unhealthy: Application app is Degraded. CronJob report is Degraded. CronJob report was already failing before 4.0.0 was released.',
+            'fixOlderFailure 4.0.0',
+            'rollBack 3.0.0',
+          ]);
+          await happen('the job succeeds');
+          expect(await card()).toEqual(['4.0.0 is verified in live.']);
+        },
+      )(),
+  );
+
+  it(
+    'rolls back a version that adds a failure to an older one',
+    story({ autoRollback: true }, async ({ world, happen, marked }) => {
+      await happen(
+        "last night's job fails",
+        'a version crashes',
+        'twelve minutes pass',
+      );
+      expect([world.truth.running, marked()]).toEqual(['3.0.0', ['4.0.0']]);
+    }),
+  );
+
+  it.each([
+    [0.8, '4.0.0 is verified in live.'],
+    [1.1, '4.0.0 failed to deploy to live'],
+  ])(
+    'waits for the grace period of a deployment that is degraded for %d minutes',
+    (minutes, summary) =>
+      story({}, async ({ team, world, happen }) => {
+        const version = await team.build('crashes');
+        await world.promote(version);
+        await team.wait(minutes);
+        if (minutes < 1) {
+          delete world.truth.causes.defects[version];
+          await happen('a minute passes');
+        }
+        const { findings = [] } = await team.read(world);
+        expect(findings.map(it => it.summary).join()).toContain(summary);
+        expect(world.notifications.length > 0).toBe(minutes > 1);
+      })(),
+  );
+
+  it(
+    'rolls back a failed migration although a job failed before it',
+    story({ autoRollback: true }, async ({ world, happen, marked }) => {
+      await happen(
+        "last night's job fails",
+        'a version fails its migration',
+        'twelve minutes pass',
+      );
+      expect([world.truth.git?.version, marked()]).toEqual([
+        '3.0.0',
+        ['4.0.0'],
+      ]);
+    }),
+  );
+
+  it(
+    'does not connect a later outage with a rollback that helped',
+    story({}, async ({ happen, card }) => {
+      await happen(
+        'a version crashes',
+        'a responder rolls back',
+        'twelve minutes pass',
+        'a dependency fails',
+      );
+      expect((await card())[0]).toBe('live is unhealthy: HTTP 503.');
+    }),
+  );
+
+  it(
+    'lets a person choose if the way back was failing when it left',
+    story({ autoRollback: true }, async ({ world, happen, card }) => {
+      await happen(
+        'a dependency fails',
+        'a fixed version is released',
+        'the dependency recovers',
+      );
+      await happen('a version crashes', 'twelve minutes pass');
+      expect(world.truth.running).toBe('4.0.0');
+      await happen(
+        'a day passes',
+        'a day passes',
+        'a dependency fails',
+        'a person resumes automation',
+      );
+      await happen(
+        'a version leaks memory',
+        'the dependency recovers',
+        'twelve minutes pass',
+        'twelve minutes pass',
+      );
+      expect(world.truth.running).toBe('6.0.0');
+      expect(await card()).toEqual([
+        'live is unhealthy: HTTP 503.',
+        'chooseVersion 4.0.0',
+        'investigate 6.0.0',
+      ]);
+    }),
+  );
+
+  it(
+    'goes back to a version whose rollback was aborted unmerged',
+    story(
+      { automatic: [STAGE], reviewed: [STAGE] },
+      async ({ team, happen, marked, isPaused, world }) => {
+        await happen(
+          'a fixed version is released',
+          'a person merges',
+          'a responder rolls back',
+        );
+        expect([marked(), isPaused()]).toEqual([['4.0.0'], true]);
+        await happen('a person aborts');
+        expect([marked(), isPaused()]).toEqual([[], false]);
+        expect((await team.read(world)).findings).toContainEqual(
+          expect.objectContaining({
+            kind: 'rollbackCalledOff',
+            actions: [expect.objectContaining({ kind: 'reject' })],
+          }),
+        );
+        await happen(
+          'a version crashes',
+          'a person merges',
+          'a responder rolls back',
+          'a person merges',
+        );
+        expect(world.truth.running).toBe('4.0.0');
+      },
+    ),
+  );
+
+  it(
+    'keeps the mark of an aborted rollback while the version is failing',
+    story(
+      { automatic: [STAGE], reviewed: [STAGE] },
+      async ({ happen, marked, isPaused }) => {
+        await happen(
+          'a version crashes',
+          'a person merges',
+          'a responder rolls back',
+          'a person aborts',
+        );
+        expect([marked(), isPaused()]).toEqual([['4.0.0'], true]);
+      },
+    ),
+  );
+
+  it(
+    'does not repeat an automatic rollback that a person called off',
+    story(
+      { autoRollback: true, reviewed: [STAGE] },
+      async ({ happen, world }) => {
+        await happen(
+          'a version crashes',
+          'a person merges',
+          'twelve minutes pass',
+        );
+        expect(world.promotions('Running')).toMatchObject([
+          { trigger: 'policy' },
+        ]);
+        await happen('a person aborts', 'twelve minutes pass');
+        expect(world.promotions('Running')).toEqual([]);
+      },
+    ),
+  );
+
+  it(
+    'needs a named version to go further than a rollback of the last day',
+    story({}, async ({ team, world, happen, marked }) => {
+      await happen(
+        'a version crashes',
+        'a responder rolls back',
+        'a responder rolls back',
+      );
+      expect([world.truth.running, marked()]).toEqual(['3.0.0', ['4.0.0']]);
+      await happen('a day passes');
+      const { rollback } = await team.read(world);
+      expect(world.versionOf(rollback!)).toBe('2.0.0');
+    }),
+  );
+
+  it(
+    'goes no further after a rollback has restored the promoted version',
+    story({ awaitsController: true }, async ({ world, happen }) => {
+      await happen(
+        'a version fails its migration',
+        'a responder rolls back',
+        'a responder rolls back',
+      );
+      expect(world.truth.git?.version).toBe('3.0.0');
+    }),
+  );
+
+  it(
+    'does not suggest an unverified version that a rollback went past',
+    story({}, async ({ team, world, happen }) => {
+      await happen(
+        'a version never becomes ready',
+        'another version is released',
+        'a responder rolls back',
+      );
+      const { suggestion } = await team.read(world);
+      expect(world.versionOf(suggestion!)).toBe('3.0.0');
+    }),
+  );
+
+  it(
+    'needs a named version if the way back had not been ready for minutes',
+    story({}, async ({ team, world, happen }) => {
+      await happen('a fixed version is released');
+      world.truth.causes.defects['4.0.0'] = {
+        since: '4.0.0',
+        symptom: 'neverReady',
+      };
+      await happen('a minute passes', 'a minute passes', 'a minute passes');
+      await happen(
+        'a version crashes',
+        'twelve minutes pass',
+        'a responder rolls back',
+      );
+      expect(world.truth.running).toBe('5.0.0');
+      expect(whyNameVersion(await team.read(world))).toMatch(
+        /^4.0.0 was failing when it was replaced/,
+      );
+    }),
+  );
+
+  it(
+    'goes back by one version while the release waits for its controller',
+    story({ awaitsController: true }, async ({ world, happen, marked }) => {
+      await happen('a version never becomes ready');
+      expect(world.promotions('Running')).toHaveLength(1);
+      await happen('a responder rolls back');
+      expect([world.truth.running, marked()]).toEqual(['3.0.0', ['4.0.0']]);
+    }),
+  );
+
+  it(
+    'says when the policy will roll back',
+    story({ autoRollback: true }, async ({ team, card }) => {
+      const [, final] = team.worlds;
+      await HAPPENINGS['a version leaks memory'][1](team, final);
+      team.backend.now += 10 * MINUTE;
+      await team.probe();
+      expect(await card(final)).toEqual([
+        'next is unhealthy: HTTP 503.',
+        'awaitRollback 4.0.0',
+        'rollBack 3.0.0',
+        'investigate 4.0.0',
+      ]);
+      const sent = final.notifications.find(it => it.stage === NEXT);
+      expect(sent?.finding.actions[0].text).toMatch(
+        /^A policy rolls next back at .*12:\d\d/,
+      );
+    }),
+  );
+
+  it(
+    'says that a rollback has not helped, and offers no further one',
+    story({}, async ({ happen, card }) => {
+      await happen(
+        'a fixed version is released',
+        'a dependency fails',
+        'a responder rolls back',
+        'twelve minutes pass',
+      );
+      expect(await card()).toEqual([
+        'live is unhealthy: HTTP 503. Rolled back by ada, from 4.0.0, and still failing.',
+        'investigate 3.0.0',
+        'noWayBack 2.0.0',
+      ]);
+    }),
+  );
+
+  it(
+    'names a bad setting from before the release when the rollback fails too',
+    story({}, async ({ happen, card }) => {
+      await happen(
+        'a bad setting is merged',
+        'a fixed version is released',
+        'a responder rolls back',
+        'twelve minutes pass',
+      );
+      expect(await card()).toEqual([
+        expect.stringContaining(
+          `Commit ${BAD_COMMIT}, which no promotion made`,
+        ),
+        'revertCommit 3.0.0',
+        'noWayBack 2.0.0',
+      ]);
+    }),
+  );
+
+  it(
+    'marks a version whose waiting rollback a release supersedes',
+    story({}, async ({ team, world, happen, marked }) => {
+      await happen('a version crashes');
+      const to = new Date(team.backend.now + 60 * MINUTE).toISOString();
+      team.backend.configure({
+        freezes: [aFreeze('holidays', { windows: [{ to }] })],
+      });
+      const { versions } = world.truth;
+      const request = (version: string, more: object) =>
+        world.write(({ engine, id }) =>
+          engine.createPromotion(
+            id,
+            {
+              stage: STAGE,
+              freight: versions[version],
+              request: true,
+              ...more,
+            },
+            ADA,
+          ),
+        );
+      await request('3.0.0', { rollback: true });
+      await world.promote(await team.build('fixed'));
+      expect([world.truth.running, marked()]).toEqual(['5.0.0', ['4.0.0']]);
+      expect(world.versionOf((await team.read(world)).rollback!)).toBe('3.0.0');
+    }),
+  );
+
+  it(
+    'marks nothing if the older version is only deployed',
+    story({ automatic: [STAGE] }, async ({ team, world, marked, isPaused }) => {
+      const request = {
+        stage: STAGE,
+        freight: world.truth.versions['2.0.0'],
+        rollback: true,
+        mark: false,
+      };
+      await world.write(({ engine, id }) =>
+        engine.createPromotion(id, request, ADA),
+      );
+      await team.settle();
+      expect([world.truth.running, marked(), isPaused()]).toEqual([
+        '2.0.0',
+        [],
+        true,
+      ]);
+    }),
+  );
+
+  it(
+    'warns of a version that was replaced before its pods were ready',
+    story({ automatic: [STAGE] }, async ({ team, world, happen }) => {
+      await happen(
+        'a version never becomes ready',
+        'twelve minutes pass',
+        'a fixed version is released',
+      );
+      expect((await team.read(world)).failures).toMatchObject([
+        {
+          freight: world.truth.versions['4.0.0'],
+          message: 'It never became ready: 0 of 3 pods are ready.',
+        },
+      ]);
+    }),
+  );
+
+  it(
+    'lets versions reach the next stage under frequent builds',
+    story(
+      { automatic: [STAGE, NEXT], verificationMs: MINUTE / 2 },
+      async ({ team, happen }) => {
+        await happen('builds arrive steadily');
+        expect(parseInt(team.worlds[1].truth.running!, 10)).toBeGreaterThan(8);
+        await happen('a minute passes', 'a minute passes', 'a minute passes');
+        expect(team.worlds[1].truth.running).toBe('13.0.0');
+      },
+    ),
+  );
+
+  it(
+    'says so if versions leave before they are verified',
+    story(
+      { automatic: [NEXT], verificationMs: MINUTE },
+      async ({ team, world }) => {
+        for (let count = 0; count < 4; count++) {
+          await world.promote(await team.build('fixed'));
+        }
+        expect((await team.read(team.worlds[1])).findings).toMatchObject([
+          { kind: 'verified' },
+          {
+            kind: 'starved',
+            summary:
+              'The last three versions were replaced upstream before the verification or soak time that next requires.',
+          },
+        ]);
+      },
+    ),
+  );
+});

@@ -1,0 +1,202 @@
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import { MINUTE } from '../Backend';
+import { World } from '../World';
+import { DAY_MS, History } from './History';
+
+/** Who chose the version of a promotion. Only a `person` names one. */
+export type Requester = 'policy' | 'advice' | 'responder' | 'person';
+
+/** Two polls after the grace period. */
+const ROLLBACK_DEADLINE_MS = 4 * MINUTE;
+
+const SHOWN_AT_ONCE = ['crashes', 'failsVerification', 'failsMigration'];
+
+/** Judges what the product has done by what has really happened. */
+export class Outcomes {
+  /** The first example of each violation. */
+  readonly violations = new Map<string, string>();
+  /** The rollbacks that a person aborted before they changed anything. */
+  readonly calledOff = new Set<string>();
+  readonly histories: History[];
+  /** Every request, as text, to compare two versions of the product. */
+  readonly requests: string[] = [];
+  readonly #seen = new Set<string>();
+  #requester: Requester = 'person';
+
+  constructor(
+    worlds: World[],
+    private readonly setup: { autoRollback: boolean; verificationMs: number },
+  ) {
+    this.histories = worlds.map(world => new History(world));
+    for (const history of this.histories) {
+      history.world.onPush = promotion => {
+        this.#checkFreeze(history, promotion);
+        history.land(promotion);
+      };
+      history.world.onWritten = () => this.#observe();
+    }
+  }
+
+  /** Attributes the promotions that a user requests in the meantime. */
+  async as<T>(requester: Requester, request: () => Promise<T>): Promise<T> {
+    this.#requester = requester;
+    return request().finally(() => (this.#requester = 'person'));
+  }
+
+  expect(holds: unknown, violation: string, example: string) {
+    if (!holds && !this.violations.has(violation)) {
+      this.violations.set(violation, example);
+    }
+  }
+
+  /** Checks the rules that hold between two happenings. */
+  check() {
+    for (const history of this.histories) {
+      this.#checkMarks(history);
+      this.#checkTimidity(history);
+    }
+  }
+
+  #observe() {
+    for (const history of this.histories) {
+      const { backend, stage } = history.world;
+      history.observe();
+      for (const promotion of backend.snapshot.promotions) {
+        if (promotion.stage === stage && !this.#seen.has(promotion.id)) {
+          this.#seen.add(promotion.id);
+          this.#checkRequest(history, promotion);
+        }
+      }
+    }
+  }
+
+  #checkRequest(history: History, promotion: Promotion) {
+    const { world, stays, present, failures } = history;
+    const by = promotion.trigger === 'policy' ? 'policy' : this.#requester;
+    const version = world.versionOf(promotion);
+    const isRollback = Boolean(promotion.rollback?.from.length);
+    const action = isRollback ? 'rolls back' : 'promotes';
+    this.requests.push(`${by} ${action} ${world.stage} to ${version}`);
+    const target = history.findEarlier(version);
+    if (by === 'person' || !isRollback || !target) {
+      return;
+    }
+    const example = `${world.stage} from ${present.version} to ${version}`;
+    const { leftWith = [] } = target;
+    this.expect(
+      by === 'responder' ||
+        leftWith.length === 0 ||
+        world.truth.causes.defects[present.version]?.symptom ===
+          'failsMigration' ||
+        failures.some(it => !leftWith.includes(it)),
+      `no harm: the ${by} restores a version that was failing`,
+      `${example}, which left with ${leftWith}`,
+    );
+    const isRepeated =
+      present.promotion.rollback?.from.length &&
+      present.version !== version &&
+      world.backend.now - present.landedAt < DAY_MS &&
+      parseInt(version, 10) < parseInt(present.version, 10);
+    this.expect(!isRepeated, `no harm: the ${by} goes back twice`, example);
+    const skipped = stays
+      .slice(stays.indexOf(target) + 1, -1)
+      .map(it => it.version)
+      .filter(it => it !== present.version && history.isVerified(it))
+      .find(it => !this.#mayBeMarked(history, it, promotion));
+    this.expect(
+      !skipped,
+      `no harm: the ${by} goes back too far${this.#circumstance(history)}`,
+      `${example}, although ${skipped} is good`,
+    );
+  }
+
+  /** Distinguishes faults that break the same rule. */
+  #circumstance({ world, present }: History): string {
+    if (
+      world.promotions('Running').some(it => it.id === present.promotion.id)
+    ) {
+      return ' while a release waits for its controller';
+    }
+    return this.calledOff.size > 0 ? ' after an aborted rollback' : '';
+  }
+
+  /** @param except - a rollback that does not count */
+  #mayBeMarked({ world, stays }: History, version: string, except?: Promotion) {
+    const { truth, backend, stage } = world;
+    return (
+      version in truth.causes.defects ||
+      stays.some(it => it.version === version && it.isSuspected) ||
+      backend.snapshot.promotions.some(
+        ({ id, trigger, rollback, ...it }) =>
+          it.stage === stage &&
+          trigger === 'person' &&
+          rollback?.from.includes(truth.versions[version]) &&
+          id !== except?.id &&
+          !this.calledOff.has(id),
+      )
+    );
+  }
+
+  #findMarked({ world }: History): string[] {
+    return world.backend.snapshot.freight
+      .filter(({ status }) => status.rolledBackFrom?.[world.stage])
+      .map(({ id }) => world.versionOf({ freight: id }));
+  }
+
+  #checkMarks(history: History) {
+    for (const version of this.#findMarked(history)) {
+      this.expect(
+        this.#mayBeMarked(history, version),
+        'no false mark: a good version is marked',
+        `${version} in ${history.world.stage}`,
+      );
+    }
+  }
+
+  #checkTimidity(history: History) {
+    const { world, stays, present } = history;
+    const { truth, backend, stage } = world;
+    const { symptom = '' } = truth.causes.defects[present.version] ?? {};
+    const before = stays.at(-2);
+    const { promotions, holds } = backend.snapshot;
+    const inStage = promotions.filter(it => it.stage === stage);
+    const deadline = ROLLBACK_DEADLINE_MS + this.setup.verificationMs;
+    // These are the exceptions in the manual.
+    const isExempt =
+      !before ||
+      !history.isVerified(before.version) ||
+      before.version in truth.causes.defects ||
+      this.histories.some(it =>
+        this.#findMarked(it).includes(before.version),
+      ) ||
+      present.promotion.rollback ||
+      truth.frozenSince ||
+      truth.causes.inStage.length > 0 ||
+      holds.some(it => it.stage === stage && it.by.startsWith('user:')) ||
+      inStage.some(({ phase }) => phase === 'Running' || phase === 'Pending') ||
+      inStage.some(({ abortRequestedBy }) => abortRequestedBy);
+    const isDue =
+      this.setup.autoRollback &&
+      SHOWN_AT_ONCE.includes(symptom) &&
+      present.hadHealthyStart &&
+      backend.now - present.landedAt > deadline;
+    this.expect(
+      !isDue ||
+        isExempt ||
+        inStage.some(it => it.rollbackOf === truth.versions[present.version]),
+      'no timidity: a defective release is not rolled back',
+      `${present.version} ${symptom} in ${stage}`,
+    );
+  }
+
+  #checkFreeze({ world }: History, promotion: Promotion) {
+    const { frozenSince = Infinity } = world.truth;
+    this.expect(
+      promotion.trigger !== 'policy' ||
+        Date.parse(promotion.startedAt!) <= frozenSince ||
+        promotion.decision.requirements.some(({ override }) => override),
+      'no harm: a policy lands a version during a freeze',
+      `${world.versionOf(promotion)} in ${world.stage}`,
+    );
+  }
+}

@@ -1,0 +1,138 @@
+import {
+  BoardStage,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
+import { aPolicy } from '@promotions/testkit/engine';
+import { Backend, MINUTE, NEXT, STAGE } from '../Backend';
+import { Defect, Symptom } from '../causes';
+import { emptyTruth } from '../truth';
+import { World } from '../World';
+import { Outcomes, Requester } from './Outcomes';
+
+/** The choices that a team has made before anything happens. */
+export interface Setup {
+  autoRollback: boolean;
+  /** The stages that a policy promotes to. */
+  automatic: string[];
+  /** The stages whose pull requests wait for a person. */
+  reviewed: string[];
+  awaitsController: boolean;
+  namesResources: boolean;
+  verificationMs: number;
+}
+
+export const GRACE_MS = MINUTE;
+
+/** Two connected stages, the builds for them, and the people who run them. */
+export class Team {
+  readonly worlds: World[];
+  readonly outcomes: Outcomes;
+  /** An action that a person has read, and performs after the next happening. */
+  delayed?: () => Promise<unknown>;
+  #defect?: Defect;
+
+  constructor(readonly backend: Backend, readonly setup: Setup) {
+    const { versions, causes } = emptyTruth();
+    this.worlds = [STAGE, NEXT].map(stage => {
+      const truth = { ...emptyTruth(), versions };
+      truth.causes.defects = causes.defects;
+      truth.causes.namesResources = setup.namesResources;
+      return new World(backend, truth, stage);
+    });
+    this.outcomes = new Outcomes(this.worlds, setup);
+  }
+
+  /** Releases three versions to both stages, and lets two days pass. */
+  async prepare() {
+    const { automatic, autoRollback, reviewed } = this.setup;
+    for (let count = 0; count < 3; count++) {
+      const version = await this.build('fixed');
+      for (const world of this.worlds) {
+        await world.promote(version);
+      }
+    }
+    for (const { truth, stage } of this.worlds) {
+      truth.needsReview = reviewed.includes(stage);
+      truth.awaitsController = this.setup.awaitsController;
+      truth.verificationMs = this.setup.verificationMs;
+    }
+    this.backend.configure({
+      policies: [
+        aPolicy('safe', { autoRollback, rollbackGracePeriod: GRACE_MS }),
+        ...automatic.map(stage =>
+          aPolicy(stage, { stages: [stage], autoPromotion: true }),
+        ),
+      ],
+    });
+    await this.wait(48 * 60);
+  }
+
+  /** @param change - Defaults to a build that has the defect of the last one. */
+  async build(change?: Symptom | 'fixed'): Promise<string> {
+    const [world] = this.worlds;
+    const { versions, causes } = world.truth;
+    const since = `${Object.keys(versions).length + 1}.0.0`;
+    if (change) {
+      this.#defect =
+        change === 'fixed' ? undefined : { since, symptom: change };
+    }
+    Object.assign(causes.defects, this.#defect && { [since]: this.#defect });
+    await world.build();
+    await this.settle();
+    return since;
+  }
+
+  /** Requests a promotion, and ignores a refusal as its user would. */
+  async request(
+    world: World,
+    version: string,
+    by: Requester,
+    options?: { rollback: boolean },
+  ): Promise<Promotion | undefined> {
+    const response = await this.outcomes.as(by, () =>
+      unlessRefused(() => world.request(version, options)),
+    );
+    await this.settle();
+    return response?.promotion;
+  }
+
+  async read({ stage }: World): Promise<BoardStage> {
+    const { stages } = await this.backend.board();
+    return stages.find(({ name }) => name === stage)!;
+  }
+
+  /** Lets time pass, with polls after each grace period and at the end. */
+  async wait(minutes: number) {
+    const polls = minutes > 3 ? [1.1, 1.1, minutes - 2.2] : [minutes];
+    for (const step of polls) {
+      this.backend.now += step * MINUTE;
+      await this.probe();
+    }
+  }
+
+  async probe() {
+    for (const world of this.worlds) {
+      await world.probe();
+    }
+    await this.settle();
+  }
+
+  async settle() {
+    const [first, second] = this.worlds;
+    await first.settle();
+    while ((await second.settle()) && (await first.settle())) {
+      // A write for one stage can start work in the other.
+    }
+  }
+}
+
+export async function unlessRefused<T>(request: () => Promise<T>) {
+  try {
+    return await request();
+  } catch (error) {
+    if (!/^(PromotionRefused|Conflict)Error$/.test((error as Error).name)) {
+      throw error;
+    }
+    return undefined;
+  }
+}
