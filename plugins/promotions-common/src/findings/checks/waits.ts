@@ -14,6 +14,9 @@ import { stopReason } from '../../rules/objections';
 import { Check, draft } from '../Draft';
 import { objectionTo, StageFacts } from '../stageFacts';
 
+const AWAITS_PARENT =
+  'The version is in the manifest of the Application, which its parent has not synced yet';
+
 export const checkStalls: Check = facts =>
   listReleases(facts).flatMap(({ subject, state, problem, isRollback }) => {
     const stall = ['open', 'pending'].includes(state) && stallOf(problem);
@@ -132,9 +135,6 @@ function waitsOf(
     });
   return wait ? [wait] : [];
 }
-
-const AWAITS_PARENT =
-  'The version is in the manifest of the Application, which its parent has not synced yet';
 
 /**
  * Whether the version is inline in an Argo CD Application that has compared the

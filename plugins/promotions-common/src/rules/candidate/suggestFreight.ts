@@ -143,7 +143,11 @@ function wasSkippedByRollback(
   const { name } = selection.stage;
   return (
     !own(freight.status.verifiedIn, name) &&
-    selection.index.newestRun(name, freight.id)?.state === 'Superseded' &&
+    selection.index
+      .promotions(name)
+      .some(
+        it => it.phase === 'Succeeded' && it.freight.includes(freight.id),
+      ) &&
     selection.newer(freight.origin).some(other => {
       const mark = own(other.status.rolledBackFrom ?? {}, name);
       return (
