@@ -12,6 +12,8 @@ import {
 const SEED = process.env.PROMOTIONS_TEST_SEED ?? '';
 const BATCHES = Number(process.env.PROMOTIONS_SEQUENCE_BATCHES ?? 12);
 const SEQUENCES_PER_BATCH = 50;
+/** Leaves time to shrink a failure on a busy machine. */
+const BATCH_TIMEOUT_MS = 10 * 60_000;
 
 const seedOf = (name: string) =>
   createHash('sha1').update(`${SEED}${name}`).digest().readInt32BE();
@@ -48,6 +50,7 @@ describeSqlite('sequences of things that happen to two stages', databases => {
       }
       expect(found).toEqual([]);
     },
+    BATCH_TIMEOUT_MS,
   );
 
   it('have the same outcomes on SQLite', async () => {

@@ -20,7 +20,8 @@ export class Outcomes {
   readonly histories: History[];
   /** Every request, as text, to compare two versions of the product. */
   readonly requests: string[] = [];
-  readonly #seen = new Set<string>();
+  /** By ID. A stored snapshot omits older promotions. */
+  readonly #seen = new Map<string, Promotion>();
   #requester: Requester = 'person';
 
   constructor(
@@ -62,9 +63,12 @@ export class Outcomes {
       const { backend, stage } = history.world;
       history.observe();
       for (const promotion of backend.snapshot.promotions) {
-        if (promotion.stage === stage && !this.#seen.has(promotion.id)) {
-          this.#seen.add(promotion.id);
-          this.#checkRequest(history, promotion);
+        if (promotion.stage === stage) {
+          const isNew = !this.#seen.has(promotion.id);
+          this.#seen.set(promotion.id, promotion);
+          if (isNew) {
+            this.#checkRequest(history, promotion);
+          }
         }
       }
     }
@@ -122,11 +126,11 @@ export class Outcomes {
 
   /** @param except - a rollback that does not count */
   #mayBeMarked({ world, stays }: History, version: string, except?: Promotion) {
-    const { truth, backend, stage } = world;
+    const { truth, stage } = world;
     return (
       version in truth.causes.defects ||
       stays.some(it => it.version === version && it.isSuspected) ||
-      backend.snapshot.promotions.some(
+      [...this.#seen.values()].some(
         ({ id, trigger, rollback, ...it }) =>
           it.stage === stage &&
           trigger === 'person' &&
