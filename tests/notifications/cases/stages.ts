@@ -145,6 +145,12 @@ export const STAGES: Case[] = [
         'prod no longer matches 1.0.0.',
         'Restore 1.0.0 by promoting it to prod.',
       ),
+      {
+        kind: 'promotion-ended',
+        to: ['ada'],
+        title: '1.0.0 was replaced in prod before it was verified.',
+        link: 'promotion',
+      },
     ],
   },
   {

@@ -174,8 +174,12 @@ async function ship(pipeline: PipelineDriver, tag: string, images?: string[]) {
 }
 
 /** Does what the Roll back button does. */
-async function rollBack(pipeline: PipelineDriver, stage = 'prod') {
-  const { freight } = (await pipeline.stage(stage)).rollback!;
+async function rollBack(
+  pipeline: PipelineDriver,
+  stage = 'prod',
+  named?: string,
+) {
+  const freight = named ?? (await pipeline.stage(stage)).rollback!.freight;
   const { promotion } = await pipeline.client.createPromotion(pipeline.id, {
     stage,
     freight,
@@ -241,7 +245,8 @@ describe('the baseline', () => {
     await ship(pipeline, '1.2.0');
 
     expect(await rollBack(pipeline)).toBe(first);
-    await rollBack(pipeline);
+    const { noWayBack } = await pipeline.stage('prod');
+    await rollBack(pipeline, 'prod', noWayBack!.freight);
     expect(await textOf('twice/prod.yaml')).toBe(values('1.0.0'));
   });
 
