@@ -156,8 +156,10 @@ async function verifiedInProd(demo: Demo, count: number): Promise<Freight[]> {
     const { freight }: Board = await demo.board('podinfo');
     const good = freight.filter(({ status }) => status.verifiedIn.prod);
     // After a failed promotion, the card offers the next version only in its menu.
-    const { findings = [] } = await podinfo.stage('prod');
-    if (good.length >= count && !findings.some(it => it.tone === 'danger')) {
+    const { findings = [], noWayBack } = await podinfo.stage('prod');
+    const isSettled =
+      !noWayBack?.rollback && !findings.some(it => it.tone === 'danger');
+    if (good.length >= count && isSettled) {
       return good;
     }
     await podinfo.promoteThrough(

@@ -23,8 +23,6 @@ export const dialogTexts = {
       'This replaces the promotion of {{freight}}, which is waiting for its deployment.',
     asRollback: 'Record as a rollback',
     onlyDeploy: 'Only deploy the older version',
-    marks:
-      'This marks {{freight}} as rolled back, so that no policy promotes it to any stage.',
     marksNothing:
       'No version is marked. Automation is paused in {{stage}}, if it has any.',
     stops: 'This stops the promotion of {{freight}} to {{stage}}.',

@@ -235,7 +235,9 @@ describe('PromoteDialog', () => {
     });
     const stopped = 'This stops the promotion of 6.5.1 to prod.';
     expect(await dialog.findByText(stopped)).toBeVisible();
-    expect(dialog.getByText(/^This marks 6.5.1 as rolled back/)).toBeVisible();
+    expect(
+      dialog.getByText(/^6.5.1 will be marked as rolled back/),
+    ).toBeVisible();
     expect(
       dialog.getByRole('radio', {
         name: /^6.5.0 Failing when it was replaced.*HTTP 503/,

@@ -4,7 +4,7 @@ import { useTexts } from '../../texts/useTexts';
 import { Hint, useVersion } from '../../ui';
 import { DraftDialogProps } from './props';
 
-/** Lists what a promotion does to other versions and promotions. */
+/** Lists what a promotion does to other promotions. */
 export function SideEffects(
   props: Pick<DraftDialogProps, 'stage' | 'freightById'> & {
     effect: CreatePromotionResponse['effect'];
@@ -12,15 +12,12 @@ export function SideEffects(
 ) {
   const t = useTexts();
   const version = useVersion();
-  const { marks = [], stops = [], supersedes } = props.effect ?? {};
+  const { stops = [], supersedes } = props.effect ?? {};
   const { promotion } = props.stage;
   const nameOf = (ids: string[]) =>
     ids.map(id => version(props.freightById.get(id), id)).join(', ');
   return (
     <>
-      {marks.length > 0 && (
-        <Hint>{t('dialog.marks', { freight: nameOf(marks) })}</Hint>
-      )}
       {stops.map(({ promotionId, stage, freight, pullRequest }) => (
         <Alert
           key={promotionId}
