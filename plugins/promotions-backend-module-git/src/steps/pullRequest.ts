@@ -120,9 +120,5 @@ export const mergedOutput = z.object({
     .describe(
       'The freezes and closed windows that block the merge, or despite which a user merged',
     ),
-  mergedAt: z
-    .string()
-    .optional()
-    .describe('Time of the merge, if the forge reports it'),
   mergedBy: z.string().optional().describe("That user's name on the forge"),
 });

@@ -18,7 +18,6 @@ export async function finishRequest(
   const isMixed = isMerged && (await wasMergeMixed(access, request, context));
   await cleanUpBranch(access, request, context);
   const { number, mergedBy } = request;
-  const mergedAt = isMerged && new Date(request.mergedAt ?? NaN).toJSON();
   const blockedBy = isMerged && (await ignoredBlockers(context, request));
   const message = blockedBy
     ? `Pull request #${number} was merged by ${
@@ -26,11 +25,7 @@ export async function finishRequest(
       } despite ${blockedBy.join(', ')}.`
     : stateOf(request);
   const result = {
-    output: {
-      ...outputOf(request),
-      ...(mergedAt && { mergedAt }),
-      ...(blockedBy && { blockedBy, mergedBy }),
-    },
+    output: { ...outputOf(request), ...(blockedBy && { blockedBy, mergedBy }) },
     message: isMixed
       ? `Pull request #${number} was merged with other changes to branch "${request.targetBranch}", which now differs from the rendered files. Retry to render them again.`
       : message,

@@ -24,6 +24,10 @@ import { assertTargetUnchanged } from './renderedTarget';
 const CONFLICT_GRACE_MS = 30_000;
 
 const output = mergedOutput.extend({
+  mergedAt: z
+    .string()
+    .optional()
+    .describe('Time of the merge, if the forge reports it'),
   conflictAt: z
     .number()
     .optional()
@@ -67,7 +71,16 @@ export function createWaitForPrRunner(forges: Forges) {
           const { provider, call } = forge;
           const request = await provider.get(call, number);
           if (request.state !== 'open') {
-            return finishRequest(call.repository, request, context);
+            const ended = await finishRequest(
+              call.repository,
+              request,
+              context,
+            );
+            // A merge by a person can be noticed much later.
+            const mergedAt = new Date(request.mergedAt ?? NaN).toJSON();
+            return request.state === 'merged' && mergedAt
+              ? { ...ended, output: { ...ended.output, mergedAt } }
+              : ended;
           }
           await assertTargetUnchanged(call.repository, request, context);
           const blocked = await applyMergeBlock(
