@@ -137,7 +137,10 @@ async function pushWithRetries(push: Push, queue: PushQueue) {
   const { maxAttempts = Infinity } = context.config;
   const beforeRerun = output.safeParse(context.lastOutput).data?.attempts;
   let attempts = beforeRerun ?? 0;
+  // After a restart, only a fetch shows whether an earlier attempt has pushed.
+  const mayHavePushed = context.attempt > 1 && beforeRerun === undefined;
   let canBatch =
+    !mayHavePushed &&
     branch === repository.branch &&
     !repository.isNewBranch &&
     attempts < maxAttempts &&

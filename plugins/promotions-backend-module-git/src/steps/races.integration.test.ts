@@ -230,10 +230,10 @@ describe('concurrent pushes', () => {
       );
     });
 
-    it('may have written in an interrupted attempt', async () => {
+    it('have written nothing if the branch lacks an interrupted attempt', async () => {
       const parts = { ...(await prepare()), attempt: 2 };
-      await expect(runStep('git-push', {}, parts)).rejects.toMatchObject(
-        rejection,
+      expect(await runStep('git-push', {}, parts)).toEqual(
+        unwritten('main is protected'),
       );
     });
 
