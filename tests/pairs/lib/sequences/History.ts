@@ -20,7 +20,7 @@ export interface Stay {
   leftWith?: string[];
 }
 
-/** What has really happened in one stage. It uses none of the product's rules. */
+/** The true history of one stage, derived without the product's rules. */
 export class History {
   readonly stays: Stay[] = [];
   /** When each active cause began to show. */

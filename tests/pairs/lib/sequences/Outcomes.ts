@@ -3,7 +3,7 @@ import { MINUTE } from '../Backend';
 import { World } from '../World';
 import { DAY_MS, History } from './History';
 
-/** Who chose the version of a promotion. Only a `person` names one. */
+/** The source of a request. Only a `person` names the version. */
 export type Requester = 'policy' | 'advice' | 'responder' | 'person';
 
 /** Two polls after the grace period. */
