@@ -54,7 +54,11 @@ describeEachDatabase(
           arrive();
           await resumed;
           const writing = applyChanges(...args);
-          written = writing;
+          // The engine repeats a write that lost to a pass.
+          const error = await writing.catch(thrown => thrown);
+          if (error?.name !== 'RevisionConflictError') {
+            written = writing;
+          }
           return writing;
         });
       return {

@@ -221,7 +221,14 @@ describeEachDatabase('a release in progress', databases => {
       const steps = [{ uses: 'git-wait-for-pr' }];
       const setup = await setUp({ promotion: { steps } });
       const waiting = { status: 'Running', waitingFor: 'person' };
-      const wait = () => ({ ...waiting, message: 'Open', retryAfterMs: 1e7 });
+      const wait = () => ({
+        ...waiting,
+        message: 'Open',
+        retryAfterMs: 1e7,
+        conditions: [
+          { type: 'PullRequestOpen', status: 'True', reason: 'Open' },
+        ],
+      });
       setup.startWorker({ runners: [runnerOf('git-wait-for-pr', wait)] });
       const promotion = await setup.promote('2.0.0');
       await setup.waitForMessage(promotion, /Open/);
