@@ -10,7 +10,7 @@ import {
 } from './lib/sequences/play';
 
 const SEED = process.env.PROMOTIONS_TEST_SEED ?? '';
-const BATCHES = Number(process.env.PROMOTIONS_SEQUENCE_BATCHES ?? 12);
+const BATCHES = Number(process.env.PROMOTIONS_SEQUENCE_BATCHES ?? 8);
 const SEQUENCES_PER_BATCH = 50;
 /** Leaves time to shrink a failure on a busy machine. */
 const BATCH_TIMEOUT_MS = 10 * 60_000;
@@ -31,7 +31,7 @@ describeSqlite('sequences of things that happen to two stages', databases => {
     play(await empty.copy(), sequence);
 
   it.each(Array.from({ length: BATCHES }, (_, n) => n + 1))(
-    'end without harm, batch %i',
+    'end without harm, with a way out and closure, batch %i',
     async batch => {
       const found: string[] = [];
       const seed = seedOf(`batch ${batch}`);

@@ -20,6 +20,7 @@ spec:
         update: { path: values.yaml, set: { tag: '\${{ freight.version }}' } }
 `;
 
+const documents = { shop: '' };
 let gitea: TestGitea;
 let deploy: TestRepository;
 let backend: RunningBackend;
@@ -39,9 +40,10 @@ beforeAll(async () => {
       credentials: { username: 'bot', password },
     },
   ];
+  documents.shop = pipeline(deploy.url);
   backend = await startBackend({
     features: [gitModule, giteaModule],
-    documents: { shop: pipeline(deploy.url) },
+    documents,
     config: {
       integrations: { gitea: [{ host, baseUrl: gitea.url, password }] },
       promotions: {
@@ -125,4 +127,28 @@ it('makes a pull request a draft during a freeze, and logs who merges it anyway'
       gates: ['freeze/year-end'],
     },
   ]);
+});
+
+it('closes the pull request of a stage that is removed', async () => {
+  const { client } = backend;
+  for (const { id } of (await client.listFreezes()).items) {
+    await client.deleteFreeze(id);
+  }
+  const { id: freight } = await client.createFreight('shop', {
+    artifacts: [{ kind: 'generic', name: 'app', version: '3.0.0' }],
+  });
+  const { promotion } = await client.createPromotion('shop', {
+    stage: 'prod',
+    freight,
+  });
+  await untilFinding('waitingForMerge');
+  documents.shop = documents.shop.replace(/name: prod.*/s, 'name: other');
+  await client.refreshPipeline('shop');
+  await until(
+    async () => (await client.getPromotion(promotion!.id)).finishedAt,
+  );
+  expect(await deploy.api('GET /pulls/2')).toMatchObject({
+    state: 'closed',
+    merged: false,
+  });
 });

@@ -175,9 +175,9 @@ export { DocumentValidator } from './service/validation/DocumentValidator';
 /** @internal */
 export { decodeText } from './catalog/decodeText';
 /** @internal */
-export { readSources, type RowSource } from './database/pipelines/sources';
+
 /** @internal */
-export { project } from './fleet/scope/project';
+export { projectDocument } from './fleet/scope/project';
 /** @internal */
 export { withResult } from './integrations/probes/writeResult';
 /** @internal */

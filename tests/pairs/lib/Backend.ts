@@ -3,11 +3,10 @@ import {
   createEngine,
   Engine,
   EngineSnapshot,
-  Environments,
   PipelineAccess,
-  project,
-  readSources,
-  RowSource,
+  PipelineChanges,
+  projectDocument,
+  readSnapshot,
   Store,
   withResult,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
@@ -19,6 +18,7 @@ import {
 import {
   conditionVersion,
   FindingNotification,
+  FINDINGS,
   normalizeStage,
   PendingEvent,
   PipelineSnapshot,
@@ -31,6 +31,7 @@ import {
   createTestResolver,
   singleStagePipeline,
 } from '@promotions/testkit/engine';
+import { goodDocument } from '@promotions/testkit/fixtures';
 import { MemoryStore } from './MemoryStore';
 
 export const MINUTE = 60_000;
@@ -50,6 +51,8 @@ export class Backend {
   snapshot!: PipelineSnapshot;
   /** Called after each write that notifies. */
   readonly listeners: Array<(all: FindingNotification[]) => void> = [];
+  /** The problems that were notified, and whose end was not. */
+  readonly alarms = new Map<string, string>();
   readonly access: PipelineAccess;
   readonly engine: Engine;
 
@@ -57,12 +60,12 @@ export class Backend {
     readonly id: string,
     access: PipelineAccess,
     private readonly store: Store | MemoryStore,
-    private readonly readRow: () => Promise<RowSource>,
   ) {
     const source = store as Store;
     const overrides: Partial<Store> = {
       applyChanges: (...args) => {
         this.listeners.forEach(it => it(args[2].notifications ?? []));
+        this.#trackAlarms(args[2]);
         return source.applyChanges(...args);
       },
     };
@@ -87,12 +90,12 @@ export class Backend {
   }
 
   static async onSqlite(databases: TestDatabases, isFinal: boolean) {
-    const { id, access, store, knex } = await createTestEngine(databases, {
+    const { id, access, store } = await createTestEngine(databases, {
       pipeline: pipelineOf(isFinal),
       releases: { progressDeadline: 15 * MINUTE, healthGracePeriod: MINUTE },
     });
-    const readRow = async () => (await readSources(knex, [id]))[0];
-    return new Backend(id, access, store, readRow);
+
+    return new Backend(id, access, store);
   }
 
   /** Continues in memory. */
@@ -102,10 +105,7 @@ export class Backend {
       store instanceof MemoryStore
         ? store.copy()
         : new MemoryStore((await store.readSnapshot(id))!);
-    const fields = Object.keys(await this.readRow());
-    const copy = new Backend(id, this.access, memory, async () =>
-      memory.rowSource(fields),
-    );
+    const copy = new Backend(id, this.access, memory);
     return Object.assign(copy, { now, snapshot });
   }
 
@@ -124,6 +124,37 @@ export class Backend {
       next: edit(snapshot, now),
       result: undefined,
     }));
+  }
+
+  /** Stores what the catalog declares, without the pass that follows. */
+  async declare(what: 'both stages' | 'one stage' | 'nothing') {
+    const { store, snapshot } = this;
+    const at = this.tick();
+    const pipeline = pipelineOf(what === 'one stage');
+    if (store instanceof MemoryStore) {
+      store.declare(pipeline, what === 'nothing' ? at : undefined);
+    } else if (what === 'nothing') {
+      await store.archivePipelines(snapshot.entityRef, [], new Date(at));
+    } else {
+      await store.savePipelineDocument(
+        goodDocument({ pipeline, entity: snapshot.entity }),
+        new Date(at),
+      );
+    }
+  }
+
+  #trackAlarms({ notifications = [], resolutions = [] }: PipelineChanges) {
+    for (const { stage, ends } of resolutions) {
+      ends.forEach(end => this.alarms.delete(`${stage} ${end}`));
+    }
+    for (const { stage, finding } of notifications) {
+      if (finding.tone === 'danger' || finding.tone === 'warning') {
+        this.alarms.set(
+          `${stage} ${FINDINGS[finding.kind].endsWith}`,
+          finding.kind,
+        );
+      }
+    }
   }
 
   async reportDeployment(
@@ -195,13 +226,8 @@ export class Backend {
   }
 
   async fleetStage() {
-    const { configured } = this.access;
-    const { listed } = project(await this.readRow(), {
-      environments: new Environments([]),
-      freezes: [...configured.freezes],
-      releases: configured.releases,
-    });
-    return listed!.pipeline.stages[0];
+    const snapshot = await readSnapshot(this.access, this.id);
+    return projectDocument(snapshot, new Map(), this.access.now()).stages[0];
   }
 }
 

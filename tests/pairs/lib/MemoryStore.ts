@@ -1,12 +1,12 @@
 import {
   PipelineAccess,
   PipelineChanges,
-  RowSource,
   StoredSnapshot,
   WorkRef,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import {
   compareFreight,
+  Pipeline,
   Promotion,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -25,21 +25,14 @@ export class MemoryStore {
   constructor(
     private snapshot: StoredSnapshot,
     private readonly work = new Map<string, Omit<NewPromotion, 'promotion'>>(),
-    private updatedAt = new Date(0),
   ) {}
 
   copy(): MemoryStore {
-    return new MemoryStore(this.snapshot, new Map(this.work), this.updatedAt);
+    return new MemoryStore(this.snapshot, new Map(this.work));
   }
 
-  async applyChanges(
-    _id: string,
-    _revision: number,
-    changes: PipelineChanges,
-    now: Date,
-  ) {
+  async applyChanges(_id: string, _revision: number, changes: PipelineChanges) {
     this.#changes = changes;
-    this.updatedAt = now;
   }
 
   /** Completes `applyChanges`. Only this hook receives the whole snapshot. */
@@ -75,17 +68,19 @@ export class MemoryStore {
     return { ...this.snapshot, activeSteps };
   }
 
-  /** Has only the tables that `readSources` reads. */
-  rowSource(fields: string[]): RowSource {
-    const { pipelineId: id, summary, freight } = this.snapshot;
-    const all: Record<string, unknown> = {
+  /** Replaces the document or archives the pipeline, as the catalog does. */
+  declare(pipeline: Pipeline, archivedAt?: string) {
+    const { summary, conditions, waits } = this.snapshot;
+    this.snapshot = {
       ...this.snapshot,
-      id,
-      state: summary.state,
-      updatedAt: this.updatedAt,
-      freight: freight.map((item, newer) => ({ ...item, newer })),
+      pipeline,
+      archivedAt,
+      summary: { ...summary, state: archivedAt ? 'Archived' : 'Active' },
+      conditions: conditions.filter(it =>
+        pipeline.stages.some(({ name }) => name === it.stage),
+      ),
+      waits: archivedAt ? [] : waits,
     };
-    return Object.fromEntries(fields.map(it => [it, all[it]])) as RowSource;
   }
 
   async savePolls(_key: unknown, [{ origin, error }]: Poll[], now: Date) {

@@ -85,6 +85,8 @@ const ACTIONS: Partial<Record<ActionKind, Perform>> = {
     await world.approve(decision);
   }),
   abort: (world, { promotionId }) => world.abort(promotionId!),
+  endRunning: (world, { promotionId }) => world.abort(promotionId!),
+  keepRunning: async world => world.promote(await world.build()),
   merge: fix('pullRequest'),
   resolveConflict: fix('conflict'),
   approve: async (world, action) =>

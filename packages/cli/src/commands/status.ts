@@ -30,10 +30,11 @@ export function run(
   return runSession(pipeline, options, io, async session => {
     const board = await session.client.getBoard(pipeline);
     const stages = board.stages.map(stage => stageSummary(board, stage));
-    const { automationPaused } = board;
+    const { automationPaused, inRemovedStages } = board;
     Object.assign(session.result, {
       pipeline: board.pipeline,
       automationPaused,
+      inRemovedStages,
       stages,
     });
     const { entityRef, name, state, document } = board.pipeline;
@@ -51,6 +52,9 @@ export function run(
     return [
       title,
       ...(automationPaused ? [`  ${AUTOMATION_PAUSED}`] : []),
+      ...(inRemovedStages ?? []).map(
+        it => `  ${it.message} Its ID is ${it.promotionId}.`,
+      ),
       ...document.errors.map(
         ({ line, message }) =>
           `  ${line > 0 ? `Line ${line}: ` : ''}${message}`,

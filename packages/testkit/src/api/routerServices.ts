@@ -45,7 +45,7 @@ export function createRouterServices(
       environments: environments.current,
       maxBytes: 1024 * 1024,
     }),
-    fleet: new Fleet(store.database, environments, access.configured),
+    fleet: new Fleet(access, environments),
     health: () => readHealth(store, now()),
     templates: createTemplates({
       auth,

@@ -35,6 +35,7 @@ import {
   wakeReleasesInProgress,
 } from './pipelines/pipelineLinks';
 import { savePolls } from './pipelines/originNotes';
+import * as alarms from './outbox/alarms';
 import * as outages from './outages/outages';
 import { RuleChange } from './pipelines/pipelineStages';
 import * as pipelines from './pipelines/pipelines';
@@ -262,9 +263,15 @@ export class Store {
   listArchive = this.read(archive.listArchive);
   readLag = this.read(readLag);
 
+  // Alarms
+  saveAlarm = this.single(alarms.saveAlarm);
+  listAlarms = this.single(alarms.listAlarms);
+  deleteAlarm = this.single(alarms.deleteAlarm);
+  listUnsent = this.single(alarms.listUnsent);
+
   // Outages
   listOutageFacts = this.read(outages.listOutageFacts);
-  syncOutages = this.single(outages.syncOutages);
+  syncOutages = this.write(outages.syncOutages);
   saveOutageAlert = this.write(outages.saveOutageAlert);
 
   // Change log

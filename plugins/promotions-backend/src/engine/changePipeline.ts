@@ -226,8 +226,8 @@ export async function changePipeline<T>(
     const refreshing = refreshForStarts(access, planned);
     const { before, after, now, isEdited, pass, changes, started, result } =
       refreshing ? await plan(true) : planned;
-    access.setup?.refresh(before, pass?.awaitingSetup ?? []);
-    let waking: Waking = pass ?? { wakeAt: null };
+    access.setup?.refresh(before, pass.awaitingSetup ?? []);
+    let waking: Waking = pass;
     if (waitsForOthers(before.waits, changes)) {
       waking = { wakeAt: now.toISOString() };
     } else if (refreshing) {
@@ -259,6 +259,9 @@ export async function changePipeline<T>(
           ...started,
           ...(stepsWoken.length > 0 && { stepsWoken }),
           ...(forgeReports && { forgeReports }),
+          stagesWithFindings: after.archivedAt
+            ? []
+            : after.pipeline.stages.map(it => it.name),
           holder,
           wakeAt,
           restsUntil,
@@ -271,8 +274,8 @@ export async function changePipeline<T>(
       }
       access.written(pipelineId, {
         wakeAt,
-        checks: pass?.asks ?? [],
-        lookups: pass?.questions ?? [],
+        checks: pass.asks,
+        lookups: pass.questions,
         snapshot: after,
         stagesToProbe: stagesWithVersionChanges(changes),
         started: startedPromotions(changes).map(change => change.after),

@@ -1,11 +1,13 @@
 import {
   Pass,
+  planArchived,
   planPass,
   withMissingPlans,
   withRequestsBound,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
 import { changesBetween } from '../database/snapshots/difference';
+import { PipelineChanges } from '../database/Store';
 import { EngineSnapshot } from './administration/rules';
 import type { PipelineAccess } from './changePipeline';
 import { readReleasesFor } from './earlierReleases';
@@ -43,17 +45,17 @@ export async function planChange<T>(
   const bound = withMissingPlans(landed);
   const change = await decide(bound, now);
   const { next = bound } = change;
-  const pass =
-    before.summary.state !== 'Archived'
-      ? await planWithRetries(access, before, next, { now, deferStarts })
-      : undefined;
-  const planned = pass ? { ...pass.snapshot, waits: pass.waits } : next;
+  const pass = next.archivedAt
+    ? planArchived(next, next.archivedAt, now)
+    : await planWithRetries(access, before, next, { now, deferStarts });
+  const planned = { ...pass.snapshot, waits: pass.waits };
   const after = withRequestsBound(planned);
   const result = change.complete ? change.complete(after) : change.result;
-  const notifications = pass?.notifications ?? [];
-  const changes = {
+  const { notifications = [], resolutions = [] } = pass;
+  const changes: PipelineChanges = {
     ...changesBetween(before, after),
     ...(notifications.length > 0 && { notifications }),
+    ...(resolutions.length > 0 && { resolutions }),
   };
   const started = startedWork(after, changes);
   const isEdited = next !== before;

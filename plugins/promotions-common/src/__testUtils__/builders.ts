@@ -1,4 +1,5 @@
 import {
+  CompleteSnapshot,
   Condition,
   FreightRequest,
   FreightStatus,
@@ -7,6 +8,7 @@ import {
   PipelineSnapshot,
   Promotion,
   Stage,
+  withDefaultFacts,
 } from '../model';
 
 /** The current time in tests. */
@@ -137,11 +139,11 @@ export function aCondition(
 export function aSnapshot(
   stages: Stage[],
   options: Partial<Omit<PipelineSnapshot, 'pipeline'>> = {},
-): PipelineSnapshot {
+): CompleteSnapshot {
   const origins = new Set(
     stages.flatMap(stage => stage.freight.map(({ origin }) => origin)),
   );
-  return {
+  return withDefaultFacts<PipelineSnapshot>({
     pipelineId: 'p1',
     entityRef: 'component:default/podinfo',
     revision: 1,
@@ -175,7 +177,7 @@ export function aSnapshot(
     dependencies: [],
     people: { owners: [], members: {}, unknownUsers: [] },
     ...options,
-  };
+  });
 }
 
 export function aPromotion(

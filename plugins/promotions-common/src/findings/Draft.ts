@@ -25,19 +25,11 @@ export type Draft = Pick<
 /** Looks for one class of findings, without knowing any other check. */
 export type Check = (facts: StageFacts, now: number) => Draft[];
 
-/** The kinds that say that a target is down. */
-export const DOWN: FindingKind[] = [
-  'unhealthy',
-  'unhealthyRollout',
-  'noResponse',
-  'notReady',
-];
-
 export function draft(
   kind: FindingKind,
   fields: Partial<Omit<Draft, 'kind'>> = {},
 ): Draft {
-  const { tone = FINDINGS[kind].tone, needs = 'nobody' } = fields;
+  const { tone = FINDINGS[kind].tone, needs = FINDINGS[kind].needs } = fields;
   return {
     kind,
     freight: [],

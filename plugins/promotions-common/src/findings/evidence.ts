@@ -1,27 +1,14 @@
 import { listReleases } from '../execution/releases';
 import { sentence } from '../lib/sentences';
-import { FindingKind } from '../model';
-import { DOWN, Draft } from './Draft';
+import { FINDINGS } from '../model/findingKinds';
+import { Draft } from './Draft';
 import { StageFacts } from './stageFacts';
-import {
-  describeFutileRollback,
-  Failure,
-  findSuspects,
-  Suspect,
-} from './suspects';
-
-const CAUSES: Partial<Record<FindingKind, Failure['cause']>> = {
-  deployFailed: 'deployment',
-  verificationFailed: 'verification',
-  tasksFailed: 'tasks',
-  failedPartway: 'promotion',
-  rollbackFailed: 'promotion',
-};
+import { describeFutileRollback, findSuspects, Suspect } from './suspects';
 
 /** Returns the suspects of the failure that a finding reports. */
 export function findSuspectsOf(finding: Draft, facts: StageFacts): Suspect[] {
   const { kind, runId, promotionId } = finding;
-  const cause = CAUSES[kind] ?? 'health';
+  const cause = FINDINGS[kind].failure ?? 'health';
   const release = listReleases(facts).find(
     ({ subject }) =>
       cause !== 'health' &&
@@ -34,12 +21,13 @@ export function findSuspectsOf(finding: Draft, facts: StageFacts): Suspect[] {
 /** Adds what is known about the cause, unless it is simply the version. */
 export function withEvidence(finding: Draft, facts: StageFacts): Draft {
   const { kind, cause, detailOf } = finding;
-  if (detailOf || !(DOWN.includes(kind) || CAUSES[kind])) {
+  const { failure } = FINDINGS[kind];
+  if (detailOf || !failure) {
     return finding;
   }
   const suspects = findSuspectsOf(finding, facts);
   const futile =
-    CAUSES[kind] === 'promotion' ? undefined : describeFutileRollback(facts);
+    failure === 'promotion' ? undefined : describeFutileRollback(facts);
   const older = suspects.find(it => it.kind === 'older');
   const commit = suspects.find(it => it.kind === 'commit');
   // The message of a condition names a commit that was deployed after the version.

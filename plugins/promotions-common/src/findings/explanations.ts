@@ -1,32 +1,20 @@
 import { compareInstants } from '../lib/time/instant';
 import { FindingKind } from '../model';
-import { DOWN, Draft } from './Draft';
+import { FINDINGS } from '../model/findingKinds';
+import { FindingTraits } from '../model/findingTraits';
+import { Draft } from './Draft';
+
+/** A kind, or a group of kinds. */
+type Selector = FindingKind | NonNullable<FindingTraits['group']>;
 
 interface Explanation {
-  by: FindingKind[];
-  explains: FindingKind[];
+  by: Selector[];
+  explains: Selector[];
   when?(explainer: Draft, detail: Draft): boolean;
 }
 
-const RUNNING: FindingKind[] = ['promoting', 'rollingBack', 'aborting'];
-const PROGRESS: FindingKind[] = [
-  ...RUNNING,
-  'deploying',
-  'verifying',
-  'finishing',
-];
-const STALLED: FindingKind[] = ['stalled', 'rollbackStalled'];
-const PULL_REQUEST: FindingKind[] = [
-  'mergeUnwanted',
-  'mergeConflict',
-  'mergeBlocked',
-  'waitingForMerge',
-];
-const PARTWAY: FindingKind[] = [
-  'failedPartway',
-  'abortedPartway',
-  'rollbackFailed',
-];
+const matches = (selectors: Selector[], { kind }: Draft) =>
+  selectors.some(it => it === kind || it === FINDINGS[kind].group);
 
 const isSameRelease = (a: Draft, b: Draft) =>
   a.promotionId === b.promotionId && a.runId === b.runId;
@@ -44,22 +32,22 @@ const precedesFailure = (failure: Draft, { since = '', cause }: Draft) =>
 const EXPLANATIONS: Explanation[] = [
   {
     by: ['unhealthy', 'unhealthyRollout', 'mergeConflict', 'mergeUnwanted'],
-    explains: STALLED,
+    explains: ['stall'],
     when: isSameRelease,
   },
   {
-    by: STALLED,
+    by: ['stall'],
     explains: ['queued', 'rollbackRequested', 'notReady'],
     when: isSameRelease,
   },
   {
-    by: [...PULL_REQUEST, ...STALLED, 'unhealthy', 'unhealthyRollout'],
-    explains: PROGRESS,
+    by: ['pullRequest', 'stall', 'unhealthy', 'unhealthyRollout'],
+    explains: ['promotion', 'run'],
     when: isSameRelease,
   },
   {
     by: ['deployFailed', 'verificationFailed'],
-    explains: [...DOWN, 'healthUnknown'],
+    explains: ['down', 'healthUnknown'],
     when: precedesFailure,
   },
   {
@@ -69,18 +57,11 @@ const EXPLANATIONS: Explanation[] = [
   },
   {
     by: ['changedOutside'],
-    explains: [
-      'deployFailed',
-      'verificationFailed',
-      'tasksFailed',
-      'deploying',
-      'verifying',
-      'finishing',
-    ],
+    explains: ['failedRun', 'run'],
     when: isSameVersion,
   },
   {
-    by: ['changedOutside', 'changeIneffective', 'deployFailed', ...PARTWAY],
+    by: ['changedOutside', 'changeIneffective', 'deployFailed', 'partway'],
     explains: ['drifted'],
   },
   { by: ['notStopped'], explains: ['abortedPartway'], when: isSameRelease },
@@ -88,7 +69,7 @@ const EXPLANATIONS: Explanation[] = [
   { by: ['drifted'], explains: ['deploying'] },
   {
     by: ['changedOutside', 'drifted', 'failedPartway', 'abortedPartway'],
-    explains: STALLED,
+    explains: ['stall'],
     // The run waits for a version that something else has replaced.
     when: (_, stall) => !isAboutPromotion(stall),
   },
@@ -99,18 +80,18 @@ const EXPLANATIONS: Explanation[] = [
   },
   {
     by: ['outage'],
-    explains: STALLED,
+    explains: ['stall'],
     // A release does not need the origin that its version came from.
     when: ({ cause }) => cause.origin === undefined,
   },
   {
-    by: [...RUNNING, ...PULL_REQUEST],
+    by: ['promotion', 'pullRequest'],
     explains: ['promotionFailed', 'aborted'],
     when: isAboutPromotion,
   },
   {
-    by: RUNNING,
-    explains: [...PARTWAY, 'notDeployed', 'deployedLate'],
+    by: ['promotion'],
+    explains: ['partway'],
     when: running => isAboutPromotion(running) && !running.detailOf,
   },
   {
@@ -126,9 +107,9 @@ export function withDetails(findings: Draft[]): Draft[] {
   const all = findings.map(finding => ({ ...finding }));
   const parents = new Map<Draft, Draft>();
   for (const { by, explains, when } of EXPLANATIONS) {
-    for (const detail of all.filter(it => explains.includes(it.kind))) {
+    for (const detail of all.filter(it => matches(explains, it))) {
       const parent = all.find(
-        it => by.includes(it.kind) && (when?.(it, detail) ?? true),
+        it => matches(by, it) && (when?.(it, detail) ?? true),
       );
       if (parent && !parents.has(detail)) {
         detail.detailOf = parent.kind;

@@ -1,23 +1,13 @@
 import { listReleases, MIN_ALERT_DELAY_MS } from '../execution/releases';
 import { compareInstants, toInstant, toMillis } from '../lib/time/instant';
-import { FindingKind, Incident } from '../model';
+import { DOWNTIME, Incident } from '../model';
+import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { targetHealth } from '../model/targetHealth';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
-import { DOWN, Draft } from './Draft';
+import { nextAlarms, Occurrence } from './alarms';
+import { Draft } from './Draft';
 import { detailsOf } from './explanations';
-import { released } from './projections';
 import { StageFacts } from './stageFacts';
-
-/** The key of the period in which a stage is down. The delivery metrics read it. */
-const DOWNTIME = 'unhealthy';
-
-/** Kinds that need a person only after a delay, which a restart begins anew. */
-const DELAYED: FindingKind[] = [
-  'noResponse',
-  'notReady',
-  'healthUnknown',
-  'originFailing',
-];
 
 export interface IncidentOptions {
   facts: StageFacts;
@@ -51,17 +41,19 @@ export function nextIncidents(options: IncidentOptions) {
   };
   const observedUntil = upSince ? toMillis(upSince) + MIN_ALERT_DELAY_MS : 0;
   const dueTimes = findings.flatMap(({ dueAt }) => dueAt ?? []);
-  const notify: Draft[] = [];
+  const notify: Occurrence[] = [];
   for (const finding of findings.filter(isNotifiable)) {
     const { key, release } = occurrenceOf(finding, options);
-    const { notification } = released(finding);
+    const { notification } = FINDINGS[finding.kind];
     const isOld =
       upgradedAt !== undefined &&
       [finding.since, releaseBehind(finding, facts)?.since].every(
         since => compareInstants(since ?? upgradedAt, upgradedAt) <= 0,
       );
+    // A restart begins the delay of a finding anew.
     const isEarly =
-      DELAYED.includes(finding.kind) && observedUntil > now.getTime();
+      (finding.dueAt ?? 0) > toMillis(finding.since ?? at) &&
+      observedUntil > now.getTime();
     if (isEarly && !isOld && !open.has(key)) {
       dueTimes.push(observedUntil);
       continue;
@@ -87,19 +79,30 @@ export function nextIncidents(options: IncidentOptions) {
       notification === 'stage-failed' &&
       releaseBehind(finding, facts)?.run?.abortedBy !== undefined;
     if (!open.has(key) && !isOld && !isShownOnly && !isCovered && !isAborted) {
-      notify.push(finding);
+      notify.push({ finding, key });
     }
     record(key, finding, release);
-    if (DOWN.includes(finding.kind)) {
+    if (isInGroup(finding, 'down')) {
       record(DOWNTIME, finding);
     }
   }
+  // Steps wait without a new revision, and the fleet's row follows the revision.
+  for (const finding of findings.filter(
+    it => it.kind === 'waiting' && it.needs !== 'nobody',
+  )) {
+    record(occurrenceOf(finding, options).key, finding);
+  }
+  const alarms = nextAlarms(options, notify);
+  dueTimes.push(...alarms.dueTimes);
+  // After the news of its end, the same problem is news again.
+  alarms.resolved.flatMap(it => it.keys).forEach(key => open.delete(key));
   const ended = options.incidents
     .filter(({ key }) => key === DOWNTIME && !open.has(key))
     .map(it => (it.endedAt ? it : { ...it, endedAt: at }));
   return {
-    incidents: [...open.values(), ...ended],
-    notify,
+    incidents: [...open.values(), ...ended, ...alarms.incidents],
+    notify: alarms.notify.map(it => it.finding),
+    resolved: alarms.resolved.map(it => it.end),
     recheckAt: dueTimes.filter(ms => ms > now.getTime()).map(toInstant),
   };
 }
@@ -110,7 +113,7 @@ export function nextIncidents(options: IncidentOptions) {
  */
 function isNotifiable(finding: Draft): boolean {
   return (
-    released(finding).notification !== undefined &&
+    FINDINGS[finding.kind].notification !== null &&
     finding.needs !== 'approvers' &&
     (finding.needs !== 'nobody' || finding.kind === 'rolledBack')
   );
@@ -127,23 +130,27 @@ function occurrenceOf(
     release
       ? { key: `${name}/${release.key}`, release: release.key }
       : { key: name };
-  if (DOWN.includes(kind)) {
+  if (isInGroup(finding, 'down')) {
     // A fix that does not help is news, but a rerun of its checks is not.
     return facts.isFinal && release?.isRerun
       ? { key: DOWNTIME }
       : perRelease(DOWNTIME);
   }
-  if (released(finding).cause === 'blocked') {
+  if (isInGroup(finding, 'request')) {
     // A request can enter a state again without leaving it for a whole pass.
     const { renewedAt = '' } =
       facts.queue.find(({ id }) => id === promotionId)?.request ?? {};
     return { key: `${kind}/${promotionId ?? freight[0]}/${renewedAt}` };
   }
-  switch (released(finding).notification) {
+  switch (FINDINGS[kind].notification) {
     case 'stage-stalled':
       return perRelease('stalled');
     case 'stage-failed':
-      return { key: `${kind}/${release?.key}` };
+      return {
+        key: `${kind}/${
+          promotionId ?? finding.runId ? release?.key : freight[0]
+        }`,
+      };
     case 'promotion-ended':
       return { key: `ended/${promotionId}` };
     case 'changed-outside':

@@ -1,25 +1,14 @@
 import { pipelineContext, sourceVariables } from '../expression';
 import { attempt } from '../expression/attempt';
 import { isWebAddress, renderLinkUrl } from '../expression/linkUrl';
+import { FINDINGS } from '../model/findingKinds';
 import { refersToFreight } from '../rules/conditions';
-import { FindingKind, PipelineSnapshot, Stage } from '../model';
+import { PipelineSnapshot, Stage } from '../model';
 import { StageLink } from '../model/link';
-import { DOWN, Draft } from './Draft';
+import { Draft } from './Draft';
 import { StageFacts } from './stageFacts';
 
 const MAX_LINKS_OF_FINDING = 3;
-
-/** The findings whose cause is on a target. */
-const ON_TARGET: FindingKind[] = [
-  ...DOWN,
-  'notHealthyYet',
-  'healthUnknown',
-  'deployFailed',
-  'verificationFailed',
-  'stalled',
-  'rollbackStalled',
-  'drifted',
-];
 
 /** Returns the links to a stage's Argo CD Applications, and its declared links. */
 export function stageLinks(
@@ -76,7 +65,7 @@ export function linksOf(
   { kind, cause }: Draft,
   { links = [], targets }: StageFacts,
 ): StageLink[] | undefined {
-  if (!ON_TARGET.includes(kind)) {
+  if (!FINDINGS[kind].isOnTarget) {
     return undefined;
   }
   const named = [

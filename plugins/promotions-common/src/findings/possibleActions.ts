@@ -1,9 +1,12 @@
+import { listHealthFailures } from '../execution/releases';
+import { STEPS_THAT_WAIT_FOR_MERGE } from '../execution/steps';
 import { formatList, instantName } from '../lib/sentences';
 import { ActionKind, FreightWithStatus, isLiveRequest } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
-import { outsideChangeIn } from '../rules/desired';
+import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
-import { currentIds, Draft } from './Draft';
+import { compareFreight } from '../versions';
+import { aboutPromotion, currentIds, Draft } from './Draft';
 import { findSuspectsOf } from './evidence';
 import { objectionDuring, StageFacts } from './stageFacts';
 import { findDoubtAbout } from './suspects';
@@ -40,9 +43,23 @@ export function possibleAction(
       );
     }
     case 'awaitRollback': {
-      const values = { until: instantName(facts.rollbackDueAt!) };
-      return { kind, freight, values };
+      const until = facts.rollbackDueAt && instantName(facts.rollbackDueAt);
+      return until ? { kind, freight, values: { until } } : undefined;
     }
+    case 'endRunning':
+      return endRunning(facts);
+    case 'keepRunning':
+      return outsideChangeIn(facts) || listHealthFailures(facts).length > 0
+        ? undefined
+        : keepRunning(facts);
+    case 'fixOutage':
+      return cause.system ? { kind, freight, promotionId, runId } : undefined;
+    case 'fixOrigin':
+      return cause.system ? undefined : { kind, freight };
+    case 'releaseFixAndResume':
+      return finding.needs === 'nobody'
+        ? undefined
+        : { kind, freight, promotionId };
     case 'chooseVersion': {
       const doubt = findDoubtAboutWayBack(facts);
       const ids = memberDecisions(facts.rollback!).map(it => it.freight);
@@ -94,6 +111,63 @@ export function possibleAction(
     default:
       return { kind, freight, promotionId, runId };
   }
+}
+
+/** Whether a step of the running promotion waits for a person, other than for a merge. */
+export function awaitsUser({
+  waitingSteps,
+}: Pick<StageFacts, 'waitingSteps'>): boolean {
+  return waitingSteps.some(
+    ({ waitingFor, uses = '' }) =>
+      waitingFor === 'person' && !STEPS_THAT_WAIT_FOR_MERGE.includes(uses),
+  );
+}
+
+/** Whether the running promotion may never end by itself. A rollback must be left to finish. */
+export function mayBeStuck(facts: StageFacts): boolean {
+  const { promotion, yieldsToRollback } = facts;
+  return (
+    promotion !== undefined &&
+    !promotion.abortRequestedBy &&
+    !isRollbackPromotion(promotion) &&
+    Boolean(promotion.problem || yieldsToRollback || awaitsUser(facts))
+  );
+}
+
+export function endRunning(facts: StageFacts): Advice {
+  const subject = aboutPromotion(facts.promotion!);
+  const verb = subject.freight.some(id => facts.awaitingApproval.includes(id))
+    ? 'Approve'
+    : 'Resume';
+  return {
+    kind: 'endRunning',
+    ...subject,
+    values: { verb: awaitsUser(facts) ? verb : 'Wait for' },
+  };
+}
+
+/** Keeps a version that was set in the cluster, unless the stage has had it before. */
+function keepRunning(facts: StageFacts): Advice | undefined {
+  const { report } =
+    driftedTargets(facts).find(it => it.report.phase === 'Succeeded') ?? {};
+  if (!report?.freight) {
+    return report?.value
+      ? { kind: 'keepRunning', freight: [], values: { value: report.value } }
+      : undefined;
+  }
+  const running = facts.freight.find(({ id }) => id === report.freight);
+  const isNewer = facts.freight.some(
+    it =>
+      it.origin === running?.origin &&
+      currentIds(facts).includes(it.id) &&
+      compareFreight(running, it) < 0,
+  );
+  const isNew =
+    isNewer &&
+    !facts.promotions.some(
+      it => it.startedAt && it.freight.includes(report.freight!),
+    );
+  return isNew ? { kind: 'keep', freight: [report.freight] } : undefined;
 }
 
 const REPEATS: ActionKind[] = [

@@ -7,11 +7,14 @@ import { findSuperseders } from '../execution/steps/superseding';
 import { own } from '../lib/own';
 import { compareInstants, compareText } from '../lib/time/instant';
 import {
+  CompleteSnapshot,
   CurrentFreight,
   Decision,
   DesiredState,
+  DOWNTIME,
   FreightWithStatus,
   Hold,
+  Incident,
   isControlFlow,
   isLiveRequest,
   NoWayBack,
@@ -27,19 +30,18 @@ import {
 import { StageLink } from '../model/link';
 import { ApplyingRejection } from '../rules/availability/rejections';
 import { snapshotIndex } from '../rules/decision/SnapshotIndex';
-import { desiredStateViews, VersionRecords } from '../rules/desired';
+import { desiredStateViews } from '../rules/desired';
 import { finalStages } from '../rules/finalStages';
 import { uncheckedSetup } from '../rules/gates/setup';
 import {
   describeObjection,
   Objection,
-  ObjectionRecords,
   objectionsInStatus,
   objectionsSince,
   stops,
 } from '../rules/objections';
 import { overwrittenFreight } from '../versions';
-import { approvalFacts, BlockedApproval, DatedWait } from './approvalFacts';
+import { approvalFacts, BlockedApproval } from './approvalFacts';
 
 /** Everything that the findings of a stage follow from. */
 export interface StageFacts extends StageRecords {
@@ -76,6 +78,8 @@ export interface StageFacts extends StageRecords {
   awaitingApproval: string[];
   blockedApprovals?: BlockedApproval[];
   holds: Hold[];
+  /** The last period in which the stage was down. */
+  lastDowntime?: Incident;
   originNotes: OriginNote[];
   automationPaused?: boolean;
   /** Whether its policy overwrites changes made outside Promotions. */
@@ -92,7 +96,9 @@ export interface StageFacts extends StageRecords {
   /** When a policy rolls back, unless the failure ends first. */
   rollbackDueAt?: string;
   noWayBack?: NoWayBack;
-  permissions?: { promote: boolean };
+  dryRun?: DryRun;
+  permissions?: { promote: boolean; abort?: boolean };
+  promoteContacts?: string[];
   suggestion?: Decision;
   /** Whether its last versions left upstream before they could come here. */
   isStarved?: boolean;
@@ -104,39 +110,28 @@ export interface StageFacts extends StageRecords {
   };
 }
 
-/** The stored records that facts are collected from. */
-export type FactSource = VersionRecords &
-  ObjectionRecords &
-  Pick<PipelineSnapshot, 'conditions' | 'holds'> &
-  Partial<
-    Pick<
-      PipelineSnapshot,
-      | 'tasks'
-      | 'approvals'
-      | 'activeSteps'
-      | 'originNotes'
-      | 'autoPromotion'
-      | 'autoRollback'
-      | 'releaseDefaults'
-      | 'pausedSince'
-      | 'overrideContacts'
-      | 'setupProblems'
-    >
-  > & { waits: readonly DatedWait[] };
+/** The engine's rules for a request in one stage. They change nothing. */
+export interface DryRun {
+  decide(freight: string[]): Decision | undefined;
+  whyNotRetryable(promotionId: string): string | undefined;
+  /** Whether a user's request would wait for the running promotion. */
+  wouldQueue(freight: string[], isRollback: boolean): boolean;
+  /** Finds the expression that caused an error, if it still fails for the freight. */
+  findFailingExpression(freight: string[], error: string): string | undefined;
+}
 
 /** Collects the facts of a stage, for the board, the fleet and the pass. */
-export function stageFacts(source: FactSource, stage: Stage): StageFacts {
+export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
   const { name } = stage;
   const { pipeline } = source;
-  // Objections read only the records that a source has.
-  const snapshot = source as FactSource & PipelineSnapshot;
+
   const inStage = <T extends { stage: string }>(items: readonly T[]) =>
     items.filter(item => item.stage === name);
   const records = readStageRecords(source, stage);
   const { current, promotions } = records;
-  const tasks = inStage(source.tasks ?? []);
+  const tasks = inStage(source.tasks);
   const promotion = promotions.find(({ phase }) => phase === 'Running');
-  const steps = (source.activeSteps ?? []).filter(
+  const steps = source.activeSteps.filter(
     ({ work }) => work.id === promotion?.id,
   );
   const busy = steps.find(
@@ -186,19 +181,21 @@ export function stageFacts(source: FactSource, stage: Stage): StageFacts {
     ...last,
     objections: [promotion, ...recent].flatMap(it =>
       it
-        ? objectionsSince(snapshot, it).map(objection => ({
+        ? objectionsSince(source, it).map(objection => ({
             promotion: it,
             objection,
           }))
         : [],
     ),
-    rejections: isFinal ? rejectionsIn(snapshot, stage, current) : undefined,
-    ...approvalFacts(inStage(source.waits), inStage(source.approvals ?? [])),
+    rejections: isFinal ? rejectionsIn(source, stage, current) : undefined,
+    ...approvalFacts(inStage(source.waits), inStage(source.approvals)),
     holds: inStage(source.holds),
-    originNotes: source.originNotes ?? [],
+    lastDowntime: source.incidents?.find(
+      it => it.stage === name && it.key === DOWNTIME,
+    ),
+    originNotes: source.originNotes,
     automationPaused: source.pausedSince !== undefined,
-    overwritesChanges: own(source.autoPromotion ?? {}, name)
-      ?.overwriteOutsideChanges,
+    overwritesChanges: own(source.autoPromotion, name)?.overwriteOutsideChanges,
     progressDeadline:
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
     overrideContacts: source.overrideContacts,

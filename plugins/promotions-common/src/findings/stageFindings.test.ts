@@ -406,6 +406,17 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     '3.0.0 is waiting to enter prod.',
     'waitForPromotion v3',
   ],
+  behindPromotion: [
+    {
+      promotion: { id: 'p1', freight: ['v1'], createdAt: at(50) },
+      waitingSteps: [{ waitingFor: 'person' }],
+      queue: [
+        { ...request, createdAt: at(55), decision: { verdict: 'Eligible' } },
+      ],
+    },
+    '3.0.0 cannot enter prod until the running promotion ends.',
+    'endRunning v1',
+  ],
   needsOverride: [
     inState('needsOverride', rollback),
     'The rollback of prod to 1.0.0 needs an override.',

@@ -14,7 +14,6 @@ import {
   FINDINGS,
   KnownFinding,
 } from '../model';
-import { needsOverride } from '../rules/decision';
 import { promotionPhrase } from '../rules/rollbackMarks';
 import { adviceFor } from './advice';
 import {
@@ -31,7 +30,11 @@ import {
   checkRunningPromotion,
 } from './checks/promotions';
 import { checkRejected } from './checks/rejections';
-import { checkApprovals, checkRequests } from './checks/requests';
+import {
+  checkApprovals,
+  checkBehindPromotion,
+  checkRequests,
+} from './checks/requests';
 import {
   checkAutoRollback,
   checkCalledOff,
@@ -46,6 +49,7 @@ import {
   checkStalls,
 } from './checks/waits';
 import { Check, Draft } from './Draft';
+import { describePermission } from './dryRun';
 import { withEvidence } from './evidence';
 import { withDetails } from './explanations';
 import { linksOf } from './links';
@@ -75,6 +79,7 @@ const OTHER_CHECKS: Check[] = [
   checkManual,
   checkSetup,
   checkStarved,
+  checkBehindPromotion,
   checkUncheckedWorkloads,
 ];
 
@@ -127,38 +132,22 @@ export function completeFinding(
     links: linksOf(finding, facts),
     actions: adviceFor(finding, facts, all).map(({ values, ...action }) => ({
       ...action,
-      text: fillIn(ACTIONS[action.kind], {
-        stage,
-        freight: nameOf(action.freight),
-        url: action.url ?? 'its pull request',
-        obstacle: describeObstacle(facts),
-        noWayBack: facts.noWayBack?.message,
-        requirement: requirement?.id ?? gate,
-        until: requirement?.until && instantName(requirement.until),
-        who:
-          formatList(overrideContacts.map(entityName), 'or') ||
-          'a user with the permission promotions.gate.override',
-        ...values,
-      }),
+      text:
+        fillIn(ACTIONS[action.kind], {
+          stage,
+          freight: nameOf(action.freight),
+          url: action.url ?? 'its pull request',
+
+          noWayBack: facts.noWayBack?.message,
+          requirement: requirement?.id ?? gate,
+          until: requirement?.until && instantName(requirement.until),
+          who:
+            formatList(overrideContacts.map(entityName), 'or') ||
+            'a user with the permission promotions.gate.override',
+          ...values,
+        }) + describePermission(action, facts),
     })),
   };
-}
-
-/** The card lists the requirements, which can name stages that a reader may not see. */
-function describeObstacle({
-  rollback,
-  desired,
-}: StageFacts): string | undefined {
-  const outage = desired.find(state => state.outage)?.outage;
-  const mustOverride = rollback && needsOverride(rollback);
-  const obstacles = [
-    mustOverride && 'needs an override',
-    !mustOverride &&
-      rollback?.verdict === 'Waiting' &&
-      'starts once its requirements are met',
-    outage && `has to wait until ${outage.system} can be reached`,
-  ].filter(it => typeof it === 'string');
-  return obstacles.length > 0 ? `, which ${formatList(obstacles)}` : undefined;
 }
 
 /** Orders findings, also of different stages, with the most urgent first. */

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { Fields, Schema, text, timestamp } from './fields';
-import { ActionKind, FindingKind, TONES } from './findingKinds';
+import { ActionKind } from './findingActions';
+import { FindingKind } from './findingKinds';
+import { TONES } from './findingTraits';
 import { linkSchema } from './link';
 
 /** @public */
@@ -86,9 +88,12 @@ export type Incident = {
   freight: string[];
   /** The release for whose whole duration the incident stays open. */
   release?: string;
-  /** For an approval, the users who were notified. Absent before the first time. */
+  /** For an approval, the users who were notified. For an alarm, the keys of its incidents. */
   notified?: string[];
   startedAt: string;
-  /** Only a downtime is stored after its end, for the delivery metrics. */
+  /** Only a downtime and an alarm are stored after their end. */
   endedAt?: string;
 };
+
+/** The key of the incident in which a stage is down. The delivery metrics read it. */
+export const DOWNTIME = 'unhealthy';

@@ -1,5 +1,6 @@
 export * from './administration';
 export * from './clearance';
+export * from './completeSnapshot';
 export * from './condition';
 export * from './decision';
 export * from './desiredState';
@@ -7,7 +8,17 @@ export * from './environment';
 export * from './event';
 export type { Fields, Schema } from './fields';
 export * from './finding';
+export * from './findingActions';
 export * from './findingKinds';
+export {
+  type CauseKind,
+  type ExplanationStatus,
+  type NotificationKind,
+  type ProblemEnd,
+  type RootCauseKind,
+  type StageTone,
+  TONES,
+} from './findingTraits';
 export * from './landing';
 export * from './freight';
 export * from './gates';

@@ -48,8 +48,7 @@ export function planCancellations(context: PassContext): PassChanges {
       rollbackCancelled(context, promotion, members),
     ].find(Boolean);
     if (ending) {
-      const outcome = 'was aborted before it started';
-      stopPromotion(context, changes, promotion, ending, outcome);
+      stopPromotion(context, changes, promotion, ending);
     }
   }
   return changes;

@@ -1,12 +1,12 @@
 import { Decider } from '../rules/decision';
-import { PipelineSnapshot } from '../model';
+import { CompleteSnapshot, PipelineSnapshot } from '../model';
 
 /**
  * Input of one planner in a pass. Each planner gets a fresh context that
  * includes the changes planned so far.
  */
 export interface PassContext {
-  snapshot: PipelineSnapshot;
+  snapshot: CompleteSnapshot;
   now: Date;
   newId: () => string;
   decide: Decider;

@@ -7,7 +7,7 @@ import { listReleases } from '../execution/releases';
 import { stageFacts } from '../findings/stageFacts';
 import { findSuspects } from '../findings/suspects';
 import { toInstant, toMillis } from '../lib/time/instant';
-import { PipelineSnapshot, Stage, TargetReport, TargetState } from '../model';
+import { CompleteSnapshot, Stage, TargetReport, TargetState } from '../model';
 
 /**
  * Returns the states of a stage's targets as they count for a deployment. A
@@ -15,7 +15,7 @@ import { PipelineSnapshot, Stage, TargetReport, TargetState } from '../model';
  * grace period, or while the failure is older or another workload's.
  */
 export function withoutDeferredFailures(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   stage: Stage,
   targets: TargetState[],
   now: Date,
@@ -25,7 +25,7 @@ export function withoutDeferredFailures(
     if (!since) {
       return report;
     }
-    const facts = stageFacts({ ...snapshot, waits: [] }, stage);
+    const facts = stageFacts(snapshot, stage);
     const release = listReleases(facts).find(
       it => it.landing && it.subject.freight.includes(freight),
     );
@@ -50,7 +50,7 @@ export function withoutDeferredFailures(
 }
 
 /** Returns when the grace periods of unhealthy deployments end. */
-export function findDeferralEnds(snapshot: PipelineSnapshot, now: Date) {
+export function findDeferralEnds(snapshot: CompleteSnapshot, now: Date) {
   return snapshot.pipeline.stages.flatMap(stage =>
     targetStatesOf(stage, snapshot.targets)
       .flatMap(state => allReports(state))
@@ -61,6 +61,6 @@ export function findDeferralEnds(snapshot: PipelineSnapshot, now: Date) {
   );
 }
 
-function findGraceEnd(snapshot: PipelineSnapshot, stage: Stage, since: string) {
+function findGraceEnd(snapshot: CompleteSnapshot, stage: Stage, since: string) {
   return toMillis(since) + (healthGracePeriod(snapshot, stage) ?? 0);
 }

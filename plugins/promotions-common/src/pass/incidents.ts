@@ -1,12 +1,13 @@
+import { listOpenAlarms } from '../findings/alarms';
 import { Draft } from '../findings/Draft';
 import { detailsOf } from '../findings/explanations';
 import { nextIncidents } from '../findings/incidents';
-import { stageLinks } from '../findings/links';
 import { stageFacts } from '../findings/stageFacts';
 import { completeFinding, draftFindings } from '../findings/stageFindings';
-import { Incident, KnownFinding, PipelineSnapshot, Wait } from '../model';
+import { CompleteSnapshot, Incident, KnownFinding, Wait } from '../model';
+import { describeRemoval } from '../rules/decision';
+import { collectAdviceFacts } from './adviceFacts';
 import { datedWaits, nextApprovalIncidents } from './approvers';
-import { findRollbackDue, rollbackOffer } from './rollback';
 
 /**
  * A finding to notify, with the details that it explains.
@@ -23,20 +24,34 @@ export type FindingNotification = {
   to?: string[];
 };
 
+/**
+ * The end of notified problems.
+ *
+ * @ignore Only the deprecated `Pass` refers to it.
+ */
+export type Resolution = {
+  stage: string;
+  /** The `endsWith` of their findings. */
+  ends: string[];
+  /** The state of the stage now. */
+  message: string;
+};
+
 /** The key of the incident that a migration stores, to mark the time of the upgrade. */
 const UPGRADE = 'upgrade';
 
 /** Finds the findings that newly need a person, and records them as incidents. */
-export function planIncidents<S extends PipelineSnapshot>(
+export function planIncidents<S extends CompleteSnapshot>(
   snapshot: S,
   waits: readonly Wait[],
   now: Date,
 ) {
   const { incidents: stored, pipeline, upSince } = snapshot;
   const notifications: FindingNotification[] = [];
+  const resolutions: Resolution[] = [];
   const recheckAt: string[] = [];
   if (!stored) {
-    return { snapshot, notifications, recheckAt };
+    return { snapshot, notifications, resolutions, recheckAt };
   }
   const upgrade = stored.find(({ key }) => key === UPGRADE);
   const incidents: Incident[] = upgrade ? [upgrade] : [];
@@ -70,6 +85,20 @@ export function planIncidents<S extends PipelineSnapshot>(
       });
     }
     recheckAt.push(...next.recheckAt);
+    if (next.notify.length + next.resolved.length === 0) {
+      continue;
+    }
+    const shown = { ...facts, ...collectAdviceFacts({ snapshot, stage, now }) };
+    const complete = (draft: Draft) => completeFinding(draft, shown, findings);
+    if (next.resolved.length > 0) {
+      const { summary, needs, actions } = complete(findings[0]);
+      const action = needs !== 'nobody' && actions.at(0)?.text;
+      resolutions.push({
+        stage: stage.name,
+        ends: next.resolved,
+        message: action ? `${summary} ${action}` : summary,
+      });
+    }
     for (const finding of next.notify) {
       // Every stage that takes an origin directly has its findings.
       const { origin } = finding.cause;
@@ -79,12 +108,7 @@ export function planIncidents<S extends PipelineSnapshot>(
       ) {
         continue;
       }
-      const offer = rollbackOffer({ snapshot, stage, now });
-      const links = stageLinks(snapshot, stage);
-      const rollbackDueAt = findRollbackDue(snapshot, stage);
-      const shown = { ...facts, ...offer, rollbackDueAt, links };
-      const complete = (draft: Draft) =>
-        completeFinding(draft, shown, findings);
+
       notifications.push({
         stage: stage.name,
         finding: complete(finding),
@@ -95,5 +119,22 @@ export function planIncidents<S extends PipelineSnapshot>(
       });
     }
   }
-  return { snapshot: { ...snapshot, incidents }, notifications, recheckAt };
+  for (const stage of new Set(stored.map(it => it.stage))) {
+    const ends = listOpenAlarms(stored.filter(it => it.stage === stage));
+    if (ends.length > 0 && !pipeline.stages.some(it => it.name === stage)) {
+      resolutions.push({
+        stage,
+        ends,
+        message: `${describeRemoval(pipeline, {
+          stage,
+        })} It is no longer watched.`,
+      });
+    }
+  }
+  return {
+    snapshot: { ...snapshot, incidents },
+    notifications,
+    resolutions,
+    recheckAt,
+  };
 }

@@ -1,15 +1,17 @@
+export { collectAdviceFacts } from './adviceFacts';
 export * from './changes';
 export * from './checks';
 export * from './context';
 export { withoutDeferredFailures } from './deferredFailures';
 export * from './events';
 export * from './gates';
-export type { FindingNotification } from './incidents';
+export type { FindingNotification, Resolution } from './incidents';
 export { withLanding } from './landings';
 export * from './planPass';
 export * from './promotionName';
 export * from './promotions';
 export * from './redeployment';
+export { planArchived } from './removals';
 export * from './requests';
 export * from './reruns';
 export * from './rollback';

@@ -15,7 +15,7 @@ import { StageFacts, stageFacts } from '../findings/stageFacts';
 import { findSuspects } from '../findings/suspects';
 import { own } from '../lib/own';
 import { toMillis } from '../lib/time/instant';
-import { HealthFailure, Landing, PipelineSnapshot, Promotion } from '../model';
+import { CompleteSnapshot, HealthFailure, Landing, Promotion } from '../model';
 
 /**
  * Stores how far a running promotion has landed. When it lands, this records
@@ -23,7 +23,7 @@ import { HealthFailure, Landing, PipelineSnapshot, Promotion } from '../model';
  *
  * @param snapshot - Its conditions must be those from before the change at hand.
  */
-export function withLanding<S extends PipelineSnapshot>(
+export function withLanding<S extends CompleteSnapshot>(
   snapshot: S,
   promotion: Promotion,
   steps: LandedSteps | undefined,
@@ -41,10 +41,7 @@ export function withLanding<S extends PipelineSnapshot>(
     return replaceLanding(snapshot, promotion.id, updated);
   }
   const others = snapshot.promotions.filter(({ id }) => id !== promotion.id);
-  const facts = stageFacts(
-    { ...snapshot, promotions: others, waits: [] },
-    stage,
-  );
+  const facts = stageFacts({ ...snapshot, promotions: others }, stage);
   const replaced = listReleases(facts).find(
     ({ landing, subject }) =>
       landing &&
@@ -90,7 +87,7 @@ export function withLanding<S extends PipelineSnapshot>(
 }
 
 /** Follows the failures that the present releases found when they landed. */
-export function trackLandings<S extends PipelineSnapshot>(
+export function trackLandings<S extends CompleteSnapshot>(
   snapshot: S,
   now: Date,
 ): S {
@@ -154,7 +151,7 @@ function findInitialSuspect(
 }
 
 /** Returns the same snapshot if nothing changes. */
-function replaceLanding<S extends PipelineSnapshot>(
+function replaceLanding<S extends CompleteSnapshot>(
   snapshot: S,
   id: string,
   landing: Landing | undefined,

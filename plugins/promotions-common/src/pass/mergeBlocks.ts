@@ -1,12 +1,12 @@
 import { findAwaitedPullRequests } from '../execution/steps/pullRequests';
-import { PipelineSnapshot } from '../model';
+import { CompleteSnapshot } from '../model';
 import { mergeBlockers } from '../rules/decision';
 
 /**
  * Records what blocks the merge of each promotion that waits for one, so that
  * findings show it and a change wakes the waiting step.
  */
-export function planMergeBlocks<S extends PipelineSnapshot>(
+export function planMergeBlocks<S extends CompleteSnapshot>(
   snapshot: S,
   now: Date,
 ): { snapshot: S; recheckAt: string[] } {

@@ -17,11 +17,7 @@ export function planObjections(context: PassContext): PassChanges {
     if (objection) {
       const message = stopReason(objection);
       const ending = { abortRequestedBy: ENGINE_ACTOR, message };
-      const outcome =
-        promotion.phase === 'Pending'
-          ? 'was aborted before it started'
-          : 'was stopped';
-      stopPromotion(context, changes, promotion, ending, outcome);
+      stopPromotion(context, changes, promotion, ending);
     }
   }
   return changes;

@@ -283,7 +283,7 @@ describe('a pass', () => {
     ]);
   });
 
-  it('explains a pending promotion to a removed stage', () => {
+  it('ends a pending promotion to a removed stage', () => {
     const snapshot = line({
       freight: [someFreight('f1')],
       promotions: [aPromotion('qa', 'f1', 'Pending')],
@@ -292,9 +292,8 @@ describe('a pass', () => {
     expect(changes.promotionsUpdated).toMatchObject([
       {
         id: 'promotion-qa-f1',
-        message: expect.stringContaining(
-          'Stage qa no longer accepts promotions',
-        ),
+        phase: 'Aborted',
+        message: 'qa was removed from the pipeline.',
       },
     ]);
     expect(
@@ -312,9 +311,10 @@ describe('a pass', () => {
     expect(pass(snapshot).changes.promotionsUpdated).toEqual([
       {
         id: 'promotion-gate-f1',
-        message: expect.stringContaining(
-          'Stage gate no longer accepts promotions',
-        ),
+        phase: 'Aborted',
+        abortRequestedBy: 'promotions',
+        finishedAt: NOW.toISOString(),
+        message: 'gate no longer deploys anything.',
       },
     ]);
   });

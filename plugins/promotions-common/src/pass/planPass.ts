@@ -1,9 +1,16 @@
+import { planRemovals } from './removals';
 import { followHealthChecks } from './state/healthChecks';
 import { followOrigins, retireOrigins } from './state/origins';
 import { createDecider } from '../rules/decision';
 import { HistoryLookup } from './deployments';
 import { hasNewFailure } from './deployments/unresolved';
-import { isLiveRequest, PipelineSnapshot, Stage, Wait } from '../model';
+import {
+  isLiveRequest,
+  PipelineSnapshot,
+  Stage,
+  Wait,
+  withDefaultFacts,
+} from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { planDueChecks } from './dueChecks';
 import { planAutomatic } from './automatic';
@@ -21,7 +28,7 @@ import { planControlFlow } from './controlFlow';
 import { findDeferralEnds } from './deferredFailures';
 import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
 import { planExpiry } from './expiry';
-import { FindingNotification, planIncidents } from './incidents';
+import { FindingNotification, planIncidents, Resolution } from './incidents';
 import { trackLandings } from './landings';
 import { planObjections } from './objections';
 import { planMergeBlocks } from './mergeBlocks';
@@ -52,6 +59,7 @@ const PLANNERS = [
   planStageRuns,
   planPausedTasks,
   planControlFlow,
+  planRemovals,
   planCancellations,
   planObjections,
   planRollback,
@@ -71,6 +79,8 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   questions: HistoryLookup[];
   /** The findings that newly need a person. */
   notifications?: FindingNotification[];
+  /** The notified problems that have ended. */
+  resolutions?: Resolution[];
   /** The stages whose setup blocks their next promotion. */
   awaitingSetup?: Stage[];
 }
@@ -97,7 +107,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
 }): Pass<S> {
   const { now, newId, takenAliases } = options;
   let snapshot = followHealthChecks(
-    followOrigins(options.snapshot, now.toISOString()),
+    followOrigins(withDefaultFacts(options.snapshot), now.toISOString()),
   );
   let changes = noChanges();
   const context = (): PassContext => ({
@@ -180,6 +190,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
     changes,
     snapshot: incidents.snapshot,
     notifications: incidents.notifications,
+    resolutions: incidents.resolutions,
     ...(more || isReassessed || (hasNewProblem && hasSuccessor(snapshot))
       ? { wakeAt: now.toISOString() }
       : nextWake(context(), watched, recheckAt)),

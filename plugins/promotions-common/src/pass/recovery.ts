@@ -1,30 +1,28 @@
-import { DOWN } from '../findings/Draft';
+import { Draft } from '../findings/Draft';
 import { stageFacts } from '../findings/stageFacts';
 import { draftFindings } from '../findings/stageFindings';
 import { compareInstants } from '../lib/time/instant';
-import {
-  FindingKind,
-  PipelineSnapshot,
-  Promotion,
-  RequestStatus,
-} from '../model';
+import { CompleteSnapshot, Promotion, RequestStatus } from '../model';
+import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { isRollbackPromotion, rolledBackBy } from '../rules/rollbackMarks';
 
-/** The problems that can end by themselves. */
-const TRANSIENT: FindingKind[] = [...DOWN, 'notHealthyYet', 'stalled'];
+/** Whether the problem can end by itself. */
+function isTransient({ kind }: Draft): boolean {
+  return FINDINGS[kind].endsWith === 'recovery' || kind === 'stalled';
+}
 
 /** Neither a failure nor unknown health is a recovery. */
-const UNRECOVERED: FindingKind[] = [
-  ...TRANSIENT,
-  'healthUnknown',
-  'deployFailed',
-  'verificationFailed',
-  'tasksFailed',
-];
+function isUnrecovered(finding: Draft): boolean {
+  return (
+    isTransient(finding) ||
+    isInGroup(finding, 'failedRun') ||
+    finding.kind === 'healthUnknown'
+  );
+}
 
 /** Follows the problem for which a user has requested a rollback. */
 export function trackRecovery(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   promotion: Promotion,
   now: Date,
 ): Pick<RequestStatus, 'hadProblem' | 'recoveredAt'> {
@@ -41,13 +39,13 @@ export function trackRecovery(
   }
   // A request can stall too, which says nothing about the stage.
   const promotions = snapshot.promotions.filter(it => it.phase !== 'Pending');
-  const facts = stageFacts({ ...snapshot, promotions, waits: [] }, stage);
-  const kinds = draftFindings(facts, now).map(({ kind }) => kind);
+  const facts = stageFacts({ ...snapshot, promotions }, stage);
+  const findings = draftFindings(facts, now);
   if (isNew) {
-    return kinds.some(it => TRANSIENT.includes(it)) ? { hadProblem: true } : {};
+    return findings.some(isTransient) ? { hadProblem: true } : {};
   }
   const hasRecovered =
-    !kinds.some(it => UNRECOVERED.includes(it)) &&
+    !findings.some(isUnrecovered) &&
     rolledBackBy(promotion).every(id =>
       facts.current.some(({ freight }) => freight === id),
     );
@@ -57,7 +55,7 @@ export function trackRecovery(
 
 /** An approval or an override after the recovery confirms the rollback. */
 export function isOutdatedByRecovery(
-  { approvals, overrides }: PipelineSnapshot,
+  { approvals, overrides }: CompleteSnapshot,
   { stage, freight }: Promotion,
   recoveredAt: string | undefined,
 ): boolean {

@@ -1,9 +1,9 @@
 import { withCause, personName } from '../lib/sentences';
 import { compareInstants } from '../lib/time/instant';
 import {
+  CompleteSnapshot,
   Decision,
   isControlFlow,
-  PipelineSnapshot,
   Promotion,
   RequestStatus,
   Requirement,
@@ -40,7 +40,7 @@ type Verdict = Pick<RequestStatus, 'state' | 'requirements' | 'outdatedBy'> & {
 
 /** Derives the state of a pending promotion, with its decision for the requester. */
 export function assessRequest(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   promotion: Promotion,
   now: Date,
 ): RequestAssessment {
@@ -92,7 +92,7 @@ export function assessRequest(
  *
  * @param stage - Optional. Defaults to all stages.
  */
-export function withRequestStates<S extends PipelineSnapshot>(
+export function withRequestStates<S extends CompleteSnapshot>(
   snapshot: S,
   now: Date,
   stage?: string,
@@ -118,7 +118,7 @@ export function withRequestStates<S extends PipelineSnapshot>(
 
 /** Returns the state of a request that cannot start, whatever its decision. */
 function whySuspended(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   promotion: Promotion,
   plan: PlanToRun | undefined,
   recoveredAt: string | undefined,
@@ -147,7 +147,7 @@ function whySuspended(
 }
 
 function fromDecision(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   promotion: Promotion,
   decision: Decision,
 ): Verdict {
@@ -220,7 +220,7 @@ function lastRejectionAt(open: Requirement[]): string | undefined {
 }
 
 /** A new version, or one that a policy promotes, can wait for a freeze to end. */
-function asksForOverride(snapshot: PipelineSnapshot, promotion: Promotion) {
+function asksForOverride(snapshot: CompleteSnapshot, promotion: Promotion) {
   return !isAutomaticPromotion(promotion) && isRecovery(snapshot, promotion);
 }
 
@@ -228,7 +228,7 @@ function asksForOverride(snapshot: PipelineSnapshot, promotion: Promotion) {
  * Whether a promotion repairs its stage: it is a rollback or a retry, or it
  * repeats a version that was promoted to the stage or is in its desired state.
  */
-function isRecovery(snapshot: PipelineSnapshot, promotion: Promotion): boolean {
+function isRecovery(snapshot: CompleteSnapshot, promotion: Promotion): boolean {
   const { stage: name, freight, rollback, rollbackOf, retryOf } = promotion;
   const isInStage = (id: string) =>
     snapshot.current.some(it => it.stage === name && it.freight === id) ||
@@ -244,7 +244,7 @@ function isRecovery(snapshot: PipelineSnapshot, promotion: Promotion): boolean {
  * rules.
  */
 export function hasStageMoved(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   { stage: name, environment }: Promotion,
 ): boolean {
   const stage = snapshot.pipeline.stages.find(each => each.name === name);

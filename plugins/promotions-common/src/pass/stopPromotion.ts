@@ -11,14 +11,17 @@ export type Ending = Required<Pick<Promotion, 'abortRequestedBy' | 'message'>>;
  * @param outcome - Follows the promotion's name in the timeline.
  */
 export function stopPromotion(
-  { snapshot, now }: PassContext,
+  { snapshot, now }: Pick<PassContext, 'snapshot' | 'now'>,
   changes: PassChanges,
   promotion: Promotion,
   ending: Ending,
-  outcome: string,
+  outcome = promotion.phase === 'Pending'
+    ? 'was aborted before it started'
+    : 'was stopped',
 ) {
   const { id, stage, freight, phase } = promotion;
   const at = now.toISOString();
+
   const name = promotionName(snapshot, promotion);
   changes.promotionsUpdated.push({
     id,

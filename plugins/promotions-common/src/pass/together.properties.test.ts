@@ -116,7 +116,7 @@ function originOf(id: string) {
 type Check = (planned: ReturnType<typeof pass>, now: Date) => void;
 
 function runScenario(scenario: ScenarioEvent[], check?: Check) {
-  return scenario.reduce((snapshot, what, n) => {
+  return scenario.reduce<PipelineSnapshot>((snapshot, what, n) => {
     const now = later(n * MINUTE);
     const planned = pass(applyEvent(snapshot, what, now.toISOString()), now);
     check?.(planned, now);

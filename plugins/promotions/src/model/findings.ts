@@ -24,6 +24,7 @@ const BUTTONS = {
   rerunTasks: 'rerunTasks',
   retry: 'retry',
   abort: 'abort',
+  endRunning: 'abort',
   merge: 'merge',
   resolveConflict: 'merge',
   overrideMergeBlock: 'allowMerge',
@@ -61,7 +62,9 @@ export function buttonActions(stage: BoardStage): ButtonAction[] {
 export function adviceBesideButtons(finding: Finding): string | undefined {
   const kind = finding.actions.at(0)?.kind ?? '';
   return !Object.hasOwn(BUTTONS, kind) ||
-    ['redeploy', 'resolveConflict', 'chooseVersion'].includes(kind)
+    ['redeploy', 'resolveConflict', 'chooseVersion', 'endRunning'].includes(
+      kind,
+    )
     ? adviceOf(finding)
     : undefined;
 }

@@ -29,6 +29,8 @@ export class Team {
   readonly outcomes: Outcomes;
   /** An action that a person has read, and performs after the next happening. */
   delayed?: () => Promise<unknown>;
+  /** The message of each request that the engine has refused. */
+  readonly refusals: string[] = [];
   #defect?: Defect;
 
   constructor(readonly backend: Backend, readonly setup: Setup) {
@@ -90,7 +92,7 @@ export class Team {
     options?: { rollback: boolean },
   ): Promise<Promotion | undefined> {
     const response = await this.outcomes.as(by, () =>
-      unlessRefused(() => world.request(version, options)),
+      this.unlessRefused(() => world.request(version, options)),
     );
     await this.settle();
     return response?.promotion;
@@ -124,15 +126,16 @@ export class Team {
       // A write for one stage can start work in the other.
     }
   }
-}
 
-export async function unlessRefused<T>(request: () => Promise<T>) {
-  try {
-    return await request();
-  } catch (error) {
-    if (!/^(PromotionRefused|Conflict)Error$/.test((error as Error).name)) {
-      throw error;
+  async unlessRefused<T>(request: () => Promise<T>) {
+    try {
+      return await request();
+    } catch (error) {
+      if (!/^(PromotionRefused|Conflict)Error$/.test((error as Error).name)) {
+        throw error;
+      }
+      this.refusals.push(String(error));
+      return undefined;
     }
-    return undefined;
   }
 }

@@ -1,6 +1,7 @@
 import { aFreeze } from '@promotions/testkit/engine';
 import { StageCause, Symptom } from '../causes';
 import { World } from '../World';
+import { removeFor } from './edits';
 import { abort, endCause, merge, readAdvice, resume, rollBack } from './people';
 import { Team } from './Team';
 
@@ -108,6 +109,9 @@ export const HAPPENINGS: Record<string, [number, Happening]> = {
   'a person merges': [5, merge],
   'a person resumes automation': [2, resume],
   'a freeze begins or ends': [1, toggleFreeze],
+  'the last stage is removed for a minute': [1, removeFor('stage', 1)],
+  'the component is missing for a minute': [1, removeFor('pipeline', 1)],
+  'the component is missing for an hour': [1, removeFor('pipeline', 60)],
   'a minute passes': [2, team => team.wait(1.1)],
   'twelve minutes pass': [6, team => team.wait(12)],
   'a day passes': [1, team => team.wait(25 * 60)],

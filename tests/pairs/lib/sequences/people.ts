@@ -9,7 +9,7 @@ import { ADA } from '@promotions/testkit/engine';
 import { StageCause } from '../causes';
 import { World } from '../World';
 import { Requester } from './Outcomes';
-import { Team, unlessRefused } from './Team';
+import { Team } from './Team';
 
 type Action = Finding['actions'][number] & { by: Requester };
 type Perform = (team: Team, world: World, action: Action) => Promise<unknown>;
@@ -68,7 +68,7 @@ const promote: Perform = (team, world, action) =>
 const wait: Perform = team => team.wait(6);
 
 /** An action that is missing here is a task, and changes nothing by itself. */
-const ACTIONS: Partial<Record<ActionKind, Perform>> = {
+export const ACTIONS: Partial<Record<ActionKind, Perform>> = {
   rollBack: (team, world, action) =>
     team.request(world, world.versionOf(action), action.by, { rollback: true }),
   keep: promote,
@@ -87,7 +87,10 @@ const ACTIONS: Partial<Record<ActionKind, Perform>> = {
       engine.rerun(runId!, { phase: 'verification' }, ADA),
     ),
   abort,
+  endRunning: abort,
   merge,
+  awaitRollback: wait,
+  wait,
   resume,
   releaseFixAndResume: async (team, world) => {
     await team.build('fixed');
@@ -112,7 +115,9 @@ export async function readAdvice(
   const action = needsAttention(first) ? first.actions.at(0) : undefined;
   const perform = action && ACTIONS[action.kind as ActionKind];
   return async () => {
-    await unlessRefused(async () => perform?.(team, world, { ...action!, by }));
+    await team.unlessRefused(async () =>
+      perform?.(team, world, { ...action!, by }),
+    );
     await team.settle();
   };
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { Backend, MINUTE, NEXT, STAGE } from '../Backend';
+import { checkClosure, findWayOut } from './ending';
 import { HAPPENINGS } from './happenings';
 import { Setup, Team } from './Team';
 
@@ -67,6 +68,10 @@ export async function play(backend: Backend, { setup, steps }: Sequence) {
     }
     await team.wait(6);
     team.outcomes.check();
+    for (const world of team.worlds) {
+      await findWayOut(team, world);
+    }
+    await checkClosure(team);
   });
   return team.outcomes;
 }

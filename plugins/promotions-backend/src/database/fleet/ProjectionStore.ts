@@ -1,9 +1,9 @@
 import { Knex } from 'knex';
 import { Database } from '../database';
 import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
-import { toJson } from '../sql/rows';
-import { readSources, RowSource } from '../pipelines/sources';
-import { Projected } from './types';
+import { fromJson, fromOptionalJson, toJson } from '../sql/rows';
+
+import { Projected, RowSource } from './types';
 
 /** Number of pipelines read and written per batch. */
 const BATCH_SIZE = 100;
@@ -62,8 +62,56 @@ export class ProjectionStore {
     );
   }
 
-  read(ids: string[]): Promise<RowSource[]> {
-    return this.database.read(tx => readSources(tx, ids));
+  /** Reads the identity of pipelines, sorted by ID, with their stored rows. */
+  async read(ids: string[]): Promise<RowSource[]> {
+    const rows = await this.database.single(async tx =>
+      tx('pipelines as p')
+        .leftJoin('fleet_rows as r', {
+          'r.pipeline_id': 'p.id',
+          'r.revision': 'p.revision',
+        })
+        .where(keyIn(tx, 'p.id', ids))
+        .orderBy('p.id')
+        .select(
+          'p.id',
+          'p.entity_ref',
+          'p.revision',
+          'p.state',
+          'p.entity',
+          'r.content',
+        ),
+    );
+    return rows.map(({ id, revision, state, ...row }) => ({
+      id,
+      revision,
+      state,
+      entityRef: row.entity_ref,
+      entity: fromJson(row.entity),
+      stored: fromOptionalJson(row.content),
+    }));
+  }
+
+  /** Counts, for each freight, the newer freight of its origin that is not withdrawn. */
+  async countNewer(
+    pipelineId: string,
+    ids: string[],
+  ): Promise<Map<string, number>> {
+    const rows: Array<{ id: string; newer: string | number }> =
+      await this.database.single(async tx =>
+        tx('freight as f')
+          .where('f.pipeline_id', pipelineId)
+          .where(keyIn(tx, 'f.id', ids))
+          .select(
+            'f.id',
+            tx('freight as n')
+              .whereRaw('n.pipeline_id = f.pipeline_id and n.origin = f.origin')
+              .whereRaw('(n.sort_key, n.id) > (f.sort_key, f.id)')
+              .whereNull('n.withdrawn')
+              .count()
+              .as('newer'),
+          ),
+      );
+    return new Map(rows.map(({ id, newer }) => [id, Number(newer)]));
   }
 
   /**

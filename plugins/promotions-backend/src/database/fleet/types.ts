@@ -1,6 +1,8 @@
+import { Entity } from '@backstage/catalog-model';
 import {
   MatrixCurrent,
   MatrixStage,
+  PipelineSummary,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 
@@ -67,4 +69,12 @@ export interface Projected {
     names: string;
     facets: FacetValue[];
   };
+}
+
+/** What a row needs besides the stages, which a pipeline without a valid document lacks. */
+export interface RowSource
+  extends Pick<PipelineSummary, 'id' | 'entityRef' | 'revision' | 'state'> {
+  entity: Partial<Entity>;
+  /** The row that is stored for this revision. */
+  stored?: FleetPipeline;
 }

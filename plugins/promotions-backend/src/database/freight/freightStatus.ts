@@ -37,7 +37,7 @@ type StatusParts = Record<
  */
 export function selectStatus(
   tx: Knex,
-  pipelineId: string | string[],
+  pipelineId: string,
   freight: string[] | undefined,
 ): StatusParts {
   return {
@@ -52,21 +52,6 @@ export function selectStatus(
     liftedRejections: liftedRejections.of(tx, pipelineId, freight),
     rollbackMarks: rollbackMarks.of(tx, pipelineId, freight),
   };
-}
-
-/** Reads the status of freight in several pipelines. Its rows have `pipeline_id`. */
-export function readStatusRows(
-  tx: Knex,
-  pipelines: string[],
-  freight: string[],
-) {
-  const parts = Object.entries(selectStatus(tx, pipelines, freight)).map(
-    ([name, { columns, rows }]) => [
-      name,
-      { columns: ['pipeline_id', ...columns], rows },
-    ],
-  );
-  return readBatch<StatusParts>(tx, Object.fromEntries(parts));
 }
 
 /** Adds the per-stage status to each freight, in one query. */

@@ -1,6 +1,5 @@
 import { Knex } from 'knex';
 import { Selection } from '../sql/batchedReads';
-import { keyIn } from '../sql/dialect';
 import {
   compact,
   fromJson,
@@ -79,13 +78,10 @@ export async function readSubscriptions(
 }
 
 /** Selects the columns that explain why subscriptions discover no freight. */
-export function selectNotes(
-  tx: Knex,
-  pipelineIds: string[],
-): Selection<NotesRow> {
+export function selectNotes(tx: Knex, pipelineId: string): Selection<NotesRow> {
   return {
     columns: NOTE_COLUMNS,
-    rows: tx('subscriptions').where(keyIn(tx, 'pipeline_id', pipelineIds)),
+    rows: tx('subscriptions').where({ pipeline_id: pipelineId }),
   };
 }
 

@@ -9,18 +9,15 @@ import { Selection } from '../sql/batchedReads';
  * How long an expired override is retained. After that it appears only in the
  * timeline.
  */
-const RETENTION_MS = 7 * 24 * 60 * 60 * 1000;
+export const OVERRIDE_RETENTION_MS = 7 * 24 * 60 * 60 * 1000;
 
-/**
- * Selects the overrides within the retention period. The period is measured
- * from the pipeline's last change, so no clock is needed.
- */
+/** Selects the overrides that expire after a time. */
 export function selectOverrides(
   tx: Knex,
-  pipeline: { id: string; updated_at: Millis },
+  pipelineId: string,
+  since: Millis,
 ): Selection<Row> {
-  const { columns, rows } = overrides.of(tx, pipeline.id);
-  const since = Number(pipeline.updated_at) - RETENTION_MS;
+  const { columns, rows } = overrides.of(tx, pipelineId);
   return { columns, rows: rows.where('expires_at', '>', since) };
 }
 
@@ -50,7 +47,7 @@ export function oldOverrides(
 ): Knex.QueryBuilder {
   return tx(overrides.name)
     .where({ pipeline_id: pipelineId })
-    .where('expires_at', '<=', now.getTime() - RETENTION_MS);
+    .where('expires_at', '<=', now.getTime() - OVERRIDE_RETENTION_MS);
 }
 
 /**

@@ -3,7 +3,7 @@ import {
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { writeOutbox } from '../outbox/outbox';
+import { resolutionAlert, writeOutbox } from '../outbox/outbox';
 import { isSubscribed } from '../pipelines/originNotes';
 import { keyIn } from '../sql/dialect';
 import { fromJson, Millis } from '../sql/rows';
@@ -90,7 +90,28 @@ export async function syncOutages(
   const stored = rows.map(row => row.name);
   const ended = stored.filter(name => !systems.includes(name));
   if (ended.length > 0) {
-    await tx('outages').where(keyIn(tx, 'name', ended)).delete();
+    const deleted = await tx('outages')
+      .where(keyIn(tx, 'name', ended))
+      .delete()
+      .returning(['name', 'pipeline_id']);
+    await writeOutbox(
+      tx,
+      deleted.flatMap(({ name, pipeline_id: pipelineId }) => {
+        const resolution = {
+          stage: '',
+          ends: [`outage/${name}`],
+          message: 'No pipeline is affected any more.',
+        };
+        return pipelineId
+          ? {
+              pipelineId,
+              entries: [],
+              alerts: [resolutionAlert(resolution, now)],
+            }
+          : [];
+      }),
+      now,
+    );
   }
   for (const name of systems.filter(it => !stored.includes(it))) {
     await tx('outages')
@@ -119,7 +140,7 @@ export async function saveOutageAlert(
   const claimed = await tx('outages')
     .where({ name: system })
     .whereRaw('(notified_at is null or notified_at < ?)', [since])
-    .update({ notified_at: now.getTime() });
+    .update({ notified_at: now.getTime(), pipeline_id: pipelineId });
   if (claimed > 0) {
     await writeOutbox(tx, [{ pipelineId, entries: [], alerts: [alert] }], now);
   }

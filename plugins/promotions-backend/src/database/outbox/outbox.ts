@@ -2,6 +2,7 @@ import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import {
   FindingNotification,
   promotionOfRun,
+  Resolution,
   TypedTimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
@@ -17,7 +18,7 @@ import {
   toIso,
   toJson,
 } from '../sql/rows';
-import { OutboxEntry } from '../types';
+import { OutboxEntry, PipelineChanges } from '../types';
 import { queueInsert } from '../sql/batchedInserts';
 import { Alert, OutboxMessage, toMessage } from '../types/outboxMessages';
 import { lockExclusively } from '../sql/advisoryLocks';
@@ -41,7 +42,8 @@ interface OutboxRow {
 type ClaimedRow = OutboxRow & { entity_ref: string | null };
 
 /** The outbound effects of a pipeline change. */
-interface Outgoing {
+interface Outgoing
+  extends Pick<PipelineChanges, 'resolutions' | 'stagesWithFindings'> {
   pipelineId: string;
   /** Entries that were appended to the timeline. */
   entries: TypedTimelineEntry[];
@@ -75,6 +77,8 @@ function rowsOf(
     entries,
     released = [],
     findings = [],
+    resolutions = [],
+    stagesWithFindings,
     alerts = [],
     isQuiet = false,
   }: Outgoing,
@@ -95,17 +99,57 @@ function rowsOf(
     reached: null,
     is_quiet: isQuiet,
   });
+  const hasFindings = (stage?: string) =>
+    !stage || (stagesWithFindings?.includes(stage) ?? true);
   return [
     ...entries.map(entry =>
-      row('timeline', { ...toMessage(entry), hasFindings: true }),
+      row('timeline', {
+        ...toMessage(entry),
+        ...(hasFindings(entry.stage) && { hasFindings: true }),
+      }),
     ),
     ...[
-      ...releaseEndings(released, now),
+      ...withResolutions(releaseEndings(released, now), resolutions, now),
       ...findings.map(finding => findingAlert(finding, now)),
       ...alerts,
     ].map(alert => row('notification', { ...alert, id: newId(now) })),
     ...(isQuiet ? [] : [row('signal')]),
   ];
+}
+
+/** Notifications are sent in any order, so a success carries the resolution of its stage. */
+function withResolutions(
+  endings: Alert[],
+  resolutions: Resolution[],
+  now: Date,
+): Alert[] {
+  const all = [...endings];
+  for (const { stage, ...resolves } of resolutions) {
+    const success = all.find(
+      it => it.kind === 'release.succeeded' && it.stage === stage,
+    );
+    if (success) {
+      success.resolves = resolves;
+    } else {
+      all.push(resolutionAlert({ stage, ...resolves }, now));
+    }
+  }
+  return all;
+}
+
+export function resolutionAlert(
+  { stage, ...resolves }: Resolution,
+  now: Date,
+): Alert {
+  const at = now.toISOString();
+  return {
+    at,
+    kind: 'problem.resolved',
+    actor: 'promotions',
+    stage,
+    message: '',
+    resolves,
+  };
 }
 
 function findingAlert(

@@ -33,10 +33,11 @@ export async function readDeclared(
 ): Promise<DeclaredPipeline[]> {
   const rows = await tx<PipelineRow>('pipelines')
     .where(keyIn(tx, 'id', ids))
-    .select('id', 'declared', 'document', 'entity');
-  return rows.map(({ id, declared, document, entity }) => ({
+    .select('id', 'declared', 'document', 'entity', 'state');
+  return rows.map(({ id, declared, document, entity, state }) => ({
     id,
     declared,
+    ...(state === 'Archived' && { isArchived: true }),
     pipeline: fromOptionalJson<Pipeline>(document),
     entity: fromJson<Record<string, unknown>>(entity),
   }));

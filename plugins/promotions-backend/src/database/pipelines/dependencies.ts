@@ -9,7 +9,7 @@ import {
   replacedIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { readSources } from './sources';
+import { readVersionRecords } from './versionRecords';
 import { HAS_RENAMED_STAGE } from './stageRenames';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
@@ -227,7 +227,8 @@ async function readLast(
   const reverted = rows.flatMap(it =>
     it.outside_rollback ? it.pipeline_id : [],
   );
-  const sources = reverted.length > 0 ? await readSources(tx, reverted) : [];
+  const sources =
+    reverted.length > 0 ? await readVersionRecords(tx, reverted) : [];
   const heldAfter = (row: LastRow): HeldVersions => {
     const freight = fromJson<string[]>(row.freight);
     const source = sources.find(({ id }) => id === row.pipeline_id);

@@ -17,6 +17,7 @@ import { isPostgres, keyIn } from '../sql/dialect';
 import { reorderIfChanged } from '../freight/freightOrder';
 import { markDue } from '../scheduling/due';
 import { deleteObsoleteConditions } from '../conditions/obsoleteConditions';
+import { IN_FLIGHT } from '../tables/promotions';
 import { identityColumns, isContinuable, releaseRef } from './identityColumns';
 import { newId } from '../sql/ids';
 import { writeOutbox } from '../outbox/outbox';
@@ -368,7 +369,7 @@ function brokenMessage(after: PipelineRow): string {
 /**
  * Archives the entity's pipelines that are not in `keepRefs`, appends
  * `pipeline.archived` to their timelines, and returns how many there were. Only
- * their waits are deleted. Archived pipelines are never due.
+ * their waits are deleted. An archived pipeline is due only to end its promotions.
  */
 export async function archivePipelines(
   tx: Knex,
@@ -390,6 +391,11 @@ export async function archivePipelines(
   await lockPipelines(tx, [...dependents, ...before.map(({ id }) => id)]);
   const gone = (await find().forUpdate()).filter(isGone);
   for (const { id } of gone) {
+    const open = await tx('promotions')
+      .where({ pipeline_id: id })
+      .whereRaw(IN_FLIGHT)
+      .first('id');
+    markDue(tx, open ? [{ kind: 'pipeline', id }] : []);
     // Waits are recomputed if the pipeline is restored.
     await tx('waits').where({ pipeline_id: id }).delete();
     await tx<PipelineRow>('pipelines')
@@ -398,7 +404,7 @@ export async function archivePipelines(
         state: 'Archived',
         archived_at: now.getTime(),
         updated_at: now.getTime(),
-        wake_at: null,
+        wake_at: open ? now.getTime() : null,
         revision: tx.raw('revision + 1'),
       });
     await recordTimelineEntry(tx, id, now, {

@@ -3,16 +3,14 @@ import {
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
-import { groupBy } from '../../lib/groupBy';
 import {
   NotesRow,
   readSubscriptionNotes,
   replaceSubscriptions,
-  selectNotes,
   SubscriptionNotes,
   toNotes,
 } from '../freight/subscriptions';
-import { readBatch, sortedBy } from '../sql/batchedReads';
+import { sortedBy } from '../sql/batchedReads';
 import { compact } from '../sql/rows';
 import { SubscriptionState } from '../types';
 import { wakePipelines } from './pipelineLinks';
@@ -65,27 +63,6 @@ export function originNotesOf(
 export function toOriginNotes(pipeline: Origins, rows: NotesRow[]) {
   const states = sortedBy(rows, ['origin', 'position']).map(toNotes);
   return originNotesOf(pipeline, states);
-}
-
-/**
- * Reads the notes of many pipelines in one query.
- *
- * @param pipelines - the documents, by pipeline ID
- * @returns the notes by pipeline ID. A pipeline without any may be absent.
- */
-export async function readOriginNotes(
-  tx: Knex,
-  pipelines: ReadonlyMap<string, Origins>,
-): Promise<Map<string, OriginNote[]>> {
-  const { notes } = await readBatch(tx, {
-    notes: selectNotes(tx, [...pipelines.keys()]),
-  });
-  return new Map(
-    groupBy(notes, row => row.pipeline_id).map(rows => {
-      const id = rows[0].pipeline_id;
-      return [id, toOriginNotes(pipelines.get(id)!, rows)];
-    }),
-  );
 }
 
 /**

@@ -156,7 +156,6 @@ export async function duePipelines(
   limit: number,
 ): Promise<string[]> {
   const due = tx('pipelines')
-    .whereNull('archived_at')
     .where('wake_at', '<=', now.getTime())
     .select('id', 'wake_at as since')
     .unionAll(pendingEvents(tx).select('p.id', 'e.received_at as since'));
@@ -175,7 +174,6 @@ export async function nextWakeAt(
   after?: Date,
 ): Promise<string | undefined> {
   const query = tx<PipelineRow>('pipelines')
-    .whereNull('archived_at')
     .whereNotNull('wake_at')
     .orderBy('wake_at');
   if (after) {

@@ -28,6 +28,7 @@ const STAGE_TABLES = [
   ...Object.values(TABLES)
     .filter(({ columns }) => columns.includes('stage'))
     .map(({ name }) => name),
+  'alarms',
   'archive',
   'condition_transitions',
   'deployments',

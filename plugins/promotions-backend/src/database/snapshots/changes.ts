@@ -173,6 +173,8 @@ async function writeChanges(
         entries,
         released,
         findings: changes.notifications,
+        resolutions: changes.resolutions,
+        stagesWithFindings: changes.stagesWithFindings,
       },
     ],
     now,

@@ -10,7 +10,7 @@ import {
   toUnresolvedFailures,
 } from '../events/reports';
 import { freezes, policies as policyTable } from '../administration/rules';
-import { selectOverrides } from '../gates/overrides';
+import { OVERRIDE_RETENTION_MS, selectOverrides } from '../gates/overrides';
 import { SUMMARY_COLUMNS, toSummary } from '../pipelines/pipelines';
 import { readPlanParts } from '../gates/planParts';
 import { selectLocks, toLocks } from '../gates/locks';
@@ -63,9 +63,8 @@ const DECISION_COLUMNS = [
   'expiry_at',
   'rests_until',
   'unchecked',
+  'archived_at',
 ] as const;
-
-const HOUR_MS = 3_600_000;
 
 type DecisionRow = Pick<PipelineRow, (typeof DECISION_COLUMNS)[number]>;
 
@@ -120,26 +119,12 @@ export async function readSnapshot(
     (partial && options.recent) || Infinity,
     freightLimit,
   );
-  // Rounded, so that the cached SQL outlasts a write.
-  const updatedAt = Math.floor(Number(row.updated_at) / HOUR_MS) * HOUR_MS;
+  // Measured from the pipeline's last change, so that no clock is needed.
+  const overridesSince = String(Number(row.updated_at) - OVERRIDE_RETENTION_MS);
   const first = await readCachedBatch(
     tx,
-    { name: ['state', id, recent], inputs: [updatedAt] },
-    () => ({
-      current: selectCurrent(tx, id),
-      events: selectPendingEvents(tx, id),
-      failures: selectUnresolvedFailures(tx, id),
-      inFlight: selectInFlight(tx, id),
-      targets: TABLES.targets.of(tx, id),
-      waits: TABLES.waits.of(tx, id),
-      notes: selectNotes(tx, [id]),
-      ...selectFacts(tx, { id, updated_at: updatedAt }),
-      policies: policyTable.select(tx),
-      freezes: freezes.select(tx),
-      environments: selectEnvironments(tx),
-      origins: selectOrigins(tx, id, recent),
-      unindexed: selectUnindexed(tx, id),
-    }),
+    { id, recent, overridesSince },
+    selectState,
   );
   const isWhole = first.origins.every(({ omitted }) => omitted === null);
   const isPartial = !isWhole && recent < freightLimit;
@@ -156,19 +141,17 @@ export async function readSnapshot(
     events.length > 0 ||
     inFlight.some(({ phase }) => phase === 'Running') ||
     targets.some(({ freight }) => freight === undefined);
-  const originNotes = toOriginNotes(pipeline, first.notes);
+
   const state = {
     pipelineId: id,
     pipeline,
     current,
     events,
-    ...(first.failures.length > 0 && {
-      unresolvedFailures: toUnresolvedFailures(first.failures),
-    }),
+    unresolvedFailures: toUnresolvedFailures(first.failures),
     targets,
     waits: TABLES.waits.fromRows(first.waits),
     ...toFacts(first),
-    ...(originNotes.length > 0 && { originNotes }),
+    originNotes: toOriginNotes(pipeline, first.notes),
     ...(needsPublished && { left: await readPromotedRevisions(tx, id) }),
   };
   const selection = isWhole
@@ -182,27 +165,17 @@ export async function readSnapshot(
   const entity = fromJson<Record<string, unknown>>(row.entity);
   const gateInputs = { ...options, pipeline, entity, policies };
   const stays = [
-    ...current.map(({ stage, freight }) => ({ stage, freight })),
+    ...current.map(({ stage, freight }) => [stage, freight]),
     ...inFlight.flatMap(({ stage, freight }) =>
-      freight.map(item => ({ stage, freight: item })),
+      freight.map(item => [stage, item]),
     ),
   ];
   const locks = lockNamesOf(gateInputs);
-  const key = {
-    name: ['freight', id, recent],
-    inputs: [freightIds, stages, stays, locks],
-  };
-  const rows = await readCachedBatch(tx, key, () => ({
-    freight: selectFreightRows(tx, id, freightIds),
-    ...selectStatus(tx, id, freightIds),
-    approvals: TABLES.approvals.of(tx, id, freightIds),
-    ...selectActiveSteps(tx, id),
-    runs: selectRuns(tx, id, stages, freightIds),
-    tasks: selectTasks(tx, id),
-    ended: selectFinished(tx, id, stages, freightIds),
-    earlierStays: selectEarlierStays(tx, id, stays),
-    locks: selectLocks(tx, id, locks),
-  }));
+  const rows = await readCachedBatch(
+    tx,
+    { id, freightIds, stages, stays, locks },
+    selectHistory,
+  );
   const newestFirst = sortedBy(rows.freight, ['sort_key', 'id']).reverse();
   const freight = await runInSlices(
     toWithStatus(await runInSlices(mapInSlices(newestFirst, toFreight)), rows),
@@ -219,6 +192,7 @@ export async function readSnapshot(
         restsUntil: toOptionalIso(row.rests_until ?? null) ?? null,
       }),
     entityRef: row.entity_ref,
+    archivedAt: toOptionalIso(row.archived_at),
     revision: row.revision,
     ...(row.resembles && { unconfirmed: true }),
     ...(row.unchecked && { unchecked: true }),
@@ -249,6 +223,56 @@ export async function readSnapshot(
     allFreezes: freezes.fromRows(first.freezes),
     environments: toEnvironments(first.environments),
     isWhole,
+  };
+}
+
+function selectState(
+  tx: Knex,
+  {
+    id,
+    recent,
+    overridesSince,
+  }: { id: string; recent: number; overridesSince: string },
+) {
+  return {
+    current: selectCurrent(tx, id),
+    events: selectPendingEvents(tx, id),
+    failures: selectUnresolvedFailures(tx, id),
+    inFlight: selectInFlight(tx, id),
+    targets: TABLES.targets.of(tx, id),
+    waits: TABLES.waits.of(tx, id),
+    notes: selectNotes(tx, id),
+    ...selectFacts(tx, id),
+    overrides: selectOverrides(tx, id, overridesSince),
+    policies: policyTable.select(tx),
+    freezes: freezes.select(tx),
+    environments: selectEnvironments(tx),
+    origins: selectOrigins(tx, id, recent),
+    unindexed: selectUnindexed(tx, id),
+  };
+}
+
+function selectHistory(
+  tx: Knex,
+  inputs: {
+    id: string;
+    freightIds: string[] | undefined;
+    stages: string[];
+    stays: string[][];
+    locks: string[];
+  },
+) {
+  const { id, freightIds, stages, stays, locks } = inputs;
+  return {
+    freight: selectFreightRows(tx, id, freightIds),
+    ...selectStatus(tx, id, freightIds),
+    approvals: TABLES.approvals.of(tx, id, freightIds),
+    ...selectActiveSteps(tx, id),
+    runs: selectRuns(tx, id, stages, freightIds),
+    tasks: selectTasks(tx, id),
+    ended: selectFinished(tx, id, stages, freightIds),
+    earlierStays: selectEarlierStays(tx, id, stays),
+    locks: selectLocks(tx, id, locks),
   };
 }
 
@@ -313,12 +337,9 @@ type StageFact = Exclude<FactName, 'approvals'>;
 
 const STAGE_FACTS = FACT_NAMES.filter(name => name !== 'approvals');
 
-function selectFacts(tx: Knex, row: Pick<DecisionRow, 'id' | 'updated_at'>) {
-  const parts = STAGE_FACTS.map(name => [name, TABLES[name].of(tx, row.id)]);
-  return {
-    ...(Object.fromEntries(parts) as Record<StageFact, Selection<Row>>),
-    overrides: selectOverrides(tx, row),
-  };
+function selectFacts(tx: Knex, id: string) {
+  const parts = STAGE_FACTS.map(name => [name, TABLES[name].of(tx, id)]);
+  return Object.fromEntries(parts) as Record<StageFact, Selection<Row>>;
 }
 
 function toFacts(rows: Record<StageFact, Row[]>) {

@@ -29,10 +29,11 @@ interface Batch extends CompiledQuery {
   names: string[];
 }
 
-/** The latest batch of each name. */
-const batches = new Cache<{ inputs: string; batch: Batch }>();
-/** Lets the batches of all pipelines share one copy of their SQL. */
-const sqlTexts = new Cache<string>();
+/** An input of a cached batch. A number is part of its SQL. */
+type Input = string | string[] | string[][] | number | undefined;
+
+/** `slots` has, for each binding, its index among those of the inputs, or -1. */
+const batches = new Cache<Batch & { slots: number[] }>();
 
 /**
  * Reads several selections in one query, because round trips dominate the cost
@@ -49,27 +50,61 @@ export async function readBatch<
  * Like `readBatch`, but reuses the SQL, because Knex takes longer to build a
  * large batch than the database takes to run it.
  *
- * @param key - everything that the selections depend on. New `inputs` replace
- * the cached batch with that `name`, because earlier ones do not recur.
+ * @param select - is called with placeholders for the inputs. It must depend on
+ * nothing else, and may only bind them, or check whether they are absent or empty.
  */
 export async function readCachedBatch<
+  Inputs extends Record<string, Input>,
   Parts extends { [Name in keyof Parts]: AnySelection },
 >(
   tx: Knex,
-  key: { name: unknown[]; inputs: unknown[] },
-  select: () => Parts,
+  inputs: Inputs,
+  select: (tx: Knex, inputs: Inputs) => Parts,
 ): Promise<RowsOf<Parts>> {
-  const name = JSON.stringify([isPostgres(tx), key.name]);
-  const inputs = JSON.stringify(key.inputs);
-  const cached = batches.get(name);
-  if (cached?.inputs === inputs) {
-    return runBatch(tx, cached.batch);
+  const placeholders = Object.fromEntries(
+    Object.entries(inputs).map(([name, it]) => [name, toPlaceholder(name, it)]),
+  );
+  const key = JSON.stringify([isPostgres(tx), select.name, placeholders]);
+  let batch = batches.get(key);
+  if (!batch) {
+    const compiled = compileBatch(tx, select(tx, placeholders as Inputs));
+    const known = toBindings(placeholders).map(it => JSON.stringify(it));
+    batch = {
+      ...compiled,
+      slots: compiled.bindings.map(it => known.indexOf(JSON.stringify(it))),
+    };
+    batches.set(key, batch, estimateBytes(batch));
   }
-  const batch = compileBatch(tx, select());
-  batch.sql = sqlTexts.get(batch.sql) ?? batch.sql;
-  sqlTexts.set(batch.sql, batch.sql, 0);
-  batches.set(name, { inputs, batch }, estimateBytes([inputs, batch.bindings]));
-  return runBatch(tx, batch);
+  const { slots } = batch;
+  const values = toBindings(inputs);
+  return runBatch(tx, {
+    ...batch,
+    bindings: batch.bindings.map((it, n) => values[slots[n]] ?? it),
+  });
+}
+
+function toPlaceholder(name: string, input: Input): Input {
+  if (!Array.isArray(input)) {
+    return typeof input === 'string' ? `$${name}` : input;
+  }
+  return input
+    .slice(0, 1)
+    .map(first =>
+      Array.isArray(first) ? first.map((_, n) => `$${name}.${n}`) : `$${name}`,
+    ) as Input;
+}
+
+/** Lists the forms in which `keyIn`, `tableOfKeys` and `tableOfRows` bind the inputs. */
+function toBindings(inputs: Record<string, Input>): Knex.Value[] {
+  return Object.values(inputs).flatMap<Knex.Value>(input => {
+    if (!Array.isArray(input)) {
+      return input ?? [];
+    }
+    const columns = Array.isArray(input[0])
+      ? input[0].map((_, n) => input.map(row => row[n]))
+      : [input as string[]];
+    return [JSON.stringify(input), ...columns];
+  });
 }
 
 function compileBatch(tx: Knex, parts: object): Batch {

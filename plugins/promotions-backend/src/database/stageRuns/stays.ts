@@ -49,16 +49,12 @@ interface EarlierRow {
 export function selectEarlierStays(
   tx: Knex,
   pipelineId: string,
-  places: Array<{ stage: string; freight: string }>,
+  /** Pairs of a stage and a freight ID. */
+  places: string[][],
 ): Selection<EarlierRow> {
   const rows = forEachRow(
     tx,
-    tableOfRows(
-      tx,
-      'places',
-      ['place', 'freight'],
-      places.map(({ stage, freight }) => [stage, freight]),
-    ),
+    tableOfRows(tx, 'places', ['place', 'freight'], places),
     stays.name,
     tx.raw('pipeline_id = ? and freight_id = freight and stage = place', [
       pipelineId,

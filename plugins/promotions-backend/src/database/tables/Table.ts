@@ -116,20 +116,12 @@ export class Table<Item extends object> {
   }
 
   /**
-   * Selects the rows of one or several pipelines.
+   * Selects the rows of a pipeline.
    *
    * @param freight - freight IDs; defaults to all freight
    */
-  of(
-    tx: Knex,
-    pipelineId: string | string[],
-    freight?: string[],
-  ): Selection<Row> {
-    const rows = tx(this.name).where(
-      Array.isArray(pipelineId)
-        ? keyIn(tx, 'pipeline_id', pipelineId)
-        : { pipeline_id: pipelineId },
-    );
+  of(tx: Knex, pipelineId: string, freight?: string[]): Selection<Row> {
+    const rows = tx(this.name).where({ pipeline_id: pipelineId });
     return {
       columns: this.columns,
       rows: freight ? rows.where(keyIn(tx, 'freight_id', freight)) : rows,

@@ -8,6 +8,7 @@ import {
   Appended,
   FindingNotification,
   PromotionFacts,
+  Resolution,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ForgeDeployment } from '@promotions/backstage-plugin-promotions-node';
 import type { TableChanges } from '../tables';
@@ -35,6 +36,9 @@ export interface PipelineChanges extends TableChanges {
   finalStages?: string[];
   /** The findings that newly need a person. */
   notifications?: FindingNotification[];
+  resolutions?: Resolution[];
+  /** The timeline notifies the failures of other stages. Defaults to all. */
+  stagesWithFindings?: string[];
   forgeReports?: ForgeReports;
   /** Plans that new approvals, overrides and requests refer to. */
   planParts?: StoredPlanPart[];

@@ -3,6 +3,7 @@ import {
   ByKind,
   EntryFields,
   FindingNotification,
+  Resolution,
   TimelineData,
   TimelineKind,
   TypedTimelineEntry,
@@ -39,6 +40,7 @@ export type ForwardedData = {
 /** The data of each kind of message that is not on the timeline. */
 interface AlertData {
   finding: Omit<FindingNotification, 'stage'>;
+  'problem.resolved': undefined;
   'release.succeeded': undefined;
   'release.superseded': undefined;
   // Only versions before 1.2 write these five.
@@ -51,11 +53,14 @@ interface AlertData {
   'system.unavailable': {
     notification: NotificationSendOptions;
     audiences: string[];
+    /** Absent before version 1.3. */
+    system?: string;
   };
 }
 
 /** A message that only notifies users, and is not published as an event. */
-export type Alert = EntryFields & ByKind<AlertData>;
+export type Alert = EntryFields &
+  ByKind<AlertData> & { resolves?: Omit<Resolution, 'stage'> };
 
 /** A timeline entry with only its forwarded data. */
 export type TimelineMessage = { id: string } & EntryFields &

@@ -9,8 +9,8 @@ import {
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  CompleteSnapshot,
   PipelineSnapshot,
-  Wait,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
@@ -19,8 +19,17 @@ import {
  * configuration and the catalog.
  */
 export type StoredSnapshot = Omit<
-  PipelineSnapshot,
-  'autoPromotion' | 'autoRollback' | 'mandatoryGates' | 'freezes' | 'people'
+  CompleteSnapshot,
+  | 'autoPromotion'
+  | 'autoRollback'
+  | 'mandatoryGates'
+  | 'freezes'
+  | 'people'
+  | 'overrideContacts'
+  | 'passiveSteps'
+  | 'pausedSince'
+  | 'releaseDefaults'
+  | 'setupProblems'
 > & {
   /** All stored policies, in evaluation order. */
   policies: Policy[];
@@ -28,8 +37,7 @@ export type StoredSnapshot = Omit<
   allFreezes: Freeze[];
   /** All stored environments, strictest last. */
   environments: Environment[];
-  /** The pipeline's waits, as last written. */
-  waits: Wait[];
+
   summary: PipelineSummary;
   /** When the pipeline is next due, or null if nothing is scheduled. */
   wakeAt: string | null;

@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { Database } from '../database';
-import { readSources } from '../pipelines/sources';
+import { readVersionRecords } from '../pipelines/versionRecords';
 import { keyIn, tableOfRows } from '../sql/dialect';
 import { FreightRow, NEWEST_FIRST, toFreight } from '../freight/freight';
 import { BY_NAME, readPage } from '../sql/paging';
@@ -142,7 +142,13 @@ export class VersionStore {
   /** Reads the records that show whether the freight runs. */
   sources(keys: FreightKey[]) {
     const ids = [...new Set(keys.map(key => key.pipelineId))];
-    return this.database.read(tx => readSources(tx, ids, keys.map(toPair)));
+    return this.database.read(tx =>
+      readVersionRecords(
+        tx,
+        ids,
+        keys.map(key => key.freight),
+      ),
+    );
   }
 
   /**

@@ -6,13 +6,14 @@ import {
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  CompleteSnapshot,
   isFreezeOver,
   ParseGatesOptions,
   PeopleDirectory,
   PipelineSnapshot,
   rulesForEntity,
-  stepApprovals,
   StageRules,
+  stepApprovals,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   factsWithCurrentNames,
@@ -39,8 +40,8 @@ export type ReadOptions = Omit<
 /**
  * A snapshot with the policies, freezes and catalog data that decisions need.
  */
-export type EngineSnapshot = PipelineSnapshot &
-  Pick<StoredSnapshot, 'summary' | 'wakeAt' | 'restsUntil' | 'waits'> &
+export type EngineSnapshot = CompleteSnapshot &
+  Pick<StoredSnapshot, 'summary' | 'wakeAt' | 'restsUntil'> &
   Partial<
     Pick<AssignedPipeline, 'memberships'> &
       Pick<StoredSnapshot, 'isWhole' | 'freightTotal' | 'failuresSince'>
@@ -165,10 +166,11 @@ export async function withRules(
     passiveSteps: [...(registry?.steps.values() ?? [])]
       .filter(step => step.passive)
       .map(step => step.uses),
-    ...(configured.pausedSince && { pausedSince: configured.pausedSince }),
+    pausedSince: configured.pausedSince,
+    setupProblems: {},
     releaseDefaults: configured.releases,
     upSince: configured.upSince,
-    overrideContacts: configured.contacts?.override,
+    overrideContacts: configured.contacts?.override ?? [],
     autoPromotion: byStage('autoPromotion'),
     autoRollback: byStage('autoRollback'),
     mandatoryGates,

@@ -4,6 +4,7 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  CompleteSnapshot,
   hasPlanChanged,
   hasStageMoved,
   isRollbackPromotion,
@@ -45,7 +46,7 @@ export function fulfillingPromotionId(
  * because others may overtake it.
  */
 export function inFlightConflict(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   stage: string,
   members: string[],
   expected: Array<string | null> = [],

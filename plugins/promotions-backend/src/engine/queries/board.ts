@@ -1,13 +1,13 @@
 import { NotFoundError } from '@backstage/errors';
 import {
   Board,
-  BoardStage,
   Decision,
   FreightWithStatus,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   isStale,
+  promotionName,
   requireFreight,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { firstPageOf } from '../../database/freight/freight';
@@ -42,7 +42,7 @@ export async function readBoard(
     return runInSlices(
       buildBoard({
         // The text of a note can change while the snapshot stays cached.
-        snapshot: { ...snapshot, originNotes: discovery.originNotes },
+        snapshot: { ...snapshot, originNotes: discovery.originNotes ?? [] },
         freight: await readBoardFreight(store, snapshot, { limit, cursor }),
         discovery,
         asks: await readAsks(store, snapshot, now()),
@@ -113,7 +113,7 @@ export function* buildBoard(options: {
 }): Generator<void, Board> {
   const { snapshot, freight, discovery, permissions, now } = options;
   const stages = yield* mapInSlices(snapshot.pipeline.stages, stage =>
-    withContacts(buildStage({ ...options, stage }), options.contacts),
+    buildStage({ ...options, stage }),
   );
   const approvals = yield* mapInSlices(snapshot.approvals, approval =>
     isStale(snapshot, approval) ? { ...approval, stale: true } : approval,
@@ -124,6 +124,7 @@ export function* buildBoard(options: {
     origins: snapshot.pipeline.origins.map(origin => origin.name),
     ...discovery,
     stages,
+    ...listStageless(snapshot),
     freight: withApprovals(freight.items, approvals),
     namedFreight: withApprovals(
       namedFreight(stages, freight.items, snapshot.freight),
@@ -134,14 +135,27 @@ export function* buildBoard(options: {
   };
 }
 
-function withContacts(stage: BoardStage, contacts?: Contacts): BoardStage {
-  if (!contacts) {
-    return stage;
-  }
-  const { override, environmentOwnersPromote } = contacts;
-  const owners = environmentOwnersPromote ? stage.environment?.owners : [];
-  const promote = [...new Set([...(owners ?? []), ...contacts.promote])];
-  return { ...stage, contacts: { promote, override } };
+/** Lists the promotions that are still open, although their stage is gone. */
+function listStageless(
+  snapshot: EngineSnapshot,
+): Pick<Board, 'inRemovedStages'> {
+  const inRemovedStages = snapshot.promotions
+    .filter(
+      it =>
+        !it.finishedAt &&
+        !snapshot.pipeline.stages.some(({ name }) => name === it.stage),
+    )
+    .map(it => ({
+      promotionId: it.id,
+      stage: it.stage,
+      message: `${
+        it.stage
+      } was removed from the pipeline, but the ${promotionName(
+        snapshot,
+        it,
+      )} has not ended.`,
+    }));
+  return inRemovedStages.length > 0 ? { inRemovedStages } : {};
 }
 
 /** The board of a pipeline whose document has never been valid. */

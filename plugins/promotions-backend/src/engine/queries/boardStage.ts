@@ -13,10 +13,9 @@ import {
   actualVersionIn,
   AUTOMATION_PAUSED,
   changeLimit,
+  collectAdviceFacts,
   createDecider,
   describeRollbackByHand,
-  findRollbackDue,
-  withoutFileContents,
   hasAutoPromotion,
   hasPromotionEnded,
   instantName,
@@ -32,18 +31,18 @@ import {
   requestFor,
   requireAllFreight,
   returnsTo,
-  rollbackOffer,
   selectCandidates,
   stageFacts,
   stageFailures,
   stageFindings,
   stageGates,
-  stageLinks,
   suggestFreight,
   targetFacts,
   whyManualOnly,
+  withoutFileContents,
   withRequestStates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Contacts } from '../administration/rules';
 import { EngineSnapshot } from '../changePipeline';
 import { withPlanDigest } from '../approvals/reviewedPlans';
 import { BoardPermissions, Viewer } from '../callers';
@@ -55,6 +54,7 @@ export function buildStage(options: {
   snapshot: EngineSnapshot;
   stage: Stage;
   permissions: BoardPermissions;
+  contacts?: Contacts;
   now: Date;
   viewer: Pick<Viewer, 'ref' | 'hidden'>;
   /** The approvals that running steps request, in all stages. */
@@ -89,30 +89,37 @@ export function buildStage(options: {
   const suggestion = controlFlow
     ? undefined
     : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;
-  const offer = controlFlow
-    ? undefined
-    : rollbackOffer({ snapshot, stage, now, actor: viewer.ref });
+  const advice = collectAdviceFacts({
+    snapshot,
+    stage,
+    now,
+    actor: viewer.ref,
+  });
+  const { links = [], rollback, noWayBack } = advice;
   const autoPromotion = controlFlow
     ? passingView({ snapshot, stage, now, hidden })
     : autoPromotionView({ snapshot, stage, now, hidden }, suggestion);
-  const links = stageLinks(snapshot, stage);
+  const { environment } = environmentOf(snapshot, stage);
+  const contacts =
+    options.contacts && findContacts(options.contacts, environment);
   return {
     name: stage.name,
     ...(stage.formerNames && { formerNames: stage.formerNames }),
     description: stage.description,
     labels: stage.labels,
     ...(links.length > 0 && { links }),
-    ...environmentOf(snapshot, stage),
+    ...(environment && { environment }),
+    ...(contacts && { contacts }),
     controlFlow,
     findings: stageFindings(
       {
         ...facts,
-        ...offer,
-        rollbackDueAt: findRollbackDue(snapshot, stage),
+        ...advice,
         isStarved: isStarved(snapshot, stage),
         suggestion,
         autoPromotion,
-        links,
+        permissions: allowed,
+        promoteContacts: contacts?.promote,
       },
       now,
     ),
@@ -148,7 +155,10 @@ export function buildStage(options: {
     holds: facts.holds,
     overrides: overridesInForce(snapshot, stage, now),
     suggestion: suggestion && withPlanDigest(snapshot, suggestion),
-    ...(!controlFlow && { ...offer, ...failuresOf(snapshot, stage) }),
+    ...(!controlFlow && {
+      ...(rollback ? { rollback } : { noWayBack }),
+      ...failuresOf(snapshot, stage),
+    }),
     permissions: allowed,
   };
 }
@@ -200,6 +210,14 @@ function environmentOf(
   const { name, title, color, entityRef, owners } = found.environment;
   const { reason } = found;
   return { environment: { name, title, color, entityRef, owners, reason } };
+}
+
+function findContacts(
+  { promote, override, environmentOwnersPromote }: Contacts,
+  environment: BoardStage['environment'],
+) {
+  const owners = environmentOwnersPromote ? environment?.owners : [];
+  return { promote: [...new Set([...(owners ?? []), ...promote])], override };
 }
 
 function gatesOf(snapshot: EngineSnapshot, stage: Stage): BoardGate[] {

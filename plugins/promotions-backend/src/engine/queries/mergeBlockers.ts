@@ -1,3 +1,4 @@
+import { NotFoundError } from '@backstage/errors';
 import {
   MergeBlocker,
   mergeBlockers,
@@ -16,5 +17,8 @@ export async function readMergeBlockers(
       promotion && mergeBlockers(snapshot, promotion, access.now()).blockers
     );
   });
-  return blockers ?? [];
+  if (!blockers) {
+    throw new NotFoundError(`Promotion ${promotionId} not found.`);
+  }
+  return blockers;
 }

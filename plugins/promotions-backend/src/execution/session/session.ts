@@ -72,6 +72,8 @@ export interface WorkHost {
   promotedRevisions?(pipelineId: string): Promise<PromotedRevision[]>;
   shippedChanges?: StepContext<unknown>['shippedChanges'];
   mergeBlockers?: PushContext['mergeBlockers'];
+  /** Explains what is missing for a promotion. Absent for a rollback, a task and a preview. */
+  whyUndeclared?(): Promise<string | undefined>;
   earlierOutput?(step: StepRecord): Promise<StepRecord['output']>;
   /**
    * Returns the secrets that are currently granted to the pipeline's entity.

@@ -1,5 +1,6 @@
 import { nextAction } from '@promotions/backstage-plugin-promotions-common/engine';
 import { applyAbort, prepareAbortSteps } from './abort';
+import { awaitRules } from './awaitRules';
 import { finish, SessionResult } from './finish';
 import { haltOf, throwIfLost } from '../halt';
 import {
@@ -77,6 +78,10 @@ async function runSteps(
         continue;
       }
       return { phase: 'Running', wakeAt: next.wakeAt };
+    }
+    const wakeAt = await awaitRules(session, next.index);
+    if (wakeAt) {
+      return { phase: 'Running', wakeAt };
     }
     last = next.index;
     await runOrRetryStep(session, last);

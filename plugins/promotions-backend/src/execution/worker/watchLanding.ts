@@ -1,5 +1,6 @@
 import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
 import {
+  awaitsUser,
   CONTROLLER_STEPS,
   findLanding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -9,7 +10,8 @@ import { Work } from '../../engine/work/work';
 /**
  * Returns a function that takes the steps which a session has just stored, and
  * reports whether the engine needs a pass: a promotion that keeps running has
- * published its change, or has begun to wait for a deployment tool.
+ * published its change, has begun to wait for a deployment tool, or has begun
+ * or ended a wait for a person.
  */
 export function watchLanding(work: Work, runners: Registry['steps']) {
   const steps = [...work.steps];
@@ -26,11 +28,14 @@ export function watchLanding(work: Work, runners: Registry['steps']) {
     return isNews ? JSON.stringify([landing.state, waits]) : undefined;
   };
   let reported = summarize();
+  const isWaiting = () =>
+    awaitsUser({ waitingSteps: steps.filter(it => it.state === 'Running') });
   return (stored: StepRecord[]): boolean => {
+    const wasWaiting = isWaiting();
     stored.forEach(step => (steps[step.index] = step));
     const summary = summarize() ?? reported;
     const hasChanged = summary !== reported;
     reported = summary;
-    return hasChanged;
+    return hasChanged || isWaiting() !== wasWaiting;
   };
 }

@@ -6,7 +6,10 @@ import {
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  describeRemoval,
   isPublished,
+  isRollbackPromotion,
+  PIPELINE_ARCHIVED,
   PromotionFacts,
   StoredDesiredState,
   writesOf,
@@ -44,6 +47,7 @@ export interface WorkDependencies {
     Store,
     | 'appendLog'
     | 'markWroteToEnvironment'
+    | 'readDeclared'
     | 'readPromotionChanges'
     | 'readPromotedRevisions'
     | 'saveStepChanges'
@@ -238,6 +242,24 @@ export function workHost(
           ),
       },
     }),
+    ...(lease.kind === 'promotion' &&
+      !isRollbackPromotion(lease.promotion) && {
+        whyUndeclared: async () => {
+          const [stored] = await writeUntilStored(
+            () => store.readDeclared([work.pipelineId]),
+            retryOptions,
+          );
+          const cause =
+            stored?.pipeline && !stored.isArchived
+              ? describeRemoval(stored.pipeline, lease.promotion)
+              : PIPELINE_ARCHIVED;
+          if (cause) {
+            // An earlier pass has let the previous step finish.
+            await engine.reconcile(work.pipelineId);
+          }
+          return cause;
+        },
+      }),
     ...(lease.kind === 'task' && {
       saveProgress: progress => engine.saveTaskProgress(lease, progress),
     }),

@@ -11,11 +11,12 @@ import {
   fleetEnvironment,
   freightVersions,
   isControlFlow,
+  isRunOf,
   overwrittenFreight,
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Caller } from '../../permissions/Caller';
-import { RowSource } from '../../database/pipelines/sources';
+import { StoredVersions } from '../../database/pipelines/versionRecords';
 import { Store } from '../../database/Store';
 import { pageOfVisible } from '../../permissions/visibility/paging';
 import { StoredPlace } from '../../database/versions/VersionStore';
@@ -99,7 +100,11 @@ export async function findVersions(
 }
 
 /** Lists what a stage runs or is deploying, followed by its stored places. */
-function presentIn(source: RowSource, stage: Stage, stored: StoredPlace[]) {
+function presentIn(
+  source: StoredVersions,
+  stage: Stage,
+  stored: StoredPlace[],
+) {
   const inStage = <T extends { stage: string }>(items: T[]) =>
     items.filter(item => item.stage === stage.name);
   const current = inStage(source.current);
@@ -109,8 +114,9 @@ function presentIn(source: RowSource, stage: Stage, stored: StoredPlace[]) {
   };
   const running = actualVersionIn(source, stage)?.freight ?? [];
   const isDeploying =
-    inStage(source.runs).some(run => run.state === 'Progressing') &&
-    !inStage(source.targets).some(it => it.drift && it.expected);
+    inStage(source.openRuns).some(run =>
+      current.some(it => isRunOf(run, it)),
+    ) && !inStage(source.targets).some(it => it.drift && it.expected);
   const overwritten = overwrittenFreight(stage, current, id =>
     source.freight.find(item => item.id === id),
   );

@@ -25,7 +25,7 @@ import { Random } from '../../execution/steps/__testUtils__/random';
 import { ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { migrate } from '../../database/migrations/migrate';
 import { downTo } from '../../database/__testUtils__/migrations';
-import { project } from '../scope/project';
+import { buildRows } from '../scope/rounds';
 import { matrixApi, service, stagesOf } from './__testUtils__/matrixApi';
 
 jest.setTimeout(120_000);
@@ -292,14 +292,17 @@ describeEachDatabase('matrix rows', databases => {
   it('are not overwritten by a slow replica', async () => {
     const api = await setUp(await databases.create());
     const slow = new ProjectionStore(api.store.database);
-    const [old] = await slow.read([api.id]);
+    const [old] = await buildRows(api.access, [api.id], {
+      environments: NO_ENVIRONMENTS,
+      freezes: [],
+    });
     await api.start(api.id, 'dev', '1.0');
     await api.matrix();
     const { basis } = await api.knex('fleet_rows').first();
-    await slow.save(
-      [project(old, { environments: NO_ENVIRONMENTS, freezes: [] })],
-      { core: basis.slice(0, 16), freezes: basis.slice(16) },
-    );
+    await slow.save([old], {
+      core: basis.slice(0, 16),
+      freezes: basis.slice(16),
+    });
     expect(await api.names('state=promoting')).toHaveLength(1);
     expect(await api.knex('fleet_rows').pluck('revision')).not.toEqual([
       old.revision,

@@ -6,6 +6,7 @@ import {
   FleetFilter,
   Freeze,
 } from '@promotions/backstage-plugin-promotions-common';
+import { PipelineAccess } from '../../engine/changePipeline';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
@@ -13,7 +14,6 @@ import { Caller } from '../../permissions/Caller';
 import { Database } from '../../database/database';
 import { freezes as storedFreezes } from '../../database/administration/rules';
 import { FleetStore, FacetFilter } from '../../database/fleet/FleetStore';
-import { ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { VersionStore } from '../../database/versions/VersionStore';
 import { CatchUp } from './CatchUp';
 import { FleetScope } from './FleetScope';
@@ -33,6 +33,7 @@ const CATCH_UP_INTERVAL = { seconds: 10 };
  * Read model of all pipelines that are not archived, for cross-pipeline views.
  */
 export class Fleet {
+  readonly database: Database;
   readonly store: FleetStore;
   readonly projector: CatchUp;
   /** Separate from the projector, so that a new freeze delays no request. */
@@ -43,12 +44,11 @@ export class Fleet {
   readonly #indexer = new CatchUp(() => indexOldFreight(this.#versions));
 
   constructor(
-    readonly database: Database,
+    private readonly access: PipelineAccess,
     readonly environments: EnvironmentCache,
-    private readonly configured: Pick<RowRules, 'releases'> & {
-      freezes: readonly Freeze[];
-    },
   ) {
+    const { database } = access.store;
+    this.database = database;
     this.store = new FleetStore(database);
     this.#versions = new VersionStore(database);
     // Bypass the cache: a replica with stale environments would undo the work
@@ -57,9 +57,11 @@ export class Fleet {
       this.#rowRules(
         environments.from(await database.single(listEnvironments)),
       );
-    const rows = new ProjectionStore(database);
-    this.projector = new CatchUp(() => this.#project(rows, readRules));
-    this.#freezeProjector = new CatchUp(() => projectFreezes(rows, readRules));
+
+    this.projector = new CatchUp(() => this.#project(readRules));
+    this.#freezeProjector = new CatchUp(() =>
+      projectFreezes(access, readRules),
+    );
   }
 
   /** Catches up in the background, so that requests rarely have to wait. */
@@ -145,24 +147,23 @@ export class Fleet {
   /** Returns the configured and stored freezes, whether or not they are active. */
   async freezes(): Promise<Freeze[]> {
     const stored = await this.database.single(storedFreezes.all);
-    return [...this.configured.freezes, ...stored];
+    return [...this.access.configured.freezes, ...stored];
   }
 
-  async *#project(rows: ProjectionStore, readRules: () => Promise<RowRules>) {
-    this.#hasOutdatedFreezes = yield* projectChanges(rows, readRules);
+  async *#project(readRules: () => Promise<RowRules>) {
+    this.#hasOutdatedFreezes = yield* projectChanges(this.access, readRules);
   }
 
   async #rowRules(environments: Environments): Promise<RowRules> {
     const freezes = (await this.freezes()).map(freeze =>
       ruleWithCurrentNames(environments, freeze),
     );
-    const { releases } = this.configured;
-    return { environments, freezes, releases };
+    return { environments, freezes };
   }
 
   async #rebuild(ids: string[]) {
     const rows = await buildRows(
-      new ProjectionStore(this.database),
+      this.access,
       ids,
       await this.#rowRules(await this.environments.current()),
     );

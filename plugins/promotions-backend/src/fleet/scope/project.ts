@@ -6,32 +6,35 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   actualVersionIn,
+  CompleteSnapshot,
   draftFindings,
-  FactSource,
   heldName,
   holdsExactly,
+  isControlFlow,
   isLiveRequest,
   matrixFields,
   needsListing,
   rolledBackBy,
   rulesForEntity,
+  snapshotIndex,
   stageFacts,
-  stagesWithSuggestion,
+  suggestFreight,
   unpromotedInGit,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from '../../outbound/environments/Environments';
 import { partOfRefs } from '../../permissions/CallerRelations';
 import { ownersOf } from '../../permissions/resources';
-import { RowSource } from '../../database/pipelines/sources';
+
 import {
   FleetPipeline,
   FleetStage,
   Projected,
+  RowSource,
 } from '../../database/fleet/types';
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 16;
+export const PROJECTION_VERSION = 17;
 
 /** A list shows one line of a finding's cause. */
 const MAX_CAUSE_LENGTH = 200;
@@ -43,22 +46,20 @@ const SORT_LAST = '~';
 export interface RowRules {
   environments: Environments;
   freezes: Freeze[];
-  releases?: FactSource['releaseDefaults'];
 }
 
 /** Builds a pipeline's fleet row: its display data, sort keys and facets. */
 export function project(
   source: RowSource,
-  { environments, freezes, releases }: RowRules,
+  document: ProjectedDocument | undefined,
+  freezes: Freeze[],
 ): Projected {
-  const { id, revision, entityRef, entity, pipeline: document } = source;
+  const { id, revision, entityRef, entity } = source;
   if (source.state === 'Archived') {
     return { id, revision };
   }
   const entityName = parseEntityRef(entityRef).name;
-  const stages = document
-    ? environments.assign(document, source).pipeline.stages
-    : [];
+
   const type = entity.spec?.type;
   const rulesOf = rulesForEntity({ policies: [], freezes, entity });
   const pipeline: FleetPipeline = {
@@ -75,15 +76,8 @@ export function project(
     type: typeof type === 'string' ? normalizeText(type) : undefined,
     tags: (entity.metadata?.tags ?? []).map(normalizeText),
     broken: source.state === 'Broken',
-    stages: upstreamFirst(stages).map(stage => ({
-      ...projectStage(
-        {
-          ...source,
-          pipeline: { ...document!, stages },
-          releaseDefaults: releases,
-        },
-        stage,
-      ),
+    stages: (document?.stages ?? []).map(stage => ({
+      ...stage,
       freezes: rulesOf(stage).freezes.map(freeze => freeze.id),
     })),
   };
@@ -112,19 +106,67 @@ export function project(
   };
 }
 
-function projectStage(
-  source: RowSource & FactSource,
+type ProjectedDocument = Pick<FleetPipeline, 'name' | 'title' | 'stages'>;
+
+/** @param ranks - the number of newer freight, for the freight that stages hold */
+export function projectDocument(
+  snapshot: CompleteSnapshot,
+  ranks: ReadonlyMap<string, number>,
+  now: Date,
+): ProjectedDocument {
+  const { name, title, stages } = snapshot.pipeline;
+  // The arrow does not justify reading more than the recent freight.
+  const recent = snapshot.gaps ? { ...snapshot, gaps: undefined } : snapshot;
+  return {
+    name,
+    title,
+    stages: upstreamFirst(stages).map(stage => ({
+      ...projectStage(snapshot, stage, ranks, now),
+      stagesWithSuggestion: locateSuggestion(recent, stage, now),
+    })),
+  };
+}
+
+/**
+ * Returns the stages that show the suggested freight: the stage itself if the
+ * freight has reached it, and otherwise those that run it.
+ */
+function locateSuggestion(
+  snapshot: CompleteSnapshot,
   stage: Stage,
+  now: Date,
+): string[] {
+  // The arrow would lead to a version that is already requested, or refused.
+  const hasApprovalWait = snapshot.waits.some(
+    it => it.stage === stage.name && it.kind === 'approval',
+  );
+  const next =
+    !hasApprovalWait &&
+    !isControlFlow(stage) &&
+    suggestFreight({ snapshot, stage, now });
+  if (!next || next.current) {
+    return [];
+  }
+  return snapshotIndex(snapshot).reaching(stage)(next.freight)
+    ? [stage.name]
+    : Object.keys(next.freight.status.currentlyIn);
+}
+
+function projectStage(
+  source: CompleteSnapshot,
+  stage: Stage,
+  ranks: ReadonlyMap<string, number>,
+  now: Date,
 ): FleetStage {
   const { name, labels, environment, formerNames } = stage;
   const named = (ids: string[]) =>
     source.freight
       .filter(({ id }) => ids.includes(id))
-      .sort((a, b) => a.newer - b.newer)
+
       .map(item => ({ freight: item.id, version: freightVersion(item) }));
   const facts = stageFacts(source, stage);
   // A pass changes the pipeline when time alone changes a finding.
-  const findings = draftFindings(facts, source.updatedAt);
+  const findings = draftFindings(facts, now);
   const fields = matrixFields(findings);
   const { promotion, lastSuccess, overwritten } = facts;
   const current = facts.current.filter(
@@ -144,10 +186,6 @@ function projectStage(
       .filter(({ request }) => request?.state === 'needsOverride')
       .map(({ freight }) => freight[0]),
   ];
-  // The arrow would lead to a version that is already requested, or refused.
-  const hasApprovalWait = source.waits.some(
-    it => it.stage === name && it.kind === 'approval',
-  );
   return {
     name,
     labels,
@@ -182,7 +220,7 @@ function projectStage(
           origin,
           since,
           colorIndex: item.colorIndex,
-          newer: item.newer,
+          newer: ranks.get(freight) ?? 0,
         })),
     ),
     ...(actual &&
@@ -191,12 +229,10 @@ function projectStage(
           version: heldName(source, actual),
           ranks: source.freight
             .filter(({ id }) => actual.freight.includes(id))
-            .map(({ origin, newer }) => ({ origin, newer })),
+            .map(({ id, origin }) => ({ origin, newer: ranks.get(id) ?? 0 })),
         },
       }),
-    stagesWithSuggestion: hasApprovalWait
-      ? []
-      : stagesWithSuggestion(source, stage),
+
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
     waiting: named(waiting),

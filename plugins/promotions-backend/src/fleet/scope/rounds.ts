@@ -1,9 +1,16 @@
 import { createHash } from 'node:crypto';
+import { setImmediate } from 'node:timers/promises';
 import { Basis, ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { Projected } from '../../database/fleet/types';
+import { listHeldFreight } from '../../database/pipelines/versionRecords';
 import { VersionStore } from '../../database/versions/VersionStore';
-import { mapInSlices, runInSlices } from '../../lib/timeSlices';
-import { project, PROJECTION_VERSION, RowRules } from './project';
+import { PipelineAccess, queryPipeline } from '../../engine/changePipeline';
+import {
+  project,
+  projectDocument,
+  PROJECTION_VERSION,
+  RowRules,
+} from './project';
 
 /**
  * Rebuilds stale rows, except those in which only the freezes are outdated.
@@ -13,37 +20,43 @@ import { project, PROJECTION_VERSION, RowRules } from './project';
  * @returns whether {@link projectFreezes} may have rows to rebuild
  */
 export async function* projectChanges(
-  store: ProjectionStore,
+  access: PipelineAccess,
   readRules: () => Promise<RowRules>,
 ): AsyncGenerator<void, boolean> {
+  const store = new ProjectionStore(access.store.database);
   const rules = await readRules();
   const basis = basisOf(rules);
-  yield* rebuild(store, store.changed(), rules);
+  const build = (ids: string[]) => buildRows(access, ids, rules);
+  yield* rebuild(store, store.changed(), basis, build);
   const outdated = await store.outdatedPart(basis);
   if (outdated === 'core') {
-    yield* rebuild(store, store.outdated(basis, 'core'), rules);
+    yield* rebuild(store, store.outdated(basis, 'core'), basis, build);
   }
   return outdated !== undefined;
 }
 
 /** Rebuilds the rows that were built with other freezes. */
 export async function* projectFreezes(
-  store: ProjectionStore,
+  access: PipelineAccess,
   readRules: () => Promise<RowRules>,
 ): AsyncGenerator<void> {
+  const store = new ProjectionStore(access.store.database);
   const rules = await readRules();
-  yield* rebuild(store, store.outdated(basisOf(rules), 'freezes'), rules);
+  const basis = basisOf(rules);
+  yield* rebuild(store, store.outdated(basis, 'freezes'), basis, ids =>
+    buildRows(access, ids, rules, { reusesStages: true }),
+  );
 }
 
 async function* rebuild(
   store: ProjectionStore,
   batches: AsyncIterable<string[]>,
-  rules: RowRules,
+  basis: Basis,
+  build: (ids: string[]) => Promise<Projected[]>,
 ): AsyncGenerator<void> {
-  const basis = basisOf(rules);
   for await (const ids of batches) {
     yield;
-    await store.save(await buildRows(store, ids, rules), basis);
+    await store.save(await build(ids), basis);
   }
 }
 
@@ -72,14 +85,34 @@ function digest(value: unknown): string {
     .slice(0, 16);
 }
 
-/** Builds rows from the current state of the pipelines without storing them. */
+/**
+ * Builds rows from the snapshots that the board and the pass read, without
+ * storing them. A snapshot can be newer than its row's revision, never older.
+ */
 export async function buildRows(
-  store: ProjectionStore,
+  access: PipelineAccess,
   ids: string[],
-  rules: RowRules,
+  { freezes }: RowRules,
+  { reusesStages = false } = {},
 ): Promise<Projected[]> {
-  const sources = await store.read(ids);
-  return runInSlices(mapInSlices(sources, source => project(source, rules)));
+  const store = new ProjectionStore(access.store.database);
+  // Setup checks call other systems, and no row shows their results.
+  const load = (id: string) =>
+    queryPipeline({ ...access, setup: undefined }, id, async snapshot =>
+      projectDocument(
+        snapshot,
+        await store.countNewer(id, listHeldFreight(snapshot)),
+        access.now(),
+      ),
+    );
+  const rows: Projected[] = [];
+  for (const source of await store.read(ids)) {
+    const document = (reusesStages && source.stored) || (await load(source.id));
+    rows.push(project(source, document, freezes));
+    // SQLite is synchronous, so yield to the event loop.
+    await setImmediate();
+  }
+  return rows;
 }
 
 /**

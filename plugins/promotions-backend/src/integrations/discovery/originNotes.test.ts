@@ -1,6 +1,5 @@
 import { HostError } from '@promotions/backstage-plugin-promotions-node/engine';
 import { describeEachDatabase } from '@promotions/testkit/databases';
-import { readOriginNotes } from '../../database/pipelines/originNotes';
 import { readSnapshot } from '../../engine/changePipeline';
 import { setUp } from './__testUtils__/setUp';
 
@@ -12,19 +11,8 @@ describeEachDatabase('a failing origin', databases => {
       const before = await readSnapshot(access, id);
       engine.enqueued.length = 0;
       await poll({ images });
-      const {
-        revision,
-        originNotes = [],
-        pipeline,
-      } = await readSnapshot(access, id);
-      const batch = await readOriginNotes(
-        engine.knex,
-        new Map([[id, pipeline]]),
-      );
-      expect([batch.get(id), await notes()]).toEqual([
-        originNotes,
-        originNotes,
-      ]);
+      const { revision, originNotes } = await readSnapshot(access, id);
+      expect(await notes()).toEqual(originNotes);
       expect(engine.enqueued).toHaveLength(revision - before.revision);
       return [revision - before.revision, ...originNotes];
     };

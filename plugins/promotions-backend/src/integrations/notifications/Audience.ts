@@ -15,6 +15,8 @@ export interface Audience {
   /** Stored with each message that was delivered to this audience. */
   id: string;
   kinds: readonly NotificationKind[];
+  /** Whether each user has their own messages, which later ones replace. */
+  isInbox?: boolean;
   /** Filters messages by entity and environment. Defaults to all. */
   follows?(context: MessageContext): boolean;
   /** @throws if the delivery should be retried */

@@ -5,8 +5,15 @@ import {
 import { promotionOfRun } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { Store } from '../../database/Store';
+import { Alarms } from './Alarms';
 import { Audience, MessageContext } from './Audience';
-import { asksApprovers, NotificationKind, notificationKind } from './kinds';
+import {
+  asksApprovers,
+  findAlarmEnd,
+  findResolution,
+  NotificationKind,
+  notificationKind,
+} from './kinds';
 import { messageFor } from './messages';
 import { sendToAll } from './sendToAll';
 import { OutboxMessage } from '../../database/types/outboxMessages';
@@ -17,10 +24,7 @@ export interface NotifierOptions {
     pipelineId: string,
     stage?: string,
   ): Promise<MessageContext | undefined>;
-  store: Pick<
-    Store,
-    'getPipeline' | 'getPromotion' | 'getFreight' | 'readPromotionOutcomes'
-  >;
+  store: Store;
   findPendingApproval: (
     pipelineId: string,
     stage: string,
@@ -32,14 +36,20 @@ export interface NotifierOptions {
 export class Notifier {
   readonly #kinds: ReadonlySet<NotificationKind>;
 
+  readonly #alarms: Alarms;
+
   constructor(private readonly options: NotifierOptions) {
     this.#kinds = new Set(options.audiences.flatMap(({ kinds }) => kinds));
+    this.#alarms = new Alarms(options.store, options.audiences);
   }
 
   /** Whether any audience subscribes to this kind of entry. */
   concerns(entry: OutboxMessage): boolean {
     const kind = notificationKind(entry);
-    return kind !== undefined && this.#kinds.has(kind);
+    return (
+      entry.kind === 'document.mended' ||
+      (kind !== undefined && this.#kinds.has(kind))
+    );
   }
 
   async notify(
@@ -47,11 +57,45 @@ export class Notifier {
     entry: OutboxMessage,
     reached: Set<string>,
   ): Promise<void> {
+    const place = { pipelineId, stage: entry.stage ?? '', at: entry.at };
+    const resolves = findResolution(entry);
+    const ending = resolves && { ...place, ...resolves };
+    const end = findAlarmEnd(entry);
+    const delivery = await this.#prepare(pipelineId, entry, reached);
+    try {
+      await sendToAll(delivery?.audiences ?? [], reached, audience => {
+        const { notification } = delivery!;
+        if (end) {
+          return this.#alarms.raise(audience, { ...place, end, notification });
+        }
+        return ending
+          ? this.#alarms.succeed(audience, ending, notification)
+          : audience.send(notification);
+      });
+    } finally {
+      // One audience that is down must not keep the news from the others.
+      await (ending && this.#alarms.resolve(ending));
+    }
+  }
+
+  /** Builds the notification of an entry, and selects its audiences. */
+  async #prepare(
+    pipelineId: string,
+    entry: OutboxMessage,
+    reached: Set<string>,
+  ) {
     const kind = notificationKind(entry);
     const { store, audiences, placeOf } = this.options;
+    if (entry.kind === 'system.unavailable') {
+      const { notification, audiences: ids } = entry.data;
+      return {
+        notification,
+        audiences: audiences.filter(it => ids.includes(it.id)),
+      };
+    }
     const pipeline = kind && (await store.getPipeline(pipelineId));
     if (!pipeline) {
-      return;
+      return undefined;
     }
     const message = messageFor({
       environmentOwners:
@@ -65,7 +109,7 @@ export class Notifier {
       ...(await this.#loadSubject(pipeline, kind, entry)),
     });
     if (!message) {
-      return;
+      return undefined;
     }
     const remaining = audiences.filter(
       ({ id, kinds }) => kinds.includes(kind) && !reached.has(id),
@@ -76,7 +120,7 @@ export class Notifier {
     const following = remaining.filter(
       audience => !audience.follows || (context && audience.follows(context)),
     );
-    await sendToAll(following, message, reached);
+    return { notification: message, audiences: following };
   }
 
   async #loadSubject(

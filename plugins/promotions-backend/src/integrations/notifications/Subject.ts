@@ -25,9 +25,10 @@ export interface Subject {
   members?: Freight[];
   promotion?: Promotion;
   steps?: StepRecord[];
-  /** The stage run that followed the promotion. */
+
   /** Whether a rollback has replaced the promotion's version. */
   isRolledBack?: boolean;
+  /** The stage run that followed the promotion. */
   run?: StageRun;
   approval?: PendingApproval;
   environmentOwners?: string[];

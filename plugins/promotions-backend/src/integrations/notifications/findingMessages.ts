@@ -4,12 +4,13 @@ import {
   FindingKind,
   FindingNotification,
   FINDINGS,
+  isInGroup,
   isRollbackPromotion,
+  memberName,
   parenthetical,
   personName,
   promotionPhrase,
   sentence,
-  memberName,
   withCause,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { dataOf } from '../../database/types/outboxMessages';
@@ -24,11 +25,6 @@ import {
 import { asksApprovers, findingKindOf } from './kinds';
 import { decisionLink } from './links';
 
-const STALE_UNLESS_PENDING: FindingKind[] = [
-  'needsOverride',
-  'requestOutdated',
-];
-
 /** The finding's own action tells the requester whom to ask. */
 const OVERRIDE_ACTION = 'Override or decline it under Needs my approval.';
 
@@ -41,8 +37,11 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
   const requester = promoter(promotion);
   // It has started or ended since.
   if (
-    STALE_UNLESS_PENDING.includes(finding.kind) &&
-    promotion?.phase !== 'Pending'
+    kind === 'approval-wanted' &&
+    isInGroup(finding, 'request') &&
+    !asksApprovers(entry) &&
+    promotion &&
+    promotion.phase !== 'Pending'
   ) {
     return undefined;
   }
@@ -158,17 +157,14 @@ function ofEarlierVersion(subject: Subject) {
   const freight = versionOf(subject);
   const request = promotionPhrase(promotion, freight, stage);
   const kind: FindingKind = findingKindOf(entry) ?? 'versionFailed';
-  const { tone, sentence: template } = FINDINGS[kind];
+  const { tone, needs, sentence: template } = FINDINGS[kind];
   return {
     finding: {
       kind,
       tone,
       title: sentence(fillIn(template, { stage, freight, request })),
       cause: { message: entry.message, origin: undefined, by: undefined },
-      needs:
-        kind === 'promotionFailed' || kind === 'requestOutdated'
-          ? 'requester'
-          : 'owners',
+      needs,
       actions: [],
       links: undefined,
     },

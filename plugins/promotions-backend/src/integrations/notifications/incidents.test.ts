@@ -89,7 +89,7 @@ describeEachDatabase('trouble in a stage', databases => {
   }
 
   it('notifies the owners once for each outage of a final stage', async () => {
-    const { health, deliver } = await setUp();
+    const { health, wait, deliver } = await setUp();
     await health('False');
     expect(await deliver('stage-unhealthy')).toMatchObject([
       {
@@ -105,6 +105,8 @@ describeEachDatabase('trouble in a stage', databases => {
     await health('False');
     expect(await deliver('stage-unhealthy')).toEqual([]);
     await health('True');
+    await wait(MINUTE);
+    await deliver('stage-unhealthy');
     await health('False');
     expect(await deliver('stage-unhealthy')).toHaveLength(1);
   });

@@ -1,9 +1,14 @@
 import {
   FindingKind,
+  findProblemEnd,
+  getTraits,
   NotificationKind,
-  released,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
+import {
+  Alert,
+  dataOf,
+  OutboxMessage,
+} from '../../database/types/outboxMessages';
 
 export {
   NOTIFICATION_KINDS,
@@ -44,7 +49,7 @@ export function notificationKind(
   const { kind, data, actor } = message;
   const finding = findingKindOf(message);
   if (finding) {
-    return released({ kind: finding, needs: 'owners' }).notification;
+    return getTraits({ kind: finding }).notification ?? undefined;
   }
   if (kind === 'promotion.succeeded' && actor.startsWith('policy:')) {
     // No user requested this promotion.
@@ -75,4 +80,26 @@ export function findingKindOf(message: OutboxMessage): FindingKind | undefined {
     dataOf(message, 'finding')?.finding.kind ??
     (isSilent ? undefined : state ?? EARLIER_KINDS[kind])
   );
+}
+
+/** Returns what ends the problem that a message reports, if it reports one. */
+export function findAlarmEnd(message: OutboxMessage): string | undefined {
+  switch (message.kind) {
+    case 'finding':
+      return findProblemEnd(message.data.finding);
+    case 'system.unavailable':
+      return message.data.system && `outage/${message.data.system}`;
+    case 'document.broken':
+      return 'document';
+    default:
+      return undefined;
+  }
+}
+
+/** Returns the problems whose end a message reports. */
+export function findResolution(message: OutboxMessage): Alert['resolves'] {
+  if (message.kind === 'document.mended') {
+    return { ends: ['document'], message: message.message };
+  }
+  return 'resolves' in message ? message.resolves : undefined;
 }

@@ -1,3 +1,4 @@
+import { DEFAULT_NAMESPACE, parseEntityRef } from '@backstage/catalog-model';
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import {
   PipelineName,
@@ -193,6 +194,8 @@ function titleFor(template: TitleTemplate, subject: Subject): string {
   return template(name, entry.stage);
 }
 
-function titleOf({ title, name }: PipelineName): string {
-  return title ?? name;
+/** Components in two namespaces can have the same name. */
+function titleOf({ name, title = name, entityRef }: PipelineName): string {
+  const { namespace } = parseEntityRef(entityRef);
+  return namespace === DEFAULT_NAMESPACE ? title : `${title} (${namespace})`;
 }

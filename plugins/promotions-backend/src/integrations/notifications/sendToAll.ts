@@ -1,16 +1,15 @@
-import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { Audience } from './Audience';
 
-/** Sends a message to the audiences that are not in `reached`, and adds them to it. */
+/** Sends to the audiences that are not in `reached`, and adds them to it. */
 export async function sendToAll(
   audiences: Audience[],
-  message: NotificationSendOptions,
   reached: Set<string>,
+  send: (audience: Audience) => Promise<void>,
 ): Promise<void> {
   const sending = audiences
     .filter(({ id }) => !reached.has(id))
     .map(async audience => {
-      await audience.send(message);
+      await send(audience);
       reached.add(audience.id);
     });
   // Wait until `reached` is complete before throwing the first failure.

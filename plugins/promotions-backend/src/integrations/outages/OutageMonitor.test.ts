@@ -11,6 +11,7 @@ import { TestServer } from '@promotions/testkit/net';
 import { ConfigReader } from '@backstage/config';
 import { changePipeline } from '../../engine/changePipeline';
 import { readConfig } from '../../service/config';
+import { OutboxRecorder } from '../outbox/__testUtils__/OutboxRecorder';
 import {
   createAudiences,
   createOutboxSender,
@@ -140,6 +141,22 @@ async function setUp(
 }
 
 describeEachDatabase('OutageMonitor', databases => {
+  it('notifies the end of an outage once, although two replicas see it', async () => {
+    const world = await setUp(databases);
+    const { after, probe } = world;
+    await after(0, () => probe('Cluster main'));
+    await after(300, () => probe('Cluster main'));
+    await after(1, probe);
+    const [alarm, ...rest] = await OutboxRecorder.drain(world);
+    expect(rest).toMatchObject([
+      {
+        entityRef: [ADMINS],
+        scope: alarm.scope,
+        title: '[Resolved] Cluster main cannot be read.',
+      },
+    ]);
+  });
+
   it('notifies the administrators once per outage', async () => {
     const { after, probe, alerts, restart } = await setUp(databases, {
       pipelines: 12,

@@ -57,6 +57,7 @@ export class OutageMonitor {
     const owners = pipelines.flatMap(({ entity }) => ownersOf(entity));
     const recipients = [...new Set(contacts.length > 0 ? contacts : owners)];
     const data = {
+      system: facts[0].system,
       notification: outageNotification(facts, pipelines, recipients),
       audiences: await this.#audiencesOf(facts, recipients),
     };

@@ -4,6 +4,7 @@ import pLimit from 'p-limit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
 import { KeyedScheduler } from '../../lib/KeyedScheduler';
+import { findResolution } from '../notifications/kinds';
 import {
   Claim,
   Failure,
@@ -83,7 +84,8 @@ const POLL_KEY = 'poll';
  * with exponential backoff.
  *
  * The events of a pipeline are sent in order, and a failed event blocks later
- * ones. Notifications do not block anything.
+ * ones. Notifications do not block anything, but the end of a problem keeps its
+ * place among those in flight.
  */
 export class OutboxSender {
   readonly #scheduler = new KeyedScheduler(1);
@@ -91,6 +93,7 @@ export class OutboxSender {
   readonly #settlements;
   readonly #pipelines;
   readonly #notifications;
+  readonly #sending = new Map<OutboxEntry, Promise<void>>();
   #inFlight = 0;
   /** Set if entries may be waiting for those in flight. */
   #hasBacklog = false;
@@ -190,6 +193,7 @@ export class OutboxSender {
         }
       });
     this.#running.add(running);
+    return running;
   }
 
   /** Coalesces the signals of one pipeline. */
@@ -251,7 +255,14 @@ export class OutboxSender {
   }
 
   #notify(entry: OutboxEntry, claim: Claim) {
-    this.#run(1, () =>
+    const isEnd = (it: OutboxEntry) => findResolution(toOutboxMessage(it));
+    const earlier = [...this.#sending]
+      .filter(
+        ([it]) =>
+          it.pipelineId === entry.pipelineId && (isEnd(it) || isEnd(entry)),
+      )
+      .map(([, done]) => done);
+    const send = () =>
       this.#notifications(async () => {
         const reached = new Set(entry.reached);
         const failed = await this.#attempt(entry, claim, effects =>
@@ -263,7 +274,14 @@ export class OutboxSender {
         await (failed
           ? this.#defer([entry], failed)
           : this.#settlements.add([entry.id]));
-      }),
+      });
+    this.#sending.set(
+      entry,
+      this.#run(1, () =>
+        Promise.all(earlier)
+          .then(send)
+          .finally(() => this.#sending.delete(entry)),
+      ),
     );
   }
 

@@ -14,7 +14,6 @@ import { NotificationKind } from '../notifications/kinds';
 import { Notifier } from '../notifications/Notifier';
 import { OptionalNotifications } from '../notifications/OptionalNotifications';
 import { placeOf } from '../notifications/placeOf';
-import { sendToAll } from '../notifications/sendToAll';
 import {
   OutboxLimits,
   OutboxSender,
@@ -58,6 +57,7 @@ export function createAudiences({
   return [
     {
       id: 'backstage',
+      isInbox: true,
       kinds: config.notifications.kinds,
       send: message => backstage.send(message),
     },
@@ -98,14 +98,7 @@ export function createOutboxSender(
         }
       },
       concernsPeople: entry => notifier.concerns(entry),
-      notify: (id, entry, reached) => {
-        if (entry.kind !== 'system.unavailable') {
-          return notifier.notify(id, entry, reached);
-        }
-        const { notification, audiences: ids } = entry.data;
-        const chosen = audiences.filter(it => ids.includes(it.id));
-        return sendToAll(chosen, notification, reached);
-      },
+      notify: (...args) => notifier.notify(...args),
     },
     worker: `${hostname()}-${process.pid}-${ulid()}`,
     now,

@@ -46,9 +46,11 @@ export function narrowBoard(board: Board, options: NarrowBoardOptions): Board {
   const named =
     board.namedFreight &&
     namedFreight(stages, board.freight, board.namedFreight);
+  const removed = board.inRemovedStages?.filter(it => options.sees(it.stage));
   return {
     ...board,
     stages,
+    inRemovedStages: removed?.length ? removed : undefined,
     freight: board.freight.map(each => narrowFreight(each, options.sees)),
     ...(named && {
       namedFreight: named.map(each => narrowFreight(each, options.sees)),

@@ -43,7 +43,7 @@ export const getStatusAction = defineAction({
         problems: z
           .array(z.string())
           .describe(
-            'Errors in the document and in discovering versions, and a pause of all automation',
+            'Errors in the document and in discovering versions, a pause of all automation, and open promotions of removed stages',
           ),
         versions: z
           .array(
@@ -65,6 +65,9 @@ export const getStatusAction = defineAction({
     return {
       pipeline,
       problems: [
+        ...(view.board.inRemovedStages ?? []).map(
+          it => `${it.message} Its ID is ${it.promotionId}.`,
+        ),
         ...(view.board.automationPaused ? [AUTOMATION_PAUSED] : []),
         ...pipeline.document.errors.map(({ line, message }) =>
           line > 0 ? `Line ${line}: ${message}` : message,

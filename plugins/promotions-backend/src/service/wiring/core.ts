@@ -90,11 +90,7 @@ export async function createCore(
     enqueue: queue.enqueue,
     limits: config.limits,
   });
-  const fleet = new Fleet(
-    store.database,
-    environmentCache,
-    config,
-  ).scheduleCatchUp(services);
+
   environmentWarnings(config, await environments()).forEach(text =>
     logger.warn(text),
   );
@@ -159,6 +155,7 @@ export async function createCore(
     forges: reporter,
     written: listener.written,
   };
+  const fleet = new Fleet(access, environmentCache).scheduleCatchUp(services);
   const git = {
     access,
     histories: () => registry.commitHistories,

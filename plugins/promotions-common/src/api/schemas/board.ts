@@ -359,6 +359,10 @@ export const boardFields = {
       'What the subscriptions saw and left out in their last successful poll, by reason. Absent if there is nothing.',
     ),
   stages: z.array(boardStageSchema),
+  inRemovedStages: z
+    .array(z.object({ promotionId: text, stage: text, message: text }))
+    .optional()
+    .describe('The open promotions of stages that the document no longer has.'),
   freight: z.array(freightWithStatusSchema).describe('Newest first.'),
   namedFreight: z
     .array(freightWithStatusSchema)

@@ -101,12 +101,24 @@ function changesOf(
     if (isArtifact && !branch && isPrepared(step)) {
       return false;
     }
-    const isHarmless =
-      runner?.passive ||
+    return (
+      result === 'landed' ||
+      (result === 'unknown' && !isHarmless(runner, step.config))
+    );
+  });
+}
+
+/** Whether a step declares that it changes nothing outside its working directory. */
+export function isHarmless(
+  runner: ReturnType<EffectsOf>,
+  config: Record<string, unknown>,
+): boolean {
+  const written = runner?.writes?.(config);
+  return Boolean(
+    runner?.passive ||
       runner?.preview ||
       runner?.pure ||
       written === 'nothing' ||
-      written === 'files';
-    return result === 'landed' || (result === 'unknown' && !isHarmless);
-  });
+      written === 'files',
+  );
 }

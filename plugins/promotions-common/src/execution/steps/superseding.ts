@@ -16,7 +16,8 @@ type SnapshotPart = Pick<
 
 const ACTOR = 'promotion:';
 
-const WATCHING_STEPS = ['wait-for-deployment', 'wait-for-condition'];
+/** The steps that only read the reports and conditions of their stage. */
+export const WATCHING_STEPS = ['wait-for-deployment', 'wait-for-condition'];
 
 /** The steps that can wait for a deployment tool. */
 export const CONTROLLER_STEPS = [...WATCHING_STEPS, ...SYNC_STEPS];

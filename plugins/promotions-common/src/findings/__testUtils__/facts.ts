@@ -9,6 +9,7 @@ const freight = [1, 2, 3].map(
   n =>
     ({
       id: `v${n}`,
+      createdAt: at(n),
       origin: 'app',
       artifacts: [{ kind: 'generic', name: 'app', version: `${n}.0.0` }],
     } as Freight),

@@ -193,7 +193,7 @@ function kindDuring({ run }: Release) {
 function unhealthyRelease(release: Release): Draft {
   const { since, message } = release.problem ?? {};
   const fields = { ...release.subject, since, cause: { message } };
-  return draft(kindDuring(release), { ...fields, needs: 'owners' });
+  return draft(kindDuring(release), fields);
 }
 
 function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
@@ -224,6 +224,7 @@ function unreported(facts: StageFacts): Draft[] {
         draft('healthUnknown', {
           freight: currentIds(facts),
           cause: { message: `${type} has never been reported` },
+          needs: 'nobody',
         }),
       ]
     : [];

@@ -40,7 +40,6 @@ export const checkGit: Check = facts => {
       freight: promoted.length > 0 ? promoted : change.replaced,
       since: change.committedAt,
       cause: { message, commits: [change.commit] },
-      needs: 'owners',
     }),
   ];
 };

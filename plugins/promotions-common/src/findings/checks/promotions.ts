@@ -75,7 +75,6 @@ export const checkNotStopped: Check = facts => {
             ...aboutPromotion(promotion),
             since: promotion.finishedAt,
             cause: { message: stopReason(objection) },
-            needs: 'owners',
           })
         : [];
     })

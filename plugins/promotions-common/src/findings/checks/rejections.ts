@@ -19,6 +19,5 @@ export const checkRejected: Check = facts =>
           by,
           message: of ? `${sentence(reason)} ${sameArtifactsNote(of)}` : reason,
         },
-        needs: 'owners',
       }),
     );

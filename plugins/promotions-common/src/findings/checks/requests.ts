@@ -1,25 +1,32 @@
 import { listOpenReleases } from '../../execution/releases';
-import { FindingKind, Promotion, RequestState } from '../../model';
+import {
+  FindingKind,
+  isLiveRequest,
+  Promotion,
+  RequestState,
+} from '../../model';
+import { FINDINGS } from '../../model/findingKinds';
+import { memberDecisions } from '../../rules/decision';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
-import { aboutPromotion, Check, Draft, draft } from '../Draft';
+import { aboutPromotion, Check, currentIds, Draft, draft } from '../Draft';
+import { awaitsUser, mayBeStuck } from '../possibleActions';
 
-interface Row extends Pick<Draft, 'needs'> {
+interface Row {
   kind: FindingKind;
   ofRollback?: FindingKind;
 }
 
 const BY_STATE: Record<RequestState, Row> = {
-  waiting: { kind: 'queued', ofRollback: 'rollbackRequested', needs: 'nobody' },
+  waiting: { kind: 'queued', ofRollback: 'rollbackRequested' },
   needsApproval: {
     kind: 'needsApproval',
     ofRollback: 'rollbackNeedsApproval',
-    needs: 'approvers',
   },
-  needsOverride: { kind: 'needsOverride', needs: 'administrators' },
-  rejected: { kind: 'requestRejected', needs: 'requester' },
-  declined: { kind: 'requestDeclined', needs: 'requester' },
-  unattainable: { kind: 'requestUnattainable', needs: 'owners' },
-  outdated: { kind: 'requestOutdated', needs: 'requester' },
+  needsOverride: { kind: 'needsOverride' },
+  rejected: { kind: 'requestRejected' },
+  declined: { kind: 'requestDeclined' },
+  unattainable: { kind: 'requestUnattainable' },
+  outdated: { kind: 'requestOutdated' },
 };
 
 export function requestKind(state: RequestState): FindingKind {
@@ -42,7 +49,8 @@ export const checkRequests: Check = ({ queue, awaitingApproval }) =>
   });
 
 function findingOf(promotion: Promotion, state: RequestState): Draft {
-  const { kind, ofRollback = kind, needs } = BY_STATE[state];
+  const { kind, ofRollback = kind } = BY_STATE[state];
+  const { needs } = FINDINGS[kind];
   const { request, message, trigger } = promotion;
   const declined = state === 'declined' && request?.declined;
   return draft(isRollbackPromotion(promotion) ? ofRollback : kind, {
@@ -79,6 +87,33 @@ export const checkApprovals: Check = facts => {
             needs: 'owners',
             gate: blocked.gate,
           })
-        : draft('needsApproval', { freight: setOf(id), needs: 'approvers' });
+        : draft('needsApproval', { freight: setOf(id) });
     });
+};
+
+/** Reports a version that is ready, but would only queue behind a stuck promotion. */
+export const checkBehindPromotion: Check = facts => {
+  const { suggestion, queue, dryRun, promotion } = facts;
+  if (!mayBeStuck(facts)) {
+    return [];
+  }
+  const requested = queue.find(
+    it => isLiveRequest(it) && it.decision.verdict === 'Eligible',
+  );
+  const taken = [...currentIds(facts), ...promotion!.freight];
+  const suggested =
+    suggestion?.verdict === 'Eligible'
+      ? memberDecisions(suggestion).map(it => it.freight)
+      : [];
+  const isNext =
+    suggested.some(id => !taken.includes(id)) &&
+    dryRun?.wouldQueue(suggested, false);
+  return requested || isNext
+    ? [
+        draft('behindPromotion', {
+          freight: requested?.freight ?? suggested,
+          ...(awaitsUser(facts) && { needs: 'owners' }),
+        }),
+      ]
+    : [];
 };

@@ -19,7 +19,6 @@ export const checkAutoRollback: Check = ({ conditions }) => {
       freight: members.flatMap(({ freight }) => freight ?? []),
       since: observedAt,
       cause: { message },
-      needs: status === 'False' ? 'owners' : 'nobody',
     });
   });
 };
@@ -49,7 +48,7 @@ export const checkRolledBack: Check = facts => {
         ...(last.trigger === 'person' && { by: last.requestedBy }),
         message: last.reason,
       },
-      ...(isOpen ? { needs: 'owners' } : { tone: 'neutral' }),
+      ...(!isOpen && { needs: 'nobody', tone: 'neutral' }),
     }),
   ];
 };

@@ -40,7 +40,6 @@ export const checkRuns: Check = facts =>
       ...subject,
       since: run.finishedAt,
       cause: { message: failure ?? run.message },
-      needs: 'owners',
     });
   });
 

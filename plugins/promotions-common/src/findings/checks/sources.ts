@@ -20,7 +20,7 @@ export const checkOutages: Check = (facts, now) => {
       draft('outage', {
         since,
         cause: { system, message, origin },
-        ...afterDelay('administrators', since, now),
+        ...afterDelay(since, now),
       }),
     );
 };
@@ -33,18 +33,14 @@ export const checkOrigins: Check = (facts, now) =>
       draft(failed ? 'originFailing' : 'originWaiting', {
         since,
         cause: system ? { origin, system } : { origin, message },
-        ...(failed && !system && afterDelay('owners', since, now)),
+        ...(failed && !system ? afterDelay(since, now) : { needs: 'nobody' }),
       }),
     );
 
 /** A failure that ends in time needs nobody. */
-function afterDelay(
-  needs: Draft['needs'],
-  since: string | undefined,
-  now: number,
-) {
+function afterDelay(since: string | undefined, now: number): Partial<Draft> {
   const dueAt = since === undefined ? 0 : toMillis(since) + MIN_ALERT_DELAY_MS;
-  return dueAt <= now ? { dueAt, needs } : { dueAt };
+  return dueAt <= now ? { dueAt } : { dueAt, needs: 'nobody' };
 }
 
 function directNotes({ originNotes, requests }: StageFacts) {

@@ -9,6 +9,7 @@ import {
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
 import { awaitsPerson } from '../../execution/steps/pullRequests';
 import { stallOf } from '../../model/problem';
+import { MISSING_RULES } from '../../rules/decision';
 import { driftedTargets } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { Check, draft } from '../Draft';
@@ -25,7 +26,6 @@ export const checkStalls: Check = facts =>
           ...subject,
           since: stall.since,
           cause: { message: stall.message },
-          needs: 'owners',
         })
       : [];
   });
@@ -42,7 +42,6 @@ export const checkUnwantedMerges: Check = facts =>
             ...release.subject,
             since: objection.at,
             cause: { url: open.url, message: stopReason(objection) },
-            needs: 'owners',
           })
         : [];
     });
@@ -67,6 +66,9 @@ export const checkPullRequests: Check = facts =>
           ...release.subject,
           since: facts.promotion?.progress?.at,
           cause: { url: open[0].url, message: block },
+          ...(facts.promotion?.progress?.mergeBlockers?.some(
+            it => it.gate === MISSING_RULES,
+          ) && { needs: 'requester' }),
         })
       : [];
     const conflict = open.find(({ reason }) => reason === 'Conflict');

@@ -10,9 +10,9 @@ import { findSuspects, Suspect } from '../../findings/suspects';
 import { parenthetical, sentence } from '../../lib/sentences';
 import { compareInstants } from '../../lib/time/instant';
 import {
+  CompleteSnapshot,
   Condition,
   CurrentFreight,
-  PipelineSnapshot,
   RollbackEvidence,
   Stage,
   StageRun,
@@ -44,10 +44,10 @@ const CAUSE = {
 
 /** Finds the failed runs of a stage, or else a failed promotion or health check. */
 export function findFailures(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   stage: Stage,
 ): FailureCase[] {
-  const facts = stageFacts({ ...snapshot, waits: [] }, stage);
+  const facts = stageFacts(snapshot, stage);
   const releases = listReleases(facts);
   const interrupted = releases.filter(
     it =>

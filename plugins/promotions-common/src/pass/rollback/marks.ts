@@ -9,9 +9,9 @@ import { stageFacts } from '../../findings/stageFacts';
 import { findSuspects } from '../../findings/suspects';
 import { own } from '../../lib/own';
 import {
+  CompleteSnapshot,
   ENGINE_ACTOR,
   isDismissedRequest,
-  PipelineSnapshot,
   Promotion,
   Stage,
 } from '../../model';
@@ -33,7 +33,7 @@ import { rollbackAtStart } from './rollbackAtStart';
  * off loses its mark and its pause, unless its version is still failing. One
  * that failed or was superseded marks its version, even if it never started.
  */
-export function settleMarks<S extends PipelineSnapshot>(
+export function settleMarks<S extends CompleteSnapshot>(
   snapshot: S,
   now: Date,
 ): S {
@@ -60,7 +60,7 @@ export function settleMarks<S extends PipelineSnapshot>(
   }, snapshot);
 }
 
-function endedByChoice({ conditions }: PipelineSnapshot, promotion: Promotion) {
+function endedByChoice({ conditions }: CompleteSnapshot, promotion: Promotion) {
   // The engine cancels a policy's rollback after a recovery, but never
   // withdraws a user's judgment.
   const isOverruled =
@@ -71,14 +71,14 @@ function endedByChoice({ conditions }: PipelineSnapshot, promotion: Promotion) {
 }
 
 /** Whether its mark or a pause remains. */
-function hasEffects(snapshot: PipelineSnapshot, promotion: Promotion) {
+function hasEffects(snapshot: CompleteSnapshot, promotion: Promotion) {
   return (
     snapshot.holds.some(({ stage }) => stage === promotion.stage) ||
     findMarks(snapshot, promotion).some(({ mark }) => mark)
   );
 }
 
-function withCalledOff<S extends PipelineSnapshot>(
+function withCalledOff<S extends CompleteSnapshot>(
   snapshot: S,
   promotion: Promotion,
 ): S {
@@ -91,12 +91,12 @@ function withCalledOff<S extends PipelineSnapshot>(
 
 /** A version that was replaced while it was failing keeps its mark for good. */
 function isStillFailing(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   stage: Stage,
   promotion: Promotion,
 ): boolean {
   const { finishedAt } = promotion;
-  const facts = stageFacts({ ...snapshot, waits: [] }, stage);
+  const facts = stageFacts(snapshot, stage);
   const isReplaced = facts.promotions.some(
     ({ landing, freight }) =>
       finishedAt &&
@@ -123,7 +123,7 @@ function isStillFailing(
 }
 
 /** Returns the promotion's freight that has its mark, or no mark in its stage. */
-function findMarks(snapshot: PipelineSnapshot, promotion: Promotion) {
+function findMarks(snapshot: CompleteSnapshot, promotion: Promotion) {
   const from = rollbackAtStart(snapshot, promotion)?.from;
   return snapshot.freight
     .filter(({ id }) => (from ?? rolledBackBy(promotion)).includes(id))
@@ -134,7 +134,7 @@ function findMarks(snapshot: PipelineSnapshot, promotion: Promotion) {
     .filter(({ mark }) => !mark || mark.promotionId === promotion.id);
 }
 
-function markAttempt<S extends PipelineSnapshot>(
+function markAttempt<S extends CompleteSnapshot>(
   snapshot: S,
   promotion: Promotion,
 ): S {
@@ -145,7 +145,7 @@ function markAttempt<S extends PipelineSnapshot>(
   return withMark(snapshot, ids, promotion.stage, mark);
 }
 
-function unmark<S extends PipelineSnapshot>(
+function unmark<S extends CompleteSnapshot>(
   snapshot: S,
   promotion: Promotion,
 ): S {
@@ -154,7 +154,7 @@ function unmark<S extends PipelineSnapshot>(
     .reduce((next, { id }) => withoutMark(next, id, promotion.stage), snapshot);
 }
 
-function liftPause<S extends PipelineSnapshot>(
+function liftPause<S extends CompleteSnapshot>(
   snapshot: S,
   stage: Stage,
   promotion: Promotion,

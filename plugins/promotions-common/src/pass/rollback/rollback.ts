@@ -5,11 +5,11 @@ import { namesOfChange } from '../../versions/name';
 import { timelineMembers } from '../../versions/sets';
 import {
   AutoRollback,
+  CompleteSnapshot,
   CurrentFreight,
   ENGINE_ACTOR,
   isControlFlow,
   permissionToLift,
-  PipelineSnapshot,
   policyActor,
   Promotion,
   Stage,
@@ -74,7 +74,7 @@ export function gracePeriodEnds(context: PassContext): string[] {
 
 /** Returns when a policy rolls a stage back, if it only waits for its grace period. */
 export function findRollbackDue(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   stage: Stage,
 ): string | undefined {
   const { gracePeriod = 0 } = own(snapshot.autoRollback, stage.name) ?? {};

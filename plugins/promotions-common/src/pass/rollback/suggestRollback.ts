@@ -11,6 +11,7 @@ import {
   PipelineSnapshot,
   Promotion,
   Stage,
+  withDefaultFacts,
 } from '../../model';
 import {
   hasOrigin,
@@ -159,7 +160,9 @@ function isBad(
   const index = snapshotIndex(snapshot);
   const freight = index.freight(entry.freight);
   return (
-    findFailures(snapshot, stage).some(it => it.entries.includes(entry)) ||
+    findFailures(withDefaultFacts(snapshot), stage).some(it =>
+      it.entries.includes(entry),
+    ) ||
     hasFailed(snapshot, entry) ||
     Boolean(freight && index.rejections().find(stage, freight))
   );

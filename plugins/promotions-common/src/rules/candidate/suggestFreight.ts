@@ -1,5 +1,6 @@
 import { own } from '../../lib/own';
 import { decideTogether } from '../decision/together';
+import { actualVersionIn } from '../desired';
 import { desiredStatesOf } from '../desired/outsideChanges';
 import {
   compareFreight,
@@ -14,7 +15,7 @@ import {
   PipelineSnapshot,
   Stage,
 } from '../../model';
-import { findEffect, ObjectionRecords } from '../objections';
+import { findEffect } from '../objections';
 import { canArrive } from './canArrive';
 import { stageFailures } from './failures';
 import { Selection } from './Selection';
@@ -44,7 +45,8 @@ export interface Suggestion {
  * it returns the current freight, or undefined if there is none.
  *
  * Freight that failed in the stage is suggested only if nothing else is newer,
- * and rolled-back freight never is. A stage with `together` suggests its next
+ * and rolled-back freight never is. Neither is freight that already runs without
+ * a promotion, or is older than that. A stage with `together` suggests its next
  * set.
  *
  * @public
@@ -107,27 +109,6 @@ export function suggestFreight(options: {
   );
 }
 
-/**
- * Returns the stages that show newer freight that the stage would suggest: the
- * stage itself if that freight has reached it, and otherwise those that run it.
- */
-export function stagesWithSuggestion(
-  records: ObjectionRecords,
-  stage: Stage,
-): string[] {
-  // No decision is made, so neither the time nor the other records matter.
-  const snapshot = records as PipelineSnapshot;
-  const selection = new Selection({ snapshot, stage, now: new Date(0) });
-  const reaches = selection.index.reaching(stage);
-  const stages = mainOrigins(stage.freight)
-    .flatMap(origin => selection.newer(origin))
-    .filter(it => isTrusted(selection, it))
-    .flatMap(it =>
-      reaches(it) ? stage.name : Object.keys(it.status.currentlyIn),
-    );
-  return [...new Set(stages)];
-}
-
 function isTrusted(selection: Selection, freight: FreightWithStatus): boolean {
   return (
     !findEffect(selection.objections(freight), 'suggest', 'no') &&
@@ -172,8 +153,22 @@ function suggestible(
   const failed = new Set(
     stageFailures(index.snapshot, stage).map(({ freight }) => freight),
   );
+  // Keep is the action for a version that arrived without a promotion.
+  const isPromoted = ({ id }: FreightWithStatus) =>
+    index.promotions(stage.name).some(it => it.freight.includes(id));
+  const actual =
+    newer.length > 0 &&
+    index.snapshot.current.some(it => it.stage === stage.name)
+      ? actualVersionIn(index.snapshot, stage)
+      : undefined;
+  const running = newer.filter(
+    it => actual?.freight.includes(it.id) && !actual.targets && !isPromoted(it),
+  );
   const isCandidate = (freight: FreightWithStatus) =>
     isTrusted(selection, freight) &&
+    !running.some(
+      it => it.origin === freight.origin && compareFreight(it, freight) <= 0,
+    ) &&
     (freight === newer[0] || canArrive(index, stage, freight));
   const isGood = (freight: FreightWithStatus) =>
     isCandidate(freight) && !failed.has(freight.id);

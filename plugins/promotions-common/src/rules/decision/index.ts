@@ -13,3 +13,4 @@ export * from './stepApprovals';
 export * from './stepConditions';
 export * from './together';
 export * from './mergeBlockers';
+export * from './missingRules';

@@ -1,31 +1,43 @@
-import { MergeBlocker, PipelineSnapshot, Promotion } from '../../model';
+import { CompleteSnapshot, MergeBlocker, Promotion } from '../../model';
 import { isRollbackPromotion } from '../rollbackMarks';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { nextChange } from './instants';
+import {
+  describeRemoval,
+  MISSING_RULES,
+  PIPELINE_ARCHIVED,
+} from './missingRules';
 import { snapshotIndex } from './SnapshotIndex';
 import { memberDecisions } from './together';
 
 /**
  * Returns the freezes and closed windows that keep the pull requests of a
- * running promotion from being merged, and when that can change. Nothing blocks
- * a rollback that has started.
+ * running promotion from being merged, and when that can change. Rules that
+ * cannot be evaluated block it too. Nothing blocks a rollback that has started.
  */
 export function mergeBlockers(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   promotion: Promotion,
   now: Date,
 ): { blockers: MergeBlocker[]; nextChangeAt: string | null } {
-  const index = snapshotIndex(snapshot);
-  const stage = index.stage(promotion.stage);
-  if (!stage || isRollbackPromotion(promotion)) {
+  if (isRollbackPromotion(promotion)) {
     return { blockers: [], nextChangeAt: null };
   }
+  const index = snapshotIndex(snapshot);
+  const missing = whyRulesAreMissing(snapshot, promotion);
+  if (missing) {
+    return {
+      blockers: [{ gate: MISSING_RULES, message: missing }],
+      nextChangeAt: null,
+    };
+  }
+  const stage = index.stage(promotion.stage)!;
   // The plan of a running promotion is fixed, whatever the document says now.
   const usedAtStart = memberDecisions(promotion.decision).flatMap(member =>
     member.requirements.map(({ override }) => override?.id),
   );
   const requirements = promotion.freight
-    .flatMap(id => index.freight(id) ?? [])
+    .map(id => index.freight(id)!)
     .flatMap(freight =>
       new FreightEvaluator(
         stageEvaluators(index, stage, freight),
@@ -44,4 +56,24 @@ export function mergeBlockers(
     blockers: [...messages].map(([gate, message]) => ({ gate, message })),
     nextChangeAt: nextChange(requirements),
   };
+}
+
+/** The steps still write to the environment of the request, whose freezes the stage has left behind. */
+function whyRulesAreMissing(
+  { pipeline, archivedAt }: CompleteSnapshot,
+  promotion: Promotion,
+): string | undefined {
+  const { stage: name, environment } = promotion;
+  const hasLeft =
+    environment !== undefined &&
+    pipeline.stages.some(
+      it => it.name === name && it.environment !== environment,
+    );
+  return (
+    (archivedAt && PIPELINE_ARCHIVED) ??
+    describeRemoval(pipeline, promotion) ??
+    (hasLeft
+      ? `${name} has left the environment ${environment} since the request.`
+      : undefined)
+  );
 }

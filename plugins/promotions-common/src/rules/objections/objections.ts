@@ -33,12 +33,6 @@ export interface Objection {
   artifacts?: string[];
 }
 
-/** The part of a snapshot that objections follow from. The fleet reads no more. */
-export type ObjectionRecords = Pick<
-  PipelineSnapshot,
-  'pipeline' | 'freight' | 'current' | 'targets' | 'runs' | 'promotions'
->;
-
 /** Lists every objection to a version in a stage, most serious first. */
 export function objectionsTo(
   snapshot: PipelineSnapshot,

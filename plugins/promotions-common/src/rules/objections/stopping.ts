@@ -71,10 +71,9 @@ function overwritesEarlierCommit(
   );
 }
 
-/** The fleet reads promotions without their decisions. */
-function wasWarned({ decision }: Partial<Promotion>, objection: Objection) {
+function wasWarned({ decision }: Promotion, objection: Objection) {
   const [own] = toWarnings([objection]);
-  return (decision ? memberDecisions(decision) : [])
+  return memberDecisions(decision)
     .flatMap(({ warnings = [] }) => warnings)
     .some(({ kind, stage }) => kind === own?.kind && stage === own.stage);
 }

@@ -1,8 +1,8 @@
 import type { Board, BoardStage } from '../../api';
-import { DOWN } from '../../findings/Draft';
 import { lastOfEachKind, StageFacts } from '../../findings/stageFacts';
 import { stageFindings } from '../../findings/stageFindings';
 import { Finding, FindingKind, isProblem, KnownFinding } from '../../model';
+import { isInGroup } from '../../model/findingKinds';
 
 /** The part of a board that findings refer to. */
 export type FindingsBoard = Partial<
@@ -45,14 +45,6 @@ export function whyNameVersion(stage: BoardStage): string | undefined {
     .find(({ kind }) => kind === 'chooseVersion')?.text;
 }
 
-/** The findings under which the results of a run say nothing about what runs now. */
-const DOUBTS: FindingKind[] = [
-  ...DOWN,
-  'notHealthyYet',
-  'healthUnknown',
-  'workloadsUnchecked',
-];
-
 /** Returns whether the results of the stage's last run still describe what runs. */
 export function standingOfRun(stage: BoardStage) {
   const { run, actual } = stage;
@@ -64,7 +56,10 @@ export function standingOfRun(stage: BoardStage) {
   ) {
     return 'replaced';
   }
-  return has(...DOUBTS) || actual?.unconfirmed ? 'doubted' : 'valid';
+  const isDoubted = findingsOf(stage).some(it =>
+    isInGroup(it, 'down', 'doubt'),
+  );
+  return isDoubted || actual?.unconfirmed ? 'doubted' : 'valid';
 }
 
 /** Adapts a board's stage for callers that have no snapshot, such as clients. */

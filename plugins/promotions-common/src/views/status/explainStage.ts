@@ -1,10 +1,6 @@
 import type { Board, BoardStage } from '../../api';
 import { nameInStage } from '../../findings/namesInStage';
-import {
-  CauseKind,
-  ExplanationStatus,
-  released,
-} from '../../findings/projections';
+import { released } from '../../findings/projections';
 import { withCause } from '../../lib/sentences';
 import {
   ACTIONS,
@@ -16,6 +12,7 @@ import {
   isProblem,
   KnownFinding,
 } from '../../model';
+import { CauseKind, ExplanationStatus } from '../../model/findingTraits';
 import { isOpen } from '../../pass/gates';
 import { memberDecisions } from '../../rules/decision';
 import { heldName, unpromotedInGit } from '../../rules/desired';
@@ -134,8 +131,15 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
     isProblem(first) &&
     (!options.decision ||
       [stage.promotion, ...stage.queue].some(isRollbackPromotion));
+  // A promotion would only queue, so the running one must end first.
+  const ahead =
+    decision?.verdict === 'Eligible' &&
+    outcome.causes.length === 0 &&
+    outcome.status !== 'Released' &&
+    findings.find(({ kind }) => kind === 'behindPromotion');
   const action =
     (isLeading && adviceOf(first)) ||
+    (ahead && actionOf(ahead)) ||
     (next && !isUnhindered ? actionOf(next.finding) : outcome.action);
   const aborted = findings.find(
     it => it.kind === 'aborted' && it.freight.some(id => ids.includes(id)),

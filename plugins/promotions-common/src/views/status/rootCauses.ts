@@ -1,5 +1,5 @@
 import type { BoardStage } from '../../api';
-import { ROOT_CAUSE_KINDS } from '../../findings/projections';
+import { ROOT_CAUSE_KINDS } from '../../model/findingTraits';
 import { requiredUpstreams } from '../../rules/availability/strategy';
 import { memberDecisions } from '../../rules/decision';
 import {

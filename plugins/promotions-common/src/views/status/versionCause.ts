@@ -1,13 +1,10 @@
 import type { BoardStage } from '../../api';
 import { mayStillRun } from '../../execution/lifecycle/targetReports';
 import { Draft, draft } from '../../findings/Draft';
-import {
-  ExplanationStatus,
-  released,
-  RootCauseKind,
-} from '../../findings/projections';
+import { released } from '../../findings/projections';
 import { completeFinding } from '../../findings/stageFindings';
 import { FindingKind, KnownFinding } from '../../model';
+import { ExplanationStatus, RootCauseKind } from '../../model/findingTraits';
 import { isOpen } from '../../pass/gates';
 import {
   actualVersion,

@@ -7,6 +7,7 @@ import {
 import { rankedRequests } from '../board/requests';
 import { useDecisions } from '../board/useDecisions';
 import { useRestoreFocus } from '../../navigation/useRestoreFocus';
+import { RemovedStages } from './RemovedStages';
 import { usePanelDecision } from './usePanelDecision';
 import { CLOSED_PANEL, TabState } from '../../navigation/useTabState';
 import { useTexts } from '../../texts/useTexts';
@@ -126,6 +127,7 @@ export function PipelineView(props: PipelineViewProps) {
         }}
       />
       {board?.automationPaused && <AutomationPausedAlert />}
+      {board && <RemovedStages board={board} />}
       <DocumentErrors pipeline={pipeline} />
       <DocumentWarnings pipeline={pipeline} />
       {pipeline.unconfirmed && (

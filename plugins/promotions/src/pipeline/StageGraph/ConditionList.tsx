@@ -1,4 +1,5 @@
 import {
+  isInGroup,
   isProblem,
   targetHealth,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -111,7 +112,7 @@ function Age({ finding }: { finding: Finding }) {
     !since ||
     detailOf ||
     !isProblem(finding) ||
-    hasKind(finding, 'stalled', 'rollbackStalled')
+    isInGroup(finding, 'stall')
   ) {
     return null;
   }

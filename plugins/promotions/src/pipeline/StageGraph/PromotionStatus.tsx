@@ -1,5 +1,8 @@
 import LinearProgress from '@material-ui/core/LinearProgress';
-import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isInGroup,
+  isRollbackPromotion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePromotion } from '../../promotion/PromotionPage/usePromotion';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
@@ -10,7 +13,7 @@ import { Message } from './Message';
 import { CardPartProps } from './props';
 import { StageLinks } from './StageLinks';
 import { VersionHeading } from './VersionHeading';
-import { hasKind, promotionOf } from '../../model/findings';
+import { promotionOf } from '../../model/findings';
 import { cardFindings } from '../board/cardFindings';
 import { FindingMessage } from './Findings';
 import cardStyles from './StageCard.module.css';
@@ -29,9 +32,7 @@ export function PromotionStatus(
   const finding = cardFindings(stage).promotion;
   const promotion = finding && promotionOf(stage, finding);
   const { tone, freight = [] } = finding ?? {};
-  const isWorking =
-    finding !== undefined &&
-    hasKind(finding, 'promoting', 'rollingBack', 'aborting');
+  const isWorking = finding !== undefined && isInGroup(finding, 'promotion');
   const { data } = usePromotion(
     promotion?.id ?? '',
     !isCompact && (isWorking || (tone === 'danger' && !stage.promotion)),

@@ -7,7 +7,6 @@ import {
   findingsOf,
   released,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { isOlder } from '../../model/artifactChanges';
 import { moveOf } from '../../model/rollback';
 import { promoteState } from './promoteState';
 import { cardButtons, hasIncident } from './incident';
@@ -79,14 +78,7 @@ export function nextOffer(options: {
   // Next to a problem or a promotion, only a way forward is of interest.
   const isWayForward =
     action !== undefined &&
-    !stage.actual?.freight.includes(decision.freight) &&
-    !actions.some(it => it.freight.includes(decision.freight)) &&
-    !failed.some(
-      id =>
-        freightById.get(id)?.origin === freight?.origin &&
-        freight &&
-        isOlder(freight, freightById.get(id)),
-    );
+    !actions.some(it => it.freight.includes(decision.freight));
   return isRunning || (isBusy && !isWayForward)
     ? {}
     : { next: { decision, action, isSecondary: isBusy } };

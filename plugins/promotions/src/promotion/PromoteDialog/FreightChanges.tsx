@@ -5,6 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   findingsOf,
+  isInGroup,
   replacedVersion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useChanges } from '../Changes/useChanges';
@@ -13,7 +14,6 @@ import { artifactChanges, isOlder } from '../../model/artifactChanges';
 import { shortValue } from '../../model/heldVersions';
 import { ChangesTable, Commits } from '../Changes';
 import { Fold, FreightName, RelativeTime, useVersion } from '../../ui';
-import { hasKind } from '../../model/findings';
 import shared from '../../ui/shared.module.css';
 import styles from './PromoteDialog.module.css';
 
@@ -42,15 +42,7 @@ export function FreightChanges(props: {
   const takenOut = othersIn([
     ...stage.current.map(entry => entry.freight),
     ...findingsOf(stage)
-      .filter(it =>
-        hasKind(
-          it,
-          'failedPartway',
-          'abortedPartway',
-          'notDeployed',
-          'deployedLate',
-        ),
-      )
+      .filter(it => isInGroup(it, 'partway') && it.kind !== 'rollbackFailed')
       .flatMap(it => it.freight),
   ]).at(0);
   const nameOf = (item: Freight) =>

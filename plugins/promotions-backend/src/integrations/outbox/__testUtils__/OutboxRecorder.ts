@@ -1,7 +1,9 @@
 import { EventParams } from '@backstage/plugin-events-node';
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { TestEngine, until } from '@promotions/testkit/engine';
 import { PipelineAccess } from '../../../engine/changePipeline';
+import { ChatChannelConfig } from '../../notifications/ChatChannel';
 import { createOutboxSender } from '../createOutboxSender';
 import {
   NOTIFICATION_KINDS,
@@ -17,7 +19,21 @@ export class OutboxRecorder {
   readonly signals: string[] = [];
   readonly #sender: OutboxSender;
 
-  constructor(access: PipelineAccess) {
+  /** Sends what the outbox has, and returns the notifications. */
+  static async drain(
+    { access, knex }: Pick<TestEngine, 'access' | 'knex'>,
+    chat?: ChatChannelConfig[],
+  ) {
+    const recorder = new OutboxRecorder(access, chat);
+    await until(async () => !(await knex('outbox').first()));
+    await recorder.stop();
+    return recorder.notifications.map(it => ({
+      ...it.recipients,
+      ...it.payload,
+    }));
+  }
+
+  constructor(access: PipelineAccess, chat: ChatChannelConfig[] = []) {
     const { logger } = createMockStepContext({ config: {} });
     this.#sender = createOutboxSender({
       services: {
@@ -50,7 +66,7 @@ export class OutboxRecorder {
           giveUpAfterMs: 60_000,
         },
         notifications: { kinds: NOTIFICATION_KINDS },
-        chat: [],
+        chat,
       },
       appUrl: 'https://backstage.example.com',
     });

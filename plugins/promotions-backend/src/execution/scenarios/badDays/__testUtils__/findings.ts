@@ -3,8 +3,7 @@ import {
   isProblem,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { boardStages } from '@promotions/testkit/engine';
-import { readSources } from '../../../../database/pipelines/sources';
-import { project } from '../../../../fleet/scope/project';
+import { buildRows } from '../../../../fleet/scope/rounds';
 import { NO_ENVIRONMENTS } from '../../../../outbound/environments/Environments';
 import type { Simulation } from './Simulation';
 import { MAX_REPORT_DELAY, POLL_INTERVAL, RESPONSE_TIME, Site } from './world';
@@ -17,12 +16,11 @@ const DOWN = ['unhealthy', 'unhealthyRollout', 'notHealthyYet'];
  */
 export async function checkFindings(simulation: Simulation) {
   const { backend, referee, sites, now } = simulation;
-  const [source] = await readSources(backend.knex, [backend.id]);
-  const row = project(source, {
+  const [{ listed }] = await buildRows(backend.access, [backend.id], {
     environments: NO_ENVIRONMENTS,
     freezes: [],
-    releases: backend.access.configured.releases,
-  }).listed!.pipeline;
+  });
+  const row = listed!.pipeline;
   for (const { name, findings = [] } of await boardStages(backend)) {
     const site = simulation.site(name);
     const [inFleet] = row.stages.find(it => it.name === name)!.findings!;

@@ -1,0 +1,179 @@
+import { MIN_ALERT_DELAY_MS } from '../execution/releases';
+import { toMillis } from '../lib/time/instant';
+import { ActionKind, FindingKind } from '../model';
+import { FINDINGS, isInGroup } from '../model/findingKinds';
+import { stallOf } from '../model/problem';
+import { driftedTargets, outsideChangeIn } from '../rules/desired';
+import { isSetupProblem } from '../rules/gates/setup';
+import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { Draft } from './Draft';
+import { findSuspectsOf } from './evidence';
+import {
+  addressSuspect,
+  afterFailedTasks,
+  afterHealthLoss,
+  afterPartialPromotion,
+  Candidates,
+  duringRollout,
+  whileDown,
+} from './failureAdvice';
+import { objectionIn, StageFacts } from './stageFacts';
+
+type AdviserName = Extract<(typeof FINDINGS)[FindingKind]['actions'], string>;
+type Adviser = (finding: Draft, facts: StageFacts, all: Draft[]) => Candidates;
+
+/** The rules that `FINDINGS` names where the actions depend on the facts. */
+export const ADVISERS: Record<AdviserName, Adviser> = {
+  health: whileDown,
+  rollout: duringRollout,
+  startup: (finding, facts) => [
+    afterHealthLoss(finding, facts)[0] === 'revertCommit' && 'revertCommit',
+    'watchRollout',
+    finding.runId !== undefined && 'rollBack',
+  ],
+  unknownHealth: afterUnknownHealth,
+  deployment: (finding, facts) =>
+    addressSuspect(finding, facts, 'promoteAgain'),
+  lateDeployment: (_, { lastInterrupted }) => [
+    'retry',
+    !isRollbackPromotion(lastInterrupted) && 'rollBack',
+  ],
+  tasks: afterFailedTasks,
+  partway: afterPartialPromotion,
+  failedRollback: (finding, facts) => [
+    findSuspectsOf(finding, facts).at(0)?.kind !== 'workload' && 'rollBack',
+    'retry',
+  ],
+  refusedRollback: (finding, facts) =>
+    afterHealthLoss(finding, facts).filter(it => it !== 'rollBack'),
+  stall: (finding, facts) => [
+    checkOf(finding, facts),
+    'abort',
+    finding.kind === 'stalled' &&
+      (finding.runId !== undefined || facts.yieldsToRollback) &&
+      'rollBack',
+  ],
+  commit: afterOutsideChange,
+  drift: afterDrift,
+  merge: ({ needs }) => [needs === 'nobody' && 'wait', 'merge'],
+  mergeBlock: ({ needs }) =>
+    needs === 'nobody'
+      ? ['waitForMergeBlock', 'overrideMergeBlock']
+      : ['restoreStage', 'abort'],
+  wait: ({ needs }) => [needs === 'nobody' ? 'wait' : 'waitForPerson'],
+  // Another user's request can make the approval attainable.
+  override: (finding, facts) => [
+    'override',
+    'decline',
+    isRollbackRequest(finding, facts) &&
+      facts.rollback?.requirements.some(it => it.approval?.unattainable) &&
+      'rollBack',
+  ],
+  unattainable: ({ gate }) => [
+    gate !== undefined && gate !== 'origin' && 'addApprovers',
+    'withdraw',
+  ],
+  rejected: ({ promotionId }) => [promotionId ? 'withdraw' : 'releaseOther'],
+  pause: ({ cause }) => [cause.origin === undefined ? 'promote' : 'resume'],
+  requirement: (finding, facts) => [forRequirement(finding, facts)],
+  promotion: (_, { controlFlow, permissions }) => [
+    controlFlow && 'wait',
+    permissions?.promote === false ? 'askToPromote' : 'promote',
+  ],
+};
+
+/** The source of a suspended object works, so there is nothing to fix. */
+function afterUnknownHealth(
+  { cause }: Draft,
+  { health }: StageFacts,
+): Candidates {
+  const isSuspended = cause.conditions?.every(({ type }) =>
+    health.some(it => it.type === type && it.reason === 'Suspended'),
+  );
+  return [cause.system ? 'fixOutage' : !isSuspended && 'fixHealthCheck'];
+}
+
+/** The version in git leads, unless more is known against it than against the promoted one. */
+function afterOutsideChange(
+  { since = '', freight }: Draft,
+  facts: StageFacts,
+  all: Draft[],
+): Candidates {
+  const objection = objectionIn(facts, outsideChangeIn(facts)?.freight ?? []);
+  const keep = objection?.kind !== 'rejected' && 'keep';
+  // Pods that are being replaced say nothing against the change.
+  const hasBroken =
+    all.some(it => isInGroup(it, 'down') && it.needs !== 'nobody') &&
+    facts.health.some(({ downSince = '' }) => downSince > since);
+  return hasBroken || (objection && !objectionIn(facts, freight))
+    ? ['restore', keep]
+    : [keep, 'restore'];
+}
+
+function afterDrift({ since = '' }: Draft, facts: StageFacts): Candidates {
+  // After a rollback in the cluster, the next sync would bring the version back.
+  const isRolledBack = driftedTargets(facts).some(
+    ({ report }) =>
+      report.expected && report.freight === facts.rollback?.freight,
+  );
+  const hasNeverRun = facts.runs.some(({ deploy }) => deploy === 'Progressing');
+  // Restoring would undo a change that has ended an outage of the promoted version.
+  const { startedAt = since, endedAt } = facts.lastDowntime ?? {};
+  const hasFixed =
+    startedAt < since &&
+    endedAt !== undefined &&
+    facts.current.every(it => it.since < endedAt) &&
+    toMillis(since) - toMillis(endedAt) < MIN_ALERT_DELAY_MS;
+  return [
+    hasNeverRun && 'removeOverride',
+    isRolledBack && 'rollBack',
+    hasFixed && 'keepRunning',
+    'restore',
+    'keepRunning',
+  ];
+}
+
+export function forRequirement(
+  { requirement, freight }: Pick<Draft, 'requirement' | 'freight'>,
+  facts: StageFacts,
+): ActionKind {
+  if (!requirement) {
+    return 'meetRequirements';
+  }
+  const { kind, status, until, approval } = requirement;
+  const isPending = [facts.promotion, ...facts.queue].some(it =>
+    it?.freight.some(id => freight.includes(id)),
+  );
+  if (isSetupProblem(requirement)) {
+    return 'fixSetup';
+  }
+  if (kind === 'rejected') {
+    return 'withdrawRejection';
+  }
+  if (approval?.unattainable) {
+    return 'addApprovers';
+  }
+  if (kind === 'approval') {
+    const next = isPending ? 'approve' : 'requestApproval';
+    return status === 'Unmet' ? 'resolveRejection' : next;
+  }
+  if (isPending && !until) {
+    return 'waitForStart';
+  }
+  // A freeze without an end blocks every version until it is lifted.
+  if (status === 'Unmet' && kind !== 'freeze') {
+    return 'meetRequirement';
+  }
+  return until ? 'waitUntil' : 'waitForRequirement';
+}
+
+function checkOf({ promotionId, runId }: Draft, facts: StageFacts) {
+  const work = [facts.promotion, ...facts.queue, ...facts.runs].find(
+    it => it?.id === (runId ?? promotionId),
+  );
+  return stallOf(work?.problem)?.check ?? 'checkRollout';
+}
+
+function isRollbackRequest({ promotionId }: Draft, { queue }: StageFacts) {
+  return isRollbackPromotion(queue.find(({ id }) => id === promotionId));
+}

@@ -1,0 +1,127 @@
+import { findRollout, listOpenReleases } from '../execution/releases';
+import { toMillis } from '../lib/time/instant';
+import { FINDINGS, Incident, isProblem, ProblemEnd } from '../model';
+import { targetHealth } from '../model/targetHealth';
+import { Draft } from './Draft';
+import { StageFacts } from './stageFacts';
+
+/*
+ * An alarm is a notified problem whose end has not been notified. It is stored
+ * as an incident, whose `endedAt` is the time since which the problem is away.
+ */
+
+const MINUTE_MS = 60_000;
+/** How long a problem must stay away before it counts as over. */
+const QUIET_MS = { first: MINUTE_MS, afterRelapse: 30 * MINUTE_MS };
+const RELAPSE_WITHIN_MS = 60 * MINUTE_MS;
+
+/** A problem that has turned into one of these is not over. */
+const SUCCESSORS: Record<ProblemEnd, ProblemEnd[]> = {
+  recovery: [],
+  probe: ['recovery'],
+  release: ['recovery'],
+  progress: ['release', 'recovery'],
+  match: [],
+  poll: [],
+  resume: [],
+};
+
+const ENDS = Object.keys(SUCCESSORS) as ProblemEnd[];
+
+/** A finding to notify, with the key of its incident. */
+export type Occurrence = { finding: Draft; key: string };
+
+/** Returns what ends the problem of a notification, unless it is news or a request. */
+export function findProblemEnd(
+  finding: Pick<Draft, 'kind' | 'tone'>,
+): ProblemEnd | undefined {
+  return (isProblem(finding) && FINDINGS[finding.kind].endsWith) || undefined;
+}
+
+export function listOpenAlarms(incidents: Incident[]): ProblemEnd[] {
+  return ENDS.filter(end =>
+    incidents.some(({ key }) => key === `alarm/${end}`),
+  );
+}
+
+/** Opens the alarms of a stage, and resolves those whose problem is over. */
+export function nextAlarms(
+  {
+    facts,
+    findings,
+    incidents: stored,
+    now,
+  }: { facts: StageFacts; findings: Draft[]; incidents: Incident[]; now: Date },
+  occurrences: Occurrence[],
+) {
+  const at = now.toISOString();
+  const find = (key: string) => stored.find(it => it.key === key);
+  const create = (key: string): Incident => ({
+    stage: facts.name,
+    key,
+    freight: [],
+    startedAt: at,
+  });
+  // The recipients have not heard that it was away.
+  const notify = occurrences.filter(({ finding, key }) => {
+    const alarm = find(`alarm/${findProblemEnd(finding)}`);
+    return !(alarm?.endedAt && alarm.notified?.includes(key));
+  });
+  const isReleased = facts.runs.some(
+    it => it.state === 'Succeeded' && it.finishedAt === at,
+  );
+  const incidents: Incident[] = [];
+  const resolved: Array<{ end: ProblemEnd; keys: string[] }> = [];
+  const dueTimes: number[] = [];
+  for (const end of ENDS) {
+    const {
+      endedAt = at,
+      notified = [],
+      ...alarm
+    } = find(`alarm/${end}`) ?? create(`alarm/${end}`);
+    const added = notify.filter(it => findProblemEnd(it.finding) === end);
+    const keys = [...new Set([...notified, ...added.map(it => it.key)])];
+    const last = find(`resolved/${end}`);
+    const isRelapse =
+      last &&
+      toMillis(alarm.startedAt) - toMillis(last.startedAt) < RELAPSE_WITHIN_MS;
+    const dueAt =
+      toMillis(endedAt) + QUIET_MS[isRelapse ? 'afterRelapse' : 'first'];
+    const isAway =
+      keys.length > 0 &&
+      !isPresent(end, facts, findings) &&
+      (isReleased || !isHiddenByRelease(end, facts));
+    if (isAway && (isReleased || dueAt <= now.getTime())) {
+      resolved.push({ end, keys });
+      incidents.push(create(`resolved/${end}`));
+      continue;
+    }
+    if (keys.length > 0) {
+      incidents.push({ ...alarm, notified: keys, ...(isAway && { endedAt }) });
+    }
+    incidents.push(...(last ? [last] : []));
+    dueTimes.push(...(isAway ? [dueAt] : []));
+  }
+  return { notify, incidents, resolved, dueTimes };
+}
+
+function isPresent(
+  end: ProblemEnd,
+  { health }: StageFacts,
+  findings: Draft[],
+): boolean {
+  const ends = [end, ...SUCCESSORS[end]];
+  return (
+    findings.some(it => ends.some(each => each === findProblemEnd(it))) ||
+    // Neither a rollout nor unknown health is a recovery.
+    (ends.includes('recovery') &&
+      health.some(it => it.downSince && targetHealth(it) !== 'healthy'))
+  );
+}
+
+/** An attempt to end a problem hides its finding, whether or not it succeeds. */
+function isHiddenByRelease(end: ProblemEnd, facts: StageFacts): boolean {
+  return end === 'release'
+    ? listOpenReleases(facts).length > 0
+    : (end === 'match' || end === 'probe') && findRollout(facts) !== undefined;
+}

@@ -1,0 +1,122 @@
+import { entityName, formatList } from '../lib/sentences';
+import { ActionKind, Decision } from '../model';
+import { memberDecisions, needsOverride } from '../rules/decision';
+import { isSetupProblem } from '../rules/gates/setup';
+import { forRequirement } from './advisers';
+import { Draft } from './Draft';
+import { Advice, endRunning, mayBeStuck } from './possibleActions';
+import { StageFacts } from './stageFacts';
+
+/** The actions that request a promotion. */
+const PROMOTING_ACTIONS: ActionKind[] = [
+  'rollBack',
+  'keep',
+  'restore',
+  'redeploy',
+  'promote',
+  'promoteAgain',
+  'retry',
+];
+
+/** The actions that run the steps of a failure again. */
+const RERUNS: ActionKind[] = [
+  'retry',
+  'promoteAgain',
+  'verifyAgain',
+  'rerunTasks',
+];
+
+/**
+ * Evaluates a request with the rules that would act on it. If it would fail
+ * again, be refused or only queue, returns the step that clears the way instead.
+ */
+export function evaluateAction(
+  action: Advice,
+  { cause }: Draft,
+  facts: StageFacts,
+): Advice | undefined {
+  const { kind, freight, promotionId } = action;
+  const { dryRun } = facts;
+  const expression =
+    RERUNS.includes(kind) &&
+    dryRun?.findFailingExpression(freight, cause.message ?? '');
+  if (expression) {
+    return { kind: 'completeVersion', freight, values: { expression } };
+  }
+  if (!PROMOTING_ACTIONS.includes(kind)) {
+    return action;
+  }
+  if (kind === 'retry' && dryRun?.whyNotRetryable(promotionId!)) {
+    return undefined;
+  }
+  const isRollback = kind === 'rollBack';
+  const decision = isRollback ? facts.rollback : dryRun?.decide(freight);
+  const first = decision && clearRefusal(decision, facts);
+  if (first) {
+    return first;
+  }
+  return mayBeStuck(facts) && dryRun?.wouldQueue(freight, isRollback)
+    ? endRunning(facts)
+    : { ...action, values: { obstacle: describeObstacle(decision, facts) } };
+}
+
+/** The API accepts a request that only waits, or that asks for an override. */
+function clearRefusal(
+  decision: Decision,
+  facts: StageFacts,
+): Advice | undefined {
+  const member = memberDecisions(decision).find(it =>
+    it.requirements.some(({ status }) => status === 'Unmet'),
+  );
+  const unmet =
+    member?.requirements.filter(({ status }) => status === 'Unmet') ?? [];
+  if (!member || (needsOverride(decision) && !unmet.some(isSetupProblem))) {
+    return undefined;
+  }
+  const freight = [member.freight];
+  const requirement =
+    unmet.find(it => it.kind === 'rejected' || isSetupProblem(it)) ?? unmet[0];
+  return {
+    kind: ['upstream', 'soak'].includes(requirement.kind)
+      ? 'passUpstream'
+      : forRequirement({ requirement, freight }, facts),
+    freight,
+    values: { requirement: requirement.id },
+  };
+}
+
+/** The card lists the requirements, which can name stages that a reader may not see. */
+function describeObstacle(
+  decision: Decision | undefined,
+  { desired }: StageFacts,
+): string | undefined {
+  const outage = desired.find(state => state.outage)?.outage;
+  const mustOverride = decision && needsOverride(decision);
+  const obstacles = [
+    mustOverride && 'needs an override',
+    !mustOverride &&
+      decision?.verdict === 'Waiting' &&
+      'starts once its requirements are met',
+    outage && `has to wait until ${outage.system} can be reached`,
+  ].filter(it => typeof it === 'string');
+  return obstacles.length > 0 ? `, which ${formatList(obstacles)}` : undefined;
+}
+
+/** Says whom to ask, if the reader may not take the action. */
+export function describePermission(
+  { kind }: Advice,
+  { dryRun, permissions, promoteContacts = [] }: StageFacts,
+): string {
+  const isRequest = [
+    ...PROMOTING_ACTIONS,
+    ...RERUNS,
+    'chooseVersion',
+    'abort',
+  ].includes(kind);
+  const who = formatList(promoteContacts.map(entityName), 'or') || 'an owner';
+  return dryRun &&
+    isRequest &&
+    permissions?.[kind === 'abort' ? 'abort' : 'promote'] === false
+    ? ` You lack the permission, so ask ${who}.`
+    : '';
+}

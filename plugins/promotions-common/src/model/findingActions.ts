@@ -1,0 +1,126 @@
+/** The text of every action that a finding can advise. */
+export const ACTIONS = {
+  rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',
+  noWayBack: '{{noWayBack}}',
+  awaitRollback:
+    'A policy rolls {{stage}} back at {{until}} if it still fails. To prevent that, pause its automation.',
+  chooseVersion:
+    '{{doubt}} Choose the version to roll {{stage}} back to, or release a fixed one.',
+  fixOlderFailure:
+    'Fix {{failure}} in {{stage}}. The release is verified once the stage is healthy.',
+  reject: 'If {{freight}} must not be released, reject it.',
+  pauseUpstream:
+    'Pause automation in the previous stage until a version qualifies, or shorten the soak time.',
+  keep: 'Keep {{freight}} by promoting it to {{stage}}{{obstacle}}.',
+  keepRunning:
+    'To keep {{value}}, create a version for it, and promote that to {{stage}}.',
+  passUpstream:
+    'To promote {{freight}} to {{stage}}, first promote it through the upstream stages, or ask a user with the permission promotions.freight.approve to skip them.',
+  completeVersion:
+    '{{freight}} lacks what `{{expression}}` reads, so it would fail again. Release a version that has it, or change the step.',
+  endRunning:
+    '{{verb}} the promotion of {{freight}} to {{stage}}, or abort it. No other can start until then.',
+  restoreStage: 'Undo that change, or abort and promote {{freight}} again.',
+  restore: 'Restore {{freight}} by promoting it to {{stage}}{{obstacle}}.',
+  redeploy:
+    'Promote {{freight}} to {{stage}} again to recreate what was deleted{{obstacle}}.',
+  verifyAgain: 'Read the log and fix the problem. Then verify {{stage}} again.',
+  rerunTasks:
+    'Read the log and fix the problem. Then rerun the promotion tasks of {{stage}}.',
+  promoteAgain:
+    'Read the log and fix the problem. Then promote {{freight}} to {{stage}} again{{obstacle}}.',
+  retry:
+    'Read the log and fix the problem. Then retry the promotion of {{freight}} to {{stage}}{{obstacle}}.',
+  promote: 'Promote {{freight}} to {{stage}}{{obstacle}}.',
+  abort:
+    'Abort the promotion of {{freight}} to {{stage}}. Then roll back, if it has changed the stage.',
+  merge: 'Review and merge {{url}}',
+  closePullRequest: 'Close {{url}} without merging it.',
+  resolveConflict:
+    'Resolve the conflict in {{url}}, or abort and promote again.',
+  resume:
+    'Select Resume automation in the menu of {{stage}} on the Promotions tab, or promote manually.',
+  approve: 'An approver can decide under Needs my approval.',
+  override:
+    'Ask {{who}} to override the requirement under Needs my approval, or withdraw the request.',
+  decline: 'Decline the override under Needs my approval.',
+  confirm:
+    'If it is still needed, confirm it on the Promotions tab, or repeat the command.',
+  withdraw: 'If the request is no longer needed, withdraw it.',
+  overrideMergeBlock:
+    'If it cannot wait, ask {{who}} to override the requirement for {{freight}} in {{stage}}.',
+  revertCommit:
+    'Revert commit {{commits}}, which no promotion made. Then sync {{stage}}, unless it syncs automatically.',
+  removeOverride:
+    'If nobody changed the cluster, remove what overrides the version, such as another value or an .argocd-source file. Then promote {{freight}} to {{stage}} again.',
+  investigate:
+    'Find the cause in the logs of {{stage}} and fix it, or release a fixed version.',
+  releaseFixOrRepeat:
+    'Release a fixed version, or promote {{freight}} to {{stage}} again.',
+  releaseFixAndResume:
+    'Release a fixed version. Then resume automation in {{stage}}.',
+  fixHealthCheck:
+    'Check the health source of {{stage}}, and that Promotions can read it.',
+  checkWorkloads:
+    'Make the deployment tool wait for the workloads of {{stage}}.',
+  fixOutage:
+    'Check the connection and the credentials. Promotions keeps retrying.',
+  fixOrigin:
+    "Fix the origin's address or credentials. It is polled again automatically.",
+  publish: 'Publish artifacts that meet the criteria, or create a version.',
+  fixSetup: 'Fix the setup. It is checked again within a minute.',
+  resumeAll:
+    'Promote manually, or ask an administrator to remove `promotions.pauseAutomation`.',
+  checkRequirement:
+    'Check that requirement. The request starts once it is met.',
+  checkTargets:
+    'Check that the deployment tool has synced the change, that the rollout is not stuck, and that its reports reach Backstage.',
+  checkRollout: 'Check the rollout and the health checks of {{stage}}.',
+  checkWorker: "Ask an administrator to check the backend's log and queue.",
+  checkStep: 'Check its log, and the system that it calls.',
+  createVersion: 'Create a version, or wait until one is discovered.',
+  promoteAnyway:
+    'Release another version. To promote {{freight}} anyway, use the Promotions tab or --force.',
+  downgrade: 'Promote it only to replace the newer version {{freight}}.',
+  askToPromote:
+    'Ask a user with permission to promote {{freight}} to {{stage}}.',
+  meetRequirements: 'Resolve the open requirements of {{stage}}.',
+  meetRequirement:
+    'Meet the requirement {{requirement}} of {{stage}}, or release another version.',
+  requestApproval:
+    'Request approval for the requirement {{requirement}} of {{stage}}.',
+  addApprovers:
+    'The requirement {{requirement}} of {{stage}} needs more approvers, a requester who is not one of them, or an override.',
+  resolveRejection:
+    'Resolve the rejection under the requirement {{requirement}} of {{stage}}.',
+  releaseOther:
+    'Release another version, or ask the approver to withdraw the rejection.',
+  useNewer: 'Use a newer version instead of {{freight}}.',
+  withdrawRejection: 'Withdraw the rejection, or release another version.',
+  waitUntil: 'Wait until {{until}}.',
+  waitForRequirement:
+    'Wait until the requirement {{requirement}} of {{stage}} is met.',
+  waitForStart:
+    'The request starts automatically once the requirement {{requirement}} of {{stage}} is met.',
+  watch: 'Wait a few minutes. This is normal while pods are replaced or added.',
+  watchRollout:
+    'Wait for the rollout. If this lasts, find the cause in the logs of {{stage}}.',
+  wait: 'Wait until {{stage}} has finished.',
+  waitForWindow:
+    'Wait until the sync window opens. The release then continues.',
+  waitForMergeBlock:
+    'Wait until the freeze ends or the window opens. The promotion then continues.',
+  waitForPerson: 'The release continues once that is resolved.',
+  waitForPromotion: 'Wait for the promotion, or abort it.',
+  waitForRollback: 'Wait for the rollback, or abort it.',
+} as const;
+
+export type ActionKind = keyof typeof ACTIONS;
+
+/** Fills in a sentence of `FINDINGS` or `ACTIONS`. */
+export function fillIn(
+  template: string,
+  values: Record<string, string | undefined>,
+): string {
+  return template.replace(/{{(\w+)}}/g, (_, name) => values[name] ?? '');
+}
