@@ -97,7 +97,7 @@ function stepOf(runner: StepRunner, config = {}) {
   });
   return {
     context,
-    withdraw: () => runner.withdraw!(context, { message: 'Aborted.' }),
+    withdraw: (reason = {}) => runner.withdraw!(context, { message: 'Aborted.', ...reason }),
     async run() {
       const result = await runner.run(context);
       context.lastOutput = result.output;
@@ -136,6 +136,20 @@ describe('argocd-sync', () => {
       status: 'Succeeded',
       output: { revisions: ['b'] },
     });
+  });
+
+  it.each([
+    ['spares', true, 'Running'],
+    ['terminates', false, 'Terminating'],
+  ])('%s a hook that starts just before its request if isSuperseded is %s', async (_, isSuperseded, phase) => {
+    const app = await create('Application', 'shop');
+    const { run, withdraw, context } = step();
+    await run();
+    await app.status({ operationState: { phase: 'Running' } });
+    const resources = [{ hookType: 'PreSync', hookPhase: 'Running' }];
+    context.beforeEffect = jest.fn().mockImplementationOnce(() => app.status({ operationState: { syncResult: { resources } } }));
+    await withdraw({ isSuperseded });
+    expect((await app.get()).status?.operationState?.phase).toBe(phase);
   });
 
   it('cancels its sync, and reports why a sync failed', async () => {

@@ -70,3 +70,4 @@ export * from './temporaryDirectory';
 export * from './webhookSecrets';
 export * from './packageVersions';
 export * from './withBranchHead';
+export type * from './withdrawal';

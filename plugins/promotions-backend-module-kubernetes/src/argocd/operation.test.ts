@@ -563,6 +563,20 @@ describe('a sync that the step did not start', () => {
     expect(progress.patch).toEqual(patch);
   });
 
+  it.each([
+    ['Running', undefined],
+    ['Succeeded', terminated],
+  ])('with a hook that is %s is handled by a rollback', async (hookPhase, patch) => {
+    const context = step({ sources: [{ targetRevision: '1.0.0' }] });
+    context.replacedRevisions = async () => [{ revision: 'main' }];
+    const application = syncing({ source }, OLD);
+    const resources = [{ hookType: 'PreSync', hookPhase }];
+    application.status!.operationState!.syncResult = { source, resources };
+    const progress = await nextAction(application, context, undefined);
+    assert(progress.status === 'Running');
+    expect(progress.patch).toEqual(patch);
+  });
+
   it('is recorded as failed if it has not started, so that automation does not repeat it', () => {
     const operation = { sync: { revision: OURS } };
     expect(termination({ ...app(PRUNING), operation })).toMatchObject({

@@ -14,6 +14,7 @@ import { z } from 'zod';
 import { controllerText } from '../watch/objects';
 import {
   Application,
+  hasRunningHook,
   HYDRATE,
   Initiated,
   isRefreshing,
@@ -121,6 +122,12 @@ export async function nextAction(
       !isOwn(operation, context) &&
       (await isSyncingReplaced(application, context)) &&
       termination(application);
+    if (patch && hasRunningHook(application)) {
+      return running(
+        `a hook of the replaced version on ${metadata.name} to finish`,
+        'To stop the hook, terminate the sync in Argo CD.',
+      );
+    }
     if (patch) {
       return { ...running('the sync of the replaced version to stop'), patch };
     }

@@ -23,7 +23,7 @@ export function argoCdSync(clusters: Clusters) {
     preflight: context => preflight(clusters, context).catch(describeRefusal),
     run: context => sync(clusters, context),
     finalOnSuccess: true,
-    withdraw: context => stopSync(clusters, context),
+    withdraw: (context, reason) => stopSync(clusters, context, reason),
   });
 }
 
@@ -50,6 +50,6 @@ export function argoCdUpdate(clusters: Clusters) {
     preflight: context => preflight(clusters, context).catch(describeRefusal),
     run: context => sync(clusters, context),
     finalOnSuccess: true,
-    withdraw: context => stopSync(clusters, context),
+    withdraw: (context, reason) => stopSync(clusters, context, reason),
   });
 }

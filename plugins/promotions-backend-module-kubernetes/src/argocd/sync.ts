@@ -2,7 +2,7 @@ import {
   isTerminal,
   StepResult,
 } from '@promotions/backstage-plugin-promotions-node';
-import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
+import { EngineWithdrawal, PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import {
@@ -85,8 +85,12 @@ export async function sync(
  * Stops the syncs of the step's version. Checks again afterwards, because Argo CD
  * can overwrite the request, and a refresh can start an automated sync.
  */
-export async function stopSync(clusters: Clusters, context: SyncContext) {
+export async function stopSync(clusters: Clusters, context: SyncContext, { isSuperseded }: EngineWithdrawal) {
   const stop = async (application: Application) => {
+    // The hook may have started since the poll that allowed the supersession.
+    if (isSuperseded && hasRunningHook(application)) {
+      return {};
+    }
     const own = cancellation(application, context);
     if (own || !(await isSyncingPromoted(application, context))) {
       return { patch: own };

@@ -16,7 +16,7 @@ import {
   targetPhases,
   targetsLeftOpen,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Withdrawal } from '@promotions/backstage-plugin-promotions-node';
+import { EngineWithdrawal } from '@promotions/backstage-plugin-promotions-node/engine';
 import { messageOf } from '../../lib/messageOf';
 import { haltOf } from '../halt';
 import { EndPhase, WorkSession, WorkEnd } from '../session/session';
@@ -152,12 +152,14 @@ async function recycleFiles({ host, steps, workDirs }: WorkSession) {
  * The reason that is posted externally. Omits failure details, which may
  * contain secrets.
  */
-export function withdrawalOf(session: WorkSession): Withdrawal {
+export function withdrawalOf(session: WorkSession): EngineWithdrawal {
   const { host, promotion } = session;
-  const page = supersededBy(session) ?? promotion?.id;
+  const successor = supersededBy(session);
+  const page = successor ?? promotion?.id;
   return {
     message: abortReason(session) ?? `${nameOf(session)} no longer needs this.`,
     ...(page && { url: promotionUrl(host, page) }),
+    ...(successor && { isSuperseded: true }),
   };
 }
 
