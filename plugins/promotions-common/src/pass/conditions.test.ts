@@ -35,10 +35,11 @@ function conditionsOf(
   progress: StageRun[],
   targets: TargetState[] = [],
   stored: Condition[] = [],
+  current = [runs('prod', 'f1')],
 ) {
   return stageConditions({
     stage,
-    snapshot: aSnapshot([stage], { conditions: stored }),
+    snapshot: aSnapshot([stage], { conditions: stored, current }),
     targets,
     runs: progress.map(each => ({
       run: each,
@@ -114,6 +115,13 @@ describe('stageConditions', () => {
         reason: 'NotPromoted',
         message: 'eu reports f1, which is not the version promoted to prod.',
       },
+    ]);
+  });
+
+  it('reports no drift before the first promotion', () => {
+    const report = { ...reported('prod', 'f1'), drift: true };
+    expect(conditionsOf([], [report], [], [runs('dev', 'f2')])).toMatchObject([
+      { status: 'False', reason: 'NothingPromoted', message: 'prod reports f1.' },
     ]);
   });
 

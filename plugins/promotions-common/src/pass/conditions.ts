@@ -67,10 +67,12 @@ export function stageConditions(options: {
       message: message ?? previousMessage ?? run.message,
     });
   }
+  const hasPromoted = snapshot.current.some(it => it.stage === stage.name);
   for (const state of targets) {
     const { target } = state;
-    const drift = driftOf(state);
+    const drift = hasPromoted ? driftOf(state) : undefined;
     const { freight, url, revision } = drift ?? state;
+    const noDrift = state.drift ? 'NothingPromoted' : 'AsPromoted';
     const reported = freight ? versionIn(snapshot, freight) : revision;
     desired.push({
       ...base,
@@ -79,7 +81,7 @@ export function stageConditions(options: {
       freight,
       url,
       status: drift ? 'True' : 'False',
-      reason: drift ? 'NotPromoted' : 'AsPromoted',
+      reason: drift ? 'NotPromoted' : noDrift,
       message: drift
         ? (freight === undefined &&
             whyUnresolved(snapshot, { stage, target }, state)) ||
@@ -113,7 +115,7 @@ function sameContent(a: Condition, b: Condition): boolean {
     a.message === b.message &&
     a.freight === b.freight &&
     // Each report can have another link, which must not restart a grace period.
-    (a.url === b.url || a.reason === 'AsPromoted')
+    (a.url === b.url || a.status === 'False')
   );
 }
 
