@@ -85,7 +85,7 @@ export async function tipToPush(
     throw new TerminalError(
       `Branch "${branch}" of ${repositoryName(
         repository.url,
-      )} has commits that the checkout lacks. Clone that branch, and make the changes there.`,
+      )} has commits that the checkout lacks. Clone that branch and make the changes there, or set \`force: true\` to replace its files.`,
     );
   }
   return tip;

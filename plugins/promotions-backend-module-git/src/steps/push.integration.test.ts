@@ -320,9 +320,14 @@ describe('git-push', () => {
       ),
     ).resolves.toEqual(
       unwritten(
-        /branch "next" .* has conflicting changes in "dev\/values.yaml"/,
+        /branch "next" .* has conflicting changes in "dev\/values.yaml".*`force: true`/,
       ),
     );
+    const forced = await push(
+      { targetBranch: 'next', force: true },
+      { workDir: remote.workDir('two'), promotion: { id: 'second' } },
+    );
+    expect(forced.output).toMatchObject({ pushed: true });
     expect(await remote.subjects()).toEqual(['Begin']);
   });
 

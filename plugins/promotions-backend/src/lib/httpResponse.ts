@@ -1,6 +1,7 @@
 import {
   checkExpression,
   evaluateExpression,
+  ExpressionError,
   ExpressionScope,
   parseExactJson,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -72,12 +73,32 @@ export function storableResponse(
   };
 }
 
+/** Like `evaluateExpression`, but explains how to allow for a missing field. */
+export function evaluateOnResponse(
+  expression: string,
+  context: Record<string, unknown>,
+): unknown {
+  try {
+    return evaluateExpression(expression, context);
+  } catch (error) {
+    const { message } = error as Error;
+    const field = /^Field '(\w+)' not found/.exec(message)?.[1];
+    const path =
+      field && expression.match(`\\bresponse[\\w.[\\]]*?\\.${field}\\b`)?.[0];
+    throw path
+      ? new ExpressionError(
+          `${message} If the response can omit it, test \`has(${path})\` first.`,
+        )
+      : error;
+  }
+}
+
 /** @throws ExpressionError, or Error if the result is not a boolean */
 export function evaluateBoolean(
   expression: string,
   context: Record<string, unknown>,
 ): boolean {
-  const result = evaluateExpression(expression, context);
+  const result = evaluateOnResponse(expression, context);
   if (typeof result !== 'boolean') {
     throw new Error(
       `The expression \`${expression}\` must return a boolean, but returned ${

@@ -410,7 +410,21 @@ describe('http', () => {
     ).rejects.toThrow('must return a boolean, but returned 1');
     await expect(
       run({ outputs: { a: 'response.body.nothing' } }, json({})),
-    ).rejects.toThrow(/nothing/);
+    ).rejects.toThrow('`has(response.body.nothing)`');
+  });
+
+  it('names the guard that keeps polling a job without a state', async () => {
+    const guard = 'has(response.body.jobs[0].state)';
+    const poll = (first: string) =>
+      run(
+        {
+          successExpression: `${first} && response.body.jobs[0].state == 'ok'`,
+          failureExpression: `${first} && response.body.jobs[0].state == 'bad'`,
+        },
+        json({ jobs: [{}] }),
+      );
+    await expect(poll('true')).rejects.toThrow(guard);
+    expect(await poll(guard)).toMatchObject({ status: 'Running' });
   });
 
   it('parses a JSON body and keeps others as text', async () => {

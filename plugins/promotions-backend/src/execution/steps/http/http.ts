@@ -11,6 +11,7 @@ import { redactUrl } from '../../../outbound/urls';
 import {
   responseVariables,
   evaluateBoolean,
+  evaluateOnResponse,
   expectField,
   headersField,
   isExpected,
@@ -283,7 +284,7 @@ function outputOf(
 ) {
   const named = Object.entries(outputs).map(([name, expression]) => [
     name,
-    evaluateExpression(expression, context),
+    evaluateOnResponse(expression, context),
   ]);
   return { ...Object.fromEntries(named), status };
 }
