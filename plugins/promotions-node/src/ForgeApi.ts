@@ -1,5 +1,7 @@
+import { sentence } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { conditionalGet } from './conditionalRequests';
+import { describeCredentials } from './credentialsSetting';
 import { TerminalError } from './errors';
 import { forgeBusy } from './forgeBusy';
 import { isUnreadable, withForgeStatus } from './forgeStatus';
@@ -215,11 +217,13 @@ export class ForgeApi {
   }
 
   refusal(response: OutboundResponse): Error {
-    const { url } = this.call.repository;
-    return withForgeStatus(
-      this.dialect.refusalOf(response, url, this.told(response)),
-      response.status,
-    );
+    const { repository } = this.call;
+    const error = this.dialect.refusalOf(response, repository.url, this.told(response));
+    if (response.status === 401) {
+      const used = describeCredentials(repository);
+      error.message = `${sentence(error.message)} The request used ${used}.`;
+    }
+    return withForgeStatus(error, response.status);
   }
 
   /** Returns the sanitized error message of a response. */

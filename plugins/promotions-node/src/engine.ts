@@ -27,6 +27,7 @@ export {
 export * from './controllers/fluxReasons';
 export { isOutage } from './controllers/outage';
 export * from './createForgeModule';
+export * from './credentialsSetting';
 export * from './diagnosis';
 export * from './files/linkTargets';
 export { openTextFile } from './files/textFile';

@@ -17,6 +17,8 @@ export type Credentials = NonNullable<GrantedRepository['credentials']>;
 export interface Access {
   url: string;
   credentials?: Credentials;
+  /** See `ResolvedRepository`. */
+  integrationKey?: string;
   /** The IP addresses that the host resolved to when it was validated. */
   addresses?: string[];
   refusal?: GrantedRepository['refusal'];

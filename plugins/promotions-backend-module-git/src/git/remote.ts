@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import {
   Branches,
+  describeCredentials,
   HostError,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { readFile, rm } from 'node:fs/promises';
@@ -317,7 +318,7 @@ async function reasonOfRedirect(
   }
   if (/returned error: 30[237]/.test(stderr)) {
     const to = await describeRedirect(access);
-    return `redirects${to}, and redirects are not followed. This may be a login page: check the URL and the grant's credentials.`;
+    return `redirects${to}, and redirects are not followed. This may be a login page: check the URL and ${describeCredentials(access)}.`;
   }
   return undefined;
 }
@@ -333,21 +334,21 @@ export function isHashMismatchError(error: unknown): boolean {
 }
 
 function reasonOf(access: Access, stderr: string): string | undefined {
+  const credentials = describeCredentials(access);
   if (UNAUTHENTICATED.test(stderr)) {
-    // Backstage returns no token if the owner has not installed the App.
-    if (
-      !access.credentials &&
-      /github|\.ghe\.com$/.test(new URL(access.url).host)
-    ) {
-      return "requires credentials, and there are none. Ask an administrator to install the GitHub App for the repository's owner, or to add a token to the integration or the grant.";
+    if (access.credentials) {
+      return `rejected ${credentials}. Ask an administrator to renew them.`;
     }
-    return "requires credentials, and the grant's are missing or invalid. Ask an administrator to add valid credentials to the grant.";
+    // Backstage returns no token if the owner has not installed the App.
+    return /github|\.ghe\.com$/.test(new URL(access.url).host)
+      ? "requires credentials, and there are none. Ask an administrator to install the GitHub App for the repository's owner, or to add a token to the integration or the grant."
+      : 'requires credentials, and there are none. Ask an administrator to add them to the grant or, for HTTPS, to the integration.';
   }
   if (FORBIDDEN.test(stderr)) {
-    return "denied access with the grant's credentials. Ask an administrator for credentials with write access.";
+    return `denied access with ${credentials}. Ask an administrator for credentials with write access.`;
   }
   if (NOT_FOUND.test(stderr)) {
-    return "does not exist, or the grant's credentials cannot access it. Check the URL.";
+    return `does not exist, or ${credentials} cannot access it. Check the URL.`;
   }
   if (HASH_MISMATCH.test(stderr)) {
     return 'uses SHA-256 objects, which are not supported. Use a SHA-1 repository.';

@@ -103,17 +103,20 @@ describe('access of the git steps', () => {
   });
 
   it('fails with missing or wrong credentials', async () => {
-    for (const outbound of [
-      openOutbound(),
-      openOutbound({ username: 'bot', password: 'wrong' }),
-    ]) {
+    const wrong = { username: 'bot', password: 'wrong' };
+    const repository = async (url: string) => ({ url, credentials: wrong, integrationKey: 'integrations.gitea' });
+    for (const [outbound, message] of [
+      [openOutbound(), 'requires credentials, and there are none'],
+      [openOutbound(wrong), "rejected the grant's credentials"],
+      [{ ...openOutbound(), repository }, 'in `integrations.gitea`'],
+    ] as const) {
       const refused = runStep(
         'git-clone',
         { url: remote.url },
         { workDir, outbound },
       );
       await expect(refused).rejects.toMatchObject({
-        message: expect.stringContaining('requires credentials'),
+        message: expect.stringContaining(message),
         terminal: true,
       });
       await expect(refused).rejects.not.toThrow('wrong');

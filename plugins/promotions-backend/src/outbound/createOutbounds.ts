@@ -11,6 +11,7 @@ import {
   OutboundRequest,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
+import { ResolvedRepository } from '@promotions/backstage-plugin-promotions-node/engine';
 import { proxyFor } from '@promotions/backstage-plugin-promotions-node/engine';
 import { GrantOptions } from './grants';
 import {
@@ -225,7 +226,7 @@ export function createOutbounds(options: {
       registryPush,
       onOwnedWrite,
     }: { registryPush?: boolean; onOwnedWrite?: () => void },
-  ): Promise<GrantedRepository> {
+  ): Promise<ResolvedRepository> {
     const { url, rules, credentials } = allowed(
       permissions.repository(text, { registryPush }),
     );
@@ -234,9 +235,12 @@ export function createOutbounds(options: {
     const addresses = proxyFor(url, 'git')
       ? undefined
       : await checkedAddresses(url, rules, lookup);
+    const inherited = credentials ? undefined : await credentialsOf(url);
+    const type = integrations.byUrl(url)?.type;
     return {
       url: url.href,
-      credentials: credentials ?? (await credentialsOf(url)),
+      credentials: credentials ?? inherited,
+      ...(inherited && { integrationKey: type ? `integrations.${type}` : 'integrations' }),
       addresses: addresses?.map(({ address }) => address),
       ...(permissions.allowsBypass(url) && { allowBypass: true }),
       refusal: change => {

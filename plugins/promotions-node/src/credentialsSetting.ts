@@ -1,0 +1,14 @@
+import { GrantedRepository } from './outbound';
+
+/** A repository as the backend grants it. */
+export interface ResolvedRepository extends GrantedRepository {
+  /** The key of the configuration that supplied the credentials, unless a grant did. */
+  integrationKey?: string;
+}
+
+/** Names the setting that has the credentials of a repository. */
+export function describeCredentials({ url, integrationKey }: ResolvedRepository): string {
+  return integrationKey
+    ? `the credentials for ${new URL(url).host} in \`${integrationKey}\``
+    : "the grant's credentials";
+}
