@@ -87,7 +87,7 @@ async function probeOne(
   const state = await withSyncWindow(watches, context, seen);
   const { config, freight } = context;
   return {
-    report: withBlame(applicationReport(state, config), state, config, freight),
+    report: withBlame(applicationReport(state, config, freight), state, config, freight),
     origin: JSON.stringify(
       state.applied?.sources.map(({ repoURL, chart }) => [repoURL, chart]),
     ),

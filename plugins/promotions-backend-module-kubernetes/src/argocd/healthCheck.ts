@@ -1,11 +1,10 @@
 import { HealthCheck } from '@promotions/backstage-plugin-promotions-node';
-import { blockingCheck, digest } from '../gitops/healthCheck';
+import { blockingCheck } from '../gitops/healthCheck';
 import { Application } from './application';
 import { SyncContext } from './context';
 import { expectationsOf } from './promoted';
 import { SourceUpdate } from './update';
-
-const MAX_REVISION_LENGTH = 200;
+import { formatRevision, listFields } from './updatedFields';
 
 /**
  * Builds the check that blocks verification until the synced revisions are
@@ -33,24 +32,9 @@ export function healthCheckOf(
   });
 }
 
-/**
- * Identifies an update as a revision, such as `1.4.2` or `image.tag=1.4.2`.
- * Argo CD's own revision does not change with an image or a parameter.
- */
+/** Identifies the step's update as a revision. */
 export function updateRevision(context: SyncContext): string {
-  const revision = storableUpdates(context)
-    .flatMap(({ targetRevision = [], images = [], parameters = {} }) =>
-      [
-        targetRevision,
-        images,
-        Object.entries(parameters).map(entry => entry.join('=')),
-      ].flat(),
-    )
-    .join(', ')
-    .replace(/\s+/g, ' ');
-  return revision && revision.length <= MAX_REVISION_LENGTH
-    ? revision
-    : `update-${digest(revision).slice(0, 12)}`;
+  return formatRevision(listFields(storableUpdates(context)));
 }
 
 /** Health checks are stored, so they omit changes that contain a secret. */

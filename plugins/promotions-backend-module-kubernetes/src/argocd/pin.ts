@@ -50,7 +50,8 @@ export async function describePin(
   return undefined;
 }
 
-function versionNames({ freight, left = [] }: SyncContext): string[] {
+/** Lists the texts by which a field can name the promoted version. */
+export function versionNames({ freight = [], left = [] }: Partial<Pick<SyncContext, 'freight' | 'left'>>): string[] {
   return [
     ...left.map(({ revision }) => revision),
     ...freight

@@ -1,3 +1,4 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import { ROLLOUT_PAUSED } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
@@ -14,8 +15,10 @@ import {
   revisionFromField,
   seenAt,
 } from '../watch/objects';
+import { versionNames } from './pin';
 import { ApplicationState, AppliedSync } from './state';
 import { hasUpdates, sourceUpdate } from './update';
+import { findOtherVersion, listFields } from './updatedFields';
 
 export const reportFields = {
   revisionFrom: revisionFromField(
@@ -52,6 +55,7 @@ export type ReportConfig = ObjectLocation &
 export function applicationReport(
   state: ApplicationState,
   config: ReportConfig,
+  freight?: Freight[],
 ): ConditionReport {
   const { applied } = state;
   const { revisions = [], sources = [] } = config.promoted ?? {};
@@ -61,8 +65,24 @@ export function applicationReport(
     'OtherRevision',
     `Application ${config.name} is not running the promoted revision.`,
   );
-  if (!hasUpdates(applied?.sources ?? [], sources)) {
-    return otherRevision;
+  const fields = listFields(sources, applied?.sources);
+  // A user who restores a parameter by hand does not set `forceString`.
+  if (
+    !hasUpdates(applied?.sources ?? [], sources) &&
+    fields.some(it => it.actual !== it.value)
+  ) {
+    const other = applied && findOtherVersion(fields, versionNames({ freight }));
+    if (!other) {
+      return otherRevision;
+    }
+    const { revision, version } = other;
+    // Only the alias can match a version that was never promoted to the stage.
+    const aliases = { [revision]: version };
+    return {
+      ...otherRevision,
+      diagnosis: { ...otherRevision.diagnosis, unexpectedImages: [version] },
+      deployment: describeUpdate(state, config, revision, aliases),
+    };
   }
   if (revisions.every(revision => applied?.revisions.includes(revision))) {
     return report;
@@ -78,6 +98,19 @@ export function deployedSources(sync: AppliedSync): DeployedSource[] {
     revision: sync.drySHA ?? revision,
     repository: controllerText(sync.sources[index]?.repoURL),
   }));
+}
+
+/** Returns the deployment of an update, once its sync has succeeded. */
+function describeUpdate(
+  state: ApplicationState,
+  config: ReportConfig,
+  revision: string,
+  aliases?: Record<string, string>,
+) {
+  const { deployment } = argoCdDeployment(state, []);
+  return deployment && !state.deployment?.isIncomplete
+    ? { ...deployment, ...seenAt(config, deployment.phase, [revision]), aliases }
+    : undefined;
 }
 
 function reportOf(
@@ -101,10 +134,8 @@ function reportOf(
     ...(diagnosis && { diagnosis }),
   };
   if (promoted?.reportAs) {
-    const { phase, isIncomplete } = state.deployment ?? {};
-    return phase && !isIncomplete
-      ? { ...report, deployment: seenAt(config, phase, [promoted.reportAs]) }
-      : report;
+    const deployment = describeUpdate(state, config, promoted.reportAs);
+    return { ...report, deployment };
   }
   const { deployment, unclear } = argoCdDeployment(state, config.revisionFrom);
   if (unclear) {

@@ -1,3 +1,4 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import { synced } from '../__testUtils__/controllers';
 import { Application } from './application';
 import { combine } from './combine';
@@ -18,6 +19,7 @@ function read(status: Application['status'], config = {}) {
       revisionFrom: 'revision',
       ...config,
     },
+    [{ artifacts: [{ kind: 'image', repository: 'shop', tag: '2' }] }] as Freight[],
   );
 }
 
@@ -120,7 +122,7 @@ describe('an Application', () => {
       'False Failed 1?,2?,b?',
     ],
     ['has the promoted update', withTag('2'), updated, 'True Succeeded tag=2'],
-    ['has another update', withTag('3'), updated, 'Unknown'],
+    ['has another update', withTag('3'), updated, 'Unknown Succeeded tag=3'],
   ])('that %s', (_, given, config, expected) => {
     const { status, deployment } = read(given, config);
     expect(
@@ -228,6 +230,31 @@ describe('an Application', () => {
       reason: 'ComparisonError',
       message: expect.stringContaining(': https://git.example.com/a refused'),
     });
+  });
+});
+
+describe('an update that was changed in Argo CD', () => {
+  const helm = (tag: string, token: string) => ({
+    helm: { parameters: Object.entries({ tag, token }).map(([name, value]) => ({ name, value })) },
+  });
+  const parameters = { tag: '2', token: 'none' };
+
+  it.each([
+    [{ targetRevision: '2' }, { targetRevision: '1' }, '1', '1'],
+    [{ images: ['shop:2'] }, { kustomize: { images: ['shop:1', 'db:5'] } }, 'shop:1', 'shop:1'],
+    [{ parameters }, helm('1', 'secret'), 'tag=1, token=none', '1'],
+    [{ parameters }, {}, 'tag=(unset), token=none', '(unset)'],
+    [{ parameters }, helm('2', 'secret'), undefined, undefined],
+    [{ parameters }, helm('2', 'none'), 'promoted', undefined],
+  ])('from %j to %j is reported as %s', (update, fields, revision, version) => {
+    const syncResult = { revision: 'a', source: { repoURL: 'r', ...fields } };
+    const { deployment, diagnosis } = read(
+      { operationState: { phase: 'Succeeded', syncResult } },
+      { promoted: { sources: [update], reportAs: 'promoted' } },
+    );
+    expect(deployment?.revisions[0]).toBe(revision);
+    expect(deployment?.aliases?.[revision!]).toBe(version);
+    expect(diagnosis?.unexpectedImages?.[0]).toBe(version);
   });
 });
 

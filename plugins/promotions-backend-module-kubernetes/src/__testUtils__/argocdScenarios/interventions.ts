@@ -99,6 +99,48 @@ async function expectNotShipped(shop: Shop, good: string, bad: string) {
 
 export const interventionScenarios: Scenario[] = [
   {
+    title: 'by hand: reports an update that was set back, and restores it',
+    integrations: ['argocd-sync'],
+    byUpdate: true,
+    async run(shop) {
+      const findDrift = async () =>
+        (await shop.stage()).findings?.find(it => it.kind === 'drifted');
+      const release = async (version: string) => {
+        const { outcome } = await shop.finished(await shop.promote(version));
+        expect(outcome?.state).toBe('Succeeded');
+        await waitForImage(shop, version, 'Healthy');
+        await shop.waitFor(async () => !(await findDrift()));
+      };
+      const expectDrift = async (version: string) => {
+        await waitForImage(shop, version, 'Healthy');
+        await shop.reconcile();
+        const drift = await shop.waitFor(async () => {
+          const found = await findDrift();
+          return found?.needs === 'owners' && found;
+        });
+        expect(drift.cause.message).toContain(version);
+        expect(drift.actions.map(it => it.kind)).toContain('restore');
+      };
+      await shop.createApplication();
+      await release('1.0.0');
+      await release('2.0.0');
+
+      // The same change as `argocd app set -p` makes.
+      const helm = { parameters: [{ name: 'tag', value: '1.0.0' }] };
+      await shop.argoCd.patchApplication(shop.name, { spec: { source: { helm } } });
+      await shop.startSync();
+      await expectDrift('1.0.0');
+      await release('2.0.0');
+
+      const containers = [{ name: 'web', image: `${APP_IMAGE}:9.0.0` }];
+      await shop.namespace.patch(DEPLOYMENTS, 'web', {
+        spec: { template: { spec: { containers } } },
+      });
+      await expectDrift('9.0.0');
+      console.log(await shop.describe());
+    },
+  },
+  {
     title: 'by hand: verifies no version while another image runs',
     integrations: ['notifications'],
     ...SHIPS_ONWARD,
