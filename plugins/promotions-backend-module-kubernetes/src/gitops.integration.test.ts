@@ -18,6 +18,7 @@ import {
 import { ControlPlane } from './__testUtils__/ControlPlane';
 import { until } from './__testUtils__/until';
 import { Application, APPLICATIONS, REFRESH } from './argocd/application';
+import { buildHealthChecks } from './argocd/healthCheck';
 import { argoCdCondition } from './argocd/condition';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
 import { Cluster } from './cluster';
@@ -259,7 +260,7 @@ describe('argocd-update', () => {
     expect(await step().run()).toMatchObject({ status: 'Failed', left });
     await end('Succeeded');
     expect(await step().run()).toMatchObject({
-      healthChecks: [{ blocking: true, with: { name: 'a' } }],
+      healthChecks: [{ blocking: true, with: { selector: 'app=shop' } }],
     });
     expect(await step({ healthCheck: false }).run()).toMatchObject({
       status: 'Succeeded',
@@ -305,6 +306,50 @@ describe('the argocd condition', () => {
       [REFRESH]: 'hard',
       'promotions.remindedAt': expect.any(String),
     });
+  });
+
+  it("divides the matches of a step's selector among the targets", async () => {
+    const region = (name: string, target: string, owner: object = OURS) =>
+      create('Application', name, {
+        metadata: { name, labels: { app: 'shop' }, annotations: { ...owner, 'promotions.target': target } },
+        status: synced('a'),
+      });
+    const regions = [await region('eu-1', 'eu'), await region('us-1', 'us')];
+    const applications = await Promise.all(regions.map(it => it.get()));
+    const context = createMockStepContext({ config: { cluster: 'test', namespace, selector: 'app=shop' } });
+    const targets = ['eu', 'us'].map(name => ({ name })) as typeof context.stage.targets;
+    const checks = buildHealthChecks(
+      applications.map(application => ({ application, revisions: ['a'] })),
+      { ...context, stage: { ...context.stage, targets } },
+    );
+    const source = argoCdCondition(new Watches(plane.clusters, mockServices.logger.mock()));
+    const read = () =>
+      Promise.all(
+        checks.map(async check => {
+          const { status, reason = '-', message } = await source.probe(
+            createMockSourceContext(source, {
+              config: check.with!,
+              target: targets.find(it => it.name === check.target),
+              outbound: createMockOutbound({ clusters: [{ cluster: 'test', namespace }] }),
+            }),
+          );
+          return `${check.target} ${status} ${reason} ${message}`;
+        }),
+      );
+    expect(await read()).toEqual([
+      'eu True Healthy Application eu-1 is Healthy.',
+      'us True Healthy Application us-1 is Healthy.',
+      'undefined True - Every Application belongs to a target.',
+    ]);
+
+    await plane.admin(namespace).delete(APPLICATIONS, 'us-1');
+    await (await region('eu-2', 'eu')).status(synced('a', 'Missing'));
+    await region('foreign', 'eu', {});
+    expect(await read()).toEqual([
+      'eu False OtherChange Application eu-2 is Missing.',
+      expect.stringMatching(/^us Unknown NotFound No Application/),
+      expect.stringMatching(/^undefined Unknown .*foreign does not belong/),
+    ]);
   });
 
   it('follows the matches of a selector without listing them again', async () => {

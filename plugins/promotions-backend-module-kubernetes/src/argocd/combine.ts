@@ -9,6 +9,8 @@ export interface Match {
   report: ConditionReport;
   /** The repositories and charts that the Application deploys. */
   origin: string;
+  /** The value of its annotation `promotions.target`. */
+  target?: string;
 }
 
 const WORST_HEALTH_FIRST = ['unhealthy', 'notReady', 'unknown'];

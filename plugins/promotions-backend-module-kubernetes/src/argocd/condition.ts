@@ -25,6 +25,7 @@ import {
   needsSelection,
   selectionFields,
 } from './selection';
+import { probeSelected } from './selectorCheck';
 import { ApplicationState, applicationState } from './state';
 import { isWindowClosed } from './syncWindows';
 import { applicationUrl, ArgoCdAddress } from './urls';
@@ -48,8 +49,8 @@ export function argoCdCondition(
     reportsDeployments: true,
     async probe(context) {
       const { name, selector = '', ...config } = context.config;
-      const probe = async (item: string): Promise<Match> => {
-        const one = { ...config, name: item };
+      const probe = async (item: string, promoted = config.promoted): Promise<Match> => {
+        const one = { ...config, name: item, promoted };
         const match = await probeOne(watches, { ...context, config: one });
         const url = applicationUrl(addresses, one);
         return url ? { ...match, report: { ...match.report, url } } : match;
@@ -63,7 +64,7 @@ export function argoCdCondition(
         WATCHED,
       );
       assertMatches(context.config, names.length);
-      return combine(await Promise.all(names.map(probe)));
+      return config.promoted ? probeSelected(names, config.promoted, context.target?.name, probe) : combine(await Promise.all(names.map(item => probe(item))));
     },
   });
   return withSharedSystem(clusterName, source);
@@ -88,6 +89,7 @@ async function probeOne(
   const { config, freight } = context;
   return {
     report: withBlame(applicationReport(state, config, freight), state, config, freight),
+    target: state.target,
     origin: JSON.stringify(
       state.applied?.sources.map(({ repoURL, chart }) => [repoURL, chart]),
     ),

@@ -1,3 +1,4 @@
+import { controllerCheckType } from '@promotions/backstage-plugin-promotions-common/engine';
 import { HealthCheck } from '@promotions/backstage-plugin-promotions-node';
 import { blockingCheck } from '../gitops/healthCheck';
 import { Application } from './application';
@@ -7,29 +8,41 @@ import { SourceUpdate } from './update';
 import { formatRevision, listFields } from './updatedFields';
 
 /**
- * Builds the check that blocks verification until the synced revisions are
- * healthy.
+ * Builds the checks that block verification until the synced revisions are
+ * healthy. Those of a selector keep it, so that they follow its matches.
  */
-export function healthCheckOf(
-  application: Application,
-  synced: string[],
+export function buildHealthChecks(
+  synced: Array<{ application: Application; revisions: string[] }>,
   context: SyncContext,
-): HealthCheck {
-  const { cluster, namespace } = context.config;
-  const revisions = expectationsOf(application, context).flatMap(
-    ({ sources }) => sources.flatMap(({ index }) => synced[index] ?? []),
-  );
-  return blockingCheck('argocd', application, context, {
-    cluster,
-    namespace,
+): HealthCheck[] {
+  const { cluster, namespace, selector, sources } = context.config;
+  const matches = synced.map(({ application, revisions }) => ({
     name: application.metadata.name,
-    promoted: {
-      revisions,
-      sources: storableUpdates(context),
-      ...(revisions.length === 0 &&
-        context.config.sources && { reportAs: updateRevision(context) }),
-    },
+    revisions: expectationsOf(application, context)
+      .flatMap(it => it.sources)
+      .flatMap(({ index }) => revisions[index] ?? []),
+  }));
+  const isUpdateOnly = sources && matches.some(it => !it.revisions.length);
+  const promoted = {
+    revisions: matches[0].revisions,
+    sources: storableUpdates(context),
+    ...(isUpdateOnly && { reportAs: updateRevision(context) }),
+  };
+  const named = synced.map(({ application }) => {
+    const config = { cluster, namespace, name: application.metadata.name };
+    return blockingCheck('argocd', application, context, { ...config, promoted });
   });
+  if (!selector) {
+    return named;
+  }
+  const isSplit = !context.target && context.stage.targets.length > 1;
+  const targets = isSplit ? [...new Set(named.flatMap(it => it.target ?? []))] : [];
+  return [...targets, isSplit ? undefined : named[0].target].map(target => ({
+    ...named[0],
+    type: controllerCheckType('argocd', { cluster, namespace, kind: [selector, target].join(), name: 'selector' }),
+    with: { cluster, namespace, selector, promoted: { ...promoted, matches, targets } },
+    target,
+  }));
 }
 
 /** Identifies the step's update as a revision. */

@@ -6,7 +6,7 @@ import {
 import assert from 'node:assert';
 import { Application, REFRESH } from './application';
 import { SyncContext } from './context';
-import { healthCheckOf } from './healthCheck';
+import { buildHealthChecks } from './healthCheck';
 import { Attempt, cancellation, nextAction } from './operation';
 import { isSyncingPromoted, termination } from './termination';
 
@@ -339,6 +339,9 @@ describe('the promoted revision', () => {
 });
 
 describe('the health check', () => {
+  const healthCheckOf = (application: Application, revisions: string[], context: SyncContext) =>
+    buildHealthChecks([{ application, revisions }], context)[0];
+
   it('blocks, is bound to the synced revision, and differs by cluster', () => {
     const check = healthCheckOf(app(), [LATER], step({}, pushed));
     expect(check).toMatchObject({

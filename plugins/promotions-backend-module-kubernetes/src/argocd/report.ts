@@ -35,6 +35,10 @@ export const reportFields = {
       sources: z.array(sourceUpdate).optional(),
       reportAs: z.string().optional(),
       isMoved: z.boolean().optional(),
+      /** With a selector: the revisions of each Application that was synced. */
+      matches: z.array(z.object({ name: z.string(), revisions: z.array(z.string()) })).optional(),
+      /** With a selector: the targets whose Applications have a separate check. */
+      targets: z.array(z.string()).optional(),
     })
     .optional()
     .describe(
@@ -60,6 +64,9 @@ export function applicationReport(
   const { applied } = state;
   const { revisions = [], sources = [] } = config.promoted ?? {};
   const report = reportOf(state, config);
+  if (state.reason === 'Deleting') {
+    return report;
+  }
   const otherRevision = aboutOtherVersion(
     report,
     'OtherRevision',
@@ -133,7 +140,7 @@ function reportOf(
     ...(provisional && { provisional }),
     ...(diagnosis && { diagnosis }),
   };
-  if (promoted?.reportAs) {
+  if (promoted?.reportAs && !promoted.revisions?.length) {
     const deployment = describeUpdate(state, config, promoted.reportAs);
     return { ...report, deployment };
   }

@@ -7,6 +7,7 @@ import {
   unhealthyResources,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
+import { annotationOf } from '../watch/objects';
 import {
   Application,
   automationOf,
@@ -25,6 +26,8 @@ export interface ApplicationState extends ArgoCdState {
   /** The previous status may be kept until the sync ends. */
   provisional?: boolean;
   diagnosis?: Diagnosis;
+  /** The value of `promotions.target`. */
+  target?: string;
   isOutOfSync?: boolean;
   /**
    * Whether a requested comparison is pending. Set only while the state is
@@ -72,6 +75,7 @@ export function applicationState(application: Application): ApplicationState {
   return {
     ...state,
     diagnosis,
+    target: annotationOf(application, 'target'),
     provisional: state.reason === 'Syncing' && facts.health !== 'Degraded',
     isOutOfSync: facts.sync === 'OutOfSync',
     isRefreshing: Boolean(state.undecidedUntil) && isRefreshing(application),

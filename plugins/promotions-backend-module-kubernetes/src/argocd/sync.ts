@@ -22,7 +22,7 @@ import {
   sourcesOf,
 } from './application';
 import { SyncContext } from './context';
-import { healthCheckOf, updateRevision } from './healthCheck';
+import { buildHealthChecks, updateRevision } from './healthCheck';
 import { attemptSchema, cancellation, nextAction, Progress } from './operation';
 import { assertMatches, findMismatch, Selection } from './selection';
 import { isSyncingPromoted, termination } from './termination';
@@ -211,9 +211,7 @@ async function syncAll(
     healthChecks:
       config.healthCheck === false
         ? undefined
-        : synced.map(item =>
-            healthCheckOf(item.application, item.revisions, context),
-          ),
+        : buildHealthChecks(synced, context),
   };
 }
 

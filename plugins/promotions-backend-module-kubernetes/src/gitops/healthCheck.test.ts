@@ -52,12 +52,15 @@ describe.each([
   it.each([
     ['False', 'a condition', {}],
     ['Unknown', "a step's check", { promoted }],
+    ['Unknown', 'a promoted commit', { promoted: { revisions: ['a'] } }],
   ])('is %s for %s', async (status, __, config) => {
     const kind = 'Kustomization';
-    expect([
+    const reports = [
       await probe(argoCdCondition, config, object),
       await probe(fluxCondition, { ...config, kind }, object),
-    ]).toMatchObject([{ status }, { status }]);
+    ];
+    expect(reports).toMatchObject([{ status }, { status }]);
+    expect(reports.filter(it => it.diagnosis?.health)).toEqual([]);
   });
 });
 

@@ -39,9 +39,11 @@ export function blockingCheck(
  * moved is no evidence against the version, and a rollback could not reach it.
  */
 export function checkReport(report: ConditionReport): ConditionReport {
-  return ['NotFound', 'Deleting'].includes(report.reason ?? '')
-    ? { ...report, status: 'Unknown' }
-    : report;
+  return isGone(report) ? { ...report, status: 'Unknown' } : report;
+}
+
+export function isGone({ reason }: ConditionReport): boolean {
+  return reason === 'NotFound' || reason === 'Deleting';
 }
 
 /**

@@ -1,4 +1,6 @@
+import { APPLICATIONS } from '../../argocd/application';
 import { KubeObject } from '../../cluster';
+import { ARGOCD_NAMESPACE } from '../ArgoCd';
 import { APP_IMAGE, CRON_JOB, serveChart, VALUES_FILE } from './chart';
 import { Scenario } from './Scenario';
 import { Shop } from './Shop';
@@ -75,6 +77,18 @@ export const deploymentScenarios: Scenario[] = [
         health: { status: 'Healthy' },
         summary: { images: [`${APP_IMAGE}:1.0.0`] },
       });
+
+      // As an ApplicationSet does when one region replaces another.
+      const added = `${shop.name}-added`;
+      shop.argoCd.workloads.setRule(added, () => 'NotReady');
+      await shop.argoCd.plane.admin(ARGOCD_NAMESPACE).delete(APPLICATIONS, slow);
+      await shop.createApplication({ syncPolicy: { automated: {} } }, added);
+      await shop.waitForCondition(new RegExp(`${added} is Progressing`));
+
+      shop.argoCd.workloads.setRule(added, () => 'Ready');
+      await shop.waitFor(async () =>
+        (await shop.stage()).conditions.every(it => it.status === (it.type === 'Drifted' ? 'False' : 'True')),
+      );
     },
   },
   {

@@ -33,6 +33,13 @@ describe('a health check whose step names another object', () => {
     ]);
   });
 
+  it('drops its selector, which excludes a name', () => {
+    const snapshot = edited('Succeeded', 'True');
+    snapshot.current[0].healthChecks![0].config.selector = 'app=shop';
+    const [check] = followHealthChecks(snapshot).current[0].healthChecks!;
+    expect(check.config).not.toHaveProperty('selector');
+  });
+
   it.each<[RunState, string]>([
     ['Progressing', 'Unknown'],
     ['Failed', 'Unknown'],

@@ -63,11 +63,8 @@ function movedChecks(snapshot: PipelineSnapshot, entry: CurrentFreight) {
     if (index >= 0 && !isFailing) {
       const [{ type, config }] = added.splice(index, 1);
       const promoted = { ...(check.config.promoted as object), isMoved: true };
-      moves.set(check, {
-        ...check,
-        type,
-        config: { ...check.config, ...config, promoted },
-      });
+      const { selector: _replaced, ...rest } = check.config;
+      moves.set(check, { ...check, type, config: { ...rest, ...config, promoted } });
     }
   }
   return moves;
