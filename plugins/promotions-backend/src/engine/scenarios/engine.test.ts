@@ -375,7 +375,7 @@ describeEachDatabase('the engine', databases => {
     ]);
   });
 
-  it('shows a version that was not promoted as drift, and does not promote it', async () => {
+  it('records a version that was not promoted, and does not promote it', async () => {
     const setup = await createTestEngine(databases, {
       automatic: ['dev', 'staging'],
     });
@@ -385,7 +385,7 @@ describeEachDatabase('the engine', databases => {
       expect.objectContaining({ stage: 'prod', drift: true }),
     ]);
     expect(snapshot?.conditions).toContainEqual(
-      expect.objectContaining({ type: 'Drifted', status: 'True' }),
+      expect.objectContaining({ type: 'Drifted', reason: 'NothingPromoted' }),
     );
     expect(await promotionsOf(setup)).toEqual([]);
   });

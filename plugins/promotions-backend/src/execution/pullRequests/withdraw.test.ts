@@ -74,6 +74,7 @@ describe('withdrawing open requests', () => {
       {
         message: by.message,
         url: 'http://localhost:3000/promotions/runs/p2',
+        isSuperseded: true,
       },
     ]);
   });
