@@ -183,7 +183,9 @@ describe('the statuses of a commit', () => {
   });
 
   it('fail with wrong credentials or an HTML response', async () => {
-    await expect(read('wrong')).rejects.toThrow(/rejected the credentials.*used the grant's credentials/);
+    await expect(read('wrong')).rejects.toThrow(
+      /rejected the credentials.*used the grant's credentials/,
+    );
     github.intercept = () => ({ status: 200, body: '<html>' });
     await expect(read()).rejects.toThrow('invalid response');
   });

@@ -98,7 +98,8 @@ function stepOf(runner: StepRunner, config = {}) {
   });
   return {
     context,
-    withdraw: (reason = {}) => runner.withdraw!(context, { message: 'Aborted.', ...reason }),
+    withdraw: (reason = {}) =>
+      runner.withdraw!(context, { message: 'Aborted.', ...reason }),
     async run() {
       const result = await runner.run(context);
       context.lastOutput = result.output;
@@ -142,16 +143,23 @@ describe('argocd-sync', () => {
   it.each([
     ['spares', true, 'Running'],
     ['terminates', false, 'Terminating'],
-  ])('%s a hook that starts just before its request if isSuperseded is %s', async (_, isSuperseded, phase) => {
-    const app = await create('Application', 'shop');
-    const { run, withdraw, context } = step();
-    await run();
-    await app.status({ operationState: { phase: 'Running' } });
-    const resources = [{ hookType: 'PreSync', hookPhase: 'Running' }];
-    context.beforeEffect = jest.fn().mockImplementationOnce(() => app.status({ operationState: { syncResult: { resources } } }));
-    await withdraw({ isSuperseded });
-    expect((await app.get()).status?.operationState?.phase).toBe(phase);
-  });
+  ])(
+    '%s a hook that starts just before its request if isSuperseded is %s',
+    async (_, isSuperseded, phase) => {
+      const app = await create('Application', 'shop');
+      const { run, withdraw, context } = step();
+      await run();
+      await app.status({ operationState: { phase: 'Running' } });
+      const resources = [{ hookType: 'PreSync', hookPhase: 'Running' }];
+      context.beforeEffect = jest
+        .fn()
+        .mockImplementationOnce(() =>
+          app.status({ operationState: { syncResult: { resources } } }),
+        );
+      await withdraw({ isSuperseded });
+      expect((await app.get()).status?.operationState?.phase).toBe(phase);
+    },
+  );
 
   it('cancels its sync, and reports why a sync failed', async () => {
     const app = await create('Application', 'shop');
@@ -311,26 +319,42 @@ describe('the argocd condition', () => {
   it("divides the matches of a step's selector among the targets", async () => {
     const region = (name: string, target: string, owner: object = OURS) =>
       create('Application', name, {
-        metadata: { name, labels: { app: 'shop' }, annotations: { ...owner, 'promotions.target': target } },
+        metadata: {
+          name,
+          labels: { app: 'shop' },
+          annotations: { ...owner, 'promotions.target': target },
+        },
         status: synced('a'),
       });
     const regions = [await region('eu-1', 'eu'), await region('us-1', 'us')];
     const applications = await Promise.all(regions.map(it => it.get()));
-    const context = createMockStepContext({ config: { cluster: 'test', namespace, selector: 'app=shop' } });
-    const targets = ['eu', 'us'].map(name => ({ name })) as typeof context.stage.targets;
+    const context = createMockStepContext({
+      config: { cluster: 'test', namespace, selector: 'app=shop' },
+    });
+    const targets = ['eu', 'us'].map(name => ({
+      name,
+    })) as typeof context.stage.targets;
     const checks = buildHealthChecks(
       applications.map(application => ({ application, revisions: ['a'] })),
       { ...context, stage: { ...context.stage, targets } },
     );
-    const source = argoCdCondition(new Watches(plane.clusters, mockServices.logger.mock()));
+    const source = argoCdCondition(
+      new Watches(plane.clusters, mockServices.logger.mock()),
+    );
     const read = () =>
       Promise.all(
         checks.map(async check => {
-          const { status, reason = '-', message } = await source.probe(
+          const {
+            status,
+            reason = '-',
+            message,
+          } = await source.probe(
             createMockSourceContext(source, {
               config: check.with!,
               target: targets.find(it => it.name === check.target),
-              outbound: createMockOutbound({ clusters: [{ cluster: 'test', namespace }] }),
+              outbound: createMockOutbound({
+                clusters: [{ cluster: 'test', namespace }],
+              }),
             }),
           );
           return `${check.target} ${status} ${reason} ${message}`;

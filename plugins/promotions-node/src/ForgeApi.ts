@@ -218,7 +218,11 @@ export class ForgeApi {
 
   refusal(response: OutboundResponse): Error {
     const { repository } = this.call;
-    const error = this.dialect.refusalOf(response, repository.url, this.told(response));
+    const error = this.dialect.refusalOf(
+      response,
+      repository.url,
+      this.told(response),
+    );
     if (response.status === 401) {
       const used = describeCredentials(repository);
       error.message = `${sentence(error.message)} The request used ${used}.`;

@@ -7,7 +7,10 @@ export interface ResolvedRepository extends GrantedRepository {
 }
 
 /** Names the setting that has the credentials of a repository. */
-export function describeCredentials({ url, integrationKey }: ResolvedRepository): string {
+export function describeCredentials({
+  url,
+  integrationKey,
+}: ResolvedRepository): string {
   return integrationKey
     ? `the credentials for ${new URL(url).host} in \`${integrationKey}\``
     : "the grant's credentials";

@@ -83,7 +83,9 @@ async function pick(
         where.url
       } has conflicting changes in ${names
         .map(name => `"${name}"`)
-        .join(', ')}. Clone the branch that you push to, or set \`force: true\` to replace the files of \`targetBranch\`.`,
+        .join(
+          ', ',
+        )}. Clone the branch that you push to, or set \`force: true\` to replace the files of \`targetBranch\`.`,
     );
   }
   const staged = await git(['diff', '--cached', '--quiet', 'HEAD', '--'], {

@@ -318,7 +318,9 @@ async function reasonOfRedirect(
   }
   if (/returned error: 30[237]/.test(stderr)) {
     const to = await describeRedirect(access);
-    return `redirects${to}, and redirects are not followed. This may be a login page: check the URL and ${describeCredentials(access)}.`;
+    return `redirects${to}, and redirects are not followed. This may be a login page: check the URL and ${describeCredentials(
+      access,
+    )}.`;
   }
   return undefined;
 }

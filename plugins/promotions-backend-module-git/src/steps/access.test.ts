@@ -104,7 +104,11 @@ describe('access of the git steps', () => {
 
   it('fails with missing or wrong credentials', async () => {
     const wrong = { username: 'bot', password: 'wrong' };
-    const repository = async (url: string) => ({ url, credentials: wrong, integrationKey: 'integrations.gitea' });
+    const repository = async (url: string) => ({
+      url,
+      credentials: wrong,
+      integrationKey: 'integrations.gitea',
+    });
     for (const [outbound, message] of [
       [openOutbound(), 'requires credentials, and there are none'],
       [openOutbound(wrong), "rejected the grant's credentials"],

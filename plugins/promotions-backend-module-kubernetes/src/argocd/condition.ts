@@ -49,7 +49,10 @@ export function argoCdCondition(
     reportsDeployments: true,
     async probe(context) {
       const { name, selector = '', ...config } = context.config;
-      const probe = async (item: string, promoted = config.promoted): Promise<Match> => {
+      const probe = async (
+        item: string,
+        promoted = config.promoted,
+      ): Promise<Match> => {
         const one = { ...config, name: item, promoted };
         const match = await probeOne(watches, { ...context, config: one });
         const url = applicationUrl(addresses, one);
@@ -64,7 +67,9 @@ export function argoCdCondition(
         WATCHED,
       );
       assertMatches(context.config, names.length);
-      return config.promoted ? probeSelected(names, config.promoted, context.target?.name, probe) : combine(await Promise.all(names.map(item => probe(item))));
+      return config.promoted
+        ? probeSelected(names, config.promoted, context.target?.name, probe)
+        : combine(await Promise.all(names.map(item => probe(item))));
     },
   });
   return withSharedSystem(clusterName, source);
@@ -88,7 +93,12 @@ async function probeOne(
   const state = await withSyncWindow(watches, context, seen);
   const { config, freight } = context;
   return {
-    report: withBlame(applicationReport(state, config, freight), state, config, freight),
+    report: withBlame(
+      applicationReport(state, config, freight),
+      state,
+      config,
+      freight,
+    ),
     target: state.target,
     origin: JSON.stringify(
       state.applied?.sources.map(({ repoURL, chart }) => [repoURL, chart]),

@@ -30,17 +30,32 @@ export function buildHealthChecks(
   };
   const named = synced.map(({ application }) => {
     const config = { cluster, namespace, name: application.metadata.name };
-    return blockingCheck('argocd', application, context, { ...config, promoted });
+    return blockingCheck('argocd', application, context, {
+      ...config,
+      promoted,
+    });
   });
   if (!selector) {
     return named;
   }
   const isSplit = !context.target && context.stage.targets.length > 1;
-  const targets = isSplit ? [...new Set(named.flatMap(it => it.target ?? []))] : [];
+  const targets = isSplit
+    ? [...new Set(named.flatMap(it => it.target ?? []))]
+    : [];
   return [...targets, isSplit ? undefined : named[0].target].map(target => ({
     ...named[0],
-    type: controllerCheckType('argocd', { cluster, namespace, kind: [selector, target].join(), name: 'selector' }),
-    with: { cluster, namespace, selector, promoted: { ...promoted, matches, targets } },
+    type: controllerCheckType('argocd', {
+      cluster,
+      namespace,
+      kind: [selector, target].join(),
+      name: 'selector',
+    }),
+    with: {
+      cluster,
+      namespace,
+      selector,
+      promoted: { ...promoted, matches, targets },
+    },
     target,
   }));
 }

@@ -339,8 +339,11 @@ describe('the promoted revision', () => {
 });
 
 describe('the health check', () => {
-  const healthCheckOf = (application: Application, revisions: string[], context: SyncContext) =>
-    buildHealthChecks([{ application, revisions }], context)[0];
+  const healthCheckOf = (
+    application: Application,
+    revisions: string[],
+    context: SyncContext,
+  ) => buildHealthChecks([{ application, revisions }], context)[0];
 
   it('blocks, is bound to the synced revision, and differs by cluster', () => {
     const check = healthCheckOf(app(), [LATER], step({}, pushed));
@@ -569,16 +572,19 @@ describe('a sync that the step did not start', () => {
   it.each([
     ['Running', undefined],
     ['Succeeded', terminated],
-  ])('with a hook that is %s is handled by a rollback', async (hookPhase, patch) => {
-    const context = step({ sources: [{ targetRevision: '1.0.0' }] });
-    context.replacedRevisions = async () => [{ revision: 'main' }];
-    const application = syncing({ source }, OLD);
-    const resources = [{ hookType: 'PreSync', hookPhase }];
-    application.status!.operationState!.syncResult = { source, resources };
-    const progress = await nextAction(application, context, undefined);
-    assert(progress.status === 'Running');
-    expect(progress.patch).toEqual(patch);
-  });
+  ])(
+    'with a hook that is %s is handled by a rollback',
+    async (hookPhase, patch) => {
+      const context = step({ sources: [{ targetRevision: '1.0.0' }] });
+      context.replacedRevisions = async () => [{ revision: 'main' }];
+      const application = syncing({ source }, OLD);
+      const resources = [{ hookType: 'PreSync', hookPhase }];
+      application.status!.operationState!.syncResult = { source, resources };
+      const progress = await nextAction(application, context, undefined);
+      assert(progress.status === 'Running');
+      expect(progress.patch).toEqual(patch);
+    },
+  );
 
   it('is recorded as failed if it has not started, so that automation does not repeat it', () => {
     const operation = { sync: { revision: OURS } };

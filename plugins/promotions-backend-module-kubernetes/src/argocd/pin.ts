@@ -51,7 +51,10 @@ export async function describePin(
 }
 
 /** Lists the texts by which a field can name the promoted version. */
-export function versionNames({ freight = [], left = [] }: Partial<Pick<SyncContext, 'freight' | 'left'>>): string[] {
+export function versionNames({
+  freight = [],
+  left = [],
+}: Partial<Pick<SyncContext, 'freight' | 'left'>>): string[] {
   return [
     ...left.map(({ revision }) => revision),
     ...freight

@@ -36,7 +36,9 @@ export const reportFields = {
       reportAs: z.string().optional(),
       isMoved: z.boolean().optional(),
       /** With a selector: the revisions of each Application that was synced. */
-      matches: z.array(z.object({ name: z.string(), revisions: z.array(z.string()) })).optional(),
+      matches: z
+        .array(z.object({ name: z.string(), revisions: z.array(z.string()) }))
+        .optional(),
       /** With a selector: the targets whose Applications have a separate check. */
       targets: z.array(z.string()).optional(),
     })
@@ -78,7 +80,8 @@ export function applicationReport(
     !hasUpdates(applied?.sources ?? [], sources) &&
     fields.some(it => it.actual !== it.value)
   ) {
-    const other = applied && findOtherVersion(fields, versionNames({ freight }));
+    const other =
+      applied && findOtherVersion(fields, versionNames({ freight }));
     if (!other) {
       return otherRevision;
     }
@@ -116,7 +119,11 @@ function describeUpdate(
 ) {
   const { deployment } = argoCdDeployment(state, []);
   return deployment && !state.deployment?.isIncomplete
-    ? { ...deployment, ...seenAt(config, deployment.phase, [revision]), aliases }
+    ? {
+        ...deployment,
+        ...seenAt(config, deployment.phase, [revision]),
+        aliases,
+      }
     : undefined;
 }
 

@@ -1,5 +1,8 @@
 import { OTHER_CHANGE } from '@promotions/backstage-plugin-promotions-common/engine';
-import { ConditionReport, isTerminal } from '@promotions/backstage-plugin-promotions-node';
+import {
+  ConditionReport,
+  isTerminal,
+} from '@promotions/backstage-plugin-promotions-node';
 import { isGone } from '../gitops/healthCheck';
 import { combine, Match } from './combine';
 import { ReportConfig } from './report';
@@ -16,17 +19,30 @@ export async function probeSelected(
   const synced = matches.filter(({ name }) => names.includes(name));
   const added = names.filter(name => !synced.some(it => it.name === name));
   const all = await Promise.all([
-    ...synced.map(it => probe(it.name, { ...promoted, revisions: it.revisions })),
-    ...added.map(name => probe(name, { ...promoted, isMoved: true }).then(asOtherChange, toUnknown)),
+    ...synced.map(it =>
+      probe(it.name, { ...promoted, revisions: it.revisions }),
+    ),
+    ...added.map(name =>
+      probe(name, { ...promoted, isMoved: true }).then(
+        asOtherChange,
+        toUnknown,
+      ),
+    ),
   ]);
   const groupOf = (name?: string) => targets.find(it => it === name);
-  const own = all.filter(it => !isGone(it.report) && groupOf(it.target) === groupOf(target));
+  const own = all.filter(
+    it => !isGone(it.report) && groupOf(it.target) === groupOf(target),
+  );
   if (own.length > 0) {
     return combineChecks(own);
   }
   return targets.length > 0 && !target
     ? { status: 'True', message: 'Every Application belongs to a target.' }
-    : { status: 'Unknown', reason: 'NotFound', message: 'No Application of this target matches the selector.' };
+    : {
+        status: 'Unknown',
+        reason: 'NotFound',
+        message: 'No Application of this target matches the selector.',
+      };
 }
 
 /** An Application that the step did not sync can fail for its own reasons. */
@@ -50,7 +66,9 @@ function toUnknown(error: Error): Match {
  */
 function combineChecks(matches: Match[]): ConditionReport {
   const moved = matches.find(it => it.report.about);
-  const alike = matches.filter(it => it.origin === matches[0].origin).map(it => it.report);
+  const alike = matches
+    .filter(it => it.origin === matches[0].origin)
+    .map(it => it.report);
   const { deployment, about = moved?.report.about } =
     alike.find(it => it.reason === 'OtherRevision') ??
     alike.find(it => it.deployment?.workloads?.isOutOfSync) ??

@@ -19,7 +19,9 @@ function read(status: Application['status'], config = {}) {
       revisionFrom: 'revision',
       ...config,
     },
-    [{ artifacts: [{ kind: 'image', repository: 'shop', tag: '2' }] }] as Freight[],
+    [
+      { artifacts: [{ kind: 'image', repository: 'shop', tag: '2' }] },
+    ] as Freight[],
   );
 }
 
@@ -235,13 +237,23 @@ describe('an Application', () => {
 
 describe('an update that was changed in Argo CD', () => {
   const helm = (tag: string, token: string) => ({
-    helm: { parameters: Object.entries({ tag, token }).map(([name, value]) => ({ name, value })) },
+    helm: {
+      parameters: Object.entries({ tag, token }).map(([name, value]) => ({
+        name,
+        value,
+      })),
+    },
   });
   const parameters = { tag: '2', token: 'none' };
 
   it.each([
     [{ targetRevision: '2' }, { targetRevision: '1' }, '1', '1'],
-    [{ images: ['shop:2'] }, { kustomize: { images: ['shop:1', 'db:5'] } }, 'shop:1', 'shop:1'],
+    [
+      { images: ['shop:2'] },
+      { kustomize: { images: ['shop:1', 'db:5'] } },
+      'shop:1',
+      'shop:1',
+    ],
     [{ parameters }, helm('1', 'secret'), 'tag=1, token=none', '1'],
     [{ parameters }, {}, 'tag=(unset), token=none', '(unset)'],
     [{ parameters }, helm('2', 'secret'), undefined, undefined],

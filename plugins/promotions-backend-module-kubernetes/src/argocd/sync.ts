@@ -2,7 +2,10 @@ import {
   isTerminal,
   StepResult,
 } from '@promotions/backstage-plugin-promotions-node';
-import { EngineWithdrawal, PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  EngineWithdrawal,
+  PushContext,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import {
@@ -85,7 +88,11 @@ export async function sync(
  * Stops the syncs of the step's version. Checks again afterwards, because Argo CD
  * can overwrite the request, and a refresh can start an automated sync.
  */
-export async function stopSync(clusters: Clusters, context: SyncContext, { isSuperseded }: EngineWithdrawal) {
+export async function stopSync(
+  clusters: Clusters,
+  context: SyncContext,
+  { isSuperseded }: EngineWithdrawal,
+) {
   const stop = async (application: Application) => {
     // The hook may have started since the poll that allowed the supersession.
     if (isSuperseded && hasRunningHook(application)) {

@@ -12,20 +12,28 @@ export interface UpdatedField {
   actual?: string;
 }
 
-export function listFields(updates: SourceUpdate[], sources: Source[] = []): UpdatedField[] {
+export function listFields(
+  updates: SourceUpdate[],
+  sources: Source[] = [],
+): UpdatedField[] {
   return updates.flatMap(update => {
     const { targetRevision, images = [], parameters = {} } = update;
     const source: Partial<Source> = sources[indexOf(sources, update)] ?? {};
     return [
-      ...(targetRevision ? [{ value: targetRevision, actual: source.targetRevision }] : []),
+      ...(targetRevision
+        ? [{ value: targetRevision, actual: source.targetRevision }]
+        : []),
       ...images.map(value => ({
         value,
-        actual: source.kustomize?.images?.findLast(it => imageName(it) === imageName(value)),
+        actual: source.kustomize?.images?.findLast(
+          it => imageName(it) === imageName(value),
+        ),
       })),
       ...Object.entries(parameters).map(([parameter, value]) => ({
         parameter,
         value,
-        actual: source.helm?.parameters?.findLast(it => it.name === parameter)?.value,
+        actual: source.helm?.parameters?.findLast(it => it.name === parameter)
+          ?.value,
       })),
     ];
   });
@@ -37,7 +45,9 @@ export function listFields(updates: SourceUpdate[], sources: Source[] = []): Upd
  */
 export function formatRevision(fields: UpdatedField[]): string {
   const revision = fields
-    .map(({ parameter, value }) => (parameter ? `${parameter}=${value}` : value))
+    .map(({ parameter, value }) =>
+      parameter ? `${parameter}=${value}` : value,
+    )
     .join(', ')
     .replace(/\s+/g, ' ');
   return revision && revision.length <= MAX_REVISION_LENGTH
@@ -49,10 +59,16 @@ export function formatRevision(fields: UpdatedField[]): string {
  * Identifies the version that has replaced the promoted one. Ignores parameters
  * that did not name the version, because their new values may be secret.
  */
-export function findOtherVersion(fields: UpdatedField[], versionNames: string[]) {
+export function findOtherVersion(
+  fields: UpdatedField[],
+  versionNames: string[],
+) {
   const isReplaced = ({ parameter, value, actual }: UpdatedField) =>
-    actual !== value && (!parameter || versionNames.some(name => value.includes(name)));
-  const synced = fields.map(it => (isReplaced(it) ? { ...it, value: it.actual || '(unset)' } : it));
+    actual !== value &&
+    (!parameter || versionNames.some(name => value.includes(name)));
+  const synced = fields.map(it =>
+    isReplaced(it) ? { ...it, value: it.actual || '(unset)' } : it,
+  );
   const first = synced.find(it => !fields.includes(it));
   return first && { revision: formatRevision(synced), version: first.value };
 }

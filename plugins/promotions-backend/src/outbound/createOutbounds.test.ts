@@ -54,7 +54,10 @@ describe('a repository', () => {
     const outbound = repositories();
     expect(
       await outbound.repository('https://github.com/acme/podinfo.git'),
-    ).toMatchObject({ credentials: { password: 'hub-token' }, integrationKey: 'integrations.github' });
+    ).toMatchObject({
+      credentials: { password: 'hub-token' },
+      integrationKey: 'integrations.github',
+    });
     expect(
       await refusal(outbound.repository('https://github.com/acme/secrets')),
     ).toBe(

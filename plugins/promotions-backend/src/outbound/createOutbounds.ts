@@ -6,13 +6,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
-  GrantedRepository,
   Outbound,
   OutboundRequest,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { ResolvedRepository } from '@promotions/backstage-plugin-promotions-node/engine';
-import { proxyFor } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  proxyFor,
+  ResolvedRepository,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { GrantOptions } from './grants';
 import {
   EnvironmentReach,
@@ -240,7 +241,9 @@ export function createOutbounds(options: {
     return {
       url: url.href,
       credentials: credentials ?? inherited,
-      ...(inherited && { integrationKey: type ? `integrations.${type}` : 'integrations' }),
+      ...(inherited && {
+        integrationKey: type ? `integrations.${type}` : 'integrations',
+      }),
       addresses: addresses?.map(({ address }) => address),
       ...(permissions.allowsBypass(url) && { allowBypass: true }),
       refusal: change => {

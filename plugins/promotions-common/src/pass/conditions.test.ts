@@ -121,7 +121,11 @@ describe('stageConditions', () => {
   it('reports no drift before the first promotion', () => {
     const report = { ...reported('prod', 'f1'), drift: true };
     expect(conditionsOf([], [report], [], [runs('dev', 'f2')])).toMatchObject([
-      { status: 'False', reason: 'NothingPromoted', message: 'prod reports f1.' },
+      {
+        status: 'False',
+        reason: 'NothingPromoted',
+        message: 'prod reports f1.',
+      },
     ]);
   });
 

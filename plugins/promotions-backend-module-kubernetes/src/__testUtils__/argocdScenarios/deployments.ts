@@ -81,13 +81,19 @@ export const deploymentScenarios: Scenario[] = [
       // As an ApplicationSet does when one region replaces another.
       const added = `${shop.name}-added`;
       shop.argoCd.workloads.setRule(added, () => 'NotReady');
-      await shop.argoCd.plane.admin(ARGOCD_NAMESPACE).delete(APPLICATIONS, slow);
+      await shop.argoCd.plane
+        .admin(ARGOCD_NAMESPACE)
+        .delete(APPLICATIONS, slow);
       await shop.createApplication({ syncPolicy: { automated: {} } }, added);
       await shop.waitForCondition(new RegExp(`${added} is Progressing`));
 
       shop.argoCd.workloads.setRule(added, () => 'Ready');
       await shop.waitFor(async () =>
-        (await shop.stage()).conditions.every(it => it.status === (it.type === 'Drifted' ? 'False' : 'True')),
+        (
+          await shop.stage()
+        ).conditions.every(
+          it => it.status === (it.type === 'Drifted' ? 'False' : 'True'),
+        ),
       );
     },
   },

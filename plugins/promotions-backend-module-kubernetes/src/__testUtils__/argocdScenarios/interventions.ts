@@ -127,7 +127,9 @@ export const interventionScenarios: Scenario[] = [
 
       // The same change as `argocd app set -p` makes.
       const helm = { parameters: [{ name: 'tag', value: '1.0.0' }] };
-      await shop.argoCd.patchApplication(shop.name, { spec: { source: { helm } } });
+      await shop.argoCd.patchApplication(shop.name, {
+        spec: { source: { helm } },
+      });
       await shop.startSync();
       await expectDrift('1.0.0');
       await release('2.0.0');
@@ -137,7 +139,6 @@ export const interventionScenarios: Scenario[] = [
         spec: { template: { spec: { containers } } },
       });
       await expectDrift('9.0.0');
-      console.log(await shop.describe());
     },
   },
   {

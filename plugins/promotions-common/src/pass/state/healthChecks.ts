@@ -64,7 +64,11 @@ function movedChecks(snapshot: PipelineSnapshot, entry: CurrentFreight) {
       const [{ type, config }] = added.splice(index, 1);
       const promoted = { ...(check.config.promoted as object), isMoved: true };
       const { selector: _replaced, ...rest } = check.config;
-      moves.set(check, { ...check, type, config: { ...rest, ...config, promoted } });
+      moves.set(check, {
+        ...check,
+        type,
+        config: { ...rest, ...config, promoted },
+      });
     }
   }
   return moves;
