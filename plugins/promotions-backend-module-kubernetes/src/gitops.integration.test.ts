@@ -268,7 +268,10 @@ describe('argocd-update', () => {
     expect(await step().run()).toMatchObject({ status: 'Failed', left });
     await end('Succeeded');
     expect(await step().run()).toMatchObject({
-      healthChecks: [{ blocking: true, with: { selector: 'app=shop' } }],
+      healthChecks: [
+        { blocking: true, with: { selector: 'app=shop' } },
+        { blocking: false, type: expect.stringMatching(/^ArgoCD\.a\./) },
+      ],
     });
     expect(await step({ healthCheck: false }).run()).toMatchObject({
       status: 'Succeeded',

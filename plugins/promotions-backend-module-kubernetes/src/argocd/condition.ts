@@ -55,6 +55,9 @@ export function argoCdCondition(
       ): Promise<Match> => {
         const one = { ...config, name: item, promoted };
         const match = await probeOne(watches, { ...context, config: one });
+        if (promoted?.isMember) {
+          delete match.report.deployment;
+        }
         const url = applicationUrl(addresses, one);
         return url ? { ...match, report: { ...match.report, url } } : match;
       };

@@ -28,11 +28,15 @@ export function buildHealthChecks(
     sources: storableUpdates(context),
     ...(isUpdateOnly && { reportAs: updateRevision(context) }),
   };
-  const named = synced.map(({ application }) => {
+  const named = synced.map(({ application }, n) => {
     const config = { cluster, namespace, name: application.metadata.name };
     return blockingCheck('argocd', application, context, {
       ...config,
-      promoted,
+      promoted: {
+        ...promoted,
+        revisions: matches[n].revisions,
+        ...(selector && { isMember: true }),
+      },
     });
   });
   if (!selector) {
@@ -42,22 +46,26 @@ export function buildHealthChecks(
   const targets = isSplit
     ? [...new Set(named.flatMap(it => it.target ?? []))]
     : [];
-  return [...targets, isSplit ? undefined : named[0].target].map(target => ({
-    ...named[0],
-    type: controllerCheckType('argocd', {
-      cluster,
-      namespace,
-      kind: [selector, target].join(),
-      name: 'selector',
+  const following = [...targets, isSplit ? undefined : named[0].target].map(
+    target => ({
+      ...named[0],
+      type: controllerCheckType('argocd', {
+        cluster,
+        namespace,
+        kind: [selector, target].join(),
+        name: 'selector',
+      }),
+      with: {
+        cluster,
+        namespace,
+        selector,
+        promoted: { ...promoted, matches, targets },
+      },
+      target,
     }),
-    with: {
-      cluster,
-      namespace,
-      selector,
-      promoted: { ...promoted, matches, targets },
-    },
-    target,
-  }));
+  );
+  // Requirements can name the condition of one Application.
+  return [...following, ...named.map(it => ({ ...it, blocking: false }))];
 }
 
 /** Identifies the step's update as a revision. */

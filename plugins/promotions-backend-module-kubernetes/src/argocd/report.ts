@@ -35,6 +35,8 @@ export const reportFields = {
       sources: z.array(sourceUpdate).optional(),
       reportAs: z.string().optional(),
       isMoved: z.boolean().optional(),
+      /** The check of its selector reports the deployment. */
+      isMember: z.boolean().optional(),
       /** With a selector: the revisions of each Application that was synced. */
       matches: z
         .array(z.object({ name: z.string(), revisions: z.array(z.string()) }))

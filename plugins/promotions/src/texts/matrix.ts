@@ -72,6 +72,7 @@ export const matrixTexts = {
     freezeUntil: 'Frozen: {{name}}, until {{time}}',
     frozenStages_one: '{{count}} stage',
     frozenStages_other: '{{count}} stages',
+    affectedStages: '{{number}} stages',
     moreFrozenStages: '{{number}}+ stages',
     view: 'View',
     viewOf: 'View {{name}}',

@@ -38,6 +38,7 @@ export async function toRow(
           : stage.findings?.map(it => ({
               ...it,
               by: undefined,
+              system: undefined,
               message: undefined,
             })),
         freeze: [...freezes].find(([key]) => stage.freezes?.includes(key))?.[1],

@@ -204,6 +204,7 @@ function projectStage(
         since,
         ...(needsListing({ kind, needs }) && {
           by: cause.by,
+          system: cause.system,
           message: cause.message?.slice(0, MAX_CAUSE_LENGTH),
         }),
       })),

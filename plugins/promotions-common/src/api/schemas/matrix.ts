@@ -105,6 +105,11 @@ export const matrixStageFields = {
         tone: findingFields.tone,
         needs: findingFields.needs,
         since: findingFields.since,
+        system: text
+          .optional()
+          .describe(
+            'The shared system that cannot be read. Omitted in the same cases as `message`.',
+          ),
         by: text
           .optional()
           .describe(

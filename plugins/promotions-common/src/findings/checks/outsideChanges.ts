@@ -65,7 +65,11 @@ export const checkDrift: Check = facts => {
   // Pods that are still starting may yet be reported, as a version to roll back to.
   const isSettled =
     driftedTargets({ ...facts, conditions: [] }).length > 0 ||
-    facts.health.some(it => targetHealth(it) === 'unhealthy');
+    facts.health.some(
+      it =>
+        targetHealth(it) === 'unhealthy' ||
+        (targetHealth(it) === 'healthy' && it.diagnosis?.unexpectedImages),
+    );
   return [
     draft('drifted', {
       freight: currentIds(facts),

@@ -49,6 +49,17 @@ describe('FleetAttention', () => {
     expect((await lines())[0]).toBe('z live Unhealthy View');
   });
 
+  it('lists the outage of a shared system once', async () => {
+    const outage = finding('outage', 'warning', {
+      system: 'Gitea',
+      message: 'HTTP 401',
+    });
+    open(new FakeMatrix(['a', 'b', 'c'].map(name => having(name, outage))));
+    expect(await lines()).toEqual([
+      'Gitea 3 stages Cannot be read HTTP 401 View',
+    ]);
+  });
+
   it('lists each stage once, most urgent first, with its cause, age and button', async () => {
     open(
       new FakeMatrix([

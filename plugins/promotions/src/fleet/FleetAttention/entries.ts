@@ -19,9 +19,15 @@ const MAX_ROLLBACK_AGE_MS = DAY;
 /** A line of the list: an approval, a stage's finding, or an invalid document. */
 export type Entry =
   | { approval: InboxItem }
-  | { row: MatrixRow; stage?: string; finding?: MatrixFinding };
+  | {
+      row: MatrixRow;
+      stage?: string;
+      finding?: MatrixFinding;
+      /** The number of stages with the same outage. */
+      stages?: number;
+    };
 
-/** Returns at most one finding per stage and the approvals, most urgent first. */
+/** Returns at most one finding per stage or shared system, and the approvals, most urgent first. */
 export function entriesOf(
   stages: StagesInState['items'],
   approvals: InboxItem[],
@@ -51,7 +57,13 @@ export function entriesOf(
       tone: 'waiting',
       approval,
     }));
-  const all = [...ofStages, ...ofApprovals].sort(byUrgency);
+  const distinct = ofStages.flatMap(entry => {
+    const alike = entry.system
+      ? ofStages.filter(it => it.system === entry.system)
+      : [entry];
+    return alike[0] === entry ? { ...entry, stages: alike.length } : [];
+  });
+  const all = [...distinct, ...ofApprovals].sort(byUrgency);
   return [
     // An incident lasts until its rollback is approved.
     ...approvals.filter(isRollback).map(approval => ({ approval })),

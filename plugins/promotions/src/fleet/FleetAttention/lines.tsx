@@ -23,17 +23,23 @@ export function FindingLine(props: {
   row: MatrixRow;
   stage?: string;
   finding?: MatrixFinding;
+  stages?: number;
 }) {
   const t = useTexts();
   const label = useFindingLabel();
   const causeOf = useFindingCause();
   const hrefOf = usePipelineHref();
-  const { row, stage, finding } = props;
+  const { row, stage, finding, stages = 1 } = props;
+  const system = stages > 1 && finding?.system;
   const component = fullNameOf(row);
   return (
     <Line
-      component={component}
-      stage={stage}
+      component={system || component}
+      stage={
+        system
+          ? t('fleetAttention.affectedStages', { number: String(stages) })
+          : stage
+      }
       tone={finding?.tone ?? 'danger'}
       status={finding ? label(finding) : t('matrix.states.invalidDocument')}
       cause={finding && causeOf(finding)}
