@@ -89,6 +89,76 @@ describeSqlite('an incident', databases => {
   );
 
   it(
+    'marks the version that began an incident, if a rollback goes past it',
+    story({}, async ({ team, world, happen, marked }) => {
+      await happen(
+        'a version leaks memory',
+        'twelve minutes pass',
+        'another version is released',
+        'twelve minutes pass',
+      );
+      await team.request(world, '3.0.0', 'person', { rollback: true });
+      expect(marked().sort()).toEqual(['4.0.0', '5.0.0']);
+      expect(world.versionOf((await team.read(world)).suggestion!)).toBe(
+        '3.0.0',
+      );
+    }),
+  );
+
+  it(
+    'reports a recovery while the pull request of a rollback is open',
+    story(
+      { autoRollback: true, reviewed: [STAGE] },
+      async ({ happen, card, marked, isPaused }) => {
+        await happen(
+          'a fixed version is released',
+          'a person merges',
+          'a dependency fails',
+          'twelve minutes pass',
+          'the dependency recovers',
+        );
+        expect(await card()).toEqual([
+          expect.stringContaining(
+            'live has recovered since this rollback was requested.',
+          ),
+          'reconsiderRollback 3.0.0',
+          'merge 3.0.0',
+        ]);
+        await happen('a person follows the advice');
+        expect([marked(), isPaused()]).toEqual([[], false]);
+      },
+    ),
+  );
+
+  it(
+    'does not wait for the pull request of a rollback whose version already runs',
+    story({ reviewed: [STAGE] }, async ({ world, happen, card }) => {
+      await happen(
+        'a fixed version is released',
+        'a person merges',
+        'a dependency fails',
+        'a responder rolls back',
+      );
+      await world.deploy('3.0.0');
+      expect((await card())[1]).toMatch(/^investigate/);
+    }),
+  );
+
+  it(
+    'stops advising the revert of a commit once its failure has ended',
+    story({}, async ({ happen, card }) => {
+      await happen(
+        'a dependency fails',
+        'a bad setting is merged',
+        'a fixed version is released',
+        'twelve minutes pass',
+        'a person follows the advice',
+      );
+      expect((await card())[1]).toBe('fixOlderFailure 4.0.0');
+    }),
+  );
+
+  it(
     'rolls back a version that adds a failure to an older one',
     story({ autoRollback: true }, async ({ world, happen, marked }) => {
       await happen(

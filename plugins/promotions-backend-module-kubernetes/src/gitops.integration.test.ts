@@ -340,7 +340,7 @@ describe('the argocd condition', () => {
     const checks = buildHealthChecks(
       applications.map(application => ({ application, revisions: ['a'] })),
       { ...context, stage: { ...context.stage, targets } },
-    );
+    ).filter(it => it.blocking);
     const source = argoCdCondition(
       new Watches(plane.clusters, mockServices.logger.mock()),
     );

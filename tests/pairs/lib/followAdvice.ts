@@ -85,6 +85,7 @@ const ACTIONS: Partial<Record<ActionKind, Perform>> = {
     await world.approve(decision);
   }),
   abort: (world, { promotionId }) => world.abort(promotionId!),
+  reconsiderRollback: (world, { promotionId }) => world.abort(promotionId!),
   endRunning: (world, { promotionId }) => world.abort(promotionId!),
   keepRunning: async world => world.promote(await world.build()),
   merge: fix('pullRequest'),

@@ -7,7 +7,12 @@ import {
 /** The actions of a finding, unless it is ordinary waiting. */
 export function optionsOf(finding: Finding): string {
   const actions = needsAttention(finding) ? finding.actions : [];
-  return actions.map(({ text }) => text).join(' Or: ');
+  // `noWayBack` is a statement.
+  return actions
+    .map(({ kind, text }, n) =>
+      n > 0 && kind !== 'noWayBack' ? `Or: ${text}` : text,
+    )
+    .join(' ');
 }
 
 /** The summary of a finding, followed by its actions. */

@@ -5,6 +5,7 @@ import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { ADVISERS } from './advisers';
+import { isOvertaken } from './checks/waits';
 import { currentIds, Draft } from './Draft';
 import { evaluateAction } from './dryRun';
 import { detailsOf } from './explanations';
@@ -66,7 +67,11 @@ function outlastsRelease(finding: Draft, facts: StageFacts): boolean {
   return (
     first === 'revertCommit' ||
     (first === 'fixOlderFailure' &&
-      listOpenReleases(facts).every(({ arrived }) => arrived.length > 0))
+      listOpenReleases(facts).every(
+        it =>
+          it.arrived.length > 0 ||
+          (it.pullRequests.length > 0 && !it.isRollback),
+      ))
   );
 }
 
@@ -104,6 +109,10 @@ function isAfter({ since }: Release, problem: Draft): boolean {
 
 /** A pull request can stay open for days, so a red stage waits only for a way back. */
 function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
+  // A commit has brought its version already, which has not helped.
+  if (isInGroup(problem, 'down') && isOvertaken(promotion, facts)) {
+    return false;
+  }
   return (
     promotion.pullRequests.length === 0 ||
     promotion.isRollback ||

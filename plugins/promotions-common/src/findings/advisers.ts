@@ -6,6 +6,7 @@ import { stallOf } from '../model/problem';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { hasRecovered } from './checks/waits';
 import { Draft } from './Draft';
 import { findSuspectsOf } from './evidence';
 import {
@@ -55,7 +56,10 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
   ],
   commit: afterOutsideChange,
   drift: afterDrift,
-  merge: ({ needs }) => [needs === 'nobody' && 'wait', 'merge'],
+  merge: ({ needs }, facts) => [
+    needs === 'nobody' ? 'wait' : hasRecovered(facts) && 'reconsiderRollback',
+    'merge',
+  ],
   mergeBlock: ({ needs }) =>
     needs === 'nobody'
       ? ['waitForMergeBlock', 'overrideMergeBlock']
@@ -110,14 +114,19 @@ function afterOutsideChange(
     : [keep, 'restore'];
 }
 
-function afterDrift({ since = '' }: Draft, facts: StageFacts): Candidates {
+function afterDrift(
+  { since = '', freight }: Draft,
+  facts: StageFacts,
+): Candidates {
   // After a rollback in the cluster, the next sync would bring the version back.
-  const isRolledBack = driftedTargets(facts).some(
-    ({ report }) =>
-      report.expected && report.freight === facts.rollback?.freight,
-  );
+  const isRolledBack =
+    objectionIn(facts, freight)?.kind === 'rolledBackHere' ||
+    driftedTargets(facts).some(
+      ({ report }) =>
+        report.expected && report.freight === facts.rollback?.freight,
+    );
   const hasNeverRun = facts.runs.some(({ deploy }) => deploy === 'Progressing');
-  // Restoring would undo a change that has ended an outage of the promoted version.
+  // Restoring would undo an attempt to end an outage of the promoted version.
   const { startedAt = since, endedAt } = facts.lastDowntime ?? {};
   const hasFixed =
     startedAt < since &&
@@ -128,6 +137,7 @@ function afterDrift({ since = '' }: Draft, facts: StageFacts): Candidates {
     hasNeverRun && 'removeOverride',
     isRolledBack && 'rollBack',
     hasFixed && 'keepRunning',
+    startedAt < since && !endedAt && 'investigate',
     'restore',
     'keepRunning',
   ];

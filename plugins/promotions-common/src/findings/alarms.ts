@@ -67,9 +67,7 @@ export function nextAlarms(
     const alarm = find(`alarm/${findProblemEnd(finding)}`);
     return !(alarm?.endedAt && alarm.notified?.includes(key));
   });
-  const isReleased = facts.runs.some(
-    it => it.state === 'Succeeded' && it.finishedAt === at,
-  );
+
   const incidents: Incident[] = [];
   const resolved: Array<{ end: ProblemEnd; keys: string[] }> = [];
   const dueTimes: number[] = [];
@@ -87,6 +85,9 @@ export function nextAlarms(
       toMillis(alarm.startedAt) - toMillis(last.startedAt) < RELAPSE_WITHIN_MS;
     const dueAt =
       toMillis(endedAt) + QUIET_MS[isRelapse ? 'afterRelapse' : 'first'];
+    const isReleased = facts.runs.some(
+      it => it.state === 'Succeeded' && it.finishedAt! > alarm.startedAt,
+    );
     const isAway =
       keys.length > 0 &&
       !isPresent(end, facts, findings) &&

@@ -1,5 +1,6 @@
 import { hasPassed } from '../execution/lifecycle';
 import { ActionKind } from '../model';
+import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { currentIds, Draft } from './Draft';
 import { findSuspectsOf } from './evidence';
 import { findDoubtAboutWayBack, wayBack } from './possibleActions';
@@ -27,7 +28,13 @@ export function duringRollout(finding: Draft, facts: StageFacts): Candidates {
   if (facts.yieldsToRollback) {
     return [...actions, 'abort'];
   }
-  return actions[0] === 'revertCommit' ? ['revertCommit', 'abort'] : ['abort'];
+  // Aborting a rollback ends no outage.
+  return [
+    actions[0] === 'revertCommit'
+      ? 'revertCommit'
+      : isRollbackPromotion(facts.promotion) && 'investigate',
+    'abort',
+  ];
 }
 
 /**

@@ -94,8 +94,11 @@ export function nextIncidents(options: IncidentOptions) {
   }
   const alarms = nextAlarms(options, notify);
   dueTimes.push(...alarms.dueTimes);
-  // After the news of its end, the same problem is news again.
-  alarms.resolved.flatMap(it => it.keys).forEach(key => open.delete(key));
+  // These incidents last for a whole release, but a relapse after their end is news.
+  alarms.resolved
+    .filter(({ end }) => end === 'recovery' || end === 'progress')
+    .flatMap(it => it.keys)
+    .forEach(key => open.delete(key));
   const ended = options.incidents
     .filter(({ key }) => key === DOWNTIME && !open.has(key))
     .map(it => (it.endedAt ? it : { ...it, endedAt: at }));

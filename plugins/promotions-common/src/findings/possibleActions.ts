@@ -100,7 +100,16 @@ export function possibleAction(
       return promotionId === facts.promotion?.id &&
         facts.promotion?.abortRequestedBy === undefined &&
         runId === undefined
-        ? { kind, freight, promotionId }
+        ? {
+            kind,
+            freight,
+            promotionId,
+            values: {
+              next: isRollbackPromotion(facts.promotion)
+                ? ''
+                : ' Then roll back, if it has changed the stage.',
+            },
+          }
         : undefined;
     case 'withdraw':
       return promotionId ? { kind, freight, promotionId } : undefined;

@@ -810,6 +810,24 @@ describe('advice follows the cause', () => {
     expect(actionsOf(facts)).toContain('rollBack v1');
   });
 
+  it('does not restore a version while a change in the cluster may be ending its outage', () => {
+    const diagnosis = { health: 'notReady', unexpectedImages: ['app:1.0.0'] };
+    const [starting] = down('notReady', {
+      type: 'Argo',
+      diagnosis,
+      downSince: at(61),
+    }).health;
+    const facts = {
+      health: [...unhealthy.health, starting],
+      conditions: [starting],
+      lastDowntime: { startedAt: at(60) },
+    };
+    expect(findings(facts).find(it => it.kind === 'drifted')).toMatchObject({
+      needs: 'nobody',
+      actions: [{ kind: 'investigate' }, { kind: 'restore' }],
+    });
+  });
+
   it('does not blame the health source for a suspension', () => {
     expect(actionsOf(health({ reason: 'Suspended' }))).toEqual([]);
   });

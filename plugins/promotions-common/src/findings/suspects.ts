@@ -343,16 +343,23 @@ function findDoubt({
     : undefined;
 }
 
-/** A commit that came with the version, or was suspected when it landed. */
+/** Lists the commits that came with the version, or were suspected of the failure when it landed. */
+export function listEarlierCommits(
+  release: Release | undefined,
+  { type, since, condition }: PresentFailure,
+): string[] {
+  const { at = '', commits = {} } = release?.landing ?? {};
+  return [
+    ...((since <= at && own(commits, type)) || []),
+    ...(condition?.diagnosis?.earlierCommits ?? []),
+  ];
+}
+
 function suspectEarlierCommit({
   release,
   failing,
 }: Inquiry): Suspect | undefined {
-  const { at = '', commits: atLanding = [] } = release?.landing ?? {};
-  const commits = failing.flatMap(({ since, condition }) => [
-    ...(since <= at ? atLanding : []),
-    ...(condition?.diagnosis?.earlierCommits ?? []),
-  ]);
+  const commits = failing.flatMap(it => listEarlierCommits(release, it));
   const unique = [...new Set(commits)];
   const names = formatList(unique.map(it => it.slice(0, 8)));
   return unique.length > 0

@@ -32,8 +32,9 @@ export const ACTIONS = {
   retry:
     'Read the log and fix the problem. Then retry the promotion of {{freight}} to {{stage}}{{obstacle}}.',
   promote: 'Promote {{freight}} to {{stage}}{{obstacle}}.',
-  abort:
-    'Abort the promotion of {{freight}} to {{stage}}. Then roll back, if it has changed the stage.',
+  abort: 'Abort the promotion of {{freight}} to {{stage}}.{{next}}',
+  reconsiderRollback:
+    'If the present version can stay in {{stage}}, abort the rollback.',
   merge: 'Review and merge {{url}}',
   closePullRequest: 'Close {{url}} without merging it.',
   resolveConflict:

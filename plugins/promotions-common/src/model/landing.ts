@@ -39,9 +39,11 @@ export const landingSchema = z.object({
     .optional()
     .describe('Set while something else fails beside it.'),
   commits: z
-    .array(text)
+    .record(text, z.array(text))
     .optional()
-    .describe('The commits that were suspected at that time.'),
+    .describe(
+      'The commits that were suspected at that time, by the type of the failing condition.',
+    ),
   interrupts: flag
     .optional()
     .describe(

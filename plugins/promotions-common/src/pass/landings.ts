@@ -12,7 +12,7 @@ import {
 } from '../execution/releases';
 import { LandedSteps } from '../execution/steps/landing';
 import { StageFacts, stageFacts } from '../findings/stageFacts';
-import { findSuspects } from '../findings/suspects';
+import { findSuspects, listEarlierCommits } from '../findings/suspects';
 import { own } from '../lib/own';
 import { toMillis } from '../lib/time/instant';
 import { CompleteSnapshot, HealthFailure, Landing, Promotion } from '../model';
@@ -54,10 +54,17 @@ export function withLanding<S extends CompleteSnapshot>(
   const failing = listFailing(facts, steps.at, findAlertDelay(facts));
   // A way back needs less evidence against it than it takes to excuse a release.
   const leftWith = listFailing(facts, steps.at, facts.gracePeriod ?? 0);
-  const commits = findSuspects(facts, {
-    cause: 'health',
-    since: steps.at,
-  }).flatMap(it => it.commits ?? []);
+  const commits = listHealthFailures(facts)
+    .map((it): [string, string[]] => [
+      it.type,
+      [
+        ...new Set([
+          ...(it.condition?.diagnosis?.commits ?? []),
+          ...listEarlierCommits(findLatestRelease(facts), it),
+        ]),
+      ],
+    ])
+    .filter(([, ids]) => ids.length > 0);
   const interrupts =
     promotion.trigger === 'policy' &&
     replaced?.state === 'open' &&
@@ -65,7 +72,7 @@ export function withLanding<S extends CompleteSnapshot>(
   const landing = {
     ...steps,
     failing,
-    ...(commits.length > 0 && { commits: [...new Set(commits)] }),
+    ...(commits.length > 0 && { commits: Object.fromEntries(commits) }),
     ...(interrupts && { interrupts }),
   };
   const leaving = facts.current

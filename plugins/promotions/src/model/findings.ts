@@ -25,6 +25,7 @@ const BUTTONS = {
   retry: 'retry',
   abort: 'abort',
   endRunning: 'abort',
+  reconsiderRollback: 'abort',
   merge: 'merge',
   resolveConflict: 'merge',
   overrideMergeBlock: 'allowMerge',
@@ -62,9 +63,13 @@ export function buttonActions(stage: BoardStage): ButtonAction[] {
 export function adviceBesideButtons(finding: Finding): string | undefined {
   const kind = finding.actions.at(0)?.kind ?? '';
   return !Object.hasOwn(BUTTONS, kind) ||
-    ['redeploy', 'resolveConflict', 'chooseVersion', 'endRunning'].includes(
-      kind,
-    )
+    [
+      'redeploy',
+      'resolveConflict',
+      'chooseVersion',
+      'endRunning',
+      'reconsiderRollback',
+    ].includes(kind)
     ? adviceOf(finding)
     : undefined;
 }

@@ -92,7 +92,9 @@ export const deploymentScenarios: Scenario[] = [
         (
           await shop.stage()
         ).conditions.every(
-          it => it.status === (it.type === 'Drifted' ? 'False' : 'True'),
+          it =>
+            it.type.includes(slow) ||
+            it.status === (it.type === 'Drifted' ? 'False' : 'True'),
         ),
       );
     },

@@ -286,6 +286,7 @@ describeEachDatabase('waits', databases => {
       promotionsUpdated: [{ id: 'P0', phase: 'Running', locks: ['database'] }],
     });
     await apply(1, { waits: [aWait()] });
+    await apply(1, { promotionsUpdated: [{ id: 'P1', phase: 'Aborted' }] });
     await store.archivePipelines(OTHER, [], when(2));
     const before = (await store.getPipeline(ids[1]))!.revision;
     await apply(0, { promotionsUpdated: [{ id: 'P0', phase: 'Failed' }] }, 9);

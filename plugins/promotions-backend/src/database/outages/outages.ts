@@ -5,7 +5,6 @@ import {
 import { Knex } from 'knex';
 import { resolutionAlert, writeOutbox } from '../outbox/outbox';
 import { isSubscribed } from '../pipelines/originNotes';
-import { keyIn } from '../sql/dialect';
 import { fromJson, Millis } from '../sql/rows';
 import { Alert } from '../types/outboxMessages';
 
@@ -85,33 +84,37 @@ export async function syncOutages(
   now: Date,
 ): Promise<Map<string, { seenAt: number; notifiedAt?: number }>> {
   const rows = await tx('outages').select<
-    Array<{ name: string; seen_at: Millis; notified_at: Millis | null }>
+    Array<{
+      name: string;
+      seen_at: Millis;
+      notified_at: Millis | null;
+      pipeline_id: string | null;
+    }>
   >('*');
   const stored = rows.map(row => row.name);
-  const ended = stored.filter(name => !systems.includes(name));
-  if (ended.length > 0) {
-    const deleted = await tx('outages')
-      .where(keyIn(tx, 'name', ended))
-      .delete()
-      .returning(['name', 'pipeline_id']);
-    await writeOutbox(
-      tx,
-      deleted.flatMap(({ name, pipeline_id: pipelineId }) => {
-        const resolution = {
-          stage: '',
-          ends: [`outage/${name}`],
-          message: 'No pipeline is affected any more.',
-        };
-        return pipelineId
-          ? {
-              pipelineId,
-              entries: [],
-              alerts: [resolutionAlert(resolution, now)],
-            }
-          : [];
-      }),
-      now,
-    );
+  for (const { name, pipeline_id: pipelineId } of rows.filter(
+    it => !systems.includes(it.name),
+  )) {
+    const deleted = await tx('outages').where({ name }).delete();
+    // Another replica may have been first.
+    if (deleted > 0 && pipelineId) {
+      const resolution = {
+        stage: '',
+        ends: [`outage/${name}`],
+        message: 'No pipeline is affected any more.',
+      };
+      await writeOutbox(
+        tx,
+        [
+          {
+            pipelineId,
+            entries: [],
+            alerts: [resolutionAlert(resolution, now)],
+          },
+        ],
+        now,
+      );
+    }
   }
   for (const name of systems.filter(it => !stored.includes(it))) {
     await tx('outages')

@@ -8,13 +8,12 @@ import {
   hasPlanChanged,
   hasStageMoved,
   isRollbackPromotion,
-  PipelineSnapshot,
   versionIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Whether one of the IDs or aliases refers to the freight. */
 function isAmong(
-  { freight }: PipelineSnapshot,
+  { freight }: CompleteSnapshot,
   refs: Array<string | null>,
   id: string,
 ): boolean {
@@ -27,7 +26,7 @@ function isAmong(
  * read the stage.
  */
 export function fulfillingPromotionId(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   members: Freight[],
   { stage, seen }: CreatePromotionRequest,
 ): string | undefined {
@@ -86,7 +85,7 @@ export function inFlightConflict(
  * @throws ConflictError
  */
 export function assertStageUnchanged(
-  snapshot: PipelineSnapshot,
+  snapshot: CompleteSnapshot,
   named: Freight,
   members: Freight[],
   { stage, seen, replaces }: CreatePromotionRequest,

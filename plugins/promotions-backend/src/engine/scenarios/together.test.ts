@@ -253,9 +253,10 @@ describeEachDatabase('a set of freight', databases => {
       }
       await setup.finish('dev', 'Failed');
       const titles = () =>
-        recorder.notifications.map(
-          ({ payload }) => payload.title.split(': ')[1],
-        );
+        recorder.notifications
+          .map(({ payload }) => payload.title)
+          .filter(title => !title.startsWith('[Resolved]'))
+          .map(title => title.split(': ')[1]);
       await until(async () => titles().length >= 7);
       expect(titles().sort()).toEqual([
         'An automatic rollback of dev to app 2 and chart 2 started.',

@@ -1,6 +1,7 @@
 import {
   GIT_STEP,
   isHarmless,
+  PIPELINE_ARCHIVED,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { definitionOf } from '../../engine/work/work';
 import { save, WorkSession } from '../session/session';
@@ -27,7 +28,10 @@ export async function awaitRules(
     return undefined;
   }
   const message = await host.whyUndeclared?.();
-  if (message !== step.message && (message || isStarting)) {
+  if (
+    message !== step.message &&
+    (message || step.message === PIPELINE_ARCHIVED)
+  ) {
     await save(session, { ...step, message });
   }
   return message && new Date(host.now().getTime() + POLL_MS).toISOString();

@@ -6,6 +6,7 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  CompleteSnapshot,
   EFFECTS,
   freightVersions,
   heldName,
@@ -14,7 +15,6 @@ import {
   kindOfWarning,
   memberDecisions,
   objectionsTo,
-  PipelineSnapshot,
   replacedIn,
   rollbackOffer,
   setName,
@@ -31,7 +31,7 @@ export type Proposal = Omit<BulkRow, 'pipeline'>;
 
 /** A stage, evaluated for one actor at one point in time. */
 export interface StageContext {
-  snapshot: PipelineSnapshot;
+  snapshot: CompleteSnapshot;
   stage: Stage;
   now: Date;
   actor: string;

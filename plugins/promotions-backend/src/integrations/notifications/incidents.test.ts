@@ -184,7 +184,7 @@ describeEachDatabase('trouble in a stage', databases => {
   });
 
   it('notifies the owners once each time a stage drifts', async () => {
-    const { report, deliver } = await setUp();
+    const { report, wait, deliver } = await setUp();
     await report('9.9.9');
     await report('9.9.8');
     expect(await deliver('drift')).toMatchObject([
@@ -198,6 +198,10 @@ describeEachDatabase('trouble in a stage', databases => {
       },
     ]);
     await report('2.0.0');
+    await wait(MINUTE);
+    expect(await deliver('drift')).toMatchObject([
+      { payload: { title: '[Resolved] podinfo: dev has drifted from 2.0.0.' } },
+    ]);
     await report('9.9.9');
     expect(await deliver('drift')).toHaveLength(1);
   });

@@ -48,7 +48,8 @@ describeEachDatabase('outbox delivery', databases => {
       await Promise.all([read(brokenDocument()), read(brokenDocument())]);
       await read(brokenDocument());
       await delivered();
-      expect(sent.of('document-broken')).toHaveLength(breakages);
+      // Each earlier alarm was followed by its end.
+      expect(sent.of('document-broken')).toHaveLength(2 * breakages - 1);
       await read(goodDocument());
     }
     expect(sent.of('document-broken')[0]).toMatchObject({

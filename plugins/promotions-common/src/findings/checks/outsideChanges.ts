@@ -67,8 +67,8 @@ export const checkDrift: Check = facts => {
     driftedTargets({ ...facts, conditions: [] }).length > 0 ||
     facts.health.some(
       it =>
-        targetHealth(it) === 'unhealthy' ||
-        (targetHealth(it) === 'healthy' && it.diagnosis?.unexpectedImages),
+        it.diagnosis?.unexpectedImages &&
+        ['healthy', 'unhealthy'].includes(targetHealth(it)),
     );
   return [
     draft('drifted', {

@@ -12,7 +12,8 @@ import { stallOf } from '../../model/problem';
 import { MISSING_RULES } from '../../rules/decision';
 import { driftedTargets } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
-import { Check, draft } from '../Draft';
+import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { Check, currentIds, draft } from '../Draft';
 import { objectionTo, StageFacts } from '../stageFacts';
 
 const AWAITS_PARENT =
@@ -77,17 +78,51 @@ export const checkPullRequests: Check = facts =>
     }
     const forPerson = open.find(awaitsPerson);
     const { url, message, lastTransitionAt } = conflict ?? forPerson ?? open[0];
+    const recovery = hasRecovered(facts)
+      ? `${facts.name} has recovered since this rollback was requested. `
+      : '';
+    const overtaken =
+      isOvertaken(release, facts) &&
+      'Another commit has already set this version, and the targets run it';
     const purpose = release.isRollback
-      ? 'The merge starts the rollback'
+      ? `${recovery}The merge starts the rollback`
       : warningAbout(facts, release);
     const wait = draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
       ...release.subject,
       since: conflict?.observedAt ?? lastTransitionAt,
-      cause: { url, message: conflict || !forPerson ? message : purpose },
+      cause: {
+        url,
+        message:
+          conflict || !forPerson ? (conflict && overtaken) || message : purpose,
+      },
       needs: forPerson ? 'owners' : 'nobody',
     });
     return [wait, blocked].flat();
   });
+
+/** Whether git and the targets have a new version whose pull request is still open. */
+export function isOvertaken(
+  { pullRequests, arrived, subject }: Release,
+  facts: StageFacts,
+): boolean {
+  return (
+    pullRequests.length > 0 &&
+    arrived.length >= Math.max(1, facts.targets.length) &&
+    !subject.freight.every(id => currentIds(facts).includes(id))
+  );
+}
+
+/** Whether the stage is healthy again with the version that the running rollback is to replace. */
+export function hasRecovered(facts: StageFacts): boolean {
+  const { promotion, lastDowntime, runs } = facts;
+  return (
+    isRollbackPromotion(promotion) &&
+    (lastDowntime?.endedAt ?? '') > promotion!.createdAt &&
+    runs.every(({ state }) => state !== 'Failed') &&
+    driftedTargets(facts).length === 0 &&
+    listOpenReleases(facts)[0].arrived.length === 0
+  );
+}
 
 /** An objection that does not stop a promotion is a warning to whoever merges. */
 function warningAbout({ objections }: StageFacts, { subject }: Release) {

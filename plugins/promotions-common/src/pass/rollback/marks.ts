@@ -23,7 +23,7 @@ import {
   withMark,
   withoutMark,
 } from '../../rules/rollbackMarks';
-import { originName } from '../../versions';
+import { compareFreight, originName } from '../../versions';
 import { appendTimeline, withoutHold } from '../state';
 import { findFailures } from './failures';
 import { rollbackAtStart } from './rollbackAtStart';
@@ -42,8 +42,13 @@ export function settleMarks<S extends CompleteSnapshot>(
     const stage = snapshotIndex(before).stage(stored.stage);
     const { phase, finishedAt, desiredState } = stored;
     const hasActed = desiredState || ['Running', 'Succeeded'].includes(phase);
-    if (!stage || !isRollbackPromotion(stored) || hasActed) {
+    if (!stage || !isRollbackPromotion(stored)) {
       return before;
+    }
+    if (hasActed) {
+      return phase === 'Succeeded' && finishedAt === at
+        ? markSkipped(before, stored)
+        : before;
     }
     const hasJustEnded = finishedAt === at && phase !== 'Succeeded';
     const isCalledOff =
@@ -58,6 +63,32 @@ export function settleMarks<S extends CompleteSnapshot>(
     }
     return hasJustEnded ? markAttempt(next, stored) : next;
   }, snapshot);
+}
+
+/** Marks the versions that a rollback has gone past, if a failure began with them. */
+function markSkipped<S extends CompleteSnapshot>(
+  snapshot: S,
+  promotion: Promotion,
+): S {
+  const { stage, landing, freight } = promotion;
+  const restored = snapshot.freight.filter(({ id }) => freight.includes(id));
+  const skipped = snapshot.freight.filter(
+    it =>
+      !own(it.status.rolledBackFrom ?? {}, stage) &&
+      restored.some(
+        other => other.origin === it.origin && compareFreight(it, other) < 0,
+      ) &&
+      [
+        ...(landing?.failing ?? []),
+        ...(own(it.status.verifiedIn, stage)?.leftWith ?? []),
+      ].some(({ beganWith }) => beganWith?.includes(it.id)),
+  );
+  return withMark(
+    snapshot,
+    skipped.map(({ id }) => id),
+    stage,
+    markOf(promotion),
+  );
 }
 
 function endedByChoice({ conditions }: CompleteSnapshot, promotion: Promotion) {

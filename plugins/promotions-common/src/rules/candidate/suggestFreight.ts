@@ -116,14 +116,15 @@ function isTrusted(selection: Selection, freight: FreightWithStatus): boolean {
   );
 }
 
-/** A rollback went back past this unverified version, which may have the same defect. */
+/** A rollback went back past this unverified or failing version, which may have the same defect. */
 function wasSkippedByRollback(
   selection: Selection,
   freight: FreightWithStatus,
 ): boolean {
   const { name } = selection.stage;
+  const verified = own(freight.status.verifiedIn, name);
   return (
-    !own(freight.status.verifiedIn, name) &&
+    (!verified || Boolean(verified.leftWith?.length)) &&
     selection.index
       .promotions(name)
       .some(
