@@ -16,4 +16,7 @@ module.exports = layeredConfig(__dirname, {
     'model',
     'lib',
   ],
+  sublayers: {
+    rules: ['candidate', 'decision', 'objections', 'lookup', 'availability'],
+  },
 });

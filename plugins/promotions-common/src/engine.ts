@@ -54,7 +54,7 @@ export * from './rules/baseline';
 export * from './rules/candidate';
 export * from './rules/conditions';
 export * from './rules/decision';
-export { snapshotIndex } from './rules/decision/SnapshotIndex';
+export { snapshotIndex } from './rules/lookup/SnapshotIndex';
 export * from './rules/desired';
 export * from './rules/finalStages';
 export * from './rules/gates/freeze';
@@ -72,6 +72,7 @@ export {
   needsAttention,
   standingOfRun,
   whyNameVersion,
+  withLegacyFindings,
 } from './views/status/boardFindings';
 export * from './views/status/departures';
 export * from './views/status/explainStage';

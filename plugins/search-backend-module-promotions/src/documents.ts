@@ -6,10 +6,12 @@ import {
   artifactVersion,
   BoardStage,
   Freight,
-  freightVersion,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
-import { heldName } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  displayVersion,
+  heldName,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { documentResourceRef } from './visibility';
 
 /** A search document for a pipeline, stage or version. */
@@ -65,7 +67,7 @@ export class PipelineDocuments {
   ofVersion(freight: Freight): PromotionsDocument {
     return this.#document('version', {
       freight: freight.id,
-      title: `${freightVersion(freight)} of ${this.#entity}`,
+      title: `${displayVersion(freight)} of ${this.#entity}`,
       text: [...freight.artifacts.map(textOf), freight.alias].join('; '),
     });
   }

@@ -108,6 +108,7 @@ function situationsOf(
   const aborted = {
     ...failed,
     phase: 'Aborted',
+    abortRequestedBy: 'user:default/rita',
     message: 'Aborted by rita.',
     cause: undefined,
   } as const;

@@ -1,14 +1,23 @@
-import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import {
+  displayVersion,
   findingsOf,
+  findSuperseded,
   isOpen,
   memberDecisions,
+  promotionPhrase,
+  setNameIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { readStage, StageView } from '../release/readStage';
 import { findingText } from './findingText';
-import { CommonOptions, runSession, versionSummary } from './session';
+import {
+  boardFreight,
+  CommonOptions,
+  runSession,
+  Session,
+  versionSummary,
+} from './session';
 
 interface Options extends CommonOptions {
   gate?: string;
@@ -26,6 +35,9 @@ export function run(
     const view = await readStage(session, stage, version);
     const { freight } = view;
     const { gate = onlyGate(view), comment, plan, reject } = options;
+    if (!reject) {
+      warnOfClosedPullRequest(session, view);
+    }
     const decision = await session.client.approve(pipeline, {
       stage,
       freight: freight.id,
@@ -37,14 +49,30 @@ export function run(
     Object.assign(session.result, versionSummary(freight), { gate, decision });
     const verb = reject ? 'Rejected' : 'Approved';
     return [
-      `${verb} ${freightVersion(freight)} for ${stage} at ${gate}.`,
+      `${verb} ${displayVersion(freight)} for ${stage} at ${gate}.`,
       ...decision.requirements.filter(isOpen).map(({ message }) => message),
-      ...findingsOf(view.stage, view.board)
+      ...findingsOf(view.stage)
         .filter(it => it.kind === 'requestOutdated')
         .filter(it => it.freight.includes(freight.id))
         .map(findingText),
     ].join('\n');
   });
+}
+
+function warnOfClosedPullRequest({ progress }: Session, view: StageView) {
+  const { board, stage, freight, decision } = view;
+  const records = { ...stage, freight: [freight, ...boardFreight(board)] };
+  const request = stage.queue.find(it => it.freight.includes(freight.id));
+  const ids =
+    request?.freight ?? memberDecisions(decision).map(it => it.freight);
+  const running = findSuperseded(records, ids, request);
+  if (running) {
+    const name = setNameIn(records, running.freight);
+    const stopped = promotionPhrase(running, name, stage.name);
+    progress.note(
+      `Warning: When this starts, it stops the ${stopped} and closes its pull request.`,
+    );
+  }
 }
 
 /** Returns the only open approval, or else the only approval. */
@@ -56,7 +84,7 @@ function onlyGate({ stage, freight, decision }: StageView): string {
   const open = approvals.filter(isOpen);
   const ids = (open.length > 0 ? open : approvals).map(({ id }) => id);
   if (ids.length === 0) {
-    const version = freightVersion(freight);
+    const version = displayVersion(freight);
     throw new CliError(
       'refused',
       `${version} needs no approval for ${stage.name}.`,

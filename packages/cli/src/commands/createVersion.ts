@@ -1,4 +1,4 @@
-import { freightVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
 import { promotionTargets, releaseStages } from '../release/releaseStages';
 import {
@@ -36,7 +36,7 @@ export async function run(
     }
     const freight = await client.createFreight(pipeline, request);
     Object.assign(result, versionSummary(freight));
-    const message = `Version ${freightVersion(freight)} is available.`;
+    const message = `Version ${displayVersion(freight)} is available.`;
     if (targets.length === 0) {
       return message;
     }

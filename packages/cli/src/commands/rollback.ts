@@ -1,10 +1,10 @@
 import {
   Board,
   BoardStage,
-  freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   describeDeparture,
+  displayVersion,
   isLiveRequest,
   isRollbackPromotion,
   listDepartures,
@@ -21,6 +21,7 @@ import {
   findStage,
   runSession,
   Session,
+  versionArgument,
 } from './session';
 
 interface Options extends CommonOptions {
@@ -41,7 +42,7 @@ export function run(
     const board = await client.getBoard(pipeline);
     const stage = findStage(board, name);
     for (const it of listDepartures(stage, board.freight)) {
-      progress.note(`${freightVersion(it.freight)} ${describeDeparture(it)}.`);
+      progress.note(`${displayVersion(it.freight)} ${describeDeparture(it)}.`);
     }
     const names = version ? [version] : findWayBack(session, board, stage);
     const members = await Promise.all(
@@ -91,7 +92,7 @@ function findWayBack(
     );
   }
   const further = boardFreight(board).find(it => it.id === noWayBack.freight);
-  const version = further ? freightVersion(further) : '<version>';
+  const version = further ? versionArgument(further) : '<version>';
   progress.note(noWayBack.message);
   progress.note(
     `To go further: promotions rollback ${pipeline} ${name} ${version}`,

@@ -98,3 +98,8 @@ export function versionSummary(freight: Freight) {
   const { id, alias, origin } = freight;
   return { version: freightVersion(freight), alias, origin, id };
 }
+
+/** Names a version in a suggested command. A shared version would be ambiguous. */
+export function versionArgument(freight: Freight): string {
+  return freight.qualifier ? freight.alias : freightVersion(freight);
+}

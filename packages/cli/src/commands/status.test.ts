@@ -66,13 +66,13 @@ describeSqlite('status and why', databases => {
 
     await create('second', '2');
     expect(await cli('why', 'shop', 'dev')).toMatch(
-      'Promote 1.0.0 (second) to dev.',
+      'Promote 1.0.0 (config 2) to dev.',
     );
     await release('dev', 'second');
     const status = await cli('status', 'shop');
-    expect(status).toMatch(/dev +1\.0\.0 \(second\) +Deployed/);
+    expect(status).toMatch(/dev +1\.0\.0 \(config 2\) +Deployed/);
     expect(status).toMatch(
-      /prod +1\.0\.0 \(first\) .* 1\.0\.0 \(second\) is ready/,
+      /prod +1\.0\.0 \(config 1\) .* 1\.0\.0 \(config 2\) is ready/,
     );
   });
 });

@@ -67,7 +67,7 @@ export function run(
 }
 
 function stageSummary(board: Board, stage: BoardStage) {
-  const findings = findingsOf(stage, board);
+  const findings = findingsOf(stage);
   const [state, message] = stageState(findings);
   const [first] = findings;
   const versions = stage.current.flatMap(({ freight, since }) => {

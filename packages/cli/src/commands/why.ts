@@ -25,7 +25,7 @@ export function run(
       ({ board, stage, explanation, decision }) => ({
         ...explanation,
         ...namedFacts({ freight: boardFreight(board) }, stage),
-        findings: findingsOf(stage, board),
+        findings: findingsOf(stage),
         decision,
       }),
     );
@@ -51,13 +51,12 @@ function suggestions(board: Board, name: string | undefined) {
 
 /** A problem of the stage comes first, even if it is about another version. */
 function format({
-  board,
   stage,
   explanation: { summary, action, causes },
   decision,
-}: Pick<StageView, 'board' | 'stage' | 'explanation'> &
+}: Pick<StageView, 'stage' | 'explanation'> &
   Partial<Pick<StageView, 'decision'>>): string {
-  const findings = findingsOf(stage, board);
+  const findings = findingsOf(stage);
   const findingOf = (cause?: ExplainedCause) =>
     findings.find(
       it => cause?.stage === stage.name && it.kind === cause.finding,

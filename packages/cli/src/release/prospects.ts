@@ -2,10 +2,10 @@ import {
   BoardStage,
   compareFreight,
   Decision,
-  freightVersion,
   PromotionDetails,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  displayVersion,
   ExplainedCause,
   hasDrift,
   needsOverride,
@@ -103,12 +103,12 @@ export function supersededIn(
       other.origin === freight.origin &&
       compareFreight(other, freight) < 0,
   );
-  const version = freightVersion(freight);
+  const version = displayVersion(freight);
   return (
     newer &&
     new CliError(
       'superseded',
-      `${version} is superseded by ${freightVersion(newer)} in ${name}.`,
+      `${version} is superseded by ${displayVersion(newer)} in ${name}.`,
     )
   );
 }
@@ -119,7 +119,7 @@ export function finalRefusal(view: StageView): CliError | undefined {
   const unmet = decision.requirements.find(
     ({ kind, status }) => status === 'Unmet' && FINAL_KINDS.includes(kind),
   );
-  const subject = `${freightVersion(freight)} is blocked from ${stage.name}.`;
+  const subject = `${displayVersion(freight)} is blocked from ${stage.name}.`;
   return (
     unmet &&
     new CliError('refused', `${subject} ${unmet.message}`, { decision })

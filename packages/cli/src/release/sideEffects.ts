@@ -1,13 +1,10 @@
-import {
-  CreatePromotionRequest,
-  freightVersion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { CreatePromotionRequest } from '@promotions/backstage-plugin-promotions-common';
 import {
   formatList,
   parenthetical,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { boardFreight, Session } from '../commands/session';
+import { boardFreight, Session, versionArgument } from '../commands/session';
 import { CliError } from '../exitCodes';
 import { StageView } from './readStage';
 
@@ -45,7 +42,7 @@ export async function announceSideEffects(
     progress.note(summary);
     return;
   }
-  const subject = `${pipeline} ${body.stage} ${freightVersion(freight)}`;
+  const subject = `${pipeline} ${body.stage} ${versionArgument(freight)}`;
   const others = (body.with ?? []).map(id => ` --with ${id}`).join('');
   const hint = `To only deploy the older version: promotions promote ${subject}${others} --no-mark`;
   if (stops.length > 0) {

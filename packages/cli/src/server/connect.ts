@@ -1,4 +1,5 @@
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
+import { withLegacyFindings } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { createFetch } from './createFetch';
@@ -32,11 +33,15 @@ export function connect(
       'The token contains white space or a non-ASCII character. Set only the token, without "Bearer".',
     );
   }
-  return new PromotionsClient({
+  const client = new PromotionsClient({
     discoveryApi: { getBaseUrl: async () => baseUrl },
     fetchApi: { fetch: withRetries(createFetch(io, token), io, retry) },
     token,
   });
+  // A backend before 1.2 causes a warning, but the commands still work.
+  const { getBoard } = client;
+  client.getBoard = (...args) => getBoard(...args).then(withLegacyFindings);
+  return client;
 }
 
 function apiUrl(text: string | undefined): string {

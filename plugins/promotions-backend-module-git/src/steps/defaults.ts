@@ -1,7 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
+  displayVersion,
   freightName,
-  freightVersion,
   isRollbackPromotion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -36,7 +36,7 @@ export function defaultSubject(context: Context): string {
   const { entityRef, name } = context.pipeline;
   const component = entityRef.slice(entityRef.indexOf('/') + 1);
   const subject = component === name ? name : `${component}/${name}`;
-  const change = describePromoted(context, freightVersion);
+  const change = describePromoted(context, displayVersion);
   return isRollbackPromotion(context.promotion)
     ? `Roll back ${subject} in ${change}`
     : `Promote ${subject} ${change}`;

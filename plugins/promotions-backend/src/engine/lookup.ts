@@ -2,12 +2,12 @@ import { ConflictError, InputError } from '@backstage/errors';
 import {
   compareFreight,
   Freight,
-  freightVersion,
   FreightWithStatus,
   type PreviewRequest,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  displayVersion,
   inStageOrder,
   isControlFlow,
   memberName,
@@ -173,7 +173,7 @@ export function assertRequested(stage: Stage, freight: Freight): void {
     throw new ConflictError(
       `${stage.name} no longer takes versions from ${originName(
         declaredOrigin(freight),
-      )}, so ${freightVersion(freight)} can never enter it.`,
+      )}, so ${displayVersion(freight)} can never enter it.`,
     );
   }
 }

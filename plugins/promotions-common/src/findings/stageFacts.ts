@@ -29,7 +29,7 @@ import {
 } from '../model';
 import { StageLink } from '../model/link';
 import { ApplyingRejection } from '../rules/availability/rejections';
-import { snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { desiredStateViews } from '../rules/desired';
 import { finalStages } from '../rules/finalStages';
 import { uncheckedSetup } from '../rules/gates/setup';

@@ -21,7 +21,7 @@ import { compareInstants, toMillis } from '../lib/time/instant';
 import { FreightWithStatus, RollbackEvidence } from '../model';
 import { driftedTargets, failingEdit, outsideChangeIn } from '../rules/desired';
 import { rolledBackBy } from '../rules/rollbackMarks';
-import { freightVersion, setNameIn } from '../versions';
+import { displayVersion, setNameIn } from '../versions';
 import { StageFacts } from './stageFacts';
 
 /** A failure whose cause is in question. */
@@ -119,7 +119,7 @@ export function findDoubtAbout(
         ));
     if (left.length > 0 && !isOnlyFurther) {
       const detail = parenthetical(left[0].message);
-      return `${freightVersion(
+      return `${displayVersion(
         freight,
       )} was failing when it was replaced${detail}.`;
     }

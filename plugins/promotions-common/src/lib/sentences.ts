@@ -27,26 +27,6 @@ export function personName(ref: string): string {
   return ref.replace(/^user:(default\/)?/, '');
 }
 
-/**
- * How messages name users: results of `personName` at the end of a clause. Refs
- * are in lower case, so a display name or a product does not match.
- */
-const BYLINE =
-  /\b((?:Aborted|Approved|Declined|Rejected|Rolled back|Tasks aborted|Withdrawn|already requested) by )([a-z\d_./-]+?(?:(?:, | and )[a-z\d_./-]+?)*)(?=[.:](?:\s|$)| \()/g;
-
-/** Replaces the user names in a message, which may have been stored long ago. */
-export function withUserNames(
-  message: string,
-  nameOf: (ref: string) => string,
-): string {
-  const rename = (name: string) =>
-    nameOf(name.includes('/') ? `user:${name}` : `user:default/${name}`);
-  return message.replace(BYLINE, (_, verb: string, names: string) => {
-    const parts = names.split(/(, | and )/);
-    return verb + parts.map((it, at) => (at % 2 ? it : rename(it))).join('');
-  });
-}
-
 /** Returns an entity ref without its kind and the default namespace. */
 export function entityName(ref: string): string {
   return ref.replace(/^[^:/]+:/, '').replace(/^default\//, '');

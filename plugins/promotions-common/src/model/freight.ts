@@ -151,6 +151,11 @@ export const freightFields = {
     ),
   alias: text.describe('Human-readable name, unique within the pipeline.'),
   artifacts: z.array(artifactSchema),
+  qualifier: text
+    .optional()
+    .describe(
+      'The artifacts that distinguish it from other freight with the same version, such as `web 7.1.0`.',
+    ),
   metadata: jsonObject,
   labels: texts,
   createdAt: timestamp.describe('Creation time, in UTC.'),
@@ -185,8 +190,8 @@ export const freightFields = {
 
 /**
  * An immutable set of artifact versions from one origin. Only the alias,
- * metadata, labels and `withdrawn` can change after creation. A registry can
- * add the digest and the source commit of an image.
+ * metadata, labels, `qualifier` and `withdrawn` can change after creation. A
+ * registry can add the digest and the source commit of an image.
  *
  * @public
  */

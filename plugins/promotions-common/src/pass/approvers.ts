@@ -2,7 +2,7 @@ import { DatedWait } from '../findings/approvalFacts';
 import { Draft } from '../findings/Draft';
 import { Incident, PipelineSnapshot, Stage, Wait } from '../model';
 import { findStepApproval, stageGates } from '../rules/decision';
-import { snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { APPROVAL_OBSTACLES } from '../rules/gates/approval/obstacle';
 
 function keyOf({ freight, gate }: Wait): string {

@@ -1,5 +1,5 @@
 import { isAfterRequest } from '../rules/objections';
-import { snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { compareFreight, versionsIn } from '../versions';
 import {
   ENGINE_ACTOR,

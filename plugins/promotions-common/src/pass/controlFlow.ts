@@ -1,6 +1,6 @@
 import { evaluateAvailability } from '../rules/availability';
-import { snapshotIndex } from '../rules/decision/SnapshotIndex';
-import { compareFreight, freightVersion, requestFor } from '../versions';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
+import { compareFreight, displayVersion, requestFor } from '../versions';
 import { isVerifiedIn } from '../execution/lifecycle';
 import {
   ENGINE_ACTOR,
@@ -76,7 +76,7 @@ export function planControlFlow(context: PassContext): PassChanges {
         actor: ENGINE_ACTOR,
         stage: stage.name,
         freight: freight.id,
-        message: `${freightVersion(freight)} passed through ${stage.name}.`,
+        message: `${displayVersion(freight)} passed through ${stage.name}.`,
       });
     }
   }

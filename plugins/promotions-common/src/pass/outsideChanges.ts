@@ -1,6 +1,6 @@
 import { writeOn } from '../execution/steps/writes';
 import { findHold, hasAutoPromotion } from '../rules/candidate/automation';
-import { snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import {
   desiredStatesOf,
   isReplacedOutside,

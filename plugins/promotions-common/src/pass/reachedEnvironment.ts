@@ -1,5 +1,5 @@
 import { matchesGlob } from '../rules/administration/glob';
-import { snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { reportAbout } from '../execution/lifecycle/targetReports';
 import { desiredStatesOf, variablesIn } from '../rules/desired';
 import { versionScorer } from '../versions';

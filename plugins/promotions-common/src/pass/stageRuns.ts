@@ -4,7 +4,7 @@ import {
   withoutDrift,
 } from '../execution/lifecycle/targetReports';
 import { isReplacedOutside } from '../rules/desired';
-import { freightVersion, versionIn } from '../versions';
+import { displayVersion, versionIn } from '../versions';
 import { currentSets, timelineMembers } from '../versions/sets';
 import {
   hasPassed,
@@ -15,7 +15,7 @@ import {
   tasksOf,
   verificationFailedAt,
 } from '../execution/lifecycle';
-import { snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { hasFailedTask } from '../execution/lifecycle/tasks';
 import {
   CurrentFreight,
@@ -339,7 +339,7 @@ function verify(
     stage,
     freight: id,
     promotionId: promotionOfRun(run),
-    message: `${freightVersion(freight)} was verified in ${stage}${
+    message: `${displayVersion(freight)} was verified in ${stage}${
       again ? ' again' : ''
     }.`,
   });

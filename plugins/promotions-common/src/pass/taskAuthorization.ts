@@ -1,5 +1,5 @@
 import { decide } from '../rules/decision';
-import { freightById } from '../rules/decision/lists';
+import { freightById } from '../rules/lookup/lists';
 import { localRequirementMessage } from '../rules/decision/redactedMessage';
 import { declaredTasks } from '../execution/lifecycle';
 import {

@@ -5,7 +5,7 @@ import { whyManualOnly } from '../rules/candidate/automation';
 import { isSuspect } from '../rules/objections';
 import { nextTogether } from '../rules/candidate/together';
 import { decideTogether, memberDecisions } from '../rules/decision';
-import { snapshotIndex } from '../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import {
   compareFreight,
   isRequestOf,

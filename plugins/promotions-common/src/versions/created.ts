@@ -1,5 +1,5 @@
 import { Freight, TimelineEntry, NewTimelineEntry } from '../model';
-import { freightVersion } from './name';
+import { displayVersion } from './name';
 import { originName } from './origin';
 
 /**
@@ -21,6 +21,6 @@ export function newFreightEntry(freight: Freight): NewTimelineEntry {
     kind: 'freight.created',
     actor: createdBy,
     freight: id,
-    message: `${freightVersion(freight)} of ${originName(origin)} was added.`,
+    message: `${displayVersion(freight)} of ${originName(origin)} was added.`,
   };
 }

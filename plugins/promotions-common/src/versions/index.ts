@@ -11,6 +11,7 @@ export * from './name';
 export * from './origin';
 export * from './partial';
 export * from './placement';
+export * from './qualifiers';
 export * from './ranks';
 export * from './reference';
 export * from './registryUrl';

@@ -1,11 +1,11 @@
 import { Freight } from '../model';
-import { formatList } from '../lib/sentences';
+import { formatList, parenthetical } from '../lib/sentences';
 import { artifactVersion } from './artifact';
 import { requireFreight } from './partial';
 
 /**
- * Returns the display version of freight: the version of its first artifact, or
- * its alias if it has no artifacts.
+ * Returns the version of freight: that of its first artifact, or its alias
+ * if it has no artifacts.
  *
  * @public
  */
@@ -16,31 +16,39 @@ export function freightVersion(
   return first ? artifactVersion(first) : freight.alias;
 }
 
+type Named = Pick<Freight, 'alias' | 'artifacts' | 'qualifier'>;
+
+/** Returns the name for messages and pages: `1.2.0`, or `1.0.0 (web 7.1.0)`. */
+export function displayVersion(freight: Named): string {
+  return `${freightVersion(freight)}${parenthetical(freight.qualifier)}`;
+}
+
 /**
  * Returns display versions for several freight. Adds the alias where two share
  * a version, such as after a tag was rebuilt.
  */
 export function freightVersions(
-  freights: ReadonlyArray<Pick<Freight, 'id' | 'alias' | 'artifacts'>>,
+  freights: ReadonlyArray<Named & Pick<Freight, 'id'>>,
 ): string[] {
   const idsByVersion = new Map<string, Set<string>>();
   for (const freight of freights) {
-    const version = freightVersion(freight);
+    const version = displayVersion(freight);
     const ids = idsByVersion.get(version) ?? new Set();
     idsByVersion.set(version, ids.add(freight.id));
   }
   return freights.map(freight => {
-    const version = freightVersion(freight);
+    const version = displayVersion(freight);
     return idsByVersion.get(version)!.size > 1 ? freightName(freight) : version;
   });
 }
 
 /** Returns the version and alias of freight, such as `1.2.0 (calm-otter)`. */
-export function freightName(
-  freight: Pick<Freight, 'alias' | 'artifacts'>,
-): string {
+export function freightName(freight: Named): string {
   const version = freightVersion(freight);
-  return version === freight.alias ? version : `${version} (${freight.alias})`;
+  const details = [freight.qualifier, freight.alias].filter(
+    it => it && it !== version,
+  );
+  return `${version}${parenthetical(details.join(', '))}`;
 }
 
 /**
@@ -70,7 +78,7 @@ export function versionIn(
 
 /** Returns the display name of a member of a set, such as `chart 2.0.1`. */
 export function memberName(freight: Freight): string {
-  return `${freight.origin} ${freightVersion(freight)}`;
+  return `${freight.origin} ${displayVersion(freight)}`;
 }
 
 /**
@@ -78,7 +86,7 @@ export function memberName(freight: Freight): string {
  */
 export function setName(members: readonly Freight[]): string {
   return members.length === 1
-    ? freightVersion(members[0])
+    ? displayVersion(members[0])
     : formatList(members.map(memberName));
 }
 

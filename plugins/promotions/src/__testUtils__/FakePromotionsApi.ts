@@ -22,6 +22,7 @@ import {
   makeDetails,
   makeFreight,
   makePromotion,
+  withFindings,
 } from './build';
 import { FakeShipping } from './fake/FakeShipping';
 
@@ -51,7 +52,7 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
   }
 
   async getBoard(id: string): Promise<Board> {
-    return { ...this.board(id), at: new Date().toISOString() };
+    return withFindings({ ...this.board(id), at: new Date().toISOString() });
   }
 
   async refreshPipeline(id: string): Promise<PipelineSummary> {

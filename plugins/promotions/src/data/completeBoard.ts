@@ -1,7 +1,7 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import {
   actualVersion,
-  findingsOf,
+  withLegacyFindings,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Adds the fields that replicas of earlier versions omit during an upgrade. */
@@ -10,7 +10,6 @@ export function completeBoard(board: Board): Board {
   const stages = board.stages.map(stage => ({
     ...stage,
     actual: stage.actual ?? actualVersion(stage, freight),
-    findings: findingsOf(stage, board),
   }));
-  return { ...board, stages };
+  return withLegacyFindings({ ...board, stages });
 }

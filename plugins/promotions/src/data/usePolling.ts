@@ -3,6 +3,7 @@ import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/eng
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { errorKind } from './errorKind';
 import { watchInactivity } from './inactivity';
+import { recordUsers } from './knownUsers';
 import { useReportStale } from './staleness';
 
 const MAX_BACKOFF_MS = 30_000;
@@ -110,6 +111,7 @@ export function usePolling<T>(options: PollingOptions<T>): Polled<T> {
         failures = 0;
         lastData = data;
         if (!stopped && !isUnchanged) {
+          recordUsers(data);
           setState({ key, data });
         }
       } catch (e) {

@@ -17,6 +17,7 @@ export const inboxTexts = {
     detailsOf: 'Details of the request for {{freight}} in {{stage}}',
     reviewOf: 'Review the request for {{freight}} in {{stage}}',
     health: 'Status of {{stage}}',
+    other: 'Also waiting: {{request}}.',
     overrideHelp: 'Your name and reason are recorded in the history.',
     overriders: 'Can be overridden by',
     decline: 'Decline',

@@ -2,8 +2,8 @@ import {
   compareFreight,
   ENGINE_ACTOR,
   Freight,
-  freightVersion,
 } from '@promotions/backstage-plugin-promotions-common';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { holds } from '../tables/holds';
 import { stays } from '../tables/stays';
@@ -42,7 +42,7 @@ export async function holdOvertakenStages(
       return [];
     }
     const [next, present] = [newer, running].map(item =>
-      freightVersion(item.freight),
+      displayVersion(item.freight),
     );
     const reason = `Since the upgrade, ${next} counts as newer than ${present}. Resume to allow it, or set order: BuildTime on the origin.`;
     return {

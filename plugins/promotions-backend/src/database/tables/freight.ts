@@ -11,6 +11,7 @@ export const freight = new Table<Freight>({
     via: text('via'),
     alias: text('alias'),
     artifacts: json('artifacts'),
+    qualifier: text('qualifier'),
     metadata: json('metadata'),
     labels: json('labels'),
     createdAt: instant('created_at'),

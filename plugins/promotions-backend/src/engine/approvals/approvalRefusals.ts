@@ -1,12 +1,12 @@
 import {
   Approval,
   ApprovalGate,
-  freightVersion,
   FreightWithStatus,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   creatorOf,
+  displayVersion,
   isApprover,
   isSelfApproval,
   isStepApprovalId,
@@ -85,7 +85,7 @@ function refusal(
   const isRequester = isSelfApproval(gate, vote, requestedBy);
   // Before a request, the approval may still come to count.
   const isOpen = requestedBy === undefined && !isStepApprovalId(gate.name);
-  const version = freightVersion(freight);
+  const version = displayVersion(freight);
   const act = isRequester
     ? `requested ${version} for ${stage}`
     : `created ${version}`;

@@ -2,7 +2,6 @@ import { ConflictError } from '@backstage/errors';
 import {
   Decision,
   Freight,
-  freightVersion,
   MemberDecision,
   Promotion,
   Stage,
@@ -11,6 +10,7 @@ import {
   contentOf,
   currentFacts,
   currentPlan,
+  displayVersion,
   isOpen,
   isStepApprovalId,
   memberDecisions,
@@ -86,7 +86,7 @@ export function assertPlanUnchanged(
 
 export function planChangedError(stage: Stage, freight: Freight): Error {
   return new ConflictError(
-    `The plan of ${freightVersion(freight)} for ${
+    `The plan of ${displayVersion(freight)} for ${
       stage.name
     } has changed since you viewed it. Review it and try again.`,
   );

@@ -1,11 +1,11 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
 import {
   Freight,
-  freightVersion,
   UpdateFreightRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   changeFreight,
+  displayVersion,
   ENGINE_ACTOR,
   appendTimeline,
   ByKind,
@@ -99,10 +99,10 @@ export async function changeFreightByStep(
         promotionId,
         message:
           alias === before.alias
-            ? `A step in ${stage} changed the details of ${freightVersion(
+            ? `A step in ${stage} changed the details of ${displayVersion(
                 before,
               )}.`
-            : `A step in ${stage} changed the alias of ${freightVersion(
+            : `A step in ${stage} changed the alias of ${displayVersion(
                 before,
               )} to ${alias}.`,
         data: { ...update, step: step.key },

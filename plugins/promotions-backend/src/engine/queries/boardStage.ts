@@ -5,7 +5,6 @@ import {
   BoardStage,
   Decision,
   formatDuration,
-  freightVersion,
   Promotion,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -16,6 +15,7 @@ import {
   collectAdviceFacts,
   createDecider,
   describeRollbackByHand,
+  displayVersion,
   hasAutoPromotion,
   hasPromotionEnded,
   instantName,
@@ -257,7 +257,7 @@ function passingView(options: AutomaticOptions): AutoPromotionView {
   if (verdict === 'Eligible') {
     return {
       enabled: false,
-      message: `${freightVersion(waiting)} passes through automatically.`,
+      message: `${displayVersion(waiting)} passes through automatically.`,
     };
   }
   const open = requirements.find(isOpen);
@@ -265,7 +265,7 @@ function passingView(options: AutomaticOptions): AutoPromotionView {
     enabled: false,
     candidate: waiting.id,
     reason: 'none',
-    message: `${freightVersion(waiting)} cannot pass through yet. ${
+    message: `${displayVersion(waiting)} cannot pass through yet. ${
       open ? localRequirementMessage(open) : ''
     }${eligibleAt ? ` It passes through at ${instantName(eligibleAt)}.` : ''}`,
   };

@@ -1,8 +1,8 @@
+import { Board } from '@promotions/backstage-plugin-promotions-common';
 import {
-  Board,
-  freightVersion,
-} from '@promotions/backstage-plugin-promotions-common';
-import { isUnlisted } from '@promotions/backstage-plugin-promotions-common/engine';
+  displayVersion,
+  isUnlisted,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   isSubscribed,
   originNotesOf,
@@ -28,7 +28,7 @@ export async function readDiscoveryNotes(
       // What a stage had before its first promotion is a version without a poll.
       const adopted = freight
         .filter(it => it.origin === origin && isUnlisted(it))
-        .map(it => freightVersion(it));
+        .map(it => displayVersion(it));
       return excluded.map(({ reason, versions: all, count }) => {
         const versions = all.filter(it => !adopted.includes(it));
         const omitted = all.length - versions.length;

@@ -4,7 +4,10 @@ import {
   freightVersion,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { didYouMean } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  didYouMean,
+  displayVersion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../../database/Store';
 
 type FreightNameStore = Pick<
@@ -22,13 +25,15 @@ interface FreightFields {
 
 const FREIGHT_ID = /^[0-9a-f]{64}$/;
 const WITH_ORIGIN = /^([^@]+)@(.+)$/;
+const WITH_QUALIFIER = /^(\S+) \(.+\)$/;
 const MAX_LISTED = 5;
 
 /** Maximum number of freight read for one name, newest first. */
 const MAX_CANDIDATES = 100;
 
 /**
- * Resolves an ID, an alias, a version or `origin@version`, in that order.
+ * Resolves an ID, an alias, a version, `origin@version` or a display name, in
+ * that order.
  *
  * @throws NotFoundError with a near match, or InputError if ambiguous
  */
@@ -123,6 +128,10 @@ async function findByName(
   if (matches.length === 0 && origin) {
     matches = await list(version, origin);
   }
+  const [, shared] = WITH_QUALIFIER.exec(name) ?? [];
+  if (matches.length === 0 && shared) {
+    matches = (await list(shared)).filter(it => displayVersion(it) === name);
+  }
   if (matches.length > 1) {
     throw new InputError(`${field}: ${ambiguity(name, matches)}`);
   }
@@ -147,7 +156,7 @@ function ambiguity(name: string, matches: Freight[]): string {
     .slice(0, MAX_LISTED)
     .map(
       freight =>
-        `${freight.alias} (${freight.origin} ${freightVersion(
+        `${freight.alias} (${freight.origin} ${displayVersion(
           freight,
         )}, created ${freight.createdAt})`,
     );

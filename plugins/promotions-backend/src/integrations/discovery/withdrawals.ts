@@ -1,9 +1,7 @@
-import {
-  Freight,
-  freightVersion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
+  displayVersion,
   PipelineSnapshot,
   withWithdrawal,
   declaredOrigin,
@@ -57,7 +55,7 @@ export function markWithdrawals<S extends PipelineSnapshot>(
     if (withdrawn?.reason === freight.withdrawn?.reason) {
       continue;
     }
-    const version = freightVersion(freight);
+    const version = displayVersion(freight);
     next = appendTimeline(withWithdrawal(next, freight.id, withdrawn), {
       at,
       kind: withdrawn ? 'freight.withdrawn' : 'freight.restored',

@@ -1,8 +1,8 @@
 import { parseEntityRef } from '@backstage/catalog-model';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
+  displayVersion,
   finalStages,
-  freightVersion,
   isControlFlow,
   PipelineSnapshot,
   repositoryKey,
@@ -63,7 +63,7 @@ function subjectsOf(
         promotionId: id,
         stageEnvironment: environment,
         freight: freight.id,
-        version: freightVersion(freight),
+        version: displayVersion(freight),
         repository,
         deployment: {
           key: `${id}-${place.slice(0, 12)}`,

@@ -1,8 +1,8 @@
+import { PipelineName } from '@promotions/backstage-plugin-promotions-common';
 import {
-  freightVersion,
-  PipelineName,
-} from '@promotions/backstage-plugin-promotions-common';
-import { promotionOfRun } from '@promotions/backstage-plugin-promotions-common/engine';
+  displayVersion,
+  promotionOfRun,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { Store } from '../../database/Store';
 import { Alarms } from './Alarms';
@@ -154,7 +154,7 @@ export class Notifier {
         : [found, ...(approval?.with ?? [])];
     return {
       members: members.flatMap(member => member || []),
-      version: found ? freightVersion(found) : undefined,
+      version: found ? displayVersion(found) : undefined,
       promotion,
       steps: promoted?.steps,
       run: isReported ? undefined : run,

@@ -135,6 +135,22 @@ export function isSuperseding(
   );
 }
 
+/** Returns the running promotion whose pull request closes when the freight is promoted. */
+export function findSuperseded(
+  records: SnapshotPart & { promotion?: Promotion },
+  ids: string[],
+  request?: Promotion,
+): Promotion | undefined {
+  const { promotion: running, freight } = records;
+  if (!running || ids.every(id => running.freight.includes(id))) {
+    return undefined;
+  }
+  const isSuperseded = request
+    ? request.phase === 'Pending' && isSuperseding(records, request, running)
+    : yieldsTo(records, running, ...freight.filter(it => ids.includes(it.id)));
+  return isSuperseded ? running : undefined;
+}
+
 /**
  * Whether a policy may promote newer freight while a promotion is in flight.
  */

@@ -1,6 +1,6 @@
 import {
   commitOf,
-  freightVersion,
+  displayVersion,
   freightVersions,
   parseReference,
 } from '../../versions';
@@ -27,7 +27,7 @@ import {
   withReport,
 } from '../../execution/lifecycle/targetReports';
 import { hasPassed } from '../../execution/lifecycle/phase';
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { desiredStatesOf } from '../../rules/desired/outsideChanges';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 
@@ -92,10 +92,10 @@ export function resolveReport(
     const drift = hasDrifted(freight);
     return {
       message: drift
-        ? `${freightVersion(freight)} was reported in ${nameOf(
+        ? `${displayVersion(freight)} was reported in ${nameOf(
             raw,
           )} but was not promoted there.`
-        : `${freightVersion(freight)} in ${nameOf(raw)}: ${raw.phase}.`,
+        : `${displayVersion(freight)} in ${nameOf(raw)}: ${raw.phase}.`,
       freight: freight.id,
       drift,
       target: add(others, freight, drift),

@@ -1,4 +1,4 @@
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { compareFreight, versionsIn } from '../../versions';
 import { setNameIn } from '../../versions/name';
 import { Freight, PipelineSnapshot, Promotion } from '../../model';

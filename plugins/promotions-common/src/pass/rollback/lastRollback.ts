@@ -11,7 +11,7 @@ import {
   Promotion,
   Stage,
 } from '../../model';
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 
 /**

@@ -15,7 +15,7 @@ import {
   Promotion,
   Stage,
 } from '../../model';
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import {
   isRollbackPromotion,
   markOf,

@@ -1,5 +1,5 @@
 import { findHold } from '../../rules/candidate/automation';
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { originName } from '../../versions';
 import { namesOfChange } from '../../versions/name';
 import { timelineMembers } from '../../versions/sets';

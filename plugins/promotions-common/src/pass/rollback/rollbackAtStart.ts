@@ -1,5 +1,5 @@
 import { PipelineSnapshot, Promotion, Rollback } from '../../model';
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 
 /**
  * Corrects a user's rollback by the result of the promotion that was running at

@@ -1,6 +1,6 @@
 import { decideTogether } from '../../rules/decision';
 import { stagesOfRequirement } from '../../rules/decision/hideStages';
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { localRequirementMessage } from '../../rules/decision/redactedMessage';
 import { runningOn } from '../../execution/lifecycle/targetReports';
 import { whyProtected } from '../../rules/desired';
@@ -9,7 +9,7 @@ import {
   findEffect,
   objectionsTo,
 } from '../../rules/objections';
-import { freightVersion, originName, versionsIn } from '../../versions';
+import { displayVersion, originName, versionsIn } from '../../versions';
 import { isVerifiedIn } from '../../execution/lifecycle';
 import {
   CurrentFreight,
@@ -75,7 +75,7 @@ export function chooseRollbackTarget(
       const baseline = goodBaseline(snapshot, stage, entry.origin);
       return {
         why: baseline
-          ? `Roll back manually to ${freightVersion(baseline)}, which ${
+          ? `Roll back manually to ${displayVersion(baseline)}, which ${
               stage.name
             } had before its first promotion.`
           : `${stage.name} has no other verified version of ${originName(

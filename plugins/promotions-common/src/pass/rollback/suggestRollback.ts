@@ -1,5 +1,5 @@
 import { decideTogether } from '../../rules/decision';
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { desiredStatesOf, isReplacedOutside } from '../../rules/desired';
 import { compareFreight } from '../../versions';
 import { currentSets } from '../../versions/sets';

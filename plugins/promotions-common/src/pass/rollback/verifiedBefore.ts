@@ -1,4 +1,4 @@
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { compareFreight, requireAllFreight } from '../../versions';
 import { hasRunFailed } from '../../execution/lifecycle';
 import {

@@ -14,7 +14,7 @@ import {
 } from '../../model';
 import { baselineIn } from '../../rules/baseline';
 import { decideTogether } from '../../rules/decision';
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import {
   describeObjection,
   findEffect,
@@ -22,7 +22,7 @@ import {
   objectionsTo,
 } from '../../rules/objections';
 import { isByHand } from '../../rules/rollbackMarks';
-import { compareFreight, freightVersion, versionsIn } from '../../versions';
+import { compareFreight, displayVersion, versionsIn } from '../../versions';
 import { precedes, suggestRollback } from './suggestRollback';
 import { isWayBack } from './verifiedBefore';
 
@@ -98,7 +98,7 @@ function describeRecentRollback(
   const { entry, from, mark, at } = recent;
   const [bad, good] = versionsIn(snapshot, [from.id, entry.freight]);
   const who = { policy: 'a policy', cluster: 'hand' }[mark.kind as string];
-  const example = next ? `, such as ${freightVersion(next)}` : '';
+  const example = next ? `, such as ${displayVersion(next)}` : '';
   return {
     message: `${
       stage.name
@@ -158,7 +158,7 @@ function whyNoWayBack(snapshot: PipelineSnapshot, stage: Stage): NoWayBack {
   const objection = findEffect(all, 'wayBack', 'no');
   const cause = objection
     ? describeObjection(earlier, objection, [name])
-    : `${freightVersion(earlier)} failed in ${name}.`;
+    : `${displayVersion(earlier)} failed in ${name}.`;
   const remedy =
     (objection && REMEDIES[objection.kind]) ??
     'specify the version to roll back to';

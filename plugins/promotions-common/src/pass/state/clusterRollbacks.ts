@@ -12,7 +12,7 @@ import {
   Stage,
   TargetState,
 } from '../../model';
-import { snapshotIndex } from '../../rules/decision/SnapshotIndex';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import {
   heldName,
   isReplacedOutside,
@@ -20,7 +20,7 @@ import {
   runningInstead,
 } from '../../rules/desired';
 import { hasReturned, withMark } from '../../rules/rollbackMarks';
-import { freightVersion } from '../../versions';
+import { displayVersion } from '../../versions';
 import { appendTimeline } from './appended';
 
 /**
@@ -78,7 +78,7 @@ function withRollback<S extends PipelineSnapshot>(
   }
   const { target } = state;
   const value = heldName(snapshot, running);
-  const version = freightVersion(freight);
+  const version = displayVersion(freight);
   const place =
     stage.targets.length > 1 ? `${stage.name}/${target}` : stage.name;
   return appendTimeline(

@@ -1,6 +1,6 @@
 import {
   compareFreight,
-  freightVersion,
+  displayVersion,
   originKey,
   OriginKey,
   originOrder,
@@ -158,7 +158,7 @@ export function retireOrigins<S extends PipelineSnapshot>(
         stage,
         freight,
         message: `${
-          item ? freightVersion(item) : freight
+          item ? displayVersion(item) : freight
         } is no longer tracked in ${stage}, because the stage no longer requests origin ${origin}.`,
       };
     }),

@@ -1,6 +1,6 @@
 import { artifactKeys, shipsAllOf } from '../../versions/sameRelease';
 import { FreightWithStatus, Rejection, Stage } from '../../model';
-import { groups } from '../decision/StageGroups';
+import { groups } from '../../lib/StageGroups';
 
 /** A rejection that blocks freight from a stage. */
 export interface ApplyingRejection extends Rejection {

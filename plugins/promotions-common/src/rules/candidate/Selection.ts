@@ -1,6 +1,6 @@
 import { createDecider, Decider } from '../decision';
 import { createEligibility } from '../decision/decide';
-import { SnapshotIndex, snapshotIndex } from '../decision/SnapshotIndex';
+import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
 import { isRequestOf } from '../../versions';
 import {
   Decision,

@@ -1,4 +1,4 @@
-import type { SnapshotIndex } from '../decision/SnapshotIndex';
+import type { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { compareFreight, isAlternative } from '../../versions';
 import { Freight, FreightRequest, Stage } from '../../model';
 import { own } from '../../lib/own';

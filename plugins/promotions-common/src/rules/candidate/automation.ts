@@ -7,7 +7,7 @@ import {
   PipelineSnapshot,
   Stage,
 } from '../../model';
-import { snapshotIndex } from '../decision/SnapshotIndex';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { describeObjection, EFFECTS, objectionsTo } from '../objections';
 import { whyOverChangeLimit } from './changeLimit';
 

@@ -1,7 +1,7 @@
 import { FreightWithStatus, Stage } from '../../model';
 import { compareFreight, requestFor } from '../../versions';
 import { requiredUpstreams } from '../availability/strategy';
-import { SnapshotIndex } from '../decision/SnapshotIndex';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
 
 /** Whether the freight can still reach the stage without a downgrade upstream. */
 export function canArrive(

@@ -1,4 +1,4 @@
-import { snapshotIndex } from '../decision/SnapshotIndex';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { actualVersionIn, replacedVersion } from '../desired/actualVersion';
 import { compareFreight, freightVersions } from '../../versions';
 import { freightChange } from '../../versions/versionChange';

@@ -1,6 +1,6 @@
 import { bestChoice } from './alternatives';
 import {
-  freightVersion,
+  displayVersion,
   freightVersions,
   originName,
   declaredOrigin,
@@ -78,7 +78,7 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
     if (selection.eligible(freight)) {
       return {
         freight,
-        message: `${freightVersion(
+        message: `${displayVersion(
           freight,
         )} is the newest version of ${originName(
           declaredOrigin(request),
@@ -96,7 +96,7 @@ function newestFreight(selection: Selection, request: FreightRequest): Choice {
   if (!current) {
     return {
       message: newest
-        ? whyNot(freightVersion(newest), selection.decide(newest))
+        ? whyNot(displayVersion(newest), selection.decide(newest))
         : `No versions of ${originName(declaredOrigin(request))} yet.`,
     };
   }
@@ -138,7 +138,7 @@ function matchUpstream(
       message: `No version of ${originName(origin)} in ${name}.`,
     };
   }
-  const version = freightVersion(freight);
+  const version = displayVersion(freight);
   const message = `${version} is current in ${name}`;
   if (freight.id === selection.current(origin)?.id) {
     return {

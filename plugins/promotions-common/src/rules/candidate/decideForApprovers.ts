@@ -1,5 +1,5 @@
 import { createDecider } from '../decision/decide';
-import { snapshotIndex } from '../decision/SnapshotIndex';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
 import type {
   Decision,
   FreightWithStatus,

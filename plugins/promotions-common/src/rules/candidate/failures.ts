@@ -1,5 +1,5 @@
-import { rolledBackIds, freightById } from '../decision/lists';
-import { SnapshotIndex, snapshotIndex } from '../decision/SnapshotIndex';
+import { rolledBackIds, freightById } from '../lookup/lists';
+import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
 import { failedPhase, hasRunFailed } from '../../execution/lifecycle';
 import {
   FreightWithStatus,

@@ -3,7 +3,7 @@ import { findLatestRelease, readStageRecords } from '../../execution/releases';
 import { own } from '../../lib/own';
 import { FreightWithStatus, PipelineSnapshot, Stage } from '../../model';
 import { setNameIn } from '../../versions/name';
-import { snapshotIndex } from '../decision/SnapshotIndex';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { objectionsTo } from '../objections';
 
 const MAX_REPLACED_IN_A_ROW = 3;

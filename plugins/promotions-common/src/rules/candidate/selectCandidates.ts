@@ -1,7 +1,7 @@
 import { isRollbackPromotion, promotionPhrase } from '../rollbackMarks';
 import { decideTogether } from '../decision/together';
 import { whyBehindGit, whyProtected } from '../desired';
-import { freightVersion, versionsIn, mainOrigins } from '../../versions';
+import { displayVersion, versionsIn, mainOrigins } from '../../versions';
 import { memberName, setName } from '../../versions/name';
 import { hasRunFailed } from '../../execution/lifecycle';
 import {
@@ -259,7 +259,7 @@ function currentOrFailed(
   if (behind !== undefined) {
     return { reason: 'none', message: behind };
   }
-  const version = freightVersion(freight);
+  const version = displayVersion(freight);
   const attempt = selection.newestAttempt(freight.id);
   if (attempt && attempt.phase !== 'Succeeded' && !wasStopped(attempt)) {
     const name = promotionPhrase(attempt, version, stage.name);

@@ -4,7 +4,7 @@ import { actualVersionIn } from '../desired';
 import { desiredStatesOf } from '../desired/outsideChanges';
 import {
   compareFreight,
-  freightVersion,
+  displayVersion,
   mainOrigins,
   requireNewerFreight,
 } from '../../versions';
@@ -82,7 +82,7 @@ export function suggestFreight(options: {
     const decision = selection.eligible(freight);
     if (decision) {
       requireNewerFreight(options.snapshot, stage.name, stage.freight, freight);
-      const message = `${freightVersion(freight)} is ready for ${stage.name}.`;
+      const message = `${displayVersion(freight)} is ready for ${stage.name}.`;
       return { freight, decision, current: false, message };
     }
   }
@@ -91,7 +91,7 @@ export function suggestFreight(options: {
   if (newest) {
     const older = reaching.filter(freight => freight !== newest);
     const { freight, decision } = requestable(selection, newest, older);
-    const message = whyNot(freightVersion(freight), decision);
+    const message = whyNot(displayVersion(freight), decision);
     return { freight, decision, current: false, message };
   }
   const [freight] = origins

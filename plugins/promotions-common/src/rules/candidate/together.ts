@@ -1,5 +1,5 @@
 import { replacedByHotfix, undoesAlternative } from './alternatives';
-import { snapshotIndex, type SnapshotIndex } from '../decision/SnapshotIndex';
+import { snapshotIndex, type SnapshotIndex } from '../lookup/SnapshotIndex';
 import {
   compareFreight,
   isRequestOf,

@@ -1,6 +1,6 @@
 import { localRequirementMessage } from '../decision/redactedMessage';
 import { describeObjection, objectionsTo } from '../objections';
-import { freightVersion } from '../../versions';
+import { displayVersion } from '../../versions';
 import {
   Decision,
   FreightWithStatus,
@@ -39,7 +39,7 @@ export function upToDate(
       stage.name
     }, because a policy never downgrades. Promote an earlier version manually, or publish a newer one.`;
   }
-  return `${freightVersion(current)} is current in ${
+  return `${displayVersion(current)} is current in ${
     stage.name
   }. There is no newer version.`;
 }

@@ -8,7 +8,7 @@ import {
 } from '../../model';
 import { own } from '../../lib/own';
 import { toMillis } from '../../lib/time/instant';
-import { snapshotIndex } from './SnapshotIndex';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
 
 /** When an approval expires, in epoch milliseconds. */
 export function approvalExpiry(

@@ -9,7 +9,7 @@ import { requesterOf } from './approvals';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { hideStages } from './hideStages';
 import { eligibleAt, nextChange, verdictOf } from './instants';
-import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
+import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
 import { overwrittenChange } from '../desired/outsideChanges';
 import { describeSetup, isSetupProblem } from '../gates/setup';
 import { objectionsTo, toWarnings } from '../objections';

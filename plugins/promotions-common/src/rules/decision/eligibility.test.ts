@@ -14,7 +14,7 @@ import { Gate, Override } from '../../model';
 import { createDecider, createEligibility } from './decide';
 import { gateFingerprint } from './fingerprint';
 import { GateEvaluator } from './GateEvaluator';
-import { SnapshotIndex } from './SnapshotIndex';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
 
 const never: Gate = { kind: 'expression', name: 'no', expression: 'false' };
 const always: Gate = { kind: 'expression', name: 'yes', expression: 'true' };

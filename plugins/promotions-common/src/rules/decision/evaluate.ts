@@ -14,7 +14,7 @@ import { GateEvaluator, Purpose } from './GateEvaluator';
 import { withStaleOverrides } from './overrides';
 import { directionOf, gateFor } from './returning';
 import { SharedGates } from './SharedGates';
-import { SnapshotIndex } from './SnapshotIndex';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { ruledGates } from './stageGates';
 
 /** The gate evaluators of a stage. */

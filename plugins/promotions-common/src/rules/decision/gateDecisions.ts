@@ -1,6 +1,6 @@
 import { Approval, PipelineSnapshot } from '../../model';
 import { compareInstants } from '../../lib/time/instant';
-import { SnapshotIndex } from './SnapshotIndex';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
 
 /** Oldest first. At the same instant, a rejection counts as the later one. */
 export function compareApprovals(a: Approval, b: Approval): number {

@@ -1,9 +1,9 @@
-import { freightVersion, isAlternative } from '../../versions';
+import { displayVersion, isAlternative } from '../../versions';
 import { artifactKeys } from '../../versions/sameRelease';
 import { freightChange } from '../../versions/versionChange';
 import { Freight, FreightWithStatus, Stage } from '../../model';
 import { own } from '../../lib/own';
-import { SnapshotIndex } from './SnapshotIndex';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { RuledGate, waived } from './stageGates';
 
 /** Whether freight is a hotfix for a stage. */
@@ -43,7 +43,7 @@ export function hotfixStatus(
     return { isHotfix: false, reason };
   }
   const twin = releaseOfSameBuild(index, freight, base);
-  const reason = twin && `it is the same build as ${freightVersion(twin)}.`;
+  const reason = twin && `it is the same build as ${displayVersion(twin)}.`;
   return { isHotfix: reason === undefined, reason };
 }
 

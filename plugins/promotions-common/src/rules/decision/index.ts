@@ -1,5 +1,6 @@
+export * from '../lookup/approvers';
+export * from '../memberDecisions';
 export * from './approvals';
-export * from './approvers';
 export * from './decide';
 export * from './fingerprint';
 export * from './gateDecisions';

@@ -7,8 +7,8 @@ import {
   MISSING_RULES,
   PIPELINE_ARCHIVED,
 } from './missingRules';
-import { snapshotIndex } from './SnapshotIndex';
-import { memberDecisions } from './together';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
+import { memberDecisions } from '../memberDecisions';
 
 /**
  * Returns the freezes and closed windows that keep the pull requests of a

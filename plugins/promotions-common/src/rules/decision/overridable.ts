@@ -1,5 +1,5 @@
 import { Decision, Requirement, RequirementKind } from '../../model';
-import { memberDecisions } from './together';
+import { memberDecisions } from '../memberDecisions';
 
 /** The built-in requirements, which cannot be overridden. */
 export const AVAILABILITY_KINDS: readonly RequirementKind[] = [

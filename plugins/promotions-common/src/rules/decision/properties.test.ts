@@ -6,7 +6,7 @@ import { World, worlds } from './__testUtils__/worlds';
 import { createDecider, createEligibility, decide } from './decide';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { verdictOf } from './instants';
-import { snapshotIndex } from './SnapshotIndex';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
 
 const now = NOW.getTime();
 /** Number of minutes to check one by one. */

@@ -7,7 +7,7 @@ import {
   Stage,
 } from '../../model';
 import { own } from '../../lib/own';
-import { SnapshotIndex, snapshotIndex } from './SnapshotIndex';
+import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
 import { RuledGate, waived } from './stageGates';
 import { baselineIn } from '../baseline';
 import { isSuspect } from '../objections';

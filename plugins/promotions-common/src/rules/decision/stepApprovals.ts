@@ -13,7 +13,7 @@ import { parenthetical, formatList, personName } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
 import { fingerprint } from './fingerprint';
 import { verdictOf } from './instants';
-import { SnapshotIndex } from './SnapshotIndex';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
 
 /**
  * The kind of the step that requests approval.

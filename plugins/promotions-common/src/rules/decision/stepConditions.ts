@@ -17,7 +17,7 @@ import {
 } from '../../model';
 import { parenthetical } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
-import { SnapshotIndex } from './SnapshotIndex';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
 
 /**
  * The condition that a step waits for.

@@ -58,15 +58,3 @@ function distance({ verdict, eligibleAt }: Decision): number {
     Blocked: never,
   }[verdict];
 }
-
-/**
- * Splits a joint decision into one decision per freight.
- *
- * @public
- */
-export function memberDecisions({
-  with: others = [],
-  ...own
-}: Decision): Decision[] {
-  return [own, ...others];
-}

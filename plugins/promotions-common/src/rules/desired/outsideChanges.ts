@@ -1,4 +1,4 @@
-import { freightVersion, versionIn } from '../../versions';
+import { displayVersion, versionIn } from '../../versions';
 import {
   CurrentFreight,
   DesiredState,
@@ -125,7 +125,7 @@ export function whyBehindGit(
     `${stage.name} has ${heldName(
       snapshot,
       versionsInGit(snapshot, stage, state),
-    )} in git, which is newer than ${freightVersion(
+    )} in git, which is newer than ${displayVersion(
       freight,
     )}. A policy never downgrades.`
   );

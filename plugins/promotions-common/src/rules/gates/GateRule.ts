@@ -1,4 +1,4 @@
-import { SnapshotIndex } from '../decision/SnapshotIndex';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { FreightWithStatus, Requirement, Stage } from '../../model';
 
 /**

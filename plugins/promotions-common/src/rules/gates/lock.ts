@@ -1,5 +1,5 @@
 import { promotionPhrase } from '../rollbackMarks';
-import { freightVersion } from '../../versions';
+import { displayVersion } from '../../versions';
 import { HeldLock, LockGate } from '../../model';
 import {
   findSuperseders,
@@ -69,6 +69,6 @@ function holderName(holder: HeldLock, { index }: GateContext): string {
     .find(({ id }) => id === holder.promotionId);
   const found = promotion && index.freight(promotion.freight[0]);
   return found
-    ? `the ${promotionPhrase(promotion, freightVersion(found), holder.stage)}`
+    ? `the ${promotionPhrase(promotion, displayVersion(found), holder.stage)}`
     : `a promotion to ${holder.stage}`;
 }

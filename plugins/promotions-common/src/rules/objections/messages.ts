@@ -1,9 +1,9 @@
 import { formatList, personName, withCause } from '../../lib/sentences';
 import { Decision, Freight } from '../../model';
-import { freightVersion } from '../../versions';
-import { memberDecisions } from '../decision/together';
+import { displayVersion } from '../../versions';
 import { EFFECTS, ObjectionKind } from './effects';
 import { Objection } from './objections';
+import { memberDecisions } from '../memberDecisions';
 
 export type Warning = NonNullable<Decision['warnings']>[number];
 
@@ -102,7 +102,7 @@ export function describeObjection(
       'needs a manual promotion: it has since failed verification upstream.',
     baseline: 'predates the first promotion.',
   };
-  return `${freightVersion(freight)} ${predicates[kind]}`;
+  return `${displayVersion(freight)} ${predicates[kind]}`;
 }
 
 /** Says why a promotion stops. Forges show it too, so it names no other stage. */

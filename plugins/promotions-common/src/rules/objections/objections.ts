@@ -11,7 +11,7 @@ import {
   SnapshotIndex,
   snapshotIndex,
   StageRollback,
-} from '../decision/SnapshotIndex';
+} from '../lookup/SnapshotIndex';
 import { Effects, EFFECTS, ObjectionKind } from './effects';
 import { reintroductions } from './reintroductions';
 import { upstreamFailures } from './upstreamFailures';

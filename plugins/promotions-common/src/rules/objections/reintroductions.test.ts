@@ -12,7 +12,7 @@ import { selectCandidates } from '../candidate';
 import { createDecider, decide } from '../decision/decide';
 import { hideStages } from '../decision/hideStages';
 import { reintroductions } from './reintroductions';
-import { snapshotIndex } from '../decision/SnapshotIndex';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
 
 const mark = { at: minutesAgo(5), by: 'user:default/ada', promotionId: 'p' };
 

@@ -9,8 +9,8 @@ import { artifactKeys } from '../../versions/sameRelease';
 import { actualVersionIn } from '../desired/actualVersion';
 import { desiredStatesOf } from '../desired/outsideChanges';
 import { rolledBackBy } from '../rollbackMarks';
-import { freightById, rolledBackIds } from '../decision/lists';
-import { SnapshotIndex, StageRollback } from '../decision/SnapshotIndex';
+import { freightById, rolledBackIds } from '../lookup/lists';
+import { SnapshotIndex, StageRollback } from '../lookup/SnapshotIndex';
 
 /*
  * An origin combines its newest image with each new commit or chart, so the

@@ -1,11 +1,11 @@
 import { compareInstants } from '../../lib/time/instant';
 import { PipelineSnapshot, Promotion } from '../../model';
-import { snapshotIndex } from '../decision/SnapshotIndex';
-import { memberDecisions } from '../decision/together';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { isRollbackPromotion } from '../rollbackMarks';
 import { Effects, EFFECTS } from './effects';
 import { toWarnings } from './messages';
 import { Objection, objectionsTo } from './objections';
+import { memberDecisions } from '../memberDecisions';
 
 const STOPS: Record<Effects['stops'], (promotion: Promotion) => boolean> = {
   all: () => true,

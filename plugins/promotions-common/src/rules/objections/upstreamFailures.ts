@@ -2,7 +2,7 @@ import { verificationFailedAt } from '../../execution/lifecycle';
 import { FreightWithStatus, isControlFlow, Stage } from '../../model';
 import { requestFor } from '../../versions';
 import { upstreamsOf } from '../availability/upstreams';
-import { SnapshotIndex } from '../decision/SnapshotIndex';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
 
 /**
  * Returns the upstreams that verified the freight and have failed it since, if

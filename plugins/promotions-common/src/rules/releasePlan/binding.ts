@@ -1,5 +1,5 @@
 import { canonicalJson, fingerprint } from '../decision/fingerprint';
-import { freightById } from '../decision/lists';
+import { freightById } from '../lookup/lists';
 import {
   Approval,
   Freight,

@@ -1,6 +1,6 @@
 import { mainOrigins } from '../../versions';
 import { fingerprint } from '../decision/fingerprint';
-import { freightById } from '../decision/lists';
+import { freightById } from '../lookup/lists';
 import { stageContext } from '../../expression';
 import { Freight, PipelineSnapshot, PromotionFacts, Stage } from '../../model';
 import { promotionVariables } from '../../execution/steps/variables';

@@ -1,4 +1,4 @@
-import { freightById } from '../decision/lists';
+import { freightById } from '../lookup/lists';
 import { PipelineSnapshot, PlanChange, Promotion, Stage } from '../../model';
 import { partChanges, withPlan } from './binding';
 import { planChanges } from './changes';

@@ -12,18 +12,21 @@ export type FindingsBoard = Partial<
   >
 >;
 
-/**
- * Returns the findings of a stage. For a backend before 1.2, they are computed
- * from what its board has.
- */
-export function findingsOf(
-  stage: BoardStage,
-  board: FindingsBoard = {},
-): KnownFinding[] {
-  return (
-    (stage.findings as KnownFinding[] | undefined) ??
-    stageFindings(factsOnBoard(stage, board), new Date(board.at ?? 0))
-  );
+/** Returns the findings of a stage, which the released type declares optional. */
+export function findingsOf(stage: BoardStage): KnownFinding[] {
+  return stage.findings as KnownFinding[];
+}
+
+/** Adds findings to the board of a backend before 1.2, from what that board has. */
+export function withLegacyFindings<
+  B extends FindingsBoard & Pick<Board, 'stages'>,
+>(board: B): B {
+  const now = new Date(board.at ?? 0);
+  const stages = board.stages.map(stage => ({
+    ...stage,
+    findings: stage.findings ?? stageFindings(factsOnBoard(stage, board), now),
+  }));
+  return { ...board, stages };
 }
 
 /** Whether something is wrong, or somebody must act. */

@@ -1,5 +1,6 @@
 import type { BoardStage } from '../../api';
 import { Decision, FreightWithStatus, Requirement } from '../../model';
+import { withLegacyFindings } from './boardFindings';
 import { explainStage } from './explainStage';
 
 const freight = [2, 1].map(
@@ -68,7 +69,10 @@ const approval: Partial<Requirement> = {
 };
 
 function explain(prod: object, others: BoardStage[] = [], decision?: object) {
-  const stages = [stage('prod', prod), ...others];
+  const { stages } = withLegacyFindings({
+    stages: [stage('prod', prod), ...others],
+    freight,
+  });
   return explainStage({
     board: { stages, freight },
     stage: stages[0],

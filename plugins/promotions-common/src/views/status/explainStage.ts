@@ -123,7 +123,7 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
   // A version that is ready can be the fix for a problem of the stage.
   const isUnhindered =
     outcome.status === 'Ready' && !(next && hinders(next.finding, stage, ids));
-  const findings = findingsOf(stage, board);
+  const findings = findingsOf(stage);
   const [first] = findings;
   // Only a question about one version gets other advice than the stage's card.
   // Even that must not be to promote it, which would supersede a rollback.
@@ -197,7 +197,7 @@ function explainVersion(subject: Subject): Outcome {
   }
   if (hasEntered) {
     const verb = stage.controlFlow ? 'has passed' : 'is released in';
-    const note = findingsOf(stage, board).find(
+    const note = findingsOf(stage).find(
       ({ kind }) => kind === 'verified' || kind === 'running',
     );
     const text = `${version} ${verb} ${stage.name}`;
@@ -231,10 +231,10 @@ function explainVersion(subject: Subject): Outcome {
 }
 
 /** Meeting its requirements would not start a request that is not live. */
-function stuckRequest({ board, stage, ids }: Subject) {
+function stuckRequest({ stage, ids }: Subject) {
   const request = stage.queue.find(it => it.freight.includes(ids[0]));
   return request && !isLiveRequest(request)
-    ? findingsOf(stage, board).find(it => it.promotionId === request.id)
+    ? findingsOf(stage).find(it => it.promotionId === request.id)
     : undefined;
 }
 
@@ -282,7 +282,7 @@ function otherCauses(
 ): Located[] {
   const here = { stage: stage.name, via: [] };
   const findingsIn = (name: string) =>
-    board.stages.flatMap(it => (it.name === name ? findingsOf(it, board) : []));
+    board.stages.flatMap(it => (it.name === name ? findingsOf(it) : []));
   // A release upstream can itself be waiting, and a failed one can be down too.
   const addsTo = ({ kind, finding: main }: Located, other: KnownFinding) =>
     kind === 'inProgress'
@@ -298,7 +298,7 @@ function otherCauses(
         .map(finding => ({ stage: cause.stage, via: cause.via, finding })),
     );
   const hasRequirement = known.some(({ requirement }) => requirement);
-  const own = findingsOf(stage, board).filter(finding => {
+  const own = findingsOf(stage).filter(finding => {
     const { cause } = released(finding);
     const isRequirement =
       cause === 'blocked' ||
@@ -318,7 +318,7 @@ function otherCauses(
       ({ origin }) =>
         board.stages
           .map(it =>
-            findingsOf(it, board).filter(
+            findingsOf(it).filter(
               ({ kind, cause }) => kind !== 'paused' && cause.origin === origin,
             ),
           )

@@ -57,7 +57,7 @@ class CauseSearch {
       if (kind === 'condition') {
         const { type } = (details?.condition ?? {}) as Partial<Condition>;
         return this.#named(who).flatMap(stage => {
-          const finding = findingsOf(stage, this.#board).find(
+          const finding = findingsOf(stage).find(
             it => failingCondition(stage, it)?.type === type,
           );
           return finding && type
@@ -124,7 +124,7 @@ class CauseSearch {
       const fields = { freight: [id] };
       return versionFinding(this.#board, stage, 'versionPassedOver', fields);
     }
-    const pause = findingsOf(stage, this.#board).find(
+    const pause = findingsOf(stage).find(
       ({ kind, cause }) => kind === 'paused' && cause.origin === origin,
     );
     if (!blocker && pause && autoPromotion.enabled) {

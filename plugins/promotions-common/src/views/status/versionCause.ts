@@ -52,7 +52,7 @@ export function attemptIn(
     const fields = { freight: [id], cause, requirement: approval };
     return causeFrom(versionFinding(board, stage, 'versionWaiting', fields));
   }
-  const about = findingsOf(stage, board)
+  const about = findingsOf(stage)
     .filter(it => it.freight.includes(id) && !isHarmlessDrift(stage, it, id))
     .filter(it => !queue.some(request => request.id === it.promotionId))
     .map(causeFrom)
@@ -109,9 +109,7 @@ export function earlierFailure(
   );
   const unfinished =
     rollback &&
-    findingsOf(stage, board).find(
-      it => it.promotionId === rollback.id && !it.runId,
-    );
+    findingsOf(stage).find(it => it.promotionId === rollback.id && !it.runId);
   return unfinished ? { ...cause, finding: unfinished } : cause;
 }
 

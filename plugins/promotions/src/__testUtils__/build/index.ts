@@ -1,6 +1,7 @@
 export * from './board';
 export * from './changes';
 export * from './decision';
+export * from './findings';
 export * from './freight';
 export * from './gates';
 export * from './history';

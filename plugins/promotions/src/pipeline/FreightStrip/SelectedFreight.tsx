@@ -5,11 +5,11 @@ import {
   Artifact,
   artifactVersion,
   Board,
-  freightVersion,
   FreightWithStatus,
   Rejection,
   repositoryName,
 } from '@promotions/backstage-plugin-promotions-common';
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
@@ -49,7 +49,7 @@ export function SelectedFreight(props: SelectedFreightProps) {
   return (
     <div className={styles.chosen}>
       <div className={styles.chosenText} role="status">
-        <span>{t('freight.chosen', { freight: freightVersion(freight) })}</span>
+        <span>{t('freight.chosen', { freight: displayVersion(freight) })}</span>
         {progress.length > 0 && <span>{progress.join(' · ')}</span>}
         <ul className={styles.chosenArtifacts}>
           {freight.artifacts.map(artifact => (
@@ -94,7 +94,7 @@ export function SelectedFreight(props: SelectedFreightProps) {
         {board.permissions.reject && !rejected && (
           <ReasonForm
             label={t('freight.reject')}
-            name={t('freight.rejectOf', { freight: freightVersion(freight) })}
+            name={t('freight.rejectOf', { freight: displayVersion(freight) })}
             help={t('freight.rejectHelp')}
             confirm={t('freight.rejectConfirm')}
             required
@@ -132,7 +132,7 @@ function CompareButton({ board, live, freight }: SelectedFreightProps) {
       <Button
         size="small"
         variant="secondary"
-        aria-label={t('compare.openOf', { freight: freightVersion(freight) })}
+        aria-label={t('compare.openOf', { freight: displayVersion(freight) })}
         onPress={() => setOpen(true)}
       >
         {t('compare.open')}
@@ -197,11 +197,11 @@ function RejectionLine(props: SelectedFreightProps & { rejection: Rejection }) {
           aria-label={
             stage
               ? t('panel.liftRejectionOf', {
-                  freight: freightVersion(freight),
+                  freight: displayVersion(freight),
                   stage,
                 })
               : t('panel.liftRejectionOfAll', {
-                  freight: freightVersion(freight),
+                  freight: displayVersion(freight),
                 })
           }
           onPress={lift}

@@ -24,9 +24,12 @@ const bob = {
   spec: { profile: { displayName: 'Bob Builder' } },
 };
 
+/** No response refers to this user. */
+const uninvolved = { ...bob, metadata: { name: 'kyverno' } };
+
 function openTab(api: FakePromotionsApi) {
   const presentation = DefaultEntityPresentationApi.create({
-    catalogApi: catalogApiMock({ entities: [bob] }),
+    catalogApi: catalogApiMock({ entities: [bob, uninvolved] }),
   });
   renderOnEntity(
     <TestApiProvider apis={[[entityPresentationApiRef, presentation]]}>
@@ -46,20 +49,21 @@ it.each<[string, ReleaseOutcome]>([
     { state: 'Aborted', message: `${abortedBy(BOB)} Cleanup failed.` },
   ],
   [
-    'Tasks aborted by Bob Builder.',
-    { state: 'Failed', message: 'Tasks aborted by bob.' },
+    'Overridden by jane and Bob Builder: bob is down.',
+    { state: 'Failed', message: 'Overridden by jane and bob: bob is down.' },
   ],
   [
-    'It failed. Rolled back by Bob Builder.',
-    { state: 'RolledBack', message: 'It failed. Rolled back by bob.' },
-  ],
-  [
-    'Rejected by Bob Builder: It leaks.',
-    { state: 'Aborted', message: 'Rejected by bob: It leaks.' },
+    'Rejected by kyverno. Rolled back by Bob Builder.',
+    {
+      state: 'RolledBack',
+      message: 'Rejected by kyverno. Rolled back by bob.',
+    },
   ],
 ])('says "%s" in the history', async (text, outcome) => {
   const api = new FakePromotionsApi(straightBoard());
-  api.released = [makePromotion('prod', 'quiet-heron', { outcome })];
+  api.released = [
+    makePromotion('prod', 'quiet-heron', { outcome, abortRequestedBy: BOB }),
+  ];
   openTab(api);
 
   expect(await screen.findByTitle(text)).toHaveTextContent(text);

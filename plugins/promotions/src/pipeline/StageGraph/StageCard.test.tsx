@@ -32,6 +32,7 @@ import {
   makeTask,
   permissions,
   TOM,
+  withFindings,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
@@ -486,7 +487,7 @@ describe('promotion', () => {
 
   it('says what the running step waits for', async () => {
     const promotion = makePromotion('prod', 'calm-fox', { phase: 'Running' });
-    const board = guardedBoard({ promotion });
+    const board = withFindings(guardedBoard({ promotion }));
     const stage = board.stages.find(({ name }) => name === 'prod')!;
     stage.findings = findingsOf(stage).map(it =>
       it.kind === 'promoting' ? { ...it, cause: { message: 'No key.' } } : it,
@@ -538,7 +539,7 @@ describe('promotion', () => {
         suggestion: makeDecision('prod', 'quiet-heron'),
       }),
     );
-    expect(prod.getByRole('button', { name: /^Promote 6.5.1/ })).toBeVisible();
+    expect(prod.getByRole('button', { name: /^Verify again/ })).toBeVisible();
     expect(prod.queryByText('Next')).toBeNull();
   });
 

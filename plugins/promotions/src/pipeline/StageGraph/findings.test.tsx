@@ -276,3 +276,23 @@ describe('the card, the overview card and the promotion page', () => {
     );
   });
 });
+
+it('says that the running version was rejected', async () => {
+  const board = guardedBoard({});
+  const rejections = [{ by: BOB, at: ago(1), reason: 'It leaks.' }];
+  board.freight = board.freight.map(it =>
+    it.alias === 'quiet-heron'
+      ? { ...it, status: { ...it.status, rejections } }
+      : it,
+  );
+  expect(await card(new FakePromotionsApi(board))).toHaveTextContent(
+    'It leaks.',
+  );
+});
+
+it('shows the status on the board of a backend before 1.2', async () => {
+  const conditions = [makeCondition('prod', 'Healthy', { status: 'False' })];
+  const api = apiWith({ conditions });
+  api.getBoard = async id => api.board(id);
+  expect(await card(api)).toHaveTextContent('Unhealthy');
+});

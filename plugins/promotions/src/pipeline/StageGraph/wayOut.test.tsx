@@ -20,6 +20,7 @@ import {
   makePromotion,
   makeRequirement,
   permissions,
+  withFindings,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
@@ -89,7 +90,7 @@ const CASES = Object.entries(ROLES).flatMap(([role, granted]) =>
 /** The actions of a compact card, whose Retry is not previewed, and their dialogs. */
 function Actions({ board }: { board: ReturnType<typeof guardedBoard> }) {
   const [draft, setDraft] = useState<PromotionDraft>();
-  const [, stage] = board.stages;
+  const [, stage] = withFindings(board).stages;
   const freightById = new Map(board.freight.map(it => [it.id, it]));
   return (
     <>

@@ -3,10 +3,10 @@ import { Link } from '@backstage/ui';
 import {
   BoardStage,
   Decision,
-  freightVersion,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  displayVersion,
   isOpen,
   isRollbackPromotion,
   rootCauses,
@@ -71,7 +71,7 @@ export function WhyTab(props: WhyTabProps) {
         <DoNotShip
           stage={stage}
           freight={skipped}
-          name={freightVersion(skipped)}
+          name={displayVersion(skipped)}
           isSkipped
         />
       )}

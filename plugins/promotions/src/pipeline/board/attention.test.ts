@@ -1,4 +1,8 @@
 import {
+  Board,
+  InboxItem,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
   brokenBoard,
   diamondBoard,
   straightBoard,
@@ -12,12 +16,16 @@ import {
   makePromotion,
   makeRun,
   makeStage,
+  withFindings,
 } from '../../__testUtils__/build';
 import { findAttention } from './attention';
 
+const attentionOn = (board: Board, inbox?: InboxItem[]) =>
+  findAttention(withFindings(board), inbox);
+
 describe('findAttention', () => {
   it('reports a broken document first', () => {
-    expect(findAttention(brokenBoard())).toEqual({ kind: 'broken', errors: 2 });
+    expect(attentionOn(brokenBoard())).toEqual({ kind: 'broken', errors: 2 });
   });
 
   it('reports a failed promotion', () => {
@@ -26,7 +34,7 @@ describe('findAttention', () => {
       finishedAt: ago(1),
     });
     expect(
-      findAttention(
+      attentionOn(
         makeBoard(
           [makeStage('dev', 'brave-otter', { lastPromotion: promotion })],
           [],
@@ -41,21 +49,21 @@ describe('findAttention', () => {
       message: 'Out of memory.',
     });
     expect(
-      findAttention(makeBoard([makeStage('dev', 'calm-fox', { run })], [])),
+      attentionOn(makeBoard([makeStage('dev', 'calm-fox', { run })], [])),
     ).toMatchObject({ kind: 'problem', stage: 'dev' });
   });
 
   it('reports an unhealthy stage', () => {
     const conditions = [makeCondition('dev', 'Healthy', { status: 'False' })];
     expect(
-      findAttention(
+      attentionOn(
         makeBoard([makeStage('dev', 'calm-fox', { conditions })], []),
       ),
     ).toMatchObject({ kind: 'problem', stage: 'dev' });
   });
 
   it('reports bad health during a deployment', () => {
-    expect(findAttention(diamondBoard())).toMatchObject({
+    expect(attentionOn(diamondBoard())).toMatchObject({
       kind: 'problem',
       stage: 'staging-b',
     });
@@ -65,7 +73,7 @@ describe('findAttention', () => {
     const run = makeRun('dev', 'brave-otter', { state: 'Failed' });
     const promotion = makePromotion('dev', 'calm-fox');
     expect(
-      findAttention(
+      attentionOn(
         makeBoard([makeStage('dev', 'brave-otter', { run, promotion })], []),
       ),
     ).toMatchObject({ finding: { actions: [{ kind: 'wait' }] } });
@@ -80,7 +88,7 @@ describe('findAttention', () => {
       changes: Parameters<typeof makeCondition>[2],
       lastPromotion = back,
     ) =>
-      findAttention(
+      attentionOn(
         makeBoard(
           [
             makeStage('prod', 'quiet-heron', {
@@ -117,7 +125,7 @@ describe('findAttention', () => {
   });
 
   it('reports eligible freight that no policy promotes', () => {
-    expect(findAttention(straightBoard())).toEqual({
+    expect(attentionOn(straightBoard())).toEqual({
       kind: 'promote',
       stage: 'staging',
       freight: 'id-of-calm-fox',
@@ -127,12 +135,12 @@ describe('findAttention', () => {
   it('prefers a pending approval over eligible freight', () => {
     const item = makeInboxItem();
     const board = straightBoard({ pipeline: makePipeline('guarded') });
-    expect(findAttention(board, [item])).toEqual({
+    expect(attentionOn(board, [item])).toEqual({
       kind: 'approve',
       stage: 'prod',
       freight: 'id-of-calm-fox',
     });
-    expect(findAttention(straightBoard(), [item]).kind).toBe('promote');
+    expect(attentionOn(straightBoard(), [item]).kind).toBe('promote');
   });
 
   it('reports freight that is too large a change for the policy', () => {
@@ -141,7 +149,7 @@ describe('findAttention', () => {
       ...stage,
       autoPromotion: { enabled: true, message: '', manualReason: 'Major.' },
     }));
-    expect(findAttention({ ...board, stages }).kind).toBe('promote');
+    expect(attentionOn({ ...board, stages }).kind).toBe('promote');
   });
 
   it('reports nothing when a policy promotes the freight', () => {
@@ -150,6 +158,6 @@ describe('findAttention', () => {
       ...stage,
       autoPromotion: { enabled: true, message: 'On its way.' },
     }));
-    expect(findAttention({ ...board, stages })).toEqual({ kind: 'none' });
+    expect(attentionOn({ ...board, stages })).toEqual({ kind: 'none' });
   });
 });

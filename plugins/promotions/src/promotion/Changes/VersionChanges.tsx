@@ -1,21 +1,26 @@
-import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import {
+  BoardStage,
+  Freight,
+} from '@promotions/backstage-plugin-promotions-common';
 import { useChanges } from './useChanges';
 import { useTexts } from '../../texts/useTexts';
-import { ChangesTable } from './ChangesTable';
 import { Commits } from './Commits';
+import { StageChangesTable } from './StageChangesTable';
 import styles from './Changes.module.css';
 
 /** The artifacts and commits that a version would bring to a stage. */
 export function VersionChanges(props: {
   pipelineId: string;
-  stage: string;
+  stage: BoardStage;
   freight: Freight;
-  replaces: Freight | undefined;
-  replacesValue?: string;
+  knownFreight: readonly Freight[];
 }) {
   const t = useTexts();
   const { pipelineId, stage, freight } = props;
-  const changes = useChanges(pipelineId, { stage, freight: freight.id });
+  const changes = useChanges(pipelineId, {
+    stage: stage.name,
+    freight: freight.id,
+  });
   return (
     <div className={styles.versionChanges}>
       <div
@@ -23,11 +28,7 @@ export function VersionChanges(props: {
         aria-label={t('inbox.changes')}
         className={styles.scroll}
       >
-        <ChangesTable
-          from={props.replaces}
-          fromValue={props.replacesValue}
-          to={freight}
-        />
+        <StageChangesTable {...props} />
       </div>
       <Commits changes={changes} />
     </div>

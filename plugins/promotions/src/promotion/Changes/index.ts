@@ -1,3 +1,4 @@
+export * from './StageChangesTable';
 export { ChangeRequestLink } from './ChangeRequestLink';
 export { ChangesTable } from './ChangesTable';
 export { Commits, CommitsFold } from './Commits';

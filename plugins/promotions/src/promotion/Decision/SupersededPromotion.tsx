@@ -4,10 +4,7 @@ import {
   FreightWithStatus,
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  isSuperseding,
-  yieldsTo,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { findSuperseded } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isRollbackPromotion } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
 import { useVersion } from '../../ui';
@@ -23,23 +20,19 @@ export function SupersededPromotion(props: {
   const t = useTexts();
   const version = useVersion();
   const { stage, freight, freightById, request } = props;
-  const { promotion: running, conditions } = stage;
-  if (!running || freight.every(id => running.freight.includes(id))) {
+  const records = { ...stage, freight: [...freightById.values()] };
+  const running = findSuperseded(records, freight, request);
+  if (!running) {
     return null;
   }
-  const records = { conditions, freight: [...freightById.values()] };
-  const members = freight.flatMap(id => freightById.get(id) ?? []);
-  const isSuperseded = request
-    ? request.phase === 'Pending' && isSuperseding(records, request, running)
-    : yieldsTo(records, running, ...members);
   const kind = isRollbackPromotion(running) ? 'Rollback' : 'Promotion';
   const names = running.freight.map(id => version(freightById.get(id), id));
-  return isSuperseded ? (
+  return (
     <Alert
       role="status"
       status="warning"
       icon
       title={t(`dialog.supersedes${kind}`, { freight: names.join(', ') })}
     />
-  ) : null;
+  );
 }

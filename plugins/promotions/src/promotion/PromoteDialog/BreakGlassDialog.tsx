@@ -1,11 +1,11 @@
 import { FormEvent, useId, useState } from 'react';
 import { Alert, Button, TextAreaField } from '@backstage/ui';
 import {
-  freightVersion,
   Promotion,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  displayVersion,
   isOpen,
   memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -125,7 +125,7 @@ export function BreakGlassDialog(props: DraftDialogProps) {
       title={t(
         props.isRollback ? 'dialog.rollbackTitle' : 'dialog.breakGlassTitle',
         {
-          freight: freightVersion(freight),
+          freight: displayVersion(freight),
           stage: stage.name,
         },
       )}

@@ -12,7 +12,7 @@ import { useChanges } from '../Changes/useChanges';
 import { useTexts } from '../../texts/useTexts';
 import { artifactChanges, isOlder } from '../../model/artifactChanges';
 import { shortValue } from '../../model/heldVersions';
-import { ChangesTable, Commits } from '../Changes';
+import { Commits, StageChangesTable } from '../Changes';
 import { Fold, FreightName, RelativeTime, useVersion } from '../../ui';
 import shared from '../../ui/shared.module.css';
 import styles from './PromoteDialog.module.css';
@@ -30,7 +30,8 @@ export function FreightChanges(props: {
   const version = useVersion();
   const { pipelineId, stage, freight, freightById } = props;
   const { actual } = stage;
-  const replaced = replacedVersion(actual, freight, [...freightById.values()]);
+  const knownFreight = [...freightById.values()];
+  const replaced = replacedVersion(actual, freight, knownFreight);
   const othersIn = (ids: string[] = []) =>
     ids
       .flatMap(id => freightById.get(id) ?? [])
@@ -64,7 +65,7 @@ export function FreightChanges(props: {
   const hasCommits = changes.data?.repositories.some(
     ({ commits }) => commits.length > 0,
   );
-  const table = <ChangesTable from={replaced} fromValue={value} to={freight} />;
+  const table = <StageChangesTable {...props} knownFreight={knownFreight} />;
   const leaves = (
     <>
       {leaving.map(named)}

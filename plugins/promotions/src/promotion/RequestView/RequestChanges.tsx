@@ -1,4 +1,3 @@
-import { replacedVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { Hint, Section } from '../../ui';
 import { FilesFold, VersionChanges } from '../Changes';
@@ -18,10 +17,9 @@ export function RequestChanges(props: RequestPartProps) {
           freight && (
             <VersionChanges
               pipelineId={pipelineId}
-              stage={stage.name}
+              stage={stage}
               freight={freight}
-              replaces={replacedVersion(stage.actual, freight, props.freight)}
-              replacesValue={stage.actual?.value}
+              knownFreight={props.freight}
             />
           )
         }

@@ -95,6 +95,42 @@ describe('the request view', () => {
     );
   });
 
+  it('compares with git if the stage has drifted to the version', async () => {
+    const from = ['id-of-quiet-heron'];
+    const view = await openRequest(
+      apiWith({
+        queue: [requestIn({ state: 'needsApproval' }, { rollback: { from } })],
+        actual: { freight: ['id-of-calm-fox'], source: 'running' },
+        desired: [
+          {
+            stage: 'prod',
+            repository: 'https://git.example.com/deploy',
+            branch: 'main',
+            fields: [],
+            freight: from,
+          },
+        ],
+      }),
+    );
+    expect(view.getByRole('table')).toHaveTextContent(
+      /In git.*podinfo6\.5\.16\.6\.0/,
+    );
+  });
+
+  it('mentions the other requests that can still start', async () => {
+    const freight = ['id-of-brave-otter'];
+    const rollback = { from: ['id-of-quiet-heron'] };
+    const queue = [
+      requestIn({ state: 'needsApproval' }),
+      requestIn({ state: 'needsApproval' }, { id: 'back', freight, rollback }),
+      requestIn({ state: 'declined' }, { id: 'declined', freight }),
+    ];
+    const view = await openRequest(apiWith({ queue }));
+    expect(view.getByText(/Also waiting/)).toHaveTextContent(
+      'Also waiting: rollback of prod to 6.5.0. Requested by bob',
+    );
+  });
+
   it('says that the stage is healthy', async () => {
     const conditions = [makeCondition('prod', 'Healthy')];
     const view = await openRequest(apiWith({ conditions }));

@@ -1,5 +1,6 @@
 import { useTexts } from '../../texts/useTexts';
 import { DecisionWarnings, SupersededPromotion, useMembers } from '../Decision';
+import { OtherRequests } from './OtherRequests';
 import { PlanConfirmation } from './PlanConfirmation';
 import { RequestPartProps } from './props';
 import { RequestActions } from './RequestActions';
@@ -42,6 +43,7 @@ export function RequestView(props: {
     <article aria-label={t('request.title')} className={styles.view}>
       <RequestStatus {...part} />
       <StageHealth {...part} />
+      <OtherRequests {...part} />
       {!hasStarted && (
         <DecisionWarnings
           decisions={members.map(({ decision }) => decision)}

@@ -1,9 +1,7 @@
-import {
-  ClearFreightRequest,
-  freightVersion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { ClearFreightRequest } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
+  displayVersion,
   withClearing,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
@@ -40,7 +38,7 @@ export async function clearFreight(
           kind: 'freight.cleared',
           actor: actor.ref,
           ...where,
-          message: `${freightVersion(
+          message: `${displayVersion(
             freight,
           )} skips upstream stages for ${stage}.${reason ? ` ${reason}` : ''}`,
         }),

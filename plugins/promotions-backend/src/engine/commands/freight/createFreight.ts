@@ -10,6 +10,7 @@ import {
   changeFreight,
   declaredOrigin,
   ENGINE_ACTOR,
+  findQualifiers,
   followOrigins,
   freeAlias,
   newFreightEntry,
@@ -118,7 +119,7 @@ export async function createAllFreight(
           : found;
         if (created) {
           next = appendTimeline(
-            moveFreight(next, { created: [freight] }),
+            withNewFreight(next, freight),
             newFreightEntry(freight),
             ...(request.notes ?? []).map(message => ({
               at,
@@ -193,8 +194,19 @@ export async function withEarlierFreight(
   const found = await findOrBuildFreight(access, snapshot, draft, creation);
   const { id, madeAt = createdAt } = found.freight;
   const freight = { ...found.freight, madeAt, createdAt: now.toISOString() };
-  const created = found.created ? [freight] : [];
-  return { id, snapshot: moveFreight(snapshot, { created }) };
+  return {
+    id,
+    snapshot: found.created ? withNewFreight(snapshot, freight) : snapshot,
+  };
+}
+
+/** Adds freight, and qualifies the names of the freight that shares its version. */
+function withNewFreight(snapshot: EngineSnapshot, created: Freight) {
+  const qualifiers = findQualifiers(created, snapshot.freight);
+  const freight = snapshot.freight.map(it =>
+    qualifiers.has(it.id) ? { ...it, qualifier: qualifiers.get(it.id) } : it,
+  );
+  return moveFreight({ ...snapshot, freight }, { created: [created] });
 }
 
 async function findOrBuildFreight(
@@ -250,7 +262,11 @@ async function findOrBuildFreight(
       snapshot.pipeline.origins.find(({ name }) => name === key.origin),
     ),
   );
-  return { freight, created: true };
+  const qualifier = findQualifiers(freight, snapshot.freight).get(id);
+  return {
+    freight: { ...freight, ...(qualifier && { qualifier }) },
+    created: true,
+  };
 }
 
 /**

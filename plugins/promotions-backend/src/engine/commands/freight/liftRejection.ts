@@ -1,7 +1,7 @@
-import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { NotFoundError } from '@backstage/errors';
 import {
   appendTimeline,
+  displayVersion,
   withoutRejection,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
@@ -24,7 +24,7 @@ export async function liftRejection(
       const about = stage ? ` for ${stage}` : '';
       if (!freight.status.rejections.some(r => r.stage === stage)) {
         throw new NotFoundError(
-          `${freightVersion(
+          `${displayVersion(
             freight,
           )} has no rejection of its own${about}. Specify the version and stage that were rejected.`,
         );
@@ -38,7 +38,7 @@ export async function liftRejection(
           actor: actor.ref,
           stage,
           freight: freight.id,
-          message: `The rejection of ${freightVersion(
+          message: `The rejection of ${displayVersion(
             freight,
           )}${about} was withdrawn.`,
         }),

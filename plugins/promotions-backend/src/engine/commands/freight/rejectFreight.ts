@@ -1,9 +1,7 @@
-import {
-  freightVersion,
-  RejectFreightRequest,
-} from '@promotions/backstage-plugin-promotions-common';
+import { RejectFreightRequest } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
+  displayVersion,
   withRejection,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
@@ -58,7 +56,7 @@ export async function rejectFreight(
           actor: actor.ref,
           stage,
           freight: freight.id,
-          message: `${freightVersion(freight)} was rejected${
+          message: `${displayVersion(freight)} was rejected${
             stage ? ` for ${stage}` : ''
           }. ${reason}`,
         }),

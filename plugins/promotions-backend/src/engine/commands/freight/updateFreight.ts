@@ -1,12 +1,12 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
 import {
   Freight,
-  freightVersion,
   UpdateFreightRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   changeFreight,
   appendTimeline,
+  displayVersion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   changePipeline,
@@ -71,8 +71,8 @@ export function withFreightUpdate(
       freight: existing.id,
       message:
         result.alias === existing.alias
-          ? `The details of ${freightVersion(existing)} were changed.`
-          : `The alias of ${freightVersion(existing)} was changed to ${
+          ? `The details of ${displayVersion(existing)} were changed.`
+          : `The alias of ${displayVersion(existing)} was changed to ${
               result.alias
             }.`,
       data: { ...request },

@@ -1,7 +1,7 @@
-import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { NotFoundError } from '@backstage/errors';
 import {
   appendTimeline,
+  displayVersion,
   withoutClearing,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
@@ -28,7 +28,7 @@ export async function withdrawClearing(
       const freight = findFreight(snapshot, request.freight);
       if (!Object.hasOwn(freight.status.clearedFor, stage)) {
         throw new NotFoundError(
-          `${freightVersion(
+          `${displayVersion(
             freight,
           )} does not skip upstream stages for ${stage}.`,
         );
@@ -40,7 +40,7 @@ export async function withdrawClearing(
           kind: 'freight.clearingWithdrawn',
           actor: actor.ref,
           ...where,
-          message: `${freightVersion(
+          message: `${displayVersion(
             freight,
           )} no longer skips upstream stages for ${stage}.`,
         }),

@@ -9,11 +9,11 @@ import {
   ApprovalGate,
   ApproveRequest,
   Decision,
-  freightVersion,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   currentPlan,
+  displayVersion,
   findApproval,
   findStepApproval,
   firstObjection,
@@ -156,7 +156,7 @@ export async function approve(
         withEnvironment(snapshot, approval),
       );
       const result = approvalDecision(after, stage, freight, now, stepApproval);
-      const subject = `${freightVersion(freight)} for ${stage.name}`;
+      const subject = `${displayVersion(freight)} for ${stage.name}`;
       return {
         next: appendTimeline(after, {
           at,

@@ -1,7 +1,6 @@
 import { ConflictError, InputError } from '@backstage/errors';
 import {
   formatDuration,
-  freightVersion,
   FreightWithStatus,
   Override,
   OverrideRequest,
@@ -10,6 +9,7 @@ import {
 import {
   createDecider,
   currentPlan,
+  displayVersion,
   instantName,
   PipelineSnapshot,
   appendTimeline,
@@ -183,7 +183,7 @@ function overrideMember(
       stage: stage.name,
       freight: freight.id,
       promotionId,
-      message: `Overrode ${names.join(', ')} for ${freightVersion(
+      message: `Overrode ${names.join(', ')} for ${displayVersion(
         freight,
       )} in ${stage.name}, ${
         promotionId ? 'for this promotion' : `until ${instantName(expiresAt)}`

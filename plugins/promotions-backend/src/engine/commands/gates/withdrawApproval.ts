@@ -1,9 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
+import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
-  Decision,
-  freightVersion,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
+  displayVersion,
   findApproval,
   findStepApproval,
   appendTimeline,
@@ -42,7 +40,7 @@ export async function withdrawApproval(
       const approval = findApproval(snapshot, key);
       if (!approval) {
         throw new NotFoundError(
-          `You have not approved or rejected ${freightVersion(
+          `You have not approved or rejected ${displayVersion(
             freight,
           )} under the requirement ${request.gate} of ${stage.name}.`,
         );
@@ -59,7 +57,7 @@ export async function withdrawApproval(
           freight: freight.id,
           message: `Withdrew the ${
             approval.decision === 'approve' ? 'approval' : 'rejection'
-          } of ${freightVersion(freight)} for ${stage.name} ${
+          } of ${displayVersion(freight)} for ${stage.name} ${
             stepApproval ? 'at the step' : 'under the requirement'
           } ${stepApproval?.step ?? request.gate}.`,
           data: { gate: request.gate, decision: result },

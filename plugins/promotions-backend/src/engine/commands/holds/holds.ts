@@ -1,5 +1,4 @@
 import {
-  freightVersion,
   FreightWithStatus,
   Hold,
   Promotion,
@@ -7,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
+  displayVersion,
   findHold,
   hasAutoPromotion,
   isManualHold,
@@ -63,8 +63,8 @@ export function holdAfter(
       by: actor.ref,
       at: now.toISOString(),
       reason: rollback?.from.length
-        ? `A rollback to ${freightVersion(freight)} was requested.`
-        : `${freightVersion(freight)} was promoted manually.`,
+        ? `A rollback to ${displayVersion(freight)} was requested.`
+        : `${displayVersion(freight)} was promoted manually.`,
       ...(isRecovery && { after: earlier ?? 'rollback' }),
     });
   }

@@ -3,7 +3,6 @@ import {
   CreatePromotionRequest,
   CreatePromotionResponse,
   Decision,
-  freightVersion,
   FreightWithStatus,
   Promotion,
   PromotionRefusedError,
@@ -11,6 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   decideTogether,
+  displayVersion,
   isRetryable,
   mayNotEnter,
   memberDecisions,
@@ -343,7 +343,7 @@ function assertAccepted(
 ): void {
   const { verdict } = decision;
   if (verdict !== 'Eligible' && !(request === true && verdict === 'Waiting')) {
-    const nameOf = members.length > 1 ? memberName : freightVersion;
+    const nameOf = members.length > 1 ? memberName : displayVersion;
     const reasons = members.flatMap(member =>
       memberDecisions(decision)
         .filter(own => own.freight === member.id && own.verdict !== 'Eligible')

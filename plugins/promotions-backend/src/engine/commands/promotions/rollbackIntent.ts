@@ -2,13 +2,13 @@ import { ConflictError } from '@backstage/errors';
 import {
   compareFreight,
   CreatePromotionRequest,
-  freightVersion,
   FreightWithStatus,
   Promotion,
   Rollback,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   desiredStateViews,
+  displayVersion,
   findUnfinished,
   moveOf,
   PipelineSnapshot,
@@ -59,7 +59,7 @@ export function rollbackIntent(
     const newer = replaced.filter(other => compareFreight(other, member) < 0);
     if (rollback === false && newer.length > 0) {
       throw new ConflictError(
-        `${stage} has or is receiving the newer version ${freightVersion(
+        `${stage} has or is receiving the newer version ${displayVersion(
           newer[0],
         )}. To roll back, set rollback to true.`,
       );

@@ -8,7 +8,7 @@ import {
 } from '../../../__testUtils__/builders';
 import { GateContext } from '../../gates/GateRule';
 import { Approval, PipelineSnapshot } from '../../../model';
-import { SnapshotIndex } from '../SnapshotIndex';
+import { SnapshotIndex } from '../../lookup/SnapshotIndex';
 
 /**
  * Context for evaluating the requirement `asked` for freight `f1` in `prod`,

@@ -1,4 +1,4 @@
-import { Approvers } from '../../decision/approvers';
+import { Approvers } from '../../lookup/approvers';
 import { Approval, ApprovalGate, ApprovalProgress } from '../../../model';
 import {
   parenthetical,

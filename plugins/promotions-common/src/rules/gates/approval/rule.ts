@@ -5,8 +5,8 @@ import {
   isSelfApproval,
 } from '../../decision/approvals';
 import { compareApprovals } from '../../decision/gateDecisions';
-import { Approvers, isApprover } from '../../decision/approvers';
-import { SnapshotIndex } from '../../decision/SnapshotIndex';
+import { Approvers, isApprover } from '../../lookup/approvers';
+import { SnapshotIndex } from '../../lookup/SnapshotIndex';
 import { Approval, ApprovalGate, ApprovalProgress } from '../../../model';
 import { changesSince, coversPlan, isStale } from '../../releasePlan/binding';
 import { own } from '../../../lib/own';

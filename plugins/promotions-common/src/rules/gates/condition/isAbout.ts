@@ -1,4 +1,4 @@
-import type { SnapshotIndex } from '../../decision/SnapshotIndex';
+import type { SnapshotIndex } from '../../lookup/SnapshotIndex';
 import { wasPromotedTogether } from '../../../versions/sets';
 import type { Condition } from '../../../model';
 import { compareInstants } from '../../../lib/time/instant';

@@ -10,7 +10,7 @@ import {
   someFreight,
 } from '../../../__testUtils__/builders';
 import { aGateContext } from '../../decision/__testUtils__/gateContext';
-import { SnapshotIndex } from '../../decision/SnapshotIndex';
+import { SnapshotIndex } from '../../lookup/SnapshotIndex';
 import { Condition, ConditionGate, FreightWithStatus } from '../../../model';
 import { conditionRule } from './rule';
 

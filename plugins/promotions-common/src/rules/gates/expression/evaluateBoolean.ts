@@ -1,4 +1,4 @@
-import { SnapshotIndex } from '../../decision/SnapshotIndex';
+import { SnapshotIndex } from '../../lookup/SnapshotIndex';
 import { evaluateExpression, gateContext } from '../../../expression';
 import { conditionsNamed, variablesOf } from '../../../expression/uses';
 import { FreightWithStatus, Stage } from '../../../model';

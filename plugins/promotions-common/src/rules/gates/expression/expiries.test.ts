@@ -5,7 +5,7 @@ import {
   minutesAgo,
 } from '../../../__testUtils__/builders';
 import { aGateContext } from '../../decision/__testUtils__/gateContext';
-import { SnapshotIndex } from '../../decision/SnapshotIndex';
+import { SnapshotIndex } from '../../lookup/SnapshotIndex';
 import { expressionRule } from './rule';
 
 /** Evaluates with one condition expiring each minute. */

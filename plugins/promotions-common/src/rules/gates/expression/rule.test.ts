@@ -8,7 +8,7 @@ import {
   someFreight,
 } from '../../../__testUtils__/builders';
 import { aGateContext } from '../../decision/__testUtils__/gateContext';
-import { SnapshotIndex } from '../../decision/SnapshotIndex';
+import { SnapshotIndex } from '../../lookup/SnapshotIndex';
 import { Condition } from '../../../model';
 import { expressionRule } from './rule';
 

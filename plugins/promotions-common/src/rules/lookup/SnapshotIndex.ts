@@ -27,7 +27,7 @@ import {
   verifiedAndCleared,
   newestByOrigin,
 } from './lists';
-import { groups, StageGroups } from './StageGroups';
+import { groups, StageGroups } from '../../lib/StageGroups';
 
 /** Lazily built lookup tables for a snapshot. */
 export class SnapshotIndex {

@@ -1,6 +1,6 @@
 import { compareFreight } from '../../versions';
 import { Approval, FreightWithStatus } from '../../model';
-import { groups, StageGroups } from './StageGroups';
+import { groups, StageGroups } from '../../lib/StageGroups';
 
 /** Memoizes by list identity. Consecutive snapshots share unchanged lists. */
 function memoizeByList<Item, T>(

@@ -1,0 +1,13 @@
+import type { Decision } from '../model';
+
+/**
+ * Splits a joint decision into one decision per freight.
+ *
+ * @public
+ */
+export function memberDecisions({
+  with: others = [],
+  ...own
+}: Decision): Decision[] {
+  return [own, ...others];
+}
