@@ -51,10 +51,10 @@ describe("the users' inboxes", () => {
     // After a timeout, the comparison below shows what is missing.
     await until(collect, DELIVERY_TIMEOUT_MS).catch(() => {});
     const expected = [];
-    for (const { kind, to, title, link, says = '' } of each.sends) {
+    for (const { kind, to, title, link, says = '', isResolved } of each.sends) {
       const notification = {
         kind,
-        title: `${name}: ${title}`,
+        title: `${isResolved ? '[Resolved] ' : ''}${name}: ${title}`,
         description: expect.stringContaining(says),
         link: await shop.linkTo(link),
       };

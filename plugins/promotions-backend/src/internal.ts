@@ -175,8 +175,6 @@ export { DocumentValidator } from './service/validation/DocumentValidator';
 /** @internal */
 export { decodeText } from './catalog/decodeText';
 /** @internal */
-
-/** @internal */
 export { projectDocument } from './fleet/scope/project';
 /** @internal */
 export { withResult } from './integrations/probes/writeResult';

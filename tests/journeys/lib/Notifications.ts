@@ -4,6 +4,8 @@ import { USERS } from './startRecipe';
 /** Collects what the users receive from Backstage's notifications plugin. */
 export class Notifications {
   readonly #seen = new Set<string>();
+  /** The IDs of the entries that the end of a problem may replace. */
+  readonly #open = new Set<string>();
 
   constructor(private readonly baseUrl: string) {}
 
@@ -22,7 +24,14 @@ export class Notifications {
         if (!this.#seen.has(key)) {
           this.#seen.add(key);
           const { topic, title, description } = payload;
-          lines.push(`${role} ${topic}: ${title} ${description}`);
+          const isEnd = title.startsWith('[Resolved]');
+          // An end follows a quiet period, so it belongs to no step. It must replace an alarm.
+          if (!isEnd || !this.#open.delete(id)) {
+            lines.push(`${role} ${topic}: ${title} ${description}`);
+          }
+          if (!isEnd) {
+            this.#open.add(id);
+          }
         }
       }
     }

@@ -37,6 +37,12 @@ export const DOCUMENTS: Case[] = [
     sends: [broken('tragets')],
   },
   {
+    name: 'the document is valid again',
+    given: misspell('targest'),
+    when: shop => shop.editDocument(text => text),
+    sends: [{ ...broken('valid again'), isResolved: true }],
+  },
+  {
     name: 'the document is deleted',
     when: shop => shop.editDocument(() => undefined),
     sends: [broken('The last valid document stays in use')],

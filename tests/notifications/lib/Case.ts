@@ -18,6 +18,8 @@ export interface Expected {
   link: 'decision' | 'promotion' | 'previous promotion' | 'stage' | 'pipeline';
   /** A part of the description. */
   says?: string;
+  /** Whether it reports the end of the problem in its title. */
+  isResolved?: boolean;
 }
 
 /** A cause of notifications. Each case has its own component and pipeline. */

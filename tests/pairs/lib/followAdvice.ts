@@ -86,6 +86,7 @@ const ACTIONS: Partial<Record<ActionKind, Perform>> = {
   }),
   abort: (world, { promotionId }) => world.abort(promotionId!),
   reconsiderRollback: (world, { promotionId }) => world.abort(promotionId!),
+  awaitRunning: (world, { promotionId }) => world.abort(promotionId!),
   endRunning: (world, { promotionId }) => world.abort(promotionId!),
   keepRunning: async world => world.promote(await world.build()),
   merge: fix('pullRequest'),

@@ -46,7 +46,7 @@ export async function planChange<T>(
   const change = await decide(bound, now);
   const { next = bound } = change;
   const pass = next.archivedAt
-    ? planArchived(next, next.archivedAt, now)
+    ? planArchived({ snapshot: next, now, newId: ulid })
     : await planWithRetries(access, before, next, { now, deferStarts });
   const planned = { ...pass.snapshot, waits: pass.waits };
   const after = withRequestsBound(planned);

@@ -62,11 +62,19 @@ export function nextAlarms(
     freight: [],
     startedAt: at,
   });
-  // The recipients have not heard that it was away.
-  const notify = occurrences.filter(({ finding, key }) => {
-    const alarm = find(`alarm/${findProblemEnd(finding)}`);
-    return !(alarm?.endedAt && alarm.notified?.includes(key));
-  });
+  // An open alarm is not repeated, unless unknown health may be all that keeps it open.
+  const isUnsure = facts.health.some(
+    it => it.downSince && targetHealth(it) === 'unknown',
+  );
+  const notify = occurrences.filter(
+    ({ finding, key }) =>
+      isUnsure ||
+      !find(`alarm/${findProblemEnd(finding)}`)?.notified?.includes(key),
+  );
+  // The next release can start in the pass in which one succeeds.
+  const isSettled = listOpenReleases(facts).every(
+    it => !it.run && it.since === at && !it.promotion?.retryOf,
+  );
 
   const incidents: Incident[] = [];
   const resolved: Array<{ end: ProblemEnd; keys: string[] }> = [];
@@ -85,9 +93,11 @@ export function nextAlarms(
       toMillis(alarm.startedAt) - toMillis(last.startedAt) < RELAPSE_WITHIN_MS;
     const dueAt =
       toMillis(endedAt) + QUIET_MS[isRelapse ? 'afterRelapse' : 'first'];
-    const isReleased = facts.runs.some(
-      it => it.state === 'Succeeded' && it.finishedAt! > alarm.startedAt,
-    );
+    const isReleased =
+      isSettled &&
+      facts.runs.some(
+        it => it.state === 'Succeeded' && it.finishedAt! > alarm.startedAt,
+      );
     const isAway =
       keys.length > 0 &&
       !isPresent(end, facts, findings) &&

@@ -107,16 +107,14 @@ export function describePermission(
   { kind }: Advice,
   { dryRun, permissions, promoteContacts = [] }: StageFacts,
 ): string {
-  const isRequest = [
-    ...PROMOTING_ACTIONS,
-    ...RERUNS,
-    'chooseVersion',
-    'abort',
-  ].includes(kind);
+  const isAbort = ['abort', 'reconsiderRollback'].includes(kind);
+  const isRequest =
+    isAbort ||
+    [...PROMOTING_ACTIONS, ...RERUNS, 'chooseVersion'].includes(kind);
   const who = formatList(promoteContacts.map(entityName), 'or') || 'an owner';
   return dryRun &&
     isRequest &&
-    permissions?.[kind === 'abort' ? 'abort' : 'promote'] === false
+    permissions?.[isAbort ? 'abort' : 'promote'] === false
     ? ` You lack the permission, so ask ${who}.`
     : '';
 }

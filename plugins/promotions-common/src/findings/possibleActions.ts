@@ -148,11 +148,9 @@ export function endRunning(facts: StageFacts): Advice {
   const verb = subject.freight.some(id => facts.awaitingApproval.includes(id))
     ? 'Approve'
     : 'Resume';
-  return {
-    kind: 'endRunning',
-    ...subject,
-    values: { verb: awaitsUser(facts) ? verb : 'Wait for' },
-  };
+  return awaitsUser(facts)
+    ? { kind: 'endRunning', ...subject, values: { verb } }
+    : { kind: 'awaitRunning', ...subject };
 }
 
 /** Keeps a version that was set in the cluster, unless the stage has had it before. */

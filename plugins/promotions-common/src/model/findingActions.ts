@@ -20,6 +20,8 @@ export const ACTIONS = {
     '{{freight}} lacks what `{{expression}}` reads, so it would fail again. Release a version that has it, or change the step.',
   endRunning:
     '{{verb}} the promotion of {{freight}} to {{stage}}, or abort it. No other can start until then.',
+  awaitRunning:
+    'Wait for the promotion of {{freight}} to {{stage}}, or abort it if it cannot succeed. No other can start until then.',
   restoreStage: 'Undo that change, or abort and promote {{freight}} again.',
   restore: 'Restore {{freight}} by promoting it to {{stage}}{{obstacle}}.',
   redeploy:

@@ -1,6 +1,5 @@
 import {
   AT_REST,
-  BUSY,
   CHANGED,
   DOWN,
   FAILED,
@@ -247,13 +246,13 @@ export const FINDINGS = {
     actions: ['wait'],
   },
   mergeBlocked: {
-    ...BUSY,
+    ...MERGE,
     label: 'Merge blocked',
     sentence:
       'The pull request of {{freight}} for {{stage}} must not be merged yet',
     tone: 'waiting',
     actions: 'mergeBlock',
-    group: 'pullRequest',
+    needs: 'nobody',
   },
   waitingForMerge: {
     ...MERGE,

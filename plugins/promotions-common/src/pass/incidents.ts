@@ -125,9 +125,7 @@ export function planIncidents<S extends CompleteSnapshot>(
       resolutions.push({
         stage,
         ends,
-        message: `${describeRemoval(pipeline, {
-          stage,
-        })} It is no longer watched.`,
+        message: `${describeRemoval(snapshot, stage)} It is no longer watched.`,
       });
     }
   }

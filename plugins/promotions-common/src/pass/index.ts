@@ -1,4 +1,5 @@
 export { collectAdviceFacts } from './adviceFacts';
+export { planArchived } from './archived';
 export * from './changes';
 export * from './checks';
 export * from './context';
@@ -11,7 +12,6 @@ export * from './planPass';
 export * from './promotionName';
 export * from './promotions';
 export * from './redeployment';
-export { planArchived } from './removals';
 export * from './requests';
 export * from './reruns';
 export * from './rollback';

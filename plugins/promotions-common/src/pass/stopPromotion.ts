@@ -11,7 +11,7 @@ export type Ending = Required<Pick<Promotion, 'abortRequestedBy' | 'message'>>;
  * @param outcome - Follows the promotion's name in the timeline.
  */
 export function stopPromotion(
-  { snapshot, now }: Pick<PassContext, 'snapshot' | 'now'>,
+  { snapshot, now }: PassContext,
   changes: PassChanges,
   promotion: Promotion,
   ending: Ending,

@@ -88,6 +88,7 @@ export const ACTIONS: Partial<Record<ActionKind, Perform>> = {
     ),
   abort,
   endRunning: abort,
+  awaitRunning: abort,
   reconsiderRollback: abort,
   merge,
   awaitRollback: wait,

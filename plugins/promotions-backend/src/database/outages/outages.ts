@@ -136,15 +136,22 @@ export async function syncOutages(
 /** Writes the alert to the outbox, unless another replica has done so. */
 export async function saveOutageAlert(
   tx: Knex,
-  { system, pipelineId, since }: OutageFact,
+  { system, pipelineId: first, since }: OutageFact,
   alert: Alert,
   now: Date,
 ): Promise<void> {
   const claimed = await tx('outages')
     .where({ name: system })
     .whereRaw('(notified_at is null or notified_at < ?)', [since])
-    .update({ notified_at: now.getTime(), pipeline_id: pipelineId });
+    .update({
+      notified_at: now.getTime(),
+      pipeline_id: tx.raw('coalesce(pipeline_id, ?)', [first]),
+    });
   if (claimed > 0) {
+    // All alarms of an outage belong to one pipeline, so that they end together.
+    const [pipelineId] = await tx('outages')
+      .where({ name: system })
+      .pluck('pipeline_id');
     await writeOutbox(tx, [{ pipelineId, entries: [], alerts: [alert] }], now);
   }
 }

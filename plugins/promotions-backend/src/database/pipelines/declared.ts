@@ -1,7 +1,7 @@
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
-import { fromJson, fromOptionalJson } from '../sql/rows';
+import { fromJson, fromOptionalJson, toIso } from '../sql/rows';
 import { DeclaredPipeline } from '../types';
 import { PipelineRow } from '../tables/pipelines';
 
@@ -33,11 +33,11 @@ export async function readDeclared(
 ): Promise<DeclaredPipeline[]> {
   const rows = await tx<PipelineRow>('pipelines')
     .where(keyIn(tx, 'id', ids))
-    .select('id', 'declared', 'document', 'entity', 'state');
-  return rows.map(({ id, declared, document, entity, state }) => ({
+    .select('id', 'declared', 'document', 'entity', 'archived_at');
+  return rows.map(({ id, declared, document, entity, archived_at: at }) => ({
     id,
     declared,
-    ...(state === 'Archived' && { isArchived: true }),
+    ...(at !== null && { archivedAt: toIso(at) }),
     pipeline: fromOptionalJson<Pipeline>(document),
     entity: fromJson<Record<string, unknown>>(entity),
   }));

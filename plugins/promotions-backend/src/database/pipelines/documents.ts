@@ -369,7 +369,7 @@ function brokenMessage(after: PipelineRow): string {
 /**
  * Archives the entity's pipelines that are not in `keepRefs`, appends
  * `pipeline.archived` to their timelines, and returns how many there were. Only
- * their waits are deleted. An archived pipeline is due only to end its promotions.
+ * their waits are deleted. An archived pipeline is due only to end its work and alarms.
  */
 export async function archivePipelines(
   tx: Knex,
@@ -391,10 +391,16 @@ export async function archivePipelines(
   await lockPipelines(tx, [...dependents, ...before.map(({ id }) => id)]);
   const gone = (await find().forUpdate()).filter(isGone);
   for (const { id } of gone) {
-    const open = await tx('promotions')
-      .where({ pipeline_id: id })
-      .whereRaw(IN_FLIGHT)
-      .first('id');
+    const any = (table: string, condition: string) =>
+      tx(table)
+        .where({ pipeline_id: id })
+        .whereRaw(condition)
+        .select('pipeline_id');
+    const [open] = await tx.union([
+      any('promotions', IN_FLIGHT),
+      any('stage_runs', "state = 'Progressing'"),
+      any('alarms', 'true'),
+    ]);
     markDue(tx, open ? [{ kind: 'pipeline', id }] : []);
     // Waits are recomputed if the pipeline is restored.
     await tx('waits').where({ pipeline_id: id }).delete();

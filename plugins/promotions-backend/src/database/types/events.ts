@@ -36,7 +36,7 @@ export interface Resolution {
  * senders.
  */
 export interface DeclaredPipeline {
-  isArchived?: boolean;
+  archivedAt?: string;
   id: string;
   /** Incremented when the active document or the entity changes. */
   declared: number;

@@ -45,7 +45,7 @@ describeEachDatabase('a promotion without its rules', databases => {
     await setup.promote('2.0.0');
     await setup.declare([]);
     expect(await setup.engine.readMergeBlockers(setup.id, running.id)).toEqual([
-      { gate: 'stage', message: REMOVED },
+      { gate: 'rules:missing', message: REMOVED },
     ]);
     setup.work();
     await setup.waitForEnd(running);
@@ -120,6 +120,29 @@ describeEachDatabase('a promotion without its rules', databases => {
     };
     expect(await after(899)).toEqual([undefined, undefined]);
     expect(await after(1)).toEqual([ARCHIVED, ARCHIVED]);
+  });
+
+  it('has no task that starts in an archived pipeline', async () => {
+    const setup = await setUp();
+    await setup.declare(
+      singleStagePipeline({
+        stage: {
+          promotion: { steps: [{ uses: 'deploy' }] },
+          promotionTasks: [{ uses: 'deploy' }],
+        },
+      }).stages,
+    );
+    await setup.promote('1.0.0');
+    await setup.finish('dev');
+    await setup.archive();
+    setup.work();
+    await until(() =>
+      setup.knex('task_steps').where({ message: ARCHIVED }).first(),
+    );
+    setup.advanceSeconds(900);
+    await setup.settle();
+    await until(() => setup.knex('tasks').whereNotNull('finished_at').first());
+    expect(setup.deploy).not.toHaveBeenCalled();
   });
 
   it('is not merged after its stage has left the environment', async () => {

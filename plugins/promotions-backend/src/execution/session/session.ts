@@ -72,7 +72,7 @@ export interface WorkHost {
   promotedRevisions?(pipelineId: string): Promise<PromotedRevision[]>;
   shippedChanges?: StepContext<unknown>['shippedChanges'];
   mergeBlockers?: PushContext['mergeBlockers'];
-  /** Explains what is missing for a promotion. Absent for a rollback, a task and a preview. */
+  /** Explains why the stage takes no work. Absent for a rollback and a preview. */
   whyUndeclared?(): Promise<string | undefined>;
   earlierOutput?(step: StepRecord): Promise<StepRecord['output']>;
   /**

@@ -79,9 +79,8 @@ async function runSteps(
       }
       return { phase: 'Running', wakeAt: next.wakeAt };
     }
-    const wakeAt = await awaitRules(session, next.index);
-    if (wakeAt) {
-      return { phase: 'Running', wakeAt };
+    if (await awaitRules(session, next.index)) {
+      continue;
     }
     last = next.index;
     await runOrRetryStep(session, last);

@@ -2,6 +2,7 @@ import {
   GIT_STEP,
   isHarmless,
   PIPELINE_ARCHIVED,
+  STEPS_THAT_WAIT_FOR_MERGE,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { definitionOf } from '../../engine/work/work';
 import { save, WorkSession } from '../session/session';
@@ -10,29 +11,38 @@ const POLL_MS = 15_000;
 
 /**
  * Keeps a step from changing anything while its stage or pipeline is missing.
- * The pass that ends the promotion may be late, and a renamed pipeline returns.
+ * The pass that ends the work may be late, and a renamed pipeline returns.
  *
- * @returns when to check again, if the step must wait
+ * @returns whether the step must wait
  */
 export async function awaitRules(
   session: WorkSession,
   index: number,
-): Promise<string | undefined> {
+): Promise<boolean> {
   const { host, steps, abortRequestedBy } = session;
   const step = steps[index];
-  const isStarting = step.state === 'Pending';
-  const mayWrite =
-    (isStarting || step.uses === GIT_STEP.push) &&
-    !isHarmless(host.runner(step.uses), definitionOf(session, index).with);
-  if (!mayWrite || abortRequestedBy) {
-    return undefined;
+  // A promotion's wait for a merge has its own check, and marks its pull request.
+  const isChecked =
+    host.mergeBlockers && STEPS_THAT_WAIT_FOR_MERGE.includes(step.uses);
+  // A running step may finish applying what a promotion has published.
+  const isApplying =
+    step.state === 'Running' &&
+    step.uses !== GIT_STEP.push &&
+    !session.task &&
+    steps.some(({ left }) => left?.length);
+  if (
+    abortRequestedBy ||
+    isChecked ||
+    isApplying ||
+    isHarmless(host.runner(step.uses), definitionOf(session, index).with)
+  ) {
+    return false;
   }
   const message = await host.whyUndeclared?.();
-  if (
-    message !== step.message &&
-    (message || step.message === PIPELINE_ARCHIVED)
-  ) {
-    await save(session, { ...step, message });
+  if (message || step.message === PIPELINE_ARCHIVED) {
+    const wakeAt =
+      message && new Date(host.now().getTime() + POLL_MS).toISOString();
+    await save(session, { ...step, message, wakeAt });
   }
-  return message && new Date(host.now().getTime() + POLL_MS).toISOString();
+  return message !== undefined;
 }

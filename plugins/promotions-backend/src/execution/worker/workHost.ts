@@ -9,7 +9,6 @@ import {
   describeRemoval,
   isPublished,
   isRollbackPromotion,
-  PIPELINE_ARCHIVED,
   PromotionFacts,
   StoredDesiredState,
   writesOf,
@@ -131,6 +130,18 @@ export function workHost(
     }
     throw error;
   };
+  const whyUndeclared = async () => {
+    const [stored = {}] = await writeUntilStored(
+      () => store.readDeclared([work.pipelineId]),
+      retryOptions,
+    );
+    const cause = describeRemoval(stored, work.plan.stage.name);
+    if (cause) {
+      // An earlier pass may have let the previous step finish.
+      await engine.reconcile(work.pipelineId);
+    }
+    return cause;
+  };
   const isLandingNews = watchLanding(work, registry.steps);
   return {
     now,
@@ -242,24 +253,9 @@ export function workHost(
           ),
       },
     }),
-    ...(lease.kind === 'promotion' &&
-      !isRollbackPromotion(lease.promotion) && {
-        whyUndeclared: async () => {
-          const [stored] = await writeUntilStored(
-            () => store.readDeclared([work.pipelineId]),
-            retryOptions,
-          );
-          const cause =
-            stored?.pipeline && !stored.isArchived
-              ? describeRemoval(stored.pipeline, lease.promotion)
-              : PIPELINE_ARCHIVED;
-          if (cause) {
-            // An earlier pass has let the previous step finish.
-            await engine.reconcile(work.pipelineId);
-          }
-          return cause;
-        },
-      }),
+    ...(!(
+      lease.kind === 'promotion' && isRollbackPromotion(lease.promotion)
+    ) && { whyUndeclared }),
     ...(lease.kind === 'task' && {
       saveProgress: progress => engine.saveTaskProgress(lease, progress),
     }),

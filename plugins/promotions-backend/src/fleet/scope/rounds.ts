@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
+import pLimit from 'p-limit';
 import { Basis, ProjectionStore } from '../../database/fleet/ProjectionStore';
-import { Projected } from '../../database/fleet/types';
+import { Projected, RowSource } from '../../database/fleet/types';
 import { listHeldFreight } from '../../database/pipelines/versionRecords';
 import { VersionStore } from '../../database/versions/VersionStore';
 import { PipelineAccess, queryPipeline } from '../../engine/changePipeline';
@@ -11,6 +12,8 @@ import {
   PROJECTION_VERSION,
   RowRules,
 } from './project';
+
+const MAX_CONCURRENT_READS = 4;
 
 /**
  * Rebuilds stale rows, except those in which only the freezes are outdated.
@@ -105,14 +108,19 @@ export async function buildRows(
         access.now(),
       ),
     );
-  const rows: Projected[] = [];
-  for (const source of await store.read(ids)) {
-    const document = (reusesStages && source.stored) || (await load(source.id));
-    rows.push(project(source, document, freezes));
+  const limit = pLimit(MAX_CONCURRENT_READS);
+  const build = async (source: RowSource) => {
     // SQLite is synchronous, so yield to the event loop.
     await setImmediate();
-  }
-  return rows;
+    const isKnown =
+      source.state === 'Archived' || (reusesStages && source.stored);
+    return project(
+      source,
+      isKnown ? source.stored : await load(source.id),
+      freezes,
+    );
+  };
+  return Promise.all((await store.read(ids)).map(it => limit(build, it)));
 }
 
 /**

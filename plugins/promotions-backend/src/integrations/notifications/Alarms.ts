@@ -85,7 +85,13 @@ export class Alarms {
         await this.#delete(group);
       }
     });
-    if (unsent.some(it => ending.ends.includes(findAlarmEnd(it) ?? ''))) {
+    if (
+      unsent.some(
+        it =>
+          (it.stage ?? '') === ending.stage &&
+          ending.ends.includes(findAlarmEnd(it) ?? ''),
+      )
+    ) {
       throw new Error('An earlier alarm has not been sent yet.');
     }
   }

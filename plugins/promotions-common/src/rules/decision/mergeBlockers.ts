@@ -2,11 +2,7 @@ import { CompleteSnapshot, MergeBlocker, Promotion } from '../../model';
 import { isRollbackPromotion } from '../rollbackMarks';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { nextChange } from './instants';
-import {
-  describeRemoval,
-  MISSING_RULES,
-  PIPELINE_ARCHIVED,
-} from './missingRules';
+import { describeRemoval, MISSING_RULES } from './missingRules';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { memberDecisions } from '../memberDecisions';
 
@@ -70,8 +66,7 @@ function whyRulesAreMissing(
       it => it.name === name && it.environment !== environment,
     );
   return (
-    (archivedAt && PIPELINE_ARCHIVED) ??
-    describeRemoval(pipeline, promotion) ??
+    describeRemoval({ pipeline, archivedAt }, name) ??
     (hasLeft
       ? `${name} has left the environment ${environment} since the request.`
       : undefined)

@@ -1,16 +1,19 @@
-import { isControlFlow, Pipeline, Promotion } from '../../model';
+import { isControlFlow, Pipeline } from '../../model';
 
 /** The `gate` of a merge blocker that no override lifts. */
-export const MISSING_RULES = 'stage';
+export const MISSING_RULES = 'rules:missing';
 
 export const PIPELINE_ARCHIVED = 'The catalog no longer declares the pipeline.';
 
-/** Explains why a valid document no longer takes a promotion, if that is so. */
+/** Explains why a stage takes no work any more, if that is so. */
 export function describeRemoval(
-  { stages }: Pipeline,
-  { stage: name }: Pick<Promotion, 'stage'>,
+  { pipeline, archivedAt }: { pipeline?: Pipeline; archivedAt?: string },
+  name: string,
 ): string | undefined {
-  const stage = stages.find(it => it.name === name);
+  if (archivedAt || !pipeline) {
+    return PIPELINE_ARCHIVED;
+  }
+  const stage = pipeline.stages.find(it => it.name === name);
   if (!stage) {
     return `${name} was removed from the pipeline.`;
   }
