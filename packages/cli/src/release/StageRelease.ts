@@ -207,7 +207,16 @@ export class StageRelease {
     const open = [stage.promotion, ...stage.queue].find(promotion =>
       this.#options.members.every(({ id }) => promotion?.freight.includes(id)),
     );
-    if (open || this.#options.members.length > 1 || this.#isRestoring(stage)) {
+    // A run whose version was overridden ends only with another promotion.
+    const isStuck =
+      this.#options.mode === 'promote' &&
+      this.#isAdvised(stage, 'removeOverride');
+    if (
+      open ||
+      this.#options.members.length > 1 ||
+      isStuck ||
+      this.#isRestoring(stage)
+    ) {
       return open?.id;
     }
     // The board has only the newest run, which can be of another origin.
@@ -254,12 +263,7 @@ export class StageRelease {
     );
     const needsRepair =
       this.#failedRun(stage) ||
-      findingsOf(stage)
-        .flatMap(({ actions }) => actions)
-        .filter(({ kind }) => kind === 'redeploy' || kind === 'restore')
-        .some(({ freight }) =>
-          members.some(({ id }) => freight.includes(id)),
-        ) ||
+      this.#isAdvised(stage, 'redeploy', 'restore') ||
       driftedTargets(stage).length > 0 ||
       outsideChangeIn(stage)?.change.ineffective ||
       members.some(
@@ -284,6 +288,16 @@ export class StageRelease {
       entry => entry.freight === view.freight.id,
     )?.promotionId;
     return { text: explanation.summary, done: true };
+  }
+
+  #isAdvised(stage: StageView['stage'], ...kinds: string[]): boolean {
+    return findingsOf(stage)
+      .flatMap(({ actions }) => actions)
+      .some(
+        ({ kind, freight }) =>
+          kinds.includes(kind) &&
+          this.#options.members.some(({ id }) => freight.includes(id)),
+      );
   }
 
   /** Whether a rollback has to undo a promotion that came after the current one. */
@@ -393,11 +407,14 @@ export class StageRelease {
     return open.map(requirement => requirement.message).join(' ') || message;
   }
 
-  /** Whether `rollback --request` is blocked until it gets an override. */
-  #requestsOverride({ decision }: StageView): boolean {
+  /** Whether a rollback or an advised repair with `--request` is blocked until it gets an override. */
+  #requestsOverride({ decision, stage }: StageView): boolean {
     const { mode, request = false } = this.#options;
     const isBlocked = decision.verdict === 'Blocked' && needsOverride(decision);
-    return mode === 'rollback' && request && isBlocked;
+    const isRepair =
+      mode === 'rollback' ||
+      this.#isAdvised(stage, 'redeploy', 'restore', 'keep');
+    return isRepair && request && isBlocked;
   }
 
   #finalRefusal(views: StageView[], isRejected = false): CliError | undefined {

@@ -309,6 +309,20 @@ describe('the diagnosis', () => {
     ['Missing', application('Missing'), { missing: true }],
     ['NotFound', undefined, undefined],
     [
+      'Healthy',
+      application('Healthy', {
+        sync: { status: 'Unknown' },
+        resources: [{ kind: 'Deployment', name: 'web', requiresPruning: true }],
+        conditions: [
+          {
+            type: 'ComparisonError',
+            message: 'Failed to load target state: no such file',
+          },
+        ],
+      }),
+      { sourceError: true },
+    ],
+    [
       'ComparisonError',
       application('Healthy', { conditions: [{ type: 'ComparisonError' }] }),
       undefined,

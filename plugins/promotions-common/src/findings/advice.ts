@@ -90,7 +90,8 @@ function remedyFor(problem: Draft, facts: StageFacts, all: Draft[]) {
       .find(
         it =>
           isRollbackPromotion(it) ||
-          (FINDINGS[problem.kind].endsWith === 'match' &&
+          ((FINDINGS[problem.kind].endsWith === 'match' ||
+            it.request?.state === 'needsOverride') &&
             isInStage(it.freight, facts)),
       )?.id,
   };

@@ -68,7 +68,7 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
   // Another user's request can make the approval attainable.
   override: (finding, facts) => [
     'override',
-    'decline',
+    facts.permissions?.override !== false && 'decline',
     isRollbackRequest(finding, facts) &&
       facts.rollback?.requirements.some(it => it.approval?.unattainable) &&
       'rollBack',
@@ -111,7 +111,7 @@ function afterOutsideChange(
     facts.health.some(({ downSince = '' }) => downSince > since);
   return hasBroken || (objection && !objectionIn(facts, freight))
     ? ['restore', keep]
-    : [keep, 'restore'];
+    : [keep, 'restore', 'keepRunning'];
 }
 
 function afterDrift(

@@ -49,6 +49,9 @@ export function possibleAction(
     case 'endRunning':
       return endRunning(facts);
     case 'keepRunning':
+      if (inGit?.value) {
+        return { kind, freight: [], values: { value: inGit.value } };
+      }
       return outsideChangeIn(facts) || listHealthFailures(facts).length > 0
         ? undefined
         : keepRunning(facts);

@@ -97,7 +97,7 @@ export interface StageFacts extends StageRecords {
   rollbackDueAt?: string;
   noWayBack?: NoWayBack;
   dryRun?: DryRun;
-  permissions?: { promote: boolean; abort?: boolean };
+  permissions?: { promote: boolean; abort?: boolean; override?: boolean };
   promoteContacts?: string[];
   suggestion?: Decision;
   /** Whether its last versions left upstream before they could come here. */

@@ -265,7 +265,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
         rollback: { from: ['v2'], calledOff: true },
       },
     },
-    '2.0.0 stays in prod, and is not marked as rolled back: To keep it from other stages, reject it.',
+    '2.0.0 stays in prod, and is not marked as rolled back: Only a rejection keeps it from other stages.',
     'reject v2',
   ],
   starved: [
@@ -405,6 +405,15 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     { queue: [request] },
     '3.0.0 is waiting to enter prod.',
     'waitForPromotion v3',
+  ],
+  sourceUnreadable: [
+    health({
+      status: 'True',
+      message: 'No such file',
+      diagnosis: { sourceError: true },
+    }),
+    'The manifests of prod cannot be read: No such file.',
+    'fixSource',
   ],
   behindPromotion: [
     {
@@ -826,6 +835,19 @@ describe('advice follows the cause', () => {
       needs: 'nobody',
       actions: [{ kind: 'investigate' }, { kind: 'restore' }],
     });
+  });
+
+  it('shows a rollback that failed after its version was set in the cluster', () => {
+    const lastAttempt = {
+      ...rollback,
+      ...failed,
+      freight: ['v1'],
+      createdAt: at(36),
+      finishedAt: at(37),
+    };
+    expect(kinds({ lastAttempt, ...arrivedAt(35, 'v1') })).toContain(
+      'rollbackFailed',
+    );
   });
 
   it('does not blame the health source for a suspension', () => {

@@ -41,7 +41,7 @@ import {
   checkRolledBack,
 } from './checks/rollbacks';
 import { atRest, checkRuns } from './checks/runs';
-import { checkOrigins, checkOutages } from './checks/sources';
+import { checkManifests, checkOrigins, checkOutages } from './checks/sources';
 import {
   checkExpectedWaits,
   checkPullRequests,
@@ -74,6 +74,7 @@ const OTHER_CHECKS: Check[] = [
   checkRolledBack,
   checkCalledOff,
   checkOutages,
+  checkManifests,
   checkOrigins,
   checkPauses,
   checkManual,

@@ -38,6 +38,12 @@ const diagnosis = z.object({
     .describe(
       'Workloads that still run although git no longer has them, such as `Deployment web`.',
     ),
+  sourceError: z
+    .boolean()
+    .optional()
+    .describe(
+      'Set if the deployment tool cannot build the manifests, and so misses deleted resources.',
+    ),
   unexpectedImages: z
     .array(text)
     .optional()
@@ -74,7 +80,7 @@ export const conditionFields = {
   diagnosis: diagnosis
     .optional()
     .describe(
-      'Details from the source. While the status is `True`, only `leftovers` and `unchecked`.',
+      'Details from the source. While the status is `True`, only `leftovers`, `sourceError` and `unchecked`.',
     ),
   healthyUntil: timestamp
     .optional()

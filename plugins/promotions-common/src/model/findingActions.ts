@@ -3,12 +3,13 @@ export const ACTIONS = {
   rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',
   noWayBack: '{{noWayBack}}',
   awaitRollback:
-    'A policy rolls {{stage}} back at {{until}} if it still fails. To prevent that, pause its automation.',
+    'A policy rolls {{stage}} back at {{until}} if it still fails. A user with the permission promotions.hold.manage can prevent that by pausing automation.',
   chooseVersion:
     '{{doubt}} Choose the version to roll {{stage}} back to, or release a fixed one.',
   fixOlderFailure:
     'Fix {{failure}} in {{stage}}. The release is verified once the stage is healthy.',
-  reject: 'If {{freight}} must not be released, reject it.',
+  reject:
+    'If {{freight}} must not be released, a user with the permission promotions.freight.reject can reject it.',
   pauseUpstream:
     'Pause automation in the previous stage until a version qualifies, or shorten the soak time.',
   keep: 'Keep {{freight}} by promoting it to {{stage}}{{obstacle}}.',
@@ -66,6 +67,8 @@ export const ACTIONS = {
     'Check the health source of {{stage}}, and that Promotions can read it.',
   checkWorkloads:
     'Make the deployment tool wait for the workloads of {{stage}}.',
+  fixSource:
+    'Fix the manifests of {{stage}}, or the path and the branch that lead to them.',
   fixOutage:
     'Check the connection and the credentials. Promotions keeps retrying.',
   fixOrigin:

@@ -354,6 +354,15 @@ export const FINDINGS = {
     tone: 'neutral',
     actions: ['reject'],
   },
+  sourceUnreadable: {
+    ...NOTE,
+    label: 'Manifests unreadable',
+    sentence: 'The manifests of {{stage}} cannot be read',
+    tone: 'warning',
+    actions: ['fixSource'],
+    needs: 'owners',
+    isOnTarget: true,
+  },
   workloadsUnchecked: {
     ...NOTE,
     label: 'Workloads not checked',

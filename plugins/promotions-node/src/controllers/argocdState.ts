@@ -133,6 +133,10 @@ export function argoCdDiagnosis(
   };
   const leftovers = leftoverWorkloads(facts).map(it => `${it.kind} ${it.name}`);
   if (status === 'True') {
+    const message = comparisonErrors(facts).errors.at(0)?.message;
+    if (message && !isOutage(message)) {
+      return { sourceError: true };
+    }
     return leftovers.length > 0 ? { leftovers } : undefined;
   }
   if (status === 'False') {

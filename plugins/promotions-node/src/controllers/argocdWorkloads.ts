@@ -39,6 +39,10 @@ export function workloadsOf(
 
 /** Workloads that git no longer has. They keep their image until they are pruned. */
 export function leftoverWorkloads(facts: ArgoCdFacts) {
+  // Without the manifests, Argo CD marks every resource for pruning.
+  if (facts.sync === 'Unknown') {
+    return [];
+  }
   // Older notification templates omit `requiresPruning`.
   const skipped = facts.results?.filter(it => it.status === 'PruneSkipped');
   return ofKind(facts, WORKLOAD).filter(

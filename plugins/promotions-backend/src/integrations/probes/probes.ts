@@ -157,10 +157,14 @@ function conditionOf(
   { queriedAt, version }: { queriedAt: Date; version: string | undefined },
 ): Condition {
   const at = queriedAt.toISOString();
-  const { leftovers, unchecked } = diagnosis ?? {};
+  const { leftovers, sourceError, unchecked } = diagnosis ?? {};
   const whileTrue =
-    leftovers || unchecked
-      ? { ...(leftovers && { leftovers }), ...(unchecked && { unchecked }) }
+    leftovers || sourceError || unchecked
+      ? {
+          ...(leftovers && { leftovers }),
+          ...(sourceError && { sourceError }),
+          ...(unchecked && { unchecked }),
+        }
       : undefined;
   return {
     type: watch.type,

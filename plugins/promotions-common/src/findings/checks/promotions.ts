@@ -134,16 +134,18 @@ function hasSameFreight(a: Promotion, b: Promotion): boolean {
   return a.freight.every(id => b.freight.includes(id));
 }
 
-/** Whether a person has made the change that the promotion failed to make. */
+/** Whether a person has since made the change that the promotion failed to make. */
 function isDoneByHand(
   facts: StageFacts,
-  { freight, desiredState }: Promotion,
+  { freight, desiredState, createdAt }: Promotion,
 ): boolean {
   const held =
     outsideChangeIn(facts)?.freight ??
     (desiredState
       ? []
-      : driftedTargets(facts).map(({ report }) => report.freight));
+      : driftedTargets(facts)
+          .filter(({ report }) => report.receivedAt > createdAt)
+          .map(({ report }) => report.freight));
   const added = freight.filter(id => !currentIds(facts).includes(id));
   return added.length > 0 && added.every(id => held.includes(id));
 }

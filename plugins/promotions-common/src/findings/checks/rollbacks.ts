@@ -70,7 +70,7 @@ export const checkCalledOff: Check = (facts, now) => {
         draft('rollbackCalledOff', {
           freight,
           since: finishedAt,
-          cause: { message: 'To keep it from other stages, reject it' },
+          cause: { message: 'Only a rejection keeps it from other stages' },
         }),
       ]
     : [];

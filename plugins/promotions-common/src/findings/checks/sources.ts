@@ -25,6 +25,33 @@ export const checkOutages: Check = (facts, now) => {
     );
 };
 
+/** Reports manifests that the deployment tool or Promotions cannot read, apart from an outage. */
+export const checkManifests: Check = ({
+  health,
+  desired,
+  current,
+  promotion,
+}) => {
+  if (current.length === 0 || promotion) {
+    return [];
+  }
+  const broken = health.find(it => it.diagnosis?.sourceError);
+  if (broken) {
+    return [draft('sourceUnreadable', { cause: { message: broken.message } })];
+  }
+  // The stage still works, and the next promotion may create the file.
+  const message = desired.find(it => it.error && !it.outage)?.error;
+  return message
+    ? [
+        draft('sourceUnreadable', {
+          cause: { message },
+          tone: 'neutral',
+          needs: 'nobody',
+        }),
+      ]
+    : [];
+};
+
 /** Reports origins from which no version arrives, in the stages that take them first. */
 export const checkOrigins: Check = (facts, now) =>
   directNotes(facts)
