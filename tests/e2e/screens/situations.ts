@@ -438,6 +438,22 @@ export const situationScreens: Screen[] = [
     ready: 'text=Not responding',
   },
   {
+    name: 'situations removed stage',
+    path: incident(TAB),
+    mockApi: simulate<Board>(/\/board$/, board => ({
+      ...board,
+      inRemovedStages: [
+        {
+          promotionId: 'p1',
+          stage: 'canary',
+          message:
+            'canary was removed from the pipeline, but the rollback of canary to 1.0.0 has not ended.',
+        },
+      ],
+    })),
+    ready: 'text=was removed from the pipeline',
+  },
+  {
     name: 'situations fleet',
     path: incident('/promotions'),
     mockApi: fleet,

@@ -220,6 +220,21 @@ describe('a release', () => {
 
     await release();
     expect(await cli.promotions('targets', 'dev')).toHaveLength(2);
+
+    // A release that the target has overridden is repeated, not joined.
+    await cli.run(create('targets', '1.1.0'));
+    await cli.run('promote targets dev 1.1.0');
+    await until(async () =>
+      (await cli.run('why targets dev')).stdout.includes('is deploying'),
+    );
+    await cli.reportDeployment('targets', 'acme/shop:pinned');
+    await until(async () =>
+      (
+        await cli.run('why targets dev')
+      ).stdout.includes('remove what overrides'),
+    );
+    await cli.run('promote targets dev 1.1.0');
+    expect(await cli.promotions('targets', 'dev')).toHaveLength(4);
   });
 
   it('keeps running after Ctrl-C', async () => {

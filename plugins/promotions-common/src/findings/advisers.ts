@@ -6,6 +6,7 @@ import { stallOf } from '../model/problem';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { findReadError } from './checks/sources';
 import { hasRecovered } from './checks/waits';
 import { Draft } from './Draft';
 import { findSuspectsOf } from './evidence';
@@ -42,6 +43,7 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
   tasks: afterFailedTasks,
   partway: afterPartialPromotion,
   failedRollback: (finding, facts) => [
+    findReadError(facts) !== undefined && 'fixSource',
     findSuspectsOf(finding, facts).at(0)?.kind !== 'workload' && 'rollBack',
     'retry',
   ],
@@ -134,6 +136,7 @@ function afterDrift(
     facts.current.every(it => it.since < endedAt) &&
     toMillis(since) - toMillis(endedAt) < MIN_ALERT_DELAY_MS;
   return [
+    findReadError(facts) !== undefined && 'fixSource',
     hasNeverRun && 'removeOverride',
     isRolledBack && 'rollBack',
     hasFixed && 'keepRunning',

@@ -118,7 +118,7 @@ export function nextAlarms(
 
 function isPresent(
   end: ProblemEnd,
-  { health }: StageFacts,
+  { health, healthy }: StageFacts,
   findings: Draft[],
 ): boolean {
   const ends = [end, ...SUCCESSORS[end]];
@@ -126,7 +126,8 @@ function isPresent(
     findings.some(it => ends.some(each => each === findProblemEnd(it))) ||
     // Neither a rollout nor unknown health is a recovery.
     (ends.includes('recovery') &&
-      health.some(it => it.downSince && targetHealth(it) !== 'healthy'))
+      (health.some(it => it.downSince && targetHealth(it) !== 'healthy') ||
+        healthy.some(type => !health.some(it => it.type === type))))
   );
 }
 

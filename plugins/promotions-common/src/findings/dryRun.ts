@@ -2,6 +2,7 @@ import { entityName, formatList } from '../lib/sentences';
 import { ActionKind, Decision } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { isSetupProblem } from '../rules/gates/setup';
+import { setNameIn } from '../versions';
 import { forRequirement } from './advisers';
 import { Draft } from './Draft';
 import { Advice, endRunning, mayBeStuck } from './possibleActions';
@@ -76,6 +77,13 @@ function clearRefusal(
   const freight = [member.freight];
   const requirement =
     unmet.find(it => it.kind === 'rejected' || isSetupProblem(it)) ?? unmet[0];
+  if (requirement.kind === 'origin') {
+    return {
+      kind: 'keepRunning',
+      freight: [],
+      values: { value: setNameIn(facts, freight) },
+    };
+  }
   return {
     kind: ['upstream', 'soak'].includes(requirement.kind)
       ? 'passUpstream'

@@ -14,7 +14,7 @@ export const ACTIONS = {
     'Pause automation in the previous stage until a version qualifies, or shorten the soak time.',
   keep: 'Keep {{freight}} by promoting it to {{stage}}{{obstacle}}.',
   keepRunning:
-    'To keep {{value}}, create a version for it, and promote that to {{stage}}.',
+    'To keep {{value}} in {{stage}}, create a version for it, and promote that.',
   passUpstream:
     'To promote {{freight}} to {{stage}}, first promote it through the upstream stages, or ask a user with the permission promotions.freight.approve to skip them.',
   completeVersion:

@@ -75,6 +75,17 @@ describeEachDatabase('the end of a problem, with its SQL', databases => {
     expect(await health('True', 60)).toEqual([]);
   });
 
+  it('is not sent while nothing reports the health check', async () => {
+    const { health, knex, engine, id, advanceSeconds, settle, sent } =
+      await setUp();
+    await health('False');
+    await knex('conditions').where({ type: 'Healthy' }).delete();
+    await engine.reconcile(id);
+    advanceSeconds(120);
+    await settle();
+    expect(await sent()).toEqual([]);
+  });
+
   it('sends two alarms and two ends for a flapping check', async () => {
     const { health } = await setUp();
     const all = [];

@@ -223,7 +223,9 @@ function unreported(facts: StageFacts): Draft[] {
     ? [
         draft('healthUnknown', {
           freight: currentIds(facts),
-          cause: { message: `${type} has never been reported` },
+          cause: {
+            message: `${type} is a health check, but nothing reports it`,
+          },
           needs: 'nobody',
         }),
       ]

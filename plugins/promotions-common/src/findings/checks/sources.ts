@@ -40,7 +40,7 @@ export const checkManifests: Check = ({
     return [draft('sourceUnreadable', { cause: { message: broken.message } })];
   }
   // The stage still works, and the next promotion may create the file.
-  const message = desired.find(it => it.error && !it.outage)?.error;
+  const message = findReadError({ desired });
   return message
     ? [
         draft('sourceUnreadable', {
@@ -51,6 +51,10 @@ export const checkManifests: Check = ({
       ]
     : [];
 };
+
+export function findReadError({ desired }: Pick<StageFacts, 'desired'>) {
+  return desired.find(it => it.error && !it.outage)?.error;
+}
 
 /** Reports origins from which no version arrives, in the stages that take them first. */
 export const checkOrigins: Check = (facts, now) =>

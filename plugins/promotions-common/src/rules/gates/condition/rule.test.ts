@@ -80,6 +80,14 @@ describe('a condition gate', () => {
     );
   });
 
+  it.each(['ProbeFailed', 'NoSuchField'])(
+    'does not take %s for another status',
+    reason => {
+      const unread = { ...healthy('Unknown'), source: 'probe:catalog', reason };
+      expect(evaluate({ notEquals: 'False' }, [unread]).status).toBe('Unmet');
+    },
+  );
+
   it('is unmet if the condition was never reported', () => {
     expect(evaluate({ notEquals: 'False' }, [])).toMatchObject({
       status: 'Unmet',

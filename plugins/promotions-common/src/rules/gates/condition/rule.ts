@@ -2,7 +2,7 @@ import { Condition, ConditionGate } from '../../../model';
 import { own } from '../../../lib/own';
 import { parenthetical, formatRoundedDuration } from '../../../lib/sentences';
 import { toInstant, toMillis } from '../../../lib/time/instant';
-import { conditionAt, expiryOf } from '../../../model/conditionAt';
+import { conditionAt, EXPIRED, expiryOf } from '../../../model/conditionAt';
 import { nextStatusChange } from '../nextStatusChange';
 import { describeStatus, placeName } from './describeStatus';
 import { isAbout } from './isAbout';
@@ -159,6 +159,9 @@ function evaluateSubject(
   return heldFor(gate, condition, context);
 }
 
+/** The reasons with which a poll says that it has found no status. */
+const UNREAD = ['ProbeFailed', 'NoSuchField', 'NotFound', EXPIRED];
+
 /** Undefined if the comparisons are satisfied. */
 function comparisonFailure(
   gate: ConditionGate,
@@ -166,6 +169,13 @@ function comparisonFailure(
 ): Pick<GateResult, 'message' | 'details'> | undefined {
   const detail = parenthetical(condition.message ?? condition.reason);
   const summary = `${describeStatus(condition)}${detail}`;
+  const isUnread =
+    condition.status === 'Unknown' &&
+    condition.source.startsWith('probe:') &&
+    UNREAD.includes(condition.reason ?? '');
+  if (isUnread && gate.notEquals !== undefined) {
+    return { message: `${summary}. Its source must report a status.` };
+  }
   const isObvious =
     gate.type === 'Healthy' &&
     gate.equals === 'True' &&
