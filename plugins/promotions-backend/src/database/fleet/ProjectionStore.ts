@@ -78,6 +78,7 @@ export class ProjectionStore {
           'p.revision',
           'p.state',
           'p.entity',
+          'p.updated_at',
           'r.content',
         ),
     );
@@ -87,6 +88,7 @@ export class ProjectionStore {
       state,
       entityRef: row.entity_ref,
       entity: fromJson(row.entity),
+      updatedAt: new Date(Number(row.updated_at)),
       stored: fromOptionalJson(row.content),
     }));
   }

@@ -75,6 +75,8 @@ export interface Projected {
 export interface RowSource
   extends Pick<PipelineSummary, 'id' | 'entityRef' | 'revision' | 'state'> {
   entity: Partial<Entity>;
+  /** The time to evaluate at, so that a revision always yields the same row. */
+  updatedAt: Date;
   /** The row that is stored for this revision. */
   stored?: FleetPipeline;
 }

@@ -100,12 +100,12 @@ export async function buildRows(
 ): Promise<Projected[]> {
   const store = new ProjectionStore(access.store.database);
   // Setup checks call other systems, and no row shows their results.
-  const load = (id: string) =>
+  const load = ({ id, updatedAt }: RowSource) =>
     queryPipeline({ ...access, setup: undefined }, id, async snapshot =>
       projectDocument(
         snapshot,
         await store.countNewer(id, listHeldFreight(snapshot)),
-        access.now(),
+        updatedAt,
       ),
     );
   const limit = pLimit(MAX_CONCURRENT_READS);
@@ -116,7 +116,7 @@ export async function buildRows(
       source.state === 'Archived' || (reusesStages && source.stored);
     return project(
       source,
-      isKnown ? source.stored : await load(source.id),
+      isKnown ? source.stored : await load(source),
       freezes,
     );
   };
