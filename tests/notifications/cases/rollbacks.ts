@@ -136,6 +136,18 @@ export const ROLLBACKS: Case[] = [
         ...rolledBack(['olga'], 'prod was rolled back to 1.0.0.'),
         kind: 'promotion-ended',
       },
+      {
+        kind: 'stage-failed',
+        to: ['ada', ...OWNERS],
+        title: '2.0.0 failed to deploy to prod.',
+        link: 'second promotion',
+        isResolved: true,
+      },
+      {
+        ...rolledBack(OWNERS, 'prod could not be rolled back from 2.0.0.'),
+        link: 'stage',
+        isResolved: true,
+      },
     ],
   },
   {

@@ -15,7 +15,13 @@ export interface Expected {
   /** The title, without the name of the pipeline. */
   title: string;
   /** The page that it opens, for the newest promotion or version. */
-  link: 'decision' | 'promotion' | 'previous promotion' | 'stage' | 'pipeline';
+  link:
+    | 'decision'
+    | 'promotion'
+    | 'previous promotion'
+    | 'second promotion'
+    | 'stage'
+    | 'pipeline';
   /** A part of the description. */
   says?: string;
   /** Whether it reports the end of the problem in its title. */

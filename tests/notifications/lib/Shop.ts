@@ -126,6 +126,7 @@ export class Shop {
     return {
       promotion: `/promotions/runs/${items[0]?.id}`,
       'previous promotion': `/promotions/runs/${items[1]?.id}`,
+      'second promotion': `/promotions/runs/${items.at(-2)?.id}`,
       decision: `/promotions/approvals?pipeline=${this.id}&stage=prod&freight=${this.freight}`,
       stage: `${tab}&stage=prod`,
       pipeline: tab,
