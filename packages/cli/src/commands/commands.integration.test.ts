@@ -220,21 +220,32 @@ describe('a release', () => {
 
     await release();
     expect(await cli.promotions('targets', 'dev')).toHaveLength(2);
+  });
 
-    // A release that the target has overridden is repeated, not joined.
+  it('is joined while it deploys, unless its version was overridden', async () => {
+    // Simulates the advice, which only a health check can cause.
+    const gateway = await cli.startGateway(async ({ path }, forward) => {
+      const response = await forward();
+      const body = String(response.body).replaceAll(
+        '"kind":"wait"',
+        '"kind":"removeOverride"',
+      );
+      return path.includes('/board') ? { ...response, body } : response;
+    });
     await cli.run(create('targets', '1.1.0'));
     await cli.run('promote targets dev 1.1.0');
     await until(async () =>
       (await cli.run('why targets dev')).stdout.includes('is deploying'),
     );
-    await cli.reportDeployment('targets', 'acme/shop:pinned');
-    await until(async () =>
-      (
-        await cli.run('why targets dev')
-      ).stdout.includes('remove what overrides'),
-    );
+    const { length } = await cli.promotions('targets', 'dev');
+
     await cli.run('promote targets dev 1.1.0');
-    expect(await cli.promotions('targets', 'dev')).toHaveLength(4);
+    expect(await cli.promotions('targets', 'dev')).toHaveLength(length);
+
+    await cli
+      .run(`promote targets dev 1.1.0 --url ${gateway.url}`)
+      .finally(() => gateway.stop());
+    expect(await cli.promotions('targets', 'dev')).toHaveLength(length + 1);
   });
 
   it('keeps running after Ctrl-C', async () => {

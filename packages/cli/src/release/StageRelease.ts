@@ -263,7 +263,7 @@ export class StageRelease {
     );
     const needsRepair =
       this.#failedRun(stage) ||
-      this.#isAdvised(stage, 'redeploy', 'restore') ||
+      this.#isAdvised(stage, 'redeploy', 'restore', 'removeOverride') ||
       driftedTargets(stage).length > 0 ||
       outsideChangeIn(stage)?.change.ineffective ||
       members.some(
