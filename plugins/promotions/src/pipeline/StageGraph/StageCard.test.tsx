@@ -446,8 +446,7 @@ describe('promotion', () => {
     });
     const api = apiWith({
       lastPromotion: failed,
-      // An older version must not distract from the failure.
-      suggestion: makeDecision('prod', 'loud-magpie'),
+      suggestion: makeDecision('prod', 'calm-fox'),
     });
     const steps = [
       makeStep(0, 'lint', 'http', { state: 'Failed' }),
@@ -476,7 +475,7 @@ describe('promotion', () => {
     expect(prod.getByTestId('promotion-status')).toHaveTextContent(
       /^6\.6\.0Promotion failed.* to prod failed: The branch is protected\./,
     );
-    expect(prod.queryByText(/6\.4\.9/)).toBeNull();
+    expect(prod.queryByText('Promote 6.6.0')).toBeNull();
     expect(prod.getByRole('link', { name: /^View log/ })).toHaveAttribute(
       'href',
       `/promotions/runs/${failed.id}`,

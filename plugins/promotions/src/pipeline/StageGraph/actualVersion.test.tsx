@@ -222,13 +222,13 @@ it('shows what git has before the first promotion, without targets', async () =>
   expect(upper).toHaveTextContent(/^5.0.0in gitNothing promoted yet.$/);
 });
 
-it('names the cause of an unknown desired state only in the panel', async () => {
-  const api = apiWith({ desired: desired({ error: 'git timed out.' }) });
+it('names the cause of an unknown desired state, and keeps the health', async () => {
+  const api = apiWith({ desired: desired({ error: 'app.yaml is missing.' }) });
   const panel = await openPanel(api, 'prod', { view: 'Status' });
-  expect(panel.getByText('Unknown. git timed out.')).toBeVisible();
+  expect(panel.getByText('Unknown. app.yaml is missing.')).toBeVisible();
   const prod = screen.getByTestId('stage-prod');
   expect(prod).toHaveTextContent(/6.5.1.*Healthy/);
-  expect(prod).not.toHaveTextContent(/git/);
+  expect(prod).toHaveTextContent('Manifests unreadable app.yaml is missing.');
 });
 
 it('raises no alarm while the targets catch up with a promotion', async () => {
