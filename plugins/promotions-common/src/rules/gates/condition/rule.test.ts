@@ -80,7 +80,7 @@ describe('a condition gate', () => {
     );
   });
 
-  it.each(['ProbeFailed', 'NoSuchField'])(
+  it.each(['ProbeFailed', 'NoSuchField', 'NotFound', 'Expired'])(
     'does not take %s for another status',
     reason => {
       const unread = { ...healthy('Unknown'), source: 'probe:catalog', reason };
@@ -271,7 +271,11 @@ describe('a condition gate', () => {
 
   describe('with an expiring condition', () => {
     const expiring = (status: string, options: Partial<Condition> = {}) =>
-      healthy(status, { expiresAt: minutesAgo(-5), ...options });
+      healthy(status, {
+        source: 'api:monitor',
+        expiresAt: minutesAgo(-5),
+        ...options,
+      });
     const expiry = NOW.getTime() + 5 * MINUTE;
 
     it('is met until the expiry, then Unknown', () => {
