@@ -659,7 +659,10 @@ describe('health', () => {
       { needs: 'nobody', summary: expect.stringContaining('never been') },
     ]);
     expect(findings({ healthy: ['Healthy'] })).toMatchObject([
-      { kind: 'healthUnknown', summary: expect.stringContaining('never') },
+      {
+        kind: 'healthUnknown',
+        summary: expect.stringContaining('nothing reports it'),
+      },
     ]);
   });
 

@@ -23,7 +23,7 @@ export const ACTIONS = {
     '{{verb}} the promotion of {{freight}} to {{stage}}, or abort it. No other can start until then.',
   awaitRunning:
     'Wait for the promotion of {{freight}} to {{stage}}, or abort it if it cannot succeed. No other can start until then.',
-  restoreStage: 'Undo that change, or abort and promote {{freight}} again.',
+  restoreStage: 'Revert that change, or abort and promote {{freight}} again.',
   restore: 'Restore {{freight}} by promoting it to {{stage}}{{obstacle}}.',
   redeploy:
     'Promote {{freight}} to {{stage}} again to recreate what was deleted{{obstacle}}.',

@@ -128,6 +128,9 @@ const settle = () => act(async () => jest.advanceTimersByTimeAsync(0));
 
 /** Presses the primary button, if there is one, and classifies the result. */
 async function pressPrimary(label: string) {
+  if (!screen.queryByTestId('situation-actions')) {
+    return 'not advised';
+  }
   const button = primaryButton();
   if (button?.textContent?.startsWith(label)) {
     fireEvent.click(button);
@@ -189,9 +192,13 @@ describe('a primary button', () => {
       const hasWayOut = ({ granted, requirement }: (typeof CASES)[number]) =>
         requirement.kind !== 'rejected' &&
         (granted.promote || (granted.override && label === 'Roll back'));
+      const otherwise = ({ requirement }: (typeof CASES)[number]) =>
+        requirement.kind === 'rejected' && label === 'Roll back'
+          ? 'not advised'
+          : 'reason';
       expect(outcomes).toEqual(
         Object.fromEntries(
-          CASES.map(it => [it.title, hasWayOut(it) ? 'action' : 'reason']),
+          CASES.map(it => [it.title, hasWayOut(it) ? 'action' : otherwise(it)]),
         ),
       );
     },
