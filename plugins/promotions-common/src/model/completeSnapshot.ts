@@ -1,6 +1,6 @@
 import { PipelineSnapshot } from './snapshot';
 
-/** What a released function assumes for each fact that its caller omits. */
+/** Defaults for the facts that the caller of a released function omits. */
 const DEFAULTS = {
   activeSteps: [],
   asking: [],

@@ -66,7 +66,7 @@ export const NOTIFICATION_KINDS = [
 
 export type NotificationKind = (typeof NOTIFICATION_KINDS)[number];
 
-/** What ends a problem. The users who were notified of it are then notified again. */
+/** The event that ends a problem. The users who were notified of it are then notified again. */
 export type ProblemEnd =
   | 'recovery'
   | 'probe'

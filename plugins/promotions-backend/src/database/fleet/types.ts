@@ -71,7 +71,7 @@ export interface Projected {
   };
 }
 
-/** What a row needs besides the stages, which a pipeline without a valid document lacks. */
+/** The fields of a row that exist even if the pipeline has no valid document. */
 export interface RowSource
   extends Pick<PipelineSummary, 'id' | 'entityRef' | 'revision' | 'state'> {
   entity: Partial<Entity>;

@@ -8,7 +8,7 @@ export interface Alarm {
   pipelineId: string;
   /** Empty if the problem belongs to no stage. */
   stage: string;
-  /** What ends the problem. */
+  /** The event that ends the problem. */
   end: string;
   audience: string;
   at: string;

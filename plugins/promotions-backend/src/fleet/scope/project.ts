@@ -24,7 +24,6 @@ import {
 import { Environments } from '../../outbound/environments/Environments';
 import { partOfRefs } from '../../permissions/CallerRelations';
 import { ownersOf } from '../../permissions/resources';
-
 import {
   FleetPipeline,
   FleetStage,
@@ -162,7 +161,6 @@ function projectStage(
   const named = (ids: string[]) =>
     source.freight
       .filter(({ id }) => ids.includes(id))
-
       .map(item => ({ freight: item.id, version: freightVersion(item) }));
   const facts = stageFacts(source, stage);
   // A pass changes the pipeline when time alone changes a finding.
@@ -233,7 +231,6 @@ function projectStage(
             .map(({ id, origin }) => ({ origin, newer: ranks.get(id) ?? 0 })),
         },
       }),
-
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
     waiting: named(waiting),
