@@ -522,6 +522,19 @@ describeSqlite('an incident', databases => {
   );
 
   it(
+    'reports a stalled release while the next one waits for its merge',
+    story({ reviewed: [STAGE] }, async ({ team, world, happen }) => {
+      await happen('a version never becomes ready', 'a person merges');
+      await happen('another version is released');
+      await team.wait(16);
+      const { findings = [] } = await team.read(world);
+      expect(findings.map(({ kind }) => kind)).toEqual(
+        expect.arrayContaining(['stalled', 'waitingForMerge']),
+      );
+    }),
+  );
+
+  it(
     'says so if versions leave before they are verified',
     story(
       { automatic: [NEXT], verificationMs: MINUTE },

@@ -771,7 +771,7 @@ describe('advice follows the cause', () => {
   it("names a person's commit, and offers a rollback second", () => {
     const [{ actions }] = findings(because({ commits: ['4e1c0aa7d00d'] }));
     expect(actions.map(({ text }) => text)).toEqual([
-      'Revert commit 4e1c0aa7, which no promotion made. Then sync prod, unless it syncs automatically.',
+      'Revert commit 4e1c0aa7, which no promotion made. Then sync prod, unless it syncs automatically. If that has not helped, look for a second cause.',
       'Roll back prod to 1.0.0.',
     ]);
   });

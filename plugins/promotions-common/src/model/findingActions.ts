@@ -54,7 +54,7 @@ export const ACTIONS = {
   overrideMergeBlock:
     'If it cannot wait, ask {{who}} to override the requirement for {{freight}} in {{stage}}.',
   revertCommit:
-    'Revert commit {{commits}}, which no promotion made. Then sync {{stage}}, unless it syncs automatically.',
+    'Revert commit {{commits}}, which no promotion made. Then sync {{stage}}, unless it syncs automatically. If that has not helped, look for a second cause.',
   removeOverride:
     'If nobody changed the cluster, remove what overrides the version, such as another value or an .argocd-source file. Then promote {{freight}} to {{stage}} again.',
   investigate:

@@ -24,7 +24,9 @@ export async function findWayOut(team: Team, world: World) {
       return;
     }
     const name = `${kind} for ${first.kind}`;
-    if (!ACTIONS[kind]) {
+    // A source that names no resource hides a second cause behind the first.
+    const isDone = kind === 'revertCommit' && followed.includes(name);
+    if (!ACTIONS[kind] || isDone) {
       outcomes.expect(
         kind && (first.cause.message || !isProblem(first)),
         `a way out: ${name} names nothing`,
@@ -75,7 +77,7 @@ export async function checkClosure(team: Team) {
   const fix = await team.build('fixed');
   for (const world of worlds) {
     await team.request(world, fix, 'person');
-    await team.wait(1.1);
+    await team.wait(4);
     await resume(team, world);
   }
   await team.wait(35);

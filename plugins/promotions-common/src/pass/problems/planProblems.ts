@@ -59,8 +59,9 @@ export function planProblems<S extends PipelineSnapshot>(
     for (const stored of releases) {
       const progress = progressOf(snapshot, stored, earlier.runs, now);
       const release = { ...stored, progress };
-      // A running promotion is about to replace the version of a run.
-      const isReplaced = release.run && !releases[0].run;
+      // A running promotion is about to replace a run, unless it waits for a merge.
+      const isReplaced =
+        release.run && !releases[0].run && !releases[0].pullRequests.length;
       const results = [
         assessHealth(records, release, now.getTime()),
         isReplaced
