@@ -15,6 +15,7 @@ exports.up = async function up(knex) {
   });
   await knex.schema.alterTable('target_states', table => {
     table.bigInteger('unhealthy_since');
+    table.text('diagnosis').comment('JSON: details from the deployment tool');
   });
 };
 
@@ -25,4 +26,5 @@ exports.down = async function down(knex) {
   await knex.raw('alter table promotions drop column landing');
   await knex.raw('alter table verifications drop column left_with');
   await knex.raw('alter table target_states drop column unhealthy_since');
+  await knex.raw('alter table target_states drop column diagnosis');
 };

@@ -42,6 +42,7 @@ export * from './model/expectedWait';
 export * from './model/findingActions';
 export * from './model/findingKinds';
 export { NOTIFICATION_KINDS, TONES } from './model/findingTraits';
+export { rolloutState } from './model/landing';
 export { isLiveRequest } from './model/request';
 export { targetHealth } from './model/targetHealth';
 export * from './pass';

@@ -50,3 +50,11 @@ export function aboutOtherVersion(
         diagnosis: { ...report.diagnosis, health },
       };
 }
+
+/** Keeps the details that apply. Returns undefined if none does. */
+export function pickSet<T extends object>(details: T) {
+  const entries = Object.entries(details).filter(([, value]) => value);
+  return entries.length > 0
+    ? (Object.fromEntries(entries) as { [K in keyof T]?: Exclude<T[K], false> })
+    : undefined;
+}

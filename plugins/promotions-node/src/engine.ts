@@ -19,11 +19,9 @@ export {
 } from './controllers/argocdResources';
 export * from './controllers/argocdState';
 export { condenseError } from './controllers/condenseError';
-export {
-  fluxAliases,
-  type FluxReading,
-  readFluxStatus,
-} from './controllers/flux';
+export { readFluxStatus } from './controllers/flux';
+export { fluxAliases, type FluxReading } from './controllers/fluxStatus';
+export * from './controllers/fluxCause';
 export * from './controllers/fluxReasons';
 export { isOutage } from './controllers/outage';
 export * from './createForgeModule';

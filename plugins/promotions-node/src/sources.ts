@@ -6,6 +6,7 @@ import {
   Origin,
   Stage,
   Target,
+  TargetReport,
 } from '@promotions/backstage-plugin-promotions-common';
 import { z } from 'zod';
 import { AttributeRevisions } from './attribution';
@@ -81,6 +82,8 @@ export interface SeenDeployment {
    * fails. The deployment then fails after the grace period.
    */
   applied?: boolean;
+  /** Details about the outcome. */
+  diagnosis?: TargetReport['diagnosis'];
   /**
    * Used instead of `revisions` if it is unclear which one failed. The first
    * that matches the freight which the stage is waiting for is reported.
@@ -172,7 +175,7 @@ export interface ConditionReport {
   };
   /**
    * The status is still being determined. The last result for the same version
-   * applies until it expires.
+   * applies until it expires. `False` confirms a last result that was `False`.
    */
   provisional?: boolean;
 }

@@ -5,8 +5,8 @@ import { Needs } from '../generate/Needs';
 import { branchOf, endsInProduction } from './branches';
 import { addObjects } from './deployingObject';
 import { otherRepositories } from './edits';
+import { describeFluxSettings } from './fluxSettings';
 import { lastSegment } from './imageValues';
-import { listAt, textAt } from './Manifests';
 import { Draft, PipelineStage, Request } from './model';
 import { addRepositories, pipelineDocument } from './pipeline';
 import { addProduction } from './production';
@@ -65,19 +65,8 @@ function stageNotes(stage: PipelineStage, { artifact, checkout }: Draft) {
   const { name, fields, controllers, branch } = stage;
   const [{ path, tag = '', chart, isInherited }] = fields;
   const revision = controllers.find(it => it.revision)?.revision ?? branch;
-  // Helm waits for the workloads of a HelmRelease.
-  const unchecked = controllers.filter(
-    ({ kind, manifest: { value } }) =>
-      kind === 'Kustomization' &&
-      textAt(value, 'spec', 'wait') !== 'true' &&
-      listAt(value, 'spec', 'healthChecks').length === 0 &&
-      !controllers.some(it => it.kind === 'HelmRelease'),
-  );
   return [
-    ...unchecked.map(
-      it =>
-        `Flux checks no workload of ${name}, so a failed rollout counts as ready. Set \`wait: true\` on the Kustomization ${it.name} in ${it.manifest.file}.`,
-    ),
+    ...describeFluxSettings(stage),
     isInherited &&
       `${name} inherits its version. The first promotion sets it in ${path}.`,
     ...otherRepositories(stage, artifact).map(

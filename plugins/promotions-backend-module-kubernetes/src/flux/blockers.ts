@@ -1,22 +1,43 @@
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  commitOf,
+  Landing,
+  mayBreakManifests,
+  sentence,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { describeFluxCause } from '@promotions/backstage-plugin-promotions-node/engine';
 import { describeMissing, IF_VERSION_CHANGED } from '../gitops/promoted';
 import { controllerText } from '../watch/objects';
-import { assertActive, Link } from './chain';
-import { retriesForever } from './helmRelease';
-import { artifactOf, currentCondition, DeployingKind } from './objects';
+import { Link } from './chain';
+import { retriesForever } from './attempts';
+import { ReconcileContext } from './context';
+import {
+  artifactOf,
+  currentCondition,
+  DeployingKind,
+  hasVariables,
+  isStalled,
+} from './objects';
 import { PromotedCheck, withOriginIn } from './promoted';
-import { currentReading, fluxState } from './state';
+import { currentReading, fluxState, withOwnership } from './state';
 
 /** Why a step cannot proceed. Undefined if it can. */
 export type Blocker =
-  | { action: 'wait' | 'retry' | 'fail'; message: string; pollMs?: number }
+  | {
+      action: 'wait' | 'retry' | 'fail';
+      message: string;
+      pollMs?: number;
+      rollout?: Rollout;
+      /** Whether the change is applied, and Flux will check its workloads again. */
+      isApplied?: boolean;
+    }
   | undefined;
+
+export type BlockedLink = NonNullable<Blocker> & { link: Link };
+
+type Rollout = NonNullable<Landing['rollout']>['state'];
 
 /** Each poll of an object that is behind searches the history of a repository. */
 const HISTORY_POLL_MS = 10_000;
-
-/** Reasons that a Kustomization sets only after it has applied its objects. */
-const AFTER_APPLY = ['PruneFailed', 'HealthCheckFailed'];
 
 /**
  * Checks a source that has handled the step's request. Flux retries it until it
@@ -55,122 +76,132 @@ export async function findSourceBlocker(
   return { action: 'retry', message: `It ${behind}`, pollMs: HISTORY_POLL_MS };
 }
 
+/** Flux ignores a suspended object, and only a person may resume it. */
+export function findSuspension({ label, object }: Link): Blocker {
+  const mode =
+    object.metadata.annotations?.['source.extensions.fluxcd.io/reconcile'];
+  return object.spec?.suspend || mode?.toLowerCase() === 'disabled'
+    ? {
+        action: 'wait',
+        rollout: 'blocked',
+        message: `${label} is suspended, and must be resumed.`,
+      }
+    : undefined;
+}
+
+/** Waits for the end of what Flux is doing. Its message names the revision and the timeout. */
+export function describeActivity({ object }: Link): NonNullable<Blocker> {
+  const { message = '' } =
+    object.status?.conditions?.find(it => it.type === 'Reconciling') ?? {};
+  const short = message.replace(/@sha\d+:([\da-f]{8})[\da-f]+/, '@$1');
+  return { action: 'wait', message: short && sentence(controllerText(short)) };
+}
+
+/** Waits while none of the revisions contains the promoted one. */
+export async function findLag(
+  revisions: Record<string, string | undefined>,
+  findMissing: PromotedCheck | undefined,
+): Promise<Blocker> {
+  const missing = await findMissing?.(...Object.values(revisions));
+  const { originRevision, revision = 'no revision' } = revisions;
+  return missing
+    ? {
+        action: 'wait',
+        message: `It ${describeMissing(originRevision ?? revision, missing)}`,
+        pollMs: HISTORY_POLL_MS,
+      }
+    : undefined;
+}
+
 /**
+ * Judges the status of a Kustomization or HelmRelease.
+ *
  * @param source - its direct source, if the stage may read it
- * @param isFetched - whether that is known to have the promoted revision
  */
 export async function findDeploymentBlocker(
   kind: DeployingKind,
   { label, object }: Link,
-  findMissing: PromotedCheck | undefined,
-  { source, isFetched }: { source?: Link; isFetched: boolean },
+  { findMissing, source }: { findMissing?: PromotedCheck; source?: Link },
+  context: ReconcileContext,
 ): Promise<Blocker> {
   const reading = currentReading(kind, object);
   if (!reading) {
     return { action: 'wait', message: '' };
   }
-  const { meaning, message, deployment } = reading;
-  const { applied = {}, deployed } = fluxState(kind, object);
-  const behind = async (
-    revisions: Record<string, string>,
-    check = findMissing,
-  ): Promise<Blocker> => {
-    const missing = await check?.(...Object.values(revisions));
-    const { originRevision, revision = 'no revision' } = revisions;
-    return missing
-      ? {
-          // A commit that leaves the artifact unchanged triggers no reconciliation.
-          action: meaning === 'succeeded' && originRevision ? 'retry' : 'wait',
-          message: `It ${describeMissing(originRevision ?? revision, missing)}`,
-          pollMs: HISTORY_POLL_MS,
-        }
-      : undefined;
-  };
+  const { meaning, unhealthy } = reading;
+  const {
+    applied = {},
+    deployed,
+    report,
+    isUntouched,
+  } = withOwnership(fluxState(kind, object), context);
   if (meaning === 'succeeded') {
-    return behind(applied);
+    const lag = await findLag(applied, findMissing);
+    // A commit that leaves the artifact unchanged triggers no reconciliation.
+    return lag && applied.originRevision ? { ...lag, action: 'retry' } : lag;
   }
+  const message = controllerText(describeFluxCause(reading));
+  if (meaning === 'misconfigured') {
+    return { ...failure(label, message), rollout: 'pending' };
+  }
+  const check = findMissing && withOriginIn(source, findMissing);
+  const mayRecover = kind === 'Kustomization' || retriesForever(object);
+  if (unhealthy && mayRecover && !(await findLag(applied, check))) {
+    return report.diagnosis?.shared
+      ? {
+          action: 'wait',
+          rollout: 'blocked',
+          message: report.message!,
+          isApplied: true,
+        }
+      : {
+          ...failure(label, describeFluxCause(unhealthy)),
+          rollout: 'failed',
+          isApplied: true,
+        };
+  }
+  const { notApplied, restored } = deployed?.diagnosis ?? {};
   const isFinal =
-    meaning === 'misconfigured' ||
-    currentCondition(object, 'Stalled')?.status === 'True';
-  if (isFinal) {
-    return failure(label, message);
-  }
-  if (
-    kind === 'HelmRelease' &&
-    meaning === 'failed' &&
-    retriesForever(object)
-  ) {
-    // The failure may be that of the release which the promotion replaces.
-    const { lastAttemptedRevision: revision = '' } = object.status ?? {};
-    return (
-      (await behind({ ...deployed?.revisions, revision })) ??
-      failure(label, message)
-    );
-  }
-  // Other failures of a HelmRelease are retried until it stalls.
-  if (kind === 'HelmRelease' || !['failed', 'unhealthy'].includes(meaning)) {
+    isStalled(object) || (meaning === 'failed' && (mayRecover || notApplied));
+  if (!isFinal) {
     // A Kustomization retries only at its `retryInterval`, which may be hours.
     const isIdle = kind === 'Kustomization' && meaning === 'transient';
+    return { action: isIdle ? 'retry' : 'wait', message };
+  }
+  if (
+    isUntouched &&
+    findMissing &&
+    !hasVariables(object) &&
+    !(await findLag(applied, findMissing))
+  ) {
+    // The promoted commit was ready before a later one failed.
+    return undefined;
+  }
+  // The failure may be that of the release which the promotion replaces.
+  const attempted = {
+    revision: object.status?.lastAttemptedRevision,
+    ...deployed?.revisions,
+  };
+  const lag = isStalled(object) ? undefined : await findLag(attempted, check);
+  if (lag) {
+    return lag;
+  }
+  if (notApplied && !mayBreakManifests(context.freight, reading.message)) {
     return {
-      action: isIdle ? 'retry' : 'wait',
-      message: controllerText(message),
+      action: 'retry',
+      rollout: 'blocked',
+      message: `${label} cannot apply its manifests: ${message}`,
     };
   }
-  if (deployment && findMissing && !(await behind(applied))) {
-    // The promoted commit was applied before a later one failed.
-    return undefined;
-  }
-  const attempted = deployment?.revisions ?? applied;
-  const check = findMissing && withOriginIn(source, findMissing);
-  // Flux can handle a request before its cache has the new artifact.
-  const mayBeEarlier = !isFetched || deployment;
-  return (
-    (mayBeEarlier && (await behind(attempted, check))) ||
-    failure(label, message)
-  );
-}
-
-/**
- * Checks the Kustomization that must apply the promoted commit to a
- * HelmRelease or a pinned source.
- */
-export async function findOwnerBlocker(
-  owner: Link,
-  source: Link | undefined,
-  findMissing: PromotedCheck,
-): Promise<Blocker> {
-  const {
-    meaning,
-    reason = '',
-    deployment,
-  } = currentReading('Kustomization', owner.object) ?? {};
-  const { status = {} } = owner.object;
-  const revisions = [
-    status.lastAppliedRevision,
-    status.lastAppliedOriginRevision,
-  ];
-  // The health of its other objects does not matter here. A rollback restores
-  // the last applied digest, so only a finished attempt proves anything by it.
-  const missing =
-    meaning === 'succeeded' || AFTER_APPLY.includes(reason)
-      ? await withOriginIn(source, findMissing)(
-          status.lastAttemptedRevision,
-          deployment?.revisions.originRevision,
-        )
-      : await findMissing(...revisions);
-  if (!missing) {
-    return undefined;
-  }
-  assertActive(owner);
-  return findDeploymentBlocker('Kustomization', owner, findMissing, {
-    source,
-    isFetched: false,
-  });
-}
-
-function failure(label: string, message: string | undefined): Blocker {
   return {
-    action: 'fail',
+    ...failure(label, message),
+    rollout: restored ? 'undone' : 'failed',
+  };
+}
+
+function failure(label: string, message: string | undefined) {
+  return {
+    action: 'fail' as const,
     message: `${label} failed: ${controllerText(message)}`,
   };
 }

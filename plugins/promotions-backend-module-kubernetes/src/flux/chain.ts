@@ -6,7 +6,7 @@ import {
 import { Cluster, ClusterError, Clusters } from '../cluster';
 import { findUnassigned, notFound } from '../watch/objects';
 import { ChainContext } from './context';
-import { FLUX_KINDS, FluxObject, Reference } from './objects';
+import { findOwner, FLUX_KINDS, FluxObject, Reference } from './objects';
 
 /** One object in the chain to reconcile. */
 export interface Link {
@@ -30,7 +30,7 @@ export async function chainOf(
 ): Promise<Link[]> {
   const { config } = context;
   const link = await read(clusters, context, config);
-  assertActive(link);
+
   const unassigned = findUnassigned(config.kind, link.object, context);
   if (unassigned) {
     throw unusable(unassigned);
@@ -38,9 +38,7 @@ export async function chainOf(
   const sources = config.source
     ? await sourcesOf([link], async (reference, consumer) => {
         try {
-          const source = await read(clusters, context, reference);
-          assertActive(source);
-          return source;
+          return await read(clusters, context, reference);
         } catch (error) {
           if (isTerminal(error)) {
             const message = `${(error as Error).message} It is the source of ${
@@ -101,22 +99,10 @@ async function sourcesOf(
 export async function readOwner(
   clusters: Clusters,
   context: ChainContext,
-  { metadata: { labels = {} } }: FluxObject,
+  object: FluxObject,
 ): Promise<Link | undefined> {
-  const name = labels['kustomize.toolkit.fluxcd.io/name'];
-  const namespace = labels['kustomize.toolkit.fluxcd.io/namespace'];
-  return name && namespace
-    ? read(clusters, context, { kind: 'Kustomization', namespace, name })
-    : undefined;
-}
-
-/** @throws a terminal error if Flux would ignore a request to reconcile it */
-export function assertActive({ label, object }: Link) {
-  const mode =
-    object.metadata.annotations?.['source.extensions.fluxcd.io/reconcile'];
-  if (object.spec?.suspend || mode?.toLowerCase() === 'disabled') {
-    throw unusable(`${label} is suspended. Resume it, and promote again.`);
-  }
+  const owner = findOwner(object);
+  return owner && read(clusters, context, { kind: 'Kustomization', ...owner });
 }
 
 export function ignoreTerminal(error: unknown): undefined {

@@ -1,10 +1,15 @@
 import {
+  OTHER_CHANGE,
+  targetHealth,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
   ConditionReport,
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
 import {
   aboutOtherVersion,
   fluxAliases,
+  pickSet,
   withSharedSystem,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
@@ -18,8 +23,14 @@ import {
   suspectedAt,
 } from '../watch/objects';
 import { Watches } from '../watch/Watches';
+import { ignoreTerminal } from './chain';
 import { FLUX_KINDS, fluxFields } from './objects';
-import { FluxState, fluxState, VERSION_IN_VALUES } from './state';
+import {
+  FluxState,
+  fluxState,
+  VERSION_IN_VALUES,
+  withOwnership,
+} from './state';
 
 const schema = z.strictObject({
   ...fluxFields,
@@ -34,12 +45,19 @@ const schema = z.strictObject({
       revisions: z.array(z.string()).optional(),
       reportAs: z.string().optional(),
       isMoved: z.boolean().optional(),
+      /** Helm's attempt, if it had failed when the step ended. */
+      attempt: z.string().optional(),
+      /** The version is in the `spec` of the Kustomization. */
+      hasParent: z.boolean().optional(),
     })
     .optional()
     .describe(
       'Set by steps: the condition is Unknown while another revision is deployed.',
     ),
 });
+
+const CHART_ONLY =
+  'The condition reports only the chart. Set its revisionFrom to the value that has the version, such as values.image.tag.';
 
 export type FluxConditionConfig = z.output<typeof schema>;
 
@@ -59,17 +77,56 @@ export function fluxCondition(watches: Watches) {
         kind,
         FLUX_KINDS[kind],
       );
-      const state = await watches.read(context, {
-        kind: FLUX_KINDS[kind],
-        stateOf: object => fluxState(kind, object),
-      });
-      const found = state ?? { report: notFound(kind, context.config) };
-      return context.config.promoted
-        ? checkReport(promotedReport(found, context.config))
-        : fluxReport(found, context.config);
+      const { config } = context;
+      const read = (place: object = {}) =>
+        watches.read(
+          { ...context, config: { ...config, ...place } },
+          {
+            kind: FLUX_KINDS[kind],
+            stateOf: object => fluxState(kind, object),
+          },
+        );
+      const own = (await read()) ?? { report: notFound(kind, config) };
+      const parent =
+        own.parent && (!config.promoted || config.promoted.hasParent)
+          ? await read(own.parent).catch(ignoreTerminal)
+          : undefined;
+      const state = withOwnership(afterParent(own, parent), context);
+      return config.promoted
+        ? checkReport(promotedReport(state, config))
+        : fluxReport(state, config);
     },
   });
   return withSharedSystem(clusterName, source);
+}
+
+/**
+ * A Kustomization and its parent start at the same time. Until the parent has
+ * applied a commit, a success may be that of the previous variables.
+ */
+export function afterParent(
+  own: FluxState,
+  parent: FluxState | undefined,
+): FluxState {
+  const { report, applied, source } = own;
+  const isAhead =
+    report.status === 'True' &&
+    parent &&
+    (parent.source ?? source) === source &&
+    (parent.checking ?? parent.applied?.revision) !== applied?.revision;
+  if (!isAhead) {
+    return own;
+  }
+  const message = `Waiting for its parent to apply ${applied?.revision}. ${parent.report.message}`;
+  return {
+    report: {
+      status: 'Unknown',
+      reason: 'AwaitingParent',
+      message,
+      diagnosis: { ...report.diagnosis, health: 'healthy' },
+      provisional: true,
+    },
+  };
 }
 
 export function fluxReport(
@@ -79,7 +136,19 @@ export function fluxReport(
   if (!deployed) {
     return report;
   }
-  const { phase, revisions, isOriginUnknown } = deployed;
+  const { phase, revisions, isOriginUnknown, applied } = deployed;
+  const chartOnly =
+    config.kind === 'HelmRelease' &&
+    config.revisionFrom === 'revision' &&
+    CHART_ONLY;
+  const details = pickSet({
+    applied,
+    diagnosis: pickSet({ ...deployed.diagnosis, chartOnly }),
+  });
+  const suspect = (suspects: string[]) => ({
+    ...report,
+    deployment: { ...suspectedAt(config, suspects), ...details },
+  });
   const fields = [config.revisionFrom].flat();
   const found = fields.flatMap(from => revisions[from] ?? []);
   const missing = fields.find(from => !revisions[from]);
@@ -94,17 +163,17 @@ export function fluxReport(
       found,
       Object.values(aliases ?? {}),
     ].flat();
-    return { ...report, deployment: suspectedAt(config, suspects) };
+    return suspect(suspects);
   }
   // A failure lists only the revisions that are not running yet.
   if (!missing || (phase === 'Failed' && found.length > 0)) {
     return {
       ...report,
-      deployment: { ...seenAt(config, phase, found), aliases },
+      deployment: { ...seenAt(config, phase, found), aliases, ...details },
     };
   }
   if (phase === 'Failed' && revisions.revision) {
-    return { ...report, deployment: suspectedAt(config, [revisions.revision]) };
+    return suspect([revisions.revision]);
   }
   return phase === 'Succeeded'
     ? aboutOtherVersion(
@@ -121,21 +190,30 @@ export function fluxReport(
 
 /**
  * Builds the report for a step's health check. The promoted revision was
- * applied, so a later deployment failure belongs to another revision and is not
- * reported.
+ * applied, so a failure to apply belongs to another revision and is not reported.
  */
 export function promotedReport(
-  { report, applied, isUntouched }: FluxState,
+  { report, applied, deployed, isUntouched, attempt }: FluxState,
   config: FluxConditionConfig,
 ): ConditionReport {
-  if (!applied) {
+  const { revisions: promoted = [], reportAs } = config.promoted ?? {};
+  const isUnhealthy = targetHealth(report) === 'unhealthy';
+  if (!applied || (report.provisional && !isUnhealthy)) {
     return report;
   }
-  const { revisions: promoted = [], reportAs } = config.promoted ?? {};
   const running = [config.revisionFrom]
     .flat()
     .flatMap(from => applied[from] ?? []);
   const isExact = promoted.every(revision => running.includes(revision));
+  if (isUnhealthy && attempt !== config.promoted?.attempt) {
+    // Helm has failed with other values. If those have a new version, its step reports that.
+    return isExact && promoted.length > 0
+      ? { ...report, reason: OTHER_CHANGE }
+      : report;
+  }
+  const revisions = reportAs ? [reportAs] : running;
+  // Another component's failure does not undo a deployment.
+  const hasFailed = isUnhealthy && deployed && !report.diagnosis?.shared;
   return {
     ...(isUntouched && promoted.length > 0
       ? {
@@ -146,7 +224,8 @@ export function promotedReport(
         }
       : report),
     deployment: {
-      ...seenAt(config, 'Succeeded', reportAs ? [reportAs] : running),
+      ...seenAt(config, hasFailed ? 'Failed' : 'Succeeded', revisions),
+      ...(hasFailed && { applied: true }),
       aliases: fluxAliases(applied.revision),
     },
     // A later commit may still contain the promoted one, which the backend checks.

@@ -3,7 +3,10 @@ import {
   freightMatchesRevision,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { HealthCheck } from '@promotions/backstage-plugin-promotions-node';
-import { fluxAliases } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  fluxAliases,
+  pickSet,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { blockingCheck } from '../gitops/healthCheck';
 import { ReconcileContext } from './context';
 import { FluxObject } from './objects';
@@ -23,7 +26,7 @@ export function healthCheckOf(
   context: ReconcileContext,
 ): HealthCheck | undefined {
   const { cluster, namespace, kind, name } = context.config;
-  const { applied = {} } = fluxState(kind, object);
+  const { applied = {}, attempt, report } = fluxState(kind, object);
   const isCommit =
     kind === 'Kustomization' && commitOf(applied.revision ?? '') !== undefined;
   const aliases = fluxAliases(applied.revision);
@@ -57,7 +60,13 @@ export function healthCheckOf(
     revisionFrom: isCommit ? ['revision'] : pinned,
     promoted: {
       revisions: pinned.map(key => applied[key]),
-      ...(pinned.length === 0 && found.inOwner && { reportAs: found.inOwner }),
+      ...pickSet({
+        attempt: report.status !== 'True' && attempt,
+        // A Kustomization has a revision of its own to report.
+        reportAs:
+          kind === 'HelmRelease' && pinned.length === 0 && found.inOwner,
+        hasParent: found.inObject && found.inOwner !== undefined,
+      }),
     },
   });
 }

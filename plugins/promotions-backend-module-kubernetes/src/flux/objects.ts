@@ -69,6 +69,13 @@ export interface FluxObject extends KubeObject {
     artifacts?: Array<{ name: string; copy?: Array<{ from: string }> }>;
     chartRef?: Reference;
     values?: unknown;
+    valuesFrom?: unknown[];
+    path?: string;
+    postBuild?: { substitute?: unknown; substituteFrom?: unknown[] };
+    images?: unknown[];
+    patches?: unknown[];
+    interval?: string;
+    retryInterval?: string;
     install?: HelmAction;
     upgrade?: HelmAction;
   };
@@ -77,6 +84,7 @@ export interface FluxObject extends KubeObject {
     conditions?: FluxCondition[];
     lastHandledReconcileAt?: string;
     lastAttemptedRevision?: string;
+    lastAttemptedRevisionDigest?: string;
     lastAppliedRevision?: string;
     lastAppliedOriginRevision?: string;
     artifact?: {
@@ -87,13 +95,12 @@ export interface FluxObject extends KubeObject {
     observedSourceArtifactRevision?: string;
     lastAttemptedConfigDigest?: string;
     lastAttemptedReleaseAction?: 'install' | 'upgrade';
-    failures?: number;
-    /** These two count only failures in which Helm stored a release. */
-    installFailures?: number;
-    upgradeFailures?: number;
+
     history?: Array<{
       chartVersion?: string;
       status?: string;
+      lastDeployed?: string;
+      firstReconciled?: string;
       configDigest?: string;
       testHooks?: Record<string, { phase?: string } | null>;
     }>;
@@ -125,4 +132,25 @@ export function artifactOf({ status }: FluxObject) {
     origin: metadata['org.opencontainers.image.revision'],
     originUrl: metadata['org.opencontainers.image.source'],
   };
+}
+
+export function isStalled(object: FluxObject): boolean {
+  return currentCondition(object, 'Stalled')?.status === 'True';
+}
+
+/** The Kustomization that applies an object, if there is one. */
+export function findOwner({ metadata: { labels = {} } }: FluxObject) {
+  const name = labels['kustomize.toolkit.fluxcd.io/name'];
+  const namespace = labels['kustomize.toolkit.fluxcd.io/namespace'];
+  return name && namespace ? { namespace, name } : undefined;
+}
+
+/** Whether it reads ConfigMaps or Secrets, whose changes Flux does not notice by default. */
+export function hasExternalValues({ spec = {} }: FluxObject): boolean {
+  return Boolean((spec.valuesFrom ?? spec.postBuild?.substituteFrom)?.length);
+}
+
+/** Whether the `spec` of a Kustomization can set a version. */
+export function hasVariables({ spec = {} }: FluxObject): boolean {
+  return Boolean(spec.postBuild ?? spec.images ?? spec.patches);
 }

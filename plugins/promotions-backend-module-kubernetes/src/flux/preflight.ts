@@ -1,5 +1,6 @@
 import { GIT_STEP } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Clusters } from '../cluster';
+import { findSuspension } from './blockers';
 import { chainOf, ignoreTerminal, Link, readOwner, readSources } from './chain';
 import { ChainContext } from './context';
 import { describeIgnoredEdit } from './gitChart';
@@ -24,6 +25,7 @@ export async function preflight(clusters: Clusters, context: ChainContext) {
   );
   const { kind, healthCheck } = context.config;
   const warning = [
+    ...chain.map(link => findSuspension(link)?.message),
     describeIgnoredEdit(chain, context),
     await describeUnreadableOwner(clusters, context, last),
   ]

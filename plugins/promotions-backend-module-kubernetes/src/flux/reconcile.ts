@@ -2,50 +2,26 @@ import {
   createStepRunner,
   StepResult,
 } from '@promotions/backstage-plugin-promotions-node';
-import { z } from 'zod';
 import { Clusters, retryWhileUnavailable } from '../cluster';
 import { describeRefusal } from '../gitops/preflight';
 import { needsObject } from '../watch/objects';
-import {
-  assertActive,
-  chainOf,
-  ignoreTerminal,
-  Link,
-  readOwner,
-  readSources,
-} from './chain';
+import { awaitObject } from './awaitObject';
+import { chainOf, Link, readSources } from './chain';
 import { reconcileConfig, ReconcileContext } from './context';
 import { healthCheckOf } from './healthCheck';
-import {
-  findDeploymentBlocker,
-  Blocker,
-  findOwnerBlocker,
-  findSourceBlocker,
-} from './blockers';
+import { BlockedLink, findSourceBlocker, findSuspension } from './blockers';
 import { findChartBlocker } from './gitChart';
+import { currentCondition, isStalled } from './objects';
+import { awaitOwner, isSetByOwner } from './owner';
 import { preflight } from './preflight';
-import { objectCheckOf, repositoryCheckOf, sourceCheckOf } from './promoted';
-import { request, retry } from './requests';
+import { Progress, progressSchema } from './progress';
+import { objectCheckOf, sourceCheckOf } from './promoted';
+import { reconcileInOrder } from './requests';
 import { fluxState } from './state';
 
 const POLL_MS = 2_000;
+const BLOCKED_POLL_MS = 10_000;
 
-const requests = z.object({
-  reconciled: z.array(z.string()).default([]),
-  requested: z.string().optional(),
-  retriedAt: z.string().optional(),
-});
-
-const output = z.object({
-  revision: z.string().optional().describe('Revision that Flux applied'),
-  ...requests.shape,
-  /** The requests to the sources of the Kustomization that applies the edited object. */
-  owner: requests.optional(),
-  /** The promoted commit, once a Kustomization has applied it to the HelmRelease. */
-  ownerCommit: z.string().optional(),
-});
-
-type Progress = z.output<typeof output>;
 type Result = StepResult<Progress>;
 
 export function fluxReconcile(clusters: Clusters) {
@@ -54,7 +30,7 @@ export function fluxReconcile(clusters: Clusters) {
     description:
       'Triggers reconciliation of a Flux Kustomization or HelmRelease.',
     writes: () => 'resources',
-    schema: { config: reconcileConfig, output },
+    schema: { config: reconcileConfig, output: progressSchema },
     defaults: { timeout: 30 * 60_000 },
     needs: place => needsObject(place),
     preflight: context => preflight(clusters, context).catch(describeRefusal),
@@ -63,64 +39,105 @@ export function fluxReconcile(clusters: Clusters) {
   });
 }
 
-/** Reconciles the sources, then the object. If the progress is lost, repeating a request is harmless. */
+/** Waits for the object's owner, for its sources, and then for the object. */
 async function reconcile(
   clusters: Clusters,
   context: ReconcileContext,
+  progress = progressSchema.parse(context.lastOutput ?? {}),
 ): Promise<Result> {
-  const { kind, revision, healthCheck } = context.config;
+  const { kind, source: fetches } = context.config;
   const chain = await chainOf(clusters, context);
-  const last = chain[chain.length - 1];
-  const progress = output.parse(context.lastOutput ?? {});
-  const sources =
-    kind === 'Kustomization' && !context.config.source
-      ? await readSources(clusters, context, last)
-      : chain.slice(0, -1);
-  const findMissing = objectCheckOf(last.object, sources, context);
+  const link = chain[chain.length - 1];
+  const sources = fetches
+    ? chain.slice(0, -1)
+    : await readSources(clusters, context, link);
+  const findMissing = objectCheckOf(link.object, sources, context);
   const source = sources.at(-1);
-  if (!findMissing && !progress.requested) {
-    const edited = kind === 'Kustomization' && source ? source : last;
-    const result = await awaitOwner(clusters, context, edited, progress);
-    if (result) {
-      return result;
+  progress.wasReady ??=
+    currentCondition(link.object, 'Ready')?.status === 'True';
+  const hasVariable = isSetByOwner(link.object, context);
+  if (
+    (!findMissing || hasVariable) &&
+    !progress.requested &&
+    !progress.ownerCommit
+  ) {
+    const edited =
+      kind === 'Kustomization' && !findMissing && source ? source : link;
+    const blocked = await awaitOwner(clusters, context, edited, progress);
+    if (blocked) {
+      return resultOf(blocked, progress);
+    }
+    if (progress.ownerCommit) {
+      // The objects may have been read just before their owner changed them.
+      return reconcile(clusters, context, progress);
     }
   }
   const blocked = await reconcileInOrder(
-    chain,
+    chain.slice(0, -1),
     context,
     progress,
-    async link => {
-      if (link === last) {
-        return findDeploymentBlocker(kind, link, findMissing, {
-          source,
-          isFetched: chain.length > 1,
-        });
+    async it => {
+      if (
+        it.kind === 'HelmChart' &&
+        isStalled(it.object) &&
+        !currentCondition(link.object, 'Ready')
+      ) {
+        // It still asks for the version that the promotion replaces.
+        return findSuspension(link) ?? { action: 'wait', message: '' };
       }
       const isOwnArtifact =
         kind === 'Kustomization' &&
-        link === source &&
-        link.kind === 'ExternalArtifact';
-      const check = isOwnArtifact ? findMissing : sourceCheckOf(link, context);
+        it === source &&
+        it.kind === 'ExternalArtifact';
+      const check = isOwnArtifact ? findMissing : sourceCheckOf(it, context);
       return (
-        (await findSourceBlocker(link, check)) ??
-        (link.kind === 'HelmChart'
-          ? findChartBlocker(chain, context)
-          : undefined)
+        (await findSourceBlocker(it, check)) ??
+        (it.kind === 'HelmChart' ? findChartBlocker(chain, context) : undefined)
       );
     },
   );
   if (blocked) {
-    return resultOf(...blocked, progress);
+    return resultOf(blocked, progress);
   }
-  const found = {
-    inObject: findMissing !== undefined,
-    // A Kustomization has a revision of its own to report.
-    inOwner: kind === 'HelmRelease' ? progress.ownerCommit : undefined,
-  };
-  const check = healthCheckOf(last.object, found, context);
+  const blocker = await awaitObject(
+    link,
+    { findMissing, source },
+    context,
+    progress,
+  );
+  const success = succeed(link, findMissing !== undefined, context, progress);
+  if (!blocker) {
+    return success;
+  }
+  // The health check follows a recovery, and the stage's rules judge a failure.
+  return blocker.isApplied && success.healthChecks && isLastStep(context)
+    ? {
+        ...success,
+        message: `${link.label} has applied the change, and is not ready.`,
+      }
+    : resultOf({ link, ...blocker }, progress);
+}
+
+function isLastStep({ stage, alias, target, task }: ReconcileContext): boolean {
+  return (
+    !task &&
+    stage.promotion.steps.findLast(it => it.target === target?.name)?.id ===
+      alias
+  );
+}
+
+/** @param inObject - whether the object's own revision was checked */
+function succeed(
+  { object, label }: Link,
+  inObject: boolean,
+  context: ReconcileContext,
+  { reconciled, ownerCommit: inOwner }: Progress,
+) {
+  const { kind, revision, healthCheck } = context.config;
+  const check = healthCheckOf(object, { inObject, inOwner }, context);
   const isUnchecked =
     revision !== false &&
-    (!check || (context.left?.length && !found.inObject && !found.inOwner));
+    (!check || (context.left?.length && !inObject && !inOwner));
   const notes = [
     isUnchecked && 'Its revision was not checked; set `revision` to check it.',
     !check &&
@@ -129,99 +146,38 @@ async function reconcile(
   ];
   return {
     status: 'Succeeded',
-    message: [`Reconciled ${last.label}.`, ...notes].filter(Boolean).join(' '),
+    message: [`Reconciled ${label}.`, ...notes].filter(Boolean).join(' '),
     output: {
-      revision: fluxState(kind, last.object).applied?.revision,
-      reconciled: progress.reconciled,
+      revision: fluxState(kind, object).applied?.revision,
+      reconciled: [...reconciled, label],
     },
     healthChecks: check && healthCheck !== false ? [check] : undefined,
-  };
-}
-
-/** Requests each object once the previous one is ready, and returns the first that is not. */
-async function reconcileInOrder(
-  links: Link[],
-  context: ReconcileContext,
-  progress: z.output<typeof requests>,
-  findBlocker: (link: Link) => Promise<Blocker>,
-): Promise<[Link, NonNullable<Blocker>] | undefined> {
-  for (const link of links) {
-    if (progress.reconciled.includes(link.label)) {
-      continue;
-    }
-    const blocker =
-      (await request(link, context, progress)) ?? (await findBlocker(link));
-    if (blocker?.action === 'retry') {
-      await retry(link, context, progress);
-    }
-    if (blocker) {
-      return [link, blocker];
-    }
-    progress.reconciled.push(link.label);
-  }
-  return undefined;
-}
-
-/**
- * A HelmRelease or a pinned source does not have the promoted commit, so the
- * step waits for the Kustomization that applies it.
- */
-async function awaitOwner(
-  clusters: Clusters,
-  context: ReconcileContext,
-  edited: Link,
-  progress: Progress,
-): Promise<Result | undefined> {
-  if (context.config.revision !== undefined || !context.left?.length) {
-    return undefined;
-  }
-  const owner = await readOwner(clusters, context, edited.object).catch(
-    ignoreTerminal,
-  );
-  const sources = owner ? await readSources(clusters, context, owner) : [];
-  const findMissing = repositoryCheckOf(sources, context);
-  if (!owner || !findMissing) {
-    return undefined;
-  }
-  const source = sources.at(-1);
-  const blocker = await findOwnerBlocker(owner, source, findMissing);
-  if (!blocker) {
-    // Without a revision to search, the check returns the promoted commit.
-    progress.ownerCommit = await findMissing();
-    return undefined;
-  }
-  if (!context.config.source || blocker.action === 'fail') {
-    return resultOf(owner, blocker, progress);
-  }
-  sources.forEach(assertActive);
-  progress.owner ??= { reconciled: [] };
-  // The Kustomization reacts to a new artifact by itself. Without write access, so do its sources.
-  const blocked = await reconcileInOrder(
-    sources,
-    context,
-    progress.owner,
-    link =>
-      findSourceBlocker(
-        link,
-        link === source ? findMissing : sourceCheckOf(link, context),
-      ),
-  ).catch(ignoreTerminal);
-  return blocked
-    ? resultOf(...blocked, progress)
-    : resultOf(owner, blocker, progress);
+  } satisfies Result;
 }
 
 function resultOf(
-  { label }: Link,
-  { action, message, pollMs = POLL_MS }: NonNullable<Blocker>,
+  { link, action, message, rollout, pollMs = POLL_MS }: BlockedLink,
   progress: Progress,
 ): Result {
-  return action === 'fail'
-    ? { status: 'Failed', terminal: true, message }
-    : {
-        status: 'Running',
-        message: `Waiting for Flux to reconcile ${label}. ${message}`.trim(),
-        output: progress,
-        retryAfterMs: pollMs,
-      };
+  if (action === 'fail') {
+    const output = { reconciled: progress.reconciled, rollout };
+    return { status: 'Failed', terminal: true, message, output };
+  }
+  // A poll that catches one of Flux's retries must not end and repeat the alarm.
+  const blockedBy = rollout === 'blocked' ? message : undefined;
+  const blocker = blockedBy ?? progress.blockedBy;
+  return {
+    status: 'Running',
+    message:
+      blocker ??
+      `Waiting for Flux to reconcile ${link.label}. ${message}`.trim(),
+    output: {
+      ...progress,
+      blockedBy,
+      rollout: blocker ? 'blocked' : rollout ?? 'pending',
+    },
+    // A repair can take days, so this pauses the default timeout.
+    ...(blocker && { waitingFor: 'window' }),
+    retryAfterMs: blockedBy ? BLOCKED_POLL_MS : pollMs,
+  };
 }

@@ -2,15 +2,23 @@ import { ready, released } from '../__testUtils__/controllers';
 import { appliedArtifact, latest } from '../__testUtils__/SimulatedFlux';
 import { fluxReport, promotedReport } from './condition';
 import { DeployingKind, FluxObject } from './objects';
-import { fluxState } from './state';
+import { fluxState, withOwnership } from './state';
 
 function read(
   kind: DeployingKind,
   object: Partial<FluxObject>,
   revisionFrom: string | string[] = 'revision',
 ) {
+  const pipeline = {
+    id: 'p',
+    name: 'shop',
+    entityRef: 'component:default/shop',
+  };
   return fluxReport(
-    fluxState(kind, { metadata: { name: 'shop', generation: 1 }, ...object }),
+    withOwnership(
+      fluxState(kind, { metadata: { name: 'shop', generation: 1 }, ...object }),
+      { pipeline },
+    ),
     { cluster: 'c', namespace: 'n', name: 'shop', kind, revisionFrom },
   );
 }
@@ -71,7 +79,7 @@ describe('a Kustomization', () => {
     [
       'applied a commit that is unhealthy',
       tried('b', 'False', 'HealthCheckFailed'),
-      'Unknown Failed b',
+      'False Failed b',
     ],
     ['has a new reason', tried('b', 'False', 'SomethingNew'), 'Unknown'],
     [
@@ -144,6 +152,28 @@ describe('a shared Kustomization', () => {
     generation: 1,
     annotations: { 'promotions.sharedWith': '*' },
   };
+
+  it.each([
+    ['shop', undefined],
+    ['shop-admin', true],
+  ])(
+    'takes the failure of %s for that of another component: %s',
+    (name, shared) => {
+      const failure = ready(
+        'False',
+        'HealthCheckFailed',
+        `timeout waiting for: [Deployment/apps/${name} status: 'InProgress']`,
+      );
+      const { diagnosis } = read('Kustomization', {
+        metadata,
+        ...tried('b', 'False', 'HealthCheckFailed', failure),
+      });
+      expect([diagnosis?.resources, diagnosis?.shared]).toEqual([
+        [`Deployment ${name}`],
+        shared,
+      ]);
+    },
+  );
 
   it('does not blame the running version for a failure', () => {
     const failure = (revision: string) =>
@@ -243,22 +273,31 @@ describe('the health check of a step that applied revision a', () => {
     ],
   };
 
-  it.each<[string, Partial<FluxObject>, string, string?]>([
-    ['it is ready', applied, 'True'],
+  const history = [
+    { lastReconciledStatus: 'HealthCheckFailed', metadata: { revision: 'b' } },
+  ];
+
+  it.each<[string, Partial<FluxObject>, string]>([
+    ['it is ready', applied, 'True Succeeded a'],
     [
       'it has lost its health',
       tried('a', 'False', 'HealthCheckFailed'),
-      'False',
+      'False Succeeded a',
     ],
     [
       'a later commit is unhealthy',
       tried('b', 'False', 'HealthCheckFailed'),
-      'Unknown',
+      'False Failed b about b',
+    ],
+    [
+      'Flux checks that again, with another commit',
+      tried('c', 'Unknown', 'Progressing', { history }),
+      'False Failed b about b',
     ],
     [
       'a later commit cannot be built',
       tried('b', 'False', 'BuildFailed'),
-      'True',
+      'True Succeeded a',
     ],
     [
       'that hides a failed health check',
@@ -268,12 +307,11 @@ describe('the health check of a step that applied revision a', () => {
     [
       'another commit runs',
       tried('b', 'True', 'ReconciliationSucceeded', later),
-      'True',
-      'b',
+      'True Succeeded b about b',
     ],
-  ])('when %s', (...[, object, status, other]) => {
+  ])('when %s', (_, object, expected) => {
     const kind = 'Kustomization';
-    const report = promotedReport(
+    const { status, deployment, about } = promotedReport(
       fluxState(kind, { metadata: { name: 'shop', generation: 1 }, ...object }),
       {
         cluster: 'c',
@@ -284,10 +322,12 @@ describe('the health check of a step that applied revision a', () => {
         promoted: { revisions: ['a'] },
       },
     );
-    expect(report).toMatchObject({
+    const words = [
       status,
-      deployment: { phase: 'Succeeded', revisions: [other ?? 'a'] },
-    });
-    expect(report.about).toEqual(other && [{ revision: other }]);
+      deployment?.phase,
+      deployment?.revisions,
+      about && `about ${about[0].revision}`,
+    ];
+    expect(words.join(' ').trim()).toBe(expected);
   });
 });

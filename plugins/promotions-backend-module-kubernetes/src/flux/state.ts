@@ -1,13 +1,30 @@
-import { OTHER_CHANGE } from '@promotions/backstage-plugin-promotions-common/engine';
-import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
-  Diagnosis,
+  OTHER_CHANGE,
+  targetHealth,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  ConditionReport,
+  SourceContext,
+} from '@promotions/backstage-plugin-promotions-node';
+import {
+  describeFluxCause,
   FluxMeaning,
   FluxReading,
+  HELM_CHECKS_ONCE,
+  listUnready,
+  namesOwnResource,
+  pickSet,
   readFluxStatus,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { controllerText, sharedWith } from '../watch/objects';
-import { currentCondition, DeployingKind, FluxObject } from './objects';
+import { identifyAttempt, isReconciling } from './attempts';
+import {
+  currentCondition,
+  DeployingKind,
+  findOwner,
+  FluxObject,
+  hasVariables,
+} from './objects';
 
 /** Other values may be secrets, and are neither cached nor reported. */
 export const VERSION_IN_VALUES = /^values\.([\w-]+\.)*(tag|version|digest)$/;
@@ -17,24 +34,32 @@ export interface FluxState {
   report: ConditionReport;
   /** Its revisions are keyed by the values of `revisionFrom`. */
   deployed?: FluxReading['deployment'];
-  /** The revisions that were last applied in full, where Flux records them. */
+  /** The revisions whose manifests are in the cluster, ready or not. */
   applied?: Record<string, string>;
+  /** The revision that a Kustomization has applied, while it waits for the workloads. */
+  checking?: string;
   /** A later revision failed before it changed anything of a healthy one. */
   isUntouched?: boolean;
   /** It also deploys other components, which can cause its failures. */
   isShared?: boolean;
+  /** See `identifyAttempt`. */
+  attempt?: string;
+  /** The kind, namespace and name of the source of a Kustomization. */
+  source?: string;
+  /** The Kustomization that sets the variables of this one. */
+  parent?: { namespace: string; name: string };
 }
 
 /** Other outcomes say nothing about the running workload. */
-const HEALTH: Partial<Record<FluxMeaning, string>> = {
+const STATUS: Partial<Record<FluxMeaning, string>> = {
   succeeded: 'True',
   unhealthy: 'False',
 };
 
-const SHARED_NOTE =
-  ' (it is shared, so this may be the workload of another component)';
+const BEFORE_BUILD = ['ArtifactFailed', 'BuildFailed'];
 
-const BEFORE_APPLY = ['ArtifactFailed', 'BuildFailed'];
+const SHARED_NOTE =
+  'It is shared, so this may be the workload of another component.';
 
 export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
   const label = `${kind} ${object.metadata.name}`;
@@ -67,44 +92,119 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       },
     };
   }
-  const { meaning, reason, message, deployment } = reading;
-  const deployed = deployment && {
-    ...deployment,
-    revisions: {
-      ...deployment.revisions,
-      ...(!(deployment.phase === 'Failed' && runsItsValues(object)) &&
-        Object.fromEntries(versionsIn(object.spec?.values, 'values'))),
-    },
-  };
-  const isShared = sharedWith(object).length > 0;
-  const health = HEALTH[meaning] ? undefined : attemptHealth(object, reason);
-  const unchecked = describeUnchecked(kind, object);
-  const shared = isShared && meaning === 'unhealthy';
-  const diagnosis = {
-    ...(health && { health }),
-    ...(unchecked && { unchecked }),
-    // Unlike the reason, this remains while the report is about another revision.
-    ...(shared && { shared }),
-  };
+  const { meaning, deployment, applied, unhealthy } = reading;
+  const values = Object.fromEntries(versionsIn(object.spec?.values, 'values'));
+  const { sourceRef } = object.spec ?? {};
   return {
-    report: {
-      status: HEALTH[meaning] ?? 'Unknown',
-      reason: shared ? OTHER_CHANGE : reason,
-      message: `${label}: ${controllerText(message)}${
-        shared ? SHARED_NOTE : ''
-      }`,
-      ...(Object.keys(diagnosis).length > 0 && { diagnosis }),
-      // Flux reconciles at each interval, which must not interrupt a period of health.
-      provisional: meaning === 'progressing' || meaning === 'transient',
+    report: reportOf(kind, object, reading),
+    deployed: deployment && {
+      ...deployment,
+      revisions: {
+        ...deployment.revisions,
+        ...(!(deployment.phase === 'Failed' && runsItsValues(object)) &&
+          values),
+      },
     },
-    deployed,
-    isShared,
-    applied:
-      meaning === 'succeeded' ? deployed?.revisions : lastApplied(object),
+    applied: applied && { ...applied, ...values },
+    checking: reading.isChecking
+      ? object.status?.lastAttemptedRevision
+      : undefined,
     isUntouched:
-      deployed?.phase === 'Failed' &&
-      BEFORE_APPLY.includes(reason) &&
-      (currentCondition(object, 'Healthy')?.status ?? 'True') === 'True',
+      meaning === 'failed' &&
+      deployment &&
+      !unhealthy &&
+      (BEFORE_BUILD.includes(reading.reason) ||
+        deployment.diagnosis?.notApplied),
+    isShared: sharedWith(object).length > 0,
+    attempt: identifyAttempt(object),
+    source:
+      sourceRef &&
+      [
+        sourceRef.kind,
+        sourceRef.namespace || object.metadata.namespace,
+        sourceRef.name,
+      ].join('/'),
+    parent: hasVariables(object) ? findOwner(object) : undefined,
+  };
+}
+
+function reportOf(
+  kind: DeployingKind,
+  object: FluxObject,
+  reading: FluxReading,
+): ConditionReport {
+  const { meaning, unhealthy, deployment, isChecking, lastChange } = reading;
+  // A check ends within seconds once the workloads are ready.
+  const isRechecking =
+    kind === 'Kustomization' && unhealthy && isReconciling(object);
+  const cause = isRechecking ? unhealthy : reading;
+  const resources = unhealthy ? listUnready(unhealthy) : [];
+  const status = STATUS[cause.meaning] ?? 'Unknown';
+  const health = (
+    [
+      unhealthy && 'unhealthy',
+      isChecking && 'notReady',
+      deployment?.diagnosis?.restored && 'healthy',
+    ] as const
+  ).find(Boolean);
+  const { interval, retryInterval = interval } = object.spec ?? {};
+  const next =
+    status === 'False' && retryInterval
+      ? ` Flux checks it every ${retryInterval}.`
+      : '';
+  return {
+    status,
+    reason: cause.reason,
+    message: `${kind} ${object.metadata.name}: ${controllerText(
+      describeFluxCause(cause),
+    )}${next}`,
+    diagnosis: pickSet({
+      health: status === 'Unknown' && health,
+      resources: resources.length > 0 && resources,
+      unchecked:
+        describeUnchecked(kind, object) ??
+        (kind === 'HelmRelease' && HELM_CHECKS_ONCE),
+    }),
+    lastChange,
+    // Flux reconciles at each interval, which must not interrupt a period of health.
+    provisional: meaning === 'progressing' || meaning === 'transient',
+  };
+}
+
+/** Marks the failure of a shared object that names no workload of the component. */
+export function withOwnership(
+  state: FluxState,
+  {
+    pipeline,
+    freight = [],
+  }: Pick<SourceContext<unknown>, 'pipeline' | 'freight'>,
+): FluxState {
+  const { report, deployed, isShared } = state;
+  const names = [
+    pipeline.entityRef,
+    ...freight.flatMap(it => it.artifacts).map(it => it.name),
+  ];
+  if (
+    !isShared ||
+    targetHealth(report) !== 'unhealthy' ||
+    namesOwnResource(report.diagnosis?.resources ?? [], names)
+  ) {
+    return state;
+  }
+  return {
+    ...state,
+    report: {
+      ...report,
+      reason: OTHER_CHANGE,
+      message: `${report.message} ${SHARED_NOTE}`,
+      // Unlike the reason, this remains while the report is about another revision.
+      diagnosis: { ...report.diagnosis, shared: true },
+      lastChange: undefined,
+    },
+    deployed: deployed && {
+      ...deployed,
+      diagnosis: { ...deployed.diagnosis, shared: true },
+    },
   };
 }
 
@@ -120,27 +220,6 @@ export function describeUnchecked(
   return isChecked
     ? undefined
     : `Flux checks no workload of ${kind} ${metadata.name}, so it is ready even if the pods crash. ${fix} its spec.`;
-}
-
-/** The health of a revision that Flux has applied, but not found ready. */
-function attemptHealth(
-  object: FluxObject,
-  reason: string,
-): Diagnosis['health'] {
-  if (reason === 'HealthCheckFailed') {
-    return 'unhealthy';
-  }
-  // Flux sets this while its health checks wait for the workloads.
-  const isChecking = currentCondition(object, 'Healthy')?.status === 'Unknown';
-  return isChecking ? 'notReady' : undefined;
-}
-
-function lastApplied({ status = {} }: FluxObject): FluxState['applied'] {
-  const { lastAppliedRevision: revision } = status;
-  const { lastAppliedOriginRevision: originRevision } = status;
-  return revision
-    ? { revision, ...(originRevision && { originRevision }) }
-    : undefined;
 }
 
 /** Undefined until Flux has reconciled the current `spec`. */

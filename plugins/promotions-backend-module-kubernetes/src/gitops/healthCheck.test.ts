@@ -409,7 +409,7 @@ describe('the diagnosis', () => {
 
   it.each([
     ['Unknown', 'Progressing', 'Unknown', notReady],
-    ['False', 'HealthCheckFailed', 'False', { health: 'unhealthy' }],
+    ['False', 'BuildFailed', 'False', { health: 'unhealthy' }],
     ['False', 'DependencyNotReady', 'True', undefined],
   ])(
     'of a Kustomization that is %s, %s',
@@ -423,6 +423,11 @@ describe('the diagnosis', () => {
           conditions: [
             ...conditions,
             { ...conditions[0], type: 'Healthy', status: healthy },
+            {
+              ...conditions[0],
+              type: 'Reconciling',
+              message: 'Running health checks for revision b',
+            },
           ],
           lastAppliedRevision: 'a',
           lastAttemptedRevision: 'b',

@@ -1,5 +1,6 @@
 import {
   findLanding,
+  findRolloutProblem,
   withLanding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import type { EngineSnapshot, PipelineAccess } from './changePipeline';
@@ -12,10 +13,13 @@ export async function withLandings(
   let next = snapshot;
   for (const promotion of snapshot.promotions) {
     const { id, phase, landing } = promotion;
+    const active =
+      snapshot.activeSteps?.filter(({ work }) => work.id === id) ?? [];
     const mayChange =
       phase === 'Running' &&
-      landing?.state !== 'landed' &&
-      snapshot.activeSteps?.some(({ work }) => work.id === id);
+      active.length > 0 &&
+      (landing?.state !== 'landed' ||
+        landing.rollout?.message !== findRolloutProblem(active)?.message);
     const stored = mayChange && (await store.getPromotion(id));
     if (stored) {
       const { steps } = stored.plan.stage.promotion;

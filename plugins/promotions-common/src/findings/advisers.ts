@@ -1,6 +1,6 @@
 import { MIN_ALERT_DELAY_MS } from '../execution/releases';
 import { toMillis } from '../lib/time/instant';
-import { ActionKind, FindingKind } from '../model';
+import { ActionKind, ACTIONS, FindingKind } from '../model';
 import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { stallOf } from '../model/problem';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
@@ -184,7 +184,10 @@ function checkOf({ promotionId, runId }: Draft, facts: StageFacts) {
   const work = [facts.promotion, ...facts.queue, ...facts.runs].find(
     it => it?.id === (runId ?? promotionId),
   );
-  return stallOf(work?.problem)?.check ?? 'checkRollout';
+  const { check, advice } = stallOf(work?.problem) ?? {};
+  return (
+    check ?? (advice === ACTIONS.fixBlocker ? 'fixBlocker' : 'checkRollout')
+  );
 }
 
 function isRollbackRequest({ promotionId }: Draft, { queue }: StageFacts) {

@@ -1,6 +1,8 @@
+import { runningOn } from '../execution/lifecycle';
 import { listReleases } from '../execution/releases';
 import { sentence } from '../lib/sentences';
 import { FINDINGS } from '../model/findingKinds';
+import { setNameIn } from '../versions';
 import { Draft } from './Draft';
 import { StageFacts } from './stageFacts';
 import { describeFutileRollback, findSuspects, Suspect } from './suspects';
@@ -32,7 +34,11 @@ export function withEvidence(finding: Draft, facts: StageFacts): Draft {
   const commit = suspects.find(it => it.kind === 'commit');
   // The message of a condition names a commit that was deployed after the version.
   const isNamed = facts.health.some(it => it.diagnosis?.commits);
-  const evidence = [futile ?? older?.evidence, !isNamed && commit?.evidence];
+  const evidence = [
+    failure !== 'health' && describeRestored(finding, facts),
+    futile ?? older?.evidence,
+    !isNamed && commit?.evidence,
+  ];
   const message = [cause.message && sentence(cause.message), ...evidence];
   return {
     ...finding,
@@ -44,4 +50,16 @@ export function withEvidence(finding: Draft, facts: StageFacts): Draft {
       }),
     },
   };
+}
+
+/** Names the version that the deployment tool has restored by itself. */
+function describeRestored({ kind }: Draft, facts: StageFacts) {
+  const { state } =
+    facts.targets.find(it => it.state?.diagnosis?.restored) ?? {};
+  const id = (state && runningOn(state)) ?? facts.rollback?.freight;
+  const name = id ? setNameIn(facts, [id]) : 'the previous version';
+  const place = facts.targets.length > 1 ? ` in ${state?.target}` : '';
+  return (
+    (state || kind === 'deploymentUndone') && `Helm restored ${name}${place}.`
+  );
 }

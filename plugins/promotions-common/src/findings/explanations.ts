@@ -51,7 +51,7 @@ const EXPLANATIONS: Explanation[] = [
     when: precedesFailure,
   },
   {
-    by: ['notDeployed', 'failedPartway', 'rollbackFailed'],
+    by: ['notDeployed', 'failedPartway', 'deploymentUndone', 'rollbackFailed'],
     explains: ['healthUnknown'],
     when: precedesFailure,
   },

@@ -1,4 +1,5 @@
 import { hasPassed } from '../execution/lifecycle';
+import { hasRolloutFailed } from '../execution/steps/landing';
 import { ActionKind } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { currentIds, Draft } from './Draft';
@@ -98,6 +99,7 @@ export function afterPartialPromotion(
 ): Candidates {
   const isFailing =
     isDown(facts) ||
+    hasRolloutFailed(facts.lastInterrupted?.landing?.rollout) ||
     facts.targets.some(({ state }) => state?.phase === 'Failed');
   return (isFailing || facts.rollbackDueAt) &&
     blamesRelease(findSuspectsOf(finding, facts))

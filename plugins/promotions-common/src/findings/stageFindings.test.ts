@@ -220,6 +220,12 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'retry v3',
     'rollBack v2',
   ],
+  deploymentUndone: [
+    partway({ ...failed, landing: { rollout: { state: 'undone' } } }),
+    '3.0.0 failed in prod, and is still in git: HTTP 500. Helm restored 2.0.0.',
+    'rollBack v2',
+    'retry v3',
+  ],
   notDeployed: [
     {
       ...partway(failed),
@@ -378,7 +384,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   workloadsUnchecked: [
     health({ status: 'True', diagnosis: { unchecked: 'Set wait.' } }),
-    'A health check of prod ignores its workloads: Set wait.',
+    'Nothing watches the workloads of prod: Set wait.',
     'checkWorkloads',
   ],
   syncWindow: [

@@ -32,8 +32,8 @@ export interface Failure extends Pick<RollbackEvidence, 'cause' | 'since'> {
 
 export interface Suspect {
   /**
-   * `older`: it was there at the landing. `workload`: the source names only
-   * what is not ours. `change`: git or the cluster has another version.
+   * `older`: it was there at the landing. `workload`: the deployment tool
+   * is blocked, or names only what is not ours. `change`: git or the cluster has another version.
    */
   kind: 'older' | 'workload' | 'commit' | 'missing' | 'change' | 'version';
   /** One sentence. */
@@ -61,6 +61,12 @@ interface Inquiry extends Failure {
 /** Returns the suspects of a failure, best first, each with its evidence. */
 export function findSuspects(facts: StageFacts, failure: Failure): Suspect[] {
   const release = failure.release ?? findLatestRelease(facts);
+  const { state = '' } = release?.landing?.rollout ?? {};
+  if (failure.cause === 'promotion' && ['pending', 'blocked'].includes(state)) {
+    const evidence =
+      'The deployment tool was waiting for something other than the version.';
+    return [{ kind: 'workload', evidence }];
+  }
   const present = listHealthFailures(facts);
   const isOlder = (it: PresentFailure) => findAtLanding(release?.landing, it);
   // Beside an older failure, pods that are starting are no further failure.
@@ -256,9 +262,9 @@ function isMissing({ condition }: PresentFailure): boolean {
 
 /** Whether every workload that fails may belong to another component. */
 function isShared(failing: PresentFailure[]): boolean {
-  const isOthers = (it: PresentFailure) => it.condition?.diagnosis?.shared;
   return (
-    failing.some(isOthers) && failing.every(it => isOthers(it) || !it.isFalse)
+    failing.some(it => it.isShared) &&
+    failing.every(it => it.isShared || !it.isFalse)
   );
 }
 

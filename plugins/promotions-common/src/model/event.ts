@@ -23,6 +23,7 @@ export interface PendingEvent {
   imageMatch?: TargetReport['imageMatch'];
   /** Set if the phase is `Failed` although the revision was applied. */
   applied?: boolean;
+  diagnosis?: TargetReport['diagnosis'];
   url?: string;
   message?: string;
   /** Set by the backend: what the commit contains, unless a promotion recorded it. */

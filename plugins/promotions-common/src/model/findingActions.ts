@@ -66,7 +66,7 @@ export const ACTIONS = {
   fixHealthCheck:
     'Check the health source of {{stage}}, and that Promotions can read it.',
   checkWorkloads:
-    'Make the deployment tool wait for the workloads of {{stage}}.',
+    'Make the deployment tool wait for the workloads of {{stage}}, or add a health check for them.',
   fixSource:
     'Fix the manifests of {{stage}}, or the path and the branch that lead to them.',
   fixOutage:
@@ -81,6 +81,7 @@ export const ACTIONS = {
     'Check that requirement. The request starts once it is met.',
   checkTargets:
     'Check that the deployment tool has synced the change, that the rollout is not stuck, and that its reports reach Backstage.',
+  fixBlocker: 'Fix that. The release then continues automatically.',
   checkRollout: 'Check the rollout and the health checks of {{stage}}.',
   checkWorker: "Ask an administrator to check the backend's log and queue.",
   checkStep: 'Check its log, and the system that it calls.',

@@ -69,6 +69,13 @@ export const FINDINGS = {
     actions: 'partway',
     failure: 'promotion',
   },
+  deploymentUndone: {
+    ...PARTWAY,
+    label: 'Promotion failed',
+    sentence: '{{freight}} failed in {{stage}}, and is still in git',
+    actions: 'partway',
+    failure: 'promotion',
+  },
   notDeployed: {
     ...PARTWAY,
     label: 'Promotion failed',
@@ -366,7 +373,7 @@ export const FINDINGS = {
   workloadsUnchecked: {
     ...NOTE,
     label: 'Workloads not checked',
-    sentence: 'A health check of {{stage}} ignores its workloads',
+    sentence: 'Nothing watches the workloads of {{stage}}',
     tone: 'neutral',
     actions: ['checkWorkloads'],
     group: 'doubt',

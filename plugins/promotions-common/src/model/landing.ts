@@ -22,6 +22,13 @@ export const healthFailureSchema = z.object({
 /** One thing that fails in a stage. */
 export type HealthFailure = z.infer<typeof healthFailureSchema>;
 
+/** What a step that waits for a deployment tool knows, in its output `rollout`. */
+export const rolloutState = z
+  .enum(['pending', 'blocked', 'running', 'failed', 'undone'])
+  .describe(
+    '`pending`: the tool has not applied the change. `blocked`: something other than the version must be fixed first. `undone`: it failed, and the tool restored what ran before.',
+  );
+
 export const landingSchema = z.object({
   state: z
     .enum(['possible', 'partial', 'landed'])
@@ -32,6 +39,12 @@ export const landingSchema = z.object({
   uncertain: flag
     .optional()
     .describe('Set while no step has reported that it changed a target.'),
+  rollout: z
+    .object({ state: rolloutState, message: text.optional() })
+    .optional()
+    .describe(
+      'Set if the wait for a deployment tool is blocked or has failed.',
+    ),
   failing: z
     .array(healthFailureSchema)
     .describe('What was already failing at that time.'),

@@ -44,6 +44,27 @@ export const targetReportFields = {
     .describe(
       'Set if the phase is `Failed` only because the applied revision is unhealthy: when that was first reported.',
     ),
+  diagnosis: z
+    .object({
+      notApplied: flag.describe(
+        'The manifests could not be built, or were refused.',
+      ),
+      shared: flag.describe(
+        'The failing workload may belong to another component.',
+      ),
+      restored: flag.describe(
+        'The deployment tool has restored what ran before a failure.',
+      ),
+      unchecked: text.describe(
+        'What a success does not prove, and how to change that.',
+      ),
+      chartOnly: text.describe(
+        'The revision names only a chart: how to report an image instead.',
+      ),
+    })
+    .partial()
+    .optional()
+    .describe('Details from the deployment tool.'),
   drift: flag.describe(
     'Whether the revision is unknown or was not promoted to this stage. With several origins, whether this is true for any of them.',
   ),

@@ -3,7 +3,7 @@ import {
   healthGracePeriod,
   targetStatesOf,
 } from '../execution/lifecycle';
-import { listReleases } from '../execution/releases';
+import { isBlockedReport, listReleases } from '../execution/releases';
 import { stageFacts } from '../findings/stageFacts';
 import { findSuspects } from '../findings/suspects';
 import { toInstant, toMillis } from '../lib/time/instant';
@@ -12,7 +12,8 @@ import { CompleteSnapshot, Stage, TargetReport, TargetState } from '../model';
 /**
  * Returns the states of a stage's targets as they count for a deployment. A
  * version that was applied and is unhealthy has not failed to deploy during the
- * grace period, or while the failure is older or another workload's.
+ * grace period, or while the failure is older or another workload's. Nor has
+ * one that something else keeps from being applied.
  */
 export function withoutDeferredFailures(
   snapshot: CompleteSnapshot,
@@ -23,7 +24,9 @@ export function withoutDeferredFailures(
   const defer = <Report extends TargetReport>(report: Report): Report => {
     const { unhealthySince: since, freight = '' } = report;
     if (!since) {
-      return report;
+      return isBlockedReport(snapshot, report)
+        ? { ...report, phase: 'Started' }
+        : report;
     }
     const facts = stageFacts(snapshot, stage);
     const release = listReleases(facts).find(

@@ -37,6 +37,7 @@ export function withLanding<S extends CompleteSnapshot>(
       ...(stored ?? { ...steps, failing: [] }),
       state: steps.state,
       uncertain: steps.uncertain,
+      rollout: steps.rollout,
     };
     return replaceLanding(snapshot, promotion.id, updated);
   }
@@ -132,7 +133,12 @@ function listFailing(
 ): HealthFailure[] {
   const release = findLatestRelease(facts);
   return listHealthFailures(facts).flatMap(present => {
-    const { isFalse, condition: _condition, ...failure } = present;
+    const {
+      isFalse,
+      condition: _condition,
+      isShared: _isShared,
+      ...failure
+    } = present;
     const beganWith = findInitialSuspect(facts, release, failure);
     // For a release whose pods never became ready, the grace period is enough.
     const delay =

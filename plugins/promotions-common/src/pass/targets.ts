@@ -29,7 +29,9 @@ export function planTargets(context: PassContext): PassChanges {
   const changes = noChanges();
   for (const place of placesOf(context.snapshot)) {
     const update =
-      resolveAgain(context, place) ?? unchangedArrival(context, place);
+      resolveAgain(context, place) ??
+      restoredArrival(context, place) ??
+      unchangedArrival(context, place);
     if (update) {
       const { stage, target } = place;
       const { state, message } = update;
@@ -214,4 +216,54 @@ function unchangedArrival(
     }
   }
   return undefined;
+}
+
+/** A deployment tool sends no event when git returns to the version that it has restored. */
+function restoredArrival(
+  { snapshot, now }: PassContext,
+  place: Place,
+): TargetUpdate | undefined {
+  const { stage, known } = place;
+  if (known?.phase !== 'Failed' || !known.diagnosis?.restored) {
+    return undefined;
+  }
+  const entry = snapshot.current.find(
+    ({ stage: name, freight, promotionId }) =>
+      name === stage.name &&
+      freight === (known.running ?? freight) &&
+      snapshot.promotions.some(
+        it =>
+          it.id === promotionId &&
+          it.rollback?.from.includes(known.freight ?? ''),
+      ),
+  );
+  if (!entry) {
+    return undefined;
+  }
+  const { freight, origin } = entry;
+  const { target, at, sender } = known;
+  const revision = versionIn(snapshot, freight);
+  const message = `${revision} was already restored in ${stage.name}/${target}.`;
+  const report = {
+    stage: stage.name,
+    target,
+    revision,
+    freight,
+    at,
+    sender,
+    message,
+  };
+  const state = withReport({
+    stage,
+    freight: snapshot.freight,
+    known,
+    origin,
+    report: {
+      ...report,
+      phase: 'Succeeded',
+      drift: false,
+      receivedAt: now.toISOString(),
+    },
+  });
+  return state && { state, message };
 }

@@ -41,7 +41,7 @@ describe('a Kustomization that has applied revision a', () => {
       'HealthCheckFailed',
       'context deadline exceeded',
       'unhealthy',
-      'failed Failed b',
+      'unhealthy Failed b',
     ],
     ['HealthCheckCanceled', '', 'transient', 'transient'],
     ['ArtifactFailed', 'artifact not found', 'transient', 'transient'],

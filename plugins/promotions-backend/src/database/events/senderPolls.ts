@@ -21,6 +21,7 @@ interface ReportedRow {
   image_match: TargetReport['imageMatch'] | null;
   expected_freight_id: string | null;
   unhealthy_since: Millis | null;
+  diagnosis: string | null;
 }
 
 /**
@@ -96,6 +97,7 @@ export async function readTargetReports(
       't.sender',
       't.image_match',
       't.unhealthy_since',
+      't.diagnosis',
       't.expected_freight_id',
     );
   const reported = new Map(rows.map(row => [Number(row.number), row]));
@@ -108,6 +110,7 @@ export async function readTargetReports(
         at: toIso(row.at),
         receivedAt: toIso(row.received_at),
         reports: fromOptionalJson(row.reports),
+        diagnosis: fromOptionalJson(row.diagnosis),
         sender: row.sender ?? undefined,
         imageMatch: row.image_match ?? undefined,
         unhealthySince: row.unhealthy_since

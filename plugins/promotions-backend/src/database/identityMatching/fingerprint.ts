@@ -83,7 +83,13 @@ export function marksOf(declared: DeclaredPipeline): Mark[] {
 function subscriptionMark({ uses, config }: Subscription): Mark {
   const address = config.url ?? config.repository;
   return typeof address === 'string'
-    ? mark('subscription', uses, normalize(address), config.paths, config.name)
+    ? mark(
+        'subscription',
+        uses,
+        normalize(address),
+        config.paths,
+        config.name ?? config.chart,
+      )
     : mark('subscription', uses, config);
 }
 

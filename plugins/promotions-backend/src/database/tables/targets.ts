@@ -18,6 +18,7 @@ export const targets = new Table<TargetState>({
     expected: text('expected_freight_id'),
     imageMatch: text('image_match'),
     unhealthySince: instant('unhealthy_since'),
+    diagnosis: json('diagnosis'),
     drift: flag('drift'),
     at: instant('at'),
     receivedAt: instant('received_at'),

@@ -58,6 +58,7 @@ export type LatestReport = Pick<
   | 'expected'
   | 'imageMatch'
   | 'unhealthySince'
+  | 'diagnosis'
 > & { sender?: string };
 
 /** The result of polling a sender's controller. */

@@ -25,7 +25,9 @@ export function watchLanding(work: Work, runners: Registry['steps']) {
       .map(({ index, output }) => [index, output?.isHookRunning ?? false]);
     const isNews =
       running.length > 0 && landing && (!landing.uncertain || waits.length > 0);
-    return isNews ? JSON.stringify([landing.state, waits]) : undefined;
+    return isNews
+      ? JSON.stringify([landing.state, landing.rollout, waits])
+      : undefined;
   };
   let reported = summarize();
   const isWaiting = () =>

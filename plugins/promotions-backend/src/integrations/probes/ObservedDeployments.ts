@@ -218,12 +218,19 @@ export class ObservedDeployments {
       }
       if (news) {
         const { sender, events, candidates, state } = news;
-        for (const { expected, imageMatch, applied, ...event } of events) {
+        for (const {
+          expected,
+          imageMatch,
+          applied,
+          diagnosis,
+          ...event
+        } of events) {
           const parsed = {
             ...parseEvent(event),
             expected,
             imageMatch,
             applied,
+            diagnosis,
           };
           await this.receiver.observe(sender, parsed, candidates);
         }
@@ -302,8 +309,8 @@ export class ObservedDeployments {
     ) {
       return undefined;
     }
-    const { phase, applied } = deployment;
-    const all = selected.map(it => ({ ...it, phase, applied }));
+    const { phase, applied, diagnosis } = deployment;
+    const all = selected.map(it => ({ ...it, phase, applied, diagnosis }));
     // Report the same state again if another replica has contradicted it since.
     const contrary = stored?.reports?.filter(
       report => !all.some(it => matches(it, report)),
@@ -368,7 +375,7 @@ function eventOf(
   { message = '', url }: ConditionReport,
   seen: Pick<
     SentEvent,
-    'revision' | 'phase' | 'expected' | 'imageMatch' | 'applied'
+    'revision' | 'phase' | 'expected' | 'imageMatch' | 'applied' | 'diagnosis'
   >,
   stored: LatestReport | undefined,
   queriedAt: Date,

@@ -95,11 +95,18 @@ export async function probeOnce(
   const toStore = (stored?: Condition) =>
     withTimelyCommits(condition, stored, outcome.report.lastChange?.at);
   if (outcome.report.provisional) {
-    await write(stored =>
-      (stored?.expiresAt ?? '') > condition.observedAt
+    const { status, observedAt, expiresAt } = condition;
+    await write(stored => {
+      if (status === 'False') {
+        // The stored result has the details of the failure.
+        return stored?.status === status
+          ? { ...stored, observedAt, expiresAt }
+          : toStore(stored);
+      }
+      return (stored?.expiresAt ?? '') > observedAt
         ? undefined
-        : toStore(stored),
-    );
+        : toStore(stored);
+    });
     return true;
   }
   // The effect of `False` depends on the stage's current freight.

@@ -291,6 +291,7 @@ function pendingEvent({ event, sender, receivedAt }: Arrival): PendingEvent {
     expected: event.expected,
     imageMatch: event.imageMatch,
     applied: event.applied,
+    diagnosis: event.diagnosis,
     url,
     message,
   };

@@ -7,7 +7,7 @@ import { LatestReport } from '../../database/Store';
 /** A target's deployment, as a poll or a watch returned it. */
 type Observation = Pick<
   PendingEvent,
-  'phase' | 'imageMatch' | 'expected' | 'applied'
+  'phase' | 'imageMatch' | 'expected' | 'applied' | 'diagnosis'
 > & {
   revision?: string;
   unhealthySince?: string;
@@ -56,9 +56,11 @@ export function matches(seen: Observation, report: Observation): boolean {
   const hasSameImages = seen.imageMatch
     ? seen.imageMatch === imageMatch
     : phase !== 'Succeeded' || imageMatch !== 'unconfirmed';
-  const isApplied = (it: Observation) => !!(it.applied || it.unhealthySince);
-  const hasSameCause =
-    phase !== 'Failed' || isApplied(seen) === isApplied(report);
+  const causeOf = ({ applied, unhealthySince, diagnosis }: Observation) =>
+    [applied || unhealthySince, diagnosis?.notApplied, diagnosis?.restored]
+      .map(Boolean)
+      .join();
+  const hasSameCause = phase !== 'Failed' || causeOf(seen) === causeOf(report);
   return (
     revision === seen.revision &&
     // Only the outcome matters: `Started` adds nothing for a reported revision.

@@ -14,6 +14,8 @@ export interface PresentFailure extends HealthFailure {
   /** Whether it is `False`, and not only slow or silent. */
   isFalse: boolean;
   condition?: Condition;
+  /** Whether the workload may belong to another component. */
+  isShared?: boolean;
 }
 
 /** Lists what fails in a stage now, by resource if the source names any. */
@@ -34,6 +36,7 @@ export function listHealthFailures({
           message,
           since: downSince ?? condition.lastTransitionAt,
           isFalse: state === 'unhealthy',
+          isShared: diagnosis?.shared,
           condition,
         }));
   });
@@ -46,6 +49,7 @@ export function listHealthFailures({
           message: state.message,
           since: state.unhealthySince,
           isFalse: true,
+          isShared: state.diagnosis?.shared,
         }
       : [],
   );

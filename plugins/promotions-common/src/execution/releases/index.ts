@@ -1,3 +1,4 @@
+export * from './blockers';
 export * from './healthFailures';
 export * from './releases';
 export * from './stageRecords';

@@ -1,5 +1,7 @@
+import { SYNC_STEPS } from '../../document/controllerSteps';
 import { GIT_STEP } from '../../document/gitSteps';
 import { Landing, Promotion, StepDefinition, StepRecord } from '../../model';
+import { rolloutState } from '../../model/landing';
 import { hasEnded, STEPS_THAT_WAIT_FOR_MERGE } from './phase';
 import { StepWrite, writesOf } from './writes';
 
@@ -16,7 +18,10 @@ type EffectsOf = (uses: string) =>
   | undefined;
 
 /** The part of a landing that follows from the steps. */
-export type LandedSteps = Pick<Landing, 'state' | 'at' | 'uncertain'>;
+export type LandedSteps = Pick<
+  Landing,
+  'state' | 'at' | 'uncertain' | 'rollout'
+>;
 
 const PUBLISHING = [GIT_STEP.push, ...STEPS_THAT_WAIT_FOR_MERGE];
 
@@ -41,12 +46,37 @@ export function findLanding(
     return undefined;
   }
   const isPublished = certain.some(it => it.branch || !remains(PUBLISHING));
+  const rollout = findRolloutProblem(steps);
   const state = isPublished ? 'landed' : 'possible';
   return {
     state: remains(STEPS_THAT_WAIT_FOR_MERGE) ? 'partial' : state,
     at,
     ...(certain.length === 0 && { uncertain: true }),
+    ...(rollout && { rollout }),
   };
+}
+
+/** Returns what the steps know about a rollout that is blocked or has failed. */
+export function findRolloutProblem(
+  steps: Array<Pick<StepRecord, 'uses' | 'state' | 'output' | 'message'>>,
+): Landing['rollout'] {
+  const problems = steps.flatMap(({ uses, state: phase, output, message }) => {
+    const { data: state } = rolloutState.safeParse(output?.rollout);
+    const isProblem =
+      phase === 'Running'
+        ? state === 'blocked'
+        : ['Failed', 'Errored'].includes(phase);
+    return state && isProblem && SYNC_STEPS.includes(uses)
+      ? { state, message }
+      : [];
+  });
+  // A failure on one target counts, whatever keeps the version from another.
+  return problems.find(hasRolloutFailed) ?? problems.at(0);
+}
+
+/** Whether the deployment tool has tried the version, without success. */
+export function hasRolloutFailed(rollout: Landing['rollout']): boolean {
+  return rollout?.state === 'failed' || rollout?.state === 'undone';
 }
 
 /**

@@ -86,8 +86,9 @@ export function findSuperseders(
   if (!onlyWaits || isRollbackPromotion(promotion)) {
     return [];
   }
+  // A step with a `rollout` has started nothing that an abort would stop.
   return promotion.problem ||
-    steps.every(it => WATCHING_STEPS.includes(it.uses))
+    steps.every(it => WATCHING_STEPS.includes(it.uses) || it.output?.rollout)
     ? ['rollback', 'user']
     : ['rollback'];
 }

@@ -60,8 +60,25 @@ export const checkUncheckedWorkloads: Check = facts => {
   return message ? [draft('workloadsUnchecked', { cause: { message } })] : [];
 };
 
-export function whyUnchecked({ health }: StageFacts): string | undefined {
-  return health.map(it => it.diagnosis?.unchecked).find(Boolean);
+/** Another health check of the same target makes up for one that ignores the workloads. */
+export function whyUnchecked({
+  health,
+  targets,
+}: StageFacts): string | undefined {
+  const isChecked = (name?: string) =>
+    health.some(
+      ({ target = name, diagnosis, source }) =>
+        target === (name ?? target) &&
+        !diagnosis?.unchecked &&
+        !source.startsWith('step:'),
+    );
+  return [
+    ...health,
+    ...targets.flatMap(({ state }) =>
+      state?.phase === 'Succeeded' ? state : [],
+    ),
+  ].find(it => it.diagnosis?.unchecked && !isChecked(it.target))?.diagnosis
+    ?.unchecked;
 }
 
 /** Joins the findings of one kind. The first to need a person describes them. */

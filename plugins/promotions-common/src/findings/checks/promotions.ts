@@ -1,4 +1,5 @@
 import { failureCause } from '../../execution/steps/cause';
+import { hasRolloutFailed } from '../../execution/steps/landing';
 import { supersededBy } from '../../execution/steps/superseding';
 import { ENGINE_ACTOR, FindingKind, Promotion } from '../../model';
 import { targetHealth } from '../../model/targetHealth';
@@ -101,6 +102,12 @@ function kindOf(
   if (!isPartway) {
     return 'promotionFailed';
   }
+  if (
+    promotion.landing?.rollout?.state === 'undone' &&
+    facts.targets.length < 2
+  ) {
+    return 'deploymentUndone';
+  }
   return hasReachedNoTarget(facts, promotion) ? 'notDeployed' : 'failedPartway';
 }
 
@@ -180,8 +187,14 @@ export function isDeployedLate(facts: StageFacts): boolean {
 }
 
 /** Whether git has the version, and every target still reports the earlier one. */
-function hasReachedNoTarget(facts: StageFacts, { freight }: Promotion) {
+function hasReachedNoTarget(
+  facts: StageFacts,
+  { freight, landing }: Promotion,
+) {
   const { targets, desired = [] } = facts;
+  if (hasRolloutFailed(landing?.rollout)) {
+    return false;
+  }
   const earlier = currentIds(facts).filter(id => !freight.includes(id));
   return (
     desired.some(state => freight.every(id => state.freight.includes(id))) &&

@@ -1,5 +1,6 @@
 import { findExpectedWait } from '../../execution/lifecycle';
 import {
+  findBlocker,
   findLeftOpen,
   findRollout,
   listOpenReleases,
@@ -141,7 +142,7 @@ export const checkExpectedWaits: Check = facts =>
         !STEPS_THAT_WAIT_FOR_MERGE.includes(uses) &&
         (waitingFor !== 'person' || !hasOwnFinding),
     );
-    return wait
+    return wait && !findBlocker(facts, release)
       ? draft(wait.waitingFor === 'window' ? 'syncWindow' : 'waiting', {
           ...release.subject,
           cause: { message: wait.message },

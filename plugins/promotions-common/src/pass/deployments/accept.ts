@@ -65,6 +65,7 @@ export function acceptDeployment(options: {
       phase: event.phase,
       expected: event.expected,
       ...(event.imageMatch && { imageMatch: event.imageMatch }),
+      ...(event.diagnosis && { diagnosis: event.diagnosis }),
       ...(event.applied &&
         event.phase === 'Failed' && {
           unhealthySince: options.now.toISOString(),

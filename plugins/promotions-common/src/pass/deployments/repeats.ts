@@ -66,6 +66,7 @@ export function hasSameStatus(a: TargetState, b: TargetState): boolean {
         it.expected,
         it.imageMatch,
         it.unhealthySince !== undefined,
+        it.diagnosis,
       ]),
     );
   return statusOf(a) === statusOf(b);

@@ -13,6 +13,7 @@ import {
   TargetState,
 } from '../../model';
 import { formatList } from '../../lib/sentences';
+import { withEarlierChecks } from './earlierChecks';
 import {
   freightOfUnknown,
   isPromotedTo,
@@ -61,6 +62,8 @@ export function resolveReport(
   reading?: CommitReading,
 ): ResolvedReport {
   const { stage } = place;
+  const chartOnly =
+    isChartBesideImages(snapshot, raw) && raw.diagnosis?.chartOnly;
   const resolved = resolveRevision(snapshot, place, raw.revision, reading);
   const add = (
     before: TargetState | undefined,
@@ -74,7 +77,7 @@ export function resolveReport(
       known: before,
       origin: about?.origin,
       report: withExpectedVersion(snapshot, stage, before, {
-        ...raw,
+        ...withEarlierChecks(snapshot, raw, before, about?.id),
         freight: about?.id,
         drift,
         ...(value && { value }),
@@ -84,6 +87,7 @@ export function resolveReport(
     const { freight, also } = resolved;
     const hasDrifted = ({ id }: FreightWithStatus) =>
       !isPromotedTo(snapshot, stage, id) &&
+      !raw.diagnosis?.restored &&
       !awaitsRelease(snapshot, raw, previous, id);
     const others = also.reduce(
       (before, item) => add(before, item, hasDrifted(item)) ?? before,
@@ -99,6 +103,13 @@ export function resolveReport(
       freight: freight.id,
       drift,
       target: add(others, freight, drift),
+    };
+  }
+  if (chartOnly) {
+    return {
+      message: chartOnly,
+      drift: false,
+      target: add(previous, undefined, false),
     };
   }
   const creates =
@@ -127,6 +138,19 @@ export function resolveReport(
       resolved.kind === 'open' ? undefined : valueOf(resolved, raw),
     ),
   };
+}
+
+/** The version of a chart says nothing about a pipeline that releases only images. */
+function isChartBesideImages(
+  { freight }: PipelineSnapshot,
+  { diagnosis }: RawReport,
+) {
+  const artifacts = diagnosis?.chartOnly
+    ? freight.flatMap(it => it.artifacts)
+    : [];
+  return (
+    artifacts.length > 0 && artifacts.every(({ kind }) => kind === 'image')
+  );
 }
 
 /** Returns the value of the version fields, or the tag of a reported image. */

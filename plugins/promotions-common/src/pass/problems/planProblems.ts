@@ -1,4 +1,5 @@
 import {
+  findBlocker,
   listReleases,
   readStageRecords,
   StageRecords,
@@ -12,6 +13,7 @@ import {
   Stage,
   StageRun,
 } from '../../model';
+import { stallOf } from '../../model/problem';
 import { isOpen } from '../gates';
 import { Watched } from '../watched';
 import { findHealthLoss, isObservedSince } from './healthLoss';
@@ -66,7 +68,8 @@ export function planProblems<S extends PipelineSnapshot>(
         assessHealth(records, release, now.getTime()),
         isReplaced
           ? {}
-          : assessStall(snapshot, release, deadline, now.getTime()),
+          : assessBlocker(records, release, now) ??
+            assessStall(snapshot, release, deadline, now.getTime()),
       ];
       const [unhealthy, stall] = results.map(result => result.problem);
       const problem = unhealthy ? { ...unhealthy, stall } : stall;
@@ -168,6 +171,26 @@ function assessHealth(
       message: target ? `${target}: ${detail}` : detail,
     },
   };
+}
+
+/** A release that is known to be blocked does not wait for its deadline. */
+function assessBlocker(
+  records: StageRecords,
+  release: TrackedRelease,
+  now: Date,
+): Assessment | undefined {
+  const message = findBlocker(records, release);
+  const { since = now.toISOString() } = stallOf(release.problem) ?? {};
+  return message
+    ? {
+        problem: {
+          kind: 'stalled',
+          since,
+          message,
+          advice: ACTIONS.fixBlocker,
+        },
+      }
+    : undefined;
 }
 
 function assessStall(

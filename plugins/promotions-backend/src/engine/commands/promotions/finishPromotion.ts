@@ -3,16 +3,17 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  appendTimeline,
   authorizeTasks,
   ENGINE_ACTOR,
-  StoredDesiredState,
-  withWrittenStates,
+  findRolloutProblem,
   moveFreight,
-  appendTimeline,
+  StoredDesiredState,
   withHealthChecks,
   withLanding,
   withPromotionUpdates,
   withRedeployment,
+  withWrittenStates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   changePipeline,
@@ -53,6 +54,11 @@ export async function finishPromotion(
   const facts =
     stored &&
     withPinnedInputs(await readFacts(access.store, ofPromotion(stored)));
+  const interrupted =
+    phase !== 'Succeeded' && desiredState
+      ? await access.store.getPromotion(id)
+      : undefined;
+  const rollout = findRolloutProblem(interrupted?.steps ?? []);
   const finish = (snapshot: EngineSnapshot, now: Date) => {
     const at = now.toISOString();
     // Use the current record: an abort may have been requested while the steps
@@ -63,12 +69,14 @@ export async function finishPromotion(
       phase === 'Aborted' && latest?.abortRequestedBy === ENGINE_ACTOR;
     const message = isStopped ? latest.message : reason;
     // Steps that only watch a deployment report no change, but have released.
+    const watched =
+      phase === 'Succeeded' || rollout
+        ? { state: 'landed' as const, at: latest?.startedAt ?? at }
+        : undefined;
+    const landing = latest?.landing ?? watched;
     const landed =
-      phase === 'Succeeded' && latest && !latest.landing
-        ? withLanding(snapshot, latest, {
-            state: 'landed',
-            at: latest.startedAt ?? at,
-          })
+      latest && landing
+        ? withLanding(snapshot, latest, { ...landing, rollout })
         : snapshot;
     const pushed = withWrittenStates(landed, id, written);
     const repeated =

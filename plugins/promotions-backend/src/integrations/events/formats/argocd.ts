@@ -142,7 +142,7 @@ export function readArgoCd(
   }
   const { phase, applied } = deployment;
   return {
-    applied,
+    ...(applied && { details: { applied } }),
     event: {
       ...place,
       id: idOf(event, phase),

@@ -1,8 +1,15 @@
 import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common';
 import {
+  describeFluxCause,
   fluxAliases,
   FluxMeaning,
   fluxMeaning,
+  HELM_CHECKS_ONCE,
+  isBeforeApply,
+  listUnready,
+  namesOwnResource,
+  pickSet,
+  readFluxCause,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { parseAs } from '../../../lib/http/parse';
@@ -37,7 +44,6 @@ const fluxEvent = z.looseObject({
 const CONTROLLER_PREFIX = /^(?!event\.)[a-z]+\.toolkit\.fluxcd\.io\//;
 const ANNOTATION_PREFIX = /^event\.toolkit\.fluxcd\.io\//;
 
-/** An event does not say whether its revision is new, so `unhealthy` is a failure too. */
 const PHASES: Partial<Record<FluxMeaning, DeploymentEvent['phase']>> = {
   succeeded: 'Succeeded',
   progressing: 'Started',
@@ -49,6 +55,14 @@ const PHASES: Partial<Record<FluxMeaning, DeploymentEvent['phase']>> = {
 export const AWAIT_TESTS = 'promotions.awaitTests';
 const BEFORE_TESTS = ['InstallSucceeded', 'UpgradeSucceeded'];
 const AFTER_TESTS = ['TestSucceeded', 'TestFailed'];
+
+/** Metadata with the version, for a HelmRelease that has it in its values. */
+const VERSION = 'promotions.version';
+const OWN_KEYS = ['revision', 'app-version', 'oci-digest'];
+const CHART_ONLY = `Flux's events name only the chart. Make promotions also write the version to the HelmRelease's annotation event.toolkit.fluxcd.io/${VERSION}, and release a new version.`;
+
+/** Flux polls workloads every five seconds, so a quicker run has waited for none. */
+const WITHOUT_WAIT = /^Reconciliation finished in ([\d.]+ms|[0-4](\.\d+)?s),/;
 
 /** Metadata of a polled failure whose commit only the notification names. */
 export const ORIGIN_UNKNOWN = 'promotions.originUnknown';
@@ -63,16 +77,32 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
   const event = parseAs(fluxEvent, body);
   const { involvedObject, severity, reason, timestamp } = event;
   const metadata = metadataOf(event.metadata ?? {});
-  const phase = phaseOf(event, awaitsTests(metadata));
-  if (!phase || !metadata.revision) {
+  const reported = phaseOf(event, awaitsTests(metadata));
+  if (!reported || !metadata.revision) {
     return { ignored: `Flux event ${reason} does not report a deployment.` };
   }
-  const { revisionFrom = 'revision', ...place } = resolveLocation(
+  const { revisionFrom, ...place } = resolveLocation(
     sender,
     involvedObject,
     metadata,
   );
-  const revision = revisionOf(metadata, revisionFrom);
+  const key = revisionFrom ?? (metadata[VERSION] ? VERSION : 'revision');
+  const revision = revisionOf(metadata, key);
+  // Unlike Flux's own keys, an annotation still names the version that failed.
+  const isUndone = reason === 'RollbackSucceeded' && !OWN_KEYS.includes(key);
+  const phase = isUndone ? 'Failed' : reported;
+  const cause = readFluxCause(event);
+  const diagnosis = pickSet({
+    notApplied: isBeforeApply(cause, metadata.revision),
+    shared:
+      cause.meaning === 'unhealthy' &&
+      'promotions.sharedWith' in metadata &&
+      !namesOwnResource(listUnready(cause), [place.entityRef ?? '']),
+    restored: reason === 'RollbackSucceeded',
+    unchecked: phase === 'Succeeded' && describeUnchecked(event),
+    chartOnly:
+      involvedObject.kind === 'HelmRelease' && key === 'revision' && CHART_ONLY,
+  });
   const aliases = fluxAliases(revision, metadata.originRevision);
   const hint =
     AFTER_TESTS.includes(reason) && !metadata[AWAIT_TESTS]
@@ -83,6 +113,7 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
     ...(metadata[ORIGIN_UNKNOWN] && {
       candidates: { phase, revisions: [], suspects: [revision] },
     }),
+    details: pickSet({ applied: cause.meaning === 'unhealthy', diagnosis }),
     event: {
       ...place,
       id: stableId(
@@ -93,9 +124,19 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
       at: timestamp,
       revision,
       phase,
-      message: sanitizeMessage(hint + event.message) || undefined,
+      message: sanitizeMessage(hint + describeFluxCause(cause)) || undefined,
     },
   };
+}
+
+function describeUnchecked({
+  involvedObject: { kind, name },
+  message,
+}: z.output<typeof fluxEvent>) {
+  return kind === 'HelmRelease'
+    ? HELM_CHECKS_ONCE
+    : WITHOUT_WAIT.test(message) &&
+        `Flux reported this version without waiting for a workload. Check that Kustomization ${name} has "wait: true".`;
 }
 
 /** @throws EventRefusedError if the value is not a boolean */

@@ -61,6 +61,7 @@ describe('a Flux event', () => {
       revision: `main@sha1:${COMMIT}`,
       phase: 'Succeeded',
       message: 'Reconciliation finished in 1.2s, next run in 10m0s',
+      diagnosis: { unchecked: expect.stringContaining('wait: true') },
     });
     expect(isEvent(event)).toBe(true);
   });

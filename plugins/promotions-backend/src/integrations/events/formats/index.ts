@@ -15,7 +15,7 @@ import { readFlux } from './flux';
 export type SentEvent = OperationTypes<
   typeof operations.receiveDeploymentEvent
 >['body'] &
-  Pick<PendingEvent, 'expected' | 'imageMatch' | 'applied'>;
+  Pick<PendingEvent, 'expected' | 'imageMatch' | 'applied' | 'diagnosis'>;
 
 export interface ReadEvent<TEvent> {
   event: TEvent;
@@ -23,8 +23,8 @@ export interface ReadEvent<TEvent> {
   candidates?: SeenRevisions;
   /** Set if the candidates almost always confirm the event's revision. */
   isLikely?: boolean;
-  /** See `PendingEvent`. No sender can set it in the event itself. */
-  applied?: boolean;
+  /** See `PendingEvent`. No sender can set them in the event itself. */
+  details?: Pick<PendingEvent, 'applied' | 'diagnosis'>;
 }
 
 /**
@@ -89,8 +89,8 @@ export function readFormat(
   }
   const event = parseEvent(read.event);
   event.entityRef &&= canonicalRef(event.entityRef, 'entityRef');
-  const { applied, ...rest } = read;
-  return { ...rest, event: { ...event, ...(applied && { applied }) } };
+  const { details, ...rest } = read;
+  return { ...rest, event: { ...event, ...details } };
 }
 
 /** @throws InputError naming the invalid field */

@@ -15,8 +15,11 @@ const reconciled = z.looseObject({
     labels: z.record(z.string(), z.string()).default({}),
     annotations: z.record(z.string(), z.string()).default({}),
     deletionTimestamp: z.string().optional(),
+    generation: z.number().optional(),
   }),
-  status: z.unknown().optional(),
+  status: z
+    .looseObject({ observedGeneration: z.number().optional() })
+    .optional(),
 });
 
 const KINDS = [
@@ -81,7 +84,14 @@ function eventsOf(
   if (!outcome || data.metadata.deletionTimestamp) {
     return [];
   }
-  const { name, namespace, uid, annotations } = data.metadata;
+  const { name, namespace, uid, annotations, generation = 0 } = data.metadata;
+  // An annotation can name the next version while the status is of the last one.
+  if (
+    outcome.reason.endsWith('Succeeded') &&
+    (data.status?.observedGeneration ?? generation) < generation
+  ) {
+    return [];
+  }
   const annotated = Object.entries(annotations).filter(([key]) =>
     key.startsWith(ANNOTATION_PREFIX),
   );

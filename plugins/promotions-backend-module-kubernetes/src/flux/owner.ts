@@ -1,0 +1,111 @@
+import { posix } from 'node:path';
+import { Clusters } from '../cluster';
+import { isReconciling } from './attempts';
+import {
+  BlockedLink,
+  describeActivity,
+  findDeploymentBlocker,
+  findLag,
+  findSourceBlocker,
+  findSuspension,
+} from './blockers';
+import { ignoreTerminal, Link, readOwner, readSources } from './chain';
+import { ChainContext, ReconcileContext } from './context';
+import { FluxObject, hasVariables } from './objects';
+import { Progress } from './progress';
+import {
+  PromotedCheck,
+  repositoryCheckOf,
+  sourceCheckOf,
+  withOriginIn,
+} from './promoted';
+import { reconcileInOrder } from './requests';
+import { currentReading } from './state';
+
+/** Whether the version may reach a Kustomization through its `spec`, instead of its files. */
+export function isSetByOwner(
+  object: FluxObject,
+  { declaredPushes }: ChainContext,
+): boolean {
+  const fields = (declaredPushes?.() ?? []).flatMap(it => it.fields);
+  const isOwn = ({ path }: { path: string }) =>
+    !posix.relative(`/${object.spec?.path ?? ''}`, `/${path}`).startsWith('..');
+  return hasVariables(object) && (fields.length === 0 || !fields.every(isOwn));
+}
+
+/**
+ * Waits until the Kustomization that applies the edited object has applied the
+ * promoted commit, and then sets `ownerCommit`.
+ */
+export async function awaitOwner(
+  clusters: Clusters,
+  context: ReconcileContext,
+  edited: Link,
+  progress: Progress,
+): Promise<BlockedLink | undefined> {
+  if (context.config.revision !== undefined || !context.left?.length) {
+    return undefined;
+  }
+  const link = await readOwner(clusters, context, edited.object).catch(
+    ignoreTerminal,
+  );
+  const sources = link ? await readSources(clusters, context, link) : [];
+  const findMissing = repositoryCheckOf(sources, context);
+  if (!link || !findMissing) {
+    return undefined;
+  }
+  const source = sources.at(-1);
+  const lag = await findOwnerLag(link, source, findMissing);
+  if (!lag) {
+    // Without a revision to search, the check returns the promoted commit.
+    progress.ownerCommit = await findMissing();
+    return undefined;
+  }
+  const blocker =
+    findSuspension(link) ??
+    (isReconciling(link.object)
+      ? describeActivity(link)
+      : await findDeploymentBlocker(
+          'Kustomization',
+          link,
+          { findMissing, source },
+          context,
+        )) ??
+    lag;
+  if (!context.config.source || blocker.action === 'fail') {
+    return { link, ...blocker };
+  }
+  progress.owner ??= { reconciled: [] };
+  // The Kustomization reacts to a new artifact by itself. Without write access, so do its sources.
+  const blocked = await reconcileInOrder(sources, context, progress.owner, it =>
+    findSourceBlocker(
+      it,
+      it === source ? findMissing : sourceCheckOf(it, context),
+    ),
+  ).catch(ignoreTerminal);
+  return blocked ?? { link, ...blocker, pollMs: undefined };
+}
+
+/** The health of its objects does not matter, and may depend on the step's requests. */
+function findOwnerLag(
+  { object }: Link,
+  source: Link | undefined,
+  findMissing: PromotedCheck,
+) {
+  const {
+    meaning,
+    reason,
+    isChecking,
+    applied = {},
+  } = currentReading('Kustomization', object) ?? {};
+  // A rollback restores the last applied digest, so only an applied attempt proves anything by it.
+  return isChecking ||
+    meaning === 'succeeded' ||
+    meaning === 'unhealthy' ||
+    reason === 'PruneFailed'
+    ? findLag(
+        { ...applied, revision: object.status?.lastAttemptedRevision },
+        withOriginIn(source, findMissing),
+      )
+    : findLag(applied, findMissing);
+}

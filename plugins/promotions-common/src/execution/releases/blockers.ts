@@ -1,0 +1,61 @@
+import { Freight, TargetReport } from '../../model';
+import { artifactVersion } from '../../versions';
+import { reportAbout } from '../lifecycle';
+import { Release } from './releases';
+import { StageRecords } from './stageRecords';
+
+/**
+ * Whether a version may be why manifests cannot be built, or are refused. An
+ * image or a chart is only a value in them, so the error must name it.
+ */
+export function mayBreakManifests(
+  freight: readonly Pick<Freight, 'artifacts'>[],
+  error = '',
+): boolean {
+  const words = error.split(/[^\w.+-]+|\.(?!\w)/);
+  return freight
+    .flatMap(({ artifacts }) => artifacts)
+    .some(
+      it =>
+        (it.kind !== 'image' && it.kind !== 'chart') ||
+        words.some(word => `-${word}`.endsWith(`-${artifactVersion(it)}`)),
+    );
+}
+
+/** Whether something other than its version has kept a revision from being applied. */
+export function isBlockedReport(
+  { freight }: Pick<StageRecords, 'freight'>,
+  { phase, diagnosis, message, freight: id }: TargetReport,
+): boolean {
+  return (
+    phase === 'Failed' &&
+    diagnosis?.notApplied === true &&
+    !mayBreakManifests(
+      freight.filter(it => it.id === id),
+      message,
+    )
+  );
+}
+
+/** Describes what a person must fix, other than the version, before a release continues. */
+export function findBlocker(
+  records: StageRecords,
+  { landing, run, subject, since, state: phase }: Release,
+): string | undefined {
+  if (!run && landing?.rollout?.state === 'blocked') {
+    return landing.rollout.message;
+  }
+  if (!landing || phase !== 'open' || (run && run.deploy !== 'Progressing')) {
+    return undefined;
+  }
+  const states = records.targets.flatMap(({ state }) => state ?? []);
+  const blocked = states
+    .flatMap(state =>
+      subject.freight.flatMap(id => reportAbout(state, id) ?? []),
+    )
+    .find(it => isBlockedReport(records, it));
+  const unmatched = states.find(
+    it => !it.freight && !it.drift && it.receivedAt >= since,
+  );
+  return blocked?.message ?? unmatched?.diagnosis?.chartOnly;
+}

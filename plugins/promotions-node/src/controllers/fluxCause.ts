@@ -1,0 +1,80 @@
+import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
+import { FluxMeaning, fluxMeaning } from './fluxReasons';
+
+/** What a condition or an event of a Kustomization or HelmRelease says. */
+export interface FluxCause {
+  meaning: FluxMeaning;
+  reason: string;
+  message: string;
+}
+
+export const HELM_CHECKS_ONCE =
+  'Helm checks pods only during an upgrade, so a later crash is not noticed.';
+
+/** Reasons that a Kustomization sets before it has changed a workload. */
+const BEFORE_APPLY = ['ArtifactFailed', 'BuildFailed', 'ReconciliationFailed'];
+
+/** Flux lists `Kind/namespace/name`. Helm's own waiter has another format. */
+const UNREADY = [
+  /(?<kind>\b[A-Z]\w{1,62})\/(?:[\w.-]+\/)?(?<name>[\w.:-]+) (?:status: '|not ready)/g,
+  /not ready, name: (?<name>[\w.:-]+), kind: (?<kind>\w+)/g,
+];
+const FAILED_HOOK = /(pre|post)-(install|upgrade)/;
+
+export function readFluxCause({
+  reason,
+  message: full,
+}: Omit<FluxCause, 'meaning'>): FluxCause {
+  const [message] = full.split('\n\nLast Helm logs:');
+  return { meaning: fluxMeaning({ reason, message }), reason, message };
+}
+
+/** Lists the applied resources that did not become ready, such as `Deployment web`. */
+export function listUnready({ reason, message }: FluxCause): string[] {
+  const matches =
+    reason === 'HealthCheckFailed' ||
+    (/^(Install|Upgrade)Failed$/.test(reason) && !FAILED_HOOK.test(message))
+      ? UNREADY.flatMap(pattern => [...message.matchAll(pattern)])
+      : [];
+  return [
+    ...new Set(matches.map(({ groups }) => `${groups!.kind} ${groups!.name}`)),
+  ].sort();
+}
+
+/** Flux's own text differs with each attempt, and buries the names. */
+export function describeFluxCause(cause: FluxCause): string {
+  const unready = listUnready(cause);
+  return unready.length > 0
+    ? `${formatList(unready)} ${
+        unready.length > 1 ? 'are' : 'is'
+      } deployed, but not ready.`
+    : cause.message;
+}
+
+/** An artifact with a version tag is that version, so its failure is the version's. */
+export function isBeforeApply(
+  { meaning, reason }: FluxCause,
+  revision: string,
+): boolean {
+  return (
+    meaning === 'failed' &&
+    BEFORE_APPLY.includes(reason) &&
+    !findVersionTag(revision)
+  );
+}
+
+export function findVersionTag(revision: string): string | undefined {
+  return /^(v?\d[\w.-]*)@sha256:/.exec(revision)?.[1];
+}
+
+/**
+ * Whether one of the resources of a shared object has one of a component's
+ * names. Flux does not say which images they run.
+ */
+export function namesOwnResource(
+  resources: string[],
+  names: string[],
+): boolean {
+  const own = names.map(name => name.split('/').at(-1)!.toLowerCase());
+  return resources.some(it => own.includes(it.split(' ')[1]));
+}

@@ -1,0 +1,144 @@
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { FluxCause, isBeforeApply, readFluxCause } from './fluxCause';
+import {
+  fluxAliases,
+  FluxReading,
+  present,
+  Release,
+  Status,
+} from './fluxStatus';
+
+export function readKustomization(
+  cause: FluxCause,
+  status: Status,
+): FluxReading {
+  const lastReady = present({
+    revision: status.lastAppliedRevision,
+    originRevision: status.lastAppliedOriginRevision,
+  });
+  if (cause.meaning === 'succeeded') {
+    const deployment = { phase: 'Succeeded' as const, revisions: lastReady };
+    return { ...cause, applied: lastReady, deployment };
+  }
+  const failure = findHealthFailure(cause, status);
+  const applied = failure
+    ? failure.revision && describeAttempt(status, failure.revision).revisions
+    : lastReady;
+  return {
+    ...cause,
+    ...(applied && applied.revision && { applied }),
+    unhealthy: failure?.cause,
+    isChecking:
+      cause.meaning === 'progressing' &&
+      activityOf(status).startsWith('Running health checks'),
+    lastChange: failure && findLastChange(status),
+    deployment: findDeployment(cause, status, failure?.revision),
+  };
+}
+
+/**
+ * Flux resets its conditions with each attempt, and leaves `lastAppliedRevision`
+ * old after a failed health check. Its history, since 2.7, keeps the result.
+ */
+function findHealthFailure(cause: FluxCause, status: Status) {
+  if (cause.meaning === 'unhealthy') {
+    return { cause, revision: status.lastAttemptedRevision };
+  }
+  const reason = 'HealthCheckFailed';
+  const last = listChecks(status).at(0);
+  const failed = status.conditions.find(
+    it => it.type === 'Healthy' && it.status === 'False',
+  );
+  const message =
+    failed?.message || 'Its workloads are deployed, but not ready.';
+  return failed || last?.lastReconciledStatus === reason
+    ? {
+        cause: readFluxCause({ reason, message }),
+        revision: last?.metadata?.revision,
+      }
+    : undefined;
+}
+
+/** Lists the attempts that applied their manifests, newest first. */
+function listChecks({ history }: Status): Release[] {
+  return history.filter(it =>
+    ['HealthCheckFailed', 'ReconciliationSucceeded'].includes(
+      it.lastReconciledStatus,
+    ),
+  );
+}
+
+function findLastChange(status: Status): FluxReading['lastChange'] {
+  const [last, ...earlier] = listChecks(status);
+  const [to, from] = [last, earlier.find(it => it.digest !== last.digest)].map(
+    it => commitOf(it?.metadata?.revision ?? ''),
+  );
+  return to && from
+    ? {
+        from: [{ revision: from }],
+        to: [{ revision: to }],
+        // An entry names the newest commit with its content, not the first.
+        at: last.totalReconciliations > 1 ? last.lastReconciled : undefined,
+        unchanged: earlier[0].digest === last.digest,
+      }
+    : undefined;
+}
+
+/** @param unhealthy - the revision that failed the last health check */
+function findDeployment(
+  cause: FluxCause,
+  status: Status,
+  unhealthy: string | undefined,
+): FluxReading['deployment'] {
+  const attempted =
+    cause.reason === 'ArtifactFailed'
+      ? fetchedRevision(status)
+      : status.lastAttemptedRevision;
+  const hasFailed = cause.meaning === 'failed';
+  // Checking again is no new deployment, even with a later commit.
+  const revision = hasFailed ? attempted : unhealthy ?? attempted;
+  if (!revision || revision === status.lastAppliedRevision) {
+    return undefined;
+  }
+  const attempt = describeAttempt(status, revision);
+  if (hasFailed) {
+    const notApplied = isBeforeApply(cause, revision);
+    return {
+      phase: 'Failed',
+      ...attempt,
+      ...(notApplied && { diagnosis: { notApplied } }),
+    };
+  }
+  if (unhealthy) {
+    return { phase: 'Failed', applied: true, ...attempt };
+  }
+  // A digest that matches no version would be reported as drift.
+  return cause.meaning === 'progressing' && !attempt.isOriginUnknown
+    ? { phase: 'Started', ...attempt }
+    : undefined;
+}
+
+function describeAttempt(status: Status, revision: string) {
+  const { originRevision } =
+    revision === status.lastAppliedRevision
+      ? { originRevision: status.lastAppliedOriginRevision }
+      : status.history.find(item => item.metadata?.revision === revision)
+          ?.metadata ?? {};
+  return {
+    revisions: present({ revision, originRevision }),
+    ...(status.lastAppliedOriginRevision &&
+      !commitOf(revision) &&
+      !fluxAliases(revision, originRevision) && { isOriginUnknown: true }),
+  };
+}
+
+function activityOf({ conditions }: Status): string {
+  return conditions.find(({ type }) => type === 'Reconciling')?.message ?? '';
+}
+
+/** A missing path fails before `lastAttemptedRevision` is set. */
+function fetchedRevision(status: Status): string | undefined {
+  return activityOf(status).match(
+    /^Fetching manifests for revision (\S+)/,
+  )?.[1];
+}
