@@ -3,6 +3,7 @@ import { aFreeze, ADA } from '@promotions/testkit/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { Backend, MINUTE, NEXT, STAGE } from './lib/Backend';
 import { BAD_COMMIT } from './lib/causes';
+import { HAPPENINGS as PAIRED } from './lib/happenings';
 import { HAPPENINGS } from './lib/sequences/happenings';
 import { Setup, Team } from './lib/sequences/Team';
 
@@ -531,6 +532,18 @@ describeSqlite('an incident', databases => {
       expect(findings.map(({ kind }) => kind)).toEqual(
         expect.arrayContaining(['stalled', 'waitingForMerge']),
       );
+    }),
+  );
+
+  it(
+    'advises ending a pull request that is in the way of a repair',
+    story({ reviewed: [STAGE] }, async ({ team, world, happen, card }) => {
+      await happen('a fixed version is released');
+      await PAIRED['the Deployment is deleted'](world);
+      await team.probe();
+      expect((await card()).slice(1)).toEqual(['abort 4.0.0']);
+      await happen('a person follows the advice');
+      expect((await card()).slice(1)).toEqual(['redeploy 3.0.0']);
     }),
   );
 

@@ -1,10 +1,11 @@
+import { findSuperseded } from '../execution/steps/superseding';
 import { entityName, formatList } from '../lib/sentences';
 import { ActionKind, Decision } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { isSetupProblem } from '../rules/gates/setup';
-import { setNameIn } from '../versions';
+import { compareFreight, setNameIn } from '../versions';
 import { forRequirement } from './advisers';
-import { Draft } from './Draft';
+import { aboutPromotion, Draft } from './Draft';
 import { Advice, endRunning, mayBeStuck } from './possibleActions';
 import { StageFacts } from './stageFacts';
 
@@ -56,9 +57,36 @@ export function evaluateAction(
   if (first) {
     return first;
   }
+  if (
+    dryRun &&
+    ['redeploy', 'restore'].includes(kind) &&
+    isBehindPullRequest(freight, facts)
+  ) {
+    const next = ` That closes its pull request. Then promote ${setNameIn(
+      facts,
+      freight,
+    )} again.`;
+    return {
+      kind: 'abort',
+      ...aboutPromotion(facts.promotion!),
+      values: { next },
+    };
+  }
   return mayBeStuck(facts) && dryRun?.wouldQueue(freight, isRollback)
     ? endRunning(facts)
     : { ...action, values: { obstacle: describeObstacle(decision, facts) } };
+}
+
+/** Only a rollback may replace a newer version that is on its way. */
+function isBehindPullRequest(ids: string[], facts: StageFacts): boolean {
+  const running = findSuperseded(facts, ids);
+  const select = (some: string[] = []) =>
+    facts.freight.filter(it => some.includes(it.id));
+  return select(running?.freight).some(next =>
+    select(ids).some(
+      it => it.origin === next.origin && compareFreight(next, it) < 0,
+    ),
+  );
 }
 
 /** The API accepts a request that only waits, or that asks for an override. */

@@ -105,7 +105,11 @@ function lossOf(facts: StageFacts, condition: Condition): Loss {
     rolling,
     ...listOpenReleases(facts).filter(it => it.run),
   ].find(it => it && compareInstants(since, it.since) > 0);
-  const isRollingOut = rolling !== undefined && release?.key === rolling.key;
+  // No rollout removes the object that deploys it.
+  const isRollingOut =
+    rolling !== undefined &&
+    condition.reason !== 'NotFound' &&
+    release?.key === rolling.key;
   return { condition, health, since, release, isRollingOut };
 }
 

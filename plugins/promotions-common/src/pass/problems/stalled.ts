@@ -1,5 +1,6 @@
 import {
   findExpectedWait,
+  healthConditions,
   isUnfinished,
   presentPhase,
   tasksOf,
@@ -36,6 +37,9 @@ export interface Activity {
 type Obstacle = Required<
   Pick<NonNullable<StageRun['problem']>, 'message' | 'check'>
 >;
+
+/** Reasons of a health condition that explain why nothing is deployed. */
+const NOT_DEPLOYING = ['NotFound', 'Suspended', 'AwaitingParent'];
 
 type ActiveStep = NonNullable<PipelineSnapshot['activeSteps']>[number];
 
@@ -83,7 +87,7 @@ export function activityOf(
     return {
       advancedAtMs: toMillis(milestoneAt),
       ...(!isDeploymentPaused(snapshot, release) && {
-        wait: deploymentWait(release),
+        wait: deploymentWait(snapshot, release),
       }),
     };
   }
@@ -105,7 +109,8 @@ export function activityOf(
   return {
     advancedAtMs: Math.max(...times.flatMap(at => (at ? toMillis(at) : []))),
     // Without open tasks, the verification is paused until the version is back.
-    wait: open.length > 0 ? waits.find(Boolean) : deploymentWait(release),
+    wait:
+      open.length > 0 ? waits.find(Boolean) : deploymentWait(snapshot, release),
   };
 }
 
@@ -128,13 +133,21 @@ export function isDeploying({ run }: Release): boolean {
   return run !== undefined && presentPhase(run) === 'deploy';
 }
 
-function deploymentWait({ stage, run, arrived }: TrackedRelease): Obstacle {
+function deploymentWait(
+  snapshot: PipelineSnapshot,
+  { stage, run, arrived }: TrackedRelease,
+): Obstacle {
+  const cause = healthConditions(snapshot, stage).find(({ reason = '' }) =>
+    NOT_DEPLOYING.includes(reason),
+  );
   const missing = stage.targets
     .map(({ name }) => name)
     .filter(name => !arrived.includes(name));
   return missing.length > 0 && arrived.length < stage.requiredTargets
     ? {
-        message: `Waiting for ${listOf(missing)} to report the deployment.`,
+        message: `Waiting for ${listOf(missing)} to report the deployment. ${
+          cause?.message ?? ''
+        }`.trim(),
         check: 'checkTargets',
       }
     : {
