@@ -151,6 +151,7 @@ nav:
           - reference/registries.md
           - reference/kubernetes.md
           - reference/argo-cd-and-flux.md
+          - reference/flux.md
           - reference/controller-notifications.md
           - reference/deployment-events.md
       - Administration:

@@ -114,6 +114,7 @@ async function reconcile(
     ? {
         ...success,
         message: `${link.label} has applied the change, and is not ready.`,
+        output: { ...success.output, rollout: 'running' },
       }
     : resultOf({ link, ...blocker }, progress);
 }

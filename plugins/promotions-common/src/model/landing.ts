@@ -43,7 +43,7 @@ export const landingSchema = z.object({
     .object({ state: rolloutState, message: text.optional() })
     .optional()
     .describe(
-      'Set if the wait for a deployment tool is blocked or has failed.',
+      'Set if the wait for a deployment tool is blocked, or has ended before the rollout succeeded.',
     ),
   failing: z
     .array(healthFailureSchema)

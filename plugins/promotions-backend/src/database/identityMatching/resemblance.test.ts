@@ -175,6 +175,25 @@ describe('the marks of a document', () => {
     );
   });
 
+  it('tell the charts of one repository apart', () => {
+    const [orders, billing] = ['orders', 'billing'].map(chart => {
+      const subscriptions = [
+        { uses: 'chart', config: { repository: url, chart } },
+      ];
+      const document = { name: 'a', stages: [], origins: [{ subscriptions }] };
+      return marksOf({
+        id: 'a',
+        entityRef: 'a',
+        ref: 'dir:.',
+        entity: {},
+        pipeline: document as never,
+      });
+    });
+    expect(orders.filter(it => !billing.includes(it)).map(kindOf)).toEqual([
+      'subscription',
+    ]);
+  });
+
   it('resolve entity expressions', () => {
     expect(
       written(url, '${{ stage.name }}/${{ entity.metadata.name }}.yaml'),

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   DependencyState,
+  Landing,
   replacedIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
@@ -33,10 +34,12 @@ interface LastRow {
   id: string;
   pipeline_id: string;
   freight: string;
-  phase: string;
+  phase: NonNullable<DependencyState['last']>['phase'];
   finished_at: Millis;
   stage: string;
   outside_rollback: string | null;
+  landing: string | null;
+  deployed: boolean | number;
 }
 
 /**
@@ -223,7 +226,16 @@ async function readLast(
   const rows: LastRow[] = await tx('promotions')
     .where(keyIn(tx, 'id', ids))
     .select('id', 'pipeline_id', 'freight', 'phase', 'finished_at')
-    .select('stage', 'outside_rollback');
+    .select('stage', 'outside_rollback', 'landing')
+    .select(
+      tx('stage_runs as r')
+        .whereRaw(
+          'r.pipeline_id = promotions.pipeline_id and r.stage = promotions.stage',
+        )
+        .whereRaw("r.promotion_id = promotions.id and r.deploy = 'Succeeded'")
+        .select(tx.raw('count(*) > 0'))
+        .as('deployed'),
+    );
   const reverted = rows.flatMap(it =>
     it.outside_rollback ? it.pipeline_id : [],
   );
@@ -251,7 +263,7 @@ async function readLast(
         row.id,
         {
           promotionId: row.id,
-          phase: row.phase as NonNullable<DependencyState['last']>['phase'],
+          phase: phaseOf(row),
           finishedAt: toIso(row.finished_at),
           alias: freight.map(({ alias }) => alias).join(', '),
           versions: freight
@@ -261,6 +273,12 @@ async function readLast(
       ];
     }),
   );
+}
+
+/** Steps that have left an unhealthy rollout to the health check succeed with its recovery. */
+function phaseOf({ phase, landing, deployed }: LastRow) {
+  const isOpen = landing && fromJson<Landing>(landing).rollout && !deployed;
+  return phase === 'Succeeded' && isOpen ? 'Failed' : phase;
 }
 
 function keyOf(pipelineId: string, id: string): string {

@@ -46,8 +46,20 @@ export function changesBetween(
   const marked = (changes.rollbackMarks ?? []).map(
     it => (it.after ?? it.before)!.stage,
   );
+  const recovered = (changes.runs ?? []).flatMap(({ after: run }) =>
+    run &&
+    after.promotions.some(
+      it => it.id === run.promotionId && it.landing?.rollout,
+    )
+      ? run.stage
+      : [],
+  );
   const stages = [
-    ...new Set([...movedStages(changes.promotions ?? []), ...marked]),
+    ...new Set([
+      ...movedStages(changes.promotions ?? []),
+      ...marked,
+      ...recovered,
+    ]),
   ];
   const stored = new Set(before.planParts);
   const planParts = after.planParts?.filter(part => !stored.has(part)) ?? [];

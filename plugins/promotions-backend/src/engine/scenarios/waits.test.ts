@@ -7,7 +7,9 @@ import { goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
   approvalGate,
+  CLUSTER,
   createTestEngine,
+  createTestResolver,
   linearPipeline,
   RITA,
   TestEngine,
@@ -65,6 +67,7 @@ async function end(
   { engine, store, clock }: TestEngine,
   promotionId: string,
   phase: 'Succeeded' | 'Failed' = 'Succeeded',
+  rollout?: { state: 'running' },
 ) {
   const lease = await store.claimWork(
     { kind: 'promotion', id: promotionId },
@@ -72,7 +75,16 @@ async function end(
     clock.now,
     20_000,
   );
-  await engine.finishPromotion(lease!.promotion!, lease!.fence, phase);
+  await engine.finishPromotion(
+    lease!.promotion!,
+    lease!.fence,
+    phase,
+    undefined,
+    [],
+    undefined,
+    [],
+    { rollout },
+  );
 }
 
 const phaseOf = async ({ store }: TestEngine, promotionId: string) =>
@@ -175,8 +187,8 @@ describeEachDatabase('a waiting promotion', databases => {
     expect(await due(setup)).toEqual([]);
   });
 
-  it('waits for the stage of an entity that it depends on', async () => {
-    const setup = await createTestEngine(databases, {
+  const createDependent = () =>
+    createTestEngine(databases, {
       pipeline: linearPipeline({
         dev: [{ ...dependsOnCheckout, constraint: '^2.0.0' }],
       }),
@@ -188,6 +200,35 @@ describeEachDatabase('a waiting promotion', databases => {
         },
       },
     });
+
+  it('waits for a dependency whose steps ended during an unhealthy rollout', async () => {
+    const setup = await createDependent();
+    const other = await addCheckoutPipeline(setup, {});
+    const theirs = await promote(setup, other, '2.0.0');
+    const ours = await promote(setup, setup.id, '1.0.0');
+    await end(setup, theirs.id, 'Succeeded', { state: 'running' });
+    await setup.settle();
+    expect(await phaseOf(setup, ours.id)).toBe('Pending');
+
+    const at = setup.clock.now.toISOString();
+    await createTestResolver(setup.access).accept(
+      {
+        id: 'ready',
+        at,
+        pipeline: other,
+        stage: 'dev',
+        target: 'dev',
+        revision: '2.0.0',
+        phase: 'Succeeded',
+      },
+      CLUSTER,
+    );
+    await setup.settle();
+    expect(await phaseOf(setup, ours.id)).toBe('Running');
+  });
+
+  it('waits for the stage of an entity that it depends on', async () => {
+    const setup = await createDependent();
     const other = await addCheckoutPipeline(setup, {});
     const theirs = await promote(setup, other, '2.0.0');
     const ours = await promote(setup, setup.id, '1.0.0');

@@ -1,4 +1,7 @@
-import { PromotedRevision } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  Landing,
+  PromotedRevision,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   ConditionWatch,
@@ -214,6 +217,7 @@ export interface WorkEnd {
   /** Health checks that the steps registered. Applied only on success. */
   healthChecks: ConditionWatch[];
   desiredState?: Promotion['desiredState'];
+  rollout?: Landing['rollout'];
   measurements?: Measurements;
 }
 

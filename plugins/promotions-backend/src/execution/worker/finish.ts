@@ -5,9 +5,10 @@ import {
 import {
   ABORTED_BY_PAUSE,
   abortedBy,
-  ENGINE_ACTOR,
   continuesOnError,
   desiredStateAfter,
+  ENGINE_ACTOR,
+  findRolloutProblem,
   formatList,
   promotionPhase,
   stepCause,
@@ -87,6 +88,7 @@ export async function finish(session: WorkSession): Promise<SessionResult> {
     message,
     cause,
     healthChecks: healthChecksOf(session),
+    rollout: findRolloutProblem(session.steps),
     desiredState: desiredStateAfter(
       session.steps,
       session.plan.stage.promotion.steps,

@@ -333,7 +333,15 @@ export function createLogSink(
 async function finish(
   engine: WorkDependencies['engine'],
   lease: WorkLease,
-  { phase, message, cause, healthChecks, desiredState, measurements }: WorkEnd,
+  {
+    phase,
+    message,
+    cause,
+    healthChecks,
+    desiredState,
+    rollout,
+    measurements,
+  }: WorkEnd,
   written: StoredDesiredState[] | undefined,
 ): Promise<void> {
   if (lease.kind === 'promotion') {
@@ -346,7 +354,7 @@ async function finish(
       healthChecks,
       desiredState,
       written,
-      cause,
+      { cause, rollout },
     );
   } else {
     await engine.finishTask(

@@ -53,7 +53,13 @@ export function findBlocker(
     .flatMap(state =>
       subject.freight.flatMap(id => reportAbout(state, id) ?? []),
     )
-    .find(it => isBlockedReport(records, it));
+
+    // A health check reports another component's workload by itself.
+    .find(
+      it =>
+        isBlockedReport(records, it) ||
+        (it.diagnosis?.shared && records.health.length === 0),
+    );
   const unmatched = states.find(
     it => !it.freight && !it.drift && it.receivedAt >= since,
   );

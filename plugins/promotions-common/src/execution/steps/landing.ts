@@ -56,16 +56,14 @@ export function findLanding(
   };
 }
 
-/** Returns what the steps know about a rollout that is blocked or has failed. */
+/** Returns what the steps know about a rollout that is blocked, or has not succeeded by their end. */
 export function findRolloutProblem(
   steps: Array<Pick<StepRecord, 'uses' | 'state' | 'output' | 'message'>>,
 ): Landing['rollout'] {
   const problems = steps.flatMap(({ uses, state: phase, output, message }) => {
     const { data: state } = rolloutState.safeParse(output?.rollout);
     const isProblem =
-      phase === 'Running'
-        ? state === 'blocked'
-        : ['Failed', 'Errored'].includes(phase);
+      phase === 'Running' ? state === 'blocked' : phase !== 'Aborted';
     return state && isProblem && SYNC_STEPS.includes(uses)
       ? { state, message }
       : [];

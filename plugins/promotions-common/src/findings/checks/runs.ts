@@ -78,7 +78,9 @@ export function atRest(facts: StageFacts): Draft {
 }
 
 function targetFailure({ targets }: StageFacts): string | undefined {
-  const failed = targets.find(({ state }) => state?.phase === 'Failed');
+  const failed = targets.find(
+    ({ state }) => state?.phase === 'Failed' && !state.diagnosis?.restored,
+  );
   const message = failed?.state?.message;
   return failed && targets.length > 1
     ? `${failed.name} failed${parenthetical(message)}`

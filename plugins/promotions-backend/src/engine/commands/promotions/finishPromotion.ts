@@ -6,7 +6,7 @@ import {
   appendTimeline,
   authorizeTasks,
   ENGINE_ACTOR,
-  findRolloutProblem,
+  Landing,
   moveFreight,
   StoredDesiredState,
   withHealthChecks,
@@ -44,7 +44,7 @@ export async function finishPromotion(
   healthChecks: ConditionWatch[] = [],
   desiredState?: Promotion['desiredState'],
   written: StoredDesiredState[] = [],
-  cause?: string,
+  { cause, rollout }: Pick<Promotion, 'cause'> & Pick<Landing, 'rollout'> = {},
 ): Promise<void> {
   const { id, pipelineId } = promotion;
   const stored =
@@ -54,11 +54,7 @@ export async function finishPromotion(
   const facts =
     stored &&
     withPinnedInputs(await readFacts(access.store, ofPromotion(stored)));
-  const interrupted =
-    phase !== 'Succeeded' && desiredState
-      ? await access.store.getPromotion(id)
-      : undefined;
-  const rollout = findRolloutProblem(interrupted?.steps ?? []);
+
   const finish = (snapshot: EngineSnapshot, now: Date) => {
     const at = now.toISOString();
     // Use the current record: an abort may have been requested while the steps
