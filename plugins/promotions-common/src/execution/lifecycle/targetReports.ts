@@ -192,6 +192,9 @@ export function withReport(options: {
     ...reported,
     ...(running !== undefined && { running }),
     ...(unhealthySince && { unhealthySince }),
+    // The report of a restore does not say what had failed.
+    ...(reported.diagnosis?.restored &&
+      known?.phase === 'Failed' && { message: known.message }),
   };
   const requested = mainOrigins(stage.freight);
   if (requested.length < 2 && origin !== undefined) {

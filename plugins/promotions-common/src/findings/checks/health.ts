@@ -1,4 +1,4 @@
-import { mayStillRun } from '../../execution/lifecycle';
+import { hasPassed, mayStillRun } from '../../execution/lifecycle';
 import {
   findAlertDelay,
   findRollout,
@@ -56,7 +56,8 @@ export const checkHealth: Check = (facts, now) => {
 
 /** Reports a health condition that would also be `True` while the pods crash. */
 export const checkUncheckedWorkloads: Check = facts => {
-  const message = whyUnchecked(facts) ?? facts.uncheckedSetup;
+  const isDeployed = facts.runs.every(({ deploy }) => hasPassed(deploy));
+  const message = (isDeployed && whyUnchecked(facts)) || facts.uncheckedSetup;
   return message ? [draft('workloadsUnchecked', { cause: { message } })] : [];
 };
 

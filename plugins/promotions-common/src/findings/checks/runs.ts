@@ -79,7 +79,7 @@ export function atRest(facts: StageFacts): Draft {
 
 function targetFailure({ targets }: StageFacts): string | undefined {
   const failed = targets.find(
-    ({ state }) => state?.phase === 'Failed' && !state.diagnosis?.restored,
+    ({ state }) => state?.phase === 'Failed' || state?.diagnosis?.restored,
   );
   const message = failed?.state?.message;
   return failed && targets.length > 1
