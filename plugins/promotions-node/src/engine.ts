@@ -23,7 +23,7 @@ export { readFluxStatus } from './controllers/flux';
 export { fluxAliases, type FluxReading } from './controllers/fluxStatus';
 export * from './controllers/fluxCause';
 export * from './controllers/fluxReasons';
-export { isOutage } from './controllers/outage';
+export { isOutage, isUnreachable } from './controllers/outage';
 export * from './createForgeModule';
 export * from './credentialsSetting';
 export * from './diagnosis';

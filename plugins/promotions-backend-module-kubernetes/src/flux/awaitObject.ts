@@ -7,7 +7,7 @@ import {
 } from './blockers';
 import { Link } from './chain';
 import { ReconcileContext } from './context';
-import { hasExternalValues } from './objects';
+import { hasExternalValues, isStalled } from './objects';
 import { isSetByOwner } from './owner';
 import { Progress } from './progress';
 import { PromotedCheck } from './promoted';
@@ -31,37 +31,48 @@ export async function awaitObject(
     return suspension;
   }
   const isIndirect = kind === 'HelmRelease' || isSetByOwner(object, context);
-  const readsValues = isIndirect && hasExternalValues(object);
+  const readsValues =
+    isIndirect && hasExternalValues(object) && !isInline(context);
   const isCurrent = hasAttempted(object, inputs.source?.object);
   const isBusy = isReconciling(object);
+  const found = await findDeploymentBlocker(kind, link, inputs, context);
+  const isFinal = !found || found.isApplied || isStalled(object);
+  // Any Kustomization can apply a ConfigMap, and the stage may be unable to read the parent.
+  const isUnconfirmed =
+    readsValues ||
+    (isIndirect && kind === 'Kustomization' && !progress.ownerCommit);
   const result =
-    (await findDeploymentBlocker(kind, link, inputs, context)) ??
-    (isIndirect ? await findIgnoredEdit(link, context, progress) : undefined);
+    (isFinal && isUnconfirmed && (await findIgnoredEdit(link, context))) ||
+    found;
   progress.hasRun ||= isBusy && isCurrent;
 
   // A status that has a new commit cannot be from before the promotion.
-  const isNew =
-    hasPushed(context) &&
-    ((!isIndirect && inputs.findMissing) ||
-      (progress.ownerCommit && isCurrent));
-  // A run may have read the previous values, but those did not fail.
-  const isOwnResult = readsValues
-    ? progress.wasReady && result?.rollout
-    : (isNew || progress.hasRun) && (!result || result.rollout);
+  const isChange = hasPushed(context) && !context.promotion?.retryOf;
+  const isDirect = isChange && !isIndirect && inputs.findMissing;
+  const isNew = isDirect || (isChange && progress.ownerCommit && isCurrent);
+  // The previous values were ready, so a failure is that of the new ones.
+  const isNewFailure = isChange && progress.wasReady && result?.rollout;
   if (isBusy) {
-    if (isNew && !isIndirect && result?.isApplied) {
+    if ((isDirect || isNewFailure) && result?.isApplied) {
       // With frequent commits, Flux is never idle after a failure.
       return result;
     }
-    if (readsValues && kind === 'Kustomization' && !progress.wasReady) {
-      // This run checks the values that have already failed.
+    if (
+      readsValues &&
+      kind === 'Kustomization' &&
+      context.promotion?.rollback
+    ) {
+      // This run checks the values that the rollback replaces.
       await request(link, context, progress);
     }
     return {
       ...describeActivity(link),
-      rollout: isCurrent ? 'running' : 'pending',
+      rollout: progress.hasRun ? 'running' : 'pending',
     };
   }
+  const isOwnResult = readsValues
+    ? isNewFailure
+    : (isNew || progress.hasRun) && (!result || result.rollout);
   const isRequested = progress.requested === label;
   if (!isOwnResult || (isRequested && !progress.hasRun)) {
     // Flux needs a moment to notice a new artifact.
@@ -82,28 +93,30 @@ function hasPushed({ left = [] }: ReconcileContext): boolean {
   return left.some(({ unchanged }) => !unchanged);
 }
 
-/**
- * Any Kustomization can apply a ConfigMap, and the stage may be unable to read
- * the parent. A new version must change the manifests of its only object.
- */
+function isInline({ declaredPushes }: ReconcileContext): boolean {
+  const fields = (declaredPushes?.() ?? []).flatMap(it => it.fields);
+  return fields.length > 0 && fields.every(({ key }) => key?.[0] === 'spec');
+}
+
+/** Waits until a new version has changed the manifests of the only object that deploys it. */
 async function findIgnoredEdit(
-  { kind, object }: Link,
+  { object }: Link,
   context: ReconcileContext,
-  { ownerCommit }: Progress,
 ): Promise<Blocker> {
-  const { stage, target, promotion, config, declaredPushes } = context;
+  const { stage, target, promotion, config, freight, declaredPushes } = context;
   const siblings = stage.promotion.steps.filter(
     it => it.uses === 'flux-reconcile' && it.target === target?.name,
   );
   const isIgnored =
-    (hasExternalValues(object) || (kind === 'Kustomization' && !ownerCommit)) &&
     config.revision === undefined &&
     declaredPushes?.().some(({ fields }) => fields.length > 0) &&
-    hasPushed(context) &&
     siblings.length === 1 &&
     !promotion?.rollback &&
-    isUnchangedSince(object, promotion?.startedAt ?? '') &&
-    !(await context.earlierRevisions?.())?.length;
+    hasPushed(context) &&
+    (promotion?.retryOf
+      ? isUnchangedSince(object, freight[0].createdAt)
+      : isUnchangedSince(object, promotion?.startedAt ?? '') &&
+        !(await context.earlierRevisions?.())?.length);
   return isIgnored
     ? {
         action: 'retry',

@@ -1,10 +1,12 @@
 import {
   OTHER_CHANGE,
   targetHealth,
+  versionScorer,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   createConditionSource,
+  SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import {
   aboutOtherVersion,
@@ -88,10 +90,11 @@ export function fluxCondition(watches: Watches) {
         );
       const own = (await read()) ?? { report: notFound(kind, config) };
       const parent =
-        own.parent && (!config.promoted || config.promoted.hasParent)
+        own.parent &&
+        (config.promoted ? config.promoted.hasParent : own.variables?.length)
           ? await read(own.parent).catch(ignoreTerminal)
           : undefined;
-      const state = withOwnership(afterParent(own, parent), context);
+      const state = withOwnership(withParent(own, parent, context), context);
       return config.promoted
         ? checkReport(promotedReport(state, config))
         : fluxReport(state, config);
@@ -104,11 +107,12 @@ export function fluxCondition(watches: Watches) {
  * A Kustomization and its parent start at the same time. Until the parent has
  * applied a commit, a success may be that of the previous variables.
  */
-export function afterParent(
+function withParent(
   own: FluxState,
   parent: FluxState | undefined,
+  { config, freight = [] }: SourceContext<FluxConditionConfig>,
 ): FluxState {
-  const { report, applied, source } = own;
+  const { report, applied, source, variables = [] } = own;
   const isAhead =
     report.status === 'True' &&
     parent &&
@@ -116,6 +120,14 @@ export function afterParent(
     (parent.checking ?? parent.applied?.revision) !== applied?.revision;
   if (!isAhead) {
     return own;
+  }
+  const [promoted] = freight;
+  if (
+    config.promoted ||
+    (promoted && variables.some(it => versionScorer(it)(promoted)))
+  ) {
+    // It is healthy with the promoted version, whichever one the commit has.
+    return { report };
   }
   const message = `Waiting for its parent to apply ${applied?.revision}. ${parent.report.message}`;
   return {

@@ -71,8 +71,11 @@ export interface FluxObject extends KubeObject {
     values?: unknown;
     valuesFrom?: unknown[];
     path?: string;
-    postBuild?: { substitute?: unknown; substituteFrom?: unknown[] };
-    images?: unknown[];
+    postBuild?: {
+      substitute?: Record<string, string>;
+      substituteFrom?: unknown[];
+    };
+    images?: Array<Record<string, string>>;
     patches?: unknown[];
     interval?: string;
     retryInterval?: string;

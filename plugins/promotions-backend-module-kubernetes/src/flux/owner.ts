@@ -11,7 +11,7 @@ import {
 } from './blockers';
 import { ignoreTerminal, Link, readOwner, readSources } from './chain';
 import { ChainContext, ReconcileContext } from './context';
-import { FluxObject, hasVariables } from './objects';
+import { FluxObject, hasExternalValues, hasVariables } from './objects';
 import { Progress } from './progress';
 import {
   PromotedCheck,
@@ -28,7 +28,9 @@ export function isSetByOwner(
   { declaredPushes }: ChainContext,
 ): boolean {
   const fields = (declaredPushes?.() ?? []).flatMap(it => it.fields);
-  const isOwn = ({ path }: { path: string }) =>
+  // Flux substitutes before it applies, so even its own ConfigMap needs another run.
+  const isOwn = ({ path, key = [] }: (typeof fields)[number]) =>
+    !(hasExternalValues(object) && key[0] === 'data') &&
     !posix.relative(`/${object.spec?.path ?? ''}`, `/${path}`).startsWith('..');
   return hasVariables(object) && (fields.length === 0 || !fields.every(isOwn));
 }

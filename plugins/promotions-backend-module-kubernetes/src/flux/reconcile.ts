@@ -55,17 +55,16 @@ async function reconcile(
   const source = sources.at(-1);
   progress.wasReady ??=
     currentCondition(link.object, 'Ready')?.status === 'True';
-  const hasVariable = isSetByOwner(link.object, context);
-  if (
-    (!findMissing || hasVariable) &&
-    !progress.requested &&
-    !progress.ownerCommit
-  ) {
-    const edited =
-      kind === 'Kustomization' && !findMissing && source ? source : link;
-    const blocked = await awaitOwner(clusters, context, edited, progress);
-    if (blocked) {
-      return resultOf(blocked, progress);
+  const edited = [
+    isSetByOwner(link.object, context) && link,
+    !findMissing && (kind === 'Kustomization' && source ? source : link),
+  ].flatMap(it => it || []);
+  if (!progress.requested && !progress.ownerCommit) {
+    for (const each of edited) {
+      const blocked = await awaitOwner(clusters, context, each, progress);
+      if (blocked) {
+        return resultOf(blocked, { ...progress, ownerCommit: undefined });
+      }
     }
     if (progress.ownerCommit) {
       // The objects may have been read just before their owner changed them.
@@ -82,7 +81,7 @@ async function reconcile(
         isStalled(it.object) &&
         !currentCondition(link.object, 'Ready')
       ) {
-        // It still asks for the version that the promotion replaces.
+        // It still requests the version that the promotion replaces.
         return findSuspension(link) ?? { action: 'wait', message: '' };
       }
       const isOwnArtifact =
@@ -119,12 +118,9 @@ async function reconcile(
     : resultOf({ link, ...blocker }, progress);
 }
 
-function isLastStep({ stage, alias, target, task }: ReconcileContext): boolean {
-  return (
-    !task &&
-    stage.promotion.steps.findLast(it => it.target === target?.name)?.id ===
-      alias
-  );
+/** The steps of the next target are later steps too. */
+function isLastStep({ stage, alias, task }: ReconcileContext): boolean {
+  return !task && stage.promotion.steps.at(-1)?.id === alias;
 }
 
 /** @param inObject - whether the object's own revision was checked */

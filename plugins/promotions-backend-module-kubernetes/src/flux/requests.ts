@@ -56,7 +56,7 @@ export async function request(
   const { metadata, status } = link.object;
   const newest = metadata.annotations?.[REQUESTED_AT];
   if (requests.requested !== link.label || !newest) {
-    // Flux gives up on a release for a reason, which only a person can dismiss.
+    // A reset repeats hooks such as migrations, so only a person's retry may cause one.
     const { retryOf, trigger } = context.promotion ?? {};
     const isReset =
       retryOf &&

@@ -7,6 +7,7 @@ import {
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import {
+  BEFORE_APPLY,
   describeFluxCause,
   FluxMeaning,
   FluxReading,
@@ -23,7 +24,6 @@ import {
   DeployingKind,
   findOwner,
   FluxObject,
-  hasVariables,
 } from './objects';
 
 /** Other values may be secrets, and are neither cached nor reported. */
@@ -46,7 +46,9 @@ export interface FluxState {
   attempt?: string;
   /** The kind, namespace and name of the source of a Kustomization. */
   source?: string;
-  /** The Kustomization that sets the variables of this one. */
+  /** The values in the `spec` of a Kustomization that look like versions. */
+  variables?: string[];
+  /** The Kustomization that applies it. */
   parent?: { namespace: string; name: string };
 }
 
@@ -55,8 +57,6 @@ const STATUS: Partial<Record<FluxMeaning, string>> = {
   succeeded: 'True',
   unhealthy: 'False',
 };
-
-const BEFORE_BUILD = ['ArtifactFailed', 'BuildFailed'];
 
 const SHARED_NOTE =
   'It is shared, so this may be the workload of another component.';
@@ -92,11 +92,11 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       },
     };
   }
-  const { meaning, deployment, applied, unhealthy } = reading;
+  const { deployment, applied, unhealthy } = reading;
   const values = Object.fromEntries(versionsIn(object.spec?.values, 'values'));
   const { sourceRef } = object.spec ?? {};
   return {
-    report: reportOf(kind, object, reading),
+    report: buildReport(kind, object, reading),
     deployed: deployment && {
       ...deployment,
       revisions: {
@@ -110,11 +110,9 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
       ? object.status?.lastAttemptedRevision
       : undefined,
     isUntouched:
-      meaning === 'failed' &&
-      deployment &&
+      deployment?.phase === 'Failed' &&
       !unhealthy &&
-      (BEFORE_BUILD.includes(reading.reason) ||
-        deployment.diagnosis?.notApplied),
+      BEFORE_APPLY.includes(reading.reason),
     isShared: sharedWith(object).length > 0,
     attempt: identifyAttempt(object),
     source:
@@ -124,11 +122,12 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
         sourceRef.namespace || object.metadata.namespace,
         sourceRef.name,
       ].join('/'),
-    parent: hasVariables(object) ? findOwner(object) : undefined,
+    parent: findOwner(object),
+    variables: listVersionVariables(object),
   };
 }
 
-function reportOf(
+function buildReport(
   kind: DeployingKind,
   object: FluxObject,
   reading: FluxReading,
@@ -205,6 +204,8 @@ export function withOwnership(
       ...deployed,
       diagnosis: { ...deployed.diagnosis, shared: true },
     },
+    // Flux names no workload while it checks again, so the last report stands.
+    ...(report.provisional && { deployed: undefined, applied: undefined }),
   };
 }
 
@@ -244,6 +245,14 @@ function runsItsValues({ status = {} }: FluxObject): boolean {
       hook => hook?.phase === 'Failed',
     )
   );
+}
+
+function listVersionVariables({ spec = {} }: FluxObject): string[] {
+  return [spec.postBuild?.substitute ?? {}, ...(spec.images ?? [])]
+    .flatMap(it => Object.entries(it))
+    .flatMap(([key, value]) =>
+      /(tag|version|image|digest)$/i.test(key) ? value : [],
+    );
 }
 
 function versionsIn(value: unknown, path: string): Array<[string, string]> {

@@ -1,6 +1,10 @@
-import { MIN_ALERT_DELAY_MS } from '../execution/releases';
+import {
+  findBlocker,
+  listReleases,
+  MIN_ALERT_DELAY_MS,
+} from '../execution/releases';
 import { toMillis } from '../lib/time/instant';
-import { ActionKind, ACTIONS, FindingKind } from '../model';
+import { ActionKind, FindingKind } from '../model';
 import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { stallOf } from '../model/problem';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
@@ -184,10 +188,12 @@ function checkOf({ promotionId, runId }: Draft, facts: StageFacts) {
   const work = [facts.promotion, ...facts.queue, ...facts.runs].find(
     it => it?.id === (runId ?? promotionId),
   );
-  const { check, advice } = stallOf(work?.problem) ?? {};
-  return (
-    check ?? (advice === ACTIONS.fixBlocker ? 'fixBlocker' : 'checkRollout')
+  const release = listReleases(facts).find(
+    ({ run, promotion }) => (run ?? promotion)?.id === work?.id,
   );
+  return release && findBlocker(facts, release)
+    ? 'fixBlocker'
+    : stallOf(work?.problem)?.check ?? 'checkRollout';
 }
 
 function isRollbackRequest({ promotionId }: Draft, { queue }: StageFacts) {

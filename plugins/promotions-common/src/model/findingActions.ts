@@ -81,7 +81,7 @@ export const ACTIONS = {
     'Check that requirement. The request starts once it is met.',
   checkTargets:
     'Check that the deployment tool has synced the change, that the rollout is not stuck, and that its reports reach Backstage.',
-  fixBlocker: 'Fix that. The release then continues automatically.',
+  fixBlocker: 'Fix the problem. The release then continues automatically.',
   checkRollout: 'Check the rollout and the health checks of {{stage}}.',
   checkWorker: "Ask an administrator to check the backend's log and queue.",
   checkStep: 'Check its log, and the system that it calls.',

@@ -12,7 +12,11 @@ export const HELM_CHECKS_ONCE =
   'Helm checks pods only during an upgrade, so a later crash is not noticed.';
 
 /** Reasons that a Kustomization sets before it has changed a workload. */
-const BEFORE_APPLY = ['ArtifactFailed', 'BuildFailed', 'ReconciliationFailed'];
+export const BEFORE_APPLY = [
+  'ArtifactFailed',
+  'BuildFailed',
+  'ReconciliationFailed',
+];
 
 /** Flux lists `Kind/namespace/name`. Helm's own waiter has another format. */
 const UNREADY = [

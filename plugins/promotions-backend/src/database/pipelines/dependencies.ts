@@ -263,7 +263,7 @@ async function readLast(
         row.id,
         {
           promotionId: row.id,
-          phase: phaseOf(row),
+          phase: resolvePhase(row),
           finishedAt: toIso(row.finished_at),
           alias: freight.map(({ alias }) => alias).join(', '),
           versions: freight
@@ -276,7 +276,7 @@ async function readLast(
 }
 
 /** Steps that have left an unhealthy rollout to the health check succeed with its recovery. */
-function phaseOf({ phase, landing, deployed }: LastRow) {
+function resolvePhase({ phase, landing, deployed }: LastRow) {
   const isOpen = landing && fromJson<Landing>(landing).rollout && !deployed;
   return phase === 'Succeeded' && isOpen ? 'Failed' : phase;
 }

@@ -47,7 +47,7 @@ export function changesBetween(
     it => (it.after ?? it.before)!.stage,
   );
   const recovered = (changes.runs ?? []).flatMap(({ after: run }) =>
-    run &&
+    run?.deploy === 'Succeeded' &&
     after.promotions.some(
       it => it.id === run.promotionId && it.landing?.rollout,
     )

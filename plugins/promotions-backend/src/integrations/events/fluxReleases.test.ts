@@ -212,7 +212,7 @@ describeSqlite('a release that Flux reports with events', databases => {
 
       await request('1.0.0', 'dev', { rollback: true });
       await setup.finish('dev');
-      expect((await kinds())[0]).toBe('rolledBack');
+      expect((await findings())[0].summary).toBe('1.0.0 is verified in dev.');
     },
   );
 });

@@ -12,14 +12,16 @@ export function mayBreakManifests(
   freight: readonly Pick<Freight, 'artifacts'>[],
   error = '',
 ): boolean {
-  const words = error.split(/[^\w.+-]+|\.(?!\w)/);
-  return freight
-    .flatMap(({ artifacts }) => artifacts)
-    .some(
-      it =>
-        (it.kind !== 'image' && it.kind !== 'chart') ||
-        words.some(word => `-${word}`.endsWith(`-${artifactVersion(it)}`)),
+  const words = error.replace(/\bline \d+/g, '').split(/[^\w.+-]+|\.(?!\w)/);
+  return freight.some(({ artifacts }) => {
+    const values = artifacts
+      .filter(it => it.kind === 'image' || it.kind === 'chart')
+      .map(artifactVersion);
+    return (
+      values.length === 0 ||
+      values.some(value => words.some(word => `-${word}`.endsWith(`-${value}`)))
     );
+  });
 }
 
 /** Whether something other than its version has kept a revision from being applied. */

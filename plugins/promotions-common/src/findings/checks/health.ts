@@ -106,7 +106,7 @@ function lossOf(facts: StageFacts, condition: Condition): Loss {
     rolling,
     ...listOpenReleases(facts).filter(it => it.run),
   ].find(it => it && compareInstants(since, it.since) > 0);
-  // No rollout removes the object that deploys it.
+  // A deleted Application or Flux object is no normal part of a rollout.
   const isRollingOut =
     rolling !== undefined &&
     condition.reason !== 'NotFound' &&

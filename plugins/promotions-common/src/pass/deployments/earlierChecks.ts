@@ -32,6 +32,6 @@ export function withEarlierChecks<T extends Report>(
   const hasStarted = earlier && !earlier.diagnosis?.unchecked;
   const isVariable = desiredStatesOf(snapshot, report.stage)
     .flatMap(({ fields }) => fields)
-    .some(({ key }) => key?.includes('postBuild'));
+    .some(({ key = [] }) => /\bspec\.(postBuild|images)\./.test(key.join('.')));
   return isVariable && !hasStarted ? { ...report, phase: 'Started' } : report;
 }

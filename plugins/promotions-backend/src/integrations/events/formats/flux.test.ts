@@ -11,6 +11,7 @@ it.each([
     undefined,
   ],
   ['HealthCheckFailed', 'context deadline exceeded', 'Failed'],
+  ['UpgradeFailed', 'context canceled', undefined],
   ['HealthCheckFailed', 'pruning for deleted resource failed', undefined],
 ])('reads the error %s "%s" as %s', (reason, message, phase) => {
   const body = kustomization({ severity: 'error', reason, message });

@@ -6,6 +6,7 @@ import {
   fluxMeaning,
   HELM_CHECKS_ONCE,
   isBeforeApply,
+  isUnreachable,
   listUnready,
   namesOwnResource,
   pickSet,
@@ -156,7 +157,10 @@ function phaseOf(
   hasTests: boolean,
 ): DeploymentEvent['phase'] | undefined {
   const { severity, reason } = event;
-  if (severity === 'trace' || isDeletion(event)) {
+  // An upgrade also fails if a newer change cancels it, or a webhook is down.
+  const isInterrupted =
+    reason === 'UpgradeFailed' && isUnreachable(readFluxCause(event).message);
+  if (severity === 'trace' || isInterrupted || isDeletion(event)) {
     return undefined;
   }
   if (hasTests && BEFORE_TESTS.includes(reason)) {

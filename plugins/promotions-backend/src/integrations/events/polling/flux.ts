@@ -17,10 +17,18 @@ const reconciled = z.looseObject({
     deletionTimestamp: z.string().optional(),
     generation: z.number().optional(),
   }),
+  spec: z
+    .looseObject({
+      postBuild: z.looseObject({}).optional(),
+      sourceRef: z.looseObject({}).optional(),
+    })
+    .prefault({}),
   status: z
     .looseObject({ observedGeneration: z.number().optional() })
     .optional(),
 });
+
+type Reconciled = z.output<typeof reconciled>;
 
 const KINDS = [
   {
@@ -60,7 +68,10 @@ export async function pollFlux(
   for (const kind of KINDS) {
     const items = await listAll(pollConfig, [kind.group, ...kind.path], signal);
     isInstalled ||= items !== undefined;
-    for (const item of items ?? []) {
+    const objects = (items ?? []).flatMap(
+      it => reconciled.safeParse(it).data ?? [],
+    );
+    for (const item of objects.filter(it => !isAheadOfParent(it, objects))) {
       events.push(...eventsOf(item, kind, activeAlerts, at));
     }
   }
@@ -72,15 +83,32 @@ export async function pollFlux(
   return events;
 }
 
+/** Whether a Kustomization may have applied a commit with its previous variables. */
+function isAheadOfParent(
+  { metadata: { labels }, spec, status }: Reconciled,
+  all: Reconciled[],
+): boolean {
+  return (
+    Boolean(spec.postBuild?.substitute) &&
+    all.some(
+      parent =>
+        parent.metadata.name === labels['kustomize.toolkit.fluxcd.io/name'] &&
+        parent.metadata.namespace ===
+          labels['kustomize.toolkit.fluxcd.io/namespace'] &&
+        parent.spec.sourceRef?.name === spec.sourceRef?.name &&
+        parent.status?.lastAttemptedRevision !== status?.lastAttemptedRevision,
+    )
+  );
+}
+
 /** Returns one event per Alert, or none if the object has nothing to report. */
 function eventsOf(
-  item: unknown,
+  data: Reconciled,
   { kind, group }: (typeof KINDS)[number],
   alerts: ReturnType<typeof parseAlerts>,
   at: string,
 ): unknown[] {
-  const { data } = reconciled.safeParse(item);
-  const outcome = data && fluxOutcome(kind, data.status);
+  const outcome = fluxOutcome(kind, data.status);
   if (!outcome || data.metadata.deletionTimestamp) {
     return [];
   }
