@@ -63,7 +63,8 @@ describe('a Flux event', () => {
       message: 'Reconciliation finished in 1.2s, next run in 10m0s',
       diagnosis: { unchecked: expect.stringContaining('wait: true') },
     });
-    expect(isEvent(event)).toBe(true);
+    const { diagnosis: _, ...sent } = event;
+    expect(isEvent(sent)).toBe(true);
   });
 
   it.each([

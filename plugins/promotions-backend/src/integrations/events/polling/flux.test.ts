@@ -110,6 +110,35 @@ describeSqlite('polling Flux', databases => {
     expect(await api.ask()).toBe(expected);
   });
 
+  it.each([
+    [applied, `Succeeded ${applied}`],
+    [newer, undefined],
+  ])(
+    'polls a Kustomization with variables whose parent is at %s',
+    async (lastAttemptedRevision, expected) => {
+      const ready = kustomization(['True', 'ReconciliationSucceeded']);
+      const labels = {
+        'kustomize.toolkit.fluxcd.io/name': 'root',
+        'kustomize.toolkit.fluxcd.io/namespace': 'flux-system',
+      };
+      const api = await flux({
+        kustomizations: [
+          {
+            ...ready,
+            metadata: { ...ready.metadata, labels },
+            spec: { postBuild: { substitute: { tag: '1.0.0' } } },
+          },
+          {
+            metadata: { name: 'root', namespace: 'flux-system' },
+            status: { lastAttemptedRevision },
+          },
+        ],
+        alerts: [podinfoAlert],
+      });
+      expect(await api.ask()).toBe(expected);
+    },
+  );
+
   it('reads all pages with the token from a file and applies mappings', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'asking-'));
     const tokenFile = path.join(folder, 'token');
