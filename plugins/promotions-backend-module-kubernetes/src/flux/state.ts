@@ -24,6 +24,7 @@ import {
   DeployingKind,
   findOwner,
   FluxObject,
+  isStalled,
 } from './objects';
 
 /** Other values may be secrets, and are neither cached nor reported. */
@@ -146,11 +147,7 @@ function buildReport(
       deployment?.diagnosis?.restored && 'healthy',
     ] as const
   ).find(Boolean);
-  const { interval, retryInterval = interval } = object.spec ?? {};
-  const next =
-    status === 'False' && retryInterval
-      ? ` Flux checks it every ${retryInterval}.`
-      : '';
+  const next = unhealthy ? describeNextCheck(kind, object) : '';
   return {
     status,
     reason: cause.reason,
@@ -168,6 +165,17 @@ function buildReport(
     // Flux reconciles at each interval, which must not interrupt a period of health.
     provisional: meaning === 'progressing' || meaning === 'transient',
   };
+}
+
+/** Pods can recover long before Flux notices it. */
+function describeNextCheck(kind: DeployingKind, object: FluxObject): string {
+  if (isStalled(object)) {
+    return ' Flux has no retries left, and does not check again.';
+  }
+  const { interval, retryInterval = interval } = object.spec ?? {};
+  return kind === 'Kustomization' && retryInterval
+    ? ` Flux checks it every ${retryInterval}.`
+    : '';
 }
 
 /** Marks the failure of a shared object that names no workload of the component. */

@@ -146,6 +146,23 @@ describe('a HelmRelease that runs chart 1.0.0', () => {
     });
   });
 
+  it.each([
+    ["timeout waiting for: [Deployment/apps/web status: 'InProgress']", true],
+    ['rate: Wait(n=1) would exceed context deadline', true],
+    [
+      "pre-upgrade hooks failed: [Job/apps/migrate status: 'Failed']",
+      undefined,
+    ],
+  ])('reads "%s" as applied: %s', (message, applied) => {
+    const failure = status(
+      [notReady('UpgradeFailed', message)],
+      [next, running],
+    );
+    expect(readFluxStatus('HelmRelease', failure)?.deployment?.applied).toBe(
+      applied,
+    );
+  });
+
   it('reports a release whose tests failed, although Helm lists it as deployed', () => {
     const history = [
       { ...next, status: 'deployed' },

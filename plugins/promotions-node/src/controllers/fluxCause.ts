@@ -1,5 +1,6 @@
 import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
 import { FluxMeaning, fluxMeaning } from './fluxReasons';
+import { isUnreachable } from './outage';
 
 /** What a condition or an event of a Kustomization or HelmRelease says. */
 export interface FluxCause {
@@ -7,6 +8,8 @@ export interface FluxCause {
   reason: string;
   message: string;
 }
+
+export const UNREADY_WORKLOADS = 'Its workloads are deployed, but not ready.';
 
 export const HELM_CHECKS_ONCE =
   'Helm checks pods only during an upgrade, so a later crash is not noticed.';
@@ -23,23 +26,34 @@ const UNREADY = [
   /(?<kind>\b[A-Z]\w{1,62})\/(?:[\w.-]+\/)?(?<name>[\w.:-]+) (?:status: '|not ready)/g,
   /not ready, name: (?<name>[\w.:-]+), kind: (?<kind>\w+)/g,
 ];
+/** A wait that ends during a request names no resource. */
+const FAILED_WAIT = /status: '|not ready|context deadline|timed out waiting/;
 const FAILED_HOOK = /(pre|post)-(install|upgrade)/;
 
 export function readFluxCause({
   reason,
   message: full,
 }: Omit<FluxCause, 'meaning'>): FluxCause {
-  const [message] = full.split('\n\nLast Helm logs:');
+  const message = full.split('\n\nLast Helm logs:')[0].trim();
   return { meaning: fluxMeaning({ reason, message }), reason, message };
 }
 
-/** Lists the applied resources that did not become ready, such as `Deployment web`. */
-export function listUnready({ reason, message }: FluxCause): string[] {
-  const matches =
+/** Whether Flux has applied the workloads, and has waited for them in vain. */
+export function isUnready({ reason, message }: FluxCause): boolean {
+  return (
     reason === 'HealthCheckFailed' ||
-    (/^(Install|Upgrade)Failed$/.test(reason) && !FAILED_HOOK.test(message))
-      ? UNREADY.flatMap(pattern => [...message.matchAll(pattern)])
-      : [];
+    (/^(Install|Upgrade)Failed$/.test(reason) &&
+      FAILED_WAIT.test(message) &&
+      !FAILED_HOOK.test(message) &&
+      !isUnreachable(message))
+  );
+}
+
+/** Lists the applied resources that did not become ready, such as `Deployment web`. */
+export function listUnready(cause: FluxCause): string[] {
+  const matches = isUnready(cause)
+    ? UNREADY.flatMap(pattern => [...cause.message.matchAll(pattern)])
+    : [];
   return [
     ...new Set(matches.map(({ groups }) => `${groups!.kind} ${groups!.name}`)),
   ].sort();
@@ -48,6 +62,13 @@ export function listUnready({ reason, message }: FluxCause): string[] {
 /** Flux's own text differs with each attempt, and buries the names. */
 export function describeFluxCause(cause: FluxCause): string {
   const unready = listUnready(cause);
+  if (
+    unready.length === 0 &&
+    isUnready(cause) &&
+    FAILED_WAIT.test(cause.message)
+  ) {
+    return UNREADY_WORKLOADS;
+  }
   return unready.length > 0
     ? `${formatList(unready)} ${
         unready.length > 1 ? 'are' : 'is'

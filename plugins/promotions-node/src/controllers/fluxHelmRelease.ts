@@ -1,4 +1,4 @@
-import { FluxCause, listUnready } from './fluxCause';
+import { FluxCause, isUnready } from './fluxCause';
 import { isUnreachable } from './outage';
 import { FluxReading, present, Release, Status } from './fluxStatus';
 
@@ -46,7 +46,7 @@ export function readHelmRelease(cause: FluxCause, status: Status): FluxReading {
       deployment: { ...deployment, diagnosis: { restored: true } },
     };
   }
-  if (reason === cause.reason && failed && listUnready(cause).length > 0) {
+  if (reason === cause.reason && failed && isUnready(cause)) {
     return {
       ...cause,
       applied: revisionsOf(failed),

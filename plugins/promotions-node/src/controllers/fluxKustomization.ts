@@ -1,5 +1,10 @@
 import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
-import { FluxCause, isBeforeApply, readFluxCause } from './fluxCause';
+import {
+  FluxCause,
+  isBeforeApply,
+  readFluxCause,
+  UNREADY_WORKLOADS,
+} from './fluxCause';
 import {
   fluxAliases,
   FluxReading,
@@ -49,8 +54,7 @@ function findHealthFailure(cause: FluxCause, status: Status) {
   const failed = status.conditions.find(
     it => it.type === 'Healthy' && it.status === 'False',
   );
-  const message =
-    failed?.message || 'Its workloads are deployed, but not ready.';
+  const message = failed?.message || UNREADY_WORKLOADS;
   return failed || last?.lastReconciledStatus === reason
     ? {
         cause: readFluxCause({ reason, message }),
