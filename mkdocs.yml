@@ -9,6 +9,7 @@ nav:
       - getting-started.md
       - operations/install.md
       - guides/gitops-recipe.md
+      - guides/flux-recipe.md
       - concepts.md
       - glossary.md
   - Set up a pipeline:

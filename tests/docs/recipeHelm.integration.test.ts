@@ -9,27 +9,24 @@ import { parse, stringify } from 'yaml';
 import { readPage } from './lib/pages';
 import { MODULES } from './lib/registry';
 
-/* Runs the recipe's Helm variant without Flux, and renders it with real Helm. */
+/* Runs the recipe's Helm variant without Argo CD, and renders it with real Helm. */
 
 const IMAGE = 'git.example.com/acme/orders';
 const DIGEST = `sha256:${'a'.repeat(64)}`;
-const RELEASE = 'orders/dev/release.yaml';
+const VALUES = 'orders/dev/values.yaml';
 
 let remote: BareRemote;
 let backend: RunningBackend;
 
 beforeAll(async () => {
   const values = { image: { repository: IMAGE, tag: '1.4.0' } };
-  remote = await BareRemote.start(
-    {},
-    { [RELEASE]: stringify({ kind: 'HelmRelease', spec: { values } }) },
-  );
+  remote = await BareRemote.start({}, { [VALUES]: stringify(values) });
   const { blocks } = readPage('docs/guides/gitops-recipe.md');
-  const variant = blocks.find(({ text }) => text.includes('HelmRelease'))!;
+  const variant = blocks.find(({ text }) => text.includes('values.yaml'))!;
   const promotion = {
     ...parse(variant.text).promotion,
     repository: remote.url,
-    flux: undefined,
+    argocd: undefined,
   };
   const repositories = [{ url: remote.url, allowLoopback: true }];
   backend = await startBackend({
@@ -54,8 +51,7 @@ afterAll(async () => {
 /** Renders the chart that `helm create` generates, with the values in git. */
 async function render(): Promise<string> {
   const { dir } = remote;
-  const { values } = parse(await remote.file(RELEASE)).spec;
-  writeFileSync(join(dir, 'values.yaml'), stringify(values));
+  writeFileSync(join(dir, 'values.yaml'), await remote.file(VALUES));
   const helm = (...args: string[]) =>
     promisify(execFile)('helm', args, { cwd: dir });
   await helm('create', 'orders');

@@ -36,6 +36,7 @@ jest.setTimeout(120_000);
 
 const RBAC = 'rbac.authorization.k8s.io/v1';
 const RECIPE = 'docs/guides/gitops-recipe.md';
+const FLUX_RECIPE = 'docs/guides/flux-recipe.md';
 const IMAGE = 'git.example.com/acme/orders';
 const RELEASE = 'orders/prod/release.yaml';
 const annotations = {
@@ -48,8 +49,8 @@ function blockWith(part: string, page = RECIPE) {
   return parse(text.replaceAll('cluster: main', 'cluster: limited'));
 }
 
-const { promotion } = blockWith('kind: HelmRelease');
-const { promotions: printed } = blockWith('HelmChart');
+const { promotion } = blockWith('kind: HelmRelease', FLUX_RECIPE);
+const { promotions: printed } = blockWith('HelmChart', FLUX_RECIPE);
 const [grant] = printed.grants;
 
 let plane: ControlPlane;
@@ -85,7 +86,7 @@ beforeAll(async () => {
       .create({ apiVersion: RBAC, plural: 'clusterroles' }, role);
   }
   for (const namespace of ['flux-system', 'orders-prod']) {
-    await bind(blockWith('name: promotions-gitops'), namespace);
+    await bind(blockWith('name: promotions-gitops', FLUX_RECIPE), namespace);
   }
   for (const namespace of ['argocd', 'team']) {
     await bind(blockWith('kind: RoleBinding'), namespace);

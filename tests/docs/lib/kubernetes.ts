@@ -24,6 +24,8 @@ export interface Notification {
 const GROUPS: Record<string, string[]> = {
   v1: ['Secret', 'ConfigMap'],
   'notification.toolkit.fluxcd.io/v1beta3': ['Provider', 'Alert'],
+  'kustomize.toolkit.fluxcd.io/v1': ['Kustomization'],
+  'helm.toolkit.fluxcd.io/v2': ['HelmRelease'],
   'argoproj.io/v1alpha1': ['Application', 'AppProject'],
   'rbac.authorization.k8s.io/v1': [
     'ClusterRole',
