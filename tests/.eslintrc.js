@@ -9,6 +9,7 @@ module.exports = packageConfig(__dirname, {
     {
       // These scenarios combine the test helpers of several packages.
       files: [
+        'flux/**',
         'guards/**',
         'import/**',
         'journeys/**',

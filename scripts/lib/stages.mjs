@@ -91,6 +91,11 @@ const SLOW_PROPERTIES = [
   'promotions-common/src/rules/decision/properties.test.ts',
 ];
 
+/** The tests that need Flux's controllers, which only the stage `flux` runs. */
+const FLUX_TESTS = ['tests/flux/realFlux.integration.test.ts'];
+
+const OMITTED_FROM_CI = [...SLOW_TESTS, ...FLUX_TESTS].join();
+
 const ALL_ON_POSTGRES = {
   PROMOTIONS_TEST_SUITE: 'integration',
   PROMOTIONS_POSTGRES_TESTS: 'all',
@@ -200,7 +205,7 @@ export const suites = {
     integration: {
       ...jest('integration', {
         PROMOTIONS_TEST_SUITE: 'integration',
-        PROMOTIONS_OMITTED_TESTS: SLOW_TESTS.join(),
+        PROMOTIONS_OMITTED_TESTS: OMITTED_FROM_CI,
       }),
       programs: INTEGRATION_PROGRAMS,
     },
@@ -246,6 +251,25 @@ export const suites = {
         'helm',
       ],
     },
+    // Also requires the folder that PROMOTIONS_FLUX_DIR names.
+    flux: {
+      ...jest(
+        'flux',
+        { PROMOTIONS_TEST_SUITE: 'integration' },
+        // The tests mostly wait for Flux's timeouts.
+        '--maxConcurrency=14',
+        ...FLUX_TESTS,
+      ),
+      programs: [
+        'etcd',
+        'kube-apiserver',
+        'kube-controller-manager',
+        'openssl',
+        'docker-registry',
+        'git',
+        'helm',
+      ],
+    },
     slow: {
       ...jest('slow', ALL_ON_POSTGRES, ...SLOW_TESTS),
       programs: INTEGRATION_PROGRAMS,
@@ -254,7 +278,7 @@ export const suites = {
     postgres: {
       ...jest(
         'postgres',
-        { ...ALL_ON_POSTGRES, PROMOTIONS_OMITTED_TESTS: SLOW_TESTS.join() },
+        { ...ALL_ON_POSTGRES, PROMOTIONS_OMITTED_TESTS: OMITTED_FROM_CI },
         '--testNamePattern=\\(PostgreSQL\\)',
       ),
       programs: INTEGRATION_PROGRAMS,

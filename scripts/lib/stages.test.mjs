@@ -99,7 +99,10 @@ test('the release suite runs every test that CI omits', () => {
   const omitted = stages.integration.env.PROMOTIONS_OMITTED_TESTS.split(',');
   for (const file of omitted) {
     assert.ok(fs.existsSync(fromRoot(file)), file);
-    assert.ok(stages.slow.command.includes(file), file);
+    assert.ok(
+      [...stages.slow.command, ...stages.flux.command].includes(file),
+      file,
+    );
   }
 });
 
@@ -112,7 +115,7 @@ test('CI includes the journeys with the real Argo CD', () => {
 });
 
 test('the release suite runs every database test on PostgreSQL', () => {
-  const { postgres, slow } = Object.fromEntries(
+  const { postgres, slow, flux } = Object.fromEntries(
     stagesOf('release').map(stage => [stage.name, stage]),
   );
   for (const { env } of [postgres, slow]) {
@@ -120,7 +123,7 @@ test('the release suite runs every database test on PostgreSQL', () => {
     assert.equal(env.PROMOTIONS_POSTGRES_TESTS, 'all');
   }
   for (const file of postgres.env.PROMOTIONS_OMITTED_TESTS.split(',')) {
-    assert.ok(slow.command.includes(file), file);
+    assert.ok([...slow.command, ...flux.command].includes(file), file);
   }
 });
 
@@ -149,7 +152,7 @@ test('no suite installs the newest Backstage, which changes without a commit', (
   );
 });
 
-test('release-tests.yml runs each release stage once', () => {
+test('release-tests.yml runs each release stage once, except the one that needs Flux', () => {
   const workflow = fs.readFileSync(
     fromRoot('.github/workflows/release-tests.yml'),
     'utf8',
@@ -159,6 +162,7 @@ test('release-tests.yml runs each release stage once', () => {
     matrix.match(/\w[\w-]*/g).sort(),
     stagesOf('release')
       .map(({ name }) => name)
+      .filter(name => name !== 'flux')
       .sort(),
   );
 });

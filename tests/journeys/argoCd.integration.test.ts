@@ -7,9 +7,10 @@ import {
   runJourney,
   toTeam,
   verified,
-  waitsForMerge,
 } from './lib/Journey';
 import { StartTarget } from './lib/Target';
+import { playAdoption } from './stories/adoption';
+import { playRollbackInGit } from './stories/rollbackInGit';
 
 jest.setTimeout(JOURNEY_TIMEOUT_MS);
 
@@ -39,88 +40,12 @@ it.concurrent(
   () =>
     runJourney(
       { name: 'adoption', target, overlays: { staging: null } },
-      async (journey, world) => {
-        await journey.step('The team declares its pipeline', () => {}, {
-          // The registry has no image yet.
-          dev: { runs: '1.0.0', label: 'No new versions can arrive' },
-          staging: { runs: '1.0.0', label: 'Not promoted', mayBeUnknown: true },
-        });
-        await journey.publish('1.1.0');
-        await journey.release('1.1.0');
-
-        await journey.step(
-          'The developer requests a rollback',
-          () => world.cli('rollback', 'prod', '--request'),
-          {
-            notified: [/^approver approval-wanted: .*1.0.0/],
-          },
-        );
-        await journey.step('The approver approves it', () => world.approve(), {
-          prod: { runs: '1.1.0', label: 'Waiting for merge' },
-          notified: waitsForMerge('1.0.0'),
-        });
-        await journey.step('A reviewer merges it', () => world.git.merge(), {
-          prod: verified('1.0.0'),
-          notified: [
-            /^owner rolled-back: .*1.0.0/,
-            /^developer promotion-ended: .*1.0.0/,
-          ],
-        });
-      },
+      playAdoption,
     ),
 );
 
 it.concurrent('incident: ships no version that was rolled back in git', () =>
-  runJourney({ name: 'incident', target }, async (journey, world) => {
-    const { git, client, pipelineId, service } = world;
-    await journey.publish('1.0.0');
-    await client.setHold(pipelineId, STAGING);
-    await journey.step(
-      'CI publishes 1.1.0 while staging is on hold',
-      () => world.publish('1.1.0'),
-      { dev: verified('1.1.0') },
-    );
-
-    const says = /digest still selects 1.1.0/;
-    await journey.step(
-      'The owner sets the tag back, and leaves the digest',
-      async () => {
-        await git.editImage('dev', { newTag: '1.0.0' });
-        await world.target.sync('dev');
-      },
-      {
-        dev: {
-          runs: '1.1.0',
-          label: 'Change had no effect',
-          says,
-          wayBack: '1.0.0',
-        },
-        notified: toTeam('changed-outside', says),
-      },
-    );
-    await journey.step('The hold ends', () =>
-      client.liftHold(pipelineId, STAGING),
-    );
-
-    await journey.step(
-      'The owner reverts the digest too',
-      async () => {
-        await git.editImage('dev', {
-          digest: service.buildOf('1.0.0')!.digest,
-        });
-        await world.target.sync('dev');
-      },
-      {
-        dev: {
-          runs: '1.0.0',
-          label: 'Changed outside Promotions',
-          says: /changed dev to 1.0.0/,
-          revertedByHand: '1.1.0',
-        },
-        notified: toTeam('changed-outside', /dev to 1.0.0/),
-      },
-    );
-  }),
+  runJourney({ name: 'incident', target }, playRollbackInGit),
 );
 
 it.concurrent(

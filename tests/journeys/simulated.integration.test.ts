@@ -1,152 +1,17 @@
 /* eslint jest/expect-expect: ['warn', { assertFunctionNames: ['runJourney'] }] */
-import { until } from '@promotions/testkit/engine';
-import {
-  JOURNEY_TIMEOUT_MS,
-  runJourney,
-  toTeam,
-  verified,
-  waitsForMerge,
-} from './lib/Journey';
+import { JOURNEY_TIMEOUT_MS, runJourney } from './lib/Journey';
 import { SimulatedTarget } from './lib/SimulatedTarget';
+import { playHarmlessEdits } from './stories/harmlessEdits';
+import { playReverts } from './stories/reverts';
 
 jest.setTimeout(JOURNEY_TIMEOUT_MS);
 
 const target = SimulatedTarget.start;
-const CHANGED = 'Changed outside Promotions';
 
 it.concurrent('raises no alarm for edits that keep the version', () =>
-  runJourney(
-    { name: 'harmless', target },
-    async (journey, { git, service }) => {
-      await journey.publish('1.0.0');
-      const { digest } = service.buildOf('1.0.0')!;
-
-      await journey.step('Renovate pins prod before its first promotion', () =>
-        git.editImage('prod', { digest }),
-      );
-      await journey.step('A user unpins dev', () =>
-        git.editImage('dev', { digest: undefined }),
-      );
-      await journey.step('Dev moves to a mirror', () =>
-        git.editImage('dev', { newName: 'mirror.test/cache/app' }),
-      );
-      await journey.step('Renovate pins dev', () =>
-        git.editImage('dev', { digest }),
-      );
-      await journey.step('Staging keeps only the digest', () =>
-        git.editImage('staging', { newTag: undefined }),
-      );
-      await journey.step('Staging gets more replicas', () =>
-        git.setReplicas('staging', 3),
-      );
-      await journey.step('Another team commits', () =>
-        git.commit({ 'billing/dev/values.yaml': 'tag: 0.9.0\n' }),
-      );
-
-      await journey.publish('1.1.0');
-    },
-  ),
+  runJourney({ name: 'harmless', target }, playHarmlessEdits),
 );
 
 it.concurrent('follows production through reverts and pull requests', () =>
-  runJourney({ name: 'revert', target }, async (journey, world) => {
-    const { git, client, pipelineId, service } = world;
-    await journey.publish('1.0.0');
-    await journey.release('1.0.0');
-    await journey.publish('1.1.1', ['Migrate the orders', 'Add coupons']);
-    await journey.release('1.1.1');
-
-    await journey.step(
-      'The developer starts a rollback',
-      () => world.cli('rollback', 'prod'),
-      {
-        prod: { runs: '1.1.1', label: 'Waiting for merge' },
-        notified: waitsForMerge('1.0.0'),
-      },
-    );
-    // Until the request is closed, the same change on main could be its merge.
-    await journey.step(
-      'The owner reverts by hand and closes the pull request',
-      async () => {
-        await git.revert('prod');
-        await world.pollGit();
-        await world.target.reconcile(world.backend);
-        await git.closePullRequest();
-      },
-      {
-        prod: {
-          runs: '1.0.0',
-          revertedByHand: '1.1.1',
-          label: CHANGED,
-          says: /changed prod to 1.0.0/,
-        },
-        notified: toTeam('changed-outside', /prod to 1.0.0/),
-      },
-    );
-
-    await journey.publish('1.1.2', ['Fix the coupons']);
-    await journey.release('1.1.2');
-
-    await journey.publish('1.2.0');
-    await journey.propose('1.2.0');
-    await journey.step(
-      "The developer rolls back while the fix's pull request is open",
-      async () => {
-        const fix = git.pullRequest;
-        await world.cli('rollback', 'prod', '1.0.0');
-        await until(() => git.pullRequest !== fix);
-      },
-      {
-        notified: [
-          /^developer promotion-ended: .*1.2.0 to prod was superseded/,
-          ...waitsForMerge('1.0.0'),
-        ],
-      },
-    );
-    expect(git.pullRequest.title).toMatch(/^Roll back \S+ in prod to 1\.0\.0$/);
-    expect(git.pullRequest.body).toMatch(/^Rolls back prod to 1\.0\.0/);
-    await journey.step('A reviewer merges the rollback', () => git.merge(), {
-      prod: verified('1.0.0'),
-      notified: [
-        /^owner rolled-back: .*1.0.0/,
-        /^developer promotion-ended: .*rolled back to 1.0.0/,
-      ],
-    });
-    const marksOf = async (version: string) =>
-      Object.keys(
-        (await client.getFreight(pipelineId, version)).status.rolledBackFrom ??
-          {},
-      );
-    expect(await marksOf('1.1.2')).toEqual(['prod']);
-    expect(await marksOf('1.2.0')).toEqual([]);
-
-    await journey.step(
-      'The developer promotes the approved fix again',
-      () => world.cli('promote', 'prod', '1.2.0'),
-      {
-        prod: { runs: '1.0.0', label: 'Waiting for merge' },
-        notified: waitsForMerge('1.2.0'),
-      },
-    );
-    const { head, number } = git.pullRequest;
-    const says = new RegExp(`ull request #?${number}`);
-    await journey.step(
-      'A reviewer changes the version and squashes',
-      async () => {
-        const { digest } = service.buildOf('1.1.1')!;
-        await git.editImage('prod', { newTag: '1.1.1', digest }, head);
-        await git.merge('squash');
-        // The target reports before the promotion has seen the merge.
-        await world.target.reconcile(world.backend);
-      },
-      {
-        prod: { runs: '1.1.1', label: CHANGED, says },
-        notified: toTeam('changed-outside', says),
-      },
-    );
-    await journey.step('The pods crash', () => world.target.crash(), {
-      prod: { runs: '1.1.1', label: 'Unhealthy' },
-      notified: toTeam('stage-unhealthy', /prod is unhealthy/),
-    });
-  }),
+  runJourney({ name: 'revert', target }, playReverts),
 );

@@ -18,6 +18,8 @@ export interface Target {
     stage?(name: StageName): object;
     senders?: object[];
     kubernetesUrl?: string;
+    /** The `clusters` of the grant and of production. Defaults to Argo CD's namespace. */
+    clusters?: { granted: object[]; production: object[] };
   };
   /** The rollbacks that users made in the cluster, oldest first. */
   readonly rollbacks?: Array<{ stage: StageName; image: string }>;

@@ -95,6 +95,10 @@ function pipelineDocument({ service, github, connection }: RecipeOptions) {
 function configuration({ service, github, connection }: RecipeOptions) {
   const registry = { url: `http://${service.image}`, allowLoopback: true };
   const cluster = { cluster: 'test', namespaces: ['argocd'] };
+  const { granted, production } = connection.clusters ?? {
+    granted: [cluster],
+    production: [{ ...cluster, names: ['*-prod', '*-prod-*'] }],
+  };
   const folders = (...paths: string[]) => [{ url: github.cloneUrl, paths }];
   const approval = { from: ['group:default/release'] };
   return {
@@ -107,7 +111,7 @@ function configuration({ service, github, connection }: RecipeOptions) {
         {
           name: 'all',
           repositories: [registry, github.grant],
-          clusters: [cluster],
+          clusters: granted,
         },
       ],
       environments: [
@@ -119,7 +123,7 @@ function configuration({ service, github, connection }: RecipeOptions) {
           name: 'production',
           owns: {
             repositories: folders('*/prod', '*/prod-*', '*/base'),
-            clusters: [{ ...cluster, names: ['*-prod', '*-prod-*'] }],
+            clusters: production,
           },
         },
       ],

@@ -1,0 +1,90 @@
+import { Scenario } from '../lib/Scenario';
+import { waitFor } from '../lib/waitFor';
+import { promoteCrashing } from './rollbacks';
+
+export const failureScenarios: Scenario[] = [
+  {
+    title:
+      'reports a failed health check, and continues when the pods are ready',
+    cases: [
+      ['overlay', 'step'],
+      ['overlay', 'condition', 'slow-pods'],
+      ['overlay', 'events'],
+    ],
+    async run(shop) {
+      await shop.release('1.1.0');
+      await promoteCrashing(shop);
+      await shop.waitForFinding(
+        shop.integration === 'events'
+          ? /Deployment.*web/
+          : /^unhealthy: .*Deployment.*web/,
+      );
+      await shop.expectNoFinding(/no target has deployed|^drifted/im);
+      expect((await shop.readBoard()).verified).toEqual(['1.1.0']);
+
+      shop.site.setUnready();
+      await shop.expectVerified('1.2.0');
+    },
+  },
+  {
+    title: 'does not start a later step after a failed health check',
+    cases: [['overlay', 'step']],
+    hasLaterStep: true,
+    async run(shop) {
+      await shop.release('1.1.0');
+      const id = await promoteCrashing(shop);
+
+      await waitFor(async () =>
+        expect((await shop.client.getPromotion(id)).phase).toBe('Failed'),
+      );
+      const { steps } = await shop.client.getPromotion(id);
+      expect(steps.at(-2)).toMatchObject({
+        state: 'Failed',
+        message: expect.stringMatching(/Deployment.*web/),
+      });
+      expect(steps.at(-1)?.startedAt).toBeUndefined();
+      await shop.expectNoFinding(/no target has deployed/i);
+    },
+  },
+  {
+    title: "resets Helm's exhausted retries only for a user's retry",
+    cases: [['values', 'step', 'helm-reset']],
+    spec: { upgrade: { remediation: { retries: 1 } } },
+    async run(shop) {
+      const { site } = shop;
+      await shop.release('1.1.0');
+      const id = await promoteCrashing(shop);
+      await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
+      site.setUnready();
+      await shop.expectUndecided('1.2.0');
+      await site.expectState({ git: '1.2.0', pods: ['1.1.0'] });
+
+      await shop.client.retryPromotion(id);
+      await shop.expectVerified('1.2.0');
+    },
+  },
+  {
+    title:
+      'reports that Helm restored a release, and repairs git with a rollback',
+    cases: [
+      ['values', 'step'],
+      ['values', 'condition'],
+      ['values', 'events', 'helm-rollback'],
+    ],
+    async run(shop) {
+      const { site } = shop;
+      await shop.release('1.1.0');
+      await promoteCrashing(shop);
+      await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
+      await site.expectState({ git: '1.2.0', pods: ['1.1.0'] });
+
+      const { actions } = await shop.waitForFinding(/Helm restored/);
+      expect(actions[0].kind).toBe('rollBack');
+      await shop.expectUndecided('1.2.0');
+      await shop.expectNoFinding(/^drifted|Last Helm logs|health source/m);
+
+      await shop.rollBack();
+      await shop.expectVerified('1.1.0', ['1.2.0']);
+    },
+  },
+];
