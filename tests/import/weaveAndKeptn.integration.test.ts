@@ -115,7 +115,7 @@ describe('an imported Weave GitOps pipeline', () => {
       'HelmRelease',
       { metadata: { name: 'shop' }, spec: {} },
     );
-    return (version: string) => release.setStatus(released(version));
+    return (version: string) => release.reconcile(released(version));
   }
 
   it(

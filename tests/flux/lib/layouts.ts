@@ -73,8 +73,10 @@ const overlay: CreateLayout = (recipe, spec) => {
 
 const sharedOverlay: CreateLayout = (recipe, spec) => {
   const layout = overlay(recipe, spec);
+  const components = `component:default/${recipe.component}, component:default/cart`;
   layout.deployer.metadata.annotations = {
-    'promotions.sharedWith': `component:default/${recipe.component}, component:default/cart`,
+    'promotions.sharedWith': components,
+    'event.toolkit.fluxcd.io/promotions.sharedWith': components,
   };
   return layout;
 };

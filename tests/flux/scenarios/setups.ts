@@ -11,7 +11,9 @@ export const setupScenarios: Scenario[] = [
     async run(shop) {
       await shop.promote('1.1.0');
       await shop.site.expectState({ git: '1.1.0', pods: ['1.1.0'] });
-      await shop.waitForFinding(/event\.toolkit\.fluxcd\.io\/version/);
+      await shop.waitForFinding(
+        /event\.toolkit\.fluxcd\.io\/promotions\.version/,
+      );
     },
   },
   {
@@ -19,6 +21,7 @@ export const setupScenarios: Scenario[] = [
     cases: [
       ['overlay', 'step'],
       ['overlay', 'condition', 'no-wait'],
+      ['overlay', 'events'],
     ],
     spec: { wait: false },
     async run(shop) {
@@ -34,18 +37,16 @@ export const setupScenarios: Scenario[] = [
   },
   {
     title: 'says that a HelmRelease does not notice a later crash',
-    cases: [['values', 'step']],
+    cases: [
+      ['values', 'step'],
+      ['values', 'condition'],
+      ['values', 'events'],
+    ],
     async run(shop) {
       await shop.release('1.1.0');
       shop.site.setUnready('1.1.0');
       await shop.site.expectState({ git: '1.1.0', pods: ['1.1.0 unready'] });
-      const { stage } = await shop.readBoard();
-      expect(stage.conditions).toContainEqual(
-        expect.objectContaining({
-          status: 'True',
-          message: expect.stringMatching(/only (during|while)/),
-        }),
-      );
+      await shop.waitForFinding(/only (during|while)/);
     },
   },
   {

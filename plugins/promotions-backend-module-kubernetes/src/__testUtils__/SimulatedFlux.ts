@@ -5,16 +5,25 @@ import { until } from './until';
 
 const REQUESTED_AT = 'reconcile.fluxcd.io/requestedAt';
 
-/** An object on a real API server, with a simulated controller. */
+type Client = Pick<Cluster, 'create' | 'get' | 'patch'>;
+
+interface Status {
+  lastAttemptedRevision?: string;
+}
+
+/**
+ * An object with a simulated controller, for layouts and states that have no
+ * recording. `tests/flux/replay` compares it with the real controllers.
+ */
 export class SimulatedFlux {
   private constructor(
-    private readonly cluster: Cluster,
+    private readonly cluster: Client,
     private readonly kind: keyof typeof FLUX_KINDS,
     readonly name: string,
   ) {}
 
   static async create(
-    cluster: Cluster,
+    cluster: Client,
     kind: keyof typeof FLUX_KINDS,
     object: Pick<FluxObject, 'metadata' | 'spec'>,
   ): Promise<SimulatedFlux> {
@@ -44,7 +53,26 @@ export class SimulatedFlux {
     );
   }
 
-  /** Waits for a request and responds with the status. */
+  /** Whether it is a Kustomization or HelmRelease, which starts without a request. */
+  get deploys(): boolean {
+    return this.kind === 'Kustomization' || this.kind === 'HelmRelease';
+  }
+
+  /**
+   * Runs a Kustomization or HelmRelease, as Flux does for a new artifact or
+   * `spec`. A request that arrives during the run stays pending.
+   */
+  async reconcile(result: object, during?: () => unknown): Promise<void> {
+    const lastHandledReconcileAt = await this.request();
+    await this.setStatus({
+      conditions: ready('Unknown', 'Progressing').conditions,
+      lastAttemptedRevision: (result as Status).lastAttemptedRevision,
+    });
+    await during?.();
+    await this.setStatus({ ...result, lastHandledReconcileAt });
+  }
+
+  /** Waits for a request, as an idle object does until its interval ends, and responds with the status. */
   async handle(status: object): Promise<void> {
     const lastHandledReconcileAt = await until(() => this.request());
     await this.setStatus({ ...status, lastHandledReconcileAt });
