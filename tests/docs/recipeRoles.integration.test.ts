@@ -206,7 +206,7 @@ describe('a Kustomization', () => {
     await start(strategy({ flux }));
     const before = await prodWhen(it => it.suggestion);
     await promote();
-    await orders.handle(applied(await fetchPushed(git)));
+    await orders.reconcile(applied(await fetchPushed(git)));
     const { findings } = await prodWhen(isVerified);
     // With a warning, the dialog would ask the user to "Promote anyway".
     expect(before.suggestion?.setupWarning).toBeUndefined();
@@ -247,16 +247,16 @@ describe('a Kustomization', () => {
     expect(findings?.[0]).toMatchObject({ kind: 'promoting' });
   });
 
-  it('is no drift if it becomes ready after its step has failed', async () => {
+  it('is verified, without drift, if it becomes ready after a failed health check', async () => {
     const { git, orders } = await release({ wait: true });
     await addVersion('1.6.0');
     await promote('1.6.0');
     const commit = await fetchPushed(git);
-    await orders.handle(failed(commit, 'HealthCheckFailed'));
-    await prodWhen(it => it.lastPromotion?.phase === 'Failed');
-    await orders.setStatus(applied(commit));
+    await orders.reconcile(failed(commit, 'HealthCheckFailed'));
+    await prodWhen(it => it.findings?.[0].kind === 'unhealthy');
+    await orders.reconcile(applied(commit));
     const { findings = [] } = await prodWhen(
-      it => it.findings?.[0].kind === 'deployedLate',
+      it => it.findings?.[0].kind === 'verified',
     );
     expect(findings.map(({ kind }) => kind)).not.toContain('drifted');
   });
@@ -337,7 +337,7 @@ describe('a HelmRelease with its chart in git', () => {
     await start(strategy());
     expect((await prod()).suggestion?.setupWarning).toBeUndefined();
     await build();
-    await orders.handle(released('1.4.0'));
+    await orders.reconcile(released('1.4.0'));
     await prodWhen(isVerified);
   });
 

@@ -420,6 +420,9 @@ describe('flux-reconcile', () => {
     expect(await requestOf(shop)).toBeUndefined();
     await git.patch({ metadata: { annotations: { [REQUESTED_AT]: 'later' } } });
     await git.status({ lastHandledReconcileAt: 'later' });
+    // The step requests an object that is idle on two polls.
+    await run();
+    expect(await requestOf(shop)).toBeUndefined();
     await run();
     await shop.status(ready('False', 'BuildFailed', 'no such file'));
     expect((await run()).status).toBe('Running');
@@ -439,6 +442,7 @@ describe('flux-reconcile', () => {
     await shop.status({ helmChart: `${namespace}/chart` });
     const { run } = step('HelmRelease');
     for (const object of [chart, shop]) {
+      await run();
       expect((await run()).status).toBe('Running');
       await object.status({
         ...released('1.0.0'),
@@ -451,8 +455,21 @@ describe('flux-reconcile', () => {
     });
   });
 
+  it('waits for a suspended object, and does not change it', async () => {
+    const shop = await create('Kustomization', 'shop', {
+      spec: { suspend: true },
+    });
+    const before = await shop.get();
+    const { run } = step('Kustomization');
+    await run();
+    expect(await run()).toMatchObject({
+      status: 'Running',
+      message: expect.stringContaining('is suspended'),
+    });
+    expect(await shop.get()).toEqual(before);
+  });
+
   it.each([
-    [{ spec: { suspend: true } }, /is suspended/],
     [{ metadata: { name: 'shop' } }, /does not belong/],
     [
       {

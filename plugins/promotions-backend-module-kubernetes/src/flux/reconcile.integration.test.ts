@@ -117,11 +117,24 @@ describe('flux-reconcile after a push', () => {
       context.lastOutput = result.output;
       return result;
     };
-    /** Handles the step's next request and runs the step again. */
+    /** Runs the step before and after Flux reaches a status. Only a source waits for a request. */
     const after = async (object: SimulatedFlux, status: object) => {
       await run();
-      await object.handle(status);
-      return run();
+      if (!object.deploys) {
+        await object.handle(status);
+        return run();
+      }
+      await object.reconcile(status);
+      let result = await run();
+      if (result.status === 'Running') {
+        // The step requests an object that is idle on two polls.
+        result = await run();
+      }
+      if (await object.request()) {
+        await object.reconcile(status);
+        result = await run();
+      }
+      return result;
     };
     return { context, run, after };
   }
@@ -143,6 +156,17 @@ describe('flux-reconcile after a push', () => {
     });
   });
 
+  it('sends no request to a Kustomization that starts by itself', async () => {
+    const { run, after } = stepOf();
+    await after(git, fetched(OURS));
+    await shop.reconcile(applied(OURS), async () => {
+      await run();
+      expect((await run()).status).toBe('Running');
+    });
+    expect((await run()).status).toBe('Succeeded');
+    expect(await shop.request()).toBeUndefined();
+  });
+
   it('repeats its request after an outage, and accepts a later commit', async () => {
     const { context, run, after } = stepOf();
     await after(git, fetched(LATER));
@@ -156,6 +180,7 @@ describe('flux-reconcile after a push', () => {
     expect(await shop.request()).toBeUndefined();
     context.now = () => new Date(Date.parse(context.startedAt) + 60_000);
     await run();
+    expect(await shop.request()).toBeDefined();
     expect(await after(shop, applied(LATER))).toMatchObject({
       status: 'Succeeded',
       healthChecks: [{ uses: 'flux', blocking: true }],
@@ -323,6 +348,7 @@ describe('flux-reconcile after a push', () => {
       await artifact.setStatus(built('1', OURS));
       context.now = () => new Date(Date.parse(context.startedAt) + 60_000);
       expect((await run()).status).toBe('Running');
+      expect(await apps.request()).toBeDefined();
       expect((await after(apps, appliedArtifact('1', OURS))).status).toBe(
         'Succeeded',
       );
@@ -361,6 +387,7 @@ describe('flux-reconcile after a push', () => {
         expect((await run()).message).toContain('reconcile Kustomization');
       }
       await apps.setStatus(appliedArtifact('1', OURS));
+      await run();
       await run();
       expect(await release.request()).toBeDefined();
     });
@@ -558,9 +585,9 @@ describe('flux-reconcile after a push', () => {
     const release = await create('HelmRelease', {});
     await release.setStatus(ready('Unknown', 'Progressing'));
     const { run, after } = stepOf({ kind: 'HelmRelease', revision: '2.0.0' });
+    await run();
     expect((await run()).status).toBe('Running');
     expect(await release.request()).toBeUndefined();
-    await release.setStatus(released('2.0.0'));
     expect((await after(release, released('2.0.0'))).status).toBe('Succeeded');
   });
 
@@ -721,7 +748,7 @@ describe('verification in a backend', () => {
       await git.handle(fetched(commit));
       await artifact.setStatus(built('2', commit));
       await generator.handle(generated);
-      await objects[index].handle(appliedArtifact('2', commit));
+      await objects[index].reconcile(appliedArtifact('2', commit));
     }
     expect(await becomes('Verified', 'True')).toBeDefined();
   });
@@ -739,11 +766,10 @@ describe('verification in a backend', () => {
       const [eu, us] = objects;
       const ours = await head();
       await git.handle(fetched(ours));
-      await eu.handle(applied(ours));
+      await eu.reconcile(applied(ours));
       await git.handle(fetched(ours));
-      await until(() => us.request());
       await eu.setStatus(failed(ours, 'HealthCheckFailed'));
-      await us.handle(applied(ours));
+      await us.reconcile(applied(ours));
       await becomes('Flux.us', 'True');
       await becomes('Flux.eu', 'False');
 
