@@ -253,7 +253,7 @@ describe('a Kustomization', () => {
     await promote('1.6.0');
     const commit = await fetchPushed(git);
     await orders.reconcile(failed(commit, 'HealthCheckFailed'));
-    await prodWhen(it => it.findings?.[0].kind === 'unhealthy');
+    await prodWhen(it => it.findings?.[0].kind === 'notHealthyYet');
     await orders.reconcile(applied(commit));
     const { findings = [] } = await prodWhen(
       it => it.findings?.[0].kind === 'verified',

@@ -86,7 +86,7 @@ export class Shop {
       const board = await this.readBoard();
       expect(board.rolledBack).toEqual(rolledBack);
       expect(board.findings.map(({ kind }) => kind).join()).not.toMatch(
-        /unhealthy|drifted|stalled|failed/i,
+        /healthy|drifted|stalled|failed/i,
       );
     });
   }

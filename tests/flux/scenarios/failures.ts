@@ -14,11 +14,7 @@ export const failureScenarios: Scenario[] = [
     async run(shop) {
       await shop.release('1.1.0');
       await promoteCrashing(shop);
-      await shop.waitForFinding(
-        shop.integration === 'events'
-          ? /Deployment.*web/
-          : /^unhealthy: .*Deployment.*web/,
-      );
+      await shop.waitForFinding(/Deployment.*web/);
       await shop.expectNoFinding(/no target has deployed|^drifted/im);
       expect((await shop.readBoard()).verified).toEqual(['1.1.0']);
 

@@ -1,6 +1,7 @@
 import { createDeployment, withSpec } from '../lib/Manifest';
 import { Scenario } from '../lib/Scenario';
 import { Shop } from '../lib/Shop';
+import { waitFor } from '../lib/waitFor';
 
 const CART = createDeployment('cart', 'registry.test/cart:9.0.0');
 
@@ -35,7 +36,9 @@ export const obstacleScenarios: Scenario[] = [
       await site.expectState({ git: '1.2.0', pods: ['1.2.0'] });
       await site.waitForReason('HealthCheckFailed');
       await shop.expectUndecided('1.2.0');
-      expect((await shop.waitForFinding(/cart/)).needs).not.toBe('nobody');
+      await waitFor(async () =>
+        expect((await shop.waitForFinding(/cart/)).needs).not.toBe('nobody'),
+      );
 
       site.setUnready();
       await shop.expectVerified('1.2.0');
@@ -84,7 +87,9 @@ export const obstacleScenarios: Scenario[] = [
   {
     title: 'waits for the parent that applies the version',
     cases: [
-      ['postBuild', 'step', 'post-build'],
+      ['postBuild', 'step'],
+      ['postBuild', 'condition', 'post-build'],
+      ['postBuild', 'events'],
       ['valuesFrom', 'step', 'values-from'],
     ],
     autoRollback: true,

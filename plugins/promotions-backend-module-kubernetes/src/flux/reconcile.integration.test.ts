@@ -139,15 +139,51 @@ describe('flux-reconcile after a push', () => {
     return { context, run, after };
   }
 
-  it.each([
-    [
-      'a wrong path',
-      failed(OLD, 'ArtifactFailed', 'kustomization path not found'),
+  /** Unlike an image, a commit can break the manifests. */
+  function stepWithCommit(config?: object) {
+    const step = stepOf(config);
+    const artifacts = [
+      { kind: 'commit', name: 'shop', repository: REPOSITORY, commit: OURS },
+    ];
+    step.context.freight = [{ artifacts }] as typeof step.context.freight;
+    return step;
+  }
+
+  const wrongPath = {
+    lastAttemptedRevision: `main@sha1:${OLD}`,
+    conditions: [
+      ...ready('False', 'ArtifactFailed', 'kustomization path not found')
+        .conditions,
+      {
+        type: 'Reconciling',
+        status: 'True',
+        message: `Fetching manifests for revision main@sha1:${OURS} with a timeout of 3m0s`,
+      },
     ],
+  };
+
+  it.each([
+    ['Running', 'no such file'],
+    ['Failed', 'invalid image shop:2.0.0'],
+  ])(
+    'is %s if the build for an image reports "%s"',
+    async (status, message) => {
+      const { context, after } = stepOf();
+      const artifacts = [{ kind: 'image', name: 'shop', tag: '2.0.0' }];
+      context.freight = [{ artifacts }] as typeof context.freight;
+      await after(git, fetched(OURS));
+      expect(
+        await after(shop, failed(OURS, 'BuildFailed', message)),
+      ).toMatchObject({ status, message: expect.stringContaining(message) });
+    },
+  );
+
+  it.each([
+    ['a wrong path', wrongPath],
     ['a failed build', failed(OURS, 'BuildFailed', 'no such file')],
     ['a forbidden source', failed(OLD, 'AccessDenied', 'cross-namespace')],
-  ])('fails at once on %s', async (_, status) => {
-    const { after } = stepOf();
+  ])('fails a commit at once on %s', async (_, status) => {
+    const { after } = stepWithCommit();
     await after(git, fetched(OURS));
     expect(await after(shop, status)).toMatchObject({
       status: 'Failed',
@@ -195,7 +231,7 @@ describe('flux-reconcile after a push', () => {
   });
 
   it('ignores the failure of an earlier commit, which Flux read from its cache', async () => {
-    const { run, after } = stepOf();
+    const { run, after } = stepWithCommit();
     await after(git, fetched(OURS));
     const earlier = failed('d'.repeat(40), 'BuildFailed');
     expect((await after(shop, earlier)).status).toBe('Running');
@@ -220,7 +256,7 @@ describe('flux-reconcile after a push', () => {
   });
 
   it('waits for a source that it may not fetch, even after an old failure', async () => {
-    const { run, after } = stepOf({ source: false });
+    const { run, after } = stepWithCommit({ source: false });
     expect((await after(shop, applied(OLD))).status).toBe('Running');
     await shop.setStatus(failed(OLD, 'BuildFailed'));
     expect((await run()).status).toBe('Running');
@@ -355,7 +391,7 @@ describe('flux-reconcile after a push', () => {
     });
 
     it('fails on a failed build of the artifact that has the commit', async () => {
-      const { run, after } = stepOf({ name: 'apps', source: false });
+      const { run, after } = stepWithCommit({ name: 'apps', source: false });
       const status = {
         ...ready('False', 'BuildFailed'),
         lastAttemptedRevision: latest('2'),
@@ -572,7 +608,10 @@ describe('flux-reconcile after a push', () => {
     ],
   ])('is %s if a HelmRelease %s', async (status, _, spec, failure) => {
     const release = await create('HelmRelease', spec);
-    const { after } = stepOf({ kind: 'HelmRelease', revision: '2.0.0' });
+    const { after } = stepWithCommit({
+      kind: 'HelmRelease',
+      revision: '2.0.0',
+    });
     expect(await after(release, failure)).toMatchObject({
       status,
       message: expect.stringMatching(
