@@ -12,13 +12,16 @@ import {
 import { Recipe } from './Recipe';
 import { waitFor } from './waitFor';
 
+/** Each poll lists the pods of all tests. */
+const POD_INTERVAL_MS = 1000;
+
 /** Flux's real controllers on a real control plane. Pods are simulated; see `workloads`. */
 export class Flux {
   readonly workloads: SimulatedWorkloads;
   readonly #programs: FluxPrograms;
 
   private constructor(readonly plane: ControlPlane, folder: string) {
-    this.workloads = new SimulatedWorkloads(plane);
+    this.workloads = new SimulatedWorkloads(plane, POD_INTERVAL_MS);
     this.#programs = new FluxPrograms(folder, plane.kubeconfig);
   }
 

@@ -1,7 +1,7 @@
 import { coreServices } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
-import helmModule from '@promotions/backstage-plugin-promotions-backend-module-helm';
+import ociModule from '@promotions/backstage-plugin-promotions-backend-module-oci';
 import kubernetesModule from '@promotions/backstage-plugin-promotions-backend-module-kubernetes';
 import {
   createDiscoveryTrigger,
@@ -33,7 +33,7 @@ export class Portal {
     this.backend = await startBackend({
       features: [
         gitModule,
-        helmModule,
+        ociModule,
         kubernetesModule,
         this.discovery.module,
         provideService(coreServices.discovery, flux.plane.discovery),

@@ -32,7 +32,10 @@ export class SimulatedWorkloads {
   readonly #running: Promise<void>;
   #stopped = false;
 
-  constructor(private readonly plane: ControlPlane) {
+  constructor(
+    private readonly plane: ControlPlane,
+    private readonly intervalMs = POLL_INTERVAL_MS,
+  ) {
     this.#running = this.#run();
   }
 
@@ -50,7 +53,7 @@ export class SimulatedWorkloads {
     while (!this.#stopped) {
       // An object can be deleted between the list and the patch. The next poll retries the rest.
       await Promise.allSettled([this.#runPods(), this.#bindClaims()]);
-      await sleep(POLL_INTERVAL_MS);
+      await sleep(this.intervalMs);
     }
   }
 
