@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { stringify } from 'yaml';
 import { createDeployment } from './Manifest';
@@ -16,15 +16,15 @@ export class ChartRepository {
   #server?: TestServer;
 
   get url(): string {
-    return this.#server!.url;
+    return `${this.#server!.url}/charts`;
   }
 
   async start(): Promise<void> {
     this.#server = await TestServer.start(({ path }) => {
       const body =
-        path === '/index.yaml'
+        path === '/charts/index.yaml'
           ? stringify({ apiVersion: 'v1', entries: this.#entries })
-          : this.#archives.get(path.slice(1));
+          : this.#archives.get(basename(path));
       return { status: body ? 200 : 404, body };
     });
   }

@@ -5,8 +5,11 @@ import { Manifest } from './Manifest';
 const GUIDE = readPage('docs/guides/flux-recipe.md');
 const NOTIFICATIONS = readPage('docs/reference/controller-notifications.md');
 
-/** Replaces the guide's `timeout`. A healthy rollout on a busy machine must fit. */
-export const FLUX_TIMEOUT_SECONDS = 25;
+/**
+ * Replaces the guide's `timeout`. A Kustomization waits at least 30 seconds, and
+ * may name no workload if the time ends during one of its five-second polls.
+ */
+const FLUX_TIMEOUT_SECONDS = 33;
 
 interface Access {
   grants: [{ clusters: object[] }];

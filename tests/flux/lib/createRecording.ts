@@ -2,7 +2,12 @@ import { findCondition, Manifest, parseTag } from './Manifest';
 import { Frame, Recording, REPOSITORY } from './recording';
 import { Shop } from './Shop';
 
-const OMITTED_FIELDS = ['managedFields', 'finalizers', 'reportingInstance'];
+const OMITTED_FIELDS = [
+  'managedFields',
+  'finalizers',
+  'inventory',
+  'reportingInstance',
+];
 
 /** Returns what happened since the first version was ready, with the names of the recipe. */
 export async function createRecording({

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const TIMEOUT_MS = 120_000;
-const POLL_INTERVAL_MS = 1000;
+const TIMEOUT_MS = 180_000;
+const POLL_INTERVAL_MS = 2000;
 
 /** Repeats an assertion until it passes. Polls slowly, because many tests wait at once. */
 export async function waitFor<T>(assertion: () => Promise<T>): Promise<T> {

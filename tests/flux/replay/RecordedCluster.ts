@@ -2,7 +2,12 @@ import {
   Clusters,
   Kind,
 } from '../../../plugins/promotions-backend-module-kubernetes/src/cluster';
-import { Manifest, REQUESTED_AT, toResourceType } from '../lib/Manifest';
+import {
+  findCondition,
+  Manifest,
+  REQUESTED_AT,
+  toResourceType,
+} from '../lib/Manifest';
 import { applyPatch } from '../lib/mergePatch';
 import { Frame } from '../lib/recording';
 
@@ -33,11 +38,17 @@ export class RecordedCluster {
     );
     const { annotations } =
       this.requests.filter(({ kind }) => kind === object?.kind).at(-1) ?? {};
-    return annotations
-      ? applyPatch(object, {
-          metadata: { annotations },
-          status: { lastHandledReconcileAt: annotations[REQUESTED_AT] },
-        })
-      : object;
+    if (!annotations) {
+      return object;
+    }
+    // A chart that stalled on an old index answers only in a later frame.
+    const isPending =
+      object?.kind === 'HelmChart' && findCondition(object, 'Stalled');
+    return applyPatch(object, {
+      metadata: { annotations },
+      status: {
+        lastHandledReconcileAt: isPending ? null : annotations[REQUESTED_AT],
+      },
+    });
   }
 }
