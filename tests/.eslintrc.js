@@ -18,5 +18,10 @@ module.exports = packageConfig(__dirname, {
       ],
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },
     },
+    {
+      // Tests call these helpers and scenarios.
+      files: ['flux/{lib,scenarios}/**', 'journeys/lib/FluxTarget.ts'],
+      rules: { 'jest/no-standalone-expect': 'off' },
+    },
   ],
 });

@@ -16,6 +16,7 @@ export class RecordedCluster {
   /** The annotations that the product has set, oldest first. */
   readonly requests: Array<{
     kind: string;
+    frame: Frame;
     annotations: Record<string, string>;
   }> = [];
 
@@ -26,7 +27,11 @@ export class RecordedCluster {
       get: async (type: Kind, name: string) => this.#get(type, name),
       patch: async (type: Kind, name: string, { metadata }: Manifest) => {
         const { kind } = this.#get(type, name)!;
-        this.requests.push({ kind, annotations: metadata.annotations! });
+        this.requests.push({
+          kind,
+          frame: this.frame,
+          annotations: metadata.annotations!,
+        });
       },
     };
     return { connect: async () => client } as unknown as Clusters;

@@ -1,3 +1,4 @@
+import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common';
 import { aSender } from '../../../plugins/promotions-backend/src/integrations/events/__testUtils__/bodies';
 import { readFlux } from '../../../plugins/promotions-backend/src/integrations/events/formats/flux';
 import { listRecordings, readRecording } from '../lib/recording';
@@ -11,9 +12,12 @@ function replay(name: string) {
     .flatMap(parsed =>
       'event' in parsed
         ? {
-            ...parsed.event,
+            ...(parsed.event as DeploymentEvent),
             ...parsed.details,
-            version: findVersion(recording, parsed.event.revision),
+            version: findVersion(
+              recording,
+              (parsed.event as DeploymentEvent).revision,
+            ),
           }
         : [],
     )

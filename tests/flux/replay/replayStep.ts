@@ -1,5 +1,8 @@
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
-import { ReconcileContext } from '../../../plugins/promotions-backend-module-kubernetes/src/flux/context';
+import {
+  reconcileConfig,
+  ReconcileContext,
+} from '../../../plugins/promotions-backend-module-kubernetes/src/flux/context';
 import { fluxReconcile } from '../../../plugins/promotions-backend-module-kubernetes/src/flux/reconcile';
 import { Recording, REPOSITORY } from '../lib/recording';
 import { locateDeployer } from './queries';
@@ -26,7 +29,7 @@ export async function replayStep(
   );
   const cluster = new RecordedCluster(frames[start]);
   const runner = fluxReconcile(cluster.clusters);
-  const config = runner.schema.config.parse(locateDeployer(recording));
+  const config = reconcileConfig.parse(locateDeployer(recording));
   const context = createContext(config, recording, version, options);
   const messages: string[] = [];
   const poll = async () => {

@@ -8,7 +8,6 @@ const RESET_AT = 'reconcile.fluxcd.io/resetAt';
 it.each([
   ['slow-pods', ['GitRepository']],
   ['helm-rollback', ['GitRepository', 'HelmRepository', 'HelmChart']],
-  ['new-chart', ['GitRepository', 'HelmRepository', 'HelmChart']],
 ])(
   'requests only the sources for the healthy release of %s',
   async (name, sources) => {
@@ -20,6 +19,18 @@ it.each([
     expect(result.requests.map(({ kind }) => kind)).toEqual(sources);
   },
 );
+
+it('refreshes the index for a new chart while the parent still waits', async () => {
+  const result = await replayStep(readRecording('new-chart'), '1.1.0');
+  expect(result).toMatchObject({
+    status: 'Succeeded',
+    workload: { version: '1.1.0', isReady: true },
+  });
+  const { frame } = result.requests.find(it => it.kind === 'HelmRepository')!;
+  expect(
+    findCondition(frame.objects['Kustomization/apps'], 'Ready')?.status,
+  ).toBe('Unknown');
+});
 
 it.each([
   ['invalid-manifest', /cannot apply.*cart/],
