@@ -41,13 +41,7 @@ const target: StartTarget<FluxTarget> = (component, git) =>
 
 it.concurrent(
   'journey: follows production through reverts and pull requests',
-  () =>
-    runJourney({ name: 'revert', target }, (journey, world) =>
-      // The step is still running when the outside change is found.
-      playReverts(journey, world, [
-        /^developer promotion-ended: .*1.2.0 was replaced/,
-      ]),
-    ),
+  () => runJourney({ name: 'revert', target }, playReverts),
 );
 
 it.concurrent('journey: raises no alarm for edits that keep the version', () =>

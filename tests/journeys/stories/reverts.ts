@@ -8,15 +8,10 @@ const CHANGED = 'Changed outside Promotions';
 type CrashingTarget = Target &
   Required<Pick<Target, 'reconcile'>> & { crash(): unknown };
 
-/**
- * Takes production through reverts, edited pull requests and a crash.
- *
- * @param afterSquash - the target's further notifications for the edited pull request
- */
+/** Takes production through reverts, edited pull requests and a crash. */
 export async function playReverts(
   journey: Journey,
   world: World<CrashingTarget>,
-  afterSquash: RegExp[] = [],
 ) {
   const { git, client, pipelineId, service } = world;
   await journey.publish('1.0.0');
@@ -109,7 +104,7 @@ export async function playReverts(
     },
     {
       prod: { runs: '1.1.1', label: CHANGED, says },
-      notified: [...toTeam('changed-outside', says), ...afterSquash],
+      notified: toTeam('changed-outside', says),
     },
   );
   await journey.step('The pods crash', () => world.target.crash(), {
