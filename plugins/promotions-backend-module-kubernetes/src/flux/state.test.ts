@@ -75,7 +75,11 @@ describe('a Kustomization', () => {
       tried('a', 'False', 'BuildFailed'),
       'Unknown',
     ],
-    ['has lost its health', tried('a', 'False', 'HealthCheckFailed'), 'False'],
+    [
+      'has lost its health',
+      tried('a', 'False', 'HealthCheckFailed'),
+      'False Failed a',
+    ],
     [
       'applied a commit that is unhealthy',
       tried('b', 'False', 'HealthCheckFailed'),
@@ -282,7 +286,7 @@ describe('the health check of a step that applied revision a', () => {
     [
       'it has lost its health',
       tried('a', 'False', 'HealthCheckFailed'),
-      'False Succeeded a',
+      'False Failed a',
     ],
     [
       'a later commit is unhealthy',

@@ -1,5 +1,5 @@
 import { runningOn } from '../execution/lifecycle';
-import { listReleases } from '../execution/releases';
+import { findLatestRelease, listReleases } from '../execution/releases';
 import { sentence } from '../lib/sentences';
 import { FINDINGS } from '../model/findingKinds';
 import { setNameIn } from '../versions';
@@ -30,7 +30,10 @@ export function withEvidence(finding: Draft, facts: StageFacts): Draft {
   const suspects = findSuspectsOf(finding, facts);
   const futile =
     failure === 'promotion' ? undefined : describeFutileRollback(facts);
-  const older = suspects.find(it => it.kind === 'older');
+  // A rollback always comes after its failure.
+  const older = findLatestRelease(facts)?.isRollback
+    ? undefined
+    : suspects.find(it => it.kind === 'older');
   const commit = suspects.find(it => it.kind === 'commit');
   // The message of a condition names a commit that was deployed after the version.
   const isNamed = facts.health.some(it => it.diagnosis?.commits);

@@ -40,7 +40,7 @@ describe('a Kustomization that has applied revision a', () => {
     [
       'HealthCheckFailed',
       'context deadline exceeded',
-      'unhealthy',
+      'unhealthy Failed a',
       'unhealthy Failed b',
     ],
     ['HealthCheckCanceled', '', 'transient', 'transient'],

@@ -54,6 +54,12 @@ export function fluxOutcome(
     return undefined;
   }
   const { phase, revisions, applied } = reading.deployment;
+  if (
+    applied &&
+    revisions.revision === fluxStatus.parse(status).lastAppliedRevision
+  ) {
+    return undefined;
+  }
   const { reason, message } = (applied && reading.unhealthy) || reading;
   return { failed: phase === 'Failed', reason, message, revisions };
 }

@@ -101,7 +101,10 @@ function findDeployment(
   const hasFailed = cause.meaning === 'failed';
   // Checking again is no new deployment, even with a later commit.
   const revision = hasFailed ? attempted : unhealthy ?? attempted;
-  if (!revision || revision === status.lastAppliedRevision) {
+  // A revision that was ready can fail with new variables.
+  const isSettled =
+    revision === status.lastAppliedRevision && (hasFailed || !unhealthy);
+  if (!revision || isSettled) {
     return undefined;
   }
   const attempt = describeAttempt(status, revision);

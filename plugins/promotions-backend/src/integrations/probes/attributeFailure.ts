@@ -79,11 +79,17 @@ export function withTimelyCommits(
   if (delay >= -CLOCK_SKEW_MS && delay <= MAX_DELAY_MS) {
     return condition;
   }
-  const { commits: _late, ...rest } = condition.diagnosis;
+  const { commits: late, ...rest } = condition.diagnosis;
   const commits = delay < 0 && stored?.diagnosis?.commits;
   const diagnosis = { ...rest, ...(commits && { commits }) };
   return {
     ...condition,
+    ...(commits && {
+      message: condition.message?.replace(
+        `${late.join(' and ')} was deployed`,
+        `${commits.join(' and ')} was deployed`,
+      ),
+    }),
     diagnosis: Object.keys(diagnosis).length > 0 ? diagnosis : undefined,
   };
 }
