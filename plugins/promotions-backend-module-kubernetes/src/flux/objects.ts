@@ -86,6 +86,7 @@ export interface FluxObject extends KubeObject {
     observedGeneration?: number;
     conditions?: FluxCondition[];
     lastHandledReconcileAt?: string;
+    lastAttemptedGeneration?: number;
     lastAttemptedRevision?: string;
     lastAttemptedRevisionDigest?: string;
     lastAppliedRevision?: string;
@@ -112,6 +113,9 @@ export interface FluxObject extends KubeObject {
   };
 }
 
+const HELM_RESULT =
+  /^(Install|Upgrade|Test|Rollback|Uninstall|RetriesExceeded|HealthCheckCanceled)/;
+
 /** Returns a condition only if it describes the current generation. */
 export function currentCondition(
   { metadata, status = {} }: FluxObject,
@@ -124,7 +128,11 @@ export function currentCondition(
     type === 'Ready' && found?.status === 'True'
       ? status.observedGeneration ?? found.observedGeneration
       : found?.observedGeneration ?? status.observedGeneration;
-  return generation === metadata.generation ? found : undefined;
+  // Helm stamps the result of an interrupted attempt with the new generation.
+  const { lastAttemptedGeneration: attempted = generation } = status;
+  const isStale =
+    attempted !== generation && HELM_RESULT.test(found?.reason ?? '');
+  return generation === metadata.generation && !isStale ? found : undefined;
 }
 
 /** The artifact of a source, and the commit and repository that it was built from. */

@@ -213,6 +213,14 @@ describe('a HelmRelease', () => {
     ]);
   });
 
+  it('does not take the failure of the previous spec for its own', () => {
+    const status = {
+      ...ready('False', 'UpgradeFailed'),
+      lastAttemptedGeneration: 0,
+    };
+    expect(read('HelmRelease', { ...release, status }).reason).toBe('Pending');
+  });
+
   it('offers no other values', () => {
     expect(read('HelmRelease', release, 'values.password').message).toMatch(
       /one of: revision, app-version, values.image.tag\. /,

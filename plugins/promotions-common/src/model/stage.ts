@@ -55,6 +55,9 @@ export const targetReportFields = {
       restored: flag.describe(
         'The deployment tool has restored what ran before a failure.',
       ),
+      announcesChanges: flag.describe(
+        'The deployment tool reports each change as `Started` before its success.',
+      ),
       unchecked: text.describe(
         'What a success does not prove, and how to change that.',
       ),

@@ -21,6 +21,12 @@ export function readKustomization(
     revision: status.lastAppliedRevision,
     originRevision: status.lastAppliedOriginRevision,
   });
+  // Flux writes its conditions a moment before the other fields.
+  const [, named = lastReady.revision] =
+    /^Applied revision: (\S+)/.exec(cause.message) ?? [];
+  if (named !== lastReady.revision && named === status.lastAttemptedRevision) {
+    return { ...cause, meaning: 'progressing' };
+  }
   if (cause.meaning === 'succeeded') {
     const deployment = { phase: 'Succeeded' as const, revisions: lastReady };
     return { ...cause, applied: lastReady, deployment };

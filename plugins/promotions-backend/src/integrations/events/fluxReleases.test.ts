@@ -163,8 +163,9 @@ describeSqlite('a release that Flux reports with events', databases => {
       result: undefined,
     }));
     await kustomize('ReconciliationSucceeded', QUICK);
-    await kustomize('ReconciliationSucceeded', QUICK);
+    await kustomize('ReconciliationSucceeded', WAITED);
     expect(await kinds()).toEqual(['deploying']);
+    await kustomize('Progressing', 'Deployment/apps/web configured');
     await kustomize('ReconciliationSucceeded', WAITED);
     expect(await kinds()).toEqual(['verified']);
   });

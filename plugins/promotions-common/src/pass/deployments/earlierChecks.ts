@@ -4,14 +4,13 @@ import {
 } from '../../execution/lifecycle/targetReports';
 import { PipelineSnapshot, TargetState } from '../../model';
 import { desiredStatesOf } from '../../rules/desired/outsideChanges';
-import { commitOf } from '../../versions';
 
-type Report = Pick<TargetState, 'stage' | 'revision' | 'phase' | 'diagnosis'>;
+type Report = Pick<TargetState, 'stage' | 'phase' | 'diagnosis'>;
 
 /**
- * Interprets a commit that succeeded without a wait for any workload. That is
- * normal once the version runs. If the version is a variable of the reporting
- * object, it means that the object's parent has not applied it yet.
+ * Interprets a success that may have changed nothing. That is normal once the
+ * version runs. If the version is a variable of the reporting object, it means
+ * that the object's parent has not applied it yet.
  */
 export function withEarlierChecks<T extends Report>(
   snapshot: PipelineSnapshot,
@@ -19,7 +18,7 @@ export function withEarlierChecks<T extends Report>(
   before: TargetState | undefined,
   freight = '',
 ): T {
-  if (!report.diagnosis?.unchecked || !commitOf(report.revision)) {
+  if (!report.diagnosis?.announcesChanges) {
     return report;
   }
   const earlier = before && reportAbout(before, freight);
@@ -29,7 +28,7 @@ export function withEarlierChecks<T extends Report>(
   if (earlier?.unhealthySince || (before && runningOn(before) === freight)) {
     return { ...report, diagnosis: undefined };
   }
-  const hasStarted = earlier && !earlier.diagnosis?.unchecked;
+  const hasStarted = earlier && !earlier.diagnosis?.announcesChanges;
   const isVariable = desiredStatesOf(snapshot, report.stage)
     .flatMap(({ fields }) => fields)
     .some(({ key = [] }) => /\bspec\.(postBuild|images)\./.test(key.join('.')));

@@ -99,6 +99,7 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
       cause.meaning === 'unhealthy' &&
       'promotions.sharedWith' in metadata &&
       !namesOwnResource(listUnready(cause), [place.entityRef ?? '']),
+    announcesChanges: event.message.startsWith('Reconciliation finished'),
     restored: reason === 'RollbackSucceeded',
     unchecked: phase === 'Succeeded' && describeUnchecked(event),
     chartOnly:

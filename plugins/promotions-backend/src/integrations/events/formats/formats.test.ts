@@ -61,7 +61,10 @@ describe('a Flux event', () => {
       revision: `main@sha1:${COMMIT}`,
       phase: 'Succeeded',
       message: 'Reconciliation finished in 1.2s, next run in 10m0s',
-      diagnosis: { unchecked: expect.stringContaining('wait: true') },
+      diagnosis: {
+        announcesChanges: true,
+        unchecked: expect.stringContaining('wait: true'),
+      },
     });
     const { diagnosis: _, ...sent } = event;
     expect(isEvent(sent)).toBe(true);
