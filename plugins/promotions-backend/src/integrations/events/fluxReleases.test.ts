@@ -54,7 +54,7 @@ describeSqlite('a release that Flux reports with events', databases => {
     await actions.request(second, 'dev');
     await setup.finish('dev');
     const send =
-      (body: typeof kustomization, defaults: object) =>
+      (body: (options: Record<string, unknown>) => object, defaults: object) =>
       async (reason: string, message: string, more = {}) => {
         setup.advanceSeconds(1);
         const severity = reason.endsWith('Failed') ? 'error' : 'info';
@@ -193,7 +193,7 @@ describeSqlite('a release that Flux reports with events', databases => {
   ])(
     'has one failure if Helm rolls back, with the version in %s',
     async (_, failed, restored) => {
-      const { setup, helm, kinds, findings, request } = await setUp(
+      const { setup, helm, findings, request } = await setUp(
         '1.0.0',
         '1.1.0',
         false,

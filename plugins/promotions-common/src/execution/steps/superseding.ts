@@ -9,10 +9,9 @@ import {
   isOpenPullRequest,
 } from './pullRequests';
 
-type SnapshotPart = Pick<
-  PipelineSnapshot,
-  'conditions' | 'freight' | 'activeSteps'
->;
+type SnapshotPart = Pick<PipelineSnapshot, 'conditions' | 'activeSteps'> & {
+  freight: readonly Freight[];
+};
 
 const ACTOR = 'promotion:';
 
@@ -173,9 +172,6 @@ export function mayOvertake(
   );
 }
 
-function freightOf(
-  { freight }: Pick<PipelineSnapshot, 'freight'>,
-  promotion: Promotion,
-): Freight[] {
+function freightOf({ freight }: SnapshotPart, promotion: Promotion): Freight[] {
   return freight.filter(({ id }) => promotion.freight.includes(id));
 }

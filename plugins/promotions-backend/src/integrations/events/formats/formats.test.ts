@@ -66,7 +66,7 @@ describe('a Flux event', () => {
         unchecked: expect.stringContaining('wait: true'),
       },
     });
-    const { diagnosis: _, ...sent } = event;
+    const { diagnosis: _, ...sent } = event as Record<string, unknown>;
     expect(isEvent(sent)).toBe(true);
   });
 
