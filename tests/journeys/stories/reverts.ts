@@ -104,7 +104,10 @@ export async function playReverts(
     },
     {
       prod: { runs: '1.1.1', label: CHANGED, says },
-      notified: toTeam('changed-outside', says),
+      notified: [
+        ...toTeam('changed-outside', says),
+        /^developer promotion-ended: .*1.2.0 was replaced/,
+      ],
     },
   );
   await journey.step('The pods crash', () => world.target.crash(), {
