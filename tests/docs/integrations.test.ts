@@ -7,7 +7,6 @@ const SERVICES = [
   ['Argo CD', 'argo-cd-and-flux', 'argocd'],
   ['Gitea', 'gitea-and-forgejo', 'gitea'],
   ['API server', 'kubernetes', 'kube-apiserver'],
-  ['Flux', 'argo-cd-and-flux', 'kustomize-controller'],
   ['GitHub', 'github-and-gitlab', 'github-enterprise'],
   ['GitLab', 'github-and-gitlab', 'gitlab'],
   ['Azure DevOps', 'azure-devops', 'azure-devops'],
@@ -35,6 +34,14 @@ describe('whether an integration was tested against the real service', () => {
       );
 
     expect(silent).toEqual([]);
+  });
+
+  it('says that CI only replays Flux', () => {
+    const claim =
+      /manual release test runs\s+\[Flux.*CI replays its recordings/;
+    expect(programs).not.toMatch(/flux/i);
+    expect(readPage('README.md').text).toMatch(claim);
+    expect(noticeOf('docs/integrations/argo-cd-and-flux.md')).toMatch(claim);
   });
 
   it.each(SERVICES)(

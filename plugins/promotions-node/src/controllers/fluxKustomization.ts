@@ -25,7 +25,10 @@ export function readKustomization(
   const [, named = lastReady.revision] =
     /^Applied revision: (\S+)/.exec(cause.message) ?? [];
   if (named !== lastReady.revision && named === status.lastAttemptedRevision) {
-    return { ...cause, meaning: 'progressing' };
+    // The commit that an artifact was built from is not known yet.
+    return lastReady.originRevision
+      ? { ...cause, meaning: 'progressing' }
+      : readKustomization(cause, { ...status, lastAppliedRevision: named });
   }
   if (cause.meaning === 'succeeded') {
     const deployment = { phase: 'Succeeded' as const, revisions: lastReady };
