@@ -32,7 +32,9 @@ it.each([
       valueFiles: [],
     };
     const stage = { name: 'prod', controllers: [release], fields: [{ path }] };
-    const expected = note ? [expect.stringContaining(note)] : [];
+    const expected = (note ? [note] : []).map(it =>
+      expect.stringContaining(it),
+    );
     expect(describeFluxSettings(stage as unknown as PipelineStage)).toEqual(
       expected,
     );
