@@ -6,7 +6,7 @@ import {
   findSuspension,
 } from './blockers';
 import { Link } from './chain';
-import { ReconcileContext } from './context';
+import { listVersionFields, ReconcileContext } from './context';
 import { hasExternalValues, isStalled } from './objects';
 import { isSetByOwner } from './owner';
 import { Progress } from './progress';
@@ -16,7 +16,8 @@ import { request, retry } from './requests';
 /**
  * Waits for Flux's result for the promoted change. Flux starts by itself for a
  * new artifact or `spec`. A request during that run would repeat it, including
- * its timeout, or cancel it, so only an idle object gets one.
+ * its timeout, or cancel it, so only an idle object gets one, unless a
+ * rollback replaces the values of that run.
  */
 export async function awaitObject(
   link: Link,
@@ -93,8 +94,8 @@ function hasPushed({ left = [] }: ReconcileContext): boolean {
   return left.some(({ unchanged }) => !unchanged);
 }
 
-function isInline({ declaredPushes }: ReconcileContext): boolean {
-  const fields = (declaredPushes?.() ?? []).flatMap(it => it.fields);
+function isInline(context: ReconcileContext): boolean {
+  const fields = listVersionFields(context);
   return fields.length > 0 && fields.every(({ key }) => key?.[0] === 'spec');
 }
 
@@ -103,13 +104,13 @@ async function findIgnoredEdit(
   { object }: Link,
   context: ReconcileContext,
 ): Promise<Blocker> {
-  const { stage, target, promotion, config, freight, declaredPushes } = context;
+  const { stage, target, promotion, config, freight } = context;
   const siblings = stage.promotion.steps.filter(
     it => it.uses === 'flux-reconcile' && it.target === target?.name,
   );
   const isIgnored =
     config.revision === undefined &&
-    declaredPushes?.().some(({ fields }) => fields.length > 0) &&
+    listVersionFields(context).length > 0 &&
     siblings.length === 1 &&
     !promotion?.rollback &&
     hasPushed(context) &&

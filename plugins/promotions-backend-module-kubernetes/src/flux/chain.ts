@@ -30,7 +30,6 @@ export async function chainOf(
 ): Promise<Link[]> {
   const { config } = context;
   const link = await read(clusters, context, config);
-
   const unassigned = findUnassigned(config.kind, link.object, context);
   if (unassigned) {
     throw unusable(unassigned);

@@ -27,3 +27,8 @@ export type ReconcileContext = StepContext<z.output<typeof reconcileConfig>>;
 
 /** The part of the context that the setup check also has. */
 export type ChainContext = PreflightContext<ReconcileContext['config']>;
+
+/** Lists the fields to which the stage writes the version, if its document names them. */
+export function listVersionFields({ declaredPushes }: ChainContext) {
+  return (declaredPushes?.() ?? []).flatMap(it => it.fields);
+}

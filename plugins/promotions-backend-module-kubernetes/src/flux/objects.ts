@@ -99,7 +99,6 @@ export interface FluxObject extends KubeObject {
     observedSourceArtifactRevision?: string;
     lastAttemptedConfigDigest?: string;
     lastAttemptedReleaseAction?: 'install' | 'upgrade';
-
     history?: Array<{
       chartVersion?: string;
       status?: string;

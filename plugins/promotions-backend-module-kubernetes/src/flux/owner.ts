@@ -10,7 +10,7 @@ import {
   findSuspension,
 } from './blockers';
 import { ignoreTerminal, Link, readOwner, readSources } from './chain';
-import { ChainContext, ReconcileContext } from './context';
+import { ChainContext, listVersionFields, ReconcileContext } from './context';
 import { FluxObject, hasExternalValues, hasVariables } from './objects';
 import { Progress } from './progress';
 import {
@@ -25,9 +25,9 @@ import { currentReading } from './state';
 /** Whether the version may reach a Kustomization through its `spec`, instead of its files. */
 export function isSetByOwner(
   object: FluxObject,
-  { declaredPushes }: ChainContext,
+  context: ChainContext,
 ): boolean {
-  const fields = (declaredPushes?.() ?? []).flatMap(it => it.fields);
+  const fields = listVersionFields(context);
   // Flux substitutes before it applies, so even its own ConfigMap needs another run.
   const isOwn = ({ path, key = [] }: (typeof fields)[number]) =>
     !(hasExternalValues(object) && key[0] === 'data') &&

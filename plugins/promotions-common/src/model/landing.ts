@@ -22,7 +22,7 @@ export const healthFailureSchema = z.object({
 /** One thing that fails in a stage. */
 export type HealthFailure = z.infer<typeof healthFailureSchema>;
 
-/** What a step that waits for a deployment tool knows, in its output `rollout`. */
+/** Schema of the output `rollout` of a step that waits for a deployment tool. */
 export const rolloutState = z
   .enum(['pending', 'blocked', 'running', 'failed', 'undone'])
   .describe(

@@ -2,7 +2,7 @@ import { formatList } from '@promotions/backstage-plugin-promotions-common/engin
 import { FluxMeaning, fluxMeaning } from './fluxReasons';
 import { isUnreachable } from './outage';
 
-/** What a condition or an event of a Kustomization or HelmRelease says. */
+/** A classified condition or event of a Kustomization or HelmRelease. */
 export interface FluxCause {
   meaning: FluxMeaning;
   reason: string;

@@ -55,7 +55,6 @@ export function findBlocker(
     .flatMap(state =>
       subject.freight.flatMap(id => reportAbout(state, id) ?? []),
     )
-
     // A health check reports another component's workload by itself.
     .find(
       it =>

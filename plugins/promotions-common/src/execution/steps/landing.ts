@@ -56,7 +56,7 @@ export function findLanding(
   };
 }
 
-/** Returns what the steps know about a rollout that is blocked, or has not succeeded by their end. */
+/** Finds a rollout that is blocked, or had not succeeded when its step ended. */
 export function findRolloutProblem(
   steps: Array<Pick<StepRecord, 'uses' | 'state' | 'output' | 'message'>>,
 ): Landing['rollout'] {
