@@ -117,7 +117,9 @@ async function modelRows(knex: Knex): Promise<Tables> {
     {
       freightCreated: versions,
       entered: places.map(place => ({ ...place, origin: 'app', since: at(0) })),
-      runs: places.map(place => run(place.stage, place)),
+      runs: places.map(place =>
+        run(place.stage, { ...place, startedAt: at(0) }),
+      ),
       wakeAt: null,
     },
     new Date(),

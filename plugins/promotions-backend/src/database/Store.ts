@@ -51,11 +51,12 @@ import {
   readPromotionOutcomes,
   readRolledBackOrigins,
 } from './promotions/releases';
+import { reusePlans } from './sql/preparedStatements';
 import { inBatches, toMillis } from './sql/rows';
 import * as runs from './stageRuns/runs';
 import {
   SnapshotOptions,
-  readDecisionRow,
+  readDecisionRows,
   readSnapshot,
   readWatched,
 } from './snapshots/snapshot';
@@ -316,24 +317,29 @@ export class Store {
     id: string,
     options?: Partial<SnapshotOptions>,
   ): Promise<StoredSnapshot | undefined> {
-    const { freightLimit = this.limits.freight } = options ?? {};
-    const { recentFreight = RECENT_FREIGHT } = this.limits;
-    // Few sizes, because each is another prepared statement.
-    const doublings = Math.log2((options?.recent ?? 0) / recentFreight);
-    const recent = recentFreight * 2 ** Math.max(0, Math.ceil(doublings));
-    const resolved = { ...options, freightLimit, recent };
-    if (resolved.forDisplay) {
-      const cached = await this.database.single(knex =>
-        this.#snapshots.find(knex, id, resolved),
-      );
-      return (
-        cached ??
-        this.database.read(tx => this.#snapshots.read(tx, id, resolved))
-      );
+    if (!options?.forDisplay) {
+      const [snapshot] = await this.readSnapshots([id], options);
+      return snapshot;
     }
+    const resolved = this.withLimits(options);
+    const cached = await this.database.single(knex =>
+      this.#snapshots.find(knex, id, resolved),
+    );
+    return (
+      cached ?? this.database.read(tx => this.#snapshots.read(tx, id, resolved))
+    );
+  }
+
+  /** Like `readSnapshot`, for several pipelines in one transaction. Unordered. */
+  readSnapshots(ids: string[], options: Partial<SnapshotOptions> = {}) {
+    const resolved = this.withLimits(options);
     return this.database.read(async tx => {
-      const row = await readDecisionRow(tx, id);
-      return row && readSnapshot(tx, row, resolved);
+      await reusePlans(tx);
+      const snapshots: StoredSnapshot[] = [];
+      for (const row of await readDecisionRows(tx, ids)) {
+        snapshots.push(await readSnapshot(tx, row, resolved));
+      }
+      return snapshots;
     });
   }
 
@@ -420,6 +426,15 @@ export class Store {
     }
     const isLastBatch = ids.length < ARCHIVE_BATCH_SIZE;
     return { moved, ...(!isLastBatch && { next: ids[ids.length - 1] }) };
+  }
+
+  private withLimits(options: Partial<SnapshotOptions>): SnapshotOptions {
+    const { freightLimit = this.limits.freight } = options;
+    const { recentFreight = RECENT_FREIGHT } = this.limits;
+    // Few sizes, because each is another prepared statement.
+    const doublings = Math.log2((options.recent ?? 0) / recentFreight);
+    const recent = recentFreight * 2 ** Math.max(0, Math.ceil(doublings));
+    return { ...options, freightLimit, recent };
   }
 
   private single<Args extends unknown[], Result>(query: Query<Args, Result>) {

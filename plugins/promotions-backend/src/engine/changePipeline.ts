@@ -16,6 +16,7 @@ import {
   PipelineChanges,
   RevisionConflictError,
   Store,
+  StoredSnapshot,
 } from '../database/Store';
 import { stagesWithVersionChanges } from '../database/conditions/watchRevision';
 import { Telemetry } from '../lib/telemetry/Telemetry';
@@ -127,12 +128,33 @@ export async function readSnapshotIfDeclared(
     ...options,
     administrationGates: administrationGates(access),
   });
-  const snapshot = stored && {
+  return stored && withInputs(access, stored, options);
+}
+
+/** Reads partial snapshots in one transaction. Omits pipelines without a valid document. */
+export async function readSnapshots(
+  access: PipelineAccess,
+  pipelineIds: string[],
+): Promise<EngineSnapshot[]> {
+  const options = { partial: true };
+  const all = await access.store.readSnapshots(pipelineIds, {
+    ...options,
+    administrationGates: administrationGates(access),
+  });
+  return Promise.all(all.map(stored => withInputs(access, stored, options)));
+}
+
+async function withInputs(
+  access: PipelineAccess,
+  stored: StoredSnapshot,
+  options: ReadOptions | undefined,
+): Promise<EngineSnapshot> {
+  const snapshot = {
     ...(await withRules(access, stored, access.now())),
-    readings: access.readings?.(pipelineId),
+    readings: access.readings?.(stored.pipelineId),
     readOptions: options,
   };
-  const setupProblems = snapshot && (await access.setup?.problemsOf(snapshot));
+  const setupProblems = await access.setup?.problemsOf(snapshot);
   return setupProblems ? { ...snapshot, setupProblems } : snapshot;
 }
 

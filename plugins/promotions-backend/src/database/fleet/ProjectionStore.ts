@@ -93,17 +93,24 @@ export class ProjectionStore {
     }));
   }
 
-  /** Counts, for each freight, the newer freight of its origin that is not withdrawn. */
+  /**
+   * Counts, for each freight, the newer freight of its origin that is not withdrawn.
+   *
+   * @returns the counts by pipeline and freight
+   */
   async countNewer(
-    pipelineId: string,
-    ids: string[],
-  ): Promise<Map<string, number>> {
-    const rows: Array<{ id: string; newer: string | number }> =
+    freight: Array<[pipelineId: string, id: string]>,
+  ): Promise<Map<string, Map<string, number>>> {
+    const rows: Array<{ pipeline_id: string; id: string; newer: unknown }> =
       await this.database.single(async tx =>
-        tx('freight as f')
-          .where('f.pipeline_id', pipelineId)
-          .where(keyIn(tx, 'f.id', ids))
+        tx
+          .from(tableOfRows(tx, 'held', ['pipeline_id', 'id'], freight))
+          .join('freight as f', {
+            'f.pipeline_id': 'held.pipeline_id',
+            'f.id': 'held.id',
+          })
           .select(
+            'f.pipeline_id',
             'f.id',
             tx('freight as n')
               .whereRaw('n.pipeline_id = f.pipeline_id and n.origin = f.origin')
@@ -113,7 +120,12 @@ export class ProjectionStore {
               .as('newer'),
           ),
       );
-    return new Map(rows.map(({ id, newer }) => [id, Number(newer)]));
+    const counts = new Map<string, Map<string, number>>();
+    for (const { pipeline_id: pipelineId, id, newer } of rows) {
+      const own = counts.get(pipelineId) ?? new Map<string, number>();
+      counts.set(pipelineId, own.set(id, Number(newer)));
+    }
+    return counts;
   }
 
   /**

@@ -10,10 +10,11 @@ import {
 import { toSummary } from '../pipelines/pipelines';
 import { readBatch } from '../sql/batchedReads';
 import { toLocks } from '../gates/locks';
+import { reusePlans } from '../sql/preparedStatements';
 import { toOptionalIso } from '../sql/rows';
 import {
   DeclaredRow,
-  readDecisionRow,
+  readDecisionRows,
   readSnapshot,
   SnapshotOptions,
 } from './snapshot';
@@ -69,7 +70,7 @@ export class SnapshotCache {
     ) {
       return undefined;
     }
-    const row = await readDecisionRow(knex, id);
+    const [row] = await readDecisionRows(knex, [id]);
     // Another caller may have cached a newer snapshot in the meantime.
     return row && this.#entries.get(id) === entries
       ? this.#lookup(row, options)
@@ -81,7 +82,8 @@ export class SnapshotCache {
     id: string,
     options: SnapshotOptions,
   ): Promise<StoredSnapshot | undefined> {
-    const row = await readDecisionRow(tx, id);
+    await reusePlans(tx);
+    const [row] = await readDecisionRows(tx, [id]);
     if (!row) {
       return undefined;
     }

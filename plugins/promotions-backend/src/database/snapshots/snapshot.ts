@@ -46,7 +46,6 @@ import { WATCH_REVISION } from '../conditions/watchRevision';
 import { FreightNeed } from '@promotions/backstage-plugin-promotions-common/engine';
 import { selectOrigins, selectUnindexed } from './recentFreight';
 import { keyIn } from '../sql/dialect';
-import { reusePlans } from '../sql/preparedStatements';
 import { countFreight, toFreight } from '../freight/freight';
 import { PipelineRow } from '../tables/pipelines';
 import { selectEnvironments, toEnvironments } from '../tables/environments';
@@ -90,27 +89,33 @@ export interface SnapshotOptions extends FreightNeed {
   withPublished?: boolean;
 }
 
-/** Returns undefined if the pipeline never had a valid document. */
-export async function readDecisionRow(
+/** Omits the pipelines that never had a valid document. */
+export async function readDecisionRows(
   tx: Knex,
-  id: string,
-): Promise<DeclaredRow | undefined> {
-  const row = await tx<PipelineRow>('pipelines')
-    .where({ id })
-    .first<DecisionRow | undefined>(DECISION_COLUMNS);
-  return row && isDeclared(row) ? row : undefined;
+  ids: string[],
+): Promise<DeclaredRow[]> {
+  const { pipelines } = await readCachedBatch(tx, { ids }, selectDecisionRows);
+  return pipelines.filter(isDeclared);
+}
+
+function selectDecisionRows(
+  tx: Knex,
+  { ids }: { ids: string[] },
+): { pipelines: Selection<DecisionRow> } {
+  const rows = tx('pipelines').where(keyIn(tx, 'id', ids));
+  return { pipelines: { columns: DECISION_COLUMNS, rows } };
 }
 
 function isDeclared(row: DecisionRow): row is DeclaredRow {
   return row.document !== null;
 }
 
+/** Call `reusePlans` first. */
 export async function readSnapshot(
   tx: Knex,
   row: DeclaredRow,
   options: SnapshotOptions,
 ): Promise<StoredSnapshot> {
-  await reusePlans(tx);
   const { id } = row;
   const pipeline = fromJson<Pipeline>(row.document);
   const stages = pipeline.stages.map(stage => stage.name);

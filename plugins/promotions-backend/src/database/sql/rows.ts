@@ -62,11 +62,14 @@ export const NO_LEASE = { lease_worker: null, lease_until: null };
 /** SQLite limits the number of parameters. */
 const BATCH_SIZE = 100;
 
-/** Splits rows into batches that fit in one insert. */
-export function inBatches<Row>(rows: readonly Row[]): Row[][] {
+/** Splits rows into batches. The default size fits in one insert. */
+export function inBatches<Row>(
+  rows: readonly Row[],
+  size = BATCH_SIZE,
+): Row[][] {
   const batches: Row[][] = [];
-  for (let start = 0; start < rows.length; start += BATCH_SIZE) {
-    batches.push(rows.slice(start, start + BATCH_SIZE));
+  for (let start = 0; start < rows.length; start += size) {
+    batches.push(rows.slice(start, start + size));
   }
   return batches;
 }

@@ -1,11 +1,14 @@
 import { createHash } from 'node:crypto';
-import { setImmediate } from 'node:timers/promises';
-import pLimit from 'p-limit';
 import { Basis, ProjectionStore } from '../../database/fleet/ProjectionStore';
-import { Projected, RowSource } from '../../database/fleet/types';
+import { Projected } from '../../database/fleet/types';
 import { listHeldFreight } from '../../database/pipelines/versionRecords';
+import { inBatches } from '../../database/sql/rows';
 import { VersionStore } from '../../database/versions/VersionStore';
-import { PipelineAccess, queryPipeline } from '../../engine/changePipeline';
+import {
+  PipelineAccess,
+  querySnapshot,
+  readSnapshots,
+} from '../../engine/changePipeline';
 import {
   project,
   projectDocument,
@@ -13,7 +16,8 @@ import {
   RowRules,
 } from './project';
 
-const MAX_CONCURRENT_READS = 4;
+/** Pipelines per transaction. SQLite's only connection is occupied meanwhile. */
+const READ_BATCH_SIZE = 20;
 
 /**
  * Rebuilds stale rows, except those in which only the freezes are outdated.
@@ -99,28 +103,35 @@ export async function buildRows(
   { reusesStages = false } = {},
 ): Promise<Projected[]> {
   const store = new ProjectionStore(access.store.database);
+  const sources = await store.read(ids);
+  const outdated = sources.filter(
+    ({ state, stored }) => state !== 'Archived' && !(reusesStages && stored),
+  );
+  const documents = new Map(
+    sources.map(it => [it.id, outdated.includes(it) ? undefined : it.stored]),
+  );
   // Setup checks call other systems, and no row shows their results.
-  const load = ({ id, updatedAt }: RowSource) =>
-    queryPipeline({ ...access, setup: undefined }, id, async snapshot =>
-      projectDocument(
-        snapshot,
-        await store.countNewer(id, listHeldFreight(snapshot)),
-        updatedAt,
+  const reader = { ...access, setup: undefined };
+  for (const batch of inBatches(outdated, READ_BATCH_SIZE)) {
+    const times = new Map(batch.map(it => [it.id, it.updatedAt]));
+    const snapshots = await readSnapshots(reader, [...times.keys()]);
+    const ranks = await store.countNewer(
+      snapshots.flatMap(it =>
+        [...new Set(listHeldFreight(it))].map<[string, string]>(id => [
+          it.pipelineId,
+          id,
+        ]),
       ),
     );
-  const limit = pLimit(MAX_CONCURRENT_READS);
-  const build = async (source: RowSource) => {
-    // SQLite is synchronous, so yield to the event loop.
-    await setImmediate();
-    const isKnown =
-      source.state === 'Archived' || (reusesStages && source.stored);
-    return project(
-      source,
-      isKnown ? source.stored : await load(source),
-      freezes,
-    );
-  };
-  return Promise.all((await store.read(ids)).map(it => limit(build, it)));
+    for (const snapshot of snapshots) {
+      const { pipelineId: id } = snapshot;
+      const document = await querySnapshot(reader, snapshot, it =>
+        projectDocument(it, ranks.get(id) ?? new Map(), times.get(id)!),
+      );
+      documents.set(id, document);
+    }
+  }
+  return sources.map(it => project(it, documents.get(it.id), freezes));
 }
 
 /**
