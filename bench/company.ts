@@ -20,18 +20,15 @@
  * the `ApiServer.ts` that it imports. To compare two versions, seed with the
  * older one, and share the snapshots.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { Company } from './company/Company';
 import { Load } from './company/Load';
 import { Peers, singleComponent, withoutPromotions } from './company/peers';
 import { Phases } from './company/Phases';
+import { installPrograms, snapshotOf } from './company/prepare';
 import { heading, printAims, row } from './company/report';
-import { seed } from './company/seed';
 import { run } from './lib/run';
 
-const PROGRAMS = path.join(__dirname, '../scripts/lib/programs.mjs');
 const PHASES = ['idle', 'commit', 'steady', 'burst'];
 
 const { values } = parseArgs({
@@ -45,13 +42,7 @@ const { values } = parseArgs({
     every: { type: 'string', default: '20' },
     catalog: { type: 'string', default: '60' },
     timeout: { type: 'string', default: '600' },
-    snapshots: {
-      type: 'string',
-      default: path.join(
-        __dirname,
-        '../node_modules/.cache/promotions/company',
-      ),
-    },
+    snapshots: { type: 'string' },
     profile: { type: 'string' },
   },
 });
@@ -64,25 +55,6 @@ function numberOf(option: keyof typeof values, min = 0): number {
     throw new Error(`--${option} must be a number above ${min}.`);
   }
   return value;
-}
-
-async function installPrograms(): Promise<void> {
-  const { PATH } = process.env;
-  const { ensurePrograms } = await import(PROGRAMS);
-  const cluster =
-    mode === 'watched' ? ['etcd', 'kube-apiserver', 'openssl'] : [];
-  ensurePrograms(['docker-registry', ...cluster]);
-  // The installed packages bring their own git, which must not be the one that is measured.
-  process.env.PATH = [PATH, process.env.PATH].join(path.delimiter);
-}
-
-async function snapshotOf(size: number): Promise<string> {
-  const snapshot = path.resolve(values.snapshots, `${mode}-${size}`);
-  if (!fs.existsSync(snapshot)) {
-    heading(`Seeding ${snapshot}`);
-    await seed(size, mode, snapshot);
-  }
-  return snapshot;
 }
 
 run(async () => {
@@ -100,13 +72,13 @@ run(async () => {
     throw new Error(`--phases takes a list of ${PHASES.join(', ')}.`);
   }
 
-  await installPrograms();
+  await installPrograms(mode);
   console.log(
     `${size} components on one branch, ${mode}. Argo CD is simulated.`,
   );
-  const snapshot = await snapshotOf(size);
+  const snapshot = await snapshotOf(size, mode, values.snapshots);
   const singleSeconds = selected.includes('steady')
-    ? await singleComponent(mode, await snapshotOf(1))
+    ? await singleComponent(mode, await snapshotOf(1, mode, values.snapshots))
     : NaN;
   const company = await Company.start(size, mode, snapshot);
   heading('Peers');

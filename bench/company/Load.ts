@@ -103,12 +103,25 @@ export class Load {
    * Waits until every release is in staging, every target has reported, and the
    * backend is quiet. Returns the seconds until then, or Infinity at the limit.
    */
-  async catchUp(limitSeconds: number, quietMs = QUIET_MS): Promise<number> {
+  catchUp(limitSeconds: number, quietMs = QUIET_MS): Promise<number> {
+    return this.#awaitQuiet(limitSeconds, quietMs, { withQueues: true });
+  }
+
+  /** Like `catchUp`, without requests that would add to the backend's counts. */
+  waitUntilQuiet(limitSeconds: number): Promise<number> {
+    return this.#awaitQuiet(limitSeconds, QUIET_MS, { withQueues: false });
+  }
+
+  async #awaitQuiet(
+    limitSeconds: number,
+    quietMs: number,
+    { withQueues }: { withQueues: boolean },
+  ): Promise<number> {
     const start = Date.now();
     let busyAt = start;
-    let previous = await this.#activity();
+    let previous = await this.#activity(withQueues);
     const isQuiet = await within(limitSeconds, async () => {
-      const now = await this.#activity();
+      const now = await this.#activity(withQueues);
       if (now.isBusy || !isDeepStrictEqual(now, previous)) {
         busyAt = Date.now();
       }
@@ -169,12 +182,14 @@ export class Load {
    * The queues do not count running work, and the outbox also counts messages
    * that are due later. For those, only a change shows activity.
    */
-  async #activity() {
+  async #activity(withQueues: boolean) {
     if (!this.argoCd.isIdle || this.pending('staging').length > 0) {
       return { isBusy: true };
     }
     const { passes, events } = await this.company.backend.call('counts');
-    const { queues } = await this.company.client.getHealth();
+    const { queues } = withQueues
+      ? await this.company.client.getHealth()
+      : { queues: [] };
     return {
       isBusy: queues.some(({ name, waiting }) => name !== 'outbox' && waiting),
       outbox: queues.find(({ name }) => name === 'outbox')?.waiting,

@@ -30,6 +30,8 @@ export class SimulatedArgoCd {
   readonly targets: Target[];
   /** Number of statuses written, or of notifications sent. */
   reports = 0;
+  /** The names of the Applications that the controller ignores. */
+  readonly stalled = new Set<string>();
   readonly #queue = new Set<Target>();
   /** Reconciliations of one Application never overlap. */
   readonly #reconciling = new Map<Target, Promise<unknown>>();
@@ -73,6 +75,9 @@ export class SimulatedArgoCd {
   }
 
   #enqueue(target: Target): void {
+    if (this.stalled.has(target.name)) {
+      return;
+    }
     this.#queue.add(target);
     if (this.#workers.size < WORKERS) {
       const worker: Promise<unknown> = this.#work().then(() =>

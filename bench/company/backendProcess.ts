@@ -7,6 +7,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { policyExtensionPoint } from '@backstage/plugin-permission-node/alpha';
 import { createNoopMeter, Meter, metrics } from '@opentelemetry/api';
 import { quickRootLogger } from '@promotions/testkit/logger';
+import { counters } from './backendCounters';
 import { serve } from './Child';
 
 /** The policy of a new Backstage app. */
@@ -71,6 +72,7 @@ export const commands = serve({
   },
   /** Totals since the start. */
   counts: () => ({
+    ...counters,
     passes: recorded['promotions.pass.duration'] ?? 0,
     events: recorded['promotions.events'] ?? 0,
     probes: recorded['promotions.probe.duration'] ?? 0,

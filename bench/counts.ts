@@ -1,0 +1,132 @@
+/*
+ * Counts the statements, rows, snapshots and cluster requests of a small company
+ * (see `company.ts`) in five situations. Counts do not depend on the machine.
+ *
+ *   yarn bench counts [--components 15] [--json]
+ *
+ *   --snapshots <dir>   where the seeded company is stored and reused
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { Company } from './company/Company';
+import { Load } from './company/Load';
+import { installPrograms, snapshotOf } from './company/prepare';
+import { line } from './lib/measure';
+import { run } from './lib/run';
+
+const TIMEOUT_SECONDS = 300;
+/** Covers two polls of a registry, and four of a condition. */
+const IDLE_SECONDS = 120;
+const WAIT_SECONDS = 60;
+/** After this, a step has sent its requests and only waits. */
+const SETTLE_SECONDS = 10;
+
+const COLUMNS = {
+  statements: 'statements',
+  rowsWritten: 'rows written',
+  snapshots: 'snapshots',
+  reportsStored: 'reports',
+  clusterRequests: 'cluster requests',
+};
+
+type Counts = Record<keyof typeof COLUMNS | 'seconds', number>;
+
+const { values } = parseArgs({
+  options: {
+    components: { type: 'string', default: '15' },
+    snapshots: { type: 'string' },
+    json: { type: 'boolean' },
+  },
+});
+
+function mapCounts(value: (key: keyof Counts) => number): Counts {
+  const keys = [...Object.keys(COLUMNS), 'seconds'] as Array<keyof Counts>;
+  return Object.fromEntries(keys.map(key => [key, value(key)])) as Counts;
+}
+
+async function countSituations(company: Company) {
+  const read = async () => ({
+    ...(await company.backend.call('counts')),
+    seconds: process.uptime(),
+  });
+  const count = async (work: () => Promise<unknown>) => {
+    const before = await read();
+    await work();
+    const after = await read();
+    return mapCounts(key => after[key] - before[key]);
+  };
+  const load = await Load.start(company, company.components);
+  const settle = () => load.waitUntilQuiet(TIMEOUT_SECONDS);
+  // The first start finds what has changed since the seeding.
+  await load.catchUp(TIMEOUT_SECONDS);
+  await company.stopBackend();
+  await company.startBackend({ promotions: true });
+  await settle();
+  const start = await read();
+  await sleep(SETTLE_SECONDS * 1000);
+
+  const idle = await count(() => sleep(IDLE_SECONDS * 1000));
+  const aboveIdle = (used: Counts, repeats = 1) =>
+    mapCounts(
+      key => (used[key] - (idle[key] / idle.seconds) * used.seconds) / repeats,
+    );
+  const commit = await count(async () => {
+    await company.branch.commitUnrelatedChange();
+    await settle();
+  });
+  const release = async () => {
+    await load.pushImage();
+    await settle();
+  };
+  // The first release clones the repository.
+  await release();
+  const promotions = await count(release);
+  load.argoCd.targets.forEach(({ name }) => load.argoCd.stalled.add(name));
+  await load.pushImage();
+  await sleep(SETTLE_SECONDS * 1000);
+  const waiting = await count(() => sleep(WAIT_SECONDS * 1000));
+  await load.argoCd.stop();
+  return {
+    start: mapCounts(key => start[key]),
+    idleMinute: mapCounts(key => (idle[key] / idle.seconds) * 60),
+    commit,
+    // A release promotes to dev and staging.
+    promotion: aboveIdle(promotions, 2),
+    waitingMinute: aboveIdle(waiting),
+  };
+}
+
+export type Situations = Awaited<ReturnType<typeof countSituations>>;
+
+const TITLES: Record<keyof Situations, string> = {
+  start: 'A start without changes',
+  idleMinute: 'An idle minute',
+  commit: 'An unrelated commit, with background work',
+  promotion: 'One promotion, above idle',
+  waitingMinute: 'A minute of waiting for Argo CD, above idle',
+};
+
+run(async () => {
+  const size = Number(values.components);
+  if (!Number.isInteger(size) || size < 3) {
+    throw new Error('--components must be 3 or more.');
+  }
+  await installPrograms('watched');
+  const snapshot = await snapshotOf(size, 'watched', values.snapshots);
+  const company = await Company.start(size, 'watched', snapshot);
+  const situations = await countSituations(company);
+  await company.stop();
+  if (values.json) {
+    console.log(JSON.stringify(situations));
+    return;
+  }
+  line(`${size * 3} targets`, ...Object.values(COLUMNS));
+  for (const [name, counts] of Object.entries(situations)) {
+    line(
+      TITLES[name as keyof Situations],
+      ...Object.keys(COLUMNS).map(key =>
+        Math.max(0, counts[key as keyof Counts]).toFixed(0),
+      ),
+    );
+  }
+});
