@@ -13,9 +13,10 @@
  *   --catalog 60        seconds for the catalog without Promotions
  *   --timeout 600       seconds to wait for the backend to catch up
  *   --snapshots <dir>   where seeded companies are stored and reused
+ *   --node-flag=<flag>  a Node.js flag for the backend; can be repeated
  *   --profile <dir>     writes a CPU profile of the backend
  *
- * The first run seeds the company, which takes over half an hour. The benchmark
+ * The first run seeds the company. The benchmark
  * uses only the public API, so it can be copied into an earlier checkout, with
  * the `ApiServer.ts` that it imports. To compare two versions, seed with the
  * older one, and share the snapshots.
@@ -43,6 +44,7 @@ const { values } = parseArgs({
     catalog: { type: 'string', default: '60' },
     timeout: { type: 'string', default: '600' },
     snapshots: { type: 'string' },
+    'node-flag': { type: 'string', multiple: true, default: [] },
     profile: { type: 'string' },
   },
 });
@@ -91,11 +93,12 @@ run(async () => {
   row('Without Promotions: memory', peers.memory.current, 'MB');
   row('Without Promotions: peak memory', peers.memory.peak, 'MB');
 
-  const load = await Load.start(
-    company,
-    company.components.slice(1),
-    values.profile ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`] : [],
-  );
+  const load = await Load.start(company, company.components.slice(1), [
+    ...values['node-flag'],
+    ...(values.profile
+      ? ['--cpu-prof', `--cpu-prof-dir=${values.profile}`]
+      : []),
+  ]);
   const phases = new Phases(company, load, peers, timeout);
   await phases.start();
   const measurements = {

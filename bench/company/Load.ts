@@ -156,7 +156,7 @@ export class Load {
     return missing;
   }
 
-  /** Counts the targets whose card lacks their last report or its version. */
+  /** Counts the targets whose card lacks the version that they run. */
   async countStaleTargets(): Promise<number> {
     const { client, components, pipelines, branch } = this.company;
     let stale = 0;
@@ -168,11 +168,8 @@ export class Load {
       targets.forEach((target, index) => {
         const { state } = board.stages[index].targets[0];
         const freight = board.freight.find(({ id }) => id === state?.freight);
-        const isCurrent =
-          state?.revision === this.argoCd.reconciler.revisionOf(target) &&
-          imageTagOf(freight) ===
-            branch.history(component, target.stage).at(-1)!.tag;
-        stale += isCurrent ? 0 : 1;
+        const { tag } = branch.history(component, target.stage).at(-1)!;
+        stale += imageTagOf(freight) === tag ? 0 : 1;
       });
     });
     return stale;

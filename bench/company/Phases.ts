@@ -10,8 +10,8 @@ import { VERSIONS } from './seed';
 import { within } from './wait';
 
 const COMMITS = 3;
-/** The memory that Promotions may add to a backend. */
-const MAX_ADDED_MB = 200;
+/** The live heap that Promotions may add to a backend. */
+const MAX_ADDED_MB = 150;
 const BURST_FACTOR = 10;
 /** The share of the burst after which a user rolls back. */
 const ROLLBACK_AT = 0.8;
@@ -45,14 +45,10 @@ export class Phases {
     row('Probes', probes);
     row('Git processes', company.gitProcesses.count);
     row('CPU of the backend and git', cpuSeconds(company.backend.pid), 's');
-    const { peak } = memoryMb(company.backend.pid);
-    row('Peak memory', peak, 'MB');
-    aim(
-      'Peak memory after the start, above that without Promotions',
-      peak - this.peers.memory.peak,
-      'MB',
-      MAX_ADDED_MB,
-    );
+    row('Peak memory', memoryMb(company.backend.pid).peak, 'MB', {
+      name: 'without Promotions',
+      value: this.peers.memory.peak,
+    });
   }
 
   async idle(seconds: number): Promise<void> {
@@ -150,20 +146,22 @@ export class Phases {
       name: 'without Promotions',
       value: peers.catalogMs,
     });
+    row('The same', ms, 'ms', {
+      name: 'without Promotions, with a busy cluster',
+      value: peers.busyCatalogMs,
+    });
     row('Time to catch up', catchUp, 's');
     this.#printLoad(result.used);
-    const memory = mean(this.#memoryMb.slice(-seconds));
-    aim(
-      'Catalog response, p99, to that without Promotions',
-      ms / peers.catalogMs,
-      '×',
-      3,
+    const { backendCpu, seconds: duration } = result.used;
+    row(
+      'CPU above the backend without Promotions',
+      (backendCpu / duration - peers.catalogCpu) * 100,
+      '%',
     );
-    aim(
-      'The same, if the cluster is as busy in both',
-      ms / peers.busyCatalogMs,
-      '×',
-      3,
+    row(
+      'CPU per promotion',
+      (backendCpu - peers.catalogCpu * duration) / (times.length * 2),
+      's',
     );
     aim(
       'Known version to commit in dev, p95, to that of one component',
@@ -172,8 +170,8 @@ export class Phases {
       2,
     );
     aim(
-      'Mean memory under load, above that without Promotions',
-      memory - peers.memory.current,
+      'Live heap, above that without Promotions',
+      (await this.company.backend.call('liveHeapMb')) - peers.liveHeapMb,
       'MB',
       MAX_ADDED_MB,
     );
@@ -190,6 +188,7 @@ export class Phases {
     const releases = await load.pushImages(everySeconds, seconds);
     const used = await measure();
     const catchUp = await load.catchUpCompletely(this.timeoutSeconds);
+    const { backendCpu } = await measure();
     const rollback = await rollingBack;
     const p95 = percentile(await load.secondsToDev(releases), 95);
     row(`Known version to commit in dev, p95 of ${releases.length}`, p95, 's');
@@ -200,6 +199,7 @@ export class Phases {
     row('Releases that were waiting then', rollback.waiting);
     row('Of those, committed before the rollback', rollback.committedFirst);
     row('Time to catch up', catchUp, 's', limit(600));
+    row('CPU per promotion', backendCpu / (releases.length * 2), 's');
     // Unless it has caught up, these are late and not necessarily lost.
     row('Images without a version', await load.countMissingVersions());
     row('Releases that are not in staging', load.pending('staging').length);

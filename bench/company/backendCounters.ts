@@ -27,10 +27,13 @@ function countResult(sql: string, result: { rowCount?: number } | undefined) {
   }
 }
 
-type Query = (this: Client, ...args: unknown[]) => unknown;
-const query = Client.prototype.query as Query;
+type Query = (this: { database?: string }, ...args: unknown[]) => unknown;
+const query = Client.prototype.query as unknown as Query;
 
-(Client.prototype.query as Query) = function counted(config, ...rest) {
+(Client.prototype.query as unknown as Query) = function counted(
+  config,
+  ...rest
+) {
   if (!this.database?.endsWith('_promotions')) {
     return query.call(this, config, ...rest);
   }

@@ -7,6 +7,8 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { policyExtensionPoint } from '@backstage/plugin-permission-node/alpha';
 import { createNoopMeter, Meter, metrics } from '@opentelemetry/api';
 import { quickRootLogger } from '@promotions/testkit/logger';
+import v8 from 'node:v8';
+import vm from 'node:vm';
 import { counters } from './backendCounters';
 import { serve } from './Child';
 
@@ -77,5 +79,10 @@ export const commands = serve({
     events: recorded['promotions.events'] ?? 0,
     probes: recorded['promotions.probe.duration'] ?? 0,
   }),
+  liveHeapMb() {
+    v8.setFlagsFromString('--expose-gc');
+    vm.runInNewContext('gc')();
+    return process.memoryUsage().heapUsed / 2 ** 20;
+  },
   stop: () => backend.stop(),
 });

@@ -4,7 +4,7 @@ import type { commands } from './catalogClientProcess';
 import { Child } from './Child';
 import { Company } from './Company';
 import { Load } from './Load';
-import { memoryMb } from './processes';
+import { cpuSeconds, memoryMb } from './processes';
 import { Mode } from './recipe';
 
 const SINGLE_RELEASES = 10;
@@ -34,7 +34,10 @@ export interface Peers {
   catalogMs: number;
   /** The catalog while the controller and the API server have the work of the steady phase. */
   busyCatalogMs: number;
+  /** The cores that the backend uses to answer the benchmark's catalog client. */
+  catalogCpu: number;
   memory: { current: number; peak: number };
+  liveHeapMb: number;
   singleSeconds: number;
 }
 
@@ -45,14 +48,22 @@ export async function withoutPromotions(
   commitEverySeconds: number,
 ) {
   await company.startBackend({ promotions: false });
-  const { ms } = await catalogP99(company, () => sleep(seconds * 1000));
+  const { pid } = company.backend;
+  const { ms, result: catalogCpu } = await catalogP99(company, async () => {
+    // The first half warms the catalog up.
+    await sleep(seconds * 500);
+    const before = cpuSeconds(pid);
+    await sleep(seconds * 500);
+    return (cpuSeconds(pid) - before) / (seconds / 2);
+  });
   const busyCatalogMs =
     company.mode === 'watched'
       ? await busyCatalogP99(company, seconds, commitEverySeconds)
       : ms;
-  const memory = memoryMb(company.backend.pid);
+  const memory = memoryMb(pid);
+  const liveHeapMb = await company.backend.call('liveHeapMb');
   await company.stopBackend();
-  return { catalogMs: ms, busyCatalogMs, memory };
+  return { catalogMs: ms, busyCatalogMs, catalogCpu, memory, liveHeapMb };
 }
 
 async function busyCatalogP99(

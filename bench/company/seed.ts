@@ -15,11 +15,12 @@ export const VERSIONS = 10;
 
 const NEWEST = VERSIONS - 1;
 const CONCURRENCY = 8;
+const POLL_MS = 500;
 /** All components reach prod at about the same time, so the first wait lasts for the whole seeding. */
 const TIMEOUT_SECONDS = 4 * 3_600;
 
 async function waitFor(what: string, condition: () => unknown) {
-  if (!(await within(TIMEOUT_SECONDS, condition, 2_000))) {
+  if (!(await within(TIMEOUT_SECONDS, condition, POLL_MS))) {
     throw new Error(`Timed out waiting for ${what}.`);
   }
 }
@@ -100,7 +101,7 @@ async function addVersions(
 ): Promise<void> {
   const { client, components, pipelines } = company;
   const discover = (count: number) =>
-    forEachLimited(components, 1, component =>
+    forEachLimited(components, CONCURRENCY, component =>
       waitFor(`the versions of ${component}`, async () => {
         const { items } = await client.listFreight(pipelines.get(component)!);
         if (items.length < count) {

@@ -61,6 +61,7 @@ export const SLOW_TESTS = [
   'plugins/promotions-backend-module-oci/src/signatures/signatureSource',
   'plugins/promotions-common/src/document/budget',
   'tests/architecture/layers',
+  'tests/cost/counts',
   'tests/docs/recipeRoles',
   'tests/docs/typescript',
   'tests/import/kargo',

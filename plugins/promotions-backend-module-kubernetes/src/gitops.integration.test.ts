@@ -395,7 +395,7 @@ describe('the argocd condition', () => {
     await first.patch({ metadata: { labels: { tier: 'test' } } });
     await waitForMessage('Application b is Healthy');
     await probe();
-    const list = jest.spyOn(Cluster.prototype, 'list');
+    const list = jest.spyOn(Cluster.prototype, 'pages');
     await probe();
     expect(list).not.toHaveBeenCalled();
   });
@@ -535,7 +535,7 @@ describe('a watch', () => {
     ['its version is gone', { resourceVersion: '1' }, 2],
   ])('resumes when %s', async (_, first, lists) => {
     const { watch } = Cluster.prototype;
-    const list = jest.spyOn(Cluster.prototype, 'list');
+    const list = jest.spyOn(Cluster.prototype, 'pages');
     const opened = jest
       .spyOn(Cluster.prototype, 'watch')
       .mockImplementationOnce((kind, options) =>

@@ -64,9 +64,9 @@ export const promotionsModuleKubernetes = createBackendModule({
         );
         promotions.addStepRunner(
           kubernetesJob(clusters, readAllowances(config)),
-          argoCdSync(clusters),
-          argoCdUpdate(clusters),
-          fluxReconcile(clusters),
+          argoCdSync(clusters, watches),
+          argoCdUpdate(clusters, watches),
+          fluxReconcile(clusters, watches),
         );
       },
     });

@@ -27,9 +27,10 @@ export const promotionsPlugin = createBackendPlugin({
     // components that they call.
     let parts: Parts | undefined;
     const listener = createEngineListener(() => parts);
-    const registry = createRegistry(async matches =>
-      parts?.watcher.discoverWhere(matches),
-    );
+    const registry = createRegistry(async matches => {
+      await parts?.watched.catchUp();
+      await parts?.watcher.discoverWhere(matches);
+    });
     registry.addStepRunner(
       ...builtInSteps.filter(it => !replaceableSteps.includes(it)),
     );

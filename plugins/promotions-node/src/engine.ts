@@ -66,6 +66,7 @@ export type * from './repositoryFiles';
 export { followLinks } from './safePath';
 export type { DeployedSource, SeenDeployment } from './sources';
 export * from './temporaryDirectory';
+export type * from './watching';
 export * from './webhookSecrets';
 export * from './packageVersions';
 export * from './withBranchHead';

@@ -26,11 +26,9 @@ import {
   selectionFields,
 } from './selection';
 import { probeSelected } from './selectorCheck';
-import { ApplicationState, applicationState } from './state';
+import { ApplicationState, WATCHED_APPLICATIONS } from './state';
 import { isWindowClosed } from './syncWindows';
 import { applicationUrl, ArgoCdAddress } from './urls';
-
-const WATCHED = { kind: APPLICATIONS, stateOf: applicationState };
 
 /** A refresh that is due later is left to a later probe. */
 const MAX_WAIT_MS = 1000;
@@ -67,7 +65,7 @@ export function argoCdCondition(
       }
       const names = await watches.select(
         { ...context, config: { ...config, selector } },
-        WATCHED,
+        WATCHED_APPLICATIONS,
       );
       assertMatches(context.config, names.length);
       return config.promoted
@@ -88,7 +86,7 @@ async function probeOne(
     'Application',
     APPLICATIONS,
   );
-  const seen = await watches.read(context, WATCHED);
+  const seen = await watches.read(context, WATCHED_APPLICATIONS);
   if (!seen) {
     return { report: notFound('Application', context.config), origin: '' };
   }

@@ -7,9 +7,11 @@ import {
   unhealthyResources,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
+import { WatchedKind } from '../watch/ObjectIndex';
 import { annotationOf } from '../watch/objects';
 import {
   Application,
+  APPLICATIONS,
   automationOf,
   isRefreshing,
   OperationState,
@@ -55,6 +57,13 @@ export interface AppliedSync {
   /** Set if the revision is the hydrated form of this commit. */
   drySHA?: string;
 }
+
+export const WATCHED_APPLICATIONS: WatchedKind<ApplicationState> = {
+  kind: APPLICATIONS,
+  stateOf: applicationState,
+  // Every sync also changes the time at which the workloads were applied.
+  ignoresCommits: true,
+};
 
 export function applicationState(application: Application): ApplicationState {
   if (application.metadata.deletionTimestamp) {

@@ -2,6 +2,7 @@ import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { Clusters } from '../cluster';
 import { describeRefusal } from '../gitops/preflight';
+import { Watches } from '../watch/Watches';
 import { syncFields } from './context';
 import { NAME_OR_SELECTOR, needsSelection } from './selection';
 import { preflight, stopSync, sync, syncOutput as output } from './sync';
@@ -9,7 +10,7 @@ import { sourceUpdate } from './update';
 
 const defaults = { timeout: 30 * 60_000 };
 
-export function argoCdSync(clusters: Clusters) {
+export function argoCdSync(clusters: Clusters, watches?: Watches) {
   return createStepRunner({
     uses: 'argocd-sync',
     description: 'Syncs Argo CD Applications.',
@@ -21,13 +22,13 @@ export function argoCdSync(clusters: Clusters) {
     defaults,
     needs: config => needsSelection(config),
     preflight: context => preflight(clusters, context).catch(describeRefusal),
-    run: context => sync(clusters, context),
+    run: context => sync(clusters, context, watches),
     finalOnSuccess: true,
     withdraw: (context, reason) => stopSync(clusters, context, reason),
   });
 }
 
-export function argoCdUpdate(clusters: Clusters) {
+export function argoCdUpdate(clusters: Clusters, watches?: Watches) {
   return createStepRunner({
     uses: 'argocd-update',
     description: 'Updates the sources of Argo CD Applications and syncs them.',
@@ -48,7 +49,7 @@ export function argoCdUpdate(clusters: Clusters) {
     defaults,
     needs: config => needsSelection(config),
     preflight: context => preflight(clusters, context).catch(describeRefusal),
-    run: context => sync(clusters, context),
+    run: context => sync(clusters, context, watches),
     finalOnSuccess: true,
     withdraw: (context, reason) => stopSync(clusters, context, reason),
   });

@@ -16,6 +16,7 @@ import {
 } from '../cluster';
 import { PreflightContext } from '../gitops/preflight';
 import { assertOwnedByStage, findUnassigned } from '../watch/objects';
+import { WATCHED_POLL_MS, Watches } from '../watch/Watches';
 import {
   Application,
   APPLICATIONS,
@@ -27,6 +28,8 @@ import {
 import { SyncContext } from './context';
 import { buildHealthChecks, updateRevision } from './healthCheck';
 import { attemptSchema, cancellation, nextAction, Progress } from './operation';
+import { REMINDER_INTERVAL_MS } from './reminder';
+import { WATCHED_APPLICATIONS } from './state';
 import { assertMatches, findMismatch, Selection } from './selection';
 import { isSyncingPromoted, termination } from './termination';
 import { findUpdateRefusal, hasUpdates, updatedSpec } from './update';
@@ -47,6 +50,8 @@ export const syncOutput = z.object({
 
 type Result = StepResult<z.output<typeof syncOutput>>;
 
+type Waiting = Extract<Progress, { status: 'Running' }>;
+
 const POLL_MS = 2_000;
 const MAX_CONFLICTS = 5;
 const STOP_CHECK_MS = 500;
@@ -56,6 +61,7 @@ const MAX_STOP_CHECKS = 20;
 export async function sync(
   clusters: Clusters,
   context: SyncContext,
+  watches?: Watches,
 ): Promise<Result> {
   let isUpdated = false;
   const withPublished = (result: Result): Result =>
@@ -65,7 +71,7 @@ export async function sync(
   try {
     return withPublished(
       await retryWhileUnavailable(context, () =>
-        syncAll(clusters, context, () => {
+        syncAll(clusters, context, watches, () => {
           isUpdated = true;
         }),
       ),
@@ -132,9 +138,11 @@ async function assertWritable(application: Application, context: SyncContext) {
 async function syncAll(
   clusters: Clusters,
   context: SyncContext,
+  watches: Watches | undefined,
   onUpdated: () => void,
 ): Promise<Result> {
   const { config } = context;
+  watches?.cancelWake(context);
   const { cluster, applications } = await select(clusters, context);
   assertMatches(config, applications.length);
   const assertAllowed = async (application: Application) => {
@@ -154,7 +162,8 @@ async function syncAll(
   const attempts = {
     ...syncOutput.safeParse(context.lastOutput).data?.attempts,
   };
-  const waiting: Array<Extract<Progress, { status: 'Running' }>> = [];
+  const waiting: Waiting[] = [];
+  const delays: number[] = [];
   let isHookRunning = false;
   const synced: Array<{ application: Application; revisions: string[] }> = [];
   for (const selected of applications) {
@@ -186,6 +195,12 @@ async function syncAll(
     if (progress.status === 'Running') {
       attempts[name] = progress.attempt;
       waiting.push(progress);
+      const isWatched = await watches?.wakeOnChange(
+        context,
+        WATCHED_APPLICATIONS,
+        application,
+      );
+      delays.push(isWatched ? findWatchedDelay(progress) : POLL_MS);
       isHookRunning ||= hasRunningHook(application);
     } else {
       synced.push({ application, revisions: progress.revisions });
@@ -203,7 +218,7 @@ async function syncAll(
         attempts,
         ...(isHookRunning && { isHookRunning }),
       },
-      retryAfterMs: POLL_MS,
+      retryAfterMs: Math.min(...delays),
     };
   }
   return {
@@ -220,6 +235,16 @@ async function syncAll(
         ? undefined
         : buildHealthChecks(synced, context),
   };
+}
+
+/** Returns when to poll an Application that does not change in the meantime. */
+function findWatchedDelay({ attempt: { pendingSince }, patch }: Waiting) {
+  if (pendingSince === undefined) {
+    // The next poll starts to time a request that Argo CD does not answer.
+    return patch ? POLL_MS : WATCHED_POLL_MS;
+  }
+  const untilReminder = pendingSince + REMINDER_INTERVAL_MS - Date.now();
+  return untilReminder > 0 ? untilReminder : WATCHED_POLL_MS;
 }
 
 /** Checks that the selected Applications exist, and that the stage may change them. */

@@ -44,16 +44,27 @@ export class Cluster {
     kind: Kind,
     selectors: Selectors = {},
   ): Promise<{ items: T[]; resourceVersion: string }> {
-    const items: T[] = [];
+    const all = { items: [] as T[], resourceVersion: '' };
+    for await (const { items, metadata } of this.pages<T>(kind, selectors)) {
+      all.items.push(...items);
+      all.resourceVersion = metadata.resourceVersion;
+    }
+    return all;
+  }
+
+  /** Like `list`, without holding all objects in memory. */
+  async *pages<T = KubeObject>(
+    kind: Kind,
+    selectors: Selectors = {},
+  ): AsyncGenerator<Page<T>> {
     let page: Page<T> | undefined;
     do {
       page = await this.#json<Page<T>>({
         ...this.#at(kind),
         query: { ...selectors, limit: 100, continue: page?.metadata.continue },
       });
-      items.push(...page.items);
+      yield page;
     } while (page.metadata.continue);
-    return { items, resourceVersion: page.metadata.resourceVersion };
   }
 
   async create<T = KubeObject>(kind: Kind, object: object): Promise<T> {

@@ -29,7 +29,7 @@ export async function awaitObject(
   const { kind } = context.config;
   const suspension = findSuspension(link);
   if (suspension) {
-    return suspension;
+    return { ...suspension, awaitsObject: true };
   }
   const isIndirect = kind === 'HelmRelease' || isSetByOwner(object, context);
   const readsValues =
@@ -68,6 +68,7 @@ export async function awaitObject(
     }
     return {
       ...describeActivity(link),
+      awaitsObject: true,
       rollout: progress.hasRun ? 'running' : 'pending',
     };
   }

@@ -26,6 +26,8 @@ export type Blocker =
       action: 'wait' | 'retry' | 'fail';
       message: string;
       pollMs?: number;
+      /** Whether only a change of the step's own object can end the wait. */
+      awaitsObject?: boolean;
       rollout?: Rollout;
       /** Whether the change is applied, and Flux will check its workloads again. */
       isApplied?: boolean;

@@ -29,8 +29,8 @@ import { ignoreTerminal } from './chain';
 import { FLUX_KINDS, fluxFields } from './objects';
 import {
   FluxState,
-  fluxState,
   VERSION_IN_VALUES,
+  watchedFlux,
   withOwnership,
 } from './state';
 
@@ -83,10 +83,7 @@ export function fluxCondition(watches: Watches) {
       const read = (place: object = {}) =>
         watches.read(
           { ...context, config: { ...config, ...place } },
-          {
-            kind: FLUX_KINDS[kind],
-            stateOf: object => fluxState(kind, object),
-          },
+          watchedFlux(kind),
         );
       const own = (await read()) ?? { report: notFound(kind, config) };
       const parent =

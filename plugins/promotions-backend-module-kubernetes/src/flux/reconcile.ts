@@ -5,6 +5,7 @@ import {
 import { Clusters, retryWhileUnavailable } from '../cluster';
 import { describeRefusal } from '../gitops/preflight';
 import { needsObject } from '../watch/objects';
+import { WATCHED_POLL_MS, Watches } from '../watch/Watches';
 import { awaitObject } from './awaitObject';
 import { chainOf, Link, readSources } from './chain';
 import { reconcileConfig, ReconcileContext } from './context';
@@ -17,14 +18,14 @@ import { preflight } from './preflight';
 import { Progress, progressSchema } from './progress';
 import { objectCheckOf, sourceCheckOf } from './promoted';
 import { reconcileInOrder } from './requests';
-import { fluxState } from './state';
+import { fluxState, watchedFlux } from './state';
 
 const POLL_MS = 2_000;
 const BLOCKED_POLL_MS = 10_000;
 
 type Result = StepResult<Progress>;
 
-export function fluxReconcile(clusters: Clusters) {
+export function fluxReconcile(clusters: Clusters, watches?: Watches) {
   return createStepRunner({
     uses: 'flux-reconcile',
     description:
@@ -35,17 +36,21 @@ export function fluxReconcile(clusters: Clusters) {
     needs: place => needsObject(place),
     preflight: context => preflight(clusters, context).catch(describeRefusal),
     run: context =>
-      retryWhileUnavailable(context, () => reconcile(clusters, context)),
+      retryWhileUnavailable(context, () =>
+        reconcile(clusters, watches, context),
+      ),
   });
 }
 
 /** Waits for the object's owner, for its sources, and then for the object. */
 async function reconcile(
   clusters: Clusters,
+  watches: Watches | undefined,
   context: ReconcileContext,
   progress = progressSchema.parse(context.lastOutput ?? {}),
 ): Promise<Result> {
   const { kind, source: fetches } = context.config;
+  watches?.cancelWake(context);
   const chain = await chainOf(clusters, context);
   const link = chain[chain.length - 1];
   const sources = fetches
@@ -68,7 +73,7 @@ async function reconcile(
     }
     if (progress.ownerCommit) {
       // The objects may have been read just before their owner changed them.
-      return reconcile(clusters, context, progress);
+      return reconcile(clusters, watches, context, progress);
     }
   }
   const blocked = await reconcileInOrder(
@@ -107,6 +112,12 @@ async function reconcile(
   const success = succeed(link, findMissing !== undefined, context, progress);
   if (!blocker) {
     return success;
+  }
+  if (
+    blocker.awaitsObject &&
+    (await watches?.wakeOnChange(context, watchedFlux(kind), link.object))
+  ) {
+    return resultOf({ link, ...blocker, pollMs: WATCHED_POLL_MS }, progress);
   }
   // The health check follows a recovery, and the stage's rules judge a failure.
   return blocker.isApplied && success.healthChecks && isLastStep(context)
@@ -175,6 +186,6 @@ function resultOf(
     },
     // A repair can take days, so this pauses the default timeout.
     ...(blocker && { waitingFor: 'window' }),
-    retryAfterMs: blockedBy ? BLOCKED_POLL_MS : pollMs,
+    retryAfterMs: blockedBy ? Math.max(BLOCKED_POLL_MS, pollMs) : pollMs,
   };
 }

@@ -17,12 +17,14 @@ import {
   pickSet,
   readFluxStatus,
 } from '@promotions/backstage-plugin-promotions-node/engine';
+import { WatchedKind } from '../watch/ObjectIndex';
 import { controllerText, sharedWith } from '../watch/objects';
 import { identifyAttempt, isReconciling } from './attempts';
 import {
   currentCondition,
   DeployingKind,
   findOwner,
+  FLUX_KINDS,
   FluxObject,
   isStalled,
 } from './objects';
@@ -61,6 +63,10 @@ const STATUS: Partial<Record<FluxMeaning, string>> = {
 
 const SHARED_NOTE =
   'It is shared, so this may be the workload of another component.';
+
+export function watchedFlux(kind: DeployingKind): WatchedKind<FluxState> {
+  return { kind: FLUX_KINDS[kind], stateOf: it => fluxState(kind, it) };
+}
 
 export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
   const label = `${kind} ${object.metadata.name}`;
@@ -148,12 +154,15 @@ function buildReport(
     ] as const
   ).find(Boolean);
   const next = unhealthy ? describeNextCheck(kind, object) : '';
+  const label = `${kind} ${object.metadata.name}`;
   return {
     status,
     reason: cause.reason,
-    message: `${kind} ${object.metadata.name}: ${controllerText(
-      describeFluxCause(cause),
-    )}${next}`,
+    // Flux's own message names the commit, which changes with every push.
+    message:
+      status === 'True' && kind === 'Kustomization'
+        ? `${label} is ready.`
+        : `${label}: ${controllerText(describeFluxCause(cause))}${next}`,
     diagnosis: pickSet({
       health: status === 'Unknown' && health,
       resources: resources.length > 0 && resources,

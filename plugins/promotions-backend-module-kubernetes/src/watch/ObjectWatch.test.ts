@@ -5,83 +5,136 @@ import { setImmediate } from 'node:timers/promises';
 import { Cluster, Kind } from '../cluster';
 import { ObjectWatch } from './ObjectWatch';
 
-const OBJECTS = 100;
+const NAMES = ['web', 'api', 'jobs'];
+const [FIRST, SECOND] = ['a', 'b'].map(digit => digit.repeat(40));
 
-function setUp() {
+const application = (name: string, version: number, status = {}) => ({
+  metadata: {
+    namespace: 'apps',
+    name,
+    resourceVersion: `${version}`,
+    labels: { team: name === 'jobs' ? 'b' : 'a' },
+  },
+  status: { health: 'Healthy', revision: FIRST, ...status },
+});
+
+let stop: () => void;
+afterEach(() => stop());
+
+async function connect() {
   const events = new PassThrough({ objectMode: true });
   const stopped = new AbortController();
+  stop = () => {
+    stopped.abort();
+    events.end();
+  };
   const watch = new ObjectWatch({
     kind: { plural: 'applications' } as Kind,
     stateOf: object => (object as { status?: object }).status,
+    ignoresCommits: true,
     cluster: {
-      list: async () => ({ items: [], resourceVersion: '1' }),
+      pages: () => [
+        {
+          items: NAMES.map(name => application(name, 1)),
+          metadata: { resourceVersion: '1' },
+        },
+      ],
       watch: () => events,
     } as unknown as Cluster,
     scope: 'cluster main',
     signal: stopped.signal,
     logger: mockServices.logger.mock(),
   });
-  const stop = () => {
-    stopped.abort();
-    events.end();
+  await watch.connect();
+  const notified: string[] = [];
+  const request = jest.fn();
+  const condition = (key: string, isSettled = false) => ({
+    key,
+    changed: async () => void notified.push(key),
+    isSettled: () => isSettled,
+  });
+  return {
+    watch,
+    notified,
+    request,
+    condition,
+    read: (name: string, isSettled?: boolean) =>
+      watch.read(
+        { namespace: 'apps', name },
+        condition(name, isSettled),
+        request,
+      ),
+    async send(type: string, object: object) {
+      events.write({ type, object });
+      await setImmediate();
+    },
   };
-  return { watch, events, stop };
 }
 
-it('reports a change of health before a backlog of new commits', async () => {
-  const { watch, events, stop } = setUp();
-  const names = Array.from({ length: OBJECTS }, (_, n) => `app-${n}`);
-  const notified: string[] = [];
-  const read = (name: string) =>
-    watch.read(
-      { namespace: 'apps', name },
-      { key: name, changed: async () => void notified.push(name) },
-      async () => ({ health: 'Healthy', revision: 'a'.repeat(40) }),
-    );
-  const change = (name: string, health: string) =>
-    events.write({
-      type: 'MODIFIED',
-      object: {
-        metadata: { namespace: 'apps', name },
-        status: { health, revision: 'b'.repeat(40) },
-      },
-    });
-  // Connecting notifies the first object, and only then does the cache fill.
-  await read('first');
-  await until(() => notified.length > 0);
-  await Promise.all([...names, 'broken'].map(read));
+it('answers from its first list, without a request per object', async () => {
+  const { read, request } = await connect();
 
-  names.forEach(name => change(name, 'Healthy'));
-  change('broken', 'Degraded');
-  await until(() => notified.includes('broken'));
-
-  expect(notified.indexOf('broken')).toBeLessThan(OBJECTS / 2);
-  expect(await read(names[OBJECTS - 1])).toMatchObject({
-    revision: 'b'.repeat(40),
-  });
-  await until(() => notified.includes(names[20]));
-  stop();
+  expect(await Promise.all([...NAMES, 'absent'].map(it => read(it)))).toEqual([
+    ...NAMES.map(name => application(name, 1).status),
+    undefined,
+  ]);
+  expect(request).not.toHaveBeenCalled();
 });
 
-it('does not cache a list from which an object was deleted meanwhile', async () => {
-  const { watch, events, stop } = setUp();
-  const changed = jest.fn();
-  const select = (list: () => Promise<string[]>) =>
+it('reports a new commit only to conditions that are not settled', async () => {
+  const { read, send, notified } = await connect();
+  await read('web', true);
+  await read('api', false);
+  await read('jobs', true);
+
+  await send('MODIFIED', application('web', 2, { revision: SECOND }));
+  await send('MODIFIED', application('api', 3, { revision: SECOND }));
+  await send('MODIFIED', application('jobs', 4, { health: 'Degraded' }));
+  await until(() => notified.includes('jobs'));
+
+  expect(notified).toEqual(['api', 'jobs']);
+  expect(await read('web')).toMatchObject({ revision: SECOND });
+});
+
+it('notifies a selector when one of its objects is deleted', async () => {
+  const { watch, condition, request, send, notified } = await connect();
+  const select = () =>
     watch.select(
       { namespace: 'apps', selector: 'team=a' },
-      { key: 'health', changed },
-      list,
+      condition('health'),
+      request,
     );
-  await select(async () => ['web']);
-  await until(() => changed.mock.calls.length > 0);
+  expect(await select()).toEqual(['api', 'web']);
 
-  await select(async () => {
-    const metadata = { namespace: 'apps', name: 'web' };
-    events.write({ type: 'DELETED', object: { metadata } });
-    await setImmediate();
-    return ['web'];
-  });
+  await send('DELETED', application('jobs', 2));
+  await send('DELETED', application('web', 3));
 
-  expect(await select(async () => [])).toEqual([]);
-  stop();
+  expect(notified).toEqual(['health']);
+  expect(await select()).toEqual(['api']);
+  expect(request).not.toHaveBeenCalled();
+});
+
+it('wakes a step once, after the version that the step has read', async () => {
+  const { watch, send } = await connect();
+  const wake = jest.fn();
+  watch.index.wakeOnChange(application('web', 3).metadata, 'step', wake);
+
+  await send('MODIFIED', application('web', 2));
+  await send('MODIFIED', application('web', 3));
+  await send('MODIFIED', application('api', 4));
+  expect(wake).not.toHaveBeenCalled();
+
+  await send('MODIFIED', application('web', 5));
+  await send('MODIFIED', application('web', 6));
+  expect(wake).toHaveBeenCalledTimes(1);
+});
+
+it('wakes a step at once if the object changed while the step was reading it', async () => {
+  const { watch, send } = await connect();
+  const wake = jest.fn();
+  await send('MODIFIED', application('web', 2));
+
+  watch.index.wakeOnChange(application('web', 1).metadata, 'step', wake);
+
+  expect(wake).toHaveBeenCalledTimes(1);
 });

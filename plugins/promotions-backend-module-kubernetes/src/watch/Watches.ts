@@ -1,8 +1,16 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { SourceContext } from '@promotions/backstage-plugin-promotions-node';
+import {
+  SourceContext,
+  StepContext,
+} from '@promotions/backstage-plugin-promotions-node';
+import {
+  WakeContext,
+  WatchHandle,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { Clusters, KubeObject } from '../cluster';
 import { ObjectLocation } from './objects';
-import { ObjectWatch, WatchedKind } from './ObjectWatch';
+import { WatchedKind } from './ObjectIndex';
+import { ObjectWatch } from './ObjectWatch';
 
 /**
  * Maximum number of namespace watches. Further objects are polled at their
@@ -10,10 +18,12 @@ import { ObjectWatch, WatchedKind } from './ObjectWatch';
  */
 const MAX_NAMESPACE_WATCHES = 100;
 
-type Context<T> = Pick<
-  SourceContext<T>,
-  'config' | 'outbound' | 'signal' | 'watch'
->;
+/** A step that a watch will wake still polls, in case its replica stops. */
+export const WATCHED_POLL_MS = 30_000;
+
+type Context<T> = Pick<SourceContext<T>, 'config' | 'outbound' | 'signal'> & {
+  watch?: WatchHandle;
+};
 
 /**
  * Maintains one watch per cluster and resource type, or per namespace if a
@@ -45,7 +55,7 @@ export class Watches {
       const object = await granted.get<KubeObject>(watched.kind, name);
       return object && watched.stateOf(object);
     };
-    const watch = context.watch && this.#watchFor(watched, context.config);
+    const watch = await this.#watchForProbe(watched, context);
     return watch && context.watch
       ? watch.read({ namespace, name }, context.watch, get)
       : get();
@@ -73,24 +83,73 @@ export class Watches {
         .filter(({ metadata }) => !metadata.deletionTimestamp)
         .map(({ metadata }) => metadata.name);
     };
-    const watch = context.watch && this.#watchFor(watched, context.config);
+    const watch = await this.#watchForProbe(watched, context);
     return watch && context.watch
       ? watch.select({ namespace, selector }, context.watch, list)
       : list();
   }
 
-  stop() {
-    this.#stopped.abort();
+  /**
+   * Wakes a waiting step when an object that it has read changes.
+   *
+   * @returns false if the step must poll instead
+   */
+  async wakeOnChange<T>(
+    context: StepContext<Pick<ObjectLocation, 'cluster'>> & WakeContext,
+    watched: WatchedKind<T>,
+    { metadata }: KubeObject,
+  ): Promise<boolean> {
+    const { wake, config, idempotencyKey } = context;
+    const place = { cluster: config.cluster, namespace: metadata.namespace! };
+    const watch = wake && (await this.#connect(watched, place));
+    if (!wake || !watch?.isLive) {
+      return false;
+    }
+    watch.index.wakeOnChange(metadata, idempotencyKey, wake);
+    return true;
   }
 
-  #watchFor<T>(
+  /** Called when a step runs, so that its own changes do not wake it again. */
+  cancelWake({ idempotencyKey }: { idempotencyKey: string }): void {
+    this.#indexes().forEach(it => it.cancelWake(idempotencyKey));
+  }
+
+  /** Wakes the waiting steps, so that another replica or the next start takes them over. */
+  async stop() {
+    this.#stopped.abort();
+    await Promise.all(this.#indexes().map(it => it.wakeAll()));
+  }
+
+  #indexes() {
+    return [this.#clusterWatches, this.#namespaceWatches]
+      .flatMap(it => [...it.values()])
+      .map(it => it.index);
+  }
+
+  async #watchForProbe<T>(
+    watched: WatchedKind<T>,
+    context: Context<Omit<ObjectLocation, 'name'>>,
+  ) {
+    const watch =
+      context.watch && (await this.#connect(watched, context.config));
+    if (!watch) {
+      context.watch?.onRead?.(false);
+    }
+    return watch;
+  }
+
+  async #connect<T>(
     watched: WatchedKind<T>,
     { cluster, namespace }: Omit<ObjectLocation, 'name'>,
   ) {
     const clusterWide = this.#watch(watched, cluster);
-    return clusterWide?.isForbidden
-      ? this.#watch(watched, cluster, namespace)
-      : clusterWide;
+    await clusterWide?.connect();
+    if (!clusterWide?.isForbidden) {
+      return clusterWide;
+    }
+    const namespaced = this.#watch(watched, cluster, namespace);
+    await namespaced?.connect();
+    return namespaced;
   }
 
   #watch<T>(watched: WatchedKind<T>, cluster: string, namespace?: string) {

@@ -4,7 +4,6 @@ import {
   hostFailureOf,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { createMockSourceContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
-import { until } from '@promotions/testkit/engine';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { setTimeout as timersSleep } from 'node:timers/promises';
 import { synced } from '../__testUtils__/controllers';
@@ -31,8 +30,9 @@ beforeEach(async () => {
     if (path.endsWith('/clusters')) {
       return { body: '{"items":[]}' };
     }
-    const object = { metadata: config, items: [], status: synced('a') };
-    const body = path.includes('watch=true') ? '' : JSON.stringify(object);
+    const object = { metadata: config, status: synced('a') };
+    const objectOrList = JSON.stringify({ ...object, items: [object] });
+    const body = path.includes('watch=true') ? '' : objectOrList;
     return fault ? fault() : { body };
   });
   const { url } = server;
@@ -52,7 +52,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   jest.useRealTimers();
-  watches.stop();
+  await watches.stop();
   await server.stop();
 });
 
@@ -94,7 +94,7 @@ it.each([
     results.push(await probe(changed));
   };
   await changed();
-  await until(() => results.length > 1);
+  expect(results).toEqual(['True']);
   // Only the timeouts of requests use the global timers.
   jest.useFakeTimers({
     doNotFake: [

@@ -8,6 +8,7 @@ import * as archive from './history/archive';
 import { saveRepeats } from './events/repeats';
 import * as reports from './events/reports';
 import * as senderPolls from './events/senderPolls';
+import * as appliedRules from './administration/appliedRules';
 import { recordConfiguration } from './administration/recordConfiguration';
 import { listChangeLog } from './changeLog/releases';
 import { recordWork } from './changeLog/work';
@@ -58,8 +59,8 @@ import {
   SnapshotOptions,
   readDecisionRows,
   readSnapshot,
-  readWatched,
 } from './snapshots/snapshot';
+import { readWatched } from './snapshots/watchedSnapshot';
 import { SnapshotCache } from './snapshots/SnapshotCache';
 import { listStageNames } from './pipelines/stageNames';
 import { listHealthChecks } from './stageRuns/stays';
@@ -161,13 +162,14 @@ export class Store {
   getPipelineWithDocument = this.single(pipelines.getPipelineWithDocument);
   getPipelineDocument = this.single(pipelines.getPipelineDocument);
   listPipelines = this.single(pipelines.listPipelines);
+  readDocumentsRevision = this.single(declared.readDocumentsRevision);
   listStageNames = this.single(listStageNames);
   postponeWakeUps = this.single(conditions.postponeWakeUps);
   duePipelines = this.single(pipelines.duePipelines);
   nextWakeAt = this.single(pipelines.nextWakeAt);
   wakePipelines = this.writeWithRetry(wakePipelines);
   wakeReleasesInProgress = this.writeWithRetry(wakeReleasesInProgress);
-  readWatched = this.read(readWatched);
+  readWatched = this.single(readWatched);
   listFreightWithoutPlans = this.single(listFreightWithoutPlans);
   listPipelinesWithUnboundTasks = this.single(listPipelinesWithUnboundTasks);
 
@@ -211,6 +213,7 @@ export class Store {
   nextWorkAt = this.single(leases.nextWorkAt);
   claimWork = this.single(leases.claimWork);
   extendLease = this.single(leases.extendLease);
+  wakeWork = this.write(leases.wakeWork);
   releaseWork = this.write(leases.releaseWork);
   claimResource = this.single(resourceLeases.claimResource);
   releaseResource = this.single(resourceLeases.releaseResource);
@@ -255,6 +258,7 @@ export class Store {
   listConditionTransitions = this.single(listConditionTransitions);
 
   // Outbox and history
+  hasOutboxEntries = this.single(outbox.hasOutboxEntries);
   claimOutbox = this.write(outbox.claimOutbox);
   saveReachedAudiences = this.single(outbox.saveReachedAudiences);
   settleOutbox = this.single(outbox.settleOutbox);
@@ -278,6 +282,8 @@ export class Store {
   // Change log
   listChangeLog = this.read(listChangeLog);
   recordWork = this.writeWithRetry(recordWork);
+  wakeIfRulesChanged = this.writeWithRetry(appliedRules.wakeIfRulesChanged);
+  wakeIfRulesReplaced = this.writeWithRetry(appliedRules.wakeIfRulesReplaced);
   recordConfiguration = this.writeWithRetry(recordConfiguration);
 
   // Scheduled jobs

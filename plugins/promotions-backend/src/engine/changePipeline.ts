@@ -1,8 +1,5 @@
 import { ConflictError, NotFoundError } from '@backstage/errors';
-import {
-  Promotion,
-  Stage,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   isUnfinished,
   Pass,
@@ -29,6 +26,7 @@ import {
 } from './administration/rules';
 import { InputRefresher, MAX_REFRESH_MS } from './InputRefresher';
 import { Decide, planChange } from './planChange';
+import { listActiveStages, SetupChecks, withSetupChecked } from './setup';
 import { startedPromotions } from './startedWork';
 import type { Registry } from './registry';
 import { withTraces } from './traces';
@@ -79,13 +77,7 @@ export interface PipelineAccess extends RulesAccess {
   /** Returns the cached results of the pipeline's commit lookups. */
   readings?(pipelineId: string): PipelineSnapshot['readings'];
   refresher?: InputRefresher;
-  /** Cached reasons why promotions would fail. */
-  setup?: {
-    problemsOf(
-      snapshot: EngineSnapshot,
-    ): Promise<PipelineSnapshot['setupProblems']>;
-    refresh(snapshot: EngineSnapshot, stages: Stage[]): void;
-  };
+  setup?: SetupChecks;
 }
 
 /** Maximum number of attempts of a write that hits revision conflicts. */
@@ -154,7 +146,7 @@ async function withInputs(
     readings: access.readings?.(stored.pipelineId),
     readOptions: options,
   };
-  const setupProblems = await access.setup?.problemsOf(snapshot);
+  const setupProblems = access.setup?.problemsOf(snapshot);
   return setupProblems ? { ...snapshot, setupProblems } : snapshot;
 }
 
@@ -212,6 +204,10 @@ interface ChangeOptions extends ReadOptions {
   holder?: LeaseRef;
   /** Returns the result without writing anything. */
   dryRun?: boolean;
+  /** A snapshot that the caller has just read, for the first attempt. */
+  initial?: EngineSnapshot;
+  /** A stage whose setup is checked again before the decision. */
+  recheckSetup?: string;
 }
 
 /**
@@ -230,18 +226,28 @@ export async function changePipeline<T>(
   access: PipelineAccess,
   pipelineId: string,
   decide: Decide<T>,
-  { holder, dryRun, ...options }: ChangeOptions = {},
+  { holder, dryRun, initial, recheckSetup, ...options }: ChangeOptions = {},
 ): Promise<T> {
   for (let attempt = 1; ; attempt++) {
-    const stored = await readSnapshot(access, pipelineId, {
-      partial: true,
-      ...options,
-    });
+    let stored =
+      (attempt === 1 && initial) ||
+      (await readSnapshot(access, pipelineId, { partial: true, ...options }));
+    if (attempt === 1 && recheckSetup) {
+      stored = await withSetupChecked(access.setup, stored, [recheckSetup], {
+        again: true,
+      });
+    }
     const plan = (deferStarts: boolean) =>
       querySnapshot(access, stored, snapshot =>
         planChange(access, snapshot, decide, { deferStarts }),
       );
-    const planned = await plan(false);
+    let planned = await plan(false);
+    const active = listActiveStages(planned.before, planned.after);
+    const checked = await withSetupChecked(access.setup, stored, active);
+    if (checked !== stored) {
+      stored = checked;
+      planned = await plan(false);
+    }
     if (dryRun) {
       return planned.result;
     }

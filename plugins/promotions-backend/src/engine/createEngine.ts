@@ -18,12 +18,17 @@ export interface EngineHooks {
   /** Called after activity in a stage, so that its conditions are probed. */
   stageTouched(pipelineId: string, stage: string): void;
   refreshDocument(pipelineId: string): Promise<void>;
+  /** Polls the origins for new versions. */
+  discover?(pipelineId: string): Promise<void>;
   /** Reads from git what a stage has, or all stages. */
   observe?(pipelineId: string, stage?: string): Promise<void>;
 }
 
 /** How long a dry run waits for a slow repository. */
 const MAX_OBSERVE_WAIT_MS = 3_000;
+
+/** How long a refresh waits for a slow registry. */
+const MAX_DISCOVERY_WAIT_MS = 5_000;
 
 /** The engine's commands and queries. */
 const CALLS = {
@@ -73,6 +78,7 @@ export function createEngine(access: PipelineAccess, hooks: EngineHooks) {
       await hooks.observe?.(promotion.pipelineId, promotion.stage);
     }
   };
+  const discover = async (pipelineId: string) => hooks.discover?.(pipelineId);
   return {
     ...calls,
 
@@ -127,10 +133,15 @@ export function createEngine(access: PipelineAccess, hooks: EngineHooks) {
     },
 
     async refresh(pipelineId: string): Promise<PipelineSummary> {
-      // Git is read even if the document's host is rate limited.
+      // Git and the origins are read even if the document's host is rate limited.
       await hooks
         .refreshDocument(pipelineId)
-        .finally(() => hooks.observe?.(pipelineId));
+        .finally(() =>
+          Promise.all([
+            hooks.observe?.(pipelineId),
+            resultWithin(MAX_DISCOVERY_WAIT_MS, discover(pipelineId)),
+          ]),
+        );
       const summary = await access.store.getPipeline(pipelineId);
       if (!summary) {
         throw new NotFoundError(`Pipeline ${pipelineId} not found.`);

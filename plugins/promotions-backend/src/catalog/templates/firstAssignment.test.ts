@@ -4,7 +4,6 @@ import { closeAll, setUp } from '../__testUtils__/catalogFixture';
 import { WatchedPipelines } from '../../integrations/watcher/WatchedPipelines';
 import { service, user } from './__testUtils__/service';
 
-const STARTED = new Date('2026-12-01T11:00:00Z');
 const NOW = new Date('2026-12-01T12:00:00Z');
 
 afterEach(closeAll);
@@ -14,9 +13,9 @@ describeSqlite(
   databases => {
     it('watches the pipelines on every replica immediately, and defers those without work', async () => {
       const { entities, startTemplates, store, knex } = await setUp(databases);
-      const [watch, wake] = [jest.fn(), jest.fn()];
+      const watch = jest.fn();
       const replica = () =>
-        new WatchedPipelines(store, { watch, forget: () => {} }, wake, STARTED);
+        new WatchedPipelines(store, { watch, forget: () => {} });
       const writer = replica();
       const { library, pipelines } = startTemplates({
         now: () => NOW,
@@ -29,7 +28,6 @@ describeSqlite(
       await pipelines.syncAll();
       await replica().sync();
       expect(watch).toHaveBeenCalledTimes(220);
-      expect(wake).toHaveBeenCalledTimes(0);
       expect(await due()).toHaveLength(100);
 
       entities.push(user('single'));

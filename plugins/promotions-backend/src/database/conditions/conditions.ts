@@ -24,11 +24,25 @@ const CONTENT_COLUMNS = conditions.columns.filter(
 );
 
 /**
+ * Whether work may be waiting for the next observation of the condition `known`.
+ * Steps and tasks can wait for a condition of another stage.
+ */
+const IS_AWAITED = `(exists (select 1 from stage_runs
+    where pipeline_id = known.pipeline_id and state = 'Progressing'
+      and (stage = known.stage or 'Progressing' in (verification, promotion_tasks)))
+  or exists (select 1 from promotions
+    where pipeline_id = known.pipeline_id and phase = 'Running'
+      and (stage = known.stage and known.observed_at < started_at
+        or exists (select 1 from promotion_steps
+          where promotion_id = promotions.id and state = 'Running'
+            and uses in ('wait-for-condition', 'wait-for-deployment')))))`;
+
+/**
  * Extends the expiry of unchanged conditions without a pass, since no decision
  * is affected. Uses one conditional write for the whole batch.
  *
- * A condition is left to a pass if it changed, if a promotion or run is in
- * progress (which may be waiting for it), if a pass has it locked, or if less
+ * A condition is left to a pass if it changed, if work may be waiting
+ * for it, if a pass has it locked, or if less
  * than a third of its lifetime remains (a pass may be about to expire it).
  *
  * @returns whether each condition was extended
@@ -72,10 +86,7 @@ export async function extendConditions(
           > 2 * cast(found.observed_at as bigint) + cast(found.expires_at as bigint))
         and cast(found.watch_revision as integer) =
           (select ${WATCH_REVISION} from pipelines where id = known.pipeline_id)
-        and not exists (select 1 from stage_runs
-          where pipeline_id = known.pipeline_id and state = 'Progressing')
-        and not exists (select 1 from promotions
-          where pipeline_id = known.pipeline_id and phase = 'Running')
+        and not ${IS_AWAITED}
       ${postgres ? 'for update of known skip locked' : ''}
     )
     update conditions set

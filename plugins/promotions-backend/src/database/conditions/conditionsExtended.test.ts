@@ -36,11 +36,11 @@ describeEachDatabase('an unchanged condition', databases => {
     const all = await storeWithPipeline(databases);
     const { store, id, change } = all;
     await change({ conditions: [condition(stored)] });
-    const extend = async (found: Partial<Condition>) => {
+    const extend = async (found: Partial<Condition>, watchRevision = 1) => {
       const [extended] = await store.extendConditions([
         {
           pipelineId: id,
-          watchRevision: 1,
+          watchRevision,
           condition: condition({ ...stored, ...found }),
         },
       ]);
@@ -87,20 +87,31 @@ describeEachDatabase('an unchanged condition', databases => {
     expect(await read()).toEqual(condition({ expiresAt: at(300) }));
   });
 
-  it('is not extended while a run or promotion is in progress', async () => {
-    const { id, extend, change } = await setUp();
-    const found = { observedAt: at(30), expiresAt: at(330) };
+  it('is not extended while work in its stage may wait for it', async () => {
+    const { store, id, extend, change } = await setUp();
+    const extendAt = async (seconds: number) =>
+      extend(
+        { observedAt: at(seconds), expiresAt: at(330) },
+        (await store.readWatched(id))!.watchRevision,
+      );
+    const start = async (name: string, stageName: string) => {
+      await change({
+        promotionsCreated: [promotion(id, name, stageName, freight(1))],
+      });
+      await change({
+        promotionsUpdated: [{ id: name, phase: 'Running', startedAt: at(40) }],
+      });
+    };
+    const { stage: own } = condition();
     await change({ freightCreated: [freight(1)] });
-    await change({ runs: [run('R1', { state: 'Progressing' })] });
-    expect(await extend(found)).toBe(false);
-    await change({ runs: [run('R1')] });
-    expect(await extend(found)).toBe(true);
-    await change({
-      promotionsCreated: [promotion(id, 'P1', 'prod', freight(1))],
-    });
-    expect(await extend({ ...found, observedAt: at(31) })).toBe(true);
-    await change({ promotionsUpdated: [{ id: 'P1', phase: 'Running' }] });
-    expect(await extend({ ...found, observedAt: at(32) })).toBe(false);
+    await change({ runs: [run('R1', { stage: own, state: 'Progressing' })] });
+    expect(await extendAt(30)).toBe(false);
+    await change({ runs: [run('R1', { stage: own })] });
+    expect(await extendAt(30)).toBe(true);
+    await start('P1', 'other');
+    expect(await extendAt(31)).toBe(true);
+    await start('P2', own);
+    expect(await extendAt(41)).toBe(false);
   });
 
   it('is extended in a batch with one statement', async () => {

@@ -2,19 +2,32 @@ import { PipelineChanges } from '../types';
 
 /**
  * SQL for a number that grows whenever the input of a pipeline's probes
- * changes: its document, its entity, or the versions in its stages. Unlike the
+ * changes: its document, its entity, or the versions and releases of its stages. Unlike the
  * pipeline's revision, it does not change when a condition is written.
  */
 export const WATCH_REVISION = 'declared + versions_revision';
 
-/** The stages whose current versions or target states change. */
+/**
+ * The stages whose current versions, target states or versions in git change,
+ * or in which a release starts or ends.
+ */
 export function stagesWithVersionChanges({
   stays = [],
   targets = [],
+  desiredStates = [],
+  promotions = [],
+  runs = [],
 }: PipelineChanges): string[] {
-  const stages = [...stays, ...targets].flatMap(
-    ({ before, after }) => (after ?? before)?.stage ?? [],
-  );
+  const stages = [
+    ...stays,
+    ...targets,
+    ...desiredStates,
+    ...promotions.filter(
+      ({ before, after }) =>
+        (before?.phase === 'Running') !== (after?.phase === 'Running'),
+    ),
+    ...runs.filter(({ before, after }) => before?.state !== after?.state),
+  ].flatMap(({ before, after }) => (after ?? before)?.stage ?? []);
   return [...new Set(stages)];
 }
 

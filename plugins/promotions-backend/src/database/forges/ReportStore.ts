@@ -11,7 +11,7 @@ import {
   readPromotionOutcomes,
 } from '../promotions/releases';
 import { fromJson, toJson } from '../sql/rows';
-import { readWatched } from '../snapshots/snapshot';
+import { readWatched } from '../snapshots/watchedSnapshot';
 import { LeaseLostError, WatchedSnapshot } from '../types';
 import { appendTimeline } from '../history/timeline';
 import { CHANGED, ReportProgress } from '../outbox/forgeReports';

@@ -261,6 +261,16 @@ export async function releaseWork(
  */
 const WOKEN = 0;
 
+/** Makes the waiting steps of the work due now, or once more if it is leased. */
+export async function wakeWork(tx: Knex, work: WorkRef): Promise<void> {
+  const { table, isOpen } = WORK[work.kind];
+  const open = tx(table).where({ id: work.id }).whereRaw(isOpen);
+  if ((await open.update({ wake_at: WOKEN })) > 0) {
+    await wakeStepsOf(tx, work);
+    markDue(tx, [work]);
+  }
+}
+
 /**
  * Wakes the waiting steps of the given kinds. Their work runs now, or once more
  * if it is leased. Locks the work before its steps, in the same order as

@@ -237,6 +237,11 @@ export async function claimOutbox(
   return rows.map(toEntry).sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
+/** Lets an idle sender avoid the transaction and the lock of a claim. */
+export async function hasOutboxEntries(tx: Knex): Promise<boolean> {
+  return (await tx('outbox').first('id')) !== undefined;
+}
+
 /** Selects the oldest due entries that are not blocked by an older one. */
 function claimable(tx: Knex, now: Date, limit: number): Knex.QueryBuilder {
   const clock = leaseClock(tx, now);

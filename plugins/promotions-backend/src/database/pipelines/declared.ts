@@ -64,3 +64,11 @@ export async function entitiesOfDocuments(
     .orderBy('entity_ref');
   return rows.map(row => row.entity_ref);
 }
+
+/** Returns a value that changes whenever a pipeline is added, or gets another document. */
+export async function readDocumentsRevision(tx: Knex): Promise<string> {
+  const [{ count, sum }] = await tx('pipelines')
+    .whereNull('archived_at')
+    .select(tx.raw('count(*) as count, sum(declared) as sum'));
+  return `${count} ${sum}`;
+}

@@ -30,19 +30,13 @@ import {
   selectInFlight,
   toFinished,
 } from './snapshotPromotions';
-import { StoredSnapshot, WatchedSnapshot } from '../types';
+import { StoredSnapshot } from '../types';
 import { selectActiveSteps, toActiveSteps } from './activeSteps';
 import { FACT_NAMES, FactName, Facts, TABLES } from '../tables';
 import { promotions } from '../tables/promotions';
 import { Row } from '../tables/Table';
 import { selectTasks, toTasks } from '../stageRuns/tasks';
-import {
-  Selection,
-  readBatch,
-  readCachedBatch,
-  sortedBy,
-} from '../sql/batchedReads';
-import { WATCH_REVISION } from '../conditions/watchRevision';
+import { Selection, readCachedBatch, sortedBy } from '../sql/batchedReads';
 import { FreightNeed } from '@promotions/backstage-plugin-promotions-common/engine';
 import { selectOrigins, selectUnindexed } from './recentFreight';
 import { keyIn } from '../sql/dialect';
@@ -278,50 +272,6 @@ function selectHistory(
     ended: selectFinished(tx, id, stages, freightIds),
     earlierStays: selectEarlierStays(tx, id, stays),
     locks: selectLocks(tx, id, locks),
-  };
-}
-
-type WatchedRow = Pick<PipelineRow, 'entity_ref' | 'document' | 'entity'> & {
-  watch_revision: number;
-};
-
-/** Reads the data needed to probe a pipeline's conditions. */
-export async function readWatched(
-  tx: Knex,
-  id: string,
-): Promise<WatchedSnapshot | undefined> {
-  const row = await tx('pipelines')
-    .where({ id })
-    .first<WatchedRow | undefined>(
-      'entity_ref',
-      'document',
-      'entity',
-      tx.raw(`${WATCH_REVISION} as watch_revision`),
-    );
-  if (!row?.document) {
-    return undefined;
-  }
-  const { columns, rows: allRuns } = TABLES.runs.of(tx, id);
-  const freight = TABLES.freight.of(tx, id);
-  const currentIds = selectCurrent(tx, id).rows.select('freight_id');
-  const rows = await readBatch(tx, {
-    current: selectCurrent(tx, id),
-    freight: { ...freight, rows: freight.rows.whereIn('id', currentIds) },
-    targets: TABLES.targets.of(tx, id),
-    conditions: TABLES.conditions.of(tx, id),
-    runs: { columns, rows: allRuns.whereRaw("state = 'Progressing'") },
-  });
-  return {
-    pipelineId: id,
-    entityRef: row.entity_ref,
-    watchRevision: row.watch_revision,
-    pipeline: fromJson<Pipeline>(row.document),
-    entity: fromJson<Record<string, unknown>>(row.entity),
-    current: toCurrent(rows.current),
-    freight: TABLES.freight.fromRows(rows.freight),
-    targets: TABLES.targets.fromRows(rows.targets),
-    conditions: TABLES.conditions.fromRows(rows.conditions),
-    runs: TABLES.runs.fromRows(rows.runs),
   };
 }
 

@@ -11,6 +11,7 @@ import {
 import {
   CompleteSnapshot,
   PipelineSnapshot,
+  StoredDesiredState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
@@ -102,9 +103,15 @@ export type WatchedSnapshot = Pick<
   | 'targets'
   | 'conditions'
 > & {
-  /** Changes with the document, entity and stage versions of the pipeline. */
+  revision: number;
+  /** See `DeclaredPipeline.declared`. */
+  declared: number;
+  desiredStates: StoredDesiredState[];
+  /** The stages that have a running promotion. */
+  promotingTo: string[];
+  /** Changes with the document, the entity, and the versions and releases of the stages. */
   watchRevision: number;
-  /** The freight that is current in any stage. */
+  /** The freight that is current in any stage, or that a target reports. */
   freight: Freight[];
   /** The runs in progress. */
   runs: StageRun[];

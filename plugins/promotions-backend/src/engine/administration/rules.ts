@@ -32,10 +32,7 @@ import { Registry } from '../registry';
 export type ReadOptions = Omit<
   SnapshotOptions,
   'freightLimit' | 'administrationGates'
-> & {
-  /** Checks the stage's setup again. Reads that pass the same object share the check. */
-  recheckSetup?: { stage: string };
-};
+>;
 
 /**
  * A snapshot with the policies, freezes and catalog data that decisions need.

@@ -20,6 +20,7 @@ import {
   PipelineAccess,
   queryPipeline,
 } from '../changePipeline';
+import { withSetupShown } from '../setup';
 import { Contacts } from '../administration/rules';
 import { BoardPermissions, Viewer } from '../callers';
 import { withApprovals } from './freightApprovals';
@@ -53,7 +54,9 @@ export async function readBoard(
       }),
     );
   };
-  const board = await queryPipeline(access, pipelineId, build, {
+  const show = async (snapshot: EngineSnapshot) =>
+    build(await withSetupShown(access.setup, snapshot));
+  const board = await queryPipeline(access, pipelineId, show, {
     recent: limit,
     forDisplay: true,
   });

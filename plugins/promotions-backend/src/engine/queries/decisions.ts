@@ -14,6 +14,7 @@ import {
   EngineSnapshot,
   querySnapshot,
 } from '../changePipeline';
+import { withSetupShown } from '../setup';
 import { Actor } from '../callers';
 import { findFreight } from '../lookup';
 import { withPlanDigest } from '../approvals/reviewedPlans';
@@ -49,7 +50,8 @@ export async function decisions(
     partial: names !== undefined,
     forDisplay: true,
   });
-  const result = await querySnapshot(access, snapshot, it =>
+  const shown = await withSetupShown(access.setup, snapshot);
+  const result = await querySnapshot(access, shown, it =>
     decisionsIn(it, query, names, actor, access.now()),
   );
   for (const { verdict } of result.items) {

@@ -7,8 +7,8 @@ import {
   FieldReading,
   findDesiredState,
   repositoryKey,
-  WritePlace,
   requireFreight,
+  WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import {
@@ -26,7 +26,7 @@ import { recordBaselines } from './baseline/recordBaselines';
 import { destinationsOf } from './destinations';
 import { hasValue, pathsOf } from './fieldValues';
 import { Observation, observePlace } from './observePlace';
-import { FileHashes, PlaceReader } from './PlaceReader';
+import { PlaceReader } from './PlaceReader';
 import {
   Records,
   Source,
@@ -46,15 +46,7 @@ import { withReplaced } from './recordWrite';
 /** Number of times that an observation is repeated after a concurrent write. */
 const MAX_ATTEMPTS = 4;
 
-/** The files that alone decide which versions a commit has. */
-export type VersionFiles = Pick<WritePlace, 'repository' | 'branch'> & {
-  hashes: FileHashes;
-};
-
-export type CommitFields = FieldReading & {
-  freight: string[];
-  files?: VersionFiles;
-};
+export type CommitFields = FieldReading & { freight: string[] };
 
 /** Reads from git what the version fields of stages hold. */
 export class DesiredStateObserver {
@@ -359,10 +351,8 @@ async function readEach(reader: PlaceReader, commits: string[]) {
     }
     const reading = await reader.readAt(commit).catch(undefinedIfTerminal);
     if (reading && (reading.freight.length > 0 || reading.value)) {
-      const { fields, written, freight, hashes } = reading;
-      const { repository, branch } = reader.known.place;
-      const files = hashes && { repository, branch, hashes };
-      readings.set(commit, { fields, written, freight, files });
+      const { fields, written, freight } = reading;
+      readings.set(commit, { fields, written, freight });
     }
   }
   return readings;

@@ -34,12 +34,7 @@ export type RecordedWrite = Write & { values: WrittenValues };
 /** The fields at a commit, and the write that has the same values. */
 export interface Reading extends FieldReading, HeldVersions {
   write?: RecordedWrite;
-  /** The hash of each file that was read. Absent if the history mattered too. */
-  hashes?: FileHashes;
 }
-
-/** By path. Undefined for a file that does not exist. */
-export type FileHashes = Map<string, string | undefined>;
 
 /** Reads which versions the version fields of one place hold at a commit. */
 export class PlaceReader {
@@ -131,14 +126,7 @@ export class PlaceReader {
       written: Object.values(write?.values.versions ?? {}),
     };
     const { freight, value } = await this.known.versionsHeld(reading);
-    const hashes = new Map(pathsOf(all).map(it => [it, files.get(it)?.hash]));
-    return {
-      ...reading,
-      freight,
-      value: write ? undefined : value,
-      write,
-      ...(!isAmbiguous && { hashes }),
-    };
+    return { ...reading, freight, value: write ? undefined : value, write };
   }
 
   async #latestIn(commit: string, writes: RecordedWrite[]) {

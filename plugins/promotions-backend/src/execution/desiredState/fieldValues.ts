@@ -78,6 +78,20 @@ export async function withValues<Field extends VersionField>(
   return result;
 }
 
+/** Whether the fields still have their values in the files. False if one cannot be parsed. */
+export async function haveSameValues(
+  fields: VersionField[],
+  files: Files,
+): Promise<boolean> {
+  const read = await withValues(fields, files).catch(() => undefined);
+  return (
+    read?.every(
+      ({ value, image }, n) =>
+        value === fields[n].value && image === fields[n].image,
+    ) ?? false
+  );
+}
+
 /**
  * Parses a file, by default as YAML or JSON. Numbers keep their spelling, such
  * as `1.20`.

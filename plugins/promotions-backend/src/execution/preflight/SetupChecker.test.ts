@@ -6,8 +6,8 @@ import {
 import { createMockOutbound } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { z } from 'zod';
-import { ReadOptions } from '../../engine/administration/rules';
 import { EngineSnapshot } from '../../engine/changePipeline';
+import { withSetupChecked, withSetupShown } from '../../engine/setup';
 import { SetupChecker } from './SetupChecker';
 
 const PROBLEMS = { dev: [{ message: 'No cluster.', blocks: true }] };
@@ -41,18 +41,28 @@ function setUp(problems: Array<{ path: string[]; message: string }> = []) {
   });
   const dev = stage('dev');
   dev.promotion.steps = [{ ...dev.promotion.steps[0], uses: 'sync', with: {} }];
-  const snapshot = (readOptions?: ReadOptions) =>
-    ({
-      pipelineId: 'shop',
-      freight: [] as unknown[],
-      pipeline: pipeline({ stages: [dev] }),
-      summary: { document: {} },
-      readOptions,
-    } as EngineSnapshot);
-  const read = (options?: ReadOptions) => checker.problemsOf(snapshot(options));
-  const refresh = () => checker.refresh(snapshot(), [dev]);
-  return { preflight, wake, read, refresh };
+  const snapshot = {
+    pipelineId: 'shop',
+    freight: [] as unknown[],
+    pipeline: pipeline({ stages: [dev] }),
+    summary: { document: {} },
+  } as EngineSnapshot;
+  const read = async (options?: { again: boolean }) =>
+    (await withSetupChecked(checker, snapshot, ['dev'], options)).setupProblems;
+  const show = async () =>
+    (await withSetupShown(checker, snapshot)).setupProblems;
+  const refresh = () => checker.refresh(snapshot, [dev]);
+  const stored = () => checker.problemsOf(snapshot);
+  return { preflight, wake, read, show, refresh, stored };
 }
+
+it('starts no check when a snapshot is read', async () => {
+  const { preflight, read, stored } = setUp();
+  expect(stored()).toEqual({});
+  expect(preflight).not.toHaveBeenCalled();
+  await read();
+  expect(stored()).toEqual(PROBLEMS);
+});
 
 it('neither checks nor wakes an idle pipeline', async () => {
   const { preflight, wake, read } = setUp();
@@ -65,13 +75,13 @@ it('neither checks nor wakes an idle pipeline', async () => {
 });
 
 it('shows an expired result without waiting for the next', async () => {
-  const { preflight, read } = setUp();
+  const { preflight, read, show } = setUp();
   await read();
   preflight.mockReturnValue(new Promise(() => {}));
   await jest.advanceTimersByTimeAsync(60_000);
 
-  expect(await read({ forDisplay: true })).toEqual(PROBLEMS);
-  expect(await read({ forDisplay: true })).toEqual(PROBLEMS);
+  expect(await show()).toEqual(PROBLEMS);
+  expect(await show()).toEqual(PROBLEMS);
   expect(preflight).toHaveBeenCalledTimes(2);
 });
 
@@ -79,12 +89,11 @@ it('waits for one slow check before it refuses a promotion', async () => {
   const { preflight, read } = setUp();
   await read();
   preflight.mockReturnValue(new Promise(done => setTimeout(done, 5_000)));
-  const options = { recheckSetup: { stage: 'dev' } };
-  const result = read(options);
+  const result = read({ again: true });
   await jest.advanceTimersByTimeAsync(5_000);
 
-  expect(await result).toBeUndefined();
-  expect(await read(options)).toBeUndefined();
+  expect(await result).toEqual({});
+  expect(await read()).toEqual({});
   expect(preflight).toHaveBeenCalledTimes(2);
 });
 
@@ -101,7 +110,7 @@ it('keeps a problem through an outage, and wakes the pipeline once it is fixed',
   preflight.mockResolvedValue(undefined);
   refresh();
   await jest.advanceTimersByTimeAsync(600_000);
-  expect(await read()).toBeUndefined();
+  expect(await read()).toEqual({});
   expect(wake.mock.calls).toEqual([['shop']]);
 });
 

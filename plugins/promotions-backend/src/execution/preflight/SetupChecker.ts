@@ -1,6 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { EngineSnapshot } from '../../engine/changePipeline';
 import { resultWithin } from '../../lib/timeout';
@@ -34,8 +33,6 @@ interface Options extends PreflightDependencies {
 /** Caches the preflight checks of each stage, and runs them on demand. */
 export class SetupChecker {
   readonly #checks = new Cache<Check>();
-  /** Keyed by `recheckSetup`, so that the reads of one command share a check. */
-  readonly #rechecks = new WeakMap<object, Check>();
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: Options) {}
@@ -44,34 +41,29 @@ export class SetupChecker {
     this.#stopped.abort();
   }
 
-  /** Waits only for the first check of a document, and for `recheckSetup`. */
-  async problemsOf(
-    snapshot: EngineSnapshot,
-  ): Promise<PipelineSnapshot['setupProblems']> {
-    const { summary, pipeline, readOptions } = snapshot;
-    if (summary.state === 'Archived') {
-      return undefined;
-    }
-    if (readOptions?.forDisplay) {
-      this.refresh(snapshot, pipeline.stages);
-    }
-    const recheck = readOptions?.recheckSetup;
-    const all = await Promise.all(
-      pipeline.stages.map(async stage => {
-        let check: Check;
-        if (recheck?.stage === stage.name) {
-          check = this.#rechecks.get(recheck) ?? this.#start(snapshot, stage);
-          this.#rechecks.set(recheck, check);
-          await check.settledOrTimedOut;
-        } else {
-          check = this.#cached(snapshot, stage) ?? this.#start(snapshot, stage);
-          await check.first;
-        }
-        return [stage.name, distinct(check)] as const;
-      }),
+  /** Returns the stored results, and starts no check. */
+  problemsOf(snapshot: EngineSnapshot): EngineSnapshot['setupProblems'] {
+    return Object.fromEntries(
+      snapshot.pipeline.stages
+        .map(it => [it.name, distinct(this.#cached(snapshot, it))] as const)
+        .filter(([, problems]) => problems.length > 0),
     );
-    const found = all.filter(([, problems]) => problems.length > 0);
-    return found.length > 0 ? Object.fromEntries(found) : undefined;
+  }
+
+  /** Waits for the first check of each stage's document, or for a new one. */
+  async check(
+    snapshot: EngineSnapshot,
+    stages: readonly Stage[],
+    { again = false } = {},
+  ): Promise<void> {
+    await Promise.all(
+      stages.map(stage =>
+        again
+          ? this.#start(snapshot, stage).settledOrTimedOut
+          : (this.#cached(snapshot, stage) ?? this.#start(snapshot, stage))
+              .first,
+      ),
+    );
   }
 
   /** Replaces the stages' expired results in the background. */
@@ -138,8 +130,8 @@ function isBlocked({ problems }: Check): boolean {
 }
 
 /** Lists each message once, blocking problems first. */
-function distinct({ problems }: Check): Problems {
-  return problems
+function distinct(check: Check | undefined): Problems {
+  return (check?.problems ?? [])
     .flat()
     .sort((a, b) => Number(b.blocks) - Number(a.blocks))
     .filter(

@@ -116,14 +116,10 @@ describeEachDatabase(
       await setup.promote('1.0.0');
       await until(() => setup.condition('Healthy'));
       const seen: string[] = [];
-      const other = new WatchedPipelines(
-        setup.store,
-        {
-          watch: (_id, _pipeline, checks) => seen.push(JSON.stringify(checks)),
-          forget: () => {},
-        },
-        () => {},
-      );
+      const other = new WatchedPipelines(setup.store, {
+        watch: (_id, _pipeline, checks) => seen.push(JSON.stringify(checks)),
+        forget: () => {},
+      });
       await other.sync();
       await other.sync();
       await other.refresh(setup.id);

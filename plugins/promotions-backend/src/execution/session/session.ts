@@ -31,6 +31,7 @@ import {
   PushContext,
   TaggedImage,
   TagTarget,
+  WakeContext,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { GrantedSecrets } from '../../outbound';
 import { LogLimits } from '../../database/steps/stepLogs';
@@ -75,6 +76,8 @@ export interface WorkHost {
   promotedRevisions?(pipelineId: string): Promise<PromotedRevision[]>;
   shippedChanges?: StepContext<unknown>['shippedChanges'];
   mergeBlockers?: PushContext['mergeBlockers'];
+  /** Absent in previews. */
+  wake?: WakeContext['wake'];
   /** Explains why the stage takes no work. Absent for a rollback and a preview. */
   whyUndeclared?(): Promise<string | undefined>;
   earlierOutput?(step: StepRecord): Promise<StepRecord['output']>;

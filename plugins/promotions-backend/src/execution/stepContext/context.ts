@@ -21,6 +21,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import {
   PushContext,
+  WakeContext,
   withLinkTargets,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import {
@@ -227,7 +228,7 @@ export function createStepContext(
   const { guard } = host;
   const written = async () =>
     (await host.promotedRevisions?.(facts.pipeline.id)) ?? [];
-  const context: StepContext<unknown> & PushContext = {
+  const context: StepContext<unknown> & PushContext & WakeContext = {
     ...copies,
     config: options.config,
     alias: step.id,
@@ -263,6 +264,7 @@ export function createStepContext(
     outbound,
     shippedChanges: host.shippedChanges,
     mergeBlockers: host.mergeBlockers,
+    wake: host.wake,
     replacedRevisions: async () =>
       replacedRevisions(await written(), session.promotion, step.target),
     earlierRevisions: async () =>

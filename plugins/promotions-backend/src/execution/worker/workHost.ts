@@ -16,7 +16,7 @@ import {
 import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Outbounds } from '../../outbound';
 import { ownWrites } from '../../database/changeLog/writes';
-import { Store, WorkLease } from '../../database/Store';
+import { Store, WorkLease, WorkRef } from '../../database/Store';
 import { Engine } from '../../engine/createEngine';
 import { Registry } from '../../engine/registry';
 import { readFacts, withPinnedInputs } from '../../engine/work/facts';
@@ -54,6 +54,7 @@ export interface WorkDependencies {
     | 'readWorkFacts'
     | 'recordWork'
     | 'saveSteps'
+    | 'wakeWork'
   > &
     EarlierWorkStore;
   engine: Pick<
@@ -169,6 +170,7 @@ export function workHost(
       });
     },
     histories: registry.commitHistories,
+    wake: createWake(dependencies, work.ref),
     secrets: async readOnly => {
       const { entity, pipeline } = await readFacts(store, work);
       return dependencies.secretsFor(entity, {
@@ -307,6 +309,19 @@ export function workHost(
     logger,
     graceMs: dependencies.graceMs,
   };
+}
+
+/** A separate function, so that a watch which keeps it does not retain the session. */
+function createWake({ store, logger }: WorkDependencies, ref: WorkRef) {
+  return () =>
+    store
+      .wakeWork(ref)
+      .catch(error =>
+        logger.warn(
+          `Failed to wake ${ref.kind} ${ref.id}; it will poll`,
+          error,
+        ),
+      );
 }
 
 /** A step that failed, or found nothing to change, has not written. */

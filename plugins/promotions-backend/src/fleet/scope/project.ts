@@ -105,7 +105,10 @@ export function project(
   };
 }
 
-type ProjectedDocument = Pick<FleetPipeline, 'name' | 'title' | 'stages'>;
+export type ProjectedDocument = Pick<
+  FleetPipeline,
+  'name' | 'title' | 'stages'
+>;
 
 /** @param ranks - the number of newer freight, for the freight that stages hold */
 export function projectDocument(

@@ -12,6 +12,7 @@ import {
 import {
   project,
   projectDocument,
+  ProjectedDocument,
   PROJECTION_VERSION,
   RowRules,
 } from './project';
@@ -107,10 +108,10 @@ export async function buildRows(
   const outdated = sources.filter(
     ({ state, stored }) => state !== 'Archived' && !(reusesStages && stored),
   );
-  const documents = new Map(
+  const documents = new Map<string, ProjectedDocument | undefined>(
     sources.map(it => [it.id, outdated.includes(it) ? undefined : it.stored]),
   );
-  // Setup checks call other systems, and no row shows their results.
+  // Only this replica knows the results of setup checks, so no row shows them.
   const reader = { ...access, setup: undefined };
   for (const batch of inBatches(outdated, READ_BATCH_SIZE)) {
     const times = new Map(batch.map(it => [it.id, it.updatedAt]));

@@ -3,7 +3,10 @@ import {
   HistoryReader,
   LoggedCommit,
 } from '@promotions/backstage-plugin-promotions-node/engine';
-import { pathsOf, withValues } from '../../execution/desiredState/fieldValues';
+import {
+  haveSameValues,
+  pathsOf,
+} from '../../execution/desiredState/fieldValues';
 
 /** Numbers of commits to list, until the list reaches back far enough. */
 const LOG_LIMITS = [20, 1_000];
@@ -38,12 +41,7 @@ export async function unaffectedStates<State extends StoredDesiredState>(
   const [files] = await git.read([head], paths);
   for (const state of older) {
     // The observation reports a file that cannot be parsed.
-    const read = await withValues(state.fields, files).catch(() => undefined);
-    const isSame = read?.every(
-      ({ value, image }, n) =>
-        value === state.fields[n].value && image === state.fields[n].image,
-    );
-    if (isSame) {
+    if (await haveSameValues(state.fields, files)) {
       unaffected.push(state);
     }
   }

@@ -43,8 +43,11 @@ export interface DiscoveryContext {
   logger: LoggerService;
   /** Timeout for polling one subscription. */
   timeoutMs: number;
-  /** See `DiscoveryInput.routine`. */
-  routine?: boolean;
+  /**
+   * Set for a poll that may be routine (see `DiscoveryInput.routine`). One that
+   * comes sooner than this after the last was requested, perhaps by another replica.
+   */
+  routineAfterMs?: number;
 }
 
 /**
@@ -124,7 +127,7 @@ export async function pollSubscription(
         })),
         backfill: criteria !== undefined,
         order: originOrder(origin),
-        routine: context.routine,
+        routine: isRoutine(context, before),
         pipeline: {
           id: snapshot.pipelineId,
           name: snapshot.pipeline.name,
@@ -263,4 +266,12 @@ function applyDiscovery(
 /** Oldest first. */
 export function lastListing({ artifacts }: SubscriptionState): Artifact[] {
   return Array.isArray(artifacts) ? [...artifacts].reverse() : [];
+}
+
+function isRoutine(
+  { routineAfterMs, access }: DiscoveryContext,
+  { checkedAt }: TrackingState,
+): boolean {
+  const ageMs = access.now().getTime() - Date.parse(checkedAt ?? '');
+  return routineAfterMs !== undefined && !(ageMs < routineAfterMs);
 }

@@ -42,7 +42,7 @@ export const DEFAULT_EVENT_LIMITS: EventLimits = {
 };
 
 export interface EventReceiverOptions {
-  reports: Pick<ReportResolver, 'accept'>;
+  reports: Pick<ReportResolver, 'accept' | 'validate'>;
   now: () => Date;
   auditor: AuditorService;
   limits?: Partial<EventLimits>;
@@ -139,6 +139,17 @@ export class EventReceiver {
     );
   }
 
+  /** Like `observe`, but leaves it to the caller to apply the event. */
+  async authorize(sender: EventSender, event: SentEvent): Promise<void> {
+    await this.#audited(sender, { event }, async () => {
+      const [{ refused }] = await this.options.reports.validate(
+        [event],
+        sender,
+      );
+      return assertAccepted(refused ?? { status: 202, message: '' });
+    });
+  }
+
   async #audited(
     sender: EventSender,
     read: { event: SentEvent } | { error: unknown },
@@ -195,22 +206,23 @@ export class EventReceiver {
     sender: EventSender,
     { event, candidates }: ReadEvent<SentEvent>,
   ): Promise<EventOutcome> {
-    const outcome = await this.options.reports.accept(
-      event,
-      sender,
-      candidates,
+    return assertAccepted(
+      await this.options.reports.accept(event, sender, candidates),
     );
-    const { status, message } = outcome;
-    switch (status) {
-      case 202:
-        return outcome;
-      case 403:
-        throw new NotAllowedError(message);
-      case 404:
-        throw new NotFoundError(message);
-      default:
-        throw new EventRefusedError(message, status);
-    }
+  }
+}
+
+function assertAccepted(outcome: EventOutcome): EventOutcome {
+  const { status, message } = outcome;
+  switch (status) {
+    case 202:
+      return outcome;
+    case 403:
+      throw new NotAllowedError(message);
+    case 404:
+      throw new NotFoundError(message);
+    default:
+      throw new EventRefusedError(message, status);
   }
 }
 

@@ -39,6 +39,8 @@ export class ForgeWebhooks {
       waiting: WaitingStore;
       repositories: WatchedRepositories;
       watcher: Pick<Watcher, 'discover' | 'probeStage'>;
+      /** Loads the pipelines that this replica does not watch yet. */
+      catchUp?(): Promise<void>;
       logger: LoggerService;
     },
   ) {
@@ -74,6 +76,7 @@ export class ForgeWebhooks {
 
   async handle(event: ForgeEvent): Promise<void> {
     const { repository, aliases = [] } = event;
+    await this.options.catchUp?.();
     for (const key of new Set([repository, ...aliases].map(repositoryKey))) {
       await this.#wake(key, event);
     }

@@ -36,6 +36,7 @@ export function createForges(options: {
   database: Database;
   registry: Registry;
   watcher: Watcher;
+  catchUp?(): Promise<void>;
   reporter?: DeploymentReporter;
   logger: LoggerService;
 }) {

@@ -194,6 +194,7 @@ describeEachDatabase('OutboxSender', databases => {
     await change({ timeline: [entry('a')] });
     // Simulates a process that sends the entry but cannot record it.
     const ended = {
+      hasOutboxEntries: store.hasOutboxEntries,
       claimOutbox: (...args: Parameters<Store['claimOutbox']>) =>
         store.claimOutbox(args[0], args[1], 200, args[3]),
       saveReachedAudiences: () => new Promise<never>(() => {}),

@@ -59,7 +59,11 @@ export interface OutboxLimits {
 export interface OutboxSenderOptions {
   store: Pick<
     Store,
-    'claimOutbox' | 'settleOutbox' | 'deferOutbox' | 'saveReachedAudiences'
+    | 'hasOutboxEntries'
+    | 'claimOutbox'
+    | 'settleOutbox'
+    | 'deferOutbox'
+    | 'saveReachedAudiences'
   >;
   effects: Effects;
   /** ID of this worker, stored for debugging. */
@@ -97,6 +101,7 @@ export class OutboxSender {
   #inFlight = 0;
   /** Set if entries may be waiting for those in flight. */
   #hasBacklog = false;
+  #isWoken = true;
   #stopped = false;
 
   constructor(private readonly options: OutboxSenderOptions) {
@@ -111,6 +116,7 @@ export class OutboxSender {
 
   /** Call after a write, to poll immediately. */
   wake() {
+    this.#isWoken = true;
     this.#scheduler.kick(POLL_KEY);
   }
 
@@ -136,7 +142,12 @@ export class OutboxSender {
   async #claim(limit: number) {
     const { store, worker, now, logger, limits } = this.options;
     const claim = new Claim(limits.leaseMs);
+    const isExpected = this.#isWoken;
+    this.#isWoken = false;
     try {
+      if (!isExpected && !(await store.hasOutboxEntries())) {
+        return;
+      }
       const entries = await store.claimOutbox(
         worker,
         now(),

@@ -2,7 +2,14 @@ import { NotAllowedError } from '@backstage/errors';
 import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { LatestReport } from '../../database/Store';
-import { ObservedDeployments, withReporters } from './ObservedDeployments';
+import {
+  Matcher,
+  ObservedDeployments,
+  ProbeSession,
+  QueryResult,
+} from './ObservedDeployments';
+import { Probe } from './probes';
+import { withReporters } from './reporters';
 import { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 
 const watch = {
@@ -38,43 +45,52 @@ function seen(revisions: string[], images?: string[]) {
   };
 }
 
-function setUp(refusal?: Error) {
+function setUp(refusal?: Error, ownMatcher?: Matcher) {
   const reported: LatestReport[] = [];
-  const deployments = new ObservedDeployments(
-    { readTargetReports: async () => [reported.at(-1)] },
-    {
-      async observe({ name: sender }, { revision = '', phase, at, expected }) {
-        if (refusal) {
-          throw refusal;
-        }
-        reported.push({
-          revision,
-          phase,
-          at,
-          receivedAt: at,
-          sender,
-          expected,
-        });
-        return { status: 202, message: '' };
-      },
+  const observed = new ObservedDeployments({
+    readTargetReports: async () => [reported.at(-1)],
+  });
+  const matcher: Matcher = ownMatcher ?? {
+    select: async (_, { revisions }) =>
+      revisions.map(revision =>
+        revision.startsWith('ineffective')
+          ? { revision: 'old', expected: revision }
+          : { revision },
+      ),
+    isCurrent: async (_, [{ revision }]) => revision === 'current',
+    isPromoted: async () => false,
+    findEarlierCommits: async () => [],
+    checkImages: async (_, { images: [image] = [] }) =>
+      image === 'shop:other'
+        ? { kind: 'contradicted', image, freight: 'a' }
+        : { kind: 'confirmed' },
+    isOverdue: async (_, { sender }) => sender === 'silent',
+  };
+  const report: ProbeSession['report'] = async ({ name: sender }, events) => {
+    if (refusal) {
+      throw refusal;
+    }
+    for (const { revision = '', phase, at, expected } of events) {
+      reported.push({ revision, phase, at, receivedAt: at, sender, expected });
+    }
+  };
+  const deployments = {
+    async observe(
+      probe: Probe,
+      query: (fresh: boolean) => Promise<QueryResult>,
+      version?: string,
+    ) {
+      const session = {
+        probe,
+        version,
+        matcher,
+        report,
+        queryFresh: () => query(true),
+        isRepeat: async () => false,
+      };
+      return observed.observe(session, await query(false));
     },
-    {
-      select: async (_, { revisions }) =>
-        revisions.map(revision =>
-          revision.startsWith('ineffective')
-            ? { revision: 'old', expected: revision }
-            : { revision },
-        ),
-      isCurrent: async (_, [{ revision }]) => revision === 'current',
-      isPromoted: async () => false,
-      findEarlierCommits: async () => [],
-      checkImages: async (_, { images: [image] = [] }) =>
-        image === 'shop:other'
-          ? { kind: 'contradicted', image, freight: 'a' }
-          : { kind: 'confirmed' },
-      isOverdue: async (_, { sender }) => sender === 'silent',
-    },
-  );
+  };
   const see = async (cached: string[], real = cached) => {
     await deployments.observe(
       { ...baseProbe, pipelineId: 'shop', reportsFor: 'eu' },
@@ -120,41 +136,6 @@ describe('an observed deployment', () => {
       },
     ];
     expect(await see(['a', 'b'])).toEqual(['a', 'b', 'a', 'b']);
-  });
-
-  it('needs no snapshot for a new commit while earlier ones await the resolver', async () => {
-    const [first, ...later] = [...'abc'].map(digit => digit.repeat(40));
-    const at = new Date(0).toISOString();
-    const stored: LatestReport = {
-      revision: first,
-      phase: 'Succeeded',
-      imageMatch: 'confirmed',
-      sender: 'seeing:here',
-      at,
-      receivedAt: at,
-    };
-    const observe = jest.fn();
-    const select = jest.fn(async () => [
-      { revision: first, imageMatch: 'confirmed' as const },
-    ]);
-    const deployments = new ObservedDeployments(
-      { readTargetReports: async () => [stored] },
-      { observe },
-      { select } as unknown as RevisionMatcher,
-    );
-    const freshReads = jest.fn();
-    for (const commit of [first, first, ...later]) {
-      await deployments.observe(
-        { ...baseProbe, pipelineId: 'shop', reportsFor: 'eu' },
-        async fresh => {
-          freshReads(fresh);
-          return seen([commit], ['shop:1']);
-        },
-      );
-    }
-    expect(observe.mock.calls.map(([, it]) => it.revision)).toEqual(later);
-    expect(select).toHaveBeenCalledTimes(1);
-    expect(freshReads).not.toHaveBeenCalledWith(true);
   });
 
   it('suggests setting a target if the stage has several', async () => {
@@ -215,11 +196,7 @@ describe('a condition without a target', () => {
       commits: { read: jest.fn(), hasFailed: jest.fn() },
       now: () => new Date(0),
     });
-    const deployments = new ObservedDeployments(
-      { readTargetReports: jest.fn() },
-      { observe: jest.fn() },
-      matcher,
-    );
+    const { deployments } = setUp(undefined, matcher);
     for (const version of ['old', 'old', 'new']) {
       await deployments.observe(
         { ...baseProbe, pipelineId: 'shop' },

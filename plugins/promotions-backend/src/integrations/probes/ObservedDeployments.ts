@@ -1,89 +1,61 @@
 import { NotAllowedError } from '@backstage/errors';
-import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   aboutOtherVersion,
   Cache,
-  SeenDeployment,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import DataLoader from 'dataloader';
-import { isDeepStrictEqual } from 'node:util';
 import { stampAfterReport } from '../events/polling/ChangeDetector';
-import { EventReceiver } from '../events/EventReceiver';
 import { parseEvent, SentEvent } from '../events/formats';
 import { sanitizeMessage as eventMessage } from '../events/formats/text';
 import { LatestReport, Store } from '../../database/Store';
+import { EventSender } from '../../engine/callers';
 import { messageOf } from '../../lib/messageOf';
-import { QueryContext, querySource } from '../sources/querySource';
+import { querySource } from '../sources/querySource';
 import { attributeFailure } from './attributeFailure';
-import { StageWatch } from '../../database/conditions/stageWatches';
 import type { Probe } from './probes';
 import { isNews, matches } from '../reportResolver/observations';
+import { SeenReport } from '../reportResolver/RepeatDetector';
 import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 
-interface ProbeResult {
+export interface QueryResult {
   queriedAt: Date;
   outcome: Awaited<ReturnType<typeof querySource>>;
 }
 
 type Place = Parameters<Store['readTargetReports']>[0][number];
 
-/** The stored report can lag behind a watch by this many commits. */
-const MAX_CONFIRMED_COMMITS = 5;
+export type Matcher = Pick<
+  RevisionMatcher,
+  | 'select'
+  | 'isCurrent'
+  | 'isOverdue'
+  | 'checkImages'
+  | 'isPromoted'
+  | 'findEarlierCommits'
+>;
 
-/**
- * Assigns at most one reporting watch to each target, because two could keep
- * contradicting each other. Watches in the document take precedence over those
- * of steps.
- */
-export function withReporters(
-  { stages }: Pipeline,
-  watches: StageWatch[],
-  sources: Pick<QueryContext, 'source'>,
-): Array<Omit<Probe, 'pipelineId'>> {
-  const candidates = (['probe', 'step'] as const).flatMap(by =>
-    watches.filter(
-      ({ askedBy, watch }) =>
-        askedBy === by && sources.source(watch.uses)?.reportsDeployments,
-    ),
-  );
-  return watches.map(probe => {
-    if (!candidates.includes(probe)) {
-      return probe;
-    }
-    const targets =
-      stages
-        .find(({ name }) => name === probe.stage)
-        ?.targets.map(({ name }) => name) ?? [];
-    const targetOf = ({ watch }: StageWatch) =>
-      watch.target ?? (targets.length === 1 ? targets[0] : undefined);
-    const reporterOf = (name: string) =>
-      candidates.find(
-        item => item.stage === probe.stage && targetOf(item) === name,
-      );
-    const target = targetOf(probe);
-    if (!target) {
-      return probe.askedBy === 'step'
-        ? probe
-        : {
-            ...probe,
-            couldReportFor: targets.filter(name => !reporterOf(name)),
-          };
-    }
-    return reporterOf(target) === probe
-      ? { ...probe, reportsFor: target }
-      : probe;
-  });
+/** What one probe knows and can request while its result is interpreted. */
+export interface ProbeSession {
+  probe: Probe;
+  /** ID of the version that the result is about. */
+  version?: string;
+  matcher: Matcher;
+  /** Queries the source again, bypassing its cache. */
+  queryFresh(): Promise<QueryResult>;
+  /** Whether the deployment repeats the stored version of the probe's target. */
+  isRepeat(seen: SeenReport): Promise<boolean>;
+  /** @throws if the pipeline does not accept the events of the sender */
+  report(sender: EventSender, events: SentEvent[]): Promise<void>;
 }
 
 /**
  * Adds a hint but keeps the status, because events may report for the targets.
  */
 function withTargetHint(
-  probeResult: ProbeResult,
+  probeResult: QueryResult,
   { couldReportFor = [] }: Probe,
-): ProbeResult {
+): QueryResult {
   const { outcome } = probeResult;
   if (
     'error' in outcome ||
@@ -110,22 +82,8 @@ export class ObservedDeployments {
   readonly #stored: DataLoader<Place, LatestReport | undefined>;
   /** By target, the state that this replica reported last. */
   readonly #sent = new Cache<string>();
-  /** By target, the deployment whose images confirmed its version, and its latest commits. */
-  readonly #confirmed = new Cache<{ content: string; commits: string[] }>();
 
-  constructor(
-    store: Pick<Store, 'readTargetReports'>,
-    private readonly receiver: Pick<EventReceiver, 'observe'>,
-    private readonly matcher: Pick<
-      RevisionMatcher,
-      | 'select'
-      | 'isCurrent'
-      | 'isOverdue'
-      | 'checkImages'
-      | 'isPromoted'
-      | 'findEarlierCommits'
-    >,
-  ) {
+  constructor(store: Pick<Store, 'readTargetReports'>) {
     this.#stored = new DataLoader(
       places => store.readTargetReports([...places]),
       {
@@ -136,26 +94,26 @@ export class ObservedDeployments {
   }
 
   /**
-   * Queries the source and reports changes. A rejected report becomes the error
-   * of the result.
+   * Reports what the result of a probe has changed. A rejected report becomes the
+   * error of the result.
    */
   async observe(
-    probe: Probe,
-    runProbe: (fresh: boolean) => Promise<ProbeResult>,
-    version?: string,
-  ): Promise<ProbeResult> {
-    const reported = await this.#report(probe, runProbe, version);
+    session: ProbeSession,
+    first: QueryResult,
+  ): Promise<QueryResult> {
+    const reported = await this.#report(session, first);
     const result = await this.#ifCurrent(
-      probe,
-      await this.#ifSameImages(probe, reported, version),
+      session,
+      await this.#ifSameImages(session, reported),
     );
     if ('error' in result.outcome) {
       return result;
     }
+    const { probe, matcher, version } = session;
     const { pipelineId, stage, watch } = probe;
     const place = { pipelineId, stage, target: watch.target };
     const report = await attributeFailure(
-      this.matcher,
+      matcher,
       place,
       result.outcome.report,
       version,
@@ -168,10 +126,10 @@ export class ObservedDeployments {
    * workload runs another version.
    */
   async #ifSameImages(
-    { pipelineId, stage, reportsFor }: Probe,
-    probeResult: ProbeResult,
-    version: string | undefined,
-  ): Promise<ProbeResult> {
+    { probe, matcher, version }: ProbeSession,
+    probeResult: QueryResult,
+  ): Promise<QueryResult> {
+    const { pipelineId, stage, reportsFor } = probe;
     const { outcome } = probeResult;
     if ('error' in outcome) {
       return probeResult;
@@ -179,11 +137,7 @@ export class ObservedDeployments {
     const { status, deployment } = outcome.report;
     const verdict =
       !reportsFor && status === 'True' && deployment?.images
-        ? await this.matcher.checkImages(
-            { pipelineId, stage },
-            deployment,
-            version,
-          )
+        ? await matcher.checkImages({ pipelineId, stage }, deployment, version)
         : undefined;
     if (verdict?.kind !== 'contradicted' && verdict?.kind !== 'undecided') {
       return probeResult;
@@ -197,11 +151,10 @@ export class ObservedDeployments {
   }
 
   async #report(
-    probe: Probe,
-    runProbe: (fresh: boolean) => Promise<ProbeResult>,
-    version: string | undefined,
-  ): Promise<ProbeResult> {
-    const first = await runProbe(false);
+    session: ProbeSession,
+    first: QueryResult,
+  ): Promise<QueryResult> {
+    const { probe } = session;
     const { pipelineId, stage, reportsFor: target } = probe;
     if (!target) {
       return withTargetHint(first, probe);
@@ -209,32 +162,16 @@ export class ObservedDeployments {
     const place = { pipelineId, stage, target };
     try {
       let result = first;
-      let news = await this.#findNews(probe, place, result, version);
-      if (news && !news.candidates) {
+      let news = await this.#findNews(session, place, result);
+      if (news) {
         // Bypass this replica's cache, which may be older than another
         // replica's report.
-        result = await runProbe(true);
-        news = await this.#findNews(probe, place, result, version);
+        result = await session.queryFresh();
+        news = await this.#findNews(session, place, result);
       }
       if (news) {
-        const { sender, events, candidates, state } = news;
-        for (const {
-          expected,
-          imageMatch,
-          applied,
-          diagnosis,
-          ...event
-        } of events) {
-          const parsed = {
-            ...parseEvent(event),
-            expected,
-            imageMatch,
-            applied,
-            diagnosis,
-          };
-          await this.receiver.observe(sender, parsed, candidates);
-        }
-        this.#sent.set(JSON.stringify(place), state);
+        await session.report(news.sender, news.events);
+        this.#sent.set(JSON.stringify(place), news.state);
       }
       return result;
     } catch (error) {
@@ -253,16 +190,16 @@ export class ObservedDeployments {
 
   /** Discards a status that is about another version than the stage should run. */
   async #ifCurrent(
-    probe: Probe,
-    probeResult: ProbeResult,
-  ): Promise<ProbeResult> {
+    { probe, matcher }: ProbeSession,
+    probeResult: QueryResult,
+  ): Promise<QueryResult> {
     const { outcome } = probeResult;
     if ('error' in outcome || !outcome.report.about) {
       return probeResult;
     }
     const { pipelineId, stage, watch } = probe;
     const { about, deployment } = outcome.report;
-    const isCurrent = await this.matcher.isCurrent(
+    const isCurrent = await matcher.isCurrent(
       { pipelineId, stage, target: watch.target },
       about,
       watch.config,
@@ -282,10 +219,9 @@ export class ObservedDeployments {
   }
 
   async #findNews(
-    { askedBy, watch }: Probe,
+    { probe: { askedBy, watch }, matcher, isRepeat }: ProbeSession,
     place: Place,
-    { outcome, queriedAt }: ProbeResult,
-    version: string | undefined,
+    { outcome, queriedAt }: QueryResult,
   ) {
     if ('error' in outcome || !outcome.report.deployment) {
       return undefined;
@@ -296,16 +232,14 @@ export class ObservedDeployments {
       name: `${watch.uses}:${deployment.place}`,
       mayReportFor: () => true,
     };
-    const { selected, stored, candidates } = await this.#select(
-      place,
-      deployment,
-      { sender: sender.name, version },
-    );
+    const selected = await matcher.select(place, deployment);
+    const stored =
+      selected.length > 0 ? await this.#stored.load(place) : undefined;
     // A step's health check leaves a target to another sender while that reports.
     if (
       askedBy === 'step' &&
       stored?.sender?.startsWith(`${watch.uses}:`) === false &&
-      !(await this.matcher.isOverdue(place, stored))
+      !(await matcher.isOverdue(place, stored))
     ) {
       return undefined;
     }
@@ -320,53 +254,20 @@ export class ObservedDeployments {
     if (!all.some(it => isNews(it, all, stored, wereReported))) {
       return undefined;
     }
+    // Only the pipeline's other versions could explain these images.
+    const [{ imageMatch, expected }] = selected;
+    if (
+      deployment.images &&
+      imageMatch &&
+      !expected &&
+      (await isRepeat({ ...deployment, images: undefined, imageMatch }))
+    ) {
+      return undefined;
+    }
     const events = all.map(it =>
       eventOf(place, outcome.report, it, stored, queriedAt),
     );
-    return { sender, events, candidates, state };
-  }
-
-  /**
-   * Selects the revisions to report. After each push to a shared branch, only
-   * the commit differs from the confirmed deployment. That needs no snapshot and
-   * no second read: the resolver gets the `candidates`, and compares them.
-   */
-  async #select(
-    place: Place,
-    deployment: SeenDeployment,
-    { sender, version }: { sender: string; version?: string },
-  ) {
-    const key = JSON.stringify(place);
-    const content = contentOf(deployment, version);
-    const [revision] = deployment.revisions;
-    const last = this.#confirmed.get(key);
-    if (last && last.content === content) {
-      const stored = await this.#stored.load(place);
-      if (
-        stored?.phase === 'Succeeded' &&
-        stored.imageMatch === 'confirmed' &&
-        stored.sender === sender &&
-        !stored.reports &&
-        last.commits.includes(stored.revision)
-      ) {
-        const commits = new Set([...last.commits, revision]);
-        last.commits = [...commits].slice(-MAX_CONFIRMED_COMMITS);
-        const { place: _, ...candidates } = deployment;
-        return { selected: [{ revision }], stored, candidates };
-      }
-    }
-    const selected = await this.matcher.select(place, deployment);
-    if (
-      content &&
-      isDeepStrictEqual(selected, [{ revision, imageMatch: 'confirmed' }])
-    ) {
-      this.#confirmed.set(key, { content, commits: [revision] });
-    } else {
-      this.#confirmed.delete(key);
-    }
-    const stored =
-      selected.length > 0 ? await this.#stored.load(place) : undefined;
-    return { selected, stored };
+    return { sender, events, state };
   }
 }
 
@@ -380,21 +281,16 @@ function eventOf(
   stored: LatestReport | undefined,
   queriedAt: Date,
 ): SentEvent {
+  const { revision, phase, ...details } = seen;
   const event = {
     pipeline: pipelineId,
     stage,
     target,
-    ...seen,
+    revision,
+    phase,
     message: eventMessage(message) || undefined,
     url,
   };
-  return stampAfterReport({ event, pipelineId, stored }, queriedAt);
-}
-
-/** Serializes the deployment of one commit, except that commit. */
-function contentOf(deployment: SeenDeployment, version: string | undefined) {
-  const [revision, ...others] = deployment.revisions;
-  return others.length === 0 && commitOf(revision ?? '')
-    ? JSON.stringify([deployment, version]).replaceAll(revision, '')
-    : undefined;
+  const stamped = stampAfterReport({ event, pipelineId, stored }, queriedAt);
+  return { ...parseEvent(stamped), ...details };
 }

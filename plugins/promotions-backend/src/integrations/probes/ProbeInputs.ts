@@ -1,10 +1,7 @@
 import {
   Condition,
   ConditionWatch,
-  CurrentFreight,
-  Freight,
   Stage,
-  TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   conditionVersion,
@@ -17,6 +14,10 @@ import {
 } from '../../outbound/environments/Environments';
 import { EnvironmentNames, ReachedBy } from '../../outbound';
 import { Store, WatchedSnapshot } from '../../database/Store';
+import {
+  selectStageVersions,
+  StageVersions,
+} from '../reportResolver/RepeatDetector';
 import { Requester } from '../sources/querySource';
 import { StageWatch } from '../../database/conditions/stageWatches';
 import { currentWatches } from './healthChecks';
@@ -28,6 +29,7 @@ export interface ProbeInput {
   isTemplate: boolean;
   /** ID of the version that the result is about. */
   version: string | undefined;
+  versions: StageVersions;
   /** The revision that this input was read at. */
   watchRevision: number;
 }
@@ -36,15 +38,14 @@ type PipelineWatch = StageWatch & { pipelineId: string };
 
 interface CachedStage {
   stage: Pick<Stage, 'name' | 'description' | 'labels' | 'targets' | 'freight'>;
-  current: CurrentFreight[];
-  targets: TargetState[];
-  freight: Freight[];
+  versions: StageVersions;
   stepWatches: ConditionWatch[];
 }
 
 /** Exists for every watched pipeline, so it uses JSON: a third of the memory. */
 interface CachedPipeline {
   watchRevision: number;
+  declared: number;
   pipeline: PipelineIdentity;
   entity: string;
   /** A {@link CachedStage} for each stage that has watches. */
@@ -92,6 +93,10 @@ export class ProbeInputs {
       cached?.watchRevision === snapshot.watchRevision
         ? cached
         : toCached(snapshot);
+    // The environments depend only on the document.
+    if (cached?.declared === fresh.declared) {
+      fresh.environments = cached.environments;
+    }
     this.#cache.set(probe.pipelineId, fresh);
     return isOver(snapshot, probe)
       ? 'over'
@@ -112,8 +117,7 @@ export class ProbeInputs {
     if (json === undefined) {
       return byStep ? 'over' : undefined;
     }
-    const { stage, freight, stepWatches, ...state }: CachedStage =
-      JSON.parse(json);
+    const { stage, versions, stepWatches }: CachedStage = JSON.parse(json);
     const isSame = (other: ConditionWatch) =>
       JSON.stringify(other) === JSON.stringify(watch);
     if (byStep && !stepWatches.some(isSame)) {
@@ -125,7 +129,8 @@ export class ProbeInputs {
     return {
       isTemplate,
       watchRevision: cached.watchRevision,
-      version: conditionVersion({ ...state, conditions }, stage, {
+      versions,
+      version: conditionVersion({ ...versions, conditions }, stage, {
         watch,
         byStep,
       }),
@@ -137,7 +142,10 @@ export class ProbeInputs {
         reachedBy: this.#reachedBy(cached, isTemplate ? name : undefined),
         stage: described,
         target: stage.targets.find(target => target.name === watch.target),
-        freight,
+        freight: desiredVersions(versions, stage).flatMap(
+          entry =>
+            versions.freight.find(({ id }) => id === entry.freight) ?? [],
+        ),
       },
     };
   }
@@ -173,6 +181,7 @@ function toCached(snapshot: WatchedSnapshot): CachedPipeline {
   const watches = currentWatches(snapshot);
   return {
     watchRevision,
+    declared: snapshot.declared,
     pipeline: { id, name: pipeline.name, entityRef },
     entity: JSON.stringify(snapshot.entity),
     stages: new Map(
@@ -192,16 +201,11 @@ function toCachedStage(
   watches: StageWatch[],
 ): CachedStage {
   const { name, description, labels, targets, freight } = stage;
-  const isOfStage = (item: { stage: string }) => item.stage === name;
   return {
     stage: { name, description, labels, targets, freight },
-    current: snapshot.current.filter(isOfStage),
-    targets: snapshot.targets.filter(isOfStage),
-    freight: desiredVersions(snapshot, stage).flatMap(
-      entry => snapshot.freight.find(({ id }) => id === entry.freight) ?? [],
-    ),
+    versions: selectStageVersions(snapshot, name),
     stepWatches: watches
-      .filter(item => isOfStage(item) && item.askedBy === 'step')
+      .filter(item => item.stage === name && item.askedBy === 'step')
       .map(({ watch }) => watch),
   };
 }

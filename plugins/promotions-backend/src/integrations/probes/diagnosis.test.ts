@@ -4,7 +4,11 @@ import {
   ConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
 import { describeSqlite } from '@promotions/testkit/databases';
-import { createTestEngine, noSecrets } from '@promotions/testkit/engine';
+import {
+  createTestEngine,
+  createTestResolver,
+  noSecrets,
+} from '@promotions/testkit/engine';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import {
   NO_NETWORK_SETTINGS,
@@ -15,7 +19,7 @@ import { z } from 'zod';
 import { httpConditionSource } from '../../execution/sources/http/http';
 import { entity, outbounds } from '../../outbound/__testUtils__/outbounds';
 import { runProbe } from '../watcher/__testUtils__/runProbe';
-import { ObservedDeployments } from './ObservedDeployments';
+import { Matcher, ObservedDeployments } from './ObservedDeployments';
 
 let server: TestServer;
 let closed: string;
@@ -58,6 +62,15 @@ describeSqlite('the diagnosis of a condition', databases => {
     const network = outbounds([{ name: 'test', hosts }], () =>
       Promise.reject(new Error('Not found.')),
     );
+    const matcher: Matcher = {
+      select: jest.fn(),
+      isOverdue: jest.fn(),
+      checkImages: jest.fn(),
+      isCurrent: async (_, [{ revision }]) =>
+        ['ours', 'later'].includes(revision),
+      isPromoted: async (_, revisions) => revisions.includes('ours'),
+      findEarlierCommits: async () => [],
+    };
     const context = {
       access,
       source: () => source,
@@ -65,19 +78,12 @@ describeSqlite('the diagnosis of a condition', databases => {
       outboundFor: () => network.outboundFor(entity),
       secretsFor: noSecrets,
       // Only `ours` is the promoted revision, and `later` contains it.
-      deployments: new ObservedDeployments(
-        store,
-        { observe: jest.fn() },
-        {
-          select: jest.fn(),
-          isOverdue: jest.fn(),
-          checkImages: jest.fn(),
-          isCurrent: async (_, [{ revision }]) =>
-            ['ours', 'later'].includes(revision),
-          isPromoted: async (_, revisions) => revisions.includes('ours'),
-          findEarlierCommits: async () => [],
-        },
-      ),
+      deployments: {
+        observed: new ObservedDeployments(store),
+        receiver: { observe: jest.fn(), authorize: jest.fn() },
+        repeats: createTestResolver(access).repeats,
+        matcher: { using: () => matcher },
+      },
     };
     const probe = async () => {
       await runProbe(context, {

@@ -3,6 +3,7 @@ import {
   ConditionWatch,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  allReports,
   backoffDelay,
   nothingDeployed,
   pipelineContext,
@@ -19,7 +20,16 @@ import { QueryContext, querySource } from '../sources/querySource';
 import { withTimelyCommits } from './attributeFailure';
 import { StageWatch } from '../../database/conditions/stageWatches';
 import { ProbeInput } from './ProbeInputs';
-import { ObservedDeployments } from './ObservedDeployments';
+import {
+  Matcher,
+  ObservedDeployments,
+  ProbeSession,
+  QueryResult,
+} from './ObservedDeployments';
+import { ProbeReports } from './ProbeReports';
+import { EventReceiver } from '../events/EventReceiver';
+import { RepeatDetector, SeenReport } from '../reportResolver/RepeatDetector';
+import { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 import { WriteContext, writeResult } from './writeResult';
 
 export interface Probe extends StageWatch {
@@ -34,7 +44,14 @@ export interface Probe extends StageWatch {
 }
 
 export interface ProbeContext extends QueryContext, WriteContext {
-  deployments?: ObservedDeployments;
+  deployments?: {
+    observed: ObservedDeployments;
+    receiver: Pick<EventReceiver, 'authorize' | 'observe'>;
+    matcher: {
+      using(...query: Parameters<RevisionMatcher['using']>): Matcher;
+    };
+    repeats: RepeatDetector;
+  };
   /** Runs a request within the concurrency limit. */
   withConcurrencyLimit<T>(run: () => Promise<T>): Promise<T>;
   /**
@@ -42,6 +59,13 @@ export interface ProbeContext extends QueryContext, WriteContext {
    * did. See `Store.extendConditions`.
    */
   extend(found: Observation): Promise<boolean>;
+}
+
+/** What a probe found. */
+export interface ProbeOutcome {
+  hasResponded: boolean;
+  /** Set if the probe found nothing but this stored, true condition. */
+  unchanged?: Condition;
 }
 
 type ProbeResult = ConditionReport & Pick<Condition, 'lastKnownStatus'>;
@@ -58,28 +82,33 @@ const EARLY_BACKOFF = { failures: 10, maxMs: 60_000 };
  * Queries the condition source once and stores the result, which is valid for
  * its TTL. An error makes the condition `Unknown`, with the last status in its
  * message. An unchanged result only extends the stored condition.
- *
- * @returns whether the source responded
  */
 export async function probeOnce(
   context: ProbeContext,
   probe: Probe,
   input: ProbeInput,
   watched?: WatchedCondition,
-): Promise<boolean> {
+): Promise<ProbeOutcome> {
   const { pipelineId, stage, watch } = probe;
   const { version, watchRevision } = input;
-  const { queriedAt, outcome } = await request(context, probe, input, watched);
+  const query = (fresh: boolean) =>
+    request(context, probe, input, watched && { ...watched, fresh });
+  const first = await query(false);
+  const isRepeated = await repeatsTarget(context, probe, input, first);
+  const { queriedAt, outcome, reports } = isRepeated
+    ? { ...first, reports: undefined }
+    : await interpret(context, probe, input, first, () => query(true));
   const toCondition = (report: ProbeResult) =>
     conditionOf(probe, report, { queriedAt, version });
   const write = (from: Parameters<typeof writeResult>[3]) =>
-    writeResult(context, probe, version, from);
+    writeResult(context, probe, version, from, reports);
   if ('error' in outcome) {
     await write(stored => toCondition(unknown(outcome, stored)));
-    return false;
+    return { hasResponded: false };
   }
   const published = outcome.report.left;
   if (published?.length) {
+    reports?.discardSnapshot();
     // Save this first, so that the engine pass below can match earlier reports.
     await context.access.store.saveOutsideRevisions(
       {
@@ -107,29 +136,134 @@ export async function probeOnce(
         ? undefined
         : toStore(stored);
     });
-    return true;
+    return { hasResponded: true };
   }
   // The effect of `False` depends on the stage's current freight.
-  const mayExtend = condition.status !== 'False';
-  if (
-    !mayExtend ||
-    !(await context.extend({ pipelineId, watchRevision, condition }))
-  ) {
+  const isExtended =
+    condition.status !== 'False' &&
+    !reports?.events.length &&
+    (await context.extend({ pipelineId, watchRevision, condition }));
+  if (!isExtended) {
     await write(toStore);
   }
-  return true;
+  const isUnchanged = isRepeated && isExtended && condition.status === 'True';
+  return { hasResponded: true, ...(isUnchanged && { unchanged: condition }) };
+}
+
+/**
+ * Queries a source that has a live watch, without a statement or a lease.
+ *
+ * @returns the condition, `provisional` if the stored one stands for now, or
+ * undefined if the target may have changed
+ */
+export async function peek(
+  context: ProbeContext,
+  probe: Probe,
+  input: ProbeInput,
+  watched: WatchedCondition,
+): Promise<Condition | 'provisional' | undefined> {
+  const result = await request(context, probe, input, watched);
+  const { queriedAt, outcome } = result;
+  if (
+    'error' in outcome ||
+    !(await repeatsTarget(context, probe, input, result))
+  ) {
+    return undefined;
+  }
+  return outcome.report.provisional
+    ? 'provisional'
+    : conditionOf(probe, outcome.report, { queriedAt, version: input.version });
+}
+
+/** Whether a result says only that the target still runs its stored version. */
+async function repeatsTarget(
+  context: ProbeContext,
+  probe: Probe,
+  input: ProbeInput,
+  { outcome }: QueryResult,
+): Promise<boolean> {
+  if ('error' in outcome) {
+    return false;
+  }
+  const { status, provisional, deployment, about, left, lastChange } =
+    outcome.report;
+  if (
+    (provisional ? status === 'False' : status !== 'True') ||
+    left?.length ||
+    lastChange
+  ) {
+    return false;
+  }
+  const isRepeat = (seen: SeenReport) =>
+    comparesAsRepeat(context, probe, input, seen);
+  const { current, targets } = input.versions;
+  const runsCurrent = targets
+    .filter(({ target }) => target === (probe.reportsFor ?? probe.watch.target))
+    .flatMap(allReports)
+    .every(({ freight }) => current.some(it => it.freight === freight));
+  return (
+    (!deployment ||
+      (probe.reportsFor !== undefined && (await isRepeat(deployment)))) &&
+    (!about ||
+      (runsCurrent &&
+        (await isRepeat({
+          ...deployment,
+          phase: 'Succeeded',
+          revisions: [],
+          sources: about,
+        }))))
+  );
+}
+
+async function comparesAsRepeat(
+  { deployments, outboundFor }: ProbeContext,
+  { reportsFor, watch }: Probe,
+  { versions, requester }: ProbeInput,
+  seen: SeenReport,
+): Promise<boolean> {
+  const target = reportsFor ?? watch.target;
+  const outbound = () =>
+    outboundFor(requester.entity, { for: requester.reachedBy });
+  return Boolean(
+    target &&
+      (await deployments?.repeats.isRepeat(
+        { versions, target, outbound },
+        seen,
+      )),
+  );
+}
+
+/** Compares a result with the pipeline, and collects the reports that it causes. */
+async function interpret(
+  context: ProbeContext,
+  probe: Probe,
+  input: ProbeInput,
+  first: QueryResult,
+  queryFresh: () => Promise<QueryResult>,
+): Promise<QueryResult & { reports?: ProbeReports }> {
+  if (!context.deployments) {
+    return first;
+  }
+  const { observed, receiver, matcher } = context.deployments;
+  const reports = new ProbeReports(context.access, receiver, probe.pipelineId);
+  const session: ProbeSession = {
+    probe,
+    version: input.version,
+    matcher: matcher.using((_id, query) => reports.query(query)),
+    queryFresh,
+    isRepeat: seen => comparesAsRepeat(context, probe, input, seen),
+    report: (sender, events) => reports.add(sender, events),
+  };
+  return { ...(await observed.observe(session, first)), reports };
 }
 
 /** Calls the source, unless it needs a version and the stage has none. */
 async function request(
   context: ProbeContext,
   probe: Probe,
-  { requester, isTemplate, version }: ProbeInput,
+  { requester, isTemplate }: ProbeInput,
   watched: WatchedCondition | undefined,
-): Promise<{
-  queriedAt: Date;
-  outcome: Awaited<ReturnType<typeof querySource>>;
-}> {
+): Promise<QueryResult> {
   const { stage, watch, askedBy } = probe;
   const { now } = context.access;
   const isEmpty = !requester.freight?.length;
@@ -143,19 +277,17 @@ async function request(
         entity: requester.entity,
       }
     : undefined;
-  const query = (fresh: boolean) =>
-    context.withConcurrencyLimit(async () => ({
-      // Use the request time: the response may not reflect a deployment that
-      // happens in between.
-      queriedAt: now(),
-      outcome: await querySource(context, {
-        ...watch,
-        variables,
-        requester,
-        watch: watched && { ...watched, fresh },
-      }),
-    }));
-  return context.deployments?.observe(probe, query, version) ?? query(false);
+  return context.withConcurrencyLimit(async () => ({
+    // Use the request time: the response may not reflect a deployment that
+    // happens in between.
+    queriedAt: now(),
+    outcome: await querySource(context, {
+      ...watch,
+      variables,
+      requester,
+      watch: watched,
+    }),
+  }));
 }
 
 function conditionOf(

@@ -8,6 +8,7 @@ import {
   conditionWhileEmpty,
   findCondition,
   isRollback,
+  PendingEvent,
   withConditions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
@@ -19,6 +20,8 @@ import {
 import { isOver } from '../../engine/healthChecks';
 import { WatchedSnapshot } from '../../database/Store';
 import { StageWatch } from '../../database/conditions/stageWatches';
+import { matches } from '../reportResolver/observations';
+import { ProbeReports } from './ProbeReports';
 import { isStillWatched } from './healthChecks';
 
 export interface WriteContext {
@@ -28,7 +31,10 @@ export interface WriteContext {
   forgetInput(pipelineId: string): void;
 }
 
-type Snapshot = Omit<WatchedSnapshot, 'watchRevision'>;
+type Snapshot = Pick<
+  WatchedSnapshot,
+  'pipeline' | 'current' | 'targets' | 'conditions' | 'runs'
+>;
 
 /** An unchanged result that cannot be extended is written this often. */
 const REFRESH_MS = 60_000;
@@ -40,12 +46,14 @@ const REFRESH_MS = 60_000;
  *
  * @param version - ID of the version that the request was about
  * @param conditionFrom - gets the stored result, if it is about the same version
+ * @param reports - applied by the same pass
  */
 export async function writeResult(
   { access, logger, forgetInput }: WriteContext,
   probe: StageWatch & { pipelineId: string },
   version: string | undefined,
   conditionFrom: (stored: Condition | undefined) => Condition | undefined,
+  reports?: Pick<ProbeReports, 'snapshot' | 'events'>,
 ): Promise<void> {
   const { pipelineId, watch } = probe;
   const toWrite = (snapshot: Snapshot, now: Date) => {
@@ -70,25 +78,31 @@ export async function writeResult(
       ? undefined
       : condition;
   };
-  const snapshot = await access.store.readWatched(pipelineId);
-  if (!snapshot || !toWrite(snapshot, access.now())) {
+  const { events = [] } = reports ?? {};
+  const initial = await reports?.snapshot;
+  const snapshot = initial ?? (await access.store.readWatched(pipelineId));
+  if (!snapshot || (events.length === 0 && !toWrite(snapshot, access.now()))) {
     return;
   }
-  const write = (skipIfEventsPending: boolean) =>
+  const write = (isFirst: boolean) =>
     changePipeline<Condition | 'skipped' | undefined>(
       access,
       pipelineId,
-      (fresh, now) => {
-        if (skipIfEventsPending && fresh.events.length > 0) {
-          return { result: 'skipped' };
+      (read, now) => {
+        const fresh = isFirst ? withEvents(read, events, snapshot) : read;
+        // The version of a step's check does not follow its target.
+        const pending = probe.askedBy === 'step' ? read.events : fresh.events;
+        if (isFirst && pending.length > 0) {
+          return { next: fresh, result: 'skipped' };
         }
         const condition = toWrite(fresh, now);
         const stored = condition && findCondition(fresh, condition);
         return {
-          ...(condition && { next: withResult(fresh, condition) }),
+          next: condition ? withResult(fresh, condition) : fresh,
           result: stored?.status === condition?.status ? undefined : condition,
         };
       },
+      isFirst ? { initial, withPublished: events.length > 0 } : {},
     );
   // Pending events may change the version. A skipped write applies them.
   const first = await write(true);
@@ -99,6 +113,26 @@ export async function writeResult(
       `${type} of stage ${stage} of pipeline ${pipelineId} is now ${status}. ${message} ${url}`.trim(),
     );
   }
+}
+
+/** Adds the events, except those that another replica has applied since `before`. */
+function withEvents(
+  snapshot: EngineSnapshot,
+  events: PendingEvent[],
+  before: Snapshot,
+): EngineSnapshot {
+  const added = events.filter(event => {
+    const [was, is] = [before, snapshot].map(({ targets }) =>
+      targets.find(
+        it => it.stage === event.stage && it.target === event.target,
+      ),
+    );
+    const isApplied = is && is.at !== was?.at && matches(event, is);
+    return !isApplied && !snapshot.events.some(({ id }) => id === event.id);
+  });
+  return added.length > 0
+    ? { ...snapshot, events: [...snapshot.events, ...added] }
+    : snapshot;
 }
 
 /** How long a status has lasted counts per version, even if it stays the same. */

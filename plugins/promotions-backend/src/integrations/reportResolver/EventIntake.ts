@@ -277,7 +277,11 @@ export class EventIntake {
   }
 }
 
-function pendingEvent({ event, sender, receivedAt }: Arrival): PendingEvent {
+export function pendingEvent({
+  event,
+  sender,
+  receivedAt,
+}: Pick<Arrival, 'event' | 'sender' | 'receivedAt'>): PendingEvent {
   const { id, at, stage, target, revision = '', phase, url, message } = event;
   return {
     id,

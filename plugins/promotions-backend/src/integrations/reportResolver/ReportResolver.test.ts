@@ -74,7 +74,10 @@ describeEachDatabase('a stored report', databases => {
     const reports = createTestResolver({
       ...access,
       setup: {
-        problemsOf: () => Promise.reject(new Error('Unexpected')),
+        problemsOf: () => {
+          throw new Error('Unexpected');
+        },
+        check: async () => {},
         refresh: () => {},
       },
     });

@@ -4,13 +4,14 @@ import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine'
 import DataLoader from 'dataloader';
 import pLimit from 'p-limit';
 import { Resolution, SeenRevisions, StoredReport } from '../../database/Store';
+import { Repeat } from '../../database/events/repeats';
 import { EventOutcome, EventSender } from '../../engine/callers';
 import { PipelineAccess, queryPipeline } from '../../engine/changePipeline';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { resultWithin } from '../../lib/timeout';
 import { EventIntake, IntakeLimits } from './EventIntake';
 import { HistorySearch, HistorySearchOptions } from './HistorySearch';
-import { RepeatedReports } from './RepeatedReports';
+import { RepeatDetector } from './RepeatDetector';
 import {
   isDue,
   readCommits,
@@ -18,6 +19,7 @@ import {
   resolutionOf,
   selectRevision,
 } from './resolutions';
+import { settleRepeats } from './settleRepeats';
 import { createRevisionMatcher, RevisionMatcher } from './RevisionMatcher';
 
 /** How long a response waits for its report to reach the engine. */
@@ -55,8 +57,9 @@ export interface ReportResolverOptions
 export class ReportResolver {
   readonly commits: HistorySearch;
   readonly matcher: RevisionMatcher;
+  readonly repeats: RepeatDetector;
   readonly #intake: EventIntake;
-  readonly #repeats: RepeatedReports;
+  readonly #repeatWrites: DataLoader<Repeat, boolean>;
   readonly #stored: DataLoader<string, StoredReport[]>;
   readonly #writes: DataLoader<Resolution, void>;
   readonly #limit = pLimit(MAX_CONCURRENT_PIPELINES);
@@ -83,7 +86,11 @@ export class ReportResolver {
       },
     });
     this.matcher = createRevisionMatcher(access, this.commits, observer.reader);
-    this.#repeats = new RepeatedReports(access, observer.reader);
+    this.repeats = new RepeatDetector(observer.reader, options.timeoutMs);
+    this.#repeatWrites = new DataLoader(
+      all => store.saveRepeats([...all], now()),
+      { cache: false },
+    );
     this.#intake = new EventIntake({
       store,
       now,
@@ -189,7 +196,11 @@ export class ReportResolver {
     const stored = await this.#stored.load(pipelineId);
     const now = this.options.access.now();
     const due = stored.filter(it => hasResults || isDue(it, now));
-    const repeats = await this.#repeats.settleCached(due);
+    const repeats = await settleRepeats(due, {
+      ...this.options,
+      detector: this.repeats,
+      save: repeat => this.#repeatWrites.load(repeat),
+    });
     if (repeats.length === due.length) {
       return [];
     }
@@ -253,13 +264,7 @@ export class ReportResolver {
           selected,
           access.now(),
         );
-        const repeats = await this.#repeats.settle(
-          snapshot,
-          read.filter(it => !(it.isPending && it.report.retryAt)),
-        );
-        return read
-          .filter(({ report }) => !repeats.includes(report))
-          .flatMap(it => resolutionOf(it, access.now(), snapshot));
+        return read.flatMap(it => resolutionOf(it, access.now(), snapshot));
       },
       { withPublished: true, revisions },
     );

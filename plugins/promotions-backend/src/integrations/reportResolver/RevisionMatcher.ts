@@ -56,10 +56,6 @@ const SENDER_GRACE_MS = 10 * 60_000;
 
 /** Matches the revisions that a controller reports with a stage's promotions. */
 export class RevisionMatcher {
-  readonly #cache = new Cache<{ value: unknown; expires: number }>({
-    ttlMs: SOURCES_TTL_MS,
-  });
-
   constructor(
     private readonly options: {
       /** See `queryPipeline`. */
@@ -71,7 +67,15 @@ export class RevisionMatcher {
       reader: Pick<StageReader, 'files' | 'query'>;
       now(): Date;
     },
+    private readonly cache = new Cache<{ value: unknown; expires: number }>({
+      ttlMs: SOURCES_TTL_MS,
+    }),
   ) {}
+
+  /** Returns a matcher that reads its snapshots through `query`. */
+  using(query: RevisionMatcher['options']['query']): RevisionMatcher {
+    return new RevisionMatcher({ ...this.options, query }, this.cache);
+  }
 
   /**
    * The revisions to report as deployed. A running image that contradicts a
@@ -356,14 +360,14 @@ export class RevisionMatcher {
   ): Promise<T | undefined> {
     const key = JSON.stringify(input);
     const now = this.options.now().getTime();
-    const cached = this.#cache.get(key);
+    const cached = this.cache.get(key);
     if (cached && cached.expires > now) {
       return cached.value as T;
     }
     const value = await compute();
-    this.#cache.delete(key);
+    this.cache.delete(key);
     if (value !== undefined) {
-      this.#cache.set(key, { value, expires: now + ttlMs });
+      this.cache.set(key, { value, expires: now + ttlMs });
     }
     return value;
   }

@@ -6,10 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Resolution, StoredReport } from '../../database/Store';
 import { EngineSnapshot } from '../../engine/changePipeline';
-import {
-  CommitFields,
-  VersionFiles,
-} from '../../execution/desiredState/DesiredStateObserver';
+import { CommitFields } from '../../execution/desiredState/DesiredStateObserver';
 import { HistorySearch } from './HistorySearch';
 import { RevisionMatcher } from './RevisionMatcher';
 
@@ -26,8 +23,6 @@ export interface ReadReport {
   event?: PendingEvent;
   /** Whether git has not responded in time. */
   isPending?: boolean;
-  /** The files that the commit's version was read from. */
-  files?: VersionFiles;
 }
 
 /** Whether the report is new, or its retry is due. */
@@ -87,8 +82,8 @@ export async function readCommits(
     if (!found) {
       return { ...it, isPending: true };
     }
-    const { files, freight: _, ...reading } = found;
-    return { ...it, files, event: { ...it.event, reading } };
+    const { freight: _, ...reading } = found;
+    return { ...it, event: { ...it.event, reading } };
   });
 }
 

@@ -72,6 +72,32 @@ export function checkImages(
     .at(0);
 }
 
+/**
+ * Like `checkImages`, without the other versions of the pipeline. Returns `mixed`
+ * for any image that only they could explain.
+ */
+export function matchImagesExactly(
+  facts: Pick<PipelineSnapshot, 'desiredStates'>,
+  stage: string,
+  { images = [], workloads }: ListedImages,
+  versions: Freight[],
+): 'confirmed' | 'unconfirmed' | 'mixed' | undefined {
+  const snapshot = { ...facts, freight: versions };
+  const comparers = versions.flatMap(freight =>
+    listComparers(snapshot, stage, freight, { mayBeDerived: false }),
+  );
+  const all = [...images, ...(workloads?.applied ?? [])];
+  if (comparers.some(compare => all.some(it => compare(it) === 'other'))) {
+    return 'mixed';
+  }
+  if (comparers.length === 0) {
+    return undefined;
+  }
+  return comparers.some(compare => images.map(compare).some(selectsVersion))
+    ? 'confirmed'
+    : 'unconfirmed';
+}
+
 /** Returns the images that are any version of the freight's artifacts. */
 export function relatedImages(observed: Observed, freight: Freight): string[] {
   const comparers = comparersOf(observed, freight);
@@ -207,8 +233,17 @@ function comparersOf(
   freight: Freight,
 ): Comparer[] {
   requireFreight(snapshot, { revisions: listed.images });
+  return listComparers(snapshot, place.stage, freight, { mayBeDerived: true });
+}
+
+function listComparers(
+  snapshot: Pick<PipelineSnapshot, 'desiredStates'> & { freight: Freight[] },
+  stage: string,
+  freight: Freight,
+  { mayBeDerived }: { mayBeDerived: boolean },
+): Comparer[] {
   const versions = snapshot.freight.filter(it => it.origin === freight.origin);
-  const fields = desiredStatesOf(snapshot, place.stage)
+  const fields = desiredStatesOf(snapshot, stage)
     .flatMap(state => state.fields)
     .filter(({ origin = freight.origin }) => origin === freight.origin);
   const artifacts = imagesIn([freight]);
@@ -238,7 +273,7 @@ function comparersOf(
       compareReference(splitImage(image), artifact, {
         known,
         names,
-        mayBeDerived: true,
+        mayBeDerived,
       });
   });
 }

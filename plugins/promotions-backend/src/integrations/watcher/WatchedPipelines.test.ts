@@ -13,34 +13,27 @@ const NOW = new Date('2026-11-21T12:00:00.000Z');
 const LATER = new Date('2026-11-21T12:01:00.000Z');
 
 describeSqlite('WatchedPipelines', databases => {
-  it('wakes pipelines once on startup, but not for later documents', async () => {
+  it('catches up with the documents of another replica, and otherwise lists none', async () => {
     const { database } = await databases.create();
     const store = await Store.create({ database });
-    const { id } = await store.savePipelineDocument(
-      goodDocument({ pipeline: pipeline({ stages: [stage('dev')] }) }),
-      NOW,
-    );
-    const woken: string[] = [];
+    const save = (stages: string[], at: Date) =>
+      store.savePipelineDocument(
+        goodDocument({
+          pipeline: pipeline({ stages: stages.map(name => stage(name)) }),
+        }),
+        at,
+      );
     const watch = jest.fn();
-    const watched = new WatchedPipelines(
-      store,
-      { watch, forget: () => {} },
-      pipelineId => woken.push(pipelineId),
-      NOW,
-    );
-    await watched.sync();
-    await watched.sync();
-    expect(woken).toEqual([id]);
+    const watched = new WatchedPipelines(store, { watch, forget: () => {} });
+    const list = jest.spyOn(store, 'listPipelines');
+    await save(['dev'], NOW);
+    await watched.catchUp();
+    await watched.catchUp();
+    expect(watch).toHaveBeenCalledTimes(1);
+    expect(list).toHaveBeenCalledTimes(1);
 
-    // Simulate a write by another replica.
-    await store.savePipelineDocument(
-      goodDocument({
-        pipeline: pipeline({ stages: [stage('dev'), stage('prod')] }),
-      }),
-      LATER,
-    );
-    await watched.sync();
-    expect(woken).toEqual([id]);
+    await save(['dev', 'prod'], LATER);
+    await watched.catchUp();
     expect(watch).toHaveBeenCalledTimes(2);
   });
 
@@ -68,15 +61,11 @@ describeSqlite('WatchedPipelines', databases => {
         ],
       });
     const seen: unknown[] = [];
-    const watched = new WatchedPipelines(
-      store,
-      {
-        watch: (_id, _pipeline, asked) =>
-          seen.push(asked.map(({ healthChecks }) => healthChecks)),
-        forget: () => {},
-      },
-      () => {},
-    );
+    const watched = new WatchedPipelines(store, {
+      watch: (_id, _pipeline, asked) =>
+        seen.push(asked.map(({ healthChecks }) => healthChecks)),
+      forget: () => {},
+    });
     await enter(1, NOW);
     await watched.sync();
     await watched.sync();
@@ -91,11 +80,10 @@ describeSqlite('WatchedPipelines', databases => {
   it('batches concurrent refreshes', async () => {
     const { store, id } = await storeWithPipeline(databases);
     const listHealthChecks = jest.spyOn(store, 'listHealthChecks');
-    const watched = new WatchedPipelines(
-      store,
-      { watch: () => {}, forget: () => {} },
-      () => {},
-    );
+    const watched = new WatchedPipelines(store, {
+      watch: () => {},
+      forget: () => {},
+    });
     const ids = [id, ...Array.from({ length: 50 }, (_, n) => `other-${n}`)];
     await Promise.all([...ids, ...ids].map(each => watched.refresh(each)));
     expect(listHealthChecks).toHaveBeenCalledTimes(1);

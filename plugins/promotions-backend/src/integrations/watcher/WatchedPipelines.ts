@@ -4,6 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import DataLoader from 'dataloader';
 import { StageHealthChecks, Store } from '../../database/Store';
+import { Coalescer } from '../../lib/Coalescer';
 import { Watcher } from './Watcher';
 
 const PAGE_SIZE = 500;
@@ -22,6 +23,8 @@ interface Watched {
  */
 export class WatchedPipelines {
   readonly #watched = new Map<string, Watched>();
+  readonly #syncs = new Coalescer(() => this.#sync());
+  #syncedRevision?: string;
   /** Batches the reads of pipelines that change at about the same time. */
   readonly #checks = new DataLoader<string, StageHealthChecks[]>(
     async ids => {
@@ -41,18 +44,27 @@ export class WatchedPipelines {
       | 'getPipelineDocument'
       | 'listHealthChecks'
       | 'listPipelines'
+      | 'readDocumentsRevision'
     >,
     private readonly watcher: Pick<Watcher, 'watch' | 'forget'>,
-    /**
-     * Called once for each pipeline whose document is older than the process,
-     * because configured rules only change on startup. The writer of a newer
-     * document schedules the engine pass itself, and delays it during a wave.
-     */
-    private readonly wake: (pipelineId: string) => void,
-    private readonly startedAt = new Date(),
   ) {}
 
-  async sync(): Promise<void> {
+  sync(): Promise<void> {
+    return this.#syncs.run();
+  }
+
+  /**
+   * Resolves when all stored documents are watched, so that a webhook reaches a
+   * pipeline that this replica has not loaded yet.
+   */
+  async catchUp(): Promise<void> {
+    if ((await this.store.readDocumentsRevision()) !== this.#syncedRevision) {
+      await this.sync();
+    }
+  }
+
+  async #sync(): Promise<void> {
+    const revision = await this.store.readDocumentsRevision();
     const checks = await this.#allChecks();
     const seen = new Set<string>();
     let cursor: string | undefined;
@@ -72,6 +84,7 @@ export class WatchedPipelines {
         this.watcher.forget(id);
       }
     }
+    this.#syncedRevision = revision;
   }
 
   /**
@@ -118,9 +131,6 @@ export class WatchedPipelines {
     }
     this.watcher.watch(id, pipeline, healthChecks);
     this.#watched.set(id, { inForce, checks });
-    if (!known && new Date(inForce) <= this.startedAt) {
-      this.wake(id);
-    }
   }
 
   #checksOf(pipelineId: string): Promise<StageHealthChecks[]> {

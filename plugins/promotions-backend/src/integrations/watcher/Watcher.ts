@@ -12,22 +12,17 @@ import { runCheck, CheckContext } from '../probes/checks';
 import { WriteBatcher } from '../../lib/WriteBatcher';
 import { stageWatches } from '../../database/conditions/stageWatches';
 import { ProbeInputs } from '../probes/ProbeInputs';
-import { nextProbeIn, Probe, ProbeContext, probeOnce } from '../probes/probes';
-import { withReporters } from '../probes/ObservedDeployments';
+import { Probe, ProbeContext } from '../probes/probes';
+import { withReporters } from '../probes/reporters';
 import { PollCoordinator } from '../probes/PollCoordinator';
 import { DiscoveryContext, discoverOnce } from '../discovery/subscriptions';
+import { LEASE_MARGIN_MS, ProbeRunner } from './ProbeRunner';
 import { RequestLimiter } from './RequestLimiter';
 
-/**
- * Added to the request timeout, for the reads before and the writes after it.
- */
-const LEASE_MARGIN_MS = 15_000;
-/**
- * Up to this interval, a lease lasts until the next poll. Above it, the lease
- * only covers the request.
- */
-const MAX_LEASED_INTERVAL_MS = 60_000;
-
+/** A refresh does not repeat a poll that is younger, to spare the hosts. */
+const MIN_REFRESH_AGE_MS = 5_000;
+/** A poll that comes after this share of its interval was merely due. */
+const ROUTINE_SHARE = 0.9;
 const REGISTRY_SOURCES = ['image', 'chart'];
 const MAX_ORIGINS = 50_000;
 
@@ -51,7 +46,7 @@ export class Watcher {
   readonly #coordinator: PollCoordinator;
   readonly #limiter: RequestLimiter;
   readonly #inputs: ProbeInputs;
-  readonly #probes: ProbeContext;
+  readonly #runner: ProbeRunner;
 
   constructor(
     private readonly options: {
@@ -75,12 +70,18 @@ export class Watcher {
       found => store.extendConditions([...found]),
       { cache: false, batchScheduleFn: batcher.schedule },
     );
-    this.#probes = {
+    const context: ProbeContext = {
       ...probes,
       withConcurrencyLimit: run => this.#withConcurrencyLimit(run),
       extend: found => extended.load(found),
       forgetInput: pipelineId => this.#inputs.forget(pipelineId),
     };
+    this.#runner = new ProbeRunner(context, {
+      inputs: this.#inputs,
+      coordinator: this.#coordinator,
+      kick: key => this.#scheduler.kick(key),
+      probeStage: (...stage) => this.probeStage(...stage),
+    });
   }
 
   /**
@@ -93,12 +94,17 @@ export class Watcher {
     checks: ReadonlyArray<Pick<StageHealthChecks, 'stage' | 'healthChecks'>>,
   ) {
     const keys = new Set<string>();
+    this.#runner.forget(pipelineId);
     const watches = stageWatches(pipeline, checks);
-    for (const stageWatch of withReporters(pipeline, watches, this.#probes)) {
+    for (const stageWatch of withReporters(
+      pipeline,
+      watches,
+      this.options.probes,
+    )) {
       const probe: Probe = { pipelineId, ...stageWatch };
       const key = probeKey(probe);
       keys.add(key);
-      this.#scheduler.set(key, () => this.#probe(key, probe));
+      this.#scheduler.set(key, () => this.#runner.run(key, probe));
     }
     this.#origins.set(pipelineId, pipeline.origins);
     for (const origin of pipeline.origins) {
@@ -116,11 +122,13 @@ export class Watcher {
     this.#origins.delete(pipelineId);
     this.#scheduler.keepOnly(`${pipelineId}/`, new Set());
     this.#inputs.forget(pipelineId);
+    this.#runner.forget(pipelineId);
   }
 
   /** Probes the conditions of a stage immediately. */
   async probeStage(pipelineId: string, stage: string): Promise<void> {
     const prefix = `${pipelineId}/stage/${stage}/`;
+    this.#runner.unsettle(pipelineId, stage);
     // All replicas have the same watches, so skip the write if there are none.
     if (this.#scheduler.has(prefix)) {
       await this.#coordinator.wake(pipelineId, stage);
@@ -174,10 +182,30 @@ export class Watcher {
     pipelineId: string,
     before: Date,
   ): Promise<unknown> | undefined {
+    return this.#pollStale(pipelineId, before, it =>
+      Boolean(this.#slowerInterval(it)),
+    );
+  }
+
+  /** Polls all origins of a pipeline for a user, and waits for the results. */
+  async pollOrigins(pipelineId: string): Promise<void> {
+    const now = this.options.discovery.access.now().getTime();
+    await this.#pollStale(
+      pipelineId,
+      new Date(now - MIN_REFRESH_AGE_MS),
+      ({ subscriptions }) => subscriptions.length > 0,
+    );
+  }
+
+  #pollStale(
+    pipelineId: string,
+    before: Date,
+    isSelected: (origin: Origin) => boolean,
+  ): Promise<unknown> | undefined {
     const isStale = (origin: Origin) =>
       this.#pollsOf(pipelineId, origin).checkedAt < before.getTime();
     const stale = (this.#origins.get(pipelineId) ?? []).filter(
-      origin => this.#slowerInterval(origin) && isStale(origin),
+      origin => isSelected(origin) && isStale(origin),
     );
     const polls = stale.map(origin =>
       this.#pollsOf(pipelineId, origin).queue(async () => {
@@ -204,46 +232,6 @@ export class Watcher {
     this.#scheduler.concurrency = this.options.concurrency + batchSize;
     this.#scheduler.minBatchSize = Math.max(1, Math.floor(batchSize / 2));
     return result;
-  }
-
-  async #probe(
-    key: string,
-    probe: Probe,
-  ): Promise<{ nextInMs: number } | undefined> {
-    const { pipelineId, stage, watch } = probe;
-    const nextMs = nextProbeIn(watch, 0);
-    const watched = { key, changed: () => this.probeStage(pipelineId, stage) };
-    const minLeaseMs = watch.timeout + LEASE_MARGIN_MS;
-    return this.#coordinator.poll(
-      {
-        pipelineId,
-        stage,
-        key,
-        definition: probe,
-        holdMs:
-          nextMs > MAX_LEASED_INTERVAL_MS
-            ? minLeaseMs
-            : Math.max(nextMs, minLeaseMs),
-      },
-      async claim => {
-        let failures = claim.failures + 1;
-        try {
-          const input = await this.#inputs.find(probe, claim.watchRevision);
-          if (input === 'over') {
-            return undefined;
-          }
-          if (input && (await probeOnce(this.#probes, probe, input, watched))) {
-            failures = 0;
-          }
-        } catch (error) {
-          this.#probes.logger.warn(
-            `Failed to probe ${watch.type} of stage ${stage}`,
-            error as Error,
-          );
-        }
-        return { failures, inMs: nextProbeIn(watch, failures) };
-      },
-    );
   }
 
   async #runCheck(pipelineId: string, run: CheckRequest): Promise<undefined> {
@@ -282,8 +270,11 @@ export class Watcher {
   ): Promise<{ nextInMs: number } | undefined> {
     const { discoveryIntervalMs } = this.options;
     const key = originKey(pipelineId, origin);
-    const discovery = { ...this.options.discovery, routine };
     const inMs = this.#slowerInterval(origin) ?? discoveryIntervalMs;
+    const discovery = {
+      ...this.options.discovery,
+      ...(routine && { routineAfterMs: inMs * ROUTINE_SHARE }),
+    };
     const holdMs =
       discovery.timeoutMs * origin.subscriptions.length + LEASE_MARGIN_MS;
     const next = await this.#coordinator.poll(

@@ -55,5 +55,9 @@ export function createEngineListener(
     refreshDocument: async pipelineId => {
       await getParts()?.pipelines.refresh(pipelineId);
     },
+    discover: async pipelineId => {
+      await getParts()?.watched.catchUp();
+      await getParts()?.watcher.pollOrigins(pipelineId);
+    },
   };
 }

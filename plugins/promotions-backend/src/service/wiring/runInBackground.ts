@@ -7,6 +7,7 @@ import { indexCommits } from '../../integrations/comparison/indexCommits';
 import { SenderPoller } from '../../integrations/events/polling/SenderPoller';
 import { listenForDeployments } from '../../integrations/events/DeploymentTopics';
 import { Core } from './core';
+import { digestRules } from './digestRules';
 import { Documents } from './documents';
 import { Api } from './serveApi';
 import { Watching } from './watching';
@@ -29,12 +30,14 @@ export function runInBackground(
     now,
     logger,
   });
+  const rules = digestRules(parts);
   const refresh = { milliseconds: config.documents.refreshIntervalMs };
   lifecycle.addStartupHook(async () => {
     await store.recordConfiguration(
       { ...config, ...templates.configured },
       now(),
     );
+    await store.wakeIfRulesChanged(rules, now());
     worker.start();
     queue.start({
       due: dueWork(store),
@@ -161,6 +164,9 @@ export function runInBackground(
       worker.stop(stopGitReads),
     ]);
     stopGitReads();
+    await store
+      .wakeIfRulesReplaced(rules, now())
+      .catch(error => logger.warn('Failed to hand over the pipelines', error));
     await outboxStopped;
   });
 }

@@ -16,7 +16,7 @@ import { Core } from './core';
  * subscriptions and forges.
  */
 export function createWatching(parts: Core) {
-  const { services, registry, config, logger, telemetry, queue } = parts;
+  const { services, registry, config, logger, telemetry } = parts;
   const { store, outbounds, access, reports } = parts;
   const receiver = new EventReceiver({
     reports,
@@ -45,7 +45,12 @@ export function createWatching(parts: Core) {
     probes: {
       ...outboundOptions,
       secretsFor: outbounds.secretsFor,
-      deployments: new ObservedDeployments(store, receiver, reports.matcher),
+      deployments: {
+        observed: new ObservedDeployments(store),
+        receiver,
+        matcher: reports.matcher,
+        repeats: reports.repeats,
+      },
       source: uses => {
         const source = registry.conditionSources.get(uses);
         return source && telemetry.measured(source);
@@ -61,24 +66,22 @@ export function createWatching(parts: Core) {
     registry,
     watcher,
     logger,
+    // eslint-disable-next-line @typescript-eslint/no-use-before-define -- each updates the other
+    catchUp: () => watched.catchUp(),
     reporter: parts.reporter,
     database: store.database,
   });
   const desiredStates = new DesiredStatePoller(store, parts.observer, logger);
-  const watched = new WatchedPipelines(
-    store,
-    {
-      watch: (id, pipeline, checks) => {
-        forges.watcher.watch(id, pipeline, checks);
-        desiredStates.watch(id, pipeline);
-      },
-      forget: id => {
-        forges.watcher.forget(id);
-        desiredStates.forget(id);
-      },
+  const watched: WatchedPipelines = new WatchedPipelines(store, {
+    watch: (id, pipeline, checks) => {
+      forges.watcher.watch(id, pipeline, checks);
+      desiredStates.watch(id, pipeline);
     },
-    id => queue.wake({ kind: 'pipeline', id }),
-  );
+    forget: id => {
+      forges.watcher.forget(id);
+      desiredStates.forget(id);
+    },
+  });
   const resolver: ImageResolver = (id, request) =>
     resolveImages(discovery, id, request);
   return { resolver, receiver, watcher, forges, watched, desiredStates };

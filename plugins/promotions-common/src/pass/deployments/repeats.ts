@@ -1,12 +1,6 @@
-import {
-  IncomingDeployment,
-  PendingEvent,
-  PipelineSnapshot,
-  TargetState,
-} from '../../model';
+import { IncomingDeployment, PipelineSnapshot, TargetState } from '../../model';
 import { allReports } from '../../execution/lifecycle/targetReports';
 import { commitOf } from '../../versions';
-import { acceptDeployment } from './accept';
 
 /**
  * Whether a report only repeats the finished deployment of its target. Each
@@ -34,24 +28,6 @@ export function isRepeat(
     !promotions.some(it => it.stage === stage && it.phase === 'Running') &&
     !runs.some(it => it.stage === stage && it.state === 'Progressing')
   );
-}
-
-/**
- * Returns the target's state after a repeat that needs no pass. Rules use the
- * time of a failure, and of a target that has left its promoted version.
- */
-export function quietRepeat(
-  snapshot: PipelineSnapshot,
-  event: PendingEvent,
-): TargetState | undefined {
-  const { sender, receivedAt } = event;
-  const now = new Date(receivedAt);
-  const { target } = acceptDeployment({ snapshot, event, sender, now });
-  return target?.phase === 'Succeeded' &&
-    allReports(target).every(({ expected }) => expected === undefined) &&
-    isRepeat(snapshot, event, target)
-    ? target
-    : undefined;
 }
 
 /** Compares two states of a target, except revisions, times and messages. */

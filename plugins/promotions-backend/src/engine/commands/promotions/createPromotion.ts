@@ -98,7 +98,7 @@ export async function submitPromotion(
   const response = await changePipeline(access, pipelineId, decideOn, {
     freight: namedIn(request),
     dryRun: request.dryRun,
-    recheckSetup: isRollback ? undefined : { stage: request.stage },
+    recheckSetup: isRollback ? undefined : request.stage,
   }).catch(error => {
     if (error instanceof PromotionRefusedError) {
       count(access, error.decision);

@@ -50,7 +50,7 @@ export async function startWatchedStage(
     written(id, planned);
     planned.stagesToProbe.forEach(name => void watcher.probeStage(id, name));
   };
-  pipelines.watched = new WatchedPipelines(store, watcher, () => {});
+  pipelines.watched = new WatchedPipelines(store, watcher);
   await pipelines.watched.sync();
   setup.startWorker({ runners, outboundFor });
   return {

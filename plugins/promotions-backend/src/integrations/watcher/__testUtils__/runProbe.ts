@@ -1,10 +1,10 @@
 import { CheckContext } from '../../probes/checks';
 import { ProbeInputs } from '../../probes/ProbeInputs';
-import { Probe, probeOnce } from '../../probes/probes';
+import { Probe, ProbeContext, probeOnce } from '../../probes/probes';
 
 /** Runs one probe as the watcher does, without its schedule, cache and batching. */
 export async function runProbe(
-  context: CheckContext,
+  context: CheckContext & Pick<ProbeContext, 'deployments'>,
   probe: Probe,
 ): Promise<boolean> {
   const { store } = context.access;
@@ -13,7 +13,7 @@ export async function runProbe(
   if (!input || input === 'over') {
     throw new Error(`${probe.watch.type} is not watched.`);
   }
-  return probeOnce(
+  const { hasResponded } = await probeOnce(
     {
       ...context,
       withConcurrencyLimit: ask => ask(),
@@ -23,4 +23,5 @@ export async function runProbe(
     probe,
     input,
   );
+  return hasResponded;
 }

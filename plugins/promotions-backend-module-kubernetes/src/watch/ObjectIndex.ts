@@ -1,0 +1,237 @@
+import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isDeepStrictEqual } from 'node:util';
+import { Kind, KubeObject } from '../cluster';
+import { matchesLabels } from './labelSelector';
+
+/** A resource type and the projection that is stored for each object. */
+export interface WatchedKind<T> {
+  kind: Kind;
+  stateOf(object: KubeObject): T;
+  /** Whether a state that differs only in its commits has the same workloads. */
+  ignoresCommits?: boolean;
+}
+
+export interface ObjectName {
+  namespace?: string;
+  name: string;
+}
+
+interface Entry<T> extends ObjectName {
+  resourceVersion?: string;
+  /** Absent while the object is being deleted, so that no selector matches it. */
+  labels?: Record<string, string>;
+  /** Absent if no condition follows the object, or if its projection failed. */
+  state?: T;
+}
+
+interface Subscription {
+  requestedAt: number;
+  conditions: Map<string, WatchHandle>;
+}
+
+type Selection = { namespace: string; selector: string };
+
+/** A step that waits for an object to change after a version. */
+interface Waiter {
+  after?: string;
+  wake(): Promise<void>;
+}
+
+/** The objects of one watch, and the conditions and steps to notify of their changes. */
+export class ObjectIndex<T> {
+  readonly #entries = new Map<string, Entry<T>>();
+  readonly #subscriptions = new Map<string, Subscription>();
+  readonly #selections = new Map<string, Subscription & Selection>();
+  /** By object, and then by step. */
+  readonly #waiters = new Map<string, Map<string, Waiter>>();
+
+  constructor(private readonly watched: WatchedKind<T>) {}
+
+  find(object: ObjectName): Entry<T> | undefined {
+    return this.#entries.get(keyOf(object));
+  }
+
+  /** Returns the sorted names of the matching objects. */
+  select(selection: Selection): string[] {
+    return [...this.#entries.values()]
+      .filter(entry => isSelected(entry, selection))
+      .map(({ name }) => name)
+      .sort();
+  }
+
+  subscribe(object: ObjectName, condition: WatchHandle): void {
+    subscribe(this.#subscriptions, keyOf(object), {}, condition);
+  }
+
+  subscribeToSelection(selection: Selection, condition: WatchHandle): void {
+    subscribe(
+      this.#selections,
+      JSON.stringify(selection),
+      selection,
+      condition,
+    );
+  }
+
+  /** Wakes a step once, when the object has a later version than `metadata`. */
+  wakeOnChange(
+    metadata: KubeObject['metadata'],
+    id: string,
+    wake: Waiter['wake'],
+  ): void {
+    const key = keyOf(metadata);
+    const waiters = this.#waiters.get(key) ?? new Map<string, Waiter>();
+    waiters.set(id, { after: metadata.resourceVersion, wake });
+    this.#waiters.set(key, waiters);
+    const entry = this.#entries.get(key);
+    if (entry) {
+      this.#wake(key, entry);
+    }
+  }
+
+  cancelWake(id: string): void {
+    for (const [key, waiters] of this.#waiters) {
+      waiters.delete(id);
+      if (waiters.size === 0) {
+        this.#waiters.delete(key);
+      }
+    }
+  }
+
+  /** @param isListed - also projects an object that no condition follows yet */
+  update(object: KubeObject, { isListed = false } = {}): void {
+    const { namespace, name, resourceVersion, labels = {} } = object.metadata;
+    const key = keyOf(object.metadata);
+    const before = this.#entries.get(key);
+    if (!resourceVersion || before?.resourceVersion !== resourceVersion) {
+      const isNeeded = isListed || this.#subscriptions.has(key);
+      this.#replace(key, {
+        namespace,
+        name,
+        resourceVersion,
+        labels: object.metadata.deletionTimestamp ? undefined : labels,
+        state: isNeeded ? this.#project(object) : undefined,
+      });
+    }
+  }
+
+  remove(object: ObjectName): void {
+    this.#replace(keyOf(object), undefined);
+  }
+
+  /** Removes the objects that a complete list lacks. */
+  keepOnly(listed: ObjectName[]): void {
+    const keys = new Set(listed.map(keyOf));
+    [...this.#entries.keys()]
+      .filter(key => !keys.has(key))
+      .forEach(key => this.#replace(key, undefined));
+  }
+
+  /** Notifies all conditions and steps, because changes may be missed from now on. */
+  notifyAll(): void {
+    [...this.#subscriptions.values(), ...this.#selections.values()]
+      .flatMap(({ conditions }) => [...conditions.values()])
+      .forEach(condition => void condition.changed());
+    void this.wakeAll();
+  }
+
+  async wakeAll(): Promise<void> {
+    const all = [...this.#waiters.values()].flatMap(it => [...it.values()]);
+    this.#waiters.clear();
+    await Promise.all(all.map(({ wake }) => wake()));
+  }
+
+  /** Drops the subscriptions that were last requested before a time. */
+  evict(before: number): void {
+    for (const all of [this.#subscriptions, this.#selections]) {
+      for (const [key, { requestedAt }] of all) {
+        if (requestedAt < before) {
+          all.delete(key);
+        }
+      }
+    }
+  }
+
+  #project(object: KubeObject): T | undefined {
+    try {
+      return this.watched.stateOf(object);
+    } catch {
+      // The condition's own read will report the error.
+      return undefined;
+    }
+  }
+
+  #replace(key: string, after: Entry<T> | undefined) {
+    const before = this.#entries.get(key);
+    if (after) {
+      this.#entries.set(key, after);
+    } else {
+      this.#entries.delete(key);
+    }
+    this.#wake(key, after);
+    const moved = [...this.#selections.values()]
+      .filter(it => isSelected(before, it) !== isSelected(after, it))
+      .flatMap(({ conditions }) => [...conditions.values()]);
+    for (const condition of [...moved, ...this.#affected(key, before, after)]) {
+      void condition.changed();
+    }
+  }
+
+  #affected(key: string, before?: Entry<T>, after?: Entry<T>): WatchHandle[] {
+    const all = [...(this.#subscriptions.get(key)?.conditions.values() ?? [])];
+    if (all.length === 0 || !before?.state || !after?.state) {
+      return all;
+    }
+    const isSame =
+      this.watched.ignoresCommits && all.every(it => it.isSettled?.())
+        ? exceptCommits(before.state) === exceptCommits(after.state)
+        : isDeepStrictEqual(before.state, after.state);
+    return isSame ? [] : all;
+  }
+
+  #wake(key: string, entry: Entry<T> | undefined) {
+    const waiters = this.#waiters.get(key);
+    for (const [id, { after, wake }] of waiters ?? []) {
+      // The step may have read a later version than the watch has delivered.
+      const isSeen =
+        entry?.resourceVersion === after ||
+        Number(entry?.resourceVersion) < Number(after);
+      if (!isSeen) {
+        waiters?.delete(id);
+        void wake();
+      }
+    }
+    if (waiters?.size === 0) {
+      this.#waiters.delete(key);
+    }
+  }
+}
+
+function subscribe<Details extends object>(
+  all: Map<string, Subscription & Details>,
+  key: string,
+  details: Details,
+  condition: WatchHandle,
+) {
+  const conditions = all.get(key)?.conditions ?? new Map();
+  conditions.set(condition.key, condition);
+  all.set(key, { ...details, conditions, requestedAt: performance.now() });
+}
+
+function isSelected(
+  entry: Entry<unknown> | undefined,
+  { namespace, selector }: Selection,
+): boolean {
+  return (
+    entry?.namespace === namespace &&
+    entry.labels !== undefined &&
+    matchesLabels(selector, entry.labels)
+  );
+}
+
+function exceptCommits(state: unknown): string {
+  return JSON.stringify(state).replace(/\b[0-9a-f]{40}\b/g, '');
+}
+
+function keyOf({ namespace, name }: ObjectName): string {
+  return `${namespace}/${name}`;
+}

@@ -1,0 +1,49 @@
+import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { StageWatch } from '../../database/conditions/stageWatches';
+import { QueryContext } from '../sources/querySource';
+import type { Probe } from './probes';
+
+/**
+ * Assigns at most one reporting watch to each target, because two could keep
+ * contradicting each other. Watches in the document take precedence over those
+ * of steps.
+ */
+export function withReporters(
+  { stages }: Pipeline,
+  watches: StageWatch[],
+  sources: Pick<QueryContext, 'source'>,
+): Array<Omit<Probe, 'pipelineId'>> {
+  const candidates = (['probe', 'step'] as const).flatMap(by =>
+    watches.filter(
+      ({ askedBy, watch }) =>
+        askedBy === by && sources.source(watch.uses)?.reportsDeployments,
+    ),
+  );
+  return watches.map(probe => {
+    if (!candidates.includes(probe)) {
+      return probe;
+    }
+    const targets =
+      stages
+        .find(({ name }) => name === probe.stage)
+        ?.targets.map(({ name }) => name) ?? [];
+    const targetOf = ({ watch }: StageWatch) =>
+      watch.target ?? (targets.length === 1 ? targets[0] : undefined);
+    const reporterOf = (name: string) =>
+      candidates.find(
+        item => item.stage === probe.stage && targetOf(item) === name,
+      );
+    const target = targetOf(probe);
+    if (!target) {
+      return probe.askedBy === 'step'
+        ? probe
+        : {
+            ...probe,
+            couldReportFor: targets.filter(name => !reporterOf(name)),
+          };
+    }
+    return reporterOf(target) === probe
+      ? { ...probe, reportsFor: target }
+      : probe;
+  });
+}

@@ -1,0 +1,207 @@
+import {
+  Freight,
+  TargetReport,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  allReports,
+  commitOf,
+  desiredStatesOf,
+  StoredDesiredState,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Outbound } from '@promotions/backstage-plugin-promotions-node';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { SeenRevisions, WatchedSnapshot } from '../../database/Store';
+import {
+  haveSameValues,
+  pathsOf,
+} from '../../execution/desiredState/fieldValues';
+import { StageReader } from '../../execution/desiredState/StageReader';
+import { resultWithin, withTimeout } from '../../lib/timeout';
+import { matchImagesExactly } from './runningImages';
+
+/** How long the reports of one commit wait for git, in total. */
+const MAX_WAIT_MS = 5_000;
+
+/** What is stored about the targets of one stage. */
+export interface StageVersions
+  extends Pick<
+    WatchedSnapshot,
+    'current' | 'targets' | 'desiredStates' | 'freight'
+  > {
+  /** Whether a promotion or a run is in progress, which may wait for any commit. */
+  isReleasing: boolean;
+}
+
+export function selectStageVersions(
+  snapshot: WatchedSnapshot,
+  stage: string,
+): StageVersions {
+  const isOfStage = (item: { stage: string }) => item.stage === stage;
+  const current = snapshot.current.filter(isOfStage);
+  const targets = snapshot.targets.filter(isOfStage);
+  const ids = [...current, ...targets].map(({ freight }) => freight);
+  return {
+    current,
+    targets,
+    desiredStates: desiredStatesOf(snapshot, stage),
+    freight: snapshot.freight.filter(({ id }) => ids.includes(id)),
+    isReleasing:
+      snapshot.promotingTo.includes(stage) || snapshot.runs.some(isOfStage),
+  };
+}
+
+/** A target, and the access to its repository. */
+export interface ComparedTarget {
+  versions: StageVersions;
+  target: string;
+  outbound(): Outbound;
+}
+
+/** A deployment, whose images may have been compared already. */
+export type SeenReport = SeenRevisions & Pick<TargetReport, 'imageMatch'>;
+
+/**
+ * Recognizes the reports that change neither the version, the phase nor the images
+ * of a target. On a shared branch, each commit causes one for every target.
+ */
+export class RepeatDetector {
+  /** By commit, so that a slow repository delays its targets only once. */
+  readonly #deadlines = new Cache<number>({ ttlMs: 60_000 });
+
+  constructor(
+    private readonly reader: Pick<StageReader, 'files' | 'signal'>,
+    private readonly timeoutMs: number,
+  ) {}
+
+  /** Returns false if in doubt. Needs no database, and git only for a new commit. */
+  async isRepeat(compared: ComparedTarget, seen: SeenReport): Promise<boolean> {
+    const { versions, target } = compared;
+    const state = versions.targets.find(it => it.target === target);
+    const stored: TargetReport[] = state ? allReports(state) : [];
+    if (!state || seen.phase === 'Failed' || !stored.every(isFinal)) {
+      return false;
+    }
+    const running = versions.freight.filter(({ id }) =>
+      stored.some(({ freight }) => freight === id),
+    );
+    const imageMatch = seen.images
+      ? matchImagesExactly(versions, state.stage, seen, running)
+      : seen.imageMatch;
+    const hasSameImages =
+      (imageMatch === state.imageMatch &&
+        !(seen.images && imageMatch === 'mixed')) ||
+      // Another sender may list no images.
+      (imageMatch === 'confirmed' && state.imageMatch === undefined) ||
+      (imageMatch === undefined &&
+        (seen.phase === 'Started' || state.imageMatch !== 'unconfirmed'));
+    if (!hasSameImages) {
+      return false;
+    }
+    const isProven =
+      imageMatch === 'confirmed' && hasOnlyImages(running, stored);
+    const names = (
+      seen.sources ?? seen.revisions.map(revision => ({ revision }))
+    ).map(({ revision }) => listNames(revision, seen.aliases));
+    const pairs = await Promise.all(
+      names.map(own =>
+        Promise.all(
+          stored.map(
+            report =>
+              own.includes(report.revision) ||
+              this.#hasSameVersion(compared, report, own, isProven),
+          ),
+        ),
+      ),
+    );
+    // Of several sources, only those that promotions write to are stored.
+    return (
+      stored.every((_, n) => pairs.some(matches => matches[n])) &&
+      (seen.sources !== undefined || pairs.every(it => it.includes(true)))
+    );
+  }
+
+  /** @param isProven - whether the running images identify the version */
+  async #hasSameVersion(
+    compared: ComparedTarget,
+    report: TargetReport,
+    names: string[],
+    isProven: boolean,
+  ): Promise<boolean> {
+    const { versions, target } = compared;
+    const [commit] = names.flatMap(name => commitOf(name) ?? []);
+    if (!commit || !commitOf(report.revision) || versions.isReleasing) {
+      return false;
+    }
+    const [desired, other] = versions.desiredStates.filter(
+      it => (it.target ?? target) === target,
+    );
+    return (
+      isProven ||
+      (desired !== undefined &&
+        other === undefined &&
+        namesVersion(desired, report) &&
+        this.#hasValues(compared, desired, commit))
+    );
+  }
+
+  /** Whether the version fields have the same values at the commit. */
+  async #hasValues(
+    { outbound }: ComparedTarget,
+    { repository, branch, fields }: StoredDesiredState,
+    commit: string,
+  ): Promise<boolean> {
+    const { files, signal: stopped } = this.reader;
+    if (!files) {
+      return false;
+    }
+    const compare = async (signal: AbortSignal) => {
+      const query = { repository, branch, outbound: outbound(), signal };
+      const [read] = await files
+        .sharedReader({ ...query, head: commit })
+        .read([commit], pathsOf(fields));
+      return haveSameValues(fields, read);
+    };
+    const deadline = this.#deadlines.get(commit) ?? Date.now() + MAX_WAIT_MS;
+    this.#deadlines.set(commit, deadline);
+    const isSame = await resultWithin(
+      Math.max(0, deadline - Date.now()),
+      // The resolution that follows reports the error.
+      withTimeout(this.timeoutMs, compare, stopped).catch(() => false),
+    );
+    return isSame ?? false;
+  }
+}
+
+/** Rules use the time of a failure, and of a target that has left its promoted version. */
+function isFinal({ phase, freight, value, expected }: TargetReport): boolean {
+  return (
+    phase === 'Succeeded' &&
+    (freight ?? value) !== undefined &&
+    expected === undefined
+  );
+}
+
+function hasOnlyImages(running: Freight[], stored: TargetReport[]): boolean {
+  return (
+    stored.every(({ freight }) => running.some(({ id }) => id === freight)) &&
+    running.every(it => it.artifacts.every(({ kind }) => kind === 'image'))
+  );
+}
+
+function listNames(revision: string, aliases: SeenRevisions['aliases']) {
+  const alias = aliases?.[revision] ?? revision;
+  return [revision, alias, aliases?.[alias] ?? alias];
+}
+
+function namesVersion(
+  { error, fields, freight, value }: StoredDesiredState,
+  report: TargetReport,
+): boolean {
+  return (
+    error === undefined &&
+    fields.some(field => field.value !== undefined) &&
+    (report.freight === undefined
+      ? value === report.value
+      : value === undefined && freight.includes(report.freight))
+  );
+}

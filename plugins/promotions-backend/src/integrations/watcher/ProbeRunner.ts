@@ -1,0 +1,195 @@
+import { Condition } from '@promotions/backstage-plugin-promotions-common';
+import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isDeepStrictEqual } from 'node:util';
+import { PollCoordinator } from '../probes/PollCoordinator';
+import { ProbeInput, ProbeInputs } from '../probes/ProbeInputs';
+import {
+  nextProbeIn,
+  peek,
+  Probe,
+  ProbeContext,
+  probeOnce,
+} from '../probes/probes';
+
+/** Added to the request timeout, for the reads before and the writes after it. */
+export const LEASE_MARGIN_MS = 15_000;
+/**
+ * Up to this interval, a lease lasts until the next poll. Above it, the lease
+ * only covers the request.
+ */
+const MAX_LEASED_INTERVAL_MS = 60_000;
+/** Sources end the watches that have not been read for an hour. */
+const MAX_RENEWAL_MS = 10 * 60_000;
+
+type Next = { nextInMs: number } | undefined;
+
+/** A true condition whose source will report its next change. */
+interface Settled {
+  condition: Condition;
+  watchRevision: number;
+  isReleasing: boolean;
+  /** When to extend the stored condition, on the `performance.now()` clock. */
+  renewAt: number;
+}
+
+/**
+ * Runs the probes of one replica. A probe normally takes a lease and stores its
+ * result. While it is settled, each replica compares its own watch with the last
+ * result instead, so a change that concerns no target costs no statement.
+ */
+export class ProbeRunner {
+  /** By pipeline, stage and probe. */
+  readonly #settled = new Map<string, Map<string, Map<string, Settled>>>();
+
+  constructor(
+    private readonly context: ProbeContext,
+    private readonly parts: {
+      inputs: ProbeInputs;
+      coordinator: PollCoordinator;
+      /** Runs the probe on this replica. */
+      kick(key: string): void;
+      /** Runs all probes of the stage, on any replica. */
+      probeStage(pipelineId: string, stage: string): Promise<void>;
+    },
+  ) {}
+
+  /** Makes the next probes of the stage store their results. */
+  unsettle(pipelineId: string, stage: string): void {
+    this.#settled.get(pipelineId)?.delete(stage);
+  }
+
+  forget(pipelineId: string): void {
+    this.#settled.delete(pipelineId);
+  }
+
+  async run(key: string, probe: Probe): Promise<Next> {
+    const settled = this.#find(key, probe);
+    if (!settled) {
+      return this.#runWithLease(key, probe);
+    }
+    const isSame = await this.#confirm(key, probe, settled).catch(() => false);
+    if (!isSame) {
+      await this.parts.probeStage(probe.pipelineId, probe.stage);
+    }
+    return { nextInMs: Math.max(0, settled.renewAt - performance.now()) };
+  }
+
+  #find(key: string, probe: Probe): Settled | undefined {
+    return this.#settled.get(probe.pipelineId)?.get(probe.stage)?.get(key);
+  }
+
+  /** Returns the handle for a source, and whether all its reads had a live watch. */
+  #createHandle(key: string, probe: Probe) {
+    let isLive: boolean | undefined;
+    const handle: WatchHandle = {
+      key,
+      changed: async () =>
+        this.#find(key, probe)
+          ? this.parts.kick(key)
+          : this.parts.probeStage(probe.pipelineId, probe.stage),
+      onRead: live => (isLive = live && isLive !== false),
+      isSettled: () => this.#find(key, probe)?.isReleasing === false,
+    };
+    return { handle, isLive: () => isLive === true };
+  }
+
+  async #confirm(key: string, probe: Probe, settled: Settled) {
+    const { watchRevision } = settled;
+    const input = await this.parts.inputs.find(probe, watchRevision);
+    if (!input || input === 'over' || input.watchRevision !== watchRevision) {
+      return false;
+    }
+    const { handle, isLive } = this.#createHandle(key, probe);
+    const condition = await peek(this.context, probe, input, handle);
+    const isDue = performance.now() >= settled.renewAt;
+    if (!condition || !isLive()) {
+      return false;
+    }
+    if (condition === 'provisional') {
+      return !isDue;
+    }
+    if (!haveSameContent(condition, settled.condition)) {
+      return false;
+    }
+    if (!isDue) {
+      return true;
+    }
+    settled.renewAt = performance.now() + findRenewalDelay(probe, input);
+    const { pipelineId } = probe;
+    return this.context.extend({ pipelineId, watchRevision, condition });
+  }
+
+  #runWithLease(key: string, probe: Probe): Promise<Next> {
+    const { pipelineId, stage, watch } = probe;
+    const nextMs = nextProbeIn(watch, 0);
+    const minLeaseMs = watch.timeout + LEASE_MARGIN_MS;
+    const holdMs =
+      nextMs > MAX_LEASED_INTERVAL_MS
+        ? minLeaseMs
+        : Math.max(nextMs, minLeaseMs);
+    const poll = { pipelineId, stage, key, definition: probe, holdMs };
+    return this.parts.coordinator.poll(poll, async claim => {
+      let failures = claim.failures + 1;
+      try {
+        const input = await this.parts.inputs.find(probe, claim.watchRevision);
+        if (input === 'over') {
+          return undefined;
+        }
+        if (input && (await this.#probe(key, probe, input))) {
+          failures = 0;
+        }
+      } catch (error) {
+        this.context.logger.warn(
+          `Failed to probe ${watch.type} of stage ${stage}`,
+          error as Error,
+        );
+      }
+      return { failures, inMs: nextProbeIn(watch, failures) };
+    });
+  }
+
+  /** @returns whether the source responded */
+  async #probe(key: string, probe: Probe, input: ProbeInput) {
+    // If the stage is unsettled meanwhile, this map is no longer in use.
+    const ofStage = entryOf(
+      entryOf(this.#settled, probe.pipelineId),
+      probe.stage,
+    );
+    const { handle, isLive } = this.#createHandle(key, probe);
+    const { hasResponded, unchanged } = await probeOnce(
+      this.context,
+      probe,
+      input,
+      handle,
+    );
+    if (unchanged && isLive()) {
+      ofStage.set(key, {
+        condition: unchanged,
+        watchRevision: input.watchRevision,
+        isReleasing: input.versions.isReleasing,
+        renewAt: performance.now() + findRenewalDelay(probe, input),
+      });
+    }
+    return hasResponded;
+  }
+}
+
+/** A condition in the document is observed at its declared interval. */
+function findRenewalDelay({ watch, askedBy }: Probe, input: ProbeInput) {
+  return askedBy === 'step' && !input.versions.isReleasing
+    ? Math.min(watch.ttl / 3, MAX_RENEWAL_MS)
+    : nextProbeIn(watch, 0);
+}
+
+function haveSameContent(...conditions: [Condition, Condition]): boolean {
+  const [a, b] = conditions.map(
+    ({ observedAt, lastTransitionAt, expiresAt, ...content }) => content,
+  );
+  return isDeepStrictEqual(a, b);
+}
+
+function entryOf<T>(all: Map<string, Map<string, T>>, key: string) {
+  const entry = all.get(key) ?? new Map<string, T>();
+  all.set(key, entry);
+  return entry;
+}

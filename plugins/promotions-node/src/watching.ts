@@ -1,0 +1,20 @@
+import { WatchedCondition } from './sources';
+
+/** The part of a watched condition that is not in the stable API. */
+export interface WatchHandle extends WatchedCondition {
+  /**
+   * Called for each object that a probe reads.
+   *
+   * @param isLive - whether `changed` will report its next change, and the loss
+   * of the watch
+   */
+  onRead?(isLive: boolean): void;
+  /** Whether no release waits for a commit that leaves the cluster as it is. */
+  isSettled?(): boolean;
+}
+
+/** The part of a step context that lets a watch end the step's wait. */
+export interface WakeContext {
+  /** Runs the waiting step again now. May be called later; never rejects. */
+  wake?(): Promise<void>;
+}
