@@ -90,8 +90,12 @@ export class Flux {
   }
 
   /** Requests a reconciliation, in place of a webhook or the end of an interval. */
-  request(object: Manifest): Promise<void> {
-    const annotations = { [REQUESTED_AT]: new Date().toISOString() };
+  request(object: Manifest, { reset = false } = {}): Promise<void> {
+    const now = new Date().toISOString();
+    const annotations = {
+      [REQUESTED_AT]: now,
+      ...(reset && { 'reconcile.fluxcd.io/resetAt': now }),
+    };
     return this.patch(object, { metadata: { annotations } });
   }
 

@@ -27,7 +27,7 @@ export class Shop {
 
   /** Publishes a version, promotes it to prod, and returns the promotion's ID. */
   async promote(version: string): Promise<string> {
-    await this.#publish(version);
+    await this.publish(version);
     const { promotion } = await this.client.createPromotion(this.name, {
       stage: 'prod',
       freight: version,
@@ -142,7 +142,7 @@ export class Shop {
     ].join('\n');
   }
 
-  async #publish(version: string) {
+  async publish(version: string): Promise<void> {
     const { layout, charts, recipe } = this.site;
     if (layout.promotesCharts) {
       await charts.publish(recipe, version);

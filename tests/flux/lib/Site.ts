@@ -87,6 +87,14 @@ export class Site {
     await this.flux.request(this.recipe.gitRepository);
   }
 
+  /** Edits the version in git by hand. */
+  async commitVersion(version: string): Promise<void> {
+    const { path, key } = this.layout.field;
+    const file = parseDocument(await this.remote.file(path, 'main'));
+    file.setIn(key.split('.'), version);
+    await this.commit({ [path]: file.toJS() });
+  }
+
   /** Commits an object that Flux applies together with prod's version. */
   commitNeighbor(object: Manifest): Promise<void> {
     const { component, namespace } = this.recipe;

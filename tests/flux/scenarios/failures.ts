@@ -1,3 +1,4 @@
+import { createDeployment } from '../lib/Manifest';
 import { Scenario } from '../lib/Scenario';
 import { waitFor } from '../lib/waitFor';
 import { promoteCrashing } from './rollbacks';
@@ -81,6 +82,60 @@ export const failureScenarios: Scenario[] = [
 
       await shop.rollBack();
       await shop.expectVerified('1.1.0', ['1.2.0']);
+    },
+  },
+  {
+    title: "names the command that resets Helm's retries",
+    cases: [
+      ['values', 'condition'],
+      ['values', 'events'],
+    ],
+    async run(shop) {
+      const { site } = shop;
+      await shop.release('1.1.0');
+      await promoteCrashing(shop);
+      await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
+
+      const { actions } = await shop.waitForFinding(/Helm restored/);
+      expect(actions.at(-1)?.text).toContain(
+        `flux reconcile helmrelease ${shop.name} -n ${site.recipe.namespace} --reset`,
+      );
+      site.setUnready();
+      await site.flux.request(site.layout.deployer, { reset: true });
+      await shop.expectVerified('1.2.0');
+    },
+  },
+  {
+    title: 'reports a later crash, and its end',
+    cases: [['overlay', 'events']],
+    async run(shop) {
+      const { site } = shop;
+      await shop.release('1.1.0');
+      site.setUnready('1.1.0');
+      await site.expectState({ git: '1.1.0', pods: ['1.1.0 unready'] });
+      await site.flux.request(site.layout.deployer);
+
+      const { needs } = await shop.waitForFinding(/^unhealthy: .*web/);
+      expect(needs).toBe('owners');
+      site.setUnready();
+      await shop.expectVerified('1.1.0');
+    },
+  },
+  {
+    title: 'does not blame a verified version for a later change',
+    cases: [['overlay', 'events']],
+    async run(shop) {
+      const { site } = shop;
+      await shop.release('1.0.1', '1.1.0');
+      site.setUnready('9.0.0');
+      await site.commitNeighbor(
+        createDeployment('sidecar', 'registry.test/sidecar:9.0.0'),
+      );
+
+      const { actions } = await shop.waitForFinding(
+        /^unhealthy: .*sidecar.*no promotion made/,
+      );
+      expect(actions[0].kind).toBe('investigate');
     },
   },
 ];

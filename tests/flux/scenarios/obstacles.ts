@@ -106,4 +106,21 @@ export const obstacleScenarios: Scenario[] = [
       await shop.expectVerified('1.2.0');
     },
   },
+  {
+    title: 'waits for the repair of a source',
+    cases: [['overlay', 'step']],
+    autoRollback: true,
+    async run(shop) {
+      const { flux, recipe } = shop.site;
+      await shop.release('1.1.0');
+      await flux.patch(recipe.gitRepository, {
+        spec: { secretRef: { name: 'expired' } },
+      });
+
+      await promoteBlocked(shop, /^stalled: .*cannot fetch.*expired/);
+
+      await flux.patch(recipe.gitRepository, { spec: { secretRef: null } });
+      await shop.expectVerified('1.2.0');
+    },
+  },
 ];

@@ -103,4 +103,21 @@ export const setupScenarios: Scenario[] = [
       await shop.expectVerified('1.1.0');
     },
   },
+  {
+    title: 'keeps a tag that was edited without its annotation',
+    cases: [['values', 'events']],
+    async run(shop) {
+      const { site, client, name } = shop;
+      await shop.release('1.1.0');
+      await shop.publish('1.2.0');
+      await site.commitVersion('1.2.0');
+      await site.expectState({ git: '1.2.0', pods: ['1.2.0'] });
+      await client.refreshPipeline(name);
+
+      const { actions } = await shop.waitForFinding(/^changedOutside/);
+      expect(actions[0].text).toMatch(/^Keep 1.2.0 /);
+      await client.createPromotion(name, { stage: 'prod', freight: '1.2.0' });
+      await shop.expectVerified('1.2.0');
+    },
+  },
 ];

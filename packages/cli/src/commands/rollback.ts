@@ -41,13 +41,11 @@ export function run(
     const { client, progress } = session;
     const board = await client.getBoard(pipeline);
     const stage = findStage(board, name);
-    for (const it of listDepartures(stage, board.freight)) {
-      progress.note(`${displayVersion(it.freight)} ${describeDeparture(it)}.`);
-    }
     const names = version ? [version] : findWayBack(session, board, stage);
     const members = await Promise.all(
       names.map(each => client.getFreight(pipeline, each)),
     );
+    noteDepartures(session, board, stage, members[0].id);
     const { promotion } = stage;
     if (promotion?.problem && !version && !isRollbackPromotion(promotion)) {
       await assertSuperseded(session, stage, names);
@@ -59,15 +57,31 @@ export function run(
   });
 }
 
+/** Says how the earlier versions left the stage, down to the one that the rollback returns to. */
+function noteDepartures(
+  { progress }: Session,
+  board: Board,
+  stage: BoardStage,
+  lastId?: string,
+) {
+  const all = listDepartures(stage, board.freight);
+  const last = all.findIndex(it => it.freight.id === lastId);
+  for (const it of lastId ? all.slice(0, last + 1) : all) {
+    progress.note(`${displayVersion(it.freight)} ${describeDeparture(it)}.`);
+  }
+}
+
 /** Returns the last good version, or that of a rollback which the command joins. */
 function findWayBack(
-  { progress, pipeline }: Session,
+  session: Session,
   board: Board,
   stage: BoardStage,
 ): string[] {
+  const { progress, pipeline } = session;
   const { name, rollback, noWayBack, promotion, queue } = stage;
   const doubt = whyNameVersion(stage);
   if (doubt) {
+    noteDepartures(session, board, stage);
     throw new CliError(
       'refused',
       `${doubt}\nRun: promotions rollback ${pipeline} ${name} <version>`,

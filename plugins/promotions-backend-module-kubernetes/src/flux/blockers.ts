@@ -40,6 +40,8 @@ type Rollout = NonNullable<Landing['rollout']>['state'];
 
 /** Each poll of an object that is behind searches the history of a repository. */
 const HISTORY_POLL_MS = 10_000;
+/** A source that fails for longer needs a person, as after a token has expired. */
+const SOURCE_GRACE_MS = 60_000;
 
 /**
  * Checks a source that has handled the step's request. Flux retries it until it
@@ -47,14 +49,24 @@ const HISTORY_POLL_MS = 10_000;
  */
 export async function findSourceBlocker(
   { kind, label, object }: Link,
+  context: Pick<ReconcileContext, 'now' | 'startedAt'>,
   findMissing?: PromotedCheck,
 ): Promise<Blocker> {
   const ready = currentCondition(object, 'Ready');
   if (ready?.status !== 'True') {
     const stalled = currentCondition(object, 'Stalled');
-    return stalled?.status === 'True'
-      ? failure(label, ready?.message ?? stalled.message)
-      : { action: 'wait', message: controllerText(ready?.message) };
+    if (stalled?.status === 'True') {
+      return failure(label, ready?.message ?? stalled.message);
+    }
+    const message = controllerText(ready?.message);
+    const waitedMs = context.now().getTime() - Date.parse(context.startedAt);
+    return ready?.status === 'False' && waitedMs >= SOURCE_GRACE_MS
+      ? {
+          action: 'retry',
+          rollout: 'blocked',
+          message: `Flux cannot fetch ${label}: ${message}`,
+        }
+      : { action: 'wait', message };
   }
   const { revision = '', origin } = artifactOf(object);
   const missing = await findMissing?.(revision, origin);

@@ -82,6 +82,7 @@ export async function awaitOwner(
   const blocked = await reconcileInOrder(sources, context, progress.owner, it =>
     findSourceBlocker(
       it,
+      context,
       it === source ? findMissing : sourceCheckOf(it, context),
     ),
   ).catch(ignoreTerminal);

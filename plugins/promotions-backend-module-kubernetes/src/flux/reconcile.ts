@@ -95,7 +95,7 @@ async function reconcile(
         it.kind === 'ExternalArtifact';
       const check = isOwnArtifact ? findMissing : sourceCheckOf(it, context);
       return (
-        (await findSourceBlocker(it, check)) ??
+        (await findSourceBlocker(it, context, check)) ??
         (it.kind === 'HelmChart' ? findChartBlocker(chain, context) : undefined)
       );
     },

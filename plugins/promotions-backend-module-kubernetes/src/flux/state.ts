@@ -9,6 +9,7 @@ import {
 import {
   BEFORE_APPLY,
   describeFluxCause,
+  fluxCommand,
   FluxMeaning,
   FluxReading,
   HELM_CHECKS_ONCE,
@@ -80,11 +81,12 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
     };
   }
   if (object.spec?.suspend) {
+    const resume = fluxCommand('resume', { ...object.metadata, kind });
     return {
       report: {
         status: 'Unknown',
         reason: 'Suspended',
-        message: `${label} is suspended, so Flux neither deploys nor checks it.`,
+        message: `${label} is suspended, so Flux neither deploys nor checks it until somebody runs \`${resume}\`.`,
       },
     };
   }
@@ -102,10 +104,17 @@ export function fluxState(kind: DeployingKind, object: FluxObject): FluxState {
   const { deployment, applied, unhealthy } = reading;
   const values = Object.fromEntries(versionsIn(object.spec?.values, 'values'));
   const { sourceRef } = object.spec ?? {};
+  const retryCommand =
+    kind === 'HelmRelease' &&
+    deployment?.phase === 'Failed' &&
+    fluxCommand('reset', { ...object.metadata, kind });
   return {
     report: buildReport(kind, object, reading),
     deployed: deployment && {
       ...deployment,
+      ...(retryCommand && {
+        diagnosis: { ...deployment.diagnosis, retryCommand },
+      }),
       revisions: {
         ...deployment.revisions,
         ...(!(deployment.phase === 'Failed' && runsItsValues(object)) &&

@@ -1,3 +1,4 @@
+import { allReports } from '../execution/lifecycle';
 import { findSuperseded } from '../execution/steps/superseding';
 import { entityName, formatList } from '../lib/sentences';
 import { ActionKind, Decision } from '../model';
@@ -19,6 +20,9 @@ const PROMOTING_ACTIONS: ActionKind[] = [
   'promoteAgain',
   'retry',
 ];
+
+/** The actions that help only if a promotion changes what is deployed. */
+const REPAIRS: ActionKind[] = ['rollBack', 'redeploy', 'promoteAgain'];
 
 /** The actions that run the steps of a failure again. */
 const RERUNS: ActionKind[] = [
@@ -48,6 +52,13 @@ export function evaluateAction(
   if (!PROMOTING_ACTIONS.includes(kind)) {
     return action;
   }
+  const command = kind === 'promoteAgain' && findRetryCommand(freight, facts);
+  if (command) {
+    return { kind: 'retryInCluster', freight, values: { command } };
+  }
+  if (facts.isDeployedElsewhere && REPAIRS.includes(kind)) {
+    return { kind: 'changeAtSource', freight: [] };
+  }
   if (kind === 'retry' && dryRun?.whyNotRetryable(promotionId!)) {
     return undefined;
   }
@@ -75,6 +86,13 @@ export function evaluateAction(
   return mayBeStuck(facts) && dryRun?.wouldQueue(freight, isRollback)
     ? endRunning(facts)
     : { ...action, values: { obstacle: describeObstacle(decision, facts) } };
+}
+
+function findRetryCommand(ids: string[], { targets }: StageFacts) {
+  return targets
+    .flatMap(({ state }) => (state ? allReports(state) : []))
+    .find(it => ids.includes(it.freight ?? '') && it.diagnosis?.retryCommand)
+    ?.diagnosis?.retryCommand;
 }
 
 /** Only a rollback may replace a newer version that is on its way. */

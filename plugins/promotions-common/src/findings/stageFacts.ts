@@ -47,6 +47,8 @@ import { approvalFacts, BlockedApproval } from './approvalFacts';
 export interface StageFacts extends StageRecords {
   isFinal?: boolean;
   controlFlow: boolean;
+  /** Whether it has no steps, and its versions arrive without promotions. */
+  isDeployedElsewhere?: boolean;
   requests: Stage['freight'];
   overwritten: string[];
   desired: DesiredState[];
@@ -148,6 +150,11 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
     ...records,
     isFinal,
     controlFlow: isControlFlow(stage),
+    isDeployedElsewhere:
+      stage.promotion.steps.length === 0 &&
+      stage.targets.length > 0 &&
+      current.length > 0 &&
+      current.every(it => !it.promotionId),
     requests: stage.freight,
     overwritten: overwrittenFreight(stage, current, id =>
       source.freight.find(item => item.id === id),

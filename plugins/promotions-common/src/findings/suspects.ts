@@ -247,7 +247,10 @@ function suspectOthers({ failing }: Inquiry): Suspect | undefined {
   const isOther =
     isShared(failing) ||
     (certain.length > 0 &&
-      certain.every(({ condition }) => condition?.reason === OTHER_CHANGE));
+      certain.every(
+        ({ condition, report }) =>
+          condition?.reason === OTHER_CHANGE || report?.diagnosis?.afterChange,
+      ));
   return isOther
     ? {
         kind: 'workload',

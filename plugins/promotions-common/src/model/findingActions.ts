@@ -32,6 +32,10 @@ export const ACTIONS = {
     'Read the log and fix the problem. Then rerun the promotion tasks of {{stage}}.',
   promoteAgain:
     'Read the log and fix the problem. Then promote {{freight}} to {{stage}} again{{obstacle}}.',
+  retryInCluster:
+    'Fix the problem. Then run `{{command}}`, because promoting again starts no new attempt.',
+  changeAtSource:
+    'Promotions does not deploy {{stage}}. Publish a fixed version, or pin an earlier one where the deployment tool reads it.',
   retry:
     'Read the log and fix the problem. Then retry the promotion of {{freight}} to {{stage}}{{obstacle}}.',
   promote: 'Promote {{freight}} to {{stage}}{{obstacle}}.',

@@ -55,6 +55,12 @@ export const targetReportFields = {
       restored: flag.describe(
         'The deployment tool has restored what ran before a failure.',
       ),
+      afterChange: flag.describe(
+        'The running version failed after a change that no promotion made.',
+      ),
+      retryCommand: text.describe(
+        'The command that makes the deployment tool try again, if promoting again does not.',
+      ),
       announcesChanges: flag.describe(
         'The deployment tool reports each change as `Started` before its success.',
       ),

@@ -9,6 +9,12 @@ export interface FluxCause {
   message: string;
 }
 
+interface FluxObjectName {
+  kind: 'Kustomization' | 'HelmRelease';
+  namespace?: string;
+  name: string;
+}
+
 export const UNREADY_WORKLOADS = 'Its workloads are deployed, but not ready.';
 
 export const HELM_CHECKS_ONCE =
@@ -29,6 +35,23 @@ const UNREADY = [
 /** A wait that ends during a request names no resource. */
 const FAILED_WAIT = /status: '|not ready|context deadline|timed out waiting/;
 const FAILED_HOOK = /(pre|post)-(install|upgrade)/;
+
+const OBJECT_NAME = /^[a-z\d][a-z\d.-]*$/;
+
+/** Returns a command of the Flux CLI, unless a name could not be pasted into a shell. */
+export function fluxCommand(
+  verb: 'reset' | 'resume',
+  { kind, namespace = 'default', name }: FluxObjectName,
+): string | undefined {
+  const object = `${kind.toLowerCase()} ${name} -n ${namespace}`;
+  const command =
+    verb === 'reset'
+      ? `flux reconcile ${object} --reset`
+      : `flux resume ${object}`;
+  return [namespace, name].every(it => OBJECT_NAME.test(it))
+    ? command
+    : undefined;
+}
 
 export function readFluxCause({
   reason,

@@ -1,5 +1,5 @@
 import { toMillis } from '../../lib/time/instant';
-import { Condition, HealthFailure, Landing } from '../../model';
+import { Condition, HealthFailure, Landing, TargetState } from '../../model';
 import { targetHealth } from '../../model/targetHealth';
 import { StageRecords } from './stageRecords';
 
@@ -16,6 +16,8 @@ export interface PresentFailure extends HealthFailure {
   condition?: Condition;
   /** Whether the workload may belong to another component. */
   isShared?: boolean;
+  /** The target's report, if no condition shows the failure. */
+  report?: TargetState;
 }
 
 /** Lists what fails in a stage now, by resource if the source names any. */
@@ -50,6 +52,7 @@ export function listHealthFailures({
           since: state.unhealthySince,
           isFalse: true,
           isShared: state.diagnosis?.shared,
+          report: state,
         }
       : [],
   );

@@ -2,6 +2,7 @@ import { hasPassed, mayStillRun } from '../../execution/lifecycle';
 import {
   findAlertDelay,
   findRollout,
+  listHealthFailures,
   listOpenReleases,
   Release,
 } from '../../execution/releases';
@@ -12,6 +13,7 @@ import { conditionAt, EXPIRED } from '../../model/conditionAt';
 import { expectedWaitOf } from '../../model/expectedWait';
 import { TargetHealth, targetHealth } from '../../model/targetHealth';
 import { stallOf } from '../../model/problem';
+import { commitOf } from '../../versions';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
 
@@ -49,7 +51,7 @@ export const checkHealth: Check = (facts, now) => {
   );
   return [
     ...(affected && !isShown ? [unhealthyRelease(affected)] : []),
-    ...merged(all),
+    ...merged([...all, ...(affected ? [] : reportedLosses(facts))]),
     ...unreported(facts),
   ];
 };
@@ -80,6 +82,39 @@ export function whyUnchecked({
     ),
   ].find(it => it.diagnosis?.unchecked && !isChecked(it.target))?.diagnosis
     ?.unchecked;
+}
+
+/** Reports the targets without a health condition whose version has failed after its deployment. */
+function reportedLosses(facts: StageFacts): Draft[] {
+  const isDeployed = (id?: string) =>
+    facts.runs.every(it => it.freight !== id || hasPassed(it.deploy));
+  return listHealthFailures(facts).flatMap(({ report, since }) => {
+    if (!report?.freight || report.running !== report.freight) {
+      return [];
+    }
+    const { target, message = 'It is not ready', diagnosis } = report;
+    const revision = commitOf(report.revision)?.slice(0, 8) ?? report.revision;
+    const text = diagnosis?.afterChange
+      ? `${sentence(
+          message,
+        )} This began when a change was applied that no promotion made. The target is at ${revision}.`
+      : message;
+    return isDeployed(report.freight)
+      ? draft('unhealthy', {
+          freight: currentIds(facts),
+          since,
+          cause: { message: withTarget(facts, target, text) },
+        })
+      : [];
+  });
+}
+
+function withTarget(
+  facts: StageFacts,
+  target: string | undefined,
+  text: string,
+) {
+  return target && facts.targets.length > 1 ? `${target}: ${text}` : text;
 }
 
 /** Joins the findings of one kind. The first to need a person describes them. */
@@ -219,11 +254,10 @@ function unhealthyRelease(release: Release): Draft {
 }
 
 function causeOf(facts: StageFacts, condition: Condition): Draft['cause'] {
-  const { targets } = facts;
   const { type, status, target, message, reason, diagnosis } = condition;
   const system = diagnosis?.outage;
   const text = message ?? reason ?? `${type} is ${status}`;
-  const named = target && targets.length > 1 ? `${target}: ${text}` : text;
+  const named = withTarget(facts, target, text);
   const isNew = status !== 'False' && !condition.healthyUntil;
   return {
     // The finding of the outage has its message.

@@ -67,6 +67,17 @@ describe('the versions that fields hold', () => {
     });
   });
 
+  it('are not named by an annotation beside the field that deploys them', () => {
+    const annotation = {
+      ...field('1.1.0', 'app'),
+      key: ['metadata', 'annotations', 'version'],
+    };
+    expect(held([field('7.1', 'app'), annotation])).toEqual({
+      freight: ['two'],
+    });
+    expect(held([annotation])).toEqual({ freight: [], value: '1.1.0' });
+  });
+
   it.each(['1.2.0-hotfix', '11.2.0', `1.2.0@sha256:${'b'.repeat(64)}`])(
     'are not named by %s',
     value => {

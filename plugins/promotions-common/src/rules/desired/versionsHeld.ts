@@ -46,7 +46,7 @@ export function versionsHeld(
   reading: FieldReading,
 ): HeldVersions {
   const { written } = reading;
-  const fields = withJoinedDigests(reading.fields);
+  const fields = withoutLabels(withJoinedDigests(reading.fields));
   // A file that belongs to a version names none once it has changed.
   const values = fields.filter(it => !isFileHash(it) || it.origin);
   requireFreight(snapshot, { freight: written });
@@ -70,6 +70,19 @@ export function versionsHeld(
   );
   const value = describeValues(unmatched);
   return { freight: held.map(({ id }) => id), ...(value && { value }) };
+}
+
+/** An annotation or a label only repeats the version that another field deploys. */
+function withoutLabels(fields: VersionField[]): VersionField[] {
+  const isLabel = ({ key = [] }: VersionField) =>
+    ['annotations', 'labels'].includes(`${key.at(-2)}`);
+  return fields.filter(
+    field =>
+      !isLabel(field) ||
+      !fields.some(
+        it => !isLabel(it) && !isFileHash(it) && it.origin === field.origin,
+      ),
+  );
 }
 
 /**

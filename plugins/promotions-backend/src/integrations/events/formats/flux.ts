@@ -2,6 +2,7 @@ import { DeploymentEvent } from '@promotions/backstage-plugin-promotions-common'
 import {
   describeFluxCause,
   fluxAliases,
+  fluxCommand,
   FluxMeaning,
   fluxMeaning,
   HELM_CHECKS_ONCE,
@@ -101,6 +102,10 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
       !namesOwnResource(listUnready(cause), [place.entityRef ?? '']),
     announcesChanges: event.message.startsWith('Reconciliation finished'),
     restored: reason === 'RollbackSucceeded',
+    retryCommand:
+      phase === 'Failed' &&
+      involvedObject.kind === 'HelmRelease' &&
+      fluxCommand('reset', { ...involvedObject, kind: 'HelmRelease' }),
     unchecked: phase === 'Succeeded' && describeUnchecked(event),
     chartOnly:
       involvedObject.kind === 'HelmRelease' && key === 'revision' && CHART_ONLY,
