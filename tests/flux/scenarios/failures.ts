@@ -118,6 +118,7 @@ export const failureScenarios: Scenario[] = [
       const { needs } = await shop.waitForFinding(/^unhealthy: .*web/);
       expect(needs).toBe('owners');
       site.setUnready();
+      await site.expectState({ git: '1.1.0', pods: ['1.1.0'] });
       await shop.expectVerified('1.1.0');
     },
   },

@@ -235,6 +235,8 @@ function isOutdated(known: TargetReport, report: TargetReport): boolean {
       (known.phase !== 'Started' || report.phase === 'Started')) ||
     (known.at === report.at &&
       report.phase === 'Started' &&
+      // A success that changed nothing can precede the real start within a second.
+      !(known.phase === 'Started' && known.diagnosis?.announcesChanges) &&
       known.revision === report.revision &&
       // A revision that was unresolved may be resolved now.
       known.freight === report.freight &&
