@@ -9,8 +9,8 @@ export interface WatchHandle extends WatchedCondition {
    * of the watch
    */
   onRead?(isLive: boolean): void;
-  /** Whether no release waits for a commit that leaves the cluster as it is. */
-  isSettled?(): boolean;
+  /** Whether a commit that leaves the cluster as it is cannot change the version. */
+  ignoresCommits?(): boolean;
 }
 
 /** The part of a step context that lets a watch end the step's wait. */

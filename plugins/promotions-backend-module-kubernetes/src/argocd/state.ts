@@ -62,7 +62,7 @@ export const WATCHED_APPLICATIONS: WatchedKind<ApplicationState> = {
   kind: APPLICATIONS,
   stateOf: applicationState,
   // Every sync also changes the time at which the workloads were applied.
-  ignoresCommits: true,
+  listsImages: true,
 };
 
 export function applicationState(application: Application): ApplicationState {

@@ -7,8 +7,8 @@ import { matchesLabels } from './labelSelector';
 export interface WatchedKind<T> {
   kind: Kind;
   stateOf(object: KubeObject): T;
-  /** Whether a state that differs only in its commits has the same workloads. */
-  ignoresCommits?: boolean;
+  /** Whether the state names the running images, so that it changes with them. */
+  listsImages?: boolean;
 }
 
 export interface ObjectName {
@@ -33,7 +33,7 @@ type Selection = { namespace: string; selector: string };
 
 /** A step that waits for an object to change after a version. */
 interface Waiter {
-  after?: string;
+  readVersion?: string;
   wake(): Promise<void>;
 }
 
@@ -80,7 +80,7 @@ export class ObjectIndex<T> {
   ): void {
     const key = keyOf(metadata);
     const waiters = this.#waiters.get(key) ?? new Map<string, Waiter>();
-    waiters.set(id, { after: metadata.resourceVersion, wake });
+    waiters.set(id, { readVersion: metadata.resourceVersion, wake });
     this.#waiters.set(key, waiters);
     const entry = this.#entries.get(key);
     if (entry) {
@@ -182,7 +182,7 @@ export class ObjectIndex<T> {
       return all;
     }
     const isSame =
-      this.watched.ignoresCommits && all.every(it => it.isSettled?.())
+      this.watched.listsImages && all.every(it => it.ignoresCommits?.())
         ? exceptCommits(before.state) === exceptCommits(after.state)
         : isDeepStrictEqual(before.state, after.state);
     return isSame ? [] : all;
@@ -190,11 +190,11 @@ export class ObjectIndex<T> {
 
   #wake(key: string, entry: Entry<T> | undefined) {
     const waiters = this.#waiters.get(key);
-    for (const [id, { after, wake }] of waiters ?? []) {
+    for (const [id, { readVersion, wake }] of waiters ?? []) {
       // The step may have read a later version than the watch has delivered.
       const isSeen =
-        entry?.resourceVersion === after ||
-        Number(entry?.resourceVersion) < Number(after);
+        entry?.resourceVersion === readVersion ||
+        Number(entry?.resourceVersion) < Number(readVersion);
       if (!isSeen) {
         waiters?.delete(id);
         void wake();
@@ -228,8 +228,9 @@ function isSelected(
   );
 }
 
+/** Keeps a hash that is part of an image's tag. */
 function exceptCommits(state: unknown): string {
-  return JSON.stringify(state).replace(/\b[0-9a-f]{40}\b/g, '');
+  return JSON.stringify(state).replace(/(?<![\w:.-])[0-9a-f]{40}\b/g, '');
 }
 
 function keyOf({ namespace, name }: ObjectName): string {

@@ -31,7 +31,7 @@ async function connect() {
   const watch = new ObjectWatch({
     kind: { plural: 'applications' } as Kind,
     stateOf: object => (object as { status?: object }).status,
-    ignoresCommits: true,
+    listsImages: true,
     cluster: {
       pages: () => [
         {
@@ -51,7 +51,7 @@ async function connect() {
   const condition = (key: string, isSettled = false) => ({
     key,
     changed: async () => void notified.push(key),
-    isSettled: () => isSettled,
+    ignoresCommits: () => isSettled,
   });
   return {
     watch,
@@ -74,11 +74,29 @@ async function connect() {
 it('answers from its first list, without a request per object', async () => {
   const { read, request } = await connect();
 
-  expect(await Promise.all([...NAMES, 'absent'].map(it => read(it)))).toEqual([
-    ...NAMES.map(name => application(name, 1).status),
-    undefined,
-  ]);
+  expect(await Promise.all(NAMES.map(it => read(it)))).toEqual(
+    NAMES.map(name => application(name, 1).status),
+  );
   expect(request).not.toHaveBeenCalled();
+});
+
+it('asks the cluster before it calls an object absent', async () => {
+  const { read, request } = await connect();
+  request.mockResolvedValue({ health: 'Progressing' });
+
+  expect(await read('new')).toEqual({ health: 'Progressing' });
+});
+
+it('reports an image whose tag is another commit', async () => {
+  const { read, send, notified } = await connect();
+  await send('MODIFIED', application('web', 2));
+  await read('web', true);
+
+  await send('MODIFIED', application('web', 3, { image: `web:${FIRST}` }));
+  notified.length = 0;
+  await send('MODIFIED', application('web', 4, { image: `web:${SECOND}` }));
+
+  expect(notified).toEqual(['web']);
 });
 
 it('reports a new commit only to conditions that are not settled', async () => {

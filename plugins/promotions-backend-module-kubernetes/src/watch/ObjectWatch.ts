@@ -76,8 +76,8 @@ export class ObjectWatch<T> {
     this.index.subscribe(object, condition);
     condition.onRead?.(this.isLive);
     const entry = this.index.find(object);
-    if (this.isLive && !condition.fresh && (!entry || entry.state)) {
-      return entry?.state;
+    if (this.isLive && !condition.fresh && entry?.state) {
+      return entry.state;
     }
     const state = await get();
     // A later event replaces the entry, so this cannot overwrite it.
@@ -182,7 +182,7 @@ export class ObjectWatch<T> {
     if (signal.aborted || (status === 410 && this.#failures === 0)) {
       return;
     }
-    if (this.#failures === 0) {
+    if (this.#failures === 0 || this.isLive) {
       const level = status === 403 && hasFallback ? 'debug' : 'warn';
       logger[level](`Cannot watch ${kind.plural} in ${scope}. ${error}`);
     }

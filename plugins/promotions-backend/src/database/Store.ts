@@ -60,6 +60,7 @@ import {
   readDecisionRows,
   readSnapshot,
 } from './snapshots/snapshot';
+import { readWatchRevisions } from './conditions/watchRevision';
 import { readWatched } from './snapshots/watchedSnapshot';
 import { SnapshotCache } from './snapshots/SnapshotCache';
 import { listStageNames } from './pipelines/stageNames';
@@ -169,6 +170,7 @@ export class Store {
   nextWakeAt = this.single(pipelines.nextWakeAt);
   wakePipelines = this.writeWithRetry(wakePipelines);
   wakeReleasesInProgress = this.writeWithRetry(wakeReleasesInProgress);
+  readWatchRevisions = this.single(readWatchRevisions);
   readWatched = this.single(readWatched);
   listFreightWithoutPlans = this.single(listFreightWithoutPlans);
   listPipelinesWithUnboundTasks = this.single(listPipelinesWithUnboundTasks);

@@ -1,3 +1,5 @@
+import { Knex } from 'knex';
+import { keyIn } from '../sql/dialect';
 import { PipelineChanges } from '../types';
 
 /**
@@ -6,6 +8,16 @@ import { PipelineChanges } from '../types';
  * pipeline's revision, it does not change when a condition is written.
  */
 export const WATCH_REVISION = 'declared + versions_revision';
+
+export async function readWatchRevisions(
+  tx: Knex,
+  ids: string[],
+): Promise<Array<{ id: string; watchRevision: number }>> {
+  const rows = await tx('pipelines')
+    .where(keyIn(tx, 'id', ids))
+    .select('id', tx.raw(`${WATCH_REVISION} as revision`));
+  return rows.map(row => ({ id: row.id, watchRevision: Number(row.revision) }));
+}
 
 /**
  * The stages whose current versions, target states or versions in git change,

@@ -67,8 +67,10 @@ export async function entitiesOfDocuments(
 
 /** Returns a value that changes whenever a pipeline is added, or gets another document. */
 export async function readDocumentsRevision(tx: Knex): Promise<string> {
-  const [{ count, sum }] = await tx('pipelines')
-    .whereNull('archived_at')
-    .select(tx.raw('count(*) as count, sum(declared) as sum'));
-  return `${count} ${sum}`;
+  const [totals] = await tx('pipelines').select(
+    tx.raw(
+      'count(*) as stored, count(archived_at) as archived, sum(declared) as declared',
+    ),
+  );
+  return JSON.stringify(totals);
 }

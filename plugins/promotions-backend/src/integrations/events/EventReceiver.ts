@@ -129,13 +129,9 @@ export class EventReceiver {
    * Processes an event that was polled from a sender's controller. The same
    * rules apply, except that the timestamp is our own and is not checked.
    */
-  async observe(
-    sender: EventSender,
-    event: SentEvent,
-    candidates?: ReadEvent<SentEvent>['candidates'],
-  ): Promise<EventOutcome> {
+  async observe(sender: EventSender, event: SentEvent): Promise<EventOutcome> {
     return this.#audited(sender, { event }, () =>
-      this.#accept(sender, { event, candidates }),
+      this.#accept(sender, { event }),
     );
   }
 

@@ -121,6 +121,11 @@ export class ObservedDeployments {
     return { ...result, outcome: { report } };
   }
 
+  /** Call it if the reports of a probe may not have been stored. */
+  forgetSent({ pipelineId, stage, reportsFor: target }: Probe): void {
+    this.#sent.delete(JSON.stringify({ pipelineId, stage, target }));
+  }
+
   /**
    * Without a target to report for, only the status can show that the healthy
    * workload runs another version.

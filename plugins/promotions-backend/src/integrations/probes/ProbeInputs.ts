@@ -30,6 +30,8 @@ export interface ProbeInput {
   /** ID of the version that the result is about. */
   version: string | undefined;
   versions: StageVersions;
+  /** Whether any stage has work, which may wait for an observation of this one. */
+  hasWork: boolean;
   /** The revision that this input was read at. */
   watchRevision: number;
 }
@@ -46,6 +48,7 @@ interface CachedStage {
 interface CachedPipeline {
   watchRevision: number;
   declared: number;
+  hasWork: boolean;
   pipeline: PipelineIdentity;
   entity: string;
   /** A {@link CachedStage} for each stage that has watches. */
@@ -130,6 +133,7 @@ export class ProbeInputs {
       isTemplate,
       watchRevision: cached.watchRevision,
       versions,
+      hasWork: cached.hasWork,
       version: conditionVersion({ ...versions, conditions }, stage, {
         watch,
         byStep,
@@ -182,6 +186,7 @@ function toCached(snapshot: WatchedSnapshot): CachedPipeline {
   return {
     watchRevision,
     declared: snapshot.declared,
+    hasWork: snapshot.promotingTo.length > 0 || snapshot.runs.length > 0,
     pipeline: { id, name: pipeline.name, entityRef },
     entity: JSON.stringify(snapshot.entity),
     stages: new Map(

@@ -62,7 +62,7 @@ export interface ProbeContext extends QueryContext, WriteContext {
 }
 
 /** What a probe found. */
-export interface ProbeOutcome {
+export interface ProbeSummary {
   hasResponded: boolean;
   /** Set if the probe found nothing but this stored, true condition. */
   unchanged?: Condition;
@@ -88,7 +88,7 @@ export async function probeOnce(
   probe: Probe,
   input: ProbeInput,
   watched?: WatchedCondition,
-): Promise<ProbeOutcome> {
+): Promise<ProbeSummary> {
   const { pipelineId, stage, watch } = probe;
   const { version, watchRevision } = input;
   const query = (fresh: boolean) =>

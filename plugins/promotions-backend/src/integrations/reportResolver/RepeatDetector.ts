@@ -81,9 +81,11 @@ export class RepeatDetector {
     if (!state || seen.phase === 'Failed' || !stored.every(isFinal)) {
       return false;
     }
-    const running = versions.freight.filter(({ id }) =>
-      stored.some(({ freight }) => freight === id),
-    );
+    // A release may be the first to use a source that has no stored report.
+    if (versions.isReleasing && (seen.sources?.length ?? 0) > 1) {
+      return false;
+    }
+    const running = listRunning(versions, stored);
     const imageMatch = seen.images
       ? matchImagesExactly(versions, state.stage, seen, running)
       : seen.imageMatch;
@@ -98,7 +100,7 @@ export class RepeatDetector {
       return false;
     }
     const isProven =
-      imageMatch === 'confirmed' && hasOnlyImages(running, stored);
+      imageMatch === 'confirmed' && hasOnlyImages(versions, stored);
     const names = (
       seen.sources ?? seen.revisions.map(revision => ({ revision }))
     ).map(({ revision }) => listNames(revision, seen.aliases));
@@ -181,7 +183,30 @@ function isFinal({ phase, freight, value, expected }: TargetReport): boolean {
   );
 }
 
-function hasOnlyImages(running: Freight[], stored: TargetReport[]): boolean {
+/** Whether no commit can matter to the stage while its images stay the same. */
+export function isProvenByImages(versions: StageVersions): boolean {
+  return (
+    !versions.isReleasing &&
+    versions.targets.every(
+      state =>
+        state.imageMatch === 'confirmed' &&
+        hasOnlyImages(versions, allReports(state)),
+    )
+  );
+}
+
+function listRunning(
+  { freight }: StageVersions,
+  stored: TargetReport[],
+): Freight[] {
+  return freight.filter(({ id }) => stored.some(it => it.freight === id));
+}
+
+function hasOnlyImages(
+  versions: StageVersions,
+  stored: TargetReport[],
+): boolean {
+  const running = listRunning(versions, stored);
   return (
     stored.every(({ freight }) => running.some(({ id }) => id === freight)) &&
     running.every(it => it.artifacts.every(({ kind }) => kind === 'image'))

@@ -84,11 +84,17 @@ async function toRepeat(
       { versions, target, outbound },
       candidates ?? { phase, revisions: [revision], imageMatch },
     ));
+  // Of several sources, the event may name another than the stored one.
+  const revisionOf = (stored: string) =>
+    (candidates?.sources?.length ?? 0) > 1 ? stored : revision;
   return isRepeat
     ? {
         report,
         revision: snapshot.revision,
-        state: repeatedState(state, event),
+        state: repeatedState(state, {
+          ...event,
+          revision: revisionOf(state.revision),
+        }),
       }
     : undefined;
 }

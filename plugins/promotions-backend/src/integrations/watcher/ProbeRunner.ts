@@ -10,6 +10,7 @@ import {
   ProbeContext,
   probeOnce,
 } from '../probes/probes';
+import { isProvenByImages } from '../reportResolver/RepeatDetector';
 
 /** Added to the request timeout, for the reads before and the writes after it. */
 export const LEASE_MARGIN_MS = 15_000;
@@ -21,13 +22,15 @@ const MAX_LEASED_INTERVAL_MS = 60_000;
 /** Sources end the watches that have not been read for an hour. */
 const MAX_RENEWAL_MS = 10 * 60_000;
 
+const REVISION_CHECK_MS = 30_000;
+
 type Next = { nextInMs: number } | undefined;
 
 /** A true condition whose source will report its next change. */
 interface Settled {
   condition: Condition;
   watchRevision: number;
-  isReleasing: boolean;
+  ignoresCommits: boolean;
   /** When to extend the stored condition, on the `performance.now()` clock. */
   renewAt: number;
 }
@@ -45,7 +48,7 @@ export class ProbeRunner {
     private readonly context: ProbeContext,
     private readonly parts: {
       inputs: ProbeInputs;
-      coordinator: PollCoordinator;
+      coordinator: Pick<PollCoordinator, 'poll'>;
       /** Runs the probe on this replica. */
       kick(key: string): void;
       /** Runs all probes of the stage, on any replica. */
@@ -62,6 +65,27 @@ export class ProbeRunner {
     this.#settled.delete(pipelineId);
   }
 
+  /** Probes the settled stages of the pipelines that have changed, also on another replica. */
+  async checkRevisions(): Promise<Next> {
+    const { access, logger } = this.context;
+    try {
+      const ids = [...this.#settled.keys()];
+      const revisions =
+        ids.length > 0 ? await access.store.readWatchRevisions(ids) : [];
+      const outdated = revisions.flatMap(({ id, watchRevision }) =>
+        [...(this.#settled.get(id) ?? [])]
+          .filter(([, probes]) =>
+            [...probes.values()].some(it => it.watchRevision !== watchRevision),
+          )
+          .map(([stage]) => this.parts.probeStage(id, stage)),
+      );
+      await Promise.all(outdated);
+    } catch (error) {
+      logger.warn('Failed to check the watched pipelines', error as Error);
+    }
+    return { nextInMs: REVISION_CHECK_MS };
+  }
+
   async run(key: string, probe: Probe): Promise<Next> {
     const settled = this.#find(key, probe);
     if (!settled) {
@@ -71,7 +95,11 @@ export class ProbeRunner {
     if (!isSame) {
       await this.parts.probeStage(probe.pipelineId, probe.stage);
     }
-    return { nextInMs: Math.max(0, settled.renewAt - performance.now()) };
+    const untilRenewal = Math.max(0, settled.renewAt - performance.now());
+    // The source may repeat a request to the controller in its next probe.
+    return isSame === 'provisional'
+      ? { nextInMs: Math.min(untilRenewal, nextProbeIn(probe.watch, 0)) }
+      : { nextInMs: untilRenewal };
   }
 
   #find(key: string, probe: Probe): Settled | undefined {
@@ -88,7 +116,7 @@ export class ProbeRunner {
           ? this.parts.kick(key)
           : this.parts.probeStage(probe.pipelineId, probe.stage),
       onRead: live => (isLive = live && isLive !== false),
-      isSettled: () => this.#find(key, probe)?.isReleasing === false,
+      ignoresCommits: () => this.#find(key, probe)?.ignoresCommits === true,
     };
     return { handle, isLive: () => isLive === true };
   }
@@ -106,7 +134,7 @@ export class ProbeRunner {
       return false;
     }
     if (condition === 'provisional') {
-      return !isDue;
+      return !isDue && condition;
     }
     if (!haveSameContent(condition, settled.condition)) {
       return false;
@@ -139,6 +167,7 @@ export class ProbeRunner {
           failures = 0;
         }
       } catch (error) {
+        this.context.deployments?.observed.forgetSent(probe);
         this.context.logger.warn(
           `Failed to probe ${watch.type} of stage ${stage}`,
           error as Error,
@@ -166,7 +195,7 @@ export class ProbeRunner {
       ofStage.set(key, {
         condition: unchanged,
         watchRevision: input.watchRevision,
-        isReleasing: input.versions.isReleasing,
+        ignoresCommits: isProvenByImages(input.versions),
         renewAt: performance.now() + findRenewalDelay(probe, input),
       });
     }
@@ -176,7 +205,7 @@ export class ProbeRunner {
 
 /** A condition in the document is observed at its declared interval. */
 function findRenewalDelay({ watch, askedBy }: Probe, input: ProbeInput) {
-  return askedBy === 'step' && !input.versions.isReleasing
+  return askedBy === 'step' && !input.hasWork
     ? Math.min(watch.ttl / 3, MAX_RENEWAL_MS)
     : nextProbeIn(watch, 0);
 }

@@ -23,6 +23,7 @@ import { RequestLimiter } from './RequestLimiter';
 const MIN_REFRESH_AGE_MS = 5_000;
 /** A poll that comes after this share of its interval was merely due. */
 const ROUTINE_SHARE = 0.9;
+const REVISIONS_KEY = 'revisions/';
 const REGISTRY_SOURCES = ['image', 'chart'];
 const MAX_ORIGINS = 50_000;
 
@@ -95,6 +96,9 @@ export class Watcher {
   ) {
     const keys = new Set<string>();
     this.#runner.forget(pipelineId);
+    if (!this.#scheduler.has(REVISIONS_KEY)) {
+      this.#scheduler.set(REVISIONS_KEY, () => this.#runner.checkRevisions());
+    }
     const watches = stageWatches(pipeline, checks);
     for (const stageWatch of withReporters(
       pipeline,

@@ -1,0 +1,116 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
+import {
+  ConditionReport,
+  ConditionSource,
+  Outbound,
+} from '@promotions/backstage-plugin-promotions-node';
+import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import { describeSqlite, TestDatabases } from '@promotions/testkit/databases';
+import { createTestEngine, noSecrets } from '@promotions/testkit/engine';
+import {
+  pipeline,
+  stage,
+  target,
+  writeChanges,
+} from '@promotions/testkit/fixtures';
+import { z } from 'zod';
+import { ProbeInputs } from '../probes/ProbeInputs';
+import { Probe, ProbeContext } from '../probes/probes';
+import { ProbeRunner } from './ProbeRunner';
+
+const watch: ConditionWatch = {
+  type: 'Healthy',
+  uses: 'watched',
+  config: {},
+  every: 600_000,
+  timeout: 60_000,
+  ttl: 3_600_000,
+};
+
+/** A probe that has seen the same result twice. Its lease is always granted. */
+async function probeTwice(databases: TestDatabases, { isLive = true } = {}) {
+  const { id, store, access } = await createTestEngine(databases, {
+    pipeline: pipeline({ stages: [{ ...stage('dev'), conditions: [watch] }] }),
+  });
+  const cluster: { report: ConditionReport } = { report: { status: 'True' } };
+  const source: ConditionSource = {
+    uses: 'watched',
+    description: 'Returns the report that the test has set.',
+    schema: z.unknown(),
+    async probe(context) {
+      (context.watch as WatchHandle).onRead?.(isLive);
+      return cluster.report;
+    },
+  };
+  const inputs = new ProbeInputs(store);
+  const context: ProbeContext = {
+    access,
+    logger: mockServices.logger.mock(),
+    outboundFor: () => ({} as Outbound),
+    secretsFor: noSecrets,
+    source: () => source,
+    withConcurrencyLimit: work => work(),
+    extend: async found => (await store.extendConditions([found]))[0],
+    forgetInput: () => inputs.forget(id),
+  };
+  const poll = jest.fn(async (_poll, work) => {
+    const [{ watchRevision }] = await store.readWatchRevisions([id]);
+    return work({ failures: 0, watchRevision });
+  });
+  const probeStage = jest.fn();
+  const runner = new ProbeRunner(context, {
+    inputs,
+    coordinator: { poll },
+    kick: () => {},
+    probeStage,
+  });
+  const probe: Probe = {
+    pipelineId: id,
+    stage: 'dev',
+    watch,
+    askedBy: 'probe',
+  };
+  const run = () => runner.run('key', probe);
+  await run();
+  await run();
+  poll.mockClear();
+  return { id, store, cluster, runner, run, poll, probeStage };
+}
+
+describeSqlite('a probe whose result has not changed', databases => {
+  it('needs neither a lease nor a write while its watch is live', async () => {
+    const { store, run, poll, probeStage } = await probeTwice(databases);
+    const extend = jest.spyOn(store, 'extendConditions');
+
+    await run();
+
+    [poll, extend, probeStage].forEach(it => expect(it).not.toHaveBeenCalled());
+  });
+
+  it('keeps its lease without a live watch', async () => {
+    const { run, poll } = await probeTwice(databases, { isLive: false });
+    await run();
+    expect(poll).toHaveBeenCalledTimes(1);
+  });
+
+  it('has its stage probed when the result changes', async () => {
+    const { id, cluster, run, probeStage } = await probeTwice(databases);
+    cluster.report = { status: 'False' };
+    await run();
+    expect(probeStage).toHaveBeenCalledWith(id, 'dev');
+  });
+
+  it('has its stage probed after a write of another replica', async () => {
+    const { id, store, runner, probeStage } = await probeTwice(databases);
+    await runner.checkRevisions();
+    expect(probeStage).not.toHaveBeenCalled();
+
+    const { revision } = (await store.readSnapshot(id))!;
+    const changes = { targets: [target({ stage: 'dev' })] };
+    await writeChanges(store, id, revision, changes, new Date());
+    await runner.checkRevisions();
+
+    expect(probeStage).toHaveBeenCalledWith(id, 'dev');
+  });
+});
