@@ -96,7 +96,7 @@ async function countSituations(company: Company) {
   };
 }
 
-export type Situations = Awaited<ReturnType<typeof countSituations>>;
+type Situations = Awaited<ReturnType<typeof countSituations>>;
 
 const TITLES: Record<keyof Situations, string> = {
   start: 'A start without changes',

@@ -1,7 +1,9 @@
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
-import type { Situations } from '../../bench/counts';
+
+/** What `bench/counts.ts` prints: each count, by situation. */
+type Situations = Record<string, Record<string, number>>;
 
 const [SMALL, LARGE] = [5, 15];
 const TARGETS_PER_COMPONENT = 3;

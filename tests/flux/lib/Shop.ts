@@ -146,6 +146,9 @@ export class Shop {
     const { layout, charts, recipe } = this.site;
     if (layout.promotesCharts) {
       await charts.publish(recipe, version);
+      if (this.integration !== 'step') {
+        await this.site.flux.request(this.site.helmRepository);
+      }
       const discover = await this.portal.discovery.open(this.client, this.name);
       await discover(({ versions }) => versions.includes(version));
     } else {

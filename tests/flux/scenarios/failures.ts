@@ -1,6 +1,6 @@
 import { createDeployment } from '../lib/Manifest';
 import { Scenario } from '../lib/Scenario';
-import { waitFor } from '../lib/waitFor';
+import { expectFor, waitFor } from '../lib/waitFor';
 import { promoteCrashing } from './rollbacks';
 
 export const failureScenarios: Scenario[] = [
@@ -89,6 +89,7 @@ export const failureScenarios: Scenario[] = [
     cases: [
       ['values', 'condition'],
       ['values', 'events'],
+      ['chart', 'events'],
     ],
     async run(shop) {
       const { site } = shop;
@@ -137,6 +138,35 @@ export const failureScenarios: Scenario[] = [
         /^unhealthy: .*sidecar.*no promotion made/,
       );
       expect(actions[0].kind).toBe('investigate');
+    },
+  },
+  {
+    title: 'does not suspect an earlier fix after a futile rollback',
+    cases: [['overlay', 'step']],
+    async run(shop) {
+      const { site } = shop;
+      const commitSidecar = (tag: string) =>
+        site.commitNeighbor(
+          createDeployment('sidecar', `registry.test/sidecar:${tag}`),
+        );
+      await shop.release('1.0.1', '1.1.0');
+      site.setUnready('9.0.0');
+      await commitSidecar('8.0.0');
+      await waitFor(async () =>
+        expect(await site.flux.get(site.layout.deployer)).toHaveProperty(
+          'status.lastAppliedRevision',
+          `main@sha1:${site.remote.lastCommit}`,
+        ),
+      );
+      await commitSidecar('9.0.0');
+      const { cause } = await shop.waitForFinding(/deployed after this/);
+
+      await shop.rollBack();
+      await shop.waitForFinding(/still failing/);
+      await expectFor(20, async () => {
+        const { findings } = await shop.readBoard();
+        expect(findings[0].cause.commits).toEqual(cause.commits);
+      });
     },
   },
 ];

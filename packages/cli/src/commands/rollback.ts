@@ -38,7 +38,7 @@ export function run(
   io: Io,
 ): Promise<number> {
   return runSession(pipeline, options, io, async session => {
-    const { client, progress } = session;
+    const { client } = session;
     const board = await client.getBoard(pipeline);
     const stage = findStage(board, name);
     const names = version ? [version] : findWayBack(session, board, stage);

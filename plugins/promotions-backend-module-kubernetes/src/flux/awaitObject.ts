@@ -6,7 +6,7 @@ import {
   findSuspension,
 } from './blockers';
 import { Link } from './chain';
-import { listVersionFields, ReconcileContext } from './context';
+import { hasPushed, listVersionFields, ReconcileContext } from './context';
 import { hasExternalValues, isStalled } from './objects';
 import { isSetByOwner } from './owner';
 import { Progress } from './progress';
@@ -89,10 +89,6 @@ export async function awaitObject(
     await retry(link, context, progress);
   }
   return result;
-}
-
-function hasPushed({ left = [] }: ReconcileContext): boolean {
-  return left.some(({ unchanged }) => !unchanged);
 }
 
 function isInline(context: ReconcileContext): boolean {

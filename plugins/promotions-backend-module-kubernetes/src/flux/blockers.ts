@@ -9,7 +9,7 @@ import { describeMissing, IF_VERSION_CHANGED } from '../gitops/promoted';
 import { controllerText } from '../watch/objects';
 import { Link } from './chain';
 import { retriesForever } from './attempts';
-import { ReconcileContext } from './context';
+import { hasPushed, ReconcileContext } from './context';
 import {
   artifactOf,
   currentCondition,
@@ -42,6 +42,9 @@ type Rollout = NonNullable<Landing['rollout']>['state'];
 const HISTORY_POLL_MS = 10_000;
 /** A source that fails for longer needs a person, as after a token has expired. */
 const SOURCE_GRACE_MS = 60_000;
+
+const NO_NEW_ATTEMPT =
+  'Flux made no new attempt. Retry this promotion to reset its retries.';
 
 /**
  * Checks a source that has handled the step's request. Flux retries it until it
@@ -207,8 +210,13 @@ export async function findDeploymentBlocker(
       message: `${label} cannot apply its manifests: ${message}`,
     };
   }
+  const isRepeated =
+    isStalled(object) &&
+    context.left?.length &&
+    !hasPushed(context) &&
+    !context.promotion?.retryOf;
   return {
-    ...failure(label, message),
+    ...failure(label, isRepeated ? `${message} ${NO_NEW_ATTEMPT}` : message),
     rollout: restored ? 'undone' : 'failed',
   };
 }

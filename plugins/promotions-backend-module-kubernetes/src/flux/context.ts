@@ -32,3 +32,7 @@ export type ChainContext = PreflightContext<ReconcileContext['config']>;
 export function listVersionFields({ declaredPushes }: ChainContext) {
   return (declaredPushes?.() ?? []).flatMap(it => it.fields);
 }
+
+export function hasPushed({ left = [] }: ReconcileContext): boolean {
+  return left.some(({ unchanged }) => !unchanged);
+}

@@ -89,10 +89,11 @@ export function evaluateAction(
 }
 
 function findRetryCommand(ids: string[], { targets }: StageFacts) {
+  // The report of a restore can name the earlier version instead of the failed one.
   return targets
     .flatMap(({ state }) => (state ? allReports(state) : []))
-    .find(it => ids.includes(it.freight ?? '') && it.diagnosis?.retryCommand)
-    ?.diagnosis?.retryCommand;
+    .filter(it => ids.includes(it.freight ?? '') === (it.phase === 'Failed'))
+    .find(it => it.diagnosis?.retryCommand)?.diagnosis?.retryCommand;
 }
 
 /** Only a rollback may replace a newer version that is on its way. */

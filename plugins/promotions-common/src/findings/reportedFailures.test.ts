@@ -60,6 +60,16 @@ describe('a stage that only events describe', () => {
     ]);
   });
 
+  it('names it also if the report is about the restored version', () => {
+    const facts = failedDeployment({
+      phase: 'Succeeded',
+      freight: 'v1',
+      unhealthySince: undefined,
+      diagnosis: { restored: true, retryCommand: RESET },
+    });
+    expect(findings(facts)[0].actions.at(-1)?.kind).toBe('retryInCluster');
+  });
+
   it('advises no promotion if promotions deploy nothing', () => {
     const facts = { ...failedDeployment(), isDeployedElsewhere: true };
     expect(findings(facts)[0].actions).toMatchObject([

@@ -352,16 +352,15 @@ function findDoubt({
     : undefined;
 }
 
-/** Lists the commits that came with the version, or were suspected of the failure when it landed. */
+/** Lists the commits that were suspected of the failure when the version landed, or else came with it. */
 export function listEarlierCommits(
   release: Release | undefined,
   { type, since, condition }: PresentFailure,
 ): string[] {
   const { at = '', commits = {} } = release?.landing ?? {};
-  return [
-    ...((since <= at && own(commits, type)) || []),
-    ...(condition?.diagnosis?.earlierCommits ?? []),
-  ];
+  // A search from a later release also finds commits on which the stage was healthy.
+  const known = since <= at ? own(commits, type) : undefined;
+  return known ?? condition?.diagnosis?.earlierCommits ?? [];
 }
 
 function suspectEarlierCommit({
@@ -374,7 +373,9 @@ function suspectEarlierCommit({
   return unique.length > 0
     ? {
         kind: 'commit',
-        evidence: `Commit ${names}, which no promotion made, may be the cause.`,
+        evidence: `${
+          unique.length > 1 ? 'Commits' : 'Commit'
+        } ${names}, which no promotion made, may be the cause.`,
         commits: unique,
       }
     : undefined;

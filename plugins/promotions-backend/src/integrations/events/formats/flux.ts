@@ -103,7 +103,7 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
     announcesChanges: event.message.startsWith('Reconciliation finished'),
     restored: reason === 'RollbackSucceeded',
     retryCommand:
-      phase === 'Failed' &&
+      (phase === 'Failed' || reason === 'RollbackSucceeded') &&
       involvedObject.kind === 'HelmRelease' &&
       fluxCommand('reset', { ...involvedObject, kind: 'HelmRelease' }),
     unchecked: phase === 'Succeeded' && describeUnchecked(event),
