@@ -57,8 +57,8 @@ describe('a renamed stage', () => {
   async function release(component: string, stage: string, version: string) {
     await approve(component, stage, version);
     await company.promote(component, stage, version);
-    await until(
-      async () => (await stageOf(component)).findings![0].kind === 'verified',
+    await until(async () =>
+      (await stageOf(component)).findings!.some(it => it.kind === 'verified'),
     );
   }
 

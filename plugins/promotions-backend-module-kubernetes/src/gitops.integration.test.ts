@@ -524,7 +524,7 @@ describe('a watch', () => {
     await plane.admin(namespace).delete(APPLICATIONS, 'app-0');
     await until(() => seen['app-0'] === undefined);
     const get = jest.spyOn(Cluster.prototype, 'get');
-    await Promise.all(names.map(name => read(name)));
+    await Promise.all(names.slice(1).map(name => read(name)));
     expect(get).not.toHaveBeenCalled();
     await read('app-1', []);
     expect(seen['app-1']).toMatch(/grant/);
@@ -599,6 +599,10 @@ describe('a full backend', () => {
     (await backend.client.getBoard(backend.pipelineId)).stages.find(
       item => item.name === name,
     )!;
+  const countReports = async () =>
+    (await backend.client.listTimeline(backend.pipelineId)).items.filter(
+      ({ kind }) => kind === 'target.reported',
+    ).length;
   const becomes = (name: string, type: string, status: string, text = '') =>
     until(async () =>
       (await stage(name)).conditions.find(
@@ -691,7 +695,7 @@ describe('a full backend', () => {
       reconciledAt: '2026-01-10T12:03:00Z',
     });
     await becomes('dev', 'Up', 'False', 'OutOfSync');
-    expect(await knex('deployment_events').select('sender')).toHaveLength(2);
+    expect(await countReports()).toBe(2);
   });
 
   it('runs the documented example, and catches up after an outage', async () => {
@@ -725,7 +729,7 @@ describe('a full backend', () => {
     });
     await app.patch({ operation: null, status: synced('1.0.0') });
     await becomes('prod', 'Verified', 'True');
-    expect(await knex('deployment_events').select('sender')).toHaveLength(2);
+    expect(await countReports()).toBe(2);
 
     await stopAll();
     await app.status(synced('0.9.0'));

@@ -155,7 +155,7 @@ export const failureScenarios: Scenario[] = [
       await waitFor(async () =>
         expect(await site.flux.get(site.layout.deployer)).toHaveProperty(
           'status.lastAppliedRevision',
-          `main@sha1:${site.remote.lastCommit}`,
+          `main@sha1:${await site.remote.served('rev-parse', 'main')}`,
         ),
       );
       await commitSidecar('9.0.0');

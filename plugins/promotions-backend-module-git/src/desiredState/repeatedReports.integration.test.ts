@@ -33,6 +33,7 @@ const PIPELINES = [
 const application = {
   revisions: [] as string[],
   images: [] as string[],
+  reads: 0,
   freshReads: 0,
   changed: async () => {},
 };
@@ -51,6 +52,7 @@ const watchModule = createBackendModule({
             schema: z.object({}),
             reportsDeployments: true,
             async probe({ watch }) {
+              application.reads++;
               application.freshReads += Number(watch!.fresh ?? false);
               application.changed = () => watch!.changed();
               const { revisions, images } = application;
@@ -167,22 +169,22 @@ describe('reports of commits that do not change a target', () => {
     ]);
   });
 
-  it('need no snapshot and no second read if the target is watched', async () => {
+  it('need no snapshot, second read or write if the target is watched', async () => {
     const pipeline = running.pipeline('watched');
     const freight = await pipeline.release('2.0.0');
     await pipeline.promote('dev', freight);
-    const compare = async () => {
+    const compare = async (tag = '2.0.0') => {
       const revision = await unrelatedCommit();
       Object.assign(application, {
         revisions: [revision],
-        images: ['acme/shop:2.0.0'],
+        images: [`acme/shop:${tag}`],
       });
       await application.changed();
-      return revision;
     };
     const repeat = async () => {
-      const revision = await compare();
-      await until(() => knex('target_states').where({ revision }).first());
+      const { reads } = application;
+      await compare();
+      await until(() => application.reads > reads);
     };
     await repeat();
     await until(async () => (await pipeline.status(freight)).verifiedIn.dev);
@@ -190,6 +192,7 @@ describe('reports of commits that do not change a target', () => {
     await repeat();
 
     const COMMITS = 5;
+    const stored = await knex('target_states');
     let snapshots = 0;
     const count = ({ sql }: { sql: string }) => {
       snapshots += Number(sql.includes("'inFlight' as name"));
@@ -202,10 +205,10 @@ describe('reports of commits that do not change a target', () => {
     knex.off('query', count);
     expect(snapshots).toBeLessThan(COMMITS);
     expect(application.freshReads).toBe(0);
+    expect(await knex('target_states')).toEqual(stored);
 
-    // The same images, but a commit with another version.
     await remote.commit('Hotfix', { 'watched/dev.yaml': values('6.6.6') });
-    await compare();
+    await compare('6.6.6');
     await pipeline.stageWhen(
       'dev',
       ({ targets: [{ state }] }) => state?.drift && state.value === '6.6.6',

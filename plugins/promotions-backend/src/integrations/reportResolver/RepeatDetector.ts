@@ -19,7 +19,7 @@ import { StageReader } from '../../execution/desiredState/StageReader';
 import { resultWithin, withTimeout } from '../../lib/timeout';
 import { matchImagesExactly } from './runningImages';
 
-/** How long the reports of one commit wait for git, in total. */
+/** How long a report waits for git. */
 const MAX_WAIT_MS = 5_000;
 
 /** What is stored about the targets of one stage. */
@@ -65,8 +65,8 @@ export type SeenReport = SeenRevisions & Pick<TargetReport, 'imageMatch'>;
  * of a target. On a shared branch, each commit causes one for every target.
  */
 export class RepeatDetector {
-  /** By commit, so that a slow repository delays its targets only once. */
-  readonly #deadlines = new Cache<number>({ ttlMs: 60_000 });
+  /** The commits that git was too slow for, so that it delays their targets only once. */
+  readonly #slow = new Cache<true>({ ttlMs: 60_000 });
 
   constructor(
     private readonly reader: Pick<StageReader, 'files' | 'signal'>,
@@ -92,8 +92,6 @@ export class RepeatDetector {
     const hasSameImages =
       (imageMatch === state.imageMatch &&
         !(seen.images && imageMatch === 'mixed')) ||
-      // Another sender may list no images.
-      (imageMatch === 'confirmed' && state.imageMatch === undefined) ||
       (imageMatch === undefined &&
         (seen.phase === 'Started' || state.imageMatch !== 'unconfirmed'));
     if (!hasSameImages) {
@@ -153,7 +151,7 @@ export class RepeatDetector {
     commit: string,
   ): Promise<boolean> {
     const { files, signal: stopped } = this.reader;
-    if (!files) {
+    if (!files || this.#slow.get(commit)) {
       return false;
     }
     const compare = async (signal: AbortSignal) => {
@@ -163,13 +161,14 @@ export class RepeatDetector {
         .read([commit], pathsOf(fields));
       return haveSameValues(fields, read);
     };
-    const deadline = this.#deadlines.get(commit) ?? Date.now() + MAX_WAIT_MS;
-    this.#deadlines.set(commit, deadline);
     const isSame = await resultWithin(
-      Math.max(0, deadline - Date.now()),
+      MAX_WAIT_MS,
       // The resolution that follows reports the error.
       withTimeout(this.timeoutMs, compare, stopped).catch(() => false),
     );
+    if (isSame === undefined) {
+      this.#slow.set(commit, true);
+    }
     return isSame ?? false;
   }
 }
