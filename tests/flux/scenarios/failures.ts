@@ -21,6 +21,7 @@ export const failureScenarios: Scenario[] = [
 
       shop.site.setUnready();
       await shop.expectVerified('1.2.0');
+      await shop.expectNoFinding(/^workloadsUnchecked/m);
     },
   },
   {

@@ -59,7 +59,7 @@ function setUp(refusal?: Error, ownMatcher?: Matcher) {
       ),
     isCurrent: async (_, [{ revision }]) => revision === 'current',
     isPromoted: async () => false,
-    findEarlierCommits: async () => [],
+    findCommits: async () => 'unreadable' as const,
     checkImages: async (_, { images: [image] = [] }) =>
       image === 'shop:other'
         ? { kind: 'contradicted', image, freight: 'a' }

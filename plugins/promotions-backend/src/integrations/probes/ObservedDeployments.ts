@@ -32,7 +32,7 @@ export type Matcher = Pick<
   | 'isOverdue'
   | 'checkImages'
   | 'isPromoted'
-  | 'findEarlierCommits'
+  | 'findCommits'
 >;
 
 /** What one probe knows and can request while its result is interpreted. */

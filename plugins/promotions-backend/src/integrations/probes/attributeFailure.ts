@@ -5,6 +5,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
+import {
+  findEarlierCommits,
+  findLaterCommits,
+} from '../reportResolver/suspectCommits';
 
 /** A failure that starts later than this after a change is not blamed on it. */
 const MAX_DELAY_MS = 30 * 60_000;
@@ -19,10 +23,7 @@ const CLOCK_SKEW_MS = 30_000;
  * @param version - ID of the version that the stage should run
  */
 export async function attributeFailure(
-  matcher: Pick<
-    RevisionMatcher,
-    'isCurrent' | 'isPromoted' | 'findEarlierCommits'
-  >,
+  matcher: Pick<RevisionMatcher, 'isCurrent' | 'isPromoted' | 'findCommits'>,
   place: Parameters<RevisionMatcher['isCurrent']>[0],
   report: ConditionReport,
   version: string | undefined,
@@ -43,19 +44,28 @@ export async function attributeFailure(
     (await matcher.isCurrent(place, from, version)) &&
     !(await matcher.isPromoted(place, added, promotionId));
   if (!isOther) {
-    const earlierCommits = await matcher.findEarlierCommits(place, lastChange);
-    return earlierCommits?.length
+    const earlierCommits = await matcher.findCommits(
+      findEarlierCommits,
+      place,
+      lastChange,
+    );
+    return Array.isArray(earlierCommits) && earlierCommits.length > 0
       ? { ...report, diagnosis: { ...diagnosis, earlierCommits } }
       : report;
   }
   // No commit explains a resource that was deleted.
   const isSuspect = !unchanged && !diagnosis?.missing;
+  const found = isSuspect
+    ? await matcher.findCommits(findLaterCommits, place, lastChange)
+    : undefined;
+  const commits = found === 'unreadable' ? added : found ?? [];
+  const named = commits.length > 0 ? commits : added;
   return {
     ...report,
-    ...(isSuspect && { diagnosis: { ...diagnosis, commits: added } }),
+    ...(commits.length > 0 && { diagnosis: { ...diagnosis, commits } }),
     ...(status === 'False' && {
       reason: OTHER_CHANGE,
-      message: `${message} ${added.join(
+      message: `${message} ${named.join(
         ' and ',
       )} was deployed after this version.`.trim(),
     }),

@@ -69,7 +69,7 @@ describeSqlite('the diagnosis of a condition', databases => {
       isCurrent: async (_, [{ revision }]) =>
         ['ours', 'later'].includes(revision),
       isPromoted: async (_, revisions) => revisions.includes('ours'),
-      findEarlierCommits: async () => [],
+      findCommits: async () => 'unreadable' as const,
     };
     const context = {
       access,

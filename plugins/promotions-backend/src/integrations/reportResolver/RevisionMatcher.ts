@@ -18,7 +18,6 @@ import {
 import type { LatestReport, SeenRevisions } from '../../database/Store';
 import { StageReader } from '../../execution/desiredState/StageReader';
 import { resultWithin } from '../../lib/timeout';
-import { DeployedChange, findEarlierCommits } from './findEarlierCommits';
 import { findFailedRevision } from './findFailedRevision';
 import type { HistorySearch } from './HistorySearch';
 import { promotedSources } from './promotedSources';
@@ -29,6 +28,7 @@ import {
   relatedImages,
   subscribedImages,
 } from './runningImages';
+import { CommitSearch, DeployedChange, searchCommits } from './suspectCommits';
 
 /** A revision to report, with what the running images say about it. */
 type SelectedRevision = Pick<PendingEvent, 'expected' | 'imageMatch'> & {
@@ -276,13 +276,17 @@ export class RevisionMatcher {
     return found ?? false;
   }
 
-  /** See `findEarlierCommits`. Undefined while git does not answer. */
-  findEarlierCommits(place: Place, change: DeployedChange) {
+  /** See `searchCommits`. Undefined while git does not answer. */
+  findCommits(find: CommitSearch, place: Place, change: DeployedChange) {
     const { query, reader } = this.options;
-    const search = this.#cached([place, change], SOURCES_TTL_MS, async () => {
-      const snapshot = await query(place.pipelineId, it => it);
-      return snapshot && findEarlierCommits(reader, snapshot, place, change);
-    });
+    const search = this.#cached(
+      [find.name, place, change],
+      SOURCES_TTL_MS,
+      async () => {
+        const snapshot = await query(place.pipelineId, it => it);
+        return snapshot && searchCommits(find, reader, snapshot, place, change);
+      },
+    );
     return resultWithin(
       MAX_GIT_WAIT_MS,
       search.catch(() => undefined),

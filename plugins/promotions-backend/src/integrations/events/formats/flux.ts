@@ -166,7 +166,14 @@ function phaseOf(
   // An upgrade also fails if a newer change cancels it, or a webhook is down.
   const isInterrupted =
     reason === 'UpgradeFailed' && isUnreachable(readFluxCause(event).message);
-  if (severity === 'trace' || isInterrupted || isDeletion(event)) {
+  // This has the reason `Progressing`, but starts nothing. The success follows.
+  const isCheckEnded = event.message.startsWith('Health check passed');
+  if (
+    severity === 'trace' ||
+    isInterrupted ||
+    isCheckEnded ||
+    isDeletion(event)
+  ) {
     return undefined;
   }
   if (hasTests && BEFORE_TESTS.includes(reason)) {

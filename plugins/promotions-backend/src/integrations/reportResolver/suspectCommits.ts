@@ -14,23 +14,34 @@ export type DeployedChange = NonNullable<ConditionReport['lastChange']>;
 const MAX_LEAD_MS = 5 * 60_000;
 const MAX_COMMITS = 10;
 
-/**
- * Finds the commits that no promotion made, and that changed a stage's files
- * together with a release, or just before it.
- */
-export async function findEarlierCommits(
+/** The history between two deployments of a stage. */
+export interface DeployedHistory {
+  git: HistoryReader;
+  /** The commit that was deployed before. */
+  after: string;
+  head: string;
+  /** The directories of the stage's files. */
+  paths: string[];
+  isPromoted(commit: string): boolean;
+}
+
+export type CommitSearch = (history: DeployedHistory) => Promise<string[]>;
+
+/** Returns `unreadable` if the change is not in a repository that the stage writes to. */
+export async function searchCommits(
+  search: CommitSearch,
   reader: Pick<StageReader, 'files' | 'query'>,
   snapshot: PipelineSnapshot,
   { stage, target }: { stage: string; target?: string },
-  change: DeployedChange,
-): Promise<string[]> {
+  { from, to }: DeployedChange,
+): Promise<string[] | 'unreadable'> {
   const { files } = reader;
   const state = desiredStatesOf(snapshot, stage).find(
     it =>
       it.fields.length > 0 && (it.target ?? target) === (target ?? it.target),
   );
   if (!files || !state) {
-    return [];
+    return 'unreadable';
   }
   const isPromoted = (commit: string) =>
     (snapshot.left ?? []).some(it => outsideLikeness(it.revision, commit) > 0);
@@ -39,10 +50,13 @@ export async function findEarlierCommits(
     const { heads } = await files.branches({ ...query, fresh: false });
     const head = heads.get(state.branch);
     return head === undefined
-      ? []
-      : files.open({ ...query, branch: state.branch, head }, git =>
-          search(git, change, paths, isPromoted),
-        );
+      ? 'unreadable'
+      : files.open({ ...query, branch: state.branch, head }, async git => {
+          const [after, last] = [await pick(git, from), await pick(git, to)];
+          return after && last
+            ? search({ git, after, head: last, paths, isPromoted })
+            : 'unreadable';
+        });
   });
 }
 
@@ -56,16 +70,41 @@ function listDirectories(file: string): string[] {
   ].filter(it => !it.startsWith('..'));
 }
 
-async function search(
-  git: HistoryReader,
-  { from, to }: DeployedChange,
-  paths: string[],
-  isPromoted: (commit: string) => boolean,
-): Promise<string[]> {
-  const [after, head] = [await pick(git, from), await pick(git, to)];
-  if (!after || !head) {
-    return [];
+/**
+ * Finds the commits that may have changed a stage since its release. On a shared
+ * branch, the deployed commit is usually another service's.
+ */
+export async function findLaterCommits({
+  git,
+  after,
+  head,
+  paths,
+  isPromoted,
+}: DeployedHistory): Promise<string[]> {
+  const list = async (within?: string[]) =>
+    (await git.log({ after, to: head, paths: within, limit: MAX_COMMITS }))
+      .map(({ commit }) => commit)
+      .filter(it => !isPromoted(it));
+  const own = await list(paths);
+  if (own.length > 0) {
+    return own;
   }
+  // The manifests can include files from anywhere.
+  const all = await list();
+  return all.length === 1 ? all : [];
+}
+
+/**
+ * Finds the commits that no promotion made, and that changed a stage's files
+ * together with a release, or just before it.
+ */
+export async function findEarlierCommits({
+  git,
+  after,
+  head,
+  paths,
+  isPromoted,
+}: DeployedHistory): Promise<string[]> {
   const log = await git.log({ to: head, paths, limit: MAX_COMMITS });
   const promoted = log.filter(({ commit }) => isPromoted(commit));
   const [previous, release] = [promoted.at(-2), promoted.at(-1)];

@@ -1,7 +1,11 @@
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
 import { StageReader } from '../../execution/desiredState/StageReader';
-import { findEarlierCommits } from './findEarlierCommits';
+import {
+  findEarlierCommits,
+  findLaterCommits,
+  searchCommits,
+} from './suspectCommits';
 
 const hash = (digit: string) => digit.repeat(40);
 
@@ -37,16 +41,38 @@ describe('findEarlierCommits', () => {
       left: ['1', '4'].map(digit => ({ revision: hash(digit) })),
     } as PipelineSnapshot;
 
-    const commits = await findEarlierCommits(
+    const commits = await searchCommits(
+      findEarlierCommits,
       reader,
       snapshot,
       { stage: 'prod' },
       { from: [{ revision: hash(from) }], to: [{ revision: hash('4') }] },
     );
 
-    expect(commits.sort()).toEqual(expected.map(hash));
+    expect([...commits].sort()).toEqual(expected.map(hash));
     expect(log.mock.lastCall).toMatchObject([
       { paths: ['shop/overlays/prod', 'shop/overlays/base', 'shop/base'] },
     ]);
+  });
+});
+
+describe('findLaterCommits', () => {
+  it.each([
+    ["the stage's commit, and not the head", ['own', 'other', 'head'], ['own']],
+    ['the only commit, wherever it is', ['promoted', 'other'], ['other']],
+    ['none of several commits elsewhere', ['other', 'head'], []],
+  ])('names %s', async (_, history, expected) => {
+    const log = async ({ paths }: { paths?: string[] }) =>
+      history.filter(it => !paths || it === 'own').map(commit => ({ commit }));
+
+    expect(
+      await findLaterCommits({
+        git: { log } as unknown as HistoryReader,
+        after: 'release',
+        head: 'head',
+        paths: ['shop/prod'],
+        isPromoted: commit => commit === 'promoted',
+      }),
+    ).toEqual(expected);
   });
 });
