@@ -114,6 +114,15 @@ function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
   if (isInGroup(problem, 'down') && isOvertaken(promotion, facts)) {
     return false;
   }
+  // The change itself stops an automatic promotion.
+  if (
+    problem.kind === 'changedOutside' &&
+    promotion.promotion?.trigger === 'policy' &&
+    !promotion.isRollback &&
+    !facts.overwritesChanges
+  ) {
+    return false;
+  }
   return (
     promotion.pullRequests.length === 0 ||
     promotion.isRollback ||

@@ -882,6 +882,17 @@ describe('advice follows the cause', () => {
     expect(actionsOf({ ...reverted, ...unhealthy })).toEqual(['restore v2']);
   });
 
+  it('does not wait for an automatic promotion that a change by hand stops', () => {
+    const facts = {
+      ...reverted,
+      promotion: { ...promotion, trigger: 'policy' },
+    };
+    expect(actionsOf(facts, 'changedOutside')).toEqual([
+      'keep v1',
+      'restore v2',
+    ]);
+  });
+
   it('merges the pull request of a rollback', () => {
     const facts = { ...unhealthy, promotion: rollback, ...pullRequest() };
     expect(findings(facts)[0]).toMatchObject({
