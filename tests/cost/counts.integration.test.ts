@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 
-/** What `bench/counts.ts` prints: each count, by situation. */
+/** The JSON output of `bench/counts.ts`: counts by situation. */
 type Situations = Record<string, Record<string, number>>;
 
 const [SMALL, LARGE] = [5, 15];

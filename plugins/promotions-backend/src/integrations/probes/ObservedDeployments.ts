@@ -35,7 +35,7 @@ export type Matcher = Pick<
   | 'findCommits'
 >;
 
-/** What one probe knows and can request while its result is interpreted. */
+/** State and callbacks for interpreting the result of one probe. */
 export interface ProbeSession {
   probe: Probe;
   /** ID of the version that the result is about. */

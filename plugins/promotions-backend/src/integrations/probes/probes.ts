@@ -61,7 +61,6 @@ export interface ProbeContext extends QueryContext, WriteContext {
   extend(found: Observation): Promise<boolean>;
 }
 
-/** What a probe found. */
 export interface ProbeSummary {
   hasResponded: boolean;
   /** Set if the probe found nothing but this stored, true condition. */

@@ -22,7 +22,7 @@ import { matchImagesExactly } from './runningImages';
 /** How long a report waits for git. */
 const MAX_WAIT_MS = 5_000;
 
-/** What is stored about the targets of one stage. */
+/** The stored versions and target states of one stage. */
 export interface StageVersions
   extends Pick<
     WatchedSnapshot,
