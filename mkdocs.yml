@@ -67,6 +67,7 @@ nav:
       - Use a proxy or private CA: operations/network.md
       - Back up and restore: operations/database.md
       - Restart and run replicas: operations/scaling.md
+      - Run Promotions in its own backend: operations/own-backend.md
       - Monitor: operations/monitoring.md
       - Check performance figures: operations/performance.md
       - Troubleshoot: operations/troubleshooting.md

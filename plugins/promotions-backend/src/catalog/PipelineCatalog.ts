@@ -1,7 +1,6 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
-import { CatalogService } from '@backstage/plugin-catalog-node';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 import pLimit from 'p-limit';
 import { fileOf, isTemplateRef } from '../database/identityMatching/locations';
@@ -17,13 +16,18 @@ import { DocumentFiles, DocumentFilesOptions } from './DocumentFiles';
 import { deferredEntities } from './deferredEntities';
 import { HostPauses } from './HostPauses';
 import { LocalFiles } from './LocalFiles';
-import { declaringEntities, declaresPipelines, findEntity } from './entities';
+import {
+  CatalogReader,
+  declaringEntities,
+  declaresPipelines,
+  findEntity,
+} from './entities';
 import { displayUrlOf, documentReferences, hostOf } from './references';
 import { SyncedEntities } from './SyncedEntities';
 import { toStoredEntity } from '../database/pipelines/storedEntity';
 
 export interface PipelineCatalogOptions extends DocumentFilesOptions {
-  catalog: CatalogService;
+  catalog: CatalogReader;
   auth: AuthService;
   store: Store;
   resolveUrl(options: { url: string; base: string }): string;

@@ -8,6 +8,12 @@ import { CatalogService } from '@backstage/plugin-catalog-node';
 import { PIPELINE_REF_ANNOTATION } from '@promotions/backstage-plugin-promotions-common';
 import { FROM_TEMPLATE } from '@promotions/backstage-plugin-promotions-common/engine';
 
+/** The part of Backstage's catalog service that the plugin uses. */
+export type CatalogReader = Pick<
+  CatalogService,
+  'getEntities' | 'getEntitiesByRefs' | 'getEntityByRef' | 'queryEntities'
+>;
+
 const PAGE_SIZE = 500;
 
 /** The entity fields that are stored or needed to locate its documents. */
@@ -19,7 +25,7 @@ const FIELDS = ['apiVersion', 'kind', 'metadata', 'spec', 'relations'];
  * @throws if the catalog is unavailable, in which case nothing must be archived
  */
 export async function* declaringEntities(
-  catalog: CatalogService,
+  catalog: CatalogReader,
   auth: AuthService,
 ): AsyncGenerator<Entity[]> {
   const filter = {
@@ -32,7 +38,7 @@ export async function* declaringEntities(
 
 /** Yields pages of the entities that match a filter. */
 export async function* entitiesOf(
-  catalog: CatalogService,
+  catalog: CatalogReader,
   auth: AuthService,
   filter: EntityFilterQuery,
 ): AsyncGenerator<Entity[]> {
@@ -52,7 +58,7 @@ export async function* entitiesOf(
 
 /** Returns undefined if the entity does not exist. */
 export async function findEntity(
-  catalog: CatalogService,
+  catalog: CatalogReader,
   auth: AuthService,
   entityRef: string,
 ): Promise<Entity | undefined> {

@@ -1,15 +1,15 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
-import { CatalogService } from '@backstage/plugin-catalog-node';
 import { ApprovalGate } from '@promotions/backstage-plugin-promotions-common';
 import { PeopleDirectory } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CatalogReader } from './entities';
 import { People } from '../engine/administration/rules';
 import { ownersOf } from '../permissions/resources';
 import { PeopleCache } from './PeopleCache';
 
 export interface CatalogPeopleOptions {
-  catalog: CatalogService;
+  catalog: CatalogReader;
   auth: AuthService;
   logger: LoggerService;
   now: () => Date;

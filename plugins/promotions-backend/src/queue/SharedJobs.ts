@@ -6,6 +6,7 @@ import {
 import { durationToMilliseconds, HumanDuration } from '@backstage/types';
 import { randomUUID } from 'node:crypto';
 import { Store } from '../database/Store';
+import { CatalogUnavailableError } from '../lib/catalogOutage';
 import { messageOf } from '../lib/messageOf';
 
 /** Heartbeat interval of a running job. */
@@ -116,6 +117,11 @@ export class SharedJobs {
     }, beatMs);
     try {
       await fn(signal);
+    } catch (error) {
+      // The scheduler would log the same outage at every run.
+      if (!(error instanceof CatalogUnavailableError)) {
+        throw error;
+      }
     } finally {
       clearInterval(timer);
       await lastWrite;

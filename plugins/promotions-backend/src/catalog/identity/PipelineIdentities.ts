@@ -1,8 +1,8 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import { ConflictError } from '@backstage/errors';
-import { CatalogService } from '@backstage/plugin-catalog-node';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
+import { CatalogReader } from '../entities';
 import { Database } from '../../database/database';
 import { isLostRace } from '../../database/sql/errors';
 import { FingerprintStore } from '../../database/identity/FingerprintStore';
@@ -29,7 +29,7 @@ const ORPHAN_ANNOTATION = 'backstage.io/orphan';
 
 export interface PipelineIdentitiesOptions {
   database: Database;
-  catalog: CatalogService;
+  catalog: CatalogReader;
   auth: AuthService;
   now(): Date;
   /** Called after a pipeline's document is replaced. */

@@ -2,7 +2,6 @@ import { AuthService } from '@backstage/backend-plugin-api';
 import { CATALOG_FILTER_EXISTS } from '@backstage/catalog-client';
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { Config } from '@backstage/config';
-import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   DocumentReach,
   DocumentRegistry,
@@ -14,7 +13,7 @@ import {
   RenderedTemplate,
   NAME_PATTERN,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { entitiesOf } from '../entities';
+import { CatalogReader, entitiesOf } from '../entities';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { Environments } from '../../outbound/environments/Environments';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
@@ -22,7 +21,7 @@ import { digest } from './digest';
 import { LibraryTemplate, readVersion } from './TemplateLibrary';
 
 export interface PlannerOptions {
-  catalog: CatalogService;
+  catalog: CatalogReader;
   auth: AuthService;
   config: Config;
   registry: DocumentRegistry;

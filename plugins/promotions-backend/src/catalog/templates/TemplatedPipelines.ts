@@ -1,13 +1,12 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
-import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   Pipeline,
   PipelineSummary,
   TEMPLATE_REF_PREFIX,
 } from '@promotions/backstage-plugin-promotions-common';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { declaresPipelines } from '../entities';
+import { CatalogReader, declaresPipelines } from '../entities';
 import { PipelineIdentities } from '../identity/PipelineIdentities';
 import {
   RenderedPipeline,
@@ -43,7 +42,7 @@ export interface TemplatedPipelinesOptions {
   planner: Planner;
   uses: TemplateUses;
   identities: Pick<PipelineIdentities, 'resolve' | 'resolveEdits'>;
-  catalog: CatalogService;
+  catalog: CatalogReader;
   auth: AuthService;
   logger: LoggerService;
   now(): Date;

@@ -21,7 +21,7 @@ const FORWARDED_FIELDS = {
   'stage.changedOutside': ['replaced', 'repeated', 'ineffective', 'paused'],
   'stage.failed': ['members', 'state'],
   'step.notified': ['key', 'to', 'severity', 'set'],
-  'step.published': ['topic', 'payload'],
+  'step.published': ['topic', 'payload', 'idKey'],
 } as const satisfies { [K in TimelineKind]?: Array<keyof TimelineData[K]> };
 
 type Forwarded = typeof FORWARDED_FIELDS;

@@ -1,6 +1,6 @@
 import { AuthService } from '@backstage/backend-plugin-api';
-import { CatalogService } from '@backstage/plugin-catalog-node';
 import { ConditionSource } from '@promotions/backstage-plugin-promotions-node';
+import { CatalogReader } from '../../catalog/entities';
 import { catalogConditionSource } from './catalog/catalog';
 import { httpConditionSource } from './http/http';
 
@@ -9,7 +9,7 @@ export const builtInConditionSources: ConditionSource[] = [httpConditionSource];
 
 /** Built-in condition sources that depend on backend services. */
 export function serviceConditionSources(services: {
-  catalog: CatalogService;
+  catalog: CatalogReader;
   auth: AuthService;
 }): ConditionSource[] {
   return [catalogConditionSource(services)];

@@ -67,6 +67,11 @@ export class OptionalNotifications implements NotificationService {
       return false;
     }
     const url = await this.options.discovery.getBaseUrl('notifications');
+    // Another backend responds with 404 until it has set up its plugins.
+    const readiness = new URL('/.backstage/health/v1/readiness', url);
+    if ((await fetch(readiness)).status === 503) {
+      return false;
+    }
     // Every backend plugin serves this path without authentication.
     const { status } = await fetch(`${url}/.backstage/auth/v1/jwks.json`);
     return status === 404;

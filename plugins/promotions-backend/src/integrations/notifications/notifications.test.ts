@@ -11,6 +11,7 @@ import {
 import notificationsPlugin from '@backstage/plugin-notifications-backend';
 import { startBackend } from '@promotions/testkit/backend';
 import request from 'supertest';
+import { TestServer } from '@promotions/testkit/net';
 import { OptionalNotifications } from './OptionalNotifications';
 
 const entity = (
@@ -135,6 +136,28 @@ describe('OptionalNotifications', () => {
     } finally {
       await backend.stop();
     }
+  });
+
+  it('rethrows the 404 of another backend that is still starting', async () => {
+    const server = await TestServer.start(({ path }) => ({
+      status: path.endsWith('/readiness') ? 503 : 404,
+    }));
+    let time = 0;
+    const notifications = new OptionalNotifications({
+      service: {
+        send: () => Promise.reject(new Error('Failed with status 404')),
+      },
+      discovery: mockServices.discovery.mock({
+        getBaseUrl: async () => `${server.url}/api/notifications`,
+      }),
+      logger: mockServices.logger.mock(),
+      monotonic: () => time,
+    });
+    time = 60 * 60_000;
+
+    await expect(
+      notifications.send(notification('One.')).finally(() => server.stop()),
+    ).rejects.toThrow('404');
   });
 
   it('rethrows other errors for a retry', async () => {

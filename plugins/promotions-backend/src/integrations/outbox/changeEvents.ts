@@ -28,7 +28,12 @@ export async function publishChange(
   await events.publish({ topic: PROMOTIONS_TOPIC, eventPayload });
 }
 
-/** Publishes the event that a step requested, with an ID for deduplication. */
+/**
+ * Publishes the event that a step requested, with an ID for deduplication. The
+ * event bus drops `metadata` between processes, so a step can request the ID in
+ * the payload. It is not added by default, as a subscriber may reject unknown
+ * keys.
+ */
 export async function publishByStep(
   events: Pick<EventsService, 'publish'>,
   pipeline: { id: string; entityRef: string },
@@ -39,7 +44,10 @@ export async function publishByStep(
   }
   await events.publish({
     topic: data.topic,
-    eventPayload: JSON.parse(data.payload),
+    eventPayload: {
+      ...JSON.parse(data.payload),
+      ...(data.idKey && { [data.idKey]: id }),
+    },
     metadata: {
       id,
       'promotions-pipeline': pipeline.id,

@@ -102,6 +102,12 @@ export const GAUGES = {
     attributes: ['sender'],
     description: 'How long polling the controller of a sender has been failing',
   },
+  catalog: {
+    name: 'promotions.catalog.unavailable',
+    unit: 's',
+    attributes: [],
+    description: 'How long this replica has been unable to read the catalog',
+  },
   frequency: {
     name: 'promotions.delivery.frequency',
     unit: '{deployment}/d',

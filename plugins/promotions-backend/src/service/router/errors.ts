@@ -1,7 +1,9 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import { PromotionRefusedError } from '@promotions/backstage-plugin-promotions-common';
-import { ErrorRequestHandler } from 'express';
+import { ErrorRequestHandler, Request } from 'express';
+import { CatalogMonitor } from '../../catalog/CatalogMonitor';
+import { CatalogUnavailableError } from '../../lib/catalogOutage';
 import { isUnreachable } from '../../lib/lostConnections';
 
 /**
@@ -15,9 +17,7 @@ export function handleRefusedPromotions(): ErrorRequestHandler {
       return;
     }
     response.status(409).json({
-      error: { name: error.name, message: error.message },
-      request: { method: request.method, url: request.url },
-      response: { statusCode: 409 },
+      ...toErrorBody(error, request, 409),
       decision: error.decision,
     });
   };
@@ -39,8 +39,32 @@ export function handleInvalidJson(): ErrorRequestHandler {
 }
 
 /**
- * Responds with 503 if another Backstage service, such as the catalog, is
- * unreachable, without revealing its address.
+ * Responds with 503 during an outage of the catalog, instead of Backstage's
+ * error handler, which would log every request. This includes failures of the
+ * permission and auth plugins, which usually share the catalog's backend.
+ */
+export function handleCatalogOutages(
+  monitor?: Pick<CatalogMonitor, 'confirmOutage'>,
+): ErrorRequestHandler {
+  return async (error, request, response, next) => {
+    const isFromService =
+      isUnreachable(error) || error?.name === 'ResponseError';
+    const isOutage =
+      error instanceof CatalogUnavailableError ||
+      (isFromService && (await monitor?.confirmOutage()));
+    if (!isOutage || response.headersSent) {
+      next(error);
+      return;
+    }
+    response
+      .status(503)
+      .json(toErrorBody(new CatalogUnavailableError(), request, 503));
+  };
+}
+
+/**
+ * Responds with 503 if another Backstage service is unreachable, without
+ * revealing its address.
  */
 export function handleConnectionErrors(
   logger?: Pick<LoggerService, 'warn'>,
@@ -59,6 +83,14 @@ export function handleConnectionErrors(
         'A Backstage service is unavailable. Try again shortly.',
       ),
     );
+  };
+}
+
+function toErrorBody(error: Error, request: Request, statusCode: number) {
+  return {
+    error: { name: error.name, message: error.message },
+    request: { method: request.method, url: request.url },
+    response: { statusCode },
   };
 }
 

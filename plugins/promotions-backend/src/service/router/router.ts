@@ -6,9 +6,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import express, { Router } from 'express';
 import PromiseRouter from 'express-promise-router';
+import { CatalogMonitor } from '../../catalog/CatalogMonitor';
 import { currentBuild } from '../../lib/build';
 import { rejectUnsafeJson } from '../../lib/http/unsafeJson';
 import {
+  handleCatalogOutages,
   handleRefusedPromotions,
   handleConnectionErrors,
   handleInvalidJson,
@@ -24,6 +26,7 @@ export interface RouterOptions extends RouteContext, PublicRouteSources {
   maxBodyBytes?: number;
   now?: () => Date;
   logger?: LoggerService;
+  catalogMonitor?: CatalogMonitor;
 }
 
 /**
@@ -53,6 +56,7 @@ export function createRouter(options: RouterOptions): Router {
     .filter(operation => operation.access === 'credentials')
     .forEach(operation => addRoute(router, options, operation));
   router.use(handleRefusedPromotions());
+  router.use(handleCatalogOutages(options.catalogMonitor));
   router.use(handleConnectionErrors(options.logger));
   return router;
 }

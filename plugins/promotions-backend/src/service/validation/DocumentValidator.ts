@@ -5,7 +5,6 @@ import {
   stringifyEntityRef,
 } from '@backstage/catalog-model';
 import { InputError } from '@backstage/errors';
-import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   DocumentError,
   DocumentValidation,
@@ -21,7 +20,7 @@ import {
 import { ResultCache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { hash } from 'node:crypto';
 import { DocumentFilesOptions } from '../../catalog/DocumentFiles';
-import { findEntity } from '../../catalog/entities';
+import { CatalogReader, findEntity } from '../../catalog/entities';
 import { isTemplateRef } from '../../database/identityMatching/locations';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { Store } from '../../database/Store';
@@ -34,7 +33,7 @@ export interface DocumentValidatorOptions
     DocumentFilesOptions,
     'registry' | 'reachFor' | 'environments' | 'maxBytes'
   > {
-  catalog: CatalogService;
+  catalog: CatalogReader;
   auth: AuthService;
   store: Pick<Store, 'getPipelineDocument'>;
   mandatoryGates?(id: string): Promise<PipelineSnapshot['mandatoryGates']>;

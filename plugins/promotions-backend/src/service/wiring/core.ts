@@ -1,6 +1,7 @@
 import { ScmIntegrations } from '@backstage/integration';
 import { ensurePrivateDirectory } from '@promotions/backstage-plugin-promotions-node';
 import { setTemporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
+import { CatalogMonitor } from '../../catalog/CatalogMonitor';
 import { CatalogPeople } from '../../catalog/people';
 import { Comparer } from '../../integrations/comparison/Comparer';
 import {
@@ -29,6 +30,7 @@ import { serviceConditionSources } from '../../execution/sources';
 import { engineSteps } from '../../execution/steps/engineSteps';
 import { Store } from '../../database/Store';
 import { currentBuild } from '../../lib/build';
+import { withQuietCatalogOutages } from '../../lib/catalogOutage';
 import { withCauses } from '../../lib/withCauses';
 import { Telemetry } from '../../lib/telemetry';
 import { ReportResolver } from '../../integrations/reportResolver/ReportResolver';
@@ -42,12 +44,15 @@ export type EngineListener = EngineHooks & Pick<PipelineAccess, 'written'>;
  * share.
  */
 export async function createCore(
-  services: Services,
+  backstage: Services,
   registry: ReturnType<typeof createRegistry>,
   listener: EngineListener,
 ) {
+  const logger = withQuietCatalogOutages(withCauses(backstage.logger));
+  const now = () => new Date();
+  const catalogMonitor = new CatalogMonitor({ ...backstage, logger, now });
+  const services = { ...backstage, catalog: catalogMonitor.reader };
   const { auth, catalog } = services;
-  const logger = withCauses(services.logger);
   const { version, commit } = currentBuild();
   logger.info(`Starting Promotions ${version} (commit ${commit ?? 'unknown'})`);
   registry.addConditionSource(...serviceConditionSources(services));
@@ -65,7 +70,6 @@ export async function createCore(
   }
   await ensurePrivateDirectory(config.workingDirectory);
   setTemporaryDirectory(config.workingDirectory);
-  const now = () => new Date();
   const telemetry = new Telemetry(services);
   const queue = await createQueue({
     database: services.database,
@@ -104,6 +108,7 @@ export async function createCore(
       config.health.behindAfterMs,
       polledSenders,
     )),
+    catalog: catalogMonitor.health(),
     ...(config.pausedSince && { automationPaused: true }),
     version,
     commit,
@@ -111,6 +116,9 @@ export async function createCore(
   telemetry.watchQueues(health);
   telemetry.watchSenders(polledSenders, () =>
     failingSenders(store, polledSenders, now()),
+  );
+  telemetry.watch('catalog', async observe =>
+    observe(catalogMonitor.outageMs() / 1_000, {}),
   );
   telemetry.watchPromotions(() => store.countOpenPromotions());
   const integrations = ScmIntegrations.fromConfig(services.config);
@@ -200,6 +208,7 @@ export async function createCore(
     store,
     fleet,
     health,
+    catalogMonitor,
     integrations,
     outbounds,
     reporter,

@@ -86,6 +86,14 @@ export function runInBackground(
         await store.backfillSortKeys();
       },
     });
+    // Only one replica reads the documents, but each reports its own health.
+    await scheduler.scheduleTask({
+      id: 'check-catalog',
+      frequency: { seconds: 30 },
+      timeout: { minutes: 1 },
+      scope: 'local',
+      fn: () => parts.catalogMonitor.check(),
+    });
     await scheduler.scheduleTask({
       id: 'resolve-reports',
       frequency: { seconds: 5 },

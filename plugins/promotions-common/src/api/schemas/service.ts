@@ -20,6 +20,15 @@ export const engineHealthFields = {
     .boolean()
     .optional()
     .describe('True if the configuration pauses all automation.'),
+  catalog: z
+    .object({
+      status: z.enum(['ok', 'unavailable']),
+      since: timestamp.optional().describe('The start of the outage.'),
+    })
+    .optional()
+    .describe(
+      'Whether the replica that responded can read the catalog. Does not affect `status`.',
+    ),
   queues: z
     .array(
       z.object({

@@ -1,6 +1,5 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
-import { CatalogService } from '@backstage/plugin-catalog-node';
 import { compares } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
@@ -8,7 +7,7 @@ import {
   createConditionSource,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { findEntity } from '../../../catalog/entities';
+import { CatalogReader, findEntity } from '../../../catalog/entities';
 import { fieldOf, isField, textOf } from './field';
 
 /** Maximum length of a value that is used as a status. */
@@ -43,7 +42,7 @@ const schema = z.strictObject({
  * the document's author.
  */
 export function catalogConditionSource(options: {
-  catalog: CatalogService;
+  catalog: CatalogReader;
   auth: AuthService;
 }): ConditionSource {
   const { catalog, auth } = options;

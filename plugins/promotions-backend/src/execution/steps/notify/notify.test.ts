@@ -278,6 +278,25 @@ describeEachDatabase('notify and publish-event', databases => {
     expect(JSON.stringify(own)).not.toContain('xxx');
   });
 
+  it('adds the ID to the payload under idKey, but replaces no value', async () => {
+    const publish = (payload: object) => ({
+      uses: 'publish-event',
+      with: { topic: 'deployments.podinfo', idKey: 'eventId', payload },
+    });
+    const { here: testEngine, events } = await setUp([
+      publish({ id: 'mine' }),
+      publish({ eventId: 'mine' }),
+    ]);
+    const promotion = await testEngine.promote('1.0.0');
+    const { steps } = await testEngine.waitForEnd(promotion);
+    expect(steps[1].message).toMatch(/already has the key eventId/);
+    await until(async () => events().length > 0);
+    const [{ id }] = await testEngine.timelineEntries('step.published');
+    expect(events()).toMatchObject([
+      { eventPayload: { id: 'mine', eventId: id }, metadata: { id } },
+    ]);
+  });
+
   it('does not publish to a topic that is not granted', async () => {
     const { here: testEngine } = await setUp([
       {

@@ -20,6 +20,14 @@ const config = z.strictObject({
     .record(z.string(), z.json())
     .default({})
     .describe('Event payload, at most 16 KiB as JSON'),
+  idKey: z
+    .string()
+    .regex(
+      /^[A-Za-z][\w-]{0,63}$/,
+      'Use a letter, followed by up to 63 letters, digits, `_` or `-`.',
+    )
+    .optional()
+    .describe("Key under which the event's ID is added to the payload"),
 });
 
 /**
@@ -39,7 +47,7 @@ export function publishEventRunner({ access, topicRefusal }: StepServices) {
     },
     needs: ({ topic }) => ({ topics: [topic] }),
     async run(context) {
-      const { topic, payload } = context.config;
+      const { topic, payload, idKey } = context.config;
       const { entity, pipeline, stage, task } = context;
       const refusal = await topicRefusal(
         entity,
@@ -48,6 +56,11 @@ export function publishEventRunner({ access, topicRefusal }: StepServices) {
       );
       if (refusal !== undefined) {
         throw new TerminalError(refusal);
+      }
+      if (idKey && Object.hasOwn(payload, idKey)) {
+        throw new TerminalError(
+          `The payload already has the key \`${idKey}\`. Remove it, or choose another \`idKey\`.`,
+        );
       }
       const json = JSON.stringify(payload);
       if (Buffer.byteLength(json) > MAX_PAYLOAD_BYTES) {
@@ -62,7 +75,7 @@ export function publishEventRunner({ access, topicRefusal }: StepServices) {
       await recordStepMessage(access, actingStep(context, freight?.id ?? ''), {
         kind: 'step.published',
         message: `A step in ${context.stage.name} published to the topic ${topic}.`,
-        data: { topic, payload: json },
+        data: { topic, payload: json, ...(idKey && { idKey }) },
       });
       return {
         status: 'Succeeded',
