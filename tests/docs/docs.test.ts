@@ -21,14 +21,18 @@ const LANGUAGES = ['cel', 'http', 'json', 'sh', 'ts', 'tsx', 'yaml'];
 const PAGE_LANGUAGES: Record<string, string | undefined> = {
   'docs/getting-started.md': 'diff', // tests/installation
   'docs/operations/install.md': 'diff', // tests/installation
-  'docs/integrations/rbac.md': 'csv', // rbac.test.ts
   'CONTRIBUTING.md': 'mermaid', // a diagram, not code
   'docs/concepts.md': 'mermaid',
   'docs/guides/gitops-recipe.md': 'mermaid',
 };
 
+/** `tests/permissions` runs its blocks with the RBAC plugin. */
+const RBAC_PAGE = 'docs/integrations/rbac.md';
+
 const pages = readPages();
-const blocks = pages.flatMap(page => page.blocks);
+const blocks = pages
+  .filter(({ name }) => name !== RBAC_PAGE)
+  .flatMap(page => page.blocks);
 const blocksIn = (language: string) =>
   blocks
     .filter(block => block.language === language)

@@ -111,18 +111,6 @@ describe("the policy module, with Backstage's permission plugin", () => {
     }
   });
 
-  it('lets only owners and release managers create a version', async () => {
-    const { id } = await backend.pipeline();
-    const create = (user: string) =>
-      backend.as(user).createFreight(id, {
-        artifacts: [{ kind: 'generic', name: 'app', version: user }],
-      });
-
-    await create('team');
-    await create('release');
-    await expect(create('visitor')).rejects.toMatchObject({ statusCode: 403 });
-  });
-
   it('allows the permissions of other plugins', async () => {
     const permission = { type: 'basic', name: 'other.delete', attributes: {} };
     const response = await fetch(

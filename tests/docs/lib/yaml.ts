@@ -29,7 +29,6 @@ import {
 import { checkCliCommands, ciScripts } from './cli';
 import { checkClusterObject, isClusterObject } from './kubernetes';
 import { Block, ROOT } from './pages';
-import { checkConditionalPolicy } from './rbac';
 
 /** The schemas that YAML blocks are validated against. */
 export interface YamlChecks {
@@ -99,8 +98,6 @@ export async function checkYaml(block: Block, checks: YamlChecks) {
     checkTemplate(block.text, checks.registry);
   } else if (isObject(value) && isClusterObject(value)) {
     checkClusterObject(value);
-  } else if (isObject(value) && 'roleEntityRef' in value) {
-    checkConditionalPolicy(value);
   } else if (isObject(value) && 'apiVersion' in value) {
     const validator = entityValidators[String(value.kind)];
     if (!(await validator?.check(value as never))) {

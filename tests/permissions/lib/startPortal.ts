@@ -1,0 +1,140 @@
+import { permissionsServiceFactory } from '@backstage/backend-defaults/permissions';
+import { permissionsRegistryServiceFactory } from '@backstage/backend-defaults/permissionsRegistry';
+import { coreServices, UserInfoService } from '@backstage/backend-plugin-api';
+import { mockCredentials } from '@backstage/backend-test-utils';
+import catalogPlugin from '@backstage/plugin-catalog-backend';
+import permissionPlugin from '@backstage/plugin-permission-backend';
+import {
+  actingAuth,
+  provideService,
+  startBackend,
+} from '@promotions/testkit/backend';
+import { until } from '@promotions/testkit/engine';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { stringify } from 'yaml';
+import { PolicySetUp } from './policies';
+
+/** Both stages wait for an approval, so that requested promotions stay pending. */
+const DOCUMENT = `apiVersion: promotions/v1alpha1
+kind: Pipeline
+metadata: { name: shop }
+spec:
+  stages:
+    - name: dev
+      gates: [{ name: review, approval: {} }]
+      targets: [{ name: dev }]
+    - name: live
+      environment: production
+      gates: [{ name: review, approval: {} }]
+      targets: [{ name: live }]`;
+
+/** The parent of each group that has one. */
+const PARENTS: Record<string, string | undefined> = { sre: 'developers' };
+
+export type Portal = Awaited<ReturnType<typeof startPortal>>;
+
+/**
+ * Starts Promotions with Backstage's catalog and permission plugins. Sign-in is
+ * simulated. The group `team` owns the component, and `sre` owns production.
+ */
+export async function startPortal(options: {
+  directory: string;
+  policy: PolicySetUp;
+  /** The groups of each user. */
+  users: Record<string, string[]>;
+}) {
+  const { directory, users } = options;
+  const { module, permission } = await options.policy(directory);
+  const target = join(directory, 'catalog-info.yaml');
+  const entities = createEntities(users);
+  await writeFile(target, entities.map(it => stringify(it)).join('---\n'));
+  await writeFile(join(directory, 'promotions.yaml'), DOCUMENT);
+
+  const backend = await startBackend({
+    entities: false,
+    features: [
+      catalogPlugin,
+      permissionPlugin,
+      module,
+      actingAuth,
+      permissionsServiceFactory,
+      permissionsRegistryServiceFactory,
+      provideService(coreServices.userInfo, createUserInfo(users)),
+    ],
+    config: {
+      permission,
+      backend: {
+        database: { client: 'better-sqlite3', connection: ':memory:' },
+      },
+      catalog: {
+        rules: [{ allow: ['Component', 'Group', 'Location'] }],
+        locations: [{ type: 'file', target }],
+      },
+      promotions: {
+        environments: [{ name: 'production', owners: ['group:sre'] }],
+      },
+    },
+  });
+
+  /** Reads from another plugin's API with a service token. */
+  const get = async (path: string) => {
+    const response = await fetch(`${backend.baseUrl}/api/${path}`, {
+      headers: { authorization: mockCredentials.service.header() },
+    });
+    return response.json();
+  };
+  try {
+    await until(async () => {
+      const found = await get('catalog/entities?filter=spec.type=test');
+      return found.length === entities.length;
+    });
+    await backend.runTask('read-documents');
+    return { backend, get, pipelineId: (await backend.pipeline()).id };
+  } catch (error) {
+    await backend.stop();
+    throw error;
+  }
+}
+
+function createEntities(users: Record<string, string[]>) {
+  const apiVersion = 'backstage.io/v1alpha1';
+  const groups = [...new Set(Object.values(users).flat())].map(name => ({
+    apiVersion,
+    kind: 'Group',
+    metadata: { name },
+    spec: {
+      type: 'test',
+      parent: PARENTS[name],
+      children: [],
+      members: Object.keys(users).filter(user => users[user].includes(name)),
+    },
+  }));
+  const component = {
+    apiVersion,
+    kind: 'Component',
+    metadata: {
+      name: 'shop',
+      annotations: { 'promotions/pipeline-ref': 'dir:.' },
+    },
+    spec: { type: 'test', owner: 'team', lifecycle: 'production' },
+  };
+  return [...groups, component];
+}
+
+/** Claims only direct memberships, like Backstage's default sign-in resolvers. */
+function createUserInfo(users: Record<string, string[]>): UserInfoService {
+  return {
+    async getUserInfo({ principal }) {
+      const { userEntityRef } = principal as { userEntityRef: string };
+      const groups = users[userEntityRef.split('/')[1]];
+      return {
+        userEntityRef,
+        ownershipEntityRefs: [
+          userEntityRef,
+          ...groups.map(group => `group:default/${group}`),
+        ],
+      };
+    },
+  };
+}
