@@ -25,6 +25,7 @@ export * from './lib/forges';
 export * from './lib/isRecord';
 export * from './lib/keyPath';
 export * from './lib/memoize';
+export * from './lib/packageCopies';
 export * from './lib/pause';
 export * from './lib/sentences';
 export * from './lib/suggest';

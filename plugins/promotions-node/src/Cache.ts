@@ -1,3 +1,4 @@
+import { shareAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LRUCache } from 'lru-cache';
 
 /** Memory of an entry without its key and value. */
@@ -53,7 +54,10 @@ export class CacheBudget {
 }
 
 /** Shared by all caches of the process. Only the soak changes its size. */
-export const cacheBudget = new CacheBudget(64 * 1024 * 1024);
+export const cacheBudget = shareAcrossCopies(
+  'cacheBudget',
+  () => new CacheBudget(64 * 1024 * 1024),
+);
 
 interface CacheOptions {
   ttlMs?: number;

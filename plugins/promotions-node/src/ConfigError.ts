@@ -1,3 +1,4 @@
+import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
 import { InputError } from '@backstage/errors';
 
 export interface ConfigProblem {
@@ -8,6 +9,10 @@ export interface ConfigProblem {
 
 /** Invalid values in the app configuration. */
 export class ConfigError extends InputError {
+  static {
+    recognizeAcrossCopies(this, 'ConfigError', 'problems');
+  }
+
   static at(path: string, message: string): ConfigError {
     return new ConfigError([{ path, message }]);
   }

@@ -1,9 +1,15 @@
+import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
+
 /**
  * An error that a retry cannot fix.
  *
  * @public
  */
 export class TerminalError extends Error {
+  static {
+    recognizeAcrossCopies(this, 'TerminalError', 'terminal');
+  }
+
   readonly terminal = true;
 
   constructor(message: string, options?: { cause?: unknown }) {

@@ -1,3 +1,4 @@
+import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createExtensionPoint } from '@backstage/backend-plugin-api';
 import { GrantedRepository, Outbound } from './outbound';
 
@@ -239,6 +240,10 @@ export interface PullRequestProvider {
  * @public
  */
 export class ForgeBusyError extends Error {
+  static {
+    recognizeAcrossCopies(this, 'ForgeBusyError', 'retryAfterMs');
+  }
+
   /** @param retryAfterMs - delay before the next attempt */
   constructor(message: string, readonly retryAfterMs: number) {
     super(message);

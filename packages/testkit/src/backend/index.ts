@@ -4,3 +4,4 @@ export * from './documentReader';
 export * from './registerModules';
 export * from './startBackend';
 export * from './fakeDate';
+export { loadSeparateCopy } from './loadSeparateCopy';

@@ -20,9 +20,12 @@ export class Registered {
     readonly sources: ConditionSource[],
   ) {}
 
-  static async on(github: TestGithub): Promise<Registered> {
+  static async on(
+    github: TestGithub,
+    forgeModule = githubModule,
+  ): Promise<Registered> {
     const { steps, conditionSources } = await registerModules(
-      [gitModule, githubModule],
+      [gitModule, forgeModule],
       { integrations: { github: [github.integration] } },
     );
     return new Registered(github, steps, [...conditionSources.values()]);

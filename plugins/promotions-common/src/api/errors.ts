@@ -1,4 +1,5 @@
 import { InputError } from '@backstage/errors';
+import { recognizeAcrossCopies } from '../lib/packageCopies';
 import { Decision, DocumentError } from '../model';
 
 /**
@@ -8,6 +9,10 @@ import { Decision, DocumentError } from '../model';
  * @public
  */
 export class PromotionRefusedError extends Error {
+  static {
+    recognizeAcrossCopies(this, 'PromotionRefusedError', 'decision');
+  }
+
   override readonly name = 'PromotionRefusedError';
   /** HTTP status that Backstage's error handler responds with. */
   readonly statusCode = 409;
@@ -24,6 +29,10 @@ export class PromotionRefusedError extends Error {
  * @public
  */
 export class InvalidRequestError extends InputError {
+  static {
+    recognizeAcrossCopies(this, 'InvalidRequestError', 'errors');
+  }
+
   constructor(readonly errors: DocumentError[]) {
     super(
       `The request is not valid: ${errors

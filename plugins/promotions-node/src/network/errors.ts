@@ -1,3 +1,4 @@
+import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
 import { HostError } from './hostFailure';
 import { describeProxyFailure } from './proxy';
 
@@ -7,6 +8,10 @@ import { describeProxyFailure } from './proxy';
  * that an outage or a password rotation does not end the work that waits.
  */
 export class ConnectionError extends HostError {
+  static {
+    recognizeAcrossCopies(this, 'ConnectionError', 'hostFailure');
+  }
+
   override name = 'ConnectionError';
 }
 

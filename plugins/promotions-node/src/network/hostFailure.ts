@@ -1,3 +1,5 @@
+import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-common/engine';
+
 /** A failure that affects every request to a host, whichever object it names. */
 export type HostFailure =
   | 'noResponse'
@@ -7,6 +9,10 @@ export type HostFailure =
 
 /** An error that states whether the whole host is affected. */
 export class HostError extends Error {
+  static {
+    recognizeAcrossCopies(this, 'HostError', 'hostFailure');
+  }
+
   constructor(
     message: string,
     readonly hostFailure: HostFailure | undefined,
