@@ -98,6 +98,21 @@ describe('pull requests on GitHub', () => {
     expect(queries.flatMap(query => validate(query))).toEqual([]);
   });
 
+  it('get a comment if a draft disables their auto-merge', async () => {
+    const { number } = await open();
+    const setDraft = (draft: boolean) =>
+      provider.setDraft(forgeCall(github), { number, draft });
+    await setDraft(true);
+    await setDraft(false);
+    expect(repo.pulls[0].comments).toEqual([]);
+    repo.pulls[0].autoMerge = true;
+    await setDraft(true);
+    expect(repo.pulls[0]).toMatchObject({
+      autoMerge: false,
+      comments: [{ body: expect.stringContaining('disables auto-merge') }],
+    });
+  });
+
   it('are handled for configured hosts', () => {
     expect(provider.handles(github.cloneUrl)).toBe(true);
     // Every Backstage has an integration for github.com.

@@ -27,6 +27,9 @@ import { branchRequiringSignatures, signSourceBranch } from './signatures';
 /** Pagination limit for listing the open pull requests of a branch. */
 const OPEN_PAGE_LIMIT = { pages: 10, perPage: 50 };
 
+const AUTO_MERGE_NOTICE =
+  'Promotions converted this pull request to a draft, which disables auto-merge. Enable it again when the pull request is ready for review.';
+
 /** Pull request provider for the GitHub REST API. */
 export class GithubPullRequests implements PullRequestProvider {
   readonly name = 'github';
@@ -94,10 +97,7 @@ export class GithubPullRequests implements PullRequestProvider {
   }
 
   async get(call: ForgeCall, number: number): Promise<PullRequest> {
-    const found = await GithubApi.of(call, this.options).ask(
-      { path: `/pulls/${number}` },
-      { status: 200, schema: pullRequestSchema },
-    );
+    const found = await readPull(GithubApi.of(call, this.options), number);
     const conflict = found.mergeable === null ? 'checking' : 'confirmed';
     const mayConflict = found.state === 'open' && !found.mergeable;
     return { ...toPullRequest(found), ...(mayConflict && { conflict }) };
@@ -173,8 +173,7 @@ export class GithubPullRequests implements PullRequestProvider {
     if (request.state !== 'open') {
       return request;
     }
-    const path = `/issues/${number}/comments`;
-    await commentOnce(api, { path, query: { per_page: '100' } }, comment);
+    await addComment(api, number, comment);
     return this.#change(api, number, { state: 'closed' });
   }
 
@@ -190,9 +189,10 @@ export class GithubPullRequests implements PullRequestProvider {
     call: ForgeCall,
     { number, draft }: { number: number; draft: boolean },
   ): Promise<PullRequest> {
-    const request = await this.get(call, number);
+    const api = GithubApi.of(call, this.options);
+    const pull = await readPull(api, number);
+    const request = toPullRequest(pull);
     if (draft !== Boolean(request.draft)) {
-      const api = GithubApi.of(call, this.options);
       const mutate = async (name: string, key = 'pullRequestId') => {
         const query = `mutation ($id: ID!) {
           ${name}(input: { ${key}: $id }) { clientMutationId }
@@ -219,6 +219,10 @@ export class GithubPullRequests implements PullRequestProvider {
       ];
       if (refusals.length > 0) {
         throw new TerminalError(refusals.join(' '));
+      }
+      // It is not restored, because GitHub would then merge as these credentials.
+      if (draft && pull.auto_merge) {
+        await addComment(api, number, AUTO_MERGE_NOTICE);
       }
     }
     return { ...request, draft: draft || undefined };
@@ -254,4 +258,16 @@ export class GithubPullRequests implements PullRequestProvider {
     );
     return toPullRequest(changed);
   }
+}
+
+function readPull(api: GithubApi, number: number) {
+  return api.ask(
+    { path: `/pulls/${number}` },
+    { status: 200, schema: pullRequestSchema },
+  );
+}
+
+function addComment(api: GithubApi, number: number, text: string) {
+  const path = `/issues/${number}/comments`;
+  return commentOnce(api, { path, query: { per_page: '100' } }, text);
 }

@@ -1,16 +1,12 @@
 import { MergeMethod } from '@promotions/backstage-plugin-promotions-node';
-import { ignoreUnreadable } from './errors';
 import { GithubApi } from './GithubApi';
+import { readList } from './readList';
 import { branchRulesSchema, repositorySchema } from './responses';
-
-const RULE_PAGE_LIMIT = { pages: 10, perPage: 100 };
 
 /** Returns the rules of the branch's rulesets, if the credentials can read them. */
 export function readRules(api: GithubApi, branch: string) {
   const path = `/rules/branches/${encodeURIComponent(branch)}`;
-  return api
-    .pages({ path }, branchRulesSchema, RULE_PAGE_LIMIT)
-    .catch(ignoreUnreadable);
+  return readList(api, { path }, branchRulesSchema);
 }
 
 /**

@@ -54,7 +54,7 @@ export async function merge(
   const key = JSON.stringify([pull, request]);
   const answer = refusals.get(key) ?? (await attempt(api, pull, request));
   if (
-    pull.mergeable_state === 'blocked' &&
+    isBlocked(pull) &&
     answer.state === 'waiting' &&
     !answer.unattended &&
     !refusals.has(key)
@@ -73,7 +73,7 @@ async function attempt(
   if (queued) {
     return queued;
   }
-  if (pull.mergeable_state === 'blocked' && !bypass) {
+  if (isBlocked(pull) && !bypass) {
     return waitingForRule(pull);
   }
   const response = await api.send({
@@ -125,15 +125,18 @@ async function findBlocker(
   switch (pull.mergeable_state) {
     case 'behind':
       return answers.behind(toPullRequest(pull));
-    case 'blocked':
-      return blocked(api, pull, request);
     case 'unstable':
       // Required checks have passed. Wait for the optional ones, but allow them
       // to fail.
       return pending(pull, (await readChecks(api, request.head)).pending);
     default:
-      return undefined;
+      return isBlocked(pull) ? blocked(api, pull, request) : undefined;
   }
+}
+
+/** An unknown state blocks, because the credentials may bypass whatever causes it. */
+function isBlocked({ mergeable_state: state }: GithubPullRequest): boolean {
+  return !['clean', 'has_hooks', 'unstable'].includes(state);
 }
 
 /**
@@ -161,7 +164,7 @@ async function blocked(
   const checks = await readChecks(api, head.sha);
   const { failed, reported, incomplete } = checks;
   const required = await requiredChecks(api, base.ref, rules);
-  const open = await openRequirements(rules ?? [], { api, pull, checks });
+  const open = await openRequirements(rules, { api, pull, checks });
   const named = (...states: Array<Requirement['state']>) =>
     open.filter(({ state }) => states.includes(state)).map(({ name }) => name);
 
@@ -204,7 +207,10 @@ async function blocked(
     return waitingForRule(pull, causes);
   }
   // GitHub would bypass the checks as well.
-  const unconfirmed = missing ? named('unconfirmed') : ['the required checks'];
+  const unconfirmed = [
+    ...(missing ? [] : ['the required checks']),
+    ...named('unconfirmed'),
+  ];
   return unconfirmed.length > 0
     ? waitingForRule(
         pull,

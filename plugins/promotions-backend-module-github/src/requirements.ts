@@ -1,5 +1,6 @@
 import { isAction, readWorkflowRuns, stateOf } from './checkRuns';
 import { Checks } from './checks';
+import { hasBlockingAlert } from './codeScanningAlerts';
 import { GithubApi } from './GithubApi';
 import {
   BranchRule,
@@ -8,6 +9,7 @@ import {
   deploymentStatusSchema,
   GithubPullRequest,
 } from './responses';
+import { findWorkflowSource } from './workflowSource';
 
 /** Something that a ruleset requires of a pull request, and that may be unmet. */
 export interface Requirement {
@@ -27,16 +29,24 @@ interface Subject {
 
 type RuleParameters = NonNullable<BranchRule['parameters']>;
 
+/** Returns undefined if it cannot evaluate the rule, which is then never bypassed. */
 type Evaluate = (
   parameters: RuleParameters,
   subject: Subject,
-) => Requirement[] | Promise<Requirement[]>;
+) => Requirement[] | Promise<Requirement[] | undefined>;
 
 const none: Evaluate = () => [];
 
 const bypassable = (name: string): Requirement[] => [
   { name, state: 'bypassable' },
 ];
+
+const unconfirmed = (name: string): Requirement[] => [
+  { name, state: 'unconfirmed' },
+];
+
+const secretScanning: Evaluate = () =>
+  unconfirmed('resolved secret scanning alerts');
 
 const pattern =
   (subject: string): Evaluate =>
@@ -47,7 +57,7 @@ const pattern =
       } "${text}" (${operator.replace('_', ' ')})`,
     );
 
-/** Every rule type of GitHub's OpenAPI description. */
+/** The known rule types. Any other is never bypassed. */
 export const RULES = {
   // These restrict pushes, and GitHub names them when it rejects one.
   creation: none,
@@ -61,10 +71,9 @@ export const RULES = {
   max_file_size: none,
   // Requests a review, but does not require it.
   copilot_code_review: none,
-  // See `mergeMethods`, `enqueueIfRequired`, `requiredChecks` and `findUnverified`.
+  // See `mergeMethods`, `enqueueIfRequired` and `findUnverified`.
   required_linear_history: none,
   merge_queue: none,
-  required_status_checks: none,
   required_signatures: none,
 
   pull_request: reviews,
@@ -73,29 +82,40 @@ export const RULES = {
   commit_message_pattern: pattern('a commit message'),
   commit_author_email_pattern: pattern('an author email'),
   committer_email_pattern: pattern('a committer email'),
+  required_status_checks: checkSources,
   workflows,
   code_scanning: codeScanning,
   required_deployments: deployments,
-  license_compliance_scanning: () => [
-    { name: 'license compliance scanning', state: 'unconfirmed' },
-  ],
+
+  // GitHub does not report whether a pull request meets these.
+  license_compliance_scanning: () => unconfirmed('license compliance scanning'),
+  code_quality: () => unconfirmed('code quality results'),
+  code_coverage: () => unconfirmed('code coverage'),
+  secret_scanning: secretScanning,
+  require_secret_scanning_alert_resolution: secretScanning,
 } satisfies Record<string, Evaluate>;
 
 const evaluators = new Map<string, Evaluate>(Object.entries(RULES));
 
-/** Returns what the rules may still require of a blocked pull request. */
+/**
+ * Returns what the rules may still require of a blocked pull request.
+ *
+ * @param rules - undefined if they cannot be read
+ */
 export async function openRequirements(
-  rules: BranchRule[],
+  rules: BranchRule[] | undefined,
   subject: Subject,
 ): Promise<Requirement[]> {
+  if (!rules) {
+    return unconfirmed(
+      "the branch's rulesets (the credentials cannot read them all)",
+    );
+  }
   const found: Requirement[] = [];
   for (const { type, parameters = {} } of rules) {
-    const unknown = {
-      name: `the rule "${type}"`,
-      state: 'unconfirmed',
-    } as const;
     found.push(
-      ...((await evaluators.get(type)?.(parameters, subject)) ?? [unknown]),
+      ...((await evaluators.get(type)?.(parameters, subject)) ??
+        unconfirmed(`the rule "${type}"`)),
     );
   }
   return found;
@@ -111,64 +131,110 @@ function reviews(rule: RuleParameters): Requirement[] {
   }).flatMap(([name, isRequired]) => (isRequired ? bypassable(name) : []));
 }
 
-async function workflows(
-  { workflows: required = [] }: RuleParameters,
-  { api, pull }: Subject,
-): Promise<Requirement[]> {
-  const found = await readWorkflowRuns(api, pull.head.sha);
-  return required.flatMap(({ path }): Requirement[] => {
-    const name = `the workflow ${path}`;
-    const run = newest(
-      found?.filter(
-        each =>
-          // The repository can have a workflow of its own at the same path.
-          each.workflow_url?.includes('/required_workflows/') &&
-          each.path?.split('@')[0].endsWith(path),
-      ),
-    );
-    if (!run) {
-      const hint = found ? '' : ' (the credentials cannot read actions)';
-      return [{ name: `${name}${hint}`, state: 'unconfirmed' }];
-    }
-    const state =
-      run.status === 'completed' ? stateOf(run.conclusion ?? null) : 'pending';
-    return state === 'failed' || state === 'pending' ? [{ name, state }] : [];
-  });
-}
-
-/** Code scanning reports a check with the name of each tool. */
-async function codeScanning(
-  { code_scanning_tools: tools = [] }: RuleParameters,
-  { api, pull, checks }: Subject,
-): Promise<Requirement[]> {
+/** The checks themselves are evaluated by name. A rule can also name their App. */
+async function checkSources(
+  { required_status_checks: required }: RuleParameters,
+  subject: Subject,
+): Promise<Requirement[] | undefined> {
   const open: Requirement[] = [];
-  for (const { tool } of tools) {
-    const found = await api.askIfAllowed(
-      {
-        path: `/commits/${pull.head.sha}/check-runs`,
-        query: { check_name: tool },
-      },
-      checkRunsSchema,
-    );
-    // A job of that name uploads no results by passing, and `neutral` means
-    // that some results are missing.
-    const result = newest(found?.check_runs.filter(run => !isAction(run)));
-    if (result?.conclusion !== 'success') {
-      open.push({
-        name: `code scanning by ${tool}`,
-        state: checks.failed.includes(tool) ? 'failed' : 'unconfirmed',
-      });
+  for (const { context, integration_id: app } of required ?? []) {
+    if (app) {
+      const runs = await readCheckRuns(subject, context);
+      const run = newest(runs?.filter(each => each.app?.id === app));
+      if (!run || stateOf(run.conclusion) === 'failed') {
+        open.push(...unconfirmed(`${context} from the App ${app}`));
+      }
     }
   }
-  return open;
+  return required && open;
+}
+
+async function workflows(
+  { workflows: required }: RuleParameters,
+  { api, pull }: Subject,
+): Promise<Requirement[] | undefined> {
+  const found = await readWorkflowRuns(api, pull.head.sha);
+  const open: Requirement[] = [];
+  for (const { path, repository_id: repository } of required ?? []) {
+    const name = `the workflow ${path}`;
+    const runs = [];
+    for (const run of found ?? []) {
+      // The repository can have a workflow of its own at the same path.
+      if (
+        run.workflow_url?.includes('/required_workflows/') &&
+        run.path?.split('@')[0].endsWith(path)
+      ) {
+        runs.push({ ...run, source: await findWorkflowSource(api, run) });
+      }
+    }
+    const run =
+      newest(runs.filter(({ source }) => source === repository)) ??
+      newest(runs.filter(({ source }) => source === undefined));
+    const state =
+      run?.status === 'completed' ? stateOf(run.conclusion ?? null) : 'pending';
+    if (!run) {
+      const hint = found ? '' : ' (the credentials cannot read actions)';
+      open.push(...unconfirmed(`${name}${hint}`));
+    } else if (state === 'failed' || state === 'pending') {
+      open.push({ name, state });
+    } else if (run.source === undefined) {
+      open.push(
+        ...unconfirmed(
+          `${name} (the credentials cannot read the repository that defines it)`,
+        ),
+      );
+    }
+  }
+  return required && open;
+}
+
+/**
+ * Code scanning reports a check with the name of each tool. That check has
+ * thresholds of its own, so the alerts must agree with it.
+ */
+async function codeScanning(
+  { code_scanning_tools: tools }: RuleParameters,
+  subject: Subject,
+): Promise<Requirement[] | undefined> {
+  const { api, pull, checks } = subject;
+  const open: Requirement[] = [];
+  for (const thresholds of tools ?? []) {
+    const name = `code scanning by ${thresholds.tool}`;
+    // A job of that name uploads no results by passing, and `neutral` means
+    // that some results are missing.
+    const runs = await readCheckRuns(subject, thresholds.tool);
+    const result = newest(runs?.filter(run => !isAction(run)));
+    const hasAlert = await hasBlockingAlert(api, pull.number, thresholds);
+    if (checks.failed.includes(thresholds.tool) && hasAlert !== false) {
+      open.push({ name, state: 'failed' });
+    } else if (result?.conclusion !== 'success' || hasAlert) {
+      open.push(...unconfirmed(name));
+    } else if (hasAlert === undefined) {
+      open.push(
+        ...unconfirmed(`${name} (the credentials cannot read all its alerts)`),
+      );
+    }
+  }
+  return tools && open;
+}
+
+async function readCheckRuns({ api, pull }: Subject, name: string) {
+  const found = await api.askIfAllowed(
+    {
+      path: `/commits/${pull.head.sha}/check-runs`,
+      query: { check_name: name },
+    },
+    checkRunsSchema,
+  );
+  return found?.check_runs;
 }
 
 async function deployments(
-  { required_deployment_environments: environments = [] }: RuleParameters,
+  { required_deployment_environments: environments }: RuleParameters,
   { api, pull }: Subject,
-): Promise<Requirement[]> {
+): Promise<Requirement[] | undefined> {
   const open: Requirement[] = [];
-  for (const environment of environments) {
+  for (const environment of environments ?? []) {
     const deployment = newest(
       await api.askIfAllowed(
         { path: '/deployments', query: { sha: pull.head.sha, environment } },
@@ -191,7 +257,7 @@ async function deployments(
       });
     }
   }
-  return open;
+  return environments && open;
 }
 
 function newest<T extends { id?: number }>(items: T[] = []): T | undefined {

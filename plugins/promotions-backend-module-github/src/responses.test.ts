@@ -1,8 +1,10 @@
 import type { components } from '@octokit/openapi-types';
 import { z } from 'zod';
 import {
+  alertsSchema,
   branchRulesSchema,
   branchSchema,
+  changedFilesSchema,
   checkRunsSchema,
   combinedStatusSchema,
   commitsSchema,
@@ -50,6 +52,8 @@ describe('GitHub response schemas', () => {
         }
       >[]
     >()(branchRulesSchema, true);
+    accepts<Schemas['code-scanning-alert-items'][]>()(alertsSchema, true);
+    accepts<Schemas['diff-entry'][]>()(changedFilesSchema, true);
     accepts<Schemas['commit'][]>()(commitsSchema, true);
     accepts<Schemas['repository-ruleset']>()(rulesetSchema, true);
     accepts<Schemas['git-commit']>()(createdCommitSchema, true);

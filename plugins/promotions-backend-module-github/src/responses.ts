@@ -30,6 +30,7 @@ export const pullRequestSchema = listedSchema.extend({
   mergeable: z.boolean().nullable(),
   mergeable_state: z.string(),
   updated_at: z.string().optional(),
+  auto_merge: z.object({ merge_method: z.string() }).nullish(),
 });
 
 export const listSchema = z.array(listedSchema);
@@ -55,6 +56,7 @@ export const workflowRunsSchema = z.object({
   workflow_runs: z.array(
     z.object({
       id,
+      node_id: z.string().optional(),
       check_suite_id: id.optional(),
       workflow_id: id,
       event: z.string(),
@@ -105,24 +107,48 @@ export const branchRulesSchema = z.array(
     ruleset_id: id.optional(),
     parameters: z
       .object({
-        required_status_checks: z.array(z.object({ context: z.string() })),
+        required_status_checks: z.array(
+          z.object({ context: z.string(), integration_id: id.nullish() }),
+        ),
         allowed_merge_methods: z.array(z.string()),
         required_approving_review_count: z.number(),
         require_code_owner_review: z.boolean(),
         required_reviewers: z.array(z.unknown()),
         require_last_push_approval: z.boolean(),
         required_review_thread_resolution: z.boolean(),
-        workflows: z.array(z.object({ path: z.string() })),
-        code_scanning_tools: z.array(z.object({ tool: z.string() })),
+        workflows: z.array(z.object({ path: z.string(), repository_id: id })),
+        code_scanning_tools: z.array(
+          z.object({
+            tool: z.string(),
+            alerts_threshold: z.string(),
+            security_alerts_threshold: z.string(),
+          }),
+        ),
         required_deployment_environments: z.array(z.string()),
         negate: z.boolean(),
         operator: z.string(),
         pattern: z.string(),
       })
       .partial()
-      .optional(),
+      .optional()
+      // A new rule type can reuse a name for something else.
+      .catch(undefined),
   }),
 );
+
+export const alertsSchema = z.array(
+  z.object({
+    rule: z.object({
+      severity: z.string().nullish(),
+      security_severity_level: z.string().nullish(),
+    }),
+    most_recent_instance: z.object({
+      location: z.object({ path: z.string().optional() }).optional(),
+    }),
+  }),
+);
+
+export const changedFilesSchema = z.array(z.object({ filename: z.string() }));
 
 export const deploymentSchema = z.object({ id, payload: z.unknown() });
 

@@ -97,6 +97,7 @@ describe('the steps', () => {
     id: number,
     conclusion: string | null,
     kind = 'required_workflows',
+    source: { source?: number } = { source: 7 },
   ) =>
     repo.workflowRuns.push({
       id,
@@ -105,6 +106,7 @@ describe('the steps', () => {
       status: conclusion ? 'completed' : 'queued',
       conclusion,
       path: PATH,
+      ...source,
       workflow_url: `${github.apiBaseUrl}/repos/git/deploy/actions/${kind}/1`,
     });
 
@@ -123,27 +125,105 @@ describe('the steps', () => {
     expect(await merge(true)).toMatchObject({ status: 'Succeeded' });
   });
 
+  it('tell required workflows apart by the repository that defines them', async () => {
+    await blockedBy(WORKFLOWS);
+    run(1, 'success', undefined, { source: 8 });
+    await expectBoth('Running', `such as the workflow ${PATH}.`);
+    run(2, 'success', undefined, {});
+    await expectBoth('Running', 'cannot read the repository that defines it');
+    run(3, 'success');
+    run(4, 'failure', undefined, { source: 8 });
+    expect(await merge(true)).toMatchObject({ status: 'Succeeded' });
+    const { validate } = await import('@octokit/graphql-schema');
+    expect(
+      [...github.graphqlQueries].flatMap(query => validate(query)),
+    ).toEqual([]);
+  });
+
+  const report = (
+    conclusion: 'success' | 'neutral' | 'failure',
+    slug = 'github-advanced-security',
+  ) => {
+    repo.checkRuns = [
+      { name: 'CodeQL', status: 'completed', conclusion, app: { id: 1, slug } },
+    ];
+  };
+
+  const alert = (
+    rule: Schemas['code-scanning-alert-rule-summary'],
+    path = 'a.txt',
+    ref = 'merge',
+  ) => ({
+    rule,
+    tool: { name: 'CodeQL' },
+    most_recent_instance: { ref: `refs/pull/1/${ref}`, location: { path } },
+  });
+
+  it("do not bypass the ruleset's thresholds when the check of code scanning passes", async () => {
+    await blockedBy(SCANNING);
+    report('success');
+    for (const blocking of [
+      alert({ severity: 'error' }),
+      alert(
+        { severity: 'note', security_severity_level: 'low' },
+        'a.txt',
+        'head',
+      ),
+    ]) {
+      repo.alerts = [blocking];
+      await expectBoth('Running', 'such as code scanning by CodeQL.');
+    }
+    repo.alerts = undefined;
+    await expectBoth('Running', 'cannot read all its alerts');
+    repo.alerts = [
+      alert({ severity: 'warning' }),
+      alert({ severity: 'error' }, 'unchanged.txt'),
+    ];
+    expect(await merge(true)).toMatchObject({ status: 'Succeeded' });
+  });
+
+  it('do not bypass a required check that another App has passed', async () => {
+    await blockedBy({
+      type: 'required_status_checks',
+      parameters: {
+        strict_required_status_checks_policy: false,
+        required_status_checks: [{ context: 'CodeQL', integration_id: 2 }],
+      },
+    });
+    report('success');
+    await expectBoth('Running', 'such as CodeQL from the App 2.');
+    repo.checkRuns[0].app = { id: 2, slug: 'ci' };
+    expect(await merge(true)).toMatchObject({ status: 'Succeeded' });
+  });
+
+  it('do not bypass rules that they cannot read', async () => {
+    await blockedBy(...Array(1000).fill({ type: 'deletion' }), SCANNING);
+    await expectBoth('Running', "the branch's rulesets");
+    repo.rules = [];
+    github.intercept = (_, route) =>
+      route.includes('/rules/') ? refuse(403, 'Forbidden') : undefined;
+    await expectBoth('Running', "the branch's rulesets");
+    expect(repo.pulls[0].state).toBe('open');
+  });
+
+  it('treat an unknown state of the pull request as blocked', async () => {
+    await blockedBy(SCANNING);
+    repo.mergeableState = 'quarantined';
+    await expectBoth('Running', 'such as code scanning by CodeQL.');
+    expect(repo.pulls[0].state).toBe('open');
+  });
+
   it('treat code scanning as a required check', async () => {
     await blockedBy(SCANNING);
-    const report = (
-      conclusion: 'success' | 'neutral' | 'failure',
-      slug = 'github-advanced-security',
-    ) => {
-      repo.checkRuns = [
-        {
-          name: 'CodeQL',
-          status: 'completed',
-          conclusion,
-          app: { id: 1, slug },
-        },
-      ];
-    };
     report('success', 'github-actions');
     await expectBoth('Running', 'such as code scanning by CodeQL.');
     report('neutral');
     await expectBoth('Running', 'such as code scanning by CodeQL.');
     report('failure');
+    await expectBoth('Running', 'such as code scanning by CodeQL.');
+    repo.alerts = [alert({ severity: 'error' })];
     await expectBoth('Failed', 'code scanning by CodeQL failed');
+    repo.alerts = [];
     report('success');
     expect(await merge(true)).toMatchObject({ status: 'Succeeded' });
   });
@@ -176,14 +256,23 @@ describe('the steps', () => {
   });
 
   it.each([
-    ['code_quality', 'the rule "code_quality"'],
+    ['added_later', 'the rule "added_later"'],
+    ['workflows', 'the rule "workflows"'],
+    ['code_quality', 'code quality results'],
+    ['code_coverage', 'code coverage'],
+    ['secret_scanning', 'resolved secret scanning alerts'],
+    [
+      'require_secret_scanning_alert_resolution',
+      'resolved secret scanning alerts',
+    ],
     ['license_compliance_scanning', 'license compliance scanning'],
   ])(
     'name the rule %s on any page, and never bypass it',
     async (type, name) => {
       await blockedBy(...Array(100).fill({ type: 'deletion' }), {
         type,
-      } as Rule);
+        parameters: { workflows: 'in a new format' },
+      } as unknown as Rule);
       await expectBoth('Running', `such as ${name}.`);
       repo.mergeableState = 'clean';
       expect(await merge(false)).toMatchObject({ status: 'Succeeded' });

@@ -20,7 +20,14 @@ type WorkflowRun = Pick<
 > &
   Partial<
     Pick<Schemas['workflow-run'], 'conclusion' | 'path' | 'workflow_url'>
-  >;
+  > & {
+    /** The ID of the repository that defines the workflow, if the token can read it. */
+    source?: number;
+  };
+type Alert = Pick<
+  Schemas['code-scanning-alert-items'],
+  'rule' | 'tool' | 'most_recent_instance'
+>;
 type Status = Pick<Schemas['simple-commit-status'], 'context' | 'state'>;
 
 /** A real bare repository, and the data that GitHub stores about it. */
@@ -35,6 +42,8 @@ export class SimulatedRepository {
   workflowRuns: WorkflowRun[] = [];
   /** Reported for every commit. */
   statuses: Status[] = [];
+  /** The open code scanning alerts, or undefined if the token cannot read them. */
+  alerts: Alert[] | undefined = [];
   /** Check names that branch protection and a ruleset require on every branch. */
   requiredChecks = { protection: [] as string[], ruleset: [] as string[] };
   mergeMethods: Array<MergeOptions['method']> = ['merge', 'squash', 'rebase'];
@@ -114,6 +123,10 @@ export class SimulatedRepository {
   /** Like on GitHub, it identifies the repository too. */
   nodeId(number: number): string {
     return `PR_${this.htmlUrl.split('/').slice(-2).join('/')}/${number}`;
+  }
+
+  runNodeId(id: number | bigint): string {
+    return this.nodeId(Number(id)).replace('PR_', 'WFR_');
   }
 
   pullUrl(number: number): string {

@@ -10,6 +10,7 @@ const pullSchema = z.object({
   base: z.string(),
   state: z.enum(['open', 'closed']),
   draft: z.boolean(),
+  autoMerge: z.boolean().optional(),
   comments: z.array(z.object({ id: z.number(), body: z.string().optional() })),
   labels: z.array(z.string()).optional(),
   reviewers: z.array(z.string()).optional(),

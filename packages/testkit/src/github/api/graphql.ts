@@ -31,6 +31,28 @@ const updateRefsBody = z.strictObject({
   }),
 });
 
+const runBody = z.strictObject({
+  query: z.string().includes('on WorkflowRun'),
+  variables: z.strictObject({ id: z.string() }),
+});
+
+const repositoryBody = z.strictObject({
+  query: z.string().includes('databaseId'),
+  variables: z.strictObject({ owner: z.string(), name: z.string() }),
+});
+
+/** The repositories that define workflows are named `<repository>.<ID>`. */
+const readRunFile: Handler = ({ repository, params: { owner, repo, run } }) => {
+  const source = repository.workflowRuns.find(
+    ({ id }) => id === Number(run),
+  )?.source;
+  const file = source ? { repositoryName: `${owner}/${repo}.${source}` } : null;
+  return ok({ data: { node: { file } } });
+};
+
+const readRepository: Handler = ({ params }) =>
+  ok({ data: { repository: { databaseId: Number(params.id) } } });
+
 const updateRefs: Handler = ({ repository, params: { ref, before, after } }) =>
   repository.git('update-ref', ref, after, before).then(
     () => ok({ data: { updateRefs: { clientMutationId: null } } }),
@@ -74,6 +96,7 @@ const setDraft = (draft: boolean) =>
       return ok({ errors: [{ type: 'FORBIDDEN', message }] });
     }
     pull.draft = draft;
+    pull.autoMerge &&= !draft;
     return ok({ data: {} });
   });
 
@@ -110,6 +133,19 @@ export function graphqlRoute(body: unknown): {
   if (update) {
     const [owner, repo] = update.id.replace('R_', '').split('/');
     return { handler: updateRefs, params: { owner, repo, ...update } };
+  }
+  const runId = runBody.safeParse(body).data?.variables.id;
+  if (runId) {
+    const [owner, repo, run] = runId.replace('WFR_', '').split('/');
+    return { handler: readRunFile, params: { owner, repo, run } };
+  }
+  const source = repositoryBody.safeParse(body).data?.variables;
+  if (source) {
+    const [repo, id] = source.name.split('.');
+    return {
+      handler: readRepository,
+      params: { owner: source.owner, repo, id },
+    };
   }
   const queue = pullBody.safeParse(body).data;
   if (!queue) {

@@ -23,6 +23,7 @@ type PullSummary = Pick<
 type PullDetails = PullSummary &
   Pick<Schemas['pull-request'], 'merged' | 'mergeable' | 'mergeable_state'> & {
     merged_by: Pick<Schemas['simple-user'], 'login'> | null;
+    auto_merge: Pick<NonNullable<Schemas['auto-merge']>, 'merge_method'> | null;
   };
 
 const listQuery = pageQuery.extend({
@@ -58,6 +59,7 @@ export const pullRoutes: Routes = {
     async (pull, { repository }) => ok(await details(repository, pull)),
   ),
   'PATCH /repos/{owner}/{repo}/pulls/{pull_number}': withPull(update),
+  'GET /repos/{owner}/{repo}/pulls/{pull_number}/files': withPull(listFiles),
 };
 
 /** Resolves the pull request of the path, or responds with 404. */
@@ -70,6 +72,24 @@ export function withPull(
     const pull = repository.pulls[number - 1];
     return pull ? handle(pull, request) : notFound();
   };
+}
+
+async function listFiles(
+  { base, head }: StoredPull,
+  { repository, query }: ApiRequest,
+) {
+  const names = await repository.git(
+    'diff',
+    '--name-only',
+    `${base}...${head}`,
+  );
+  const page = pageOf(
+    names.split('\n').filter(Boolean),
+    pageQuery.parse(query),
+  );
+  return ok<Array<Pick<Schemas['diff-entry'], 'filename'>>>(
+    page.map(filename => ({ filename })),
+  );
 }
 
 async function list({ repository, query }: ApiRequest): Promise<ForgeResponse> {
@@ -164,5 +184,6 @@ async function details(
     merged_by: common.merged_at ? { login: 'ada' } : null,
     mergeable: state === 'unknown' ? null : state !== 'dirty',
     mergeable_state: state,
+    auto_merge: pull.autoMerge ? { merge_method: 'merge' } : null,
   };
 }
