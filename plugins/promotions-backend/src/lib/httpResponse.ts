@@ -44,11 +44,16 @@ export function expressionField(scope: ExpressionScope) {
 /** An expression over `response`: `status`, `headers` and `body`. */
 export const responseExpression = expressionField({ variables: ['response'] });
 
-/** Returns the `response` variable for expressions, with a JSON body parsed. */
+/**
+ * Returns the `response` variable for expressions, with a JSON body parsed.
+ *
+ * @param keep - see `parseExactJson`
+ */
 export function responseVariables(
   response: OutboundResponse,
+  keep?: (literal: string) => unknown,
 ): Record<string, unknown> {
-  return { response: { ...response, body: bodyOf(response) } };
+  return { response: { ...response, body: bodyOf(response, keep) } };
 }
 
 /** Names of headers and fields that may contain credentials. */
@@ -122,13 +127,16 @@ export function isExpected(
  * Also parses JSON without a JSON content type, which many servers omit.
  * Invalid JSON stays text.
  */
-function bodyOf({ headers, body }: OutboundResponse): unknown {
+function bodyOf(
+  { headers, body }: OutboundResponse,
+  keep?: (literal: string) => unknown,
+): unknown {
   const isJson = /[/+]json\b/i.test(headers['content-type'] ?? '');
   if (!isJson && !/^\s*[[{]/.test(body)) {
     return body;
   }
   try {
-    return parseExactJson(body);
+    return parseExactJson(body, keep);
   } catch {
     return body;
   }

@@ -1,15 +1,17 @@
 import { CelValue, isCelError } from '@bufbuild/cel';
 import { didYouMean } from '../lib/suggest';
 import { charge, chargeValue } from '../lib/budget';
+import { attempt } from './attempt';
 import { ExpressionError } from './ExpressionError';
 import { callableNames } from './functions';
 import { limits, Meter } from './limits';
+import { markNumber, restoreMarkedNumbers } from './longNumbers';
 import { COST } from './metering';
 import { planExpression, runPlanned } from './planning';
 import { PARAMETERS, SECRETS, secretNames } from './secrets';
 import { Names, parseExpression } from './syntax';
 import { ANY_MEMBER, argumentsOf, memberNames } from './uses';
-import { fromJson, toJson } from './values';
+import { fromJson, SpellNumber, toJson } from './values';
 
 /** Name of the function that returns a step's status in `if` expressions. */
 export const STATUS = 'status';
@@ -97,15 +99,41 @@ export function evaluateExpression(
 
 /**
  * Creates an evaluator whose expressions share one context and one work limit.
+ *
+ * Expressions see a `LongNumber` of the context as text. One that they only
+ * select is a `LongNumber` in the result too. CEL has no type for it, so a second
+ * evaluation with marked text finds these, and cannot change any value.
  */
 export function evaluator(
   context: Record<string, unknown>,
   options: EvaluateOptions,
   work: number,
 ): (expression: string) => unknown {
+  let evaluateMarked: ((expression: string) => unknown) | undefined;
+  const evaluate = textEvaluator(context, options, work, number => {
+    evaluateMarked ??= textEvaluator(context, options, work, markNumber);
+    return String(number);
+  });
+  return expression => {
+    const result = evaluate(expression);
+    return evaluateMarked
+      ? restoreMarkedNumbers(
+          result,
+          attempt(() => evaluateMarked?.(expression)),
+        )
+      : result;
+  };
+}
+
+function textEvaluator(
+  context: Record<string, unknown>,
+  options: EvaluateOptions,
+  work: number,
+  spell: SpellNumber,
+): (expression: string) => unknown {
   const functions = options.functions ?? {};
   const meter = new Meter(work);
-  const variables = bindings(context, meter);
+  const variables = bindings(context, meter, spell);
   return expression => {
     charge(10 + expression.length / 4);
     const planned = planExpression(expression, functions);
@@ -245,6 +273,7 @@ function builtinFunctions(): Set<string> {
 function bindings(
   context: Record<string, unknown>,
   meter: Meter,
+  spell: SpellNumber,
 ): Record<string, CelValue> {
   const values = new Map<string, CelValue | undefined>();
   return new Proxy<Record<string, CelValue>>(
@@ -260,7 +289,7 @@ function bindings(
         }
         if (!values.has(name) && Object.hasOwn(context, name)) {
           chargeValue(context[name]);
-          values.set(name, fromJson(context[name]));
+          values.set(name, fromJson(context[name], spell));
         }
         return values.get(name);
       },

@@ -1,3 +1,4 @@
+import { stringifyExactJson } from '../lib/exactJson';
 import { renderTemplate } from './template';
 import { parseTemplate } from './templateText';
 import { AuthoredText, TemplateScope } from './AuthoredText';
@@ -95,7 +96,7 @@ function render(
       continue;
     }
     const value = renderTemplate(`\${{ ${part.source} }}`, variables);
-    const text = typeof value === 'string' ? value : JSON.stringify(value);
+    const text = typeof value === 'string' ? value : stringifyExactJson(value);
     const markup: string | undefined = inUrl
       ? undefined
       : authored.markupOf(part.source, text);

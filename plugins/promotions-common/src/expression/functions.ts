@@ -16,7 +16,7 @@ import {
 import { strings } from '@bufbuild/cel/ext';
 import { costOf, keyCost } from './costs';
 import { Meter } from './limits';
-import { acceptLongNumbers } from './longNumbers';
+import { acceptLongNumbers, ignoreMarks, unmark } from './longNumbers';
 import { INDEX, LITERAL, RANGE } from './metering';
 import { semverFunctions } from './semver';
 import {
@@ -63,7 +63,7 @@ export function meteredFunctions(meter: () => Meter): CelFunc[] {
       ...semverFunctions(),
       replace(meter),
       parseDouble(),
-    ].map(func => acceptLongNumbers(metered(func, meter))),
+    ].map(func => ignoreMarks(acceptLongNumbers(metered(func, meter)))),
     ...internalFunctions(meter),
   ];
 }
@@ -127,7 +127,7 @@ function internalFunctions(meter: () => Meter): CelFunc[] {
     }),
     celFunc(INDEX, [DYN, DYN], DYN, (collection, key) => {
       meter().charge(1);
-      return at(collection, key, meter());
+      return at(collection, unmark(key), meter());
     }),
     celFunc('_+_', [LIST, LIST], LIST, (left, right) => {
       // Cheap, because only references are copied.

@@ -1,5 +1,6 @@
-import { CelFunc, CelValue } from '@bufbuild/cel';
-import { isExactNumber } from '../lib/exactJson';
+import { CelFunc, celList, CelValue, isCelList } from '@bufbuild/cel';
+import { isExactNumber, LongNumber, toLongNumber } from '../lib/exactJson';
+import { itemsOf } from './values';
 
 /** Bounded, because this check is not metered. */
 const NUMBER = /^-?\d{1,200}(\.\d{1,200})?(e[+-]?\d{1,3})?$/i;
@@ -20,7 +21,7 @@ export function acceptLongNumbers(func: CelFunc): CelFunc {
   }
   const call = func.call.bind(func);
   const convert: CelFunc['call'] = (id, target, args) =>
-    name === '@in' && isLongNumber(args[0])
+    name === '@in' && spellsLongNumber(args[0])
       ? call(id, target, args) ||
         call(id, target, [...asNumbers(name, [args[0]]), args[1]])
       : call(id, target, asNumbers(name, args));
@@ -29,7 +30,8 @@ export function acceptLongNumbers(func: CelFunc): CelFunc {
 
 function asNumbers(name: string, args: CelValue[]): CelValue[] {
   const isNumeric = args.every(
-    it => typeof it === 'number' || typeof it === 'bigint' || isLongNumber(it),
+    it =>
+      typeof it === 'number' || typeof it === 'bigint' || spellsLongNumber(it),
   );
   const comparesText =
     EQUALITY.includes(name) && args.every(it => typeof it === 'string');
@@ -47,8 +49,56 @@ function isInteger(text: string): boolean {
   return !/[.e]/i.test(text);
 }
 
-function isLongNumber(value: CelValue): boolean {
+function spellsLongNumber(value: CelValue): boolean {
   return (
     typeof value === 'string' && NUMBER.test(value) && !isExactNumber(value)
   );
+}
+
+/** Random, so that no text in a document or a response starts with it. */
+const MARK = `\uFFFE${Math.random()}:`;
+
+/** Marks the text of a long number, to find it in the result of an expression. */
+export function markNumber(number: LongNumber): string {
+  return `${MARK}${number}`;
+}
+
+function isMarked(value: unknown): value is string {
+  return typeof value === 'string' && value.startsWith(MARK);
+}
+
+export function unmark(value: CelValue): CelValue {
+  return isMarked(value) ? value.slice(MARK.length) : value;
+}
+
+/** Hides the marks from a function, so that only selected values keep theirs. */
+export function ignoreMarks(func: CelFunc): CelFunc {
+  const call = func.call.bind(func);
+  const unmarkArgument = (value: CelValue) =>
+    func.name === '@in' && isCelList(value) && itemsOf(value).some(isMarked)
+      ? celList(itemsOf(value).map(unmark))
+      : unmark(value);
+  const convert: CelFunc['call'] = (id, target, args) =>
+    call(id, target && unmark(target), args.map(unmarkArgument));
+  return Object.assign(func, { call: convert });
+}
+
+/** Returns the result with a long number wherever `marked` has the same text with a mark. */
+export function restoreMarkedNumbers(
+  result: unknown,
+  marked: unknown,
+): unknown {
+  if (typeof result === 'string') {
+    return marked === MARK + result ? toLongNumber(result) : result;
+  }
+  if (typeof result !== 'object' || result === null) {
+    return result;
+  }
+  const restore = (value: unknown, key: string | number) =>
+    restoreMarkedNumbers(value, Object(marked)[key]);
+  return Array.isArray(result)
+    ? result.map(restore)
+    : Object.fromEntries(
+        Object.entries(result).map(([key, it]) => [key, restore(it, key)]),
+      );
 }

@@ -1,4 +1,5 @@
 import { chargeNode } from '../lib/budget';
+import { stringifyExactJson } from '../lib/exactJson';
 import {
   checkExpression,
   EvaluateOptions,
@@ -142,7 +143,7 @@ function renderText(
         return part.text;
       }
       const result = evaluate(part.source);
-      return typeof result === 'string' ? result : JSON.stringify(result);
+      return typeof result === 'string' ? result : stringifyExactJson(result);
     })
     .join('');
 }

@@ -8,6 +8,7 @@ import {
   isCelMap,
   isCelUint,
 } from '@bufbuild/cel';
+import { isLongNumber, LongNumber } from '../lib/exactJson';
 import { ExpressionError } from './ExpressionError';
 
 /** Number of characters or bytes per unit of weight. */
@@ -76,11 +77,17 @@ export function markImmutable<T extends object>(value: T): T {
   return value;
 }
 
+/** Returns the text that stands for a long number in an expression. */
+export type SpellNumber = (number: LongNumber) => string;
+
 /**
  * Converts JSON to CEL. Whole numbers become integers, so that `x + 1` and
  * `list[x]` work. Non-JSON values are omitted.
  */
-export function fromJson(value: unknown): CelValue | undefined {
+export function fromJson(
+  value: unknown,
+  spell: SpellNumber = String,
+): CelValue | undefined {
   switch (typeof value) {
     case 'string':
     case 'boolean':
@@ -88,20 +95,23 @@ export function fromJson(value: unknown): CelValue | undefined {
     case 'number':
       return Number.isSafeInteger(value) ? BigInt(value) : value;
     case 'object':
-      return value === null ? null : fromJsonObject(value);
+      if (isLongNumber(value)) {
+        return spell(value);
+      }
+      return value === null ? null : fromJsonObject(value, spell);
     default:
       return undefined;
   }
 }
 
-function fromJsonObject(value: object): CelValue {
+function fromJsonObject(value: object, spell: SpellNumber): CelValue {
   const cached = converted.get(value);
   if (cached !== undefined) {
     return cached;
   }
   const result = Array.isArray(value)
-    ? celList(value.map(item => fromJson(item) ?? null))
-    : withNullKeys(fromJsonMap(value));
+    ? celList(value.map(item => fromJson(item, spell) ?? null))
+    : withNullKeys(fromJsonMap(value, spell));
   if (immutable.has(value)) {
     converted.set(value, result);
   }
@@ -124,7 +134,7 @@ export class UnreadableValue {
   constructor(readonly message: string) {}
 }
 
-function fromJsonMap(value: object): CelMap {
+function fromJsonMap(value: object, spell: SpellNumber): CelMap {
   const members = new Map<string, CelValue>();
   const unreadable = new Map<unknown, string>();
   for (const [key, member] of Object.entries(value)) {
@@ -132,7 +142,7 @@ function fromJsonMap(value: object): CelMap {
       unreadable.set(key, member.message);
       continue;
     }
-    const result = fromJson(member);
+    const result = fromJson(member, spell);
     if (result !== undefined) {
       members.set(key, result);
     }

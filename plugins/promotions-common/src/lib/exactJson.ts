@@ -36,3 +36,39 @@ export function parseExactJson(
       : value;
   return JSON.parse(text, MAY_LOSE_DIGITS.test(text) ? reviver : undefined);
 }
+
+declare const LONG: unique symbol;
+
+/**
+ * A number that a double would round, with all its digits. It is a `String`
+ * object, because that is the only wrapper that survives `structuredClone`
+ * and that no JSON value can imitate.
+ */
+export interface LongNumber {
+  readonly [LONG]: true;
+}
+
+export function toLongNumber(literal: string): LongNumber {
+  return Object(literal);
+}
+
+export function isLongNumber(value: unknown): value is LongNumber {
+  return (
+    typeof value === 'object' &&
+    Object.prototype.toString.call(value) === '[object String]'
+  );
+}
+
+export function isJsonNumber(text: string): boolean {
+  return /^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/i.test(text);
+}
+
+/** Like `JSON.stringify`, and writes long numbers without quotes. */
+export function stringifyExactJson(value: unknown, indent?: string): string {
+  const json = JSON as JSON & { rawJSON(literal: string): unknown };
+  return JSON.stringify(
+    value,
+    (_, it) => (isLongNumber(it) ? json.rawJSON(String(it)) : it),
+    indent,
+  );
+}

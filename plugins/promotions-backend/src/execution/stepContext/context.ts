@@ -5,8 +5,10 @@ import {
 import {
   allowMissingDigests,
   effectiveConfig,
-  isRollbackPromotion,
   ExpressionError,
+  isRecord,
+  isRollbackPromotion,
+  LONG_NUMBERS,
   readsOutput,
   renderForgeText,
   renderTemplate,
@@ -29,6 +31,11 @@ import {
   pushesForTarget,
 } from '../desiredState/declaredPushes';
 import { RenderError } from '../RenderError';
+import {
+  flattenLongNumbers,
+  numberPositions,
+  restoreLongNumbers,
+} from '../../lib/longNumbers';
 import { formatIssues } from '../../lib/plainJson';
 import { earlierRevisions, replacedRevisions } from './replacedRevisions';
 import { checkConfiguredTags, checkPushedTags } from './signedTags';
@@ -79,12 +86,10 @@ export async function renderConfig(
   );
   const render = (work: StepWork) => {
     const variables = stepVariables(work, index, secrets.values);
-    const { with: rendered } = renderTemplate(
-      { with: declared },
-      variables,
-    ) as {
+    const { with: exact } = renderTemplate({ with: declared }, variables) as {
       with: Record<string, unknown>;
     };
+    const rendered = flattenLongNumbers(exact);
     for (const [key, format] of Object.entries(runner.forgeTextFields ?? {})) {
       const template = declared[key];
       if (typeof template === 'string' && typeof rendered[key] === 'string') {
@@ -96,16 +101,28 @@ export async function renderConfig(
         );
       }
     }
-    return rendered;
+    return { rendered, positions: numberPositions.get(rendered) };
   };
   try {
     const work = {
       ...secrets.work,
       promotion: promotionOfStep(session, index),
+      steps: secrets.work.steps.map((step, at) => ({
+        ...step,
+        output:
+          step.output &&
+          restoreLongNumbers(
+            step.output,
+            session.steps[at].output?.[LONG_NUMBERS],
+          ),
+      })),
     };
     const empty = runner.omitsMissingDigests ? undefined : '';
-    const rendered = allowMissingDigests(work, empty, render);
+    const { rendered, positions } = allowMissingDigests(work, empty, render);
     const config = await parseConfig(rendered, runner);
+    if (positions && isRecord(config)) {
+      numberPositions.set(config, positions);
+    }
     const flow = new SecretFlow(runner, config, secrets);
     return { config, mask, flow, sealer };
   } catch (error) {

@@ -1,5 +1,6 @@
 import {
   AttemptResult,
+  LONG_NUMBERS,
   withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -7,6 +8,7 @@ import {
   StepRunner,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
+import { numberPositions } from '../../lib/longNumbers';
 import { messageOf, shorten } from '../../lib/messageOf';
 import { formatIssues, isPlainObject, toPlainJson } from '../../lib/plainJson';
 import type { Mask } from '../secrets/Mask';
@@ -74,11 +76,17 @@ export function parseStepResult(
     output === undefined
       ? undefined
       : parseOutput(output, runner, maxOutputBytes);
+  const positions = json && numberPositions.get(output as object);
   const reported = parseConditions(conditions, runner.uses);
   const revisions = parseRevisions(left, runner.uses);
   const common = {
     ...(text !== undefined && { message: shorten(withoutBackticks(text)) }),
-    ...(json !== undefined && { output: protect(json) }),
+    ...(json !== undefined && {
+      output: {
+        ...protect(json),
+        ...(positions && { [LONG_NUMBERS]: positions }),
+      },
+    }),
     ...(reported && { conditions: mask?.json(reported) ?? reported }),
     ...(revisions && { left: mask?.json(revisions) ?? revisions }),
   };

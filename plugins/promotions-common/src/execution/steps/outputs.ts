@@ -11,6 +11,9 @@ import {
 /** The reserved key under which a stored output keeps its secret values. */
 export const SEALED_OUTPUT = '$sealed';
 
+/** The reserved key under which a stored output lists its texts that are numbers. */
+export const LONG_NUMBERS = '$longNumbers';
+
 /**
  * The encrypted secret members of an output. The members themselves are `***`.
  */
@@ -28,10 +31,14 @@ export function sealedOutputOf(step: StepRecord): SealedOutput | undefined {
 
 /** The step as expressions and the API show it. */
 export function withoutSealedOutput(step: StepRecord): StepRecord {
-  if (!step.output || !sealedOutputOf(step)) {
+  if (!step.output || !(sealedOutputOf(step) || step.output[LONG_NUMBERS])) {
     return step;
   }
-  const { [SEALED_OUTPUT]: _sealed, ...output } = step.output;
+  const {
+    [SEALED_OUTPUT]: _sealed,
+    [LONG_NUMBERS]: _numbers,
+    ...output
+  } = step.output;
   return { ...step, output };
 }
 

@@ -1,4 +1,8 @@
-import { isExactNumber } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isExactNumber,
+  isJsonNumber,
+  toLongNumber,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Returns what to use for a number, given its value and its text in the file. */
 export type ReadNumber = (value: unknown, written: string) => unknown;
@@ -13,6 +17,8 @@ export interface FileVariables {
   variables: Variables;
   /** Set if a number lost its spelling, such as `1.20`. Has those as text. */
   lossless?: Variables;
+  /** Set if a number is too long for a double. Has those as `LongNumber`. */
+  exact?: Variables;
 }
 
 /** @param build - converts the file with a given reading of its numbers */
@@ -21,7 +27,9 @@ export function fileVariables(
   withAsWritten: boolean,
 ): FileVariables {
   let hasInexactNumbers = false;
+  let hasLongNumbers = false;
   const variables = build((value, written) => {
+    hasLongNumbers ||= isKeptAsText(value);
     hasInexactNumbers ||= String(value) !== written;
     return value;
   });
@@ -38,7 +46,19 @@ export function fileVariables(
           ),
         }
       : undefined,
+    exact: hasLongNumbers
+      ? { ...variables, ...build(readExactNumber) }
+      : undefined,
   };
+}
+
+/** Distinguishes a number that is kept as text from the texts of the file. */
+export function readExactNumber(value: unknown): unknown {
+  return isKeptAsText(value) ? toLongNumber(value) : value;
+}
+
+function isKeptAsText(value: unknown): value is string {
+  return typeof value === 'string' && isJsonNumber(value);
 }
 
 /** Returns an unsafe integer, or a number that would lose digits, as text. */

@@ -11,6 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { flattenLongNumbers } from '../../../lib/longNumbers';
 import { publicOutputs } from '../../secrets/publicOutputs';
 import { secretFlows } from '../../secrets/SecretFlow';
 import { withPathInErrors } from './errors';
@@ -66,9 +67,11 @@ export async function extractOutputs(
     source.includes(AS_WRITTEN),
   );
   const parse = (content: string) => read(content, withAsWritten);
-  const { variables, lossless } = await withPathInErrors(path, () =>
-    parse(text),
-  );
+  const {
+    variables,
+    lossless,
+    exact = variables,
+  } = await withPathInErrors(path, () => parse(text));
   await secretFlows
     .get(context)
     ?.declarePublic(() =>
@@ -80,10 +83,11 @@ export async function extractOutputs(
       ),
     );
   const entries = Object.entries(outputs).map(([name, source]) => {
-    const value = evaluateAt(`${path}: outputs.${name}`, source, variables);
+    const value = evaluateAt(`${path}: outputs.${name}`, source, exact);
     return [name, value] as const;
   });
-  const warnings = entries.flatMap(([name, value]) =>
+  const output = flattenLongNumbers(Object.fromEntries(entries));
+  const warnings = Object.entries(output).flatMap(([name, value]) =>
     lossless ? spellingWarning(name, outputs[name], value, lossless) : [],
   );
   return {
@@ -92,7 +96,7 @@ export async function extractOutputs(
       `Read ${entries.map(([name]) => name).join(', ')} from ${path}.`,
       ...warnings,
     ].join(' '),
-    output: z.record(z.string(), z.json()).parse(Object.fromEntries(entries)),
+    output: output as z.output<typeof parseStepOutput>,
   };
 }
 

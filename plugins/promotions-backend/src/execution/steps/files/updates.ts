@@ -4,6 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { openTextFile } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
+import { restoreLongNumbers } from '../../../lib/longNumbers';
 import { KeySegment, parseKey } from './keyPath';
 import { Value } from './value';
 import { withPathInErrors } from './errors';
@@ -61,7 +62,7 @@ export async function updateValues(
   edit: (text: string, settings: KeyUpdate[]) => Promise<string>,
   encodings: { allowLatin1?: boolean } = {},
 ): Promise<FileUpdateResult> {
-  const { path, set, updates, create } = context.config;
+  const { path, set, updates, create } = restoreLongNumbers(context.config);
   const entries = [
     ...Object.entries(set ?? {}),
     ...(updates ?? []).map(({ key, value }) => [key, value] as const),

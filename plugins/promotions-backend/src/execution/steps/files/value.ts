@@ -1,7 +1,10 @@
+import { LongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
+
 /** A value that both YAML and JSON can represent. */
 export type Value =
   | string
   | number
+  | LongNumber
   | boolean
   | null
   | Value[]

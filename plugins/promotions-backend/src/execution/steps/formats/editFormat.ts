@@ -1,3 +1,4 @@
+import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { runInSlices } from '../../../lib/timeSlices';
 import { formatPosition } from '../files/errors';
@@ -30,7 +31,7 @@ function* applyEach(edit: Edit): Generator<void, string> {
   for (const update of edit.updates) {
     yield;
     const key = keyInFormat(edit.format, update.key);
-    if (typeof update.value === 'object') {
+    if (typeof update.value === 'object' && !isLongNumber(update.value)) {
       throw new TerminalError(
         `Cannot set '${nameOf(
           format,
@@ -41,7 +42,7 @@ function* applyEach(edit: Edit): Generator<void, string> {
     const value = format.isFlat ? String(update.value) : update.value;
     const nodes = locate(format, text, root, key);
     const node = nodes.at(key.length);
-    if (node?.value === value && !node.problem) {
+    if (hasValue(text, node, value) && !node?.problem) {
       continue;
     }
     if (node) {
@@ -53,6 +54,12 @@ function* applyEach(edit: Edit): Generator<void, string> {
     }
   }
   return text;
+}
+
+function hasValue(text: string, node: FileNode | undefined, value: Scalar) {
+  return node && isLongNumber(value)
+    ? text.slice(node.start, node.end) === String(value)
+    : node?.value === value;
 }
 
 /** Returns the root, and the node of each segment as far as the key exists. */
@@ -153,7 +160,9 @@ function addKey(
   const edited = before + added + text.slice(at);
   try {
     const root = parseTree(format, edited);
-    if (locate(format, edited, root, key).at(key.length)?.value === value) {
+    if (
+      hasValue(edited, locate(format, edited, root, key).at(key.length), value)
+    ) {
       return [edited, root];
     }
   } catch {

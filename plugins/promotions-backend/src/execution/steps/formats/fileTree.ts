@@ -1,9 +1,13 @@
+import {
+  isLongNumber,
+  LongNumber,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { Span } from '../files/brackets';
 import { formatPosition } from '../files/errors';
 import { ReadNumber } from '../files/numbers';
 
-export type Scalar = string | number | boolean;
+export type Scalar = string | number | LongNumber | boolean;
 
 /** A value in a file, and the span of its text. */
 export interface FileNode extends Span {
@@ -66,6 +70,9 @@ export function toJson(
     return Object.fromEntries(
       node.members.map(([key, child]) => [key, convert(child)]),
     );
+  }
+  if (isLongNumber(node.value)) {
+    return readNumber(String(node.value), String(node.value));
   }
   return typeof node.value === 'number'
     ? readNumber(node.value, text.slice(node.start, node.end))

@@ -1,4 +1,4 @@
-import { numberOf } from '../files/numbers';
+import { numberOf, readExactNumber } from '../files/numbers';
 import {
   doubleQuoted,
   FileFormat,
@@ -136,7 +136,10 @@ class Scanner {
     }
     const [literal] = this.#take(LITERAL) ?? [];
     return (
-      literal && (/\d/.test(literal) ? numberOf(literal) : JSON.parse(literal))
+      literal &&
+      (/\d/.test(literal)
+        ? readExactNumber(numberOf(literal))
+        : JSON.parse(literal))
     );
   }
 

@@ -1,3 +1,8 @@
+import {
+  isLongNumber,
+  toLongNumber,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { AST, ParseError, parseTOML } from 'toml-eslint-parser';
 import { doubleQuoted, FileFormat, FileNode, syntaxError } from './fileTree';
 
@@ -54,17 +59,24 @@ class TableTree {
   }
 }
 
-/** Values that JSON cannot represent become text. */
+/** Dates, `inf` and `nan` become text, because JSON has none. */
 function scalarOf(node: AST.TOMLValue) {
   if ('datetime' in node) {
     return node.datetime;
   }
   if (node.kind === 'integer' && !Number.isSafeInteger(node.value)) {
-    return String(node.bigint);
+    return toLongNumber(String(node.bigint));
   }
   return node.kind === 'float' && !Number.isFinite(node.value)
     ? String(node.value)
     : node.value;
+}
+
+function exceeds64Bits(literal: string): boolean {
+  return (
+    /^-?\d+$/.test(literal) &&
+    BigInt.asIntN(64, BigInt(literal)) !== BigInt(literal)
+  );
 }
 
 export const toml: FileFormat = {
@@ -88,6 +100,11 @@ export const toml: FileFormat = {
     return root;
   },
   encode(value, old) {
+    if (isLongNumber(value) && exceeds64Bits(String(value))) {
+      throw new TerminalError(
+        `${value} does not fit the 64 bits of a TOML integer. To write it as text, use \`string(…)\`.`,
+      );
+    }
     if (typeof value !== 'string') {
       return String(value);
     }

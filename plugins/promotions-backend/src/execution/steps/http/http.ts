@@ -1,4 +1,8 @@
-import { evaluateExpression } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  evaluateExpression,
+  stringifyExactJson,
+  toLongNumber,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createStepRunner,
   durationField,
@@ -23,6 +27,10 @@ import {
   describeFailure,
   describeMismatch,
 } from '../../../lib/httpMessages';
+import {
+  flattenLongNumbers,
+  restoreLongNumbers,
+} from '../../../lib/longNumbers';
 import { secretSafeFetch } from '../../../lib/secretSafeFetch';
 import { messageOf } from '../../../lib/messageOf';
 import { HttpResult, isPolling, keepPolling, pollResult } from './polling';
@@ -150,7 +158,7 @@ export const httpRunner = createStepRunner({
         body:
           options.json === undefined
             ? options.body
-            : JSON.stringify(options.json),
+            : stringifyExactJson(restoreLongNumbers(options).json),
         signal: isRead ? signal : delayed(signal),
         timeoutMs: options.timeout,
       });
@@ -245,7 +253,7 @@ function resultOf(options: HttpConfig, response: OutboundResponse): HttpResult {
     return {
       status: 'Succeeded',
       message: `The server returned ${response.status}.`,
-      output: outputOf(options, response.status, context),
+      output: outputOf(options, response),
     };
   }
   const waits = failureExpression !== undefined;
@@ -277,14 +285,14 @@ function measuredValue(
   }
 }
 
-function outputOf(
-  { outputs }: HttpConfig,
-  status: number,
-  context: Record<string, unknown>,
-) {
+function outputOf({ outputs }: HttpConfig, response: OutboundResponse) {
+  const context = responseVariables(response, toLongNumber);
   const named = Object.entries(outputs).map(([name, expression]) => [
     name,
     evaluateOnResponse(expression, context),
   ]);
-  return { ...Object.fromEntries(named), status };
+  return flattenLongNumbers({
+    ...Object.fromEntries(named),
+    status: response.status,
+  });
 }

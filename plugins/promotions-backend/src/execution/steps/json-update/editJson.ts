@@ -13,6 +13,7 @@ import {
   assertNoGap,
 } from '../files/missingKeys';
 import { formatPosition } from '../files/errors';
+import { readExactNumber } from '../files/numbers';
 import { KeyUpdate } from '../files/updates';
 import { Value } from '../files/value';
 import { JsonStyle, detectJsonStyle, writeJson } from './writeJson';
@@ -55,7 +56,9 @@ function* applyUpdates(
       assertCanCreate(key, location, create);
       text = insertKey(text, last, rest, value, style);
       root = readJson(text);
-    } else if (!isDeepStrictEqual(valueOf(text, last), value)) {
+    } else if (
+      !isDeepStrictEqual(valueOf(text, last, readExactNumber), value)
+    ) {
       const isShort = last.type === 'array' || last.type === 'object';
       const column =
         isShort && last.children?.length && !textOf(text, last).includes('\n')

@@ -1,3 +1,7 @@
+import {
+  isLongNumber,
+  stringifyExactJson,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Value } from '../files/value';
 
 /** The formatting of a JSON file. */
@@ -28,7 +32,7 @@ export function writeJson(
 ): string {
   return column === undefined
     ? onOneLine(value, hasSpaces ? ' ' : '')
-    : JSON.stringify(value, null, indent)
+    : stringifyExactJson(value, indent)
         .split('\n')
         .join(lineBreak + column);
 }
@@ -38,12 +42,12 @@ function onOneLine(value: Value, space: string): string {
     const items = value.map(item => onOneLine(item, space));
     return `[${items.join(`,${space}`)}]`;
   }
-  if (typeof value === 'object' && value !== null) {
+  if (typeof value === 'object' && value !== null && !isLongNumber(value)) {
     const members = Object.entries(value).map(
       ([key, member]) =>
         `${JSON.stringify(key)}:${space}${onOneLine(member, space)}`,
     );
     return `{${members.join(`,${space}`)}}`;
   }
-  return JSON.stringify(value);
+  return stringifyExactJson(value);
 }

@@ -1,3 +1,4 @@
+import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   Document,
@@ -45,18 +46,23 @@ function parse(text: string): (readNumber: ReadNumber) => unknown[] {
   const documents = parseFile(text).map(({ document }) => document);
   assertExpandable(documents);
   const numbers = new Map<Scalar, unknown>();
+  const keys = new Set<Scalar>();
   for (const document of documents) {
     visit(document, {
-      Scalar(_, node) {
+      Scalar(role, node) {
         if (typeof node.value === 'number' || typeof node.value === 'bigint') {
           numbers.set(node, asJson(node.value));
+          if (role === 'key') {
+            keys.add(node);
+          }
         }
       },
     });
   }
   return readNumber => {
     for (const [node, value] of numbers) {
-      node.value = readNumber(value, node.source ?? String(value));
+      const read = readNumber(value, node.source ?? String(value));
+      node.value = keys.has(node) && isLongNumber(read) ? value : read;
     }
     return documents.map(document => asJson(valueOf(document)));
   };
@@ -129,7 +135,7 @@ function asJson(value: unknown): unknown {
   if (Array.isArray(value)) {
     return value.map(asJson);
   }
-  if (typeof value === 'object' && value !== null) {
+  if (typeof value === 'object' && value !== null && !isLongNumber(value)) {
     return Object.fromEntries(
       Object.entries(value).map(([key, member]) => [key, asJson(member)]),
     );

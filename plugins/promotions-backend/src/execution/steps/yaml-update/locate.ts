@@ -1,3 +1,4 @@
+import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   Document,
@@ -161,6 +162,13 @@ export function resolvesTo(
   if (isAlias(node)) {
     const target = node.resolve(document);
     return target !== undefined && resolvesTo(target, value, document);
+  }
+  if (isLongNumber(value)) {
+    return (
+      isScalar(node) &&
+      typeof node.value !== 'string' &&
+      node.source === String(value)
+    );
   }
   if (isSeq(node)) {
     return (

@@ -1,3 +1,4 @@
+import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CST, isMap, isScalar, isSeq, Node, Scalar } from 'yaml';
 import { isBlock } from './document';
 import { columnAt, indented, lineBreakAt, lineEnd } from './lines';
@@ -55,6 +56,7 @@ function needsBlockStyle(node: Node | undefined, value: Value): boolean {
   return (
     typeof value === 'object' &&
     value !== null &&
+    !isLongNumber(value) &&
     Object.keys(value).length > 0 &&
     !((isMap(node) || isSeq(node)) && node.flow)
   );

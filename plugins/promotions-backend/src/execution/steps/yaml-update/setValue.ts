@@ -1,3 +1,4 @@
+import { isLongNumber } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Document, isMap, isSeq, Node, Pair } from 'yaml';
 import { KeySegment } from '../files/keyPath';
 import {
@@ -78,8 +79,17 @@ function existingKeysIn(node: Node | undefined): ExistingKeys {
   return isSeq(node) ? node.items.length : undefined;
 }
 
+/** Converts a long number to what the parser returns for it. */
+function asParsed(_key: unknown, value: unknown): unknown {
+  if (!isLongNumber(value)) {
+    return value;
+  }
+  return /[.e]/i.test(String(value)) ? Number(value) : BigInt(String(value));
+}
+
 function nodeOf(value: Value): Node {
-  return new Document(value, { aliasDuplicateObjects: false }).contents!;
+  return new Document(value, asParsed, { aliasDuplicateObjects: false })
+    .contents!;
 }
 
 function replaceNode(

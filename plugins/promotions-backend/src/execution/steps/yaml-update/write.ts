@@ -1,5 +1,9 @@
+import {
+  isLongNumber,
+  stringifyExactJson,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
-import { Document, parse, Scalar, visit } from 'yaml';
+import { Document, parse, Scalar, ScalarTag, visit } from 'yaml';
 import { Value } from '../files/value';
 
 /** The formatting of a YAML file. */
@@ -76,11 +80,11 @@ export function formatInline(
   if (Array.isArray(value)) {
     return `[${value.map(within).join(', ')}]`;
   }
-  if (typeof value === 'object' && value !== null) {
+  if (typeof value === 'object' && value !== null && !isLongNumber(value)) {
     const members = Object.entries(value).map(entry => member(...entry));
     return members.length > 0 ? `{ ${members.join(', ')} }` : '{}';
   }
-  return JSON.stringify(value);
+  return stringifyExactJson(value);
 }
 
 /** Formats a key and value for a flow map. */
@@ -90,12 +94,25 @@ export function member(key: string, value: Value): string {
   })}`;
 }
 
+/** Only for writing. As a default tag, its name does not appear in the file. */
+const LONG_NUMBER_TAG: ScalarTag = {
+  tag: '!long',
+  default: true,
+  identify: isLongNumber,
+  resolve: text => text,
+  stringify: ({ value }) => String(value),
+};
+
 /** Formats a value in block style, with quotes where needed. */
 export function formatBlock(
   value: Value,
   { indent, indentSeq }: Style,
 ): string[] {
-  const document = new Document(value);
+  const document = new Document(
+    value,
+    (_, it) => (isLongNumber(it) ? new Scalar(it) : it),
+    { customTags: [LONG_NUMBER_TAG] },
+  );
   visit(document, {
     Scalar(_, scalar) {
       if (
