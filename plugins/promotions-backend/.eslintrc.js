@@ -17,6 +17,7 @@ module.exports = layeredConfig(__dirname, {
   ],
   sublayers: {
     integrations: [
+      'restore',
       'outbox',
       'outages',
       'forges',

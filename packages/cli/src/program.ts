@@ -30,6 +30,16 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
     withServerOptions(command).option('--json', 'print JSON');
   }
 
+  withServerOptions(
+    program
+      .command('catch-up')
+      .description(
+        'Record what was deployed since the backup of a restored database.',
+      )
+      .option('--apply', 'apply the plan after printing it')
+      .option('--json', 'print JSON'),
+  ).action(lazy(() => import('./commands/catchUp')));
+
   program
     .command('init')
     .description(

@@ -82,7 +82,7 @@ export const promotionsModuleGit = createBackendModule({
         );
         promotions.addConditionSource(createPullRequestSource(forges));
         promotions.addFreightSource(createGitSource(cache));
-        promotions.addCommitHistory?.(createGitHistory(cache));
+        promotions.addCommitHistory?.(createGitHistory(cache, forges));
       },
     });
   },

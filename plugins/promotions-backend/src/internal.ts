@@ -180,3 +180,4 @@ export { projectDocument } from './fleet/scope/project';
 export { withResult } from './integrations/probes/writeResult';
 /** @internal */
 export { getStatusAction } from './service/actions/getStatus';
+export { RestoreCatchUp } from './integrations/restore/RestoreCatchUp';

@@ -93,6 +93,7 @@ export interface PromotionsEvent extends PromotionsEventPayload {
     | 'rollback.refused'
     | 'run.aborted'
     | 'run.rerun'
+    | 'stage.adopted'
     | 'stage.changedOutside'
     | 'stage.failed'
     | 'stage.passed'

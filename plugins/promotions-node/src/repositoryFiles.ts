@@ -42,6 +42,13 @@ export interface HistoryReader extends CommitReader {
     paths?: string[];
     limit: number;
   }): Promise<LoggedCommit[]>;
+  /** Fetches older commits of the branch, until it has the ancestor or reaches a limit. */
+  deepen(head: string, ancestor: string): Promise<void>;
+  /**
+   * Returns the IDs of the promotions or tasks that a commit or its pull request
+   * names as its writers. Anybody who can push can name one.
+   */
+  claimedWriters(commit: string): Promise<string[]>;
 }
 
 export interface RepositoryQuery {
@@ -80,6 +87,10 @@ export interface RepositoryFiles {
    * Cached reads check no access, so `head` must come from `branches`.
    */
   sharedReader(query: BranchQuery): HistoryReader;
+  /** Lists the open pull requests into a branch that name a promotion or task. */
+  openRequests(
+    query: RepositoryQuery & { branch: string },
+  ): Promise<Array<{ url: string; title: string; writer: string }>>;
 }
 
 /** The git module's extension of the stable commit history API. */

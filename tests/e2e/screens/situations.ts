@@ -203,6 +203,9 @@ function situationsOf(
       ],
     },
     changedOutside: inGit({ change }),
+    unknownPromotion: inGit({
+      change: { ...change, claimedPromotion: '01JGK3V9Q8ZB4T7W2M5XNRC6DE' },
+    }),
     changeIneffective: inGit({
       freight: [bad],
       change: {
@@ -293,6 +296,12 @@ function situationsOf(
         message: 'Waiting for the verification task Smoke test.',
       }),
       ...task('verification', 'Smoke test', 'Progressing'),
+    },
+    adopted: {
+      run: undefined,
+      tasks: [],
+      conditions: [],
+      current: prod.current.map(it => ({ ...it, adoptedFrom: [] })),
     },
     verified: {
       ...target({ phase: 'Succeeded' }),

@@ -263,7 +263,13 @@ export class StageRelease {
     );
     const needsRepair =
       this.#failedRun(stage) ||
-      this.#isAdvised(stage, 'redeploy', 'restore', 'removeOverride') ||
+      this.#isAdvised(
+        stage,
+        'redeploy',
+        'restore',
+        'removeOverride',
+        'verifyAdopted',
+      ) ||
       driftedTargets(stage).length > 0 ||
       outsideChangeIn(stage)?.change.ineffective ||
       members.some(

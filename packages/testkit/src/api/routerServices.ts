@@ -6,11 +6,13 @@ import { CatalogService } from '@backstage/plugin-catalog-node';
 import {
   Comparer,
   createTemplates,
+  DesiredStateObserver,
   DocumentValidator,
   Fleet,
   EnvironmentCache,
   Previewer,
   readHealth,
+  RestoreCatchUp,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -35,7 +37,16 @@ export function createRouterServices(
     url: () => undefined,
     secret: () => undefined,
   });
+  const git = {
+    outboundFor,
+    histories: () => registry.commitHistories,
+    timeoutMs: 10_000,
+  };
   return {
+    catchUp: new RestoreCatchUp(
+      access,
+      new DesiredStateObserver({ ...git, access }),
+    ),
     validator: new DocumentValidator({
       auth,
       catalog,
@@ -61,12 +72,7 @@ export function createRouterServices(
     }),
     changes: {
       access,
-      comparer: new Comparer({
-        outboundFor,
-        logger,
-        histories: () => registry.commitHistories,
-        timeoutMs: 10_000,
-      }),
+      comparer: new Comparer({ ...git, logger }),
       forgeOf: (repository: string) =>
         ScmIntegrations.fromConfig(config).byUrl(repository)?.type,
     },

@@ -34,10 +34,15 @@ export async function readWriters(
  * wrote any part of the commit.
  */
 export function writersIn(message: string): string[] | undefined {
-  const opener = BODY_MARKER.exec(message)?.[1];
+  const opener = findOpener(message);
   return opener
     ? [opener]
     : ofAll(squashedMessages(message).map(part => trailerIn(part)));
+}
+
+/** Returns the promotion or task that the body of a pull request names. */
+export function findOpener(body: string): string | undefined {
+  return BODY_MARKER.exec(body)?.[1];
 }
 
 function trailerIn(message: string): string[] | undefined {

@@ -8,6 +8,7 @@ import {
   temporaryDirectory,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { createHash } from 'node:crypto';
+import { Forges } from '../forges/Forges';
 import { commitReader } from '../git/commitReader';
 import { Access } from '../git/environment';
 import { git, GitCall } from '../git/Git';
@@ -21,10 +22,13 @@ import {
 } from '../git/remote';
 import { COMMIT_FORMAT, parseCommits } from '../sources/commits';
 import { RepositoryCache } from '../sources/RepositoryCache';
+import { listOpenRequests, readClaimedWriters } from './claims';
 import { FileIndex } from './FileIndex';
 
 /** Number of commits in the first fetch of a branch. Later fetches add to them. */
 const DEPTH = 200;
+/** Numbers of commits that `deepen` adds, one after the other. */
+const DEEPENING = [2_000, 20_000];
 const LISTING_TTL_MS = 60_000;
 /** Assumed memory of a listing, whose branches are not known yet. */
 const LISTING_BYTES = 5_000;
@@ -37,19 +41,27 @@ interface Listing {
 }
 
 /** Reads files from shallow copies in the repository cache. */
-export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
+export function createGitFiles(
+  cache: RepositoryCache,
+  forges = new Forges(),
+): RepositoryFiles {
   const listings = new Cache<Listing>({ ttlMs: LISTING_TTL_MS });
 
   async function openCopy<T>(
-    { outbound, repository, branch, head, signal }: BranchQuery,
+    query: BranchQuery,
     read: (reader: HistoryReader) => Promise<T>,
   ): Promise<T> {
+    const { outbound, repository, branch, head, signal } = query;
     const access = await resolveAccess(outbound, repository);
     return cache.open(access, { detail: 'files', signal }, async call => {
       if (!(await hasCommit(head, call))) {
         await fetchBranch(access, branch, call);
       }
-      return read(historyReader(access, branch, call));
+      return read({
+        ...historyReader(access, branch, call),
+        claimedWriters: commit =>
+          readClaimedWriters(forges, query, commit, call),
+      });
     });
   }
 
@@ -118,8 +130,11 @@ export function createGitFiles(cache: RepositoryCache): RepositoryFiles {
         contains: (...args) => open(reader => reader.contains(...args)),
         changedPaths: (...args) => open(reader => reader.changedPaths(...args)),
         log: range => open(reader => reader.log(range)),
+        deepen: (...args) => open(reader => reader.deepen(...args)),
+        claimedWriters: commit => open(reader => reader.claimedWriters(commit)),
       };
     },
+    openRequests: query => listOpenRequests(forges, query),
   };
 }
 
@@ -155,7 +170,9 @@ function historyReader(
   access: Access,
   branch: string,
   call: GitCall,
-): HistoryReader {
+): Omit<HistoryReader, 'claimedWriters'> {
+  // Git exits with 128 if the shallow copy lacks one of the commits.
+  const lenient = { ...call, answers: [1, 128] };
   return {
     ...commitReader(call),
     async has(commit) {
@@ -165,9 +182,16 @@ function historyReader(
       );
     },
     async contains(commit, ancestor) {
-      // Git exits with 128 if the shallow copy lacks one of the commits.
-      const lenient = { ...call, answers: [1, 128] };
       return commit === ancestor || contains(commit, ancestor, lenient);
+    },
+    async deepen(head, ancestor) {
+      const specs = [`+refs/heads/${branch}:refs/heads/${branch}`];
+      for (const more of DEEPENING) {
+        if (await contains(head, ancestor, lenient)) {
+          return;
+        }
+        await fetchRefs(access, { specs, options: [`--deepen=${more}`] }, call);
+      }
     },
     async log({ after, to, paths = [], limit }) {
       if (after === to) {

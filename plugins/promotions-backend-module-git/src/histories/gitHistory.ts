@@ -7,6 +7,7 @@ import {
   ResultCache,
   WithFiles,
 } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Forges } from '../forges/Forges';
 import { Access } from '../git/environment';
 import { GitCall, gitOutput } from '../git/Git';
 import { fetchRefs, ignoreUnknownCommit, resolveAccess } from '../git/remote';
@@ -26,13 +27,14 @@ const RESULT_TTL_MS = 10 * 60_000;
 /** Creates a commit history backed by commit-only clones. */
 export function createGitHistory(
   cache: RepositoryCache,
+  forges?: Forges,
 ): CommitHistory & WithFiles {
   const histories = new ResultCache<string[]>({ ttlMs: RESULT_TTL_MS });
   const comparisons = new ResultCache<CommitComparison>({
     ttlMs: RESULT_TTL_MS,
   });
   return {
-    files: createGitFiles(cache),
+    files: createGitFiles(cache, forges),
     async held(query) {
       const { commit, among, outbound, repository } = query;
       // Check access before reading the cache.

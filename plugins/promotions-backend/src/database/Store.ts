@@ -10,6 +10,7 @@ import * as reports from './events/reports';
 import * as senderPolls from './events/senderPolls';
 import * as appliedRules from './administration/appliedRules';
 import { recordConfiguration } from './administration/recordConfiguration';
+import { getEntries } from './changeLog/entries';
 import { listChangeLog } from './changeLog/releases';
 import { recordWork } from './changeLog/work';
 import * as changes from './snapshots/changes';
@@ -283,6 +284,7 @@ export class Store {
 
   // Change log
   listChangeLog = this.read(listChangeLog);
+  getChangeLogEntries = this.read(getEntries);
   recordWork = this.writeWithRetry(recordWork);
   wakeIfRulesChanged = this.writeWithRetry(appliedRules.wakeIfRulesChanged);
   wakeIfRulesReplaced = this.writeWithRetry(appliedRules.wakeIfRulesReplaced);

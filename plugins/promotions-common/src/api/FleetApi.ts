@@ -6,6 +6,7 @@ import {
   FreezePreview,
   PolicyPreview,
 } from './schemas/calendar';
+import { CatchUpPage, CatchUpPlan } from './schemas/catchUp';
 import { ChangeLogEntry, ChangeLogQuery } from './schemas/changeLog';
 import { CommitHit, CommitQuery } from './schemas/commits';
 import { FleetChoices, MatrixPage, MatrixQuery } from './schemas/matrix';
@@ -46,6 +47,13 @@ export interface FleetApi {
   // Change log
   /** Optional for implementations. */
   listChangeLog?(query?: ChangeLogQuery): Promise<Page<ChangeLogEntry>>;
+  // Catching up after a restore
+  /** Optional for implementations. */
+  planCatchUp?(query?: { cursor?: string }): Promise<CatchUpPage>;
+  /** Optional for implementations. */
+  applyCatchUp?(
+    plan: Pick<CatchUpPlan, 'pipelineId' | 'digest'>,
+  ): Promise<CatchUpPlan>;
   // Calendar and scope previews
   getCalendar(query?: CalendarQuery): Promise<Calendar>;
   previewFreeze(scope: FreezeScopeRequest): Promise<FreezePreview>;

@@ -33,6 +33,8 @@ const namedSchemas: Record<string, z.ZodType> = {
   Finding: model.findingSchema,
   BulkPlan: schemas.bulkPlanSchema,
   Calendar: schemas.calendarSchema,
+  CatchUpPage: schemas.catchUpPageSchema,
+  CatchUpPlan: schemas.catchUpPlanSchema,
   ChangeLogEntry: schemas.changeLogEntrySchema,
   ChangeLogPage: changeLogPageSchema,
   CommitHitPage: commitHitPageSchema,

@@ -1,4 +1,5 @@
 import { listOpenReleases, Release } from '../execution/releases';
+import { ABORTED_BY_PAUSE } from '../lib/pause';
 import { compareInstants } from '../lib/time/instant';
 import { isLiveRequest } from '../model';
 import { FINDINGS, isInGroup } from '../model/findingKinds';
@@ -31,6 +32,7 @@ export function adviceFor(
   const subject = remedy || finding;
   const entry = FINDINGS[subject.kind].actions;
   const kinds: Candidates = [
+    !remedy && mayFollowRestore(finding, facts) && 'catchUp',
     remedy && remedy.kind === 'promoting' && awaitsUser(facts) && 'endRunning',
     ...(typeof entry === 'string'
       ? ADVISERS[entry](subject, facts, all)
@@ -49,6 +51,16 @@ export function adviceFor(
   return actions.length === 0 && endsWithRelease(finding)
     ? [lastResort(finding, facts)]
     : actions;
+}
+
+/** Automation is paused after a restore, when the database may be behind the stage. */
+function mayFollowRestore(finding: Draft, facts: StageFacts): boolean {
+  return Boolean(
+    facts.automationPaused &&
+      (FINDINGS[finding.kind].endsWith === 'match' ||
+        (isInGroup(finding, 'partway') &&
+          facts.lastInterrupted?.message === ABORTED_BY_PAUSE)),
+  );
 }
 
 /** Whether a rollback or another promotion ends the problem. */
@@ -116,7 +128,7 @@ function isOnItsWay(promotion: Release, problem: Draft, facts: StageFacts) {
   }
   // The change itself stops an automatic promotion.
   if (
-    problem.kind === 'changedOutside' &&
+    isInGroup(problem, 'commit') &&
     promotion.promotion?.trigger === 'policy' &&
     !promotion.isRollback &&
     !facts.overwritesChanges

@@ -16,6 +16,7 @@ const PROMOTING_ACTIONS: ActionKind[] = [
   'keep',
   'restore',
   'redeploy',
+  'verifyAdopted',
   'promote',
   'promoteAgain',
   'retry',

@@ -56,19 +56,19 @@ const EXPLANATIONS: Explanation[] = [
     when: precedesFailure,
   },
   {
-    by: ['changedOutside'],
+    by: ['commit'],
     explains: ['failedRun', 'run'],
     when: isSameVersion,
   },
   {
-    by: ['changedOutside', 'changeIneffective', 'deployFailed', 'partway'],
+    by: ['commit', 'changeIneffective', 'deployFailed', 'partway'],
     explains: ['drifted'],
   },
   { by: ['notStopped'], explains: ['abortedPartway'], when: isSameRelease },
   { by: ['notStopped'], explains: ['runsRejected'], when: isSameVersion },
   { by: ['drifted'], explains: ['deploying'] },
   {
-    by: ['changedOutside', 'drifted', 'failedPartway', 'abortedPartway'],
+    by: ['commit', 'drifted', 'failedPartway', 'abortedPartway'],
     explains: ['stall'],
     // The run waits for a version that something else has replaced.
     when: (_, stall) => !isAboutPromotion(stall),
@@ -95,7 +95,7 @@ const EXPLANATIONS: Explanation[] = [
     when: running => isAboutPromotion(running) && !running.detailOf,
   },
   {
-    by: ['rolledBack', 'changedOutside', 'changeIneffective'],
+    by: ['rolledBack', 'commit', 'changeIneffective'],
     explains: ['paused'],
     when: (cause, pause) =>
       cause.needs !== 'nobody' && pause.needs !== 'nobody',

@@ -186,6 +186,7 @@ const REPEATS: ActionKind[] = [
   'keep',
   'restore',
   'redeploy',
+  'verifyAdopted',
   'promoteAgain',
   'retry',
 ];

@@ -1,5 +1,5 @@
 import { Finding, StageStatus } from '../model';
-import { getTraits } from '../model/findingKinds';
+import { getTraits, isInGroup } from '../model/findingKinds';
 import { FindingTraits } from '../model/findingTraits';
 
 /*
@@ -57,7 +57,9 @@ export function stageState(
   findings: ReadonlyArray<Projectable & Pick<Finding, 'cause'>>,
 ): [StageStatus, string?] {
   // The run is about a version that git no longer has.
-  const relevant = findings.filter(it => it.detailOf !== 'changedOutside');
+  const relevant = findings.filter(
+    ({ detailOf = '' }) => !isInGroup({ kind: detailOf }, 'commit'),
+  );
   for (const state of STATE_PRECEDENCE) {
     const finding = relevant.find(it => released(it).state === state);
     if (finding) {

@@ -314,6 +314,20 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'keep v1',
     'restore v2',
   ],
+  unknownPromotion: [
+    {
+      desired: [
+        {
+          ...reverted.desired[0],
+          change: { ...change, claimedPromotion: 'P1' },
+        },
+      ],
+    },
+    'Git may be ahead of the database, which has 2.0.0 in prod: Commit 4e1c0aa7 changed prod to 1.0.0. It claims promotion P1, which the database has not recorded.',
+    'catchUp v2',
+    'keep v1',
+    'restore v2',
+  ],
   drifted: [
     { targets: [{ name: 'eu', state: { drift: true, revision: '9.0.0' } }] },
     'prod has drifted from 2.0.0: eu reports 9.0.0.',
@@ -369,6 +383,11 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'wait v2',
   ],
   running: [{ runs: [] }, '2.0.0 is deployed to prod.'],
+  adopted: [
+    { current: [{ origin: 'app', freight: 'v2', adoptedFrom: [] }], runs: [] },
+    '2.0.0 was adopted in prod after a restore: Promote it again to verify it.',
+    'verifyAdopted v2',
+  ],
   verified: [{}, '2.0.0 is verified in prod.'],
   notPromoted: [
     { current: [], runs: [], desired: [{ freight: ['v1'] }] },

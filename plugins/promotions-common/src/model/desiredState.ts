@@ -68,6 +68,11 @@ export const outsideChangeFields = {
   author: text,
   committedAt: timestamp,
   changeRequest: text.optional().describe('Number of its pull request.'),
+  claimedPromotion: text
+    .optional()
+    .describe(
+      'Id of the promotion that the commit names, if the database has not recorded its write. Anybody who can push can name one.',
+    ),
   replaced: z
     .array(text)
     .describe('Ids of the freight that Promotions wrote, and that is gone.'),

@@ -25,6 +25,10 @@ export const ACTIONS = {
     'Wait for the promotion of {{freight}} to {{stage}}, or abort it if it cannot succeed. No other can start until then.',
   restoreStage: 'Revert that change, or abort and promote {{freight}} again.',
   restore: 'Restore {{freight}} by promoting it to {{stage}}{{obstacle}}.',
+  catchUp:
+    'If the database was restored from a backup, an administrator must run `promotions catch-up` first. Otherwise, find out who made the change.',
+  verifyAdopted:
+    'To verify {{freight}}, promote it to {{stage}} again{{obstacle}}.',
   redeploy:
     'Promote {{freight}} to {{stage}} again to recreate what was deleted{{obstacle}}.',
   verifyAgain: 'Read the log and fix the problem. Then verify {{stage}} again.',
@@ -80,7 +84,7 @@ export const ACTIONS = {
   publish: 'Publish artifacts that meet the criteria, or create a version.',
   fixSetup: 'Fix the setup. It is checked again within a minute.',
   resumeAll:
-    'Promote manually, or ask an administrator to remove `promotions.pauseAutomation`.',
+    'Promote manually, or ask an administrator to run `promotions catch-up` and remove `promotions.pauseAutomation`.',
   checkRequirement:
     'Check that requirement. The request starts once it is met.',
   checkTargets:

@@ -197,6 +197,15 @@ export const FINDINGS = {
     label: 'Changed outside Promotions',
     sentence: '{{stage}} no longer matches {{freight}}',
     actions: 'commit',
+    group: 'commit',
+  },
+  unknownPromotion: {
+    ...CHANGED,
+    label: 'Unknown promotion',
+    sentence:
+      'Git may be ahead of the database, which has {{freight}} in {{stage}}',
+    actions: ['catchUp', 'keep', 'restore'],
+    group: 'commit',
   },
   drifted: {
     ...CHANGED,
@@ -306,6 +315,16 @@ export const FINDINGS = {
     sentence: '{{freight}} is deployed to {{stage}}',
     tone: 'success',
     state: 'running',
+  },
+  adopted: {
+    ...AT_REST,
+    label: 'Adopted',
+    sentence: '{{freight}} was adopted in {{stage}} after a restore',
+    tone: 'neutral',
+    actions: ['verifyAdopted'],
+    state: 'running',
+    status: 'Waiting',
+    cause: 'blocked',
   },
   verified: {
     ...AT_REST,

@@ -83,6 +83,7 @@ export interface FindingTraits {
     | 'doubt'
     | 'failedRun'
     | 'partway'
+    | 'commit'
     | 'stall'
     | 'pullRequest'
     | 'promotion'

@@ -275,10 +275,17 @@ export const freightStatusFields = {
       'Stages that were rolled back from this freight. An entry ends when the freight is promoted to that stage and verified again.',
     ),
   baselineOf: z
-    .record(z.string(), z.object({ replacedAt: timestamp, destination: text }))
+    .record(
+      z.string(),
+      z.object({
+        replacedAt: timestamp,
+        destination: text,
+        adopted: flag.optional(),
+      }),
+    )
     .optional()
     .describe(
-      'Stages that had this freight before their first promotion. `destination` has hashes of their environment, branches and files at the time.',
+      'Stages that had this freight before their first promotion, or that `adopted` it after a restore and have not verified it since. `destination` has hashes of their environment, branches and files at the time.',
     ),
   approvals: z
     .array(approvalSchema)

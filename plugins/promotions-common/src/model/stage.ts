@@ -327,6 +327,19 @@ export const currentFreightFields = {
     .describe(
       "Conditions that the promotion's steps added, watched while the freight is current.",
     ),
+  adoptedFrom: z
+    .array(
+      z.object({
+        target: text.optional(),
+        repository: text,
+        branch: text,
+        commit: text,
+      }),
+    )
+    .optional()
+    .describe(
+      'Present if it was adopted after a restore: the commits that wrote it. Empty if the targets reported it.',
+    ),
 };
 
 /** Freight that a stage runs. @public */

@@ -4,7 +4,7 @@ import { DocumentError } from './documentError';
 import { Freight } from './freight';
 import { Promotion } from './promotion';
 import { RollbackEvidence } from './rollback';
-import { Hold, TaskPhase } from './stage';
+import { CurrentFreight, Hold, TaskPhase } from './stage';
 import { StageStatus } from './stageStatus';
 import { TimelineEntry } from './timeline';
 
@@ -96,6 +96,10 @@ export interface TimelineData {
   'run.aborted': PhaseData;
   /** `allowedBy` has the approvals and overrides for the change log. */
   'run.rerun': PhaseData & { allowedBy?: object };
+  'stage.adopted': {
+    value: string;
+    commits: NonNullable<CurrentFreight['adoptedFrom']>;
+  };
   'stage.changedOutside': Omit<OutsideChange, 'replaced' | 'ineffective'> & {
     repository: string;
     branch: string;
@@ -127,6 +131,8 @@ export interface TimelineData {
     topic: string;
     /** Serialized as JSON. */
     payload: string;
+    /** Key under which the entry's ID is added to the payload. */
+    idKey?: string;
   };
   'target.drifted': TargetData;
   'target.reported': TargetData;

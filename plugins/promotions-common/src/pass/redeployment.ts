@@ -39,7 +39,7 @@ export function withRedeployment<S extends PipelineSnapshot>(
   const sets = currentSets(current, stage);
   // Otherwise, the run of the new members verifies the change.
   const isRepeat = promotion.freight.every(id =>
-    sets.flat().some(({ freight }) => freight === id),
+    sets.flat().some(it => it.freight === id && !it.adoptedFrom),
   );
   const isRedeployed = isRepeat && steps.change !== undefined;
   // A deployment that has only started, or has failed, is no repair.

@@ -84,7 +84,10 @@ function planStage(context: PassContext, stage: Stage, changes: PassChanges) {
     settleDrift(snapshot, stage, target, changes),
   );
   const counted = withoutDeferredFailures(snapshot, stage, targets, now);
-  const sets = currentSets(current, stage);
+  // Only a promotion starts the run that verifies adopted freight.
+  const sets = currentSets(current, stage).filter(
+    set => !set.some(entry => entry.adoptedFrom),
+  );
   // Tasks and health checks would now test another version.
   const replaced = sets.filter(set =>
     set.some(entry => isReplacedOutside(snapshot, entry)),

@@ -78,3 +78,8 @@ export function isOnlyBaseline({ status }: FreightWithStatus): boolean {
     Object.keys(verifiedIn).every(stage => Object.hasOwn(baselineOf, stage))
   );
 }
+
+/** Whether the stage adopted the freight after a restore, and has not verified it since. */
+export function isAdoptedIn(stage: string, { status }: FreightWithStatus) {
+  return own(status.baselineOf ?? {}, stage)?.adopted === true;
+}

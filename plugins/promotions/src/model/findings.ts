@@ -19,6 +19,7 @@ const BUTTONS = {
   keep: 'keep',
   restore: 'restore',
   redeploy: 'again',
+  verifyAdopted: 'again',
   promoteAgain: 'again',
   verifyAgain: 'verifyAgain',
   rerunTasks: 'rerunTasks',

@@ -27,6 +27,7 @@ export const changeLogTexts = {
       rollback: 'Rollback of {{stage}} to {{versions}}',
       task: 'Task {{name}} for {{versions}} in {{stage}}',
       outside: '{{stage}} changed outside Promotions to {{versions}}',
+      adopted: '{{versions}} adopted in {{stage}} after a restore',
       document: 'Document of {{pipelineName}}',
       policy: 'Policy {{name}}',
       freeze: 'Freeze {{name}}',

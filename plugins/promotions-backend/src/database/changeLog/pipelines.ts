@@ -141,6 +141,36 @@ function sourceOf(
   };
 }
 
+/** Records the adoptions among new timeline entries. */
+export async function recordAdoptions(
+  tx: Knex,
+  pipelineId: string,
+  timeline: TypedTimelineEntry[],
+): Promise<void> {
+  const adoptions = timeline.filter(e => e.kind === 'stage.adopted');
+  if (adoptions.length === 0) {
+    return;
+  }
+  const [row] = await tx<PipelineRow>('pipelines').where({ id: pipelineId });
+  const environments = stageEnvironments(row, await environmentsIn(tx));
+  await addEntries(
+    tx,
+    adoptions.map(({ id, at, stage = '', actor, message, data }) => ({
+      id,
+      at,
+      kind: 'outside',
+      environments: [environments.get(stage) ?? stage],
+      ...namesOf(row),
+      stage,
+      versions: [data.value],
+      commits: data.commits.map(({ target: _, ...commit }) => commit),
+      actor,
+      outcome: 'Changed',
+      message,
+    })),
+  );
+}
+
 /** Records the outside commits among new timeline entries, each only once. */
 export async function recordOutsideChanges(
   tx: Knex,

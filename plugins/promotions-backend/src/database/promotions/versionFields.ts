@@ -13,10 +13,14 @@ import {
   toJson,
 } from '../sql/rows';
 import { desiredStates } from '../tables/desiredStates';
+import { stays } from '../tables/stays';
 import { Row } from '../tables/Table';
 
 /** Number of a stage's latest writing promotions that are read. */
 export const RECENT_PROMOTIONS = 20;
+
+/** Begins the `promotionId` of a write that was adopted after a restore. */
+export const ADOPTION_PREFIX = 'adopted:';
 
 /** A field that a promotion wrote. */
 export interface WrittenField extends VersionField {
@@ -82,7 +86,7 @@ export async function savePushRecord(
 
 /**
  * Reads the writing steps of a stage's latest promotions and of those that
- * brought its current freight, newest first.
+ * brought its current freight, newest first. The commits of adopted freight count as steps.
  */
 export async function readWritingSteps(
   tx: Knex,
@@ -130,7 +134,7 @@ export async function readWritingSteps(
       // Skip other outputs, which can be large.
       tx.raw("case when s.uses like 'git-%-pr' then s.output end as request"),
     );
-  return rows.map(row => ({
+  const steps = rows.map(row => ({
     promotionId: row.id,
     freight: fromJson<string[]>(row.freight),
     startedAt: toIso(row.started_at),
@@ -146,6 +150,32 @@ export async function readWritingSteps(
       row.request,
     )?.number?.toString(),
   }));
+  return [...steps, ...(await readAdoptedWrites(tx, pipelineId, stage))].sort(
+    (a, b) => Date.parse(b.startedAt) - Date.parse(a.startedAt),
+  );
+}
+
+async function readAdoptedWrites(
+  tx: Knex,
+  pipelineId: string,
+  stage: string,
+): Promise<WritingStep[]> {
+  const { columns, rows } = stays.of(tx, pipelineId);
+  const adopted = await rows
+    .where({ stage })
+    .whereRaw('is_current and adopted_from is not null')
+    .select<Row[]>(columns);
+  return stays.fromRows(adopted).flatMap(({ freight, since, adoptedFrom }) =>
+    adoptedFrom!.map(({ commit: revision, target, ...branch }) => ({
+      promotionId: `${ADOPTION_PREFIX}${freight}`,
+      freight: [freight],
+      startedAt: since,
+      mayLand: true,
+      index: -1,
+      target,
+      left: [{ revision, ...branch }],
+    })),
+  );
 }
 
 export async function readDesiredStates(

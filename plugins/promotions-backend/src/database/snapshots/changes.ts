@@ -1,7 +1,7 @@
 import { hasPassed } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { NewTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
-import { recordOutsideChanges } from '../changeLog/pipelines';
+import { recordAdoptions, recordOutsideChanges } from '../changeLog/pipelines';
 import { recordFinishedWork } from '../changeLog/work';
 import { recordDeployments } from '../delivery/record';
 import { markDue } from '../scheduling/due';
@@ -156,6 +156,7 @@ async function writeChanges(
   const timeline = (appended?.timeline ?? []) as NewTimelineEntry[];
   const entries = await appendTimeline(tx, id, timeline, now);
   await recordOutsideChanges(tx, id, entries);
+  await recordAdoptions(tx, id, entries);
   const released = (changes.runs ?? []).flatMap(({ before, after }) =>
     after &&
     after.state !== before?.state &&

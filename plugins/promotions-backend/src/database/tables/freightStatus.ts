@@ -49,6 +49,7 @@ export const baselines = new Table<
     stage: text('stage'),
     replacedAt: instant('replaced_at'),
     destination: text('destination'),
+    adopted: flag('adopted'),
   },
 });
 

@@ -21,5 +21,6 @@ export const stays = new Table<Stay>({
     current: flag('is_current'),
     promotionId: text('promotion_id'),
     healthChecks: json('health_checks'),
+    adoptedFrom: json('adopted_from'),
   },
 });

@@ -21,6 +21,7 @@ import {
   instantName,
   isControlFlow,
   isOnlyBaseline,
+  isRunOf,
   isOpen,
   isStarved,
   localRequirementMessage,
@@ -64,7 +65,12 @@ export function buildStage(options: {
   const { hidden } = viewer;
   const inStage = <T extends { stage: string }>(items: T[]) =>
     items.filter(item => item.stage === stage.name);
-  const run = inStage(snapshot.runs).sort((a, b) =>
+  // Adopted freight has no run, and that of its predecessor would pass for its own.
+  const entries = inStage(snapshot.current);
+  const runs = entries.some(it => it.adoptedFrom)
+    ? snapshot.runs.filter(it => entries.some(entry => isRunOf(it, entry)))
+    : snapshot.runs;
+  const run = inStage(runs).sort((a, b) =>
     b.startedAt.localeCompare(a.startedAt),
   )[0];
   const controlFlow = isControlFlow(stage);

@@ -23,6 +23,7 @@ import {
 import { EngineSnapshot, queryPipeline } from '../../engine/changePipeline';
 import { messageOf } from '../../lib/messageOf';
 import { recordBaselines } from './baseline/recordBaselines';
+import { findLostClaim } from './claims';
 import { destinationsOf } from './destinations';
 import { hasValue, pathsOf } from './fieldValues';
 import { Observation, observePlace } from './observePlace';
@@ -301,6 +302,11 @@ export class DesiredStateObserver {
             ? { ...stored, searchedCommit: head }
             : stored,
         finished: source.finished,
+        // An outage of the forge's API must not hide the change itself.
+        findClaim: commit =>
+          findLostClaim(this.options.access.store, reader.git, commit).catch(
+            () => undefined,
+          ),
         others: otherWrites(source, place),
         isComplete:
           ids.size < RECENT_PROMOTIONS ||

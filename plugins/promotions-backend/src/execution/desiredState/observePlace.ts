@@ -33,6 +33,8 @@ interface Context {
   isComplete: boolean;
   /** ID of a running promotion whose steps have all ended. */
   finished?: string;
+  /** See `OutsideChange.claimedPromotion`. */
+  findClaim(commit: string): Promise<string | undefined>;
 }
 
 /**
@@ -70,16 +72,20 @@ export async function observePlace(
   let change: OutsideChange | undefined;
   if (effect) {
     if (!isKnown && commits.length === 0) {
-      commits.push({ ...(await causeOf(context)), freight, value });
+      const cause = await causeOf(context);
+      const claimedPromotion = await context.findClaim(cause.commit);
+      commits.push({ ...cause, claimedPromotion, freight, value });
     }
-    const { commit, author, committedAt, changeRequest, accepted } = isKnown
+    const last = isKnown
       ? stored.change!
       : { ...commits.at(-1)!, accepted: undefined };
+    const { commit, author, committedAt, changeRequest, accepted } = last;
     change = {
       commit,
       author,
       committedAt,
       changeRequest,
+      claimedPromotion: last.claimedPromotion,
       ...effect,
       accepted,
     };
@@ -265,6 +271,7 @@ async function newOutsideCommits(context: Context): Promise<OutsideCommit[]> {
       commits.push({
         ...commit,
         changeRequest: merge?.changeRequest ?? commit.changeRequest,
+        claimedPromotion: await context.findClaim(commit.commit),
         freight: reading.freight,
         value: reading.value,
       });
@@ -301,7 +308,10 @@ async function causeOf({
   head,
   stored,
 }: Context): Promise<Omit<LoggedCommit, 'paths'>> {
-  const { git, fields, known } = reader;
+  const { git, fields, known, expected } = reader;
+  if (expected?.commit) {
+    await git.deepen(head, expected.commit);
+  }
   const range = { to: head, paths: pathsOf(fields), limit: MAX_COMMITS };
   const log = (await git.log(range)).reverse();
   let cause = log.at(0);
@@ -312,7 +322,7 @@ async function causeOf({
     }
   }
   const atHead = { commit: head, committedAt: new Date().toISOString() };
-  const { commit: merge, changeRequest, unchanged } = reader.expected ?? {};
+  const { commit: merge, changeRequest, unchanged } = expected ?? {};
   // If nothing changed since the promotion's merge, its request was edited.
   if (
     merge &&

@@ -10,6 +10,7 @@ import { Previewer } from '../../execution/preview/Previewer';
 import { Fleet } from '../../fleet/scope';
 import { ChangesAccess } from '../../integrations/comparison/freightChanges';
 import { ImageResolver } from '../../integrations/discovery/resolveImages';
+import { RestoreCatchUp } from '../../integrations/restore/RestoreCatchUp';
 import { DocumentValidator } from '../validation/DocumentValidator';
 import { GrantAudit } from '../validation/GrantAudit';
 import type { AuthorizedCall } from './authorize';
@@ -27,6 +28,7 @@ export interface HandlerSources {
   validator: DocumentValidator;
   grantAudit?: GrantAudit;
   refresher?: InputRefresher;
+  catchUp: RestoreCatchUp;
   /** Adds digests to the images of new freight. */
   resolver?: ImageResolver;
   /** Base URL of the API, for the OpenAPI document. */

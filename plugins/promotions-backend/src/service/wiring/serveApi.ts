@@ -4,6 +4,7 @@ import { enforcesRestrictions } from '../../permissions/mcp';
 import { registerPermissions } from '../../permissions/registerPermissions';
 import { authPolicies, createRouter, OperationRunner } from '../router';
 import { configuredSenders } from '../../integrations/events/configuredSenders';
+import { RestoreCatchUp } from '../../integrations/restore/RestoreCatchUp';
 import { Core } from './core';
 import { Documents } from './documents';
 import { Watching } from './watching';
@@ -33,6 +34,7 @@ export async function serveApi(parts: Core & Workers & Watching & Documents) {
     validator,
     grantAudit: parts.grantAudit,
     refresher: access.refresher,
+    catchUp: new RestoreCatchUp(access, parts.observer),
     resolver,
     auditor,
     baseUrl: await services.discovery.getExternalBaseUrl('promotions'),
@@ -49,6 +51,7 @@ export async function serveApi(parts: Core & Workers & Watching & Documents) {
       logger,
       events: { senders, receiver },
       health,
+      catalogMonitor: parts.catalogMonitor,
       maxBodyBytes: config.limits.requestBytes,
     }),
   );

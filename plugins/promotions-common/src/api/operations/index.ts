@@ -3,6 +3,7 @@ import { approvalOperations } from './approvals';
 import { bulkOperations } from './bulk';
 import { deliveryOperations } from './delivery';
 import { calendarOperations } from './calendar';
+import { catchUpOperations } from './catchUp';
 import { changeLogOperations } from './changeLog';
 import { freightOperations } from './freight';
 import { logOperations } from './logs';
@@ -37,6 +38,7 @@ export const operations = {
   ...deliveryOperations,
   ...calendarOperations,
   ...changeLogOperations,
+  ...catchUpOperations,
   ...administrationOperations,
   ...templateOperations,
   ...serviceOperations,

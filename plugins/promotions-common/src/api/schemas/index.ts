@@ -1,6 +1,7 @@
 export * from './administration';
 export * from './board';
 export * from './bulk';
+export * from './catchUp';
 export * from './changeLog';
 export * from './changes';
 export * from './calendar';

@@ -35,8 +35,9 @@ export const checkGit: Check = facts => {
   // The versions of other origins are still there.
   const gone = currentIds(facts).filter(id => change.replaced.includes(id));
   const promoted = gone.length > 0 ? gone : currentIds(facts);
+  const kind = change.claimedPromotion ? 'unknownPromotion' : 'changedOutside';
   return [
-    draft(change.ineffective ? 'changeIneffective' : 'changedOutside', {
+    draft(change.ineffective ? 'changeIneffective' : kind, {
       freight: promoted.length > 0 ? promoted : change.replaced,
       since: change.committedAt,
       cause: { message, commits: [change.commit] },

@@ -52,6 +52,14 @@ export function atRest(facts: StageFacts): Draft {
   if (current.length === 0) {
     return draft(unpromotedInGit(facts) ? 'notPromoted' : 'empty');
   }
+  const adopted = current.filter(it => it.adoptedFrom);
+  if (adopted.length > 0) {
+    return draft('adopted', {
+      freight: adopted.map(it => it.freight),
+      since: adopted[0].since,
+      cause: { message: 'Promote it again to verify it' },
+    });
+  }
   const run = runs.at(0);
   const warning = run && taskFailure(facts, run, { blocking: false });
   const isUnconfirmed = targets.some(

@@ -1,3 +1,4 @@
+import { isAdoptedIn } from '../../rules/baseline';
 import { decideTogether } from '../../rules/decision';
 import { stagesOfRequirement } from '../../rules/decision/hideStages';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
@@ -85,13 +86,24 @@ export function chooseRollbackTarget(
     }
     members.push(freight);
   }
+  const index = snapshotIndex(snapshot);
+  const adopted = incident.entries
+    .flatMap(({ freight }) => index.freight(freight) ?? [])
+    .concat(members)
+    .find(freight => isAdoptedIn(stage.name, freight));
+  if (adopted) {
+    return {
+      why: `${displayVersion(adopted)} was adopted after a restore, and ${
+        stage.name
+      } has not verified it since. Roll back manually.`,
+    };
+  }
   const doubt = findDoubtAbout(incident.facts, members);
   if (doubt !== undefined) {
     return { why: doubt };
   }
   const nameOf = (id: string) =>
     versionsIn(snapshot, [id, ...incident.from])[0];
-  const index = snapshotIndex(snapshot);
   for (const member of members) {
     const all = objectionsTo(snapshot, stage, member);
     const objection = findEffect(all, 'autoRollback', 'no');

@@ -112,9 +112,10 @@ export function precedes(
 ): boolean {
   const current = snapshotIndex(snapshot).freight(id);
   const firstAt = ({ status }: FreightWithStatus) =>
-    own(status.baselineOf ?? {}, stage)?.replacedAt ??
-    own(status.verifiedIn, stage)?.verifiedAt ??
-    since;
+    [
+      own(status.baselineOf ?? {}, stage)?.replacedAt,
+      own(status.verifiedIn, stage)?.verifiedAt,
+    ].sort()[0] ?? since;
   return (
     current !== undefined &&
     (compareFreight(current, freight) < 0 ||

@@ -14,7 +14,7 @@ import { findEffect, objectionsTo } from '../../rules/objections';
 
 /**
  * Finds the most recently deployed of the other freight that the stage has
- * verified. Leaves out freight that has failed there since.
+ * verified or adopted. Leaves out freight that has failed there since.
  */
 export function verifiedBefore(
   snapshot: PipelineSnapshot,
@@ -24,7 +24,10 @@ export function verifiedBefore(
   const { stage } = entry;
   const lastVerifiedAt = ({ status }: FreightWithStatus) => {
     const verified = own(status.verifiedIn, stage);
-    return verified?.leftAt ?? verified?.verifiedAt ?? '';
+    const baseline = own(status.baselineOf ?? {}, stage);
+    return baseline?.adopted
+      ? baseline.replacedAt
+      : verified?.leftAt ?? verified?.verifiedAt ?? '';
   };
   const found = snapshot.freight
     .filter(

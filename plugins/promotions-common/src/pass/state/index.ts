@@ -3,6 +3,7 @@
  * All changes are defined here; the store only persists the difference between
  * two snapshots.
  */
+export * from './adoption';
 export * from './appended';
 export * from './conditions';
 export * from './desiredStates';

@@ -8,6 +8,7 @@ import {
   FreightWithStatus,
   PipelineSnapshot,
 } from '../../model';
+import { own } from '../../lib/own';
 import { compareInstants } from '../../lib/time/instant';
 import { append } from './appended';
 import { isUnlisted } from '../../versions/isUnlisted';
@@ -112,10 +113,7 @@ class StaysInStages {
       current &&
       compareFreight(freight, current) < 0
     ) {
-      const { [stage]: _ended, ...others } = freight.status.baselineOf;
-      this.#edit(id, status => {
-        status.baselineOf = Object.keys(others).length ? others : undefined;
-      });
+      this.#edit(id, status => endBaseline(status, stage));
     }
   }
 
@@ -141,6 +139,9 @@ class StaysInStages {
           environment,
           deployed,
         };
+      }
+      if (own(status.baselineOf ?? {}, stage)?.adopted) {
+        endBaseline(status, stage);
       }
       if (hasReturned(status, stage)) {
         const { [stage]: _mark, ...others } = status.rolledBackFrom ?? {};
@@ -279,6 +280,11 @@ export function withHealthChecks<S extends PipelineSnapshot>(
         : entry,
     ),
   };
+}
+
+function endBaseline(status: FreightStatus, stage: string) {
+  const { [stage]: _ended, ...others } = status.baselineOf ?? {};
+  status.baselineOf = Object.keys(others).length ? others : undefined;
 }
 
 /** Omits an empty list of health checks. */

@@ -45,6 +45,9 @@ export function outsideChangeMessage(
   const hash = commit.slice(0, 8);
   const subject = changeRequest ? `Pull request #${changeRequest}` : author;
   const source = changeRequest ? `${hash} by ${author}` : hash;
+  if (change.claimedPromotion) {
+    return `Commit ${hash} changed ${place} to ${value}. It claims promotion ${change.claimedPromotion}, which the database has not recorded.`;
+  }
   return ineffective
     ? `${subject} changed the tag of ${place} to ${ineffective.tag} (commit ${source}), but the digest still selects ${value}.`
     : `${subject} changed ${place} to ${value} outside Promotions (commit ${source}).`;

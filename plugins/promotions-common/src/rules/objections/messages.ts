@@ -100,7 +100,8 @@ export function describeObjection(
     )} from a rolled-back version.`,
     failedUpstream:
       'needs a manual promotion: it has since failed verification upstream.',
-    baseline: 'predates the first promotion.',
+    baseline:
+      'was found in a stage, and no stage has verified it as a release.',
   };
   return `${displayVersion(freight)} ${predicates[kind]}`;
 }

@@ -54,7 +54,7 @@ export function standingOfRun(stage: BoardStage) {
   const has = (...kinds: FindingKind[]) =>
     findingsOf(stage).some(({ kind }) => kinds.includes(kind));
   if (
-    has('changedOutside', 'changeIneffective') ||
+    has('changedOutside', 'unknownPromotion', 'changeIneffective') ||
     (has('drifted') && !actual?.freight.some(id => id === run?.freight))
   ) {
     return 'replaced';

@@ -17,11 +17,12 @@ export function Change({ entry }: Props) {
   const { kind, entityRef, name = '', stage = '', pipelineName = '' } = entry;
   const versions = entry.versions?.join(', ') ?? '';
   const values = { name, stage, pipelineName, versions };
+  const change = kind === 'outside' && entry.actor ? 'adopted' : kind;
   return (
     <div className={styles.change}>
       <span>
         {entityRef && <strong>{shortRef(entityRef)}: </strong>}
-        {t(`changeLog.kind.${entry.rollback ? 'rollback' : kind}`, values)}
+        {t(`changeLog.kind.${entry.rollback ? 'rollback' : change}`, values)}
       </span>
       {entry.changeRequests?.map(request => (
         <ChangeRequestLink key={request.url} {...request} />

@@ -179,17 +179,22 @@ function withRenamedOrigin(
     : snapshot;
 }
 
-/** Adds freight that predates all other, unless its version says otherwise. */
-export async function withEarlierFreight(
+/**
+ * Adds freight that git names, and that no origin has listed.
+ *
+ * @param writtenAt - orders it, unless its version does. Defaults to before all other freight.
+ */
+export async function withUnlistedFreight(
   access: PipelineAccess,
   snapshot: EngineSnapshot,
   draft: FreightDraft,
   now: Date,
+  writtenAt?: string,
 ): Promise<{ id: string; snapshot: EngineSnapshot }> {
   const [oldest] = snapshot.freight
     .map(it => it.madeAt ?? freightMadeAt(it))
     .sort();
-  const createdAt = new Date(Date.parse(oldest) - 1).toISOString();
+  const createdAt = writtenAt ?? new Date(Date.parse(oldest) - 1).toISOString();
   const creation = { createdAt, createdBy: ENGINE_ACTOR };
   const found = await findOrBuildFreight(access, snapshot, draft, creation);
   const { id, madeAt = createdAt } = found.freight;

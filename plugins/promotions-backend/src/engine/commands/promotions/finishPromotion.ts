@@ -148,7 +148,7 @@ function isInFirstRound(
 
 /**
  * Freight that is already current does not enter the stage again, so it keeps
- * its entry time.
+ * its entry time. Adopted freight does, which starts its verification.
  */
 function enter(
   snapshot: EngineSnapshot,
@@ -172,11 +172,13 @@ function enter(
         promotionId,
         healthChecks,
       };
-      next = snapshot.current.some(
-        current => current.stage === stage && current.freight === freight,
-      )
-        ? withHealthChecks(next, entry, healthChecks)
-        : moveFreight(next, { entered: [entry] });
+      const current = snapshot.current.find(
+        it => it.stage === stage && it.freight === freight,
+      );
+      next =
+        current && !current.adoptedFrom
+          ? withHealthChecks(next, entry, healthChecks)
+          : moveFreight(next, { entered: [{ ...entry, again: !!current }] });
     }
   }
   return next;

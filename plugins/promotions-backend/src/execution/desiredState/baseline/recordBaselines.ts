@@ -15,7 +15,7 @@ import {
   EngineSnapshot,
   PipelineAccess,
 } from '../../../engine/changePipeline';
-import { withEarlierFreight } from '../../../engine/commands/freight/createFreight';
+import { withUnlistedFreight } from '../../../engine/commands/freight/createFreight';
 import { Write, writesTo } from '../writes';
 import { findReplaced } from './findReplaced';
 
@@ -143,7 +143,7 @@ async function saveBaselines(
       const { id, artifacts } = findReplaced(release, fields, known)!;
       const found = id
         ? { id, snapshot: next }
-        : await withEarlierFreight(access, next, { origin, artifacts }, now);
+        : await withUnlistedFreight(access, next, { origin, artifacts }, now);
       next = withBaseline(
         found.snapshot,
         { stage, freight: found.id },

@@ -15,6 +15,7 @@ export function fleetHandlers({
   store,
   fleet,
   changes,
+  catchUp,
 }: HandlerSources): Handlers {
   const { access } = changes;
   const calendar = new FleetCalendar(fleet, access);
@@ -47,6 +48,10 @@ export function fleetHandlers({
       const request = { ...query, pipeline };
       return { items: await planBulk({ access, fleet }, caller, request) };
     },
+
+    planCatchUp: ({ query }) => catchUp.plan(query.cursor),
+
+    applyCatchUp: ({ actor, body }) => catchUp.apply(body, actor.ref),
 
     getCalendar: ({ caller, query }) => calendar.month(caller, query),
 

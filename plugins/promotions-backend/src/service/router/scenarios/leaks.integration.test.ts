@@ -277,6 +277,8 @@ function requestsFor({
       { params: { template: 'service' }, body: { version: 1 } },
     ],
     listChangeLog: [{}],
+    planCatchUp: [{}],
+    applyCatchUp: [{ body: { pipelineId: id, digest: 'any' } }],
     listEnvironments: [{}],
     createEnvironment: [{ body: { name: 'environment' } }],
     updateEnvironment: [
