@@ -1,12 +1,16 @@
-import { createBackendModule } from '@backstage/backend-plugin-api';
-import { mockCredentials } from '@backstage/backend-test-utils';
+import {
+  coreServices,
+  createBackendModule,
+} from '@backstage/backend-plugin-api';
+import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
+import { durationToMilliseconds, HumanDuration } from '@backstage/types';
 import {
   PromotionsExtensionPoint,
   promotionsExtensionPoint,
 } from '@promotions/backstage-plugin-promotions-node';
 import request from 'supertest';
 import { describePostgres } from '@promotions/testkit/databases';
-import { startBackend } from '@promotions/testkit/backend';
+import { provideService, startBackend } from '@promotions/testkit/backend';
 import { Registry } from './engine/registry';
 import { runnerOf } from './execution/worker/__testUtils__/work';
 
@@ -28,6 +32,24 @@ describe('promotionsPlugin', () => {
     } finally {
       await backend.stop();
     }
+  });
+
+  it('starts every scheduled job within five minutes, so that frequent restarts skip none', async () => {
+    const scheduler = mockServices.scheduler();
+    const scheduleTask = jest.spyOn(scheduler, 'scheduleTask');
+    const backend = await startBackend({
+      features: [provideService(coreServices.scheduler, scheduler)],
+      config: { promotions: { history: { interval: '1d' } } },
+    });
+    await backend.stop();
+
+    const jobs = scheduleTask.mock.calls.map(([job]) => job);
+    expect(jobs.map(({ id }) => id)).toContain('archive-history');
+    const late = jobs.filter(
+      ({ initialDelay = {} }) =>
+        durationToMilliseconds(initialDelay as HumanDuration) > 5 * 60_000,
+    );
+    expect(late.map(({ id }) => id)).toEqual([]);
   });
 
   it('lets a module replace the steps whose names were free in 1.0.0', async () => {

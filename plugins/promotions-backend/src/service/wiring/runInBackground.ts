@@ -119,7 +119,8 @@ export function runInBackground(
     await jobs.schedule({
       id: 'archive-history',
       frequency: { milliseconds: config.history.interval },
-      initialDelay: { milliseconds: config.history.interval },
+      // The delay begins again at every restart, so it must be short.
+      initialDelay: { minutes: 1 },
       timeout: { hours: 1 },
       fn: signal => archiver.run(signal),
     });
