@@ -9,6 +9,7 @@ import { freePorts, TestServer } from '@promotions/testkit/net';
 import knex from 'knex';
 import { once } from 'node:events';
 import fs from 'node:fs';
+import { createServer } from 'node:http';
 import path from 'node:path';
 import { until } from '../faults/lib/until';
 import { blocksOf } from '../installation/manual';
@@ -149,6 +150,21 @@ async function waitForSubscriptions(name: string) {
     },
     CATCH_UP_MS,
   ).finally(() => database.destroy());
+}
+
+/**
+ * Simulates the moment in which a backend listens but has no plugins yet, until
+ * a subscriber has met it. With `useEventBus: auto`, that one gives up the bus.
+ */
+async function respondLikeStartingBackend(url: string) {
+  let hasSubscriber = false;
+  const server = createServer((request, response) => {
+    hasSubscriber ||= request.method === 'PUT';
+    response.writeHead(404, { connection: 'close' }).end();
+  }).listen(Number(new URL(url).port), '127.0.0.1');
+  await until('a subscriber', () => hasSubscriber, CATCH_UP_MS).finally(() =>
+    once(server.close(), 'close'),
+  );
 }
 
 describe.each([
@@ -329,6 +345,7 @@ describe.each([
       });
     }
 
+    await respondLikeStartingBackend(main.url);
     await main.start();
     await waitForCatalog('ok');
     expect(await receiveSignal('2.0.0')).toMatchObject({
