@@ -7,6 +7,7 @@ import {
 } from './operations/administration';
 import { inboxPageSchema } from './operations/approvals';
 import { commitHitPageSchema, versionHitPageSchema } from './operations/bulk';
+import { catchUpRequestSchema } from './operations/catchUp';
 import { changeLogPageSchema } from './operations/changeLog';
 import { deploymentPageSchema } from './operations/delivery';
 import { freightPageSchema } from './operations/freight';
@@ -35,6 +36,7 @@ const namedSchemas: Record<string, z.ZodType> = {
   Calendar: schemas.calendarSchema,
   CatchUpPage: schemas.catchUpPageSchema,
   CatchUpPlan: schemas.catchUpPlanSchema,
+  CatchUpRequest: catchUpRequestSchema,
   ChangeLogEntry: schemas.changeLogEntrySchema,
   ChangeLogPage: changeLogPageSchema,
   CommitHitPage: commitHitPageSchema,

@@ -5,6 +5,11 @@ import { operation } from './operation';
 
 const id = z.string().regex(/^[\w-]{1,64}$/);
 
+export const catchUpRequestSchema = z.strictObject({
+  pipelineId: id,
+  digest: id.describe('The digest of the reviewed plan.'),
+});
+
 const access = {
   tag: 'administration',
   permission: policyManagePermission,
@@ -32,10 +37,7 @@ export const catchUpOperations = {
     summary: 'Record what a pipeline has deployed since the backup',
     description:
       'Writes only to the database, and can be repeated. Requires the same access as the plan.',
-    body: z.strictObject({
-      pipelineId: id,
-      digest: id.describe('The digest of the reviewed plan.'),
-    }),
+    body: catchUpRequestSchema,
     result: catchUpPlanSchema,
     success: { 200: 'The plan that was applied.' },
     refusals: { 409: 'The plan has changed.' },

@@ -54,6 +54,7 @@ export function validRequest(
       expiresAt: '2026-12-02T12:00:00Z',
     },
     confirmPipeline: { continues: null },
+    applyCatchUp: { pipelineId: 'unknown', digest: 'any' },
     validateDocument: {
       entityRef: 'component:default/podinfo',
       document: '{}',
