@@ -166,7 +166,6 @@ nav:
           - reference/cli.md
           - reference/api.md
           - reference/routes.md
-          - reference/agents.md
           - reference/step-runners.md
           - reference/custom-sources.md
   - Contributing:
