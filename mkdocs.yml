@@ -145,7 +145,6 @@ nav:
           - reference/desired-state.md
           - reference/fleet.md
           - reference/delivery-metrics.md
-          - reference/change-log.md
       - Other systems:
           - reference/git.md
           - reference/pull-requests.md
