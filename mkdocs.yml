@@ -144,7 +144,6 @@ nav:
           - reference/rollbacks.md
           - reference/desired-state.md
           - reference/fleet.md
-          - reference/delivery-metrics.md
       - Other systems:
           - reference/git.md
           - reference/pull-requests.md
