@@ -143,7 +143,6 @@ nav:
           - reference/failures.md
           - reference/rollbacks.md
           - reference/desired-state.md
-          - reference/fleet.md
       - Other systems:
           - reference/git.md
           - reference/pull-requests.md
