@@ -1,6 +1,6 @@
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import { Knex } from 'knex';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { currentBuild } from '../../lib/build';
 import { isPostgres } from '../sql/dialect';
@@ -18,13 +18,28 @@ export function migrationsDirectory(): string {
   );
 }
 
+async function listApplied(knex: Knex): Promise<string[]> {
+  return (await knex.schema.hasTable('knex_migrations'))
+    ? knex('knex_migrations').pluck('name')
+    : [];
+}
+
+/** Throws if the database lacks a migration of this version. */
+export async function assertMigrated(knex: Knex): Promise<void> {
+  const applied = await listApplied(knex);
+  const pending = readdirSync(migrationsDirectory())
+    .sort()
+    .find(name => name.endsWith('.js') && !applied.includes(name));
+  if (pending) {
+    throw new Error(
+      `The database needs migrations, beginning with ${pending}. Start once without \`skipMigrations\` in backend.database.`,
+    );
+  }
+}
+
 /** Throws if a later version has made the database unusable for this one. */
 export async function assertCompatibleSchema(knex: Knex): Promise<void> {
-  if (!(await knex.schema.hasTable('knex_migrations'))) {
-    return;
-  }
-  const applied: string[] = await knex('knex_migrations').pluck('name');
-  const unknown = applied
+  const unknown = (await listApplied(knex))
     .filter(name => name.endsWith(INCOMPATIBLE_SUFFIX))
     .find(name => !existsSync(join(migrationsDirectory(), name)));
   if (unknown) {

@@ -119,7 +119,7 @@ async function assertMayCreateSchema(knex: Knex, schema: string) {
   const [{ role, allowed }] = rows;
   if (!allowed) {
     throw new Error(
-      `The database role ${role} may not create the schema ${schema} for the queue: create it, or name an existing one in promotions.queue.schema.`,
+      `The database role ${role} may not create the schema ${schema} for the queue: create it with that role as its owner, or name an existing one in promotions.queue.schema.`,
     );
   }
 }

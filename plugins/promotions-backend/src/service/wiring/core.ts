@@ -28,6 +28,7 @@ import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateO
 import { SetupChecker } from '../../execution/preflight/SetupChecker';
 import { serviceConditionSources } from '../../execution/sources';
 import { engineSteps } from '../../execution/steps/engineSteps';
+import { assertMigrated } from '../../database/migrations/migrate';
 import { Store } from '../../database/Store';
 import { currentBuild } from '../../lib/build';
 import { withQuietCatalogOutages } from '../../lib/catalogOutage';
@@ -71,6 +72,9 @@ export async function createCore(
   await ensurePrivateDirectory(config.workingDirectory);
   setTemporaryDirectory(config.workingDirectory);
   const telemetry = new Telemetry(services);
+  if (services.database.migrations?.skip) {
+    await assertMigrated(await services.database.getClient());
+  }
   const queue = await createQueue({
     database: services.database,
     logger,

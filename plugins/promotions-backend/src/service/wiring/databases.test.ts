@@ -8,6 +8,7 @@ import {
 import { until } from '@promotions/testkit/engine';
 import knexFactory, { Knex } from 'knex';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { migrationsDirectory } from '../../database/migrations/migrate';
 
 jest.setTimeout(120_000);
 
@@ -51,6 +52,21 @@ describePostgres('a backend', databases => {
     } finally {
       await limited.destroy();
     }
+  });
+
+  it('starts with skipMigrations only if no migration is pending', async () => {
+    const { knex } = await databases.createEmpty();
+    const start = async (skip: boolean) => {
+      const database = { ...databaseOf(knex), migrations: { skip } };
+      await (await startBackend({ database })).stop();
+    };
+    const refusal = /needs migrations.*Start once without `skipMigrations`/;
+
+    await expect(start(true)).rejects.toThrow(refusal);
+    await start(false);
+    await start(true);
+    await knex.migrate.down({ directory: migrationsDirectory() });
+    await expect(start(true)).rejects.toThrow(refusal);
   });
 
   it('promotes behind PgBouncer in transaction mode, and warns once', async () => {
