@@ -152,7 +152,6 @@ nav:
           - reference/argo-cd-and-flux.md
           - reference/flux.md
           - reference/controller-notifications.md
-          - reference/deployment-events.md
       - Administration:
           - reference/configuration.md
           - reference/permissions.md

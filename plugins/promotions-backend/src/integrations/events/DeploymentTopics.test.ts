@@ -5,7 +5,7 @@ import { createTestApi } from '@promotions/testkit/api';
 import { ALERT, kustomization } from './__testUtils__/bodies';
 import { listenForDeployments } from './DeploymentTopics';
 
-/** The topic documented in docs/reference/deployment-events.md. */
+/** The topic documented in docs/integrations/deployment-events.md. */
 const DEPLOYMENTS_TOPIC = 'promotions.deployments';
 
 describeSqlite('listenForDeployments', databases => {
