@@ -144,7 +144,6 @@ nav:
           - reference/rollbacks.md
           - reference/desired-state.md
       - Other systems:
-          - reference/git.md
           - reference/pull-requests.md
           - reference/forges.md
           - reference/registries.md
