@@ -147,7 +147,6 @@ nav:
           - reference/pull-requests.md
           - reference/forges.md
           - reference/registries.md
-          - reference/kubernetes.md
           - reference/argo-cd-and-flux.md
           - reference/flux.md
           - reference/controller-notifications.md
