@@ -144,7 +144,6 @@ nav:
           - reference/rollbacks.md
           - reference/desired-state.md
       - Other systems:
-          - reference/registries.md
           - reference/argo-cd-and-flux.md
           - reference/flux.md
           - reference/controller-notifications.md
