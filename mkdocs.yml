@@ -128,7 +128,6 @@ nav:
           - reference/gates.md
           - reference/sources.md
           - reference/expressions.md
-          - reference/validation.md
           - reference/init.md
           - reference/import.md
       - Behavior:
