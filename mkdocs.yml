@@ -18,7 +18,7 @@ nav:
       - Declare a pipeline by hand: guides/declare-a-pipeline.md
       - Match your repository layout: guides/repository-layouts.md
       - Validate a document: guides/validate.md
-      - Add requirements: guides/gates.md
+      - Add requirements: reference/gates.md
       - Require signatures: guides/require-signatures.md
       - Verify a version: guides/verification.md
       - Choose which versions count: guides/choose-versions.md
@@ -125,7 +125,6 @@ nav:
               - reference/steps/yaml-merge.md
               - reference/steps/yaml-parse.md
               - reference/steps/yaml-update.md
-          - reference/gates.md
           - reference/sources.md
           - reference/expressions.md
           - reference/init.md
