@@ -60,7 +60,7 @@ nav:
       - Analytics: integrations/analytics.md
       - RBAC plugin: integrations/rbac.md
   - Administer:
-      - Configure the backend: operations/configuration.md
+      - Configure the backend: reference/configuration.md
       - Set permissions, grants and policies: operations/permissions.md
       - Protect production: operations/environments.md
       - Know what the recommended set-up guarantees: operations/guarantees.md
@@ -145,7 +145,6 @@ nav:
           - reference/flux.md
           - reference/controller-notifications.md
       - Administration:
-          - reference/configuration.md
           - reference/permissions.md
           - reference/access.md
           - reference/runtime.md
