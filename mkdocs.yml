@@ -135,7 +135,7 @@ nav:
           - reference/approvals.md
           - reference/step-execution.md
           - reference/conditions.md
-          - reference/verification.md
+          - reference/stage-runs.md
           - reference/release-problems.md
           - reference/failures.md
           - reference/rollbacks.md

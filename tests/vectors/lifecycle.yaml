@@ -397,7 +397,7 @@ cases:
         verified: false,
       }
   - name: running tasks continue after a blocking task has failed
-    source: docs/reference/verification.md
+    source: docs/reference/stage-runs.md
     input:
       {
         stage:
@@ -429,7 +429,7 @@ cases:
         verified: false,
       }
   - name: the verification fails once all of its tasks have ended
-    source: docs/reference/verification.md
+    source: docs/reference/stage-runs.md
     input:
       {
         stage:
