@@ -128,7 +128,7 @@ nav:
           - reference/sources.md
           - reference/expressions.md
           - reference/init.md
-          - reference/import.md
+          - reference/import-mappings.md
       - Behavior:
           - reference/pipelines.md
           - reference/versions.md
