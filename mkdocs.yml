@@ -141,7 +141,7 @@ nav:
           - reference/rollbacks.md
           - reference/desired-state.md
       - Other systems:
-          - reference/argo-cd-and-flux.md
+          - reference/syncs-and-health.md
           - reference/flux.md
           - reference/controller-notifications.md
       - Administration:
