@@ -145,7 +145,6 @@ nav:
           - reference/flux.md
           - reference/controller-notifications.md
       - Administration:
-          - reference/permissions.md
           - reference/access.md
           - reference/runtime.md
           - reference/metrics.md

@@ -37,8 +37,8 @@ export function permissionsPage(): ReferencePage {
         .join(' '),
     ]);
   return {
-    file: 'permissions.md',
-    title: 'Permissions',
+    file: 'access.md',
+    title: 'Permission and grant rules',
     regions: {
       permissions: table(
         ['Permission', 'Action', 'Resource type', 'Description'],
