@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { registerModules } from '@promotions/testkit/backend';
 import { documentedRegistry, MODULES } from '../lib/registry';
-import { fieldsOf, fieldTable, fromZod } from './fields';
+import { Field, fieldsOf, fieldTable, fromZod } from './fields';
 import { code, codeList, paragraphs, sentence, table } from './markdown';
 import { ReferencePage } from './regions';
 
@@ -15,6 +15,17 @@ type Source = ConditionSource | FreightSource;
 
 /** A step or source, and the module that adds it. */
 type Provided<T> = T & { module: string };
+
+const BUILT_IN = 'built in';
+
+/** For a step, the step whose page has the keys and outputs that both share. */
+const BASE_STEPS: Record<string, string | undefined> = {
+  'argocd-update': 'argocd-sync',
+  'env-update': 'json-update',
+  'properties-update': 'json-update',
+  'tfvars-update': 'json-update',
+  'toml-update': 'json-update',
+};
 
 /** Generates the pages of the steps and sources of a backend with all modules. */
 export async function extensionPages(): Promise<ReferencePage[]> {
@@ -30,14 +41,14 @@ export async function extensionPages(): Promise<ReferencePage[]> {
   function list<T extends { uses: string }>(kind: Kind, all: Iterable<T>) {
     return Array.from(all, (extension): Provided<T> => {
       const from = modules.find(({ added }) => added[kind].has(extension.uses));
-      return { ...extension, module: from ? code(from.name) : 'built in' };
+      return { ...extension, module: from ? code(from.name) : BUILT_IN };
     }).sort((a, b) => a.uses.localeCompare(b.uses, 'en'));
   }
 
   const steps = list('steps', registry.steps.values());
   return [
     stepIndex(steps),
-    ...steps.map(stepPage),
+    ...steps.map(step => stepPage(step, steps)),
     {
       file: 'sources.md',
       title: 'Sources',
@@ -66,30 +77,61 @@ function stepIndex(steps: Array<Provided<StepRunner>>): ReferencePage {
   };
 }
 
-function stepPage(step: Provided<StepRunner>): ReferencePage {
-  const { uses, schema, defaults: { timeout, errorThreshold = 1 } = {} } = step;
-  const keys = fieldTable(fieldsOf(fromZod(schema.config)));
-  // An output without a description is progress that the step stores for itself.
-  const outputs = fieldTable(
-    fieldsOf(schema.output ? fromZod(schema.output) : {})
-      .filter(field => field.schema.description)
-      .map(field => ({ ...field, required: false })),
-  );
+function stepPage(
+  step: Provided<StepRunner>,
+  steps: StepRunner[],
+): ReferencePage {
+  const { uses, defaults: { timeout, errorThreshold = 1 } = {} } = step;
+  const base = steps.find(other => other.uses === BASE_STEPS[uses]);
+  const secrets = secretKeys(step);
+  // The index of the steps has the values that apply otherwise.
+  const facts = [
+    step.module !== BUILT_IN && `Module: ${step.module}`,
+    timeout && `Default \`retry.timeout\`: ${code(formatDuration(timeout))}`,
+    errorThreshold !== 1 &&
+      `Default \`retry.errorThreshold\`: ${errorThreshold}`,
+    secrets !== 'none' && `Keys that accept secrets: ${secrets}`,
+    step.preview && 'Runs in previews',
+  ];
   const content = paragraphs(
     sentence(step.description),
-    [
-      `- Module: ${step.module}`,
-      `- Default \`retry.timeout\`: ${
-        timeout ? code(formatDuration(timeout)) : 'none'
-      }`,
-      `- Default \`retry.errorThreshold\`: ${errorThreshold}`,
-      `- Keys that accept secrets: ${secretKeys(step)}`,
-      `- Runs in previews: ${step.preview ? 'yes' : 'no'}`,
-    ].join('\n'),
-    keys && `## Configuration\n\nKeys of \`with\`:\n\n${keys}`,
-    outputs && `## Outputs\n\n${outputs}`,
+    facts.flatMap(fact => (fact ? [`- ${fact}`] : [])).join('\n'),
+    fieldSection('Configuration', listKeys, step, base),
+    fieldSection('Outputs', listOutputs, step, base),
   );
   return { file: `steps/${uses}.md`, title: uses, regions: { step: content } };
+}
+
+function listKeys({ schema }: StepRunner): Field[] {
+  return fieldsOf(fromZod(schema.config));
+}
+
+/** An output without a description is progress that the step stores for itself. */
+function listOutputs({ schema }: StepRunner): Field[] {
+  return fieldsOf(schema.output ? fromZod(schema.output) : {})
+    .filter(field => field.schema.description)
+    .map(field => ({ ...field, required: false }));
+}
+
+/** Links to the base step instead of repeating its fields, if the step has all of them. */
+function fieldSection(
+  heading: string,
+  list: (step: StepRunner) => Field[],
+  step: StepRunner,
+  base?: StepRunner,
+): string {
+  const fields = list(step);
+  const inherited = (base ? list(base) : []).map(field => fieldTable([field]));
+  const own = fields.filter(field => !inherited.includes(fieldTable([field])));
+  if (!base || own.length + inherited.length !== fields.length) {
+    return fields.length > 0 ? `## ${heading}\n\n${fieldTable(fields)}` : '';
+  }
+  const link = `[${code(base.uses)}](${base.uses}.md#${heading.toLowerCase()})`;
+  return paragraphs(
+    `## ${heading}`,
+    own.length > 0 ? `As in ${link}, and:` : `As in ${link}.`,
+    fieldTable(own),
+  );
 }
 
 function secretKeys({ secretFields }: Pick<StepRunner, 'secretFields'>) {
