@@ -88,14 +88,18 @@ export const pictures: Picture[] = [
     },
   },
   {
-    name: 'start-review',
-    browser: { width: 1100, height: 640 },
-    async open(rita, demo) {
+    name: 'start-request',
+    // Like the guest of Getting started, Sam can request but not approve.
+    user: 'sam',
+    browser: { width: 1100 },
+    async open(sam, demo) {
       const pipeline = await createExample(demo);
       await approve(demo, pipeline, await request(pipeline, '1.0.0'));
-      await request(pipeline, '1.1.0');
-      await rita.openPromotions(pipeline.component);
-      await control(rita, /^Review/).waitFor();
+      await pipeline.ship(await pipeline.addVersion('1.1.0'), 'dev');
+      await sam.openPromotions(pipeline.component);
+      await control(sam, /^Request promotion/).waitFor();
+      // Only the card, because the rest of the page names the demo's users.
+      return sam.stage('prod');
     },
   },
   {
@@ -113,14 +117,18 @@ export const pictures: Picture[] = [
   },
   {
     name: 'start-roll-back',
-    browser: { width: 1100, height: 640 },
+    browser: { width: 1100 },
     async open(rita, demo) {
       const { pipeline, freight } = await demo.board('example-website');
       const example = { id: pipeline.id, component: 'example-website' };
+      await callOrThrow(demo, 'rolf', `/pipelines/${pipeline.id}/promotions`, {
+        body: { stage: 'prod', freight: freight[0].id, request: true },
+      });
       await approve(demo, example, freight[0].id);
       await rita.openPromotions(example.component);
       await rita.press(rita.button('Actions for prod'));
       await rita.page.getByRole('menuitem', { name: /^Roll back/ }).waitFor();
+      return rita.stage('prod');
     },
   },
 ];

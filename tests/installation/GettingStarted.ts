@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { chromium } from 'playwright-core';
+import { parse } from 'yaml';
 import { Remote } from '@promotions/testkit/git';
 import { TestServer } from '@promotions/testkit/net';
 import { readPage } from '../docs/lib/pages';
@@ -87,6 +88,11 @@ export class GettingStarted {
       steps.map(step => expected.find(text => step.includes(text)) ?? step),
       expected,
     );
+    const [document] = this.#blocks('2. Generate the pipeline', 'yaml');
+    const written = this.app
+      .read('examples/promotions.yaml')
+      .replace(new RegExp(`(http://)?${this.registry.host}`), EXAMPLE_REGISTRY);
+    assert.deepEqual(parse(written), parse(document));
     this.app.append(
       'examples/org.yaml',
       this.#blocks('Add the approvers', 'yaml').join('\n'),
