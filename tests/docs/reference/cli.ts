@@ -4,7 +4,8 @@ import { code, paragraphs, sentence, table } from './markdown';
 import { ReferencePage } from './regions';
 
 /** The page describes these once, for all commands. */
-const COMMON_OPTIONS = ['--url', '--token'];
+const COMMON_OPTIONS = ['--url', '--token', '--json'];
+const COMMON_ARGUMENT = 'pipeline';
 
 /** Generates the arguments and options of each command. */
 export function cliPage(): ReferencePage {
@@ -19,10 +20,9 @@ export function cliPage(): ReferencePage {
 function section(command: Command): string {
   const help = command.createHelp();
   const rows = [
-    ...command.registeredArguments.map(argument => [
-      argument.name(),
-      help.argumentDescription(argument),
-    ]),
+    ...command.registeredArguments
+      .filter(argument => argument.name() !== COMMON_ARGUMENT)
+      .map(argument => [argument.name(), help.argumentDescription(argument)]),
     ...command.options
       .filter(({ long = '' }) => !COMMON_OPTIONS.includes(long))
       .map(option => [option.flags, help.optionDescription(option)]),
@@ -39,6 +39,6 @@ function section(command: Command): string {
     `### ${command.name()}`,
     code(help.commandUsage(command)),
     sentence(command.description()),
-    table(['Argument or option', 'Description'], rows),
+    rows.length > 0 ? table(['Argument or option', 'Description'], rows) : '',
   );
 }
