@@ -127,7 +127,7 @@ nav:
               - reference/steps/yaml-update.md
           - reference/sources.md
           - reference/expressions.md
-          - reference/init.md
+          - reference/init-rules.md
           - reference/import-mappings.md
       - Behavior:
           - reference/pipelines.md
