@@ -38,6 +38,14 @@ describe('the manual', () => {
     expect(listed.sort()).toEqual(pageNames);
   });
 
+  it('has no page name twice, except for the indexes', () => {
+    const names = pageNames
+      .map(name => path.basename(name))
+      .filter(name => name !== 'README.md');
+
+    expect(names.filter((name, at) => names.indexOf(name) !== at)).toEqual([]);
+  });
+
   it('shows every picture in docs/images, and no other', () => {
     const shown = readPages()
       .flatMap(linkedFiles)
@@ -58,6 +66,28 @@ describe('the manual', () => {
     );
 
     expect(leaving).toEqual([]);
+  });
+});
+
+describe('the README', () => {
+  // docs.test.ts validates the document, as it does every YAML block.
+  it("shows the recipe's pipeline", () => {
+    const [shown, recipe] = ['README.md', 'docs/guides/gitops-recipe.md'].map(
+      name =>
+        readPage(name).blocks.find(({ language }) => language === 'yaml')?.text,
+    );
+
+    expect(shown).toContain('kind: Pipeline');
+    expect(shown).toBe(recipe);
+  });
+});
+
+describe('the changelog', () => {
+  it('has a section for the version of the packages', () => {
+    const { version } = JSON.parse(read('package.json'));
+    const [release] = version.split('-');
+
+    expect(read('CHANGELOG.md')).toContain(`\n## ${release}\n`);
   });
 });
 
