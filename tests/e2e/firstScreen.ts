@@ -1,11 +1,12 @@
 import { Locator } from 'playwright-core';
 import { templatedComponents } from '@promotions/demo';
 import { Person } from './Browser';
-import { Demo } from './Demo';
+import { Demo, until } from './Demo';
 import { expectEqual, expectTrue } from './expect';
 import { callOrThrow } from './TestPipeline';
 
 const SCREEN = { width: 1024, height: 768 };
+const LAPTOP = { width: 1366, height: 800 };
 /** More than the list shows. */
 const PAUSES = 6;
 
@@ -44,6 +45,23 @@ export async function expectMatrixOnFirstScreen(demo: Demo, person: Person) {
     await undo();
   }
   await page.setViewportSize(size);
+}
+
+/** Checks that buttons can be clicked on a laptop's screen without scrolling. */
+export async function expectInView(person: Person, names: string[]) {
+  const size = person.page.viewportSize()!;
+  await person.page.setViewportSize(LAPTOP);
+  for (const name of names) {
+    await until(`${name} is in view`, () =>
+      person.button(name).evaluate(button => {
+        const { x, y, width, height } = button.getBoundingClientRect();
+        return button.contains(
+          document.elementFromPoint(x + width / 2, y + height - 2),
+        );
+      }),
+    );
+  }
+  await person.page.setViewportSize(size);
 }
 
 async function edgesOf(element: Locator) {

@@ -2,6 +2,7 @@ import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { Person } from '../Browser';
 import { Demo, until } from '../Demo';
 import { expectEqual, expectMatch, expectTrue, untilMatch } from '../expect';
+import { expectInView } from '../firstScreen';
 import { Story } from '../Scenario';
 import { Versions } from '../Versions';
 
@@ -53,13 +54,14 @@ export const approving: Story = {
     await rita.open('/notifications');
     await rita.page.getByText(`${version} needs approval for prod.`).waitFor();
     await rita.page
-      .getByText(`Requested by ada: Invoices need ${version}.`)
+      .getByText(`Requested by Ada Owner: Invoices need ${version}.`)
       .waitFor();
 
     // One release manager reviews the change from the card, and approves it.
     await rita.openPromotions('billing');
     const approve = `Approve ${version} for prod (release)`;
     await rita.press(rita.button(`Review ${version} for prod (release)`));
+    await expectInView(rita, [approve, `Reject ${version} for prod (release)`]);
     await rita.press(rita.button(approve));
     await rita.button(approve).waitFor({ state: 'detached' });
     await approvals.getByText('1 of 2').waitFor();
@@ -74,10 +76,18 @@ export const approving: Story = {
     await sam.type(field('Title'), freezeName);
     await sam.type(field('Reason'), 'The books are being closed.');
     await sam.press(freeze.getByRole('radio', { name: 'Selected stages' }));
+    // The matrix shows Billing under Production, but its environment is Payments.
+    const production = freeze.getByRole('checkbox', {
+      name: 'Production',
+      exact: true,
+    });
+    await sam.press(production);
+    await expectInView(sam, ['Also freeze Payments']);
+    await sam.press(production);
     await sam.type(field('Stage names'), 'prod');
     await sam.type(field('Search components'), 'billing');
     await sam.press(
-      freeze.getByRole('checkbox', { name: 'billing', exact: true }),
+      freeze.getByRole('checkbox', { name: 'Billing', exact: true }),
     );
     await freeze.getByText(/^1 stage of 1 pipeline/).waitFor();
     await sam.press(sam.button('Create freeze'));
@@ -154,7 +164,7 @@ export const approving: Story = {
       .getByText('Ended or edited')
       .waitFor();
     await ada.page
-      .getByRole('link', { name: `billing ${version} to prod` })
+      .getByRole('link', { name: `Billing ${version} to prod` })
       .waitFor();
   },
 };

@@ -27,7 +27,7 @@ export const metrics: Scenario = {
     expectMatch(await leadTime.innerText(), /changes\s+20 hr/);
 
     await choose(/Compare/, 'By owner');
-    await page.getByRole('row', { name: /team-web 6 .* 16.7%/ }).waitFor();
+    await page.getByRole('row', { name: /Team Web 6 .* 16.7%/ }).waitFor();
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: /CSV/ }).click(),

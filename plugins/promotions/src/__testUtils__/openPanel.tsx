@@ -38,6 +38,8 @@ export async function openRequest(
   return findRequest();
 }
 
+/** Returns the request view, including the footer of its dialog. */
 export async function findRequest() {
-  return within(await screen.findByRole('article', { name: 'Request' }));
+  const view = await screen.findByRole('article', { name: 'Request' });
+  return within(view.closest<HTMLElement>('[role=dialog]') ?? view);
 }

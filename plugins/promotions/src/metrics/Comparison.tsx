@@ -8,7 +8,8 @@ import {
 import { useLanguage } from '../texts/useLanguage';
 import { useTexts } from '../texts/useTexts';
 import { rangeText } from './deliveryRange';
-import { shortRef } from '../model/fleetFilter';
+import { useEntityName } from '../data/useDisplayName';
+import { useEnvironmentTitle } from '../data/environmentTitles';
 import { CsvButton, Loading, Problem, Rows, Section } from '../ui';
 import { Choice } from './Choice';
 import { ComparisonRow, toCsvRows } from './csvRows';
@@ -27,6 +28,8 @@ export function Comparison(props: {
   metrics: DeliveryMetrics;
 }) {
   const t = useTexts();
+  const entityName = useEntityName();
+  const titleOf = useEnvironmentTitle();
   const language = useLanguage();
   const read = useMetricFormatter();
   const { pathname, search } = useLocation();
@@ -46,7 +49,7 @@ export function Comparison(props: {
     query.set(by, row.key);
     return (
       <Link href={`${pathname}?${query}`}>
-        {groupBy ? shortRef(row.key) : row.key}
+        {groupBy ? entityName(row.key) : titleOf(row.key)}
       </Link>
     );
   };

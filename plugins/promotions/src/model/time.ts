@@ -58,14 +58,16 @@ export function exactTime(at: string, language: string): string {
   return format.format(new Date(at));
 }
 
+/** The format of a time of day, on all pages. */
+export const CLOCK = { hour: 'numeric', minute: '2-digit' } as const;
+
 /** Formats a timestamp to the minute, in the user's time zone, which it names. */
 export function shortTime(at: string, language: string): string {
   return new Intl.DateTimeFormat(language, {
     day: 'numeric',
     month: 'short',
     year: 'numeric',
-    hour: 'numeric',
-    minute: '2-digit',
+    ...CLOCK,
     timeZoneName: 'short',
   }).format(new Date(at));
 }

@@ -23,6 +23,9 @@ export const calendarTexts = {
     skipped: 'Not frozen: {{names}}',
     skippedHelp:
       'These stages have no environment, or another one. Select their environment too, or clear the environments and enter their stage name.',
+    otherEnvironment:
+      'They have the same stage name, but belong to another environment.',
+    addEnvironments: 'Also freeze {{names}}',
     alsoHits:
       'Also applies to matching stages that are added later or hidden from you.',
   },

@@ -44,6 +44,7 @@ export const changeLogTexts = {
       Changed: 'Changed',
       Deleted: 'Deleted',
     },
+    freezeEnded: 'Ended',
     failed: {
       deploy: 'Deployment failed',
       verification: 'Verification failed',

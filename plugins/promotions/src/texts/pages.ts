@@ -69,7 +69,7 @@ export const pageTexts = {
     pipelineTemplateCopy: 'Copy template annotation',
     recipe: 'Follow the recipe',
     recipeIntro:
-      'For an image, Kustomize overlays and Argo CD. The manual has the variants and the grant, in `guides/gitops-recipe.md`.',
+      'For an image, Kustomize overlays and Argo CD. For other setups and the required grant, see the GitOps recipe in the manual.',
     // Unused, but apps may translate it.
     manually: 'The template opens a pull request. To add the files yourself:',
     document: 'Create `promotions.yaml` next to `catalog-info.yaml`.',
@@ -96,7 +96,22 @@ export const pageTexts = {
   },
   newFreight: {
     title: 'New version',
-    help: 'Create a version from one image, chart, commit or other artifact. To combine several artifacts, use the API.',
+    help: 'A stage with automatic promotion may deploy it at once.',
+    artifact: {
+      image: 'Image {{name}}',
+      chart: 'Chart {{name}}',
+      commit: 'Commit of {{name}}',
+      generic: '{{name}}',
+    },
+    format: {
+      image: 'A tag, or tag@digest. The newest is {{newest}}.',
+      chart: 'The newest is {{newest}}.',
+      commit: 'The full hash. The newest is {{newest}}.',
+      generic: 'The newest is {{newest}}.',
+    },
+    notListed: 'The origin cannot be read. {{cause}}',
+    warningTitle: 'Check this version',
+    createAnyway: 'Create anyway',
     kind: 'Kind',
     image: 'Container image',
     generic: 'Other artifact',

@@ -8,6 +8,7 @@ import {
   DialogProps as PlainDialogProps,
 } from '@backstage/ui';
 import { useCloseOnBack } from '../navigation/useCloseOnBack';
+import { FooterContext, useFooter } from './Footer';
 import { themeClassName } from './themeClassName';
 import styles from './common.module.css';
 
@@ -45,6 +46,7 @@ export function Dialog({
   ...overlay
 }: DialogProps) {
   useCloseOnBack(!isInUrl && (overlay.isOpen ?? true), onClose);
+  const footer = useFooter();
   return (
     <PlainDialog
       isOpen
@@ -54,8 +56,13 @@ export function Dialog({
       {...overlay}
     >
       <DialogHeader>{title}</DialogHeader>
-      <DialogBody>{children}</DialogBody>
-      <DialogFooter>
+      <DialogBody>
+        <FooterContext.Provider value={footer.slots}>
+          {children}
+        </FooterContext.Provider>
+      </DialogBody>
+      <DialogFooter className={styles.footer}>
+        {footer.fields}
         {aside}
         <Button
           variant="secondary"
@@ -66,6 +73,7 @@ export function Dialog({
           {closeLabel}
         </Button>
         {actions}
+        {footer.buttons}
       </DialogFooter>
     </PlainDialog>
   );

@@ -6,21 +6,28 @@ import { ExactTime } from './ExactTime';
 import styles from './common.module.css';
 
 /** A word, or the punctuation that ends a list of names. */
-const TOKEN = /\w(?:[\w./-]*\w)?|[.:(]/g;
+const TOKEN = /\w(?:[\w./-]*\w)?|[.:]|(?<!owner |approver )\(/g;
 
-/**
- * Returns a function that puts the display names of known users into a backend
- * message. A name must follow "by", because a stage or a file can share it.
- */
+/** Names must follow these words, because a stage or a file can share a name. */
+const BEFORE_NAMES = /\b([Bb]y|approvals? from|approvers in|Every approver)$/;
+const CONNECTORS = ['and', 'or', 'the', 'owner'];
+
+/** Returns a function that puts the display names of known users and groups into a backend message. */
 export function useWithUserNames(): (message: string) => string {
   const displayName = useDisplayName();
-  const users = useKnownUsers();
+  const known = useKnownUsers();
   return message => {
-    let expectsUser = false;
+    let expectsName = false;
+    let previous = '';
     return message.replace(TOKEN, word => {
-      const ref = expectsUser && users.get(word);
-      expectsUser =
-        Boolean(ref) || word === 'by' || (expectsUser && word === 'and');
+      const ref =
+        expectsName &&
+        (known.get(`user:${word}`) ?? known.get(`group:${word}`));
+      expectsName =
+        Boolean(ref) ||
+        (expectsName && CONNECTORS.includes(word)) ||
+        BEFORE_NAMES.test(`${previous} ${word}`);
+      previous = word;
       return ref ? displayName(ref) : word;
     });
   };

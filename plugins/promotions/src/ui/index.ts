@@ -16,6 +16,7 @@ export * from './EnvironmentMark';
 export * from './ExactTime';
 export * from './Fact';
 export * from './Fold';
+export * from './Footer';
 export * from './FreightName';
 export * from './Hint';
 export * from './Loading';

@@ -79,7 +79,14 @@ export class ProjectionStore {
           'p.state',
           'p.entity',
           'p.updated_at',
+          'p.document_errors',
           'r.content',
+          tx.raw(
+            `case when p.state = 'Broken' then (
+              select max(t.at) from timeline t
+              where t.pipeline_id = p.id and t.kind = 'document.broken'
+            ) end as broken_at`,
+          ),
         ),
     );
     return rows.map(({ id, revision, state, ...row }) => ({
@@ -88,6 +95,15 @@ export class ProjectionStore {
       state,
       entityRef: row.entity_ref,
       entity: fromJson(row.entity),
+      invalid:
+        state === 'Broken'
+          ? {
+              errors: fromJson(row.document_errors),
+              since: row.broken_at
+                ? new Date(Number(row.broken_at)).toISOString()
+                : undefined,
+            }
+          : undefined,
       updatedAt: new Date(Number(row.updated_at)),
       stored: fromOptionalJson(row.content),
     }));

@@ -2,6 +2,8 @@ import { Entity } from '@backstage/catalog-model';
 import {
   MatrixCurrent,
   MatrixStage,
+  DocumentError,
+  MatrixRow,
   PipelineSummary,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -54,6 +56,7 @@ export interface FleetPipeline {
   type?: string;
   tags: string[];
   broken: boolean;
+  documentError?: MatrixRow['documentError'];
   /** Upstream first. */
   stages: FleetStage[];
 }
@@ -75,6 +78,8 @@ export interface Projected {
 export interface RowSource
   extends Pick<PipelineSummary, 'id' | 'entityRef' | 'revision' | 'state'> {
   entity: Partial<Entity>;
+  /** Set if the document is invalid. */
+  invalid?: { errors: DocumentError[]; since?: string };
   /** The time to evaluate at, so that a revision always yields the same row. */
   updatedAt: Date;
   /** The row that is stored for this revision. */

@@ -8,6 +8,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   fleetEnvironment,
+  formatList,
   isControlFlow,
   mayNotEnter,
   VersionSearch,
@@ -130,7 +131,19 @@ async function propose(
       (environment === undefined || fleetEnvironment(stage) === environment),
   );
   if (environment !== undefined && stages.length === 0) {
-    return orNothing([], 'No matching stage in this environment.');
+    // The matrix can show a stage of another environment in this one's column.
+    const others = snapshot.pipeline.stages
+      .filter(it => pipeline.view.sees(it.name) && !isControlFlow(it))
+      .map(
+        it =>
+          snapshot.memberships?.get(it.name)?.environment?.title ??
+          fleetEnvironment(it),
+      );
+    const elsewhere =
+      others.length > 0
+        ? ` Its stages are in ${formatList([...new Set(others)])}.`
+        : '';
+    return orNothing([], `No stage in this environment.${elsewhere}`);
   }
   const names = stages.map(({ name }) => name);
   const all = stages.map(stage => ({

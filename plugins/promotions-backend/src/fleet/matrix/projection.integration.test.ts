@@ -214,7 +214,14 @@ describeEachDatabase('matrix rows', databases => {
     ]);
     await store.savePipelineDocument(brokenDocument(), state.now);
     expect((await matrix()).items).toMatchObject([
-      { broken: true, cells: [{}, {}] },
+      {
+        broken: true,
+        documentError: {
+          message: 'Line 3, spec: Add stages.',
+          since: state.now.toISOString(),
+        },
+        cells: [{}, {}],
+      },
     ]);
     expect(await names('state=invalidDocument')).toHaveLength(1);
     await store.archivePipelines(ENTITY, [], state.now);

@@ -18,6 +18,7 @@ export async function toRow(
   freezes: ActiveFreezes,
 ): Promise<MatrixRow> {
   const { id, name, title, entityRef, entityTitle, type, broken } = pipeline;
+  const { documentError } = pipeline;
   const seesCauses = await caller.seesEverything(pipeline);
   const byEnvironment = new Map<string, MatrixStage[]>();
   for (const stage of pipeline.stages) {
@@ -56,6 +57,9 @@ export async function toRow(
     system: pipeline.systems[0],
     type,
     broken,
+    documentError:
+      documentError &&
+      (seesCauses ? documentError : { since: documentError.since }),
     cells: [...byEnvironment].map(entry => toCell(...entry)),
   };
 }

@@ -21,6 +21,7 @@ import {
   suggestFreight,
   unpromotedInGit,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { documentErrorsText } from '../../integrations/notifications/texts';
 import { Environments } from '../../outbound/environments/Environments';
 import { partOfRefs } from '../../permissions/CallerRelations';
 import { ownersOf } from '../../permissions/resources';
@@ -33,7 +34,7 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 17;
+export const PROJECTION_VERSION = 18;
 
 /** A list shows one line of a finding's cause. */
 const MAX_CAUSE_LENGTH = 200;
@@ -53,7 +54,7 @@ export function project(
   document: ProjectedDocument | undefined,
   freezes: Freeze[],
 ): Projected {
-  const { id, revision, entityRef, entity } = source;
+  const { id, revision, entityRef, entity, invalid } = source;
   if (source.state === 'Archived') {
     return { id, revision };
   }
@@ -75,6 +76,10 @@ export function project(
     type: typeof type === 'string' ? normalizeText(type) : undefined,
     tags: (entity.metadata?.tags ?? []).map(normalizeText),
     broken: source.state === 'Broken',
+    documentError: invalid && {
+      message: documentErrorsText(invalid.errors).slice(0, MAX_CAUSE_LENGTH),
+      since: invalid.since,
+    },
     stages: (document?.stages ?? []).map(stage => ({
       ...stage,
       freezes: rulesOf(stage).freezes.map(freeze => freeze.id),

@@ -16,7 +16,8 @@ import {
 } from './kinds';
 import { messageFor } from './messages';
 import { sendToAll } from './sendToAll';
-import { OutboxMessage } from '../../database/types/outboxMessages';
+import { users } from './Subject';
+import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
 
 export interface NotifierOptions {
   audiences: Audience[];
@@ -25,6 +26,7 @@ export interface NotifierOptions {
     stage?: string,
   ): Promise<MessageContext | undefined>;
   store: Store;
+  loadUserNames?(refs: string[]): Promise<(ref: string) => string>;
   findPendingApproval: (
     pipelineId: string,
     stage: string,
@@ -97,6 +99,11 @@ export class Notifier {
     if (!pipeline) {
       return undefined;
     }
+    const subject = await this.#loadSubject(pipeline, kind, entry);
+    const people = users([
+      dataOf(entry, 'finding')?.finding.cause.by ?? '',
+      subject.promotion?.requestedBy ?? '',
+    ]);
     const message = messageFor({
       environmentOwners:
         kind === 'stage-unhealthy'
@@ -106,7 +113,11 @@ export class Notifier {
       entry,
       pipeline,
       document: pipeline.document,
-      ...(await this.#loadSubject(pipeline, kind, entry)),
+      ...subject,
+      nameOf:
+        people.length > 0
+          ? await this.options.loadUserNames?.(people)
+          : undefined,
     });
     if (!message) {
       return undefined;

@@ -32,6 +32,8 @@ export interface Subject {
   run?: StageRun;
   approval?: PendingApproval;
   environmentOwners?: string[];
+  /** Gives the display name of the requester, and of the user who caused a finding. */
+  nameOf?: (ref: string) => string;
 }
 
 /** A notification before it is formatted. */

@@ -1,4 +1,3 @@
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   fillIn,
   FindingKind,
@@ -68,7 +67,10 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     title,
     body: [
       cause.by
-        ? withCause(`By ${personName(cause.by)}`, cause.message)
+        ? withCause(
+            `By ${(subject.nameOf ?? personName)(cause.by)}`,
+            cause.message,
+          )
         : cause.message && sentence(cause.message),
       ...details
         .filter(it => it.needs !== 'nobody')
@@ -88,7 +90,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
   };
   const link = decisionLink(pipeline.id, entry.stage, entry.freight);
   if (finding.kind === 'needsOverride') {
-    const body = [requested(promotion), cause.message, OVERRIDE_ACTION];
+    const body = [requested(subject), cause.message, OVERRIDE_ACTION];
     const except = users([promotion?.requestedBy ?? '']);
     return { ...draft, to: to ?? [], except, body, link, severity: 'high' };
   }
@@ -107,7 +109,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
  * @param notification - `to` has the new approvers, if the others were notified
  */
 function toApprovers(
-  { approval, entry, pipeline, members = [] }: Subject,
+  { approval, entry, pipeline, members = [], nameOf }: Subject,
   draft: MessageDraft,
   notification: { to?: string[]; action?: string },
 ): MessageDraft | undefined {
@@ -133,20 +135,20 @@ function toApprovers(
         `Your decision applies to ${memberName(
           member,
         )} only. Its approval also counts with other versions of the rest of its set, or without them.`,
-      requested(promotion),
+      requested({ promotion, nameOf }),
       ...requirements.map(({ message }) => message),
       notification.action,
     ],
   };
 }
 
-function requested(promotion: Promotion | undefined): string | undefined {
+function requested({
+  promotion,
+  nameOf = personName,
+}: Pick<Subject, 'promotion' | 'nameOf'>): string | undefined {
   return (
     promotion &&
-    withCause(
-      `Requested by ${personName(promotion.requestedBy)}`,
-      promotion.reason,
-    )
+    withCause(`Requested by ${nameOf(promotion.requestedBy)}`, promotion.reason)
   );
 }
 

@@ -1,4 +1,9 @@
-import { DiscoveryService, LoggerService } from '@backstage/backend-plugin-api';
+import {
+  AuthService,
+  DiscoveryService,
+  LoggerService,
+} from '@backstage/backend-plugin-api';
+import { CatalogService } from '@backstage/plugin-catalog-node';
 import { EventsService } from '@backstage/plugin-events-node';
 import { NotificationService } from '@backstage/plugin-notifications-node';
 import { SignalsService } from '@backstage/plugin-signals-node';
@@ -14,6 +19,7 @@ import { NotificationKind } from '../notifications/kinds';
 import { Notifier } from '../notifications/Notifier';
 import { OptionalNotifications } from '../notifications/OptionalNotifications';
 import { placeOf } from '../notifications/placeOf';
+import { loadUserNames } from '../notifications/userNames';
 import {
   OutboxLimits,
   OutboxSender,
@@ -22,6 +28,9 @@ import {
 import { signalChange } from './signals';
 
 export interface OutboxServices {
+  /** Without these two, notifications have user names instead of display names. */
+  auth?: AuthService;
+  catalog?: Pick<CatalogService, 'getEntitiesByRefs'>;
   discovery: DiscoveryService;
   events: EventsService;
   logger: LoggerService;
@@ -76,11 +85,13 @@ export function createOutboxSender(
 ): OutboxSender {
   const { services, access, config } = options;
   const { store, now } = access;
-  const { logger } = services;
+  const { logger, auth, catalog } = services;
   const notifier = new Notifier({
     audiences,
     placeOf: (id, stage) => placeOf(access, id, stage),
     store,
+    loadUserNames:
+      auth && catalog && (refs => loadUserNames({ auth, catalog }, refs)),
     findPendingApproval: (...args) => pendingApproval(access, ...args),
   });
   return new OutboxSender({

@@ -201,6 +201,16 @@ export const matrixRowFields = {
   system: text.optional().describe('Entity reference of the system.'),
   type: text.optional(),
   broken: flag.describe('Whether the pipeline document has errors.'),
+  documentError: z
+    .object({
+      message: text
+        .optional()
+        .describe(
+          'The first error. Absent if the caller cannot read the whole pipeline.',
+        ),
+      since: timestamp.optional().describe('When the document became invalid.'),
+    })
+    .optional(),
   cells: z
     .array(cell)
     .describe(

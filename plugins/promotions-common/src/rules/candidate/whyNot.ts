@@ -9,8 +9,9 @@ import {
   Stage,
 } from '../../model';
 
-/** Requirements that every stage has, so their messages need no name prefix. */
-const AVAILABILITY: Requirement['kind'][] = [
+/** Requirements whose messages need no name prefix. */
+const UNLABELED: Requirement['kind'][] = [
+  'freeze',
   'origin',
   'rejected',
   'upstream',
@@ -51,7 +52,12 @@ export function upToDate(
 export function mayNotEnter(name: string, decision: Decision): string {
   const why = decision.requirements
     .filter(({ status }) => status === 'Unmet' || status === 'Waiting')
-    .map(labeledRequirementMessage);
+    // A caller of the API needs the ID to override a freeze.
+    .map(it =>
+      it.kind === 'freeze'
+        ? `${it.id}: ${it.message}`
+        : labeledRequirementMessage(it),
+    );
   return [`${name} is not ready for ${decision.stage}.`, ...why].join(' ');
 }
 
@@ -66,14 +72,13 @@ export function openRequirement({ requirements }: Decision): string {
 }
 
 /**
- * Returns a requirement's message, prefixed with its ID if it is a gate or a
- * freeze.
+ * Returns a requirement's message, prefixed with its ID if it is a gate.
  *
  * @public
  */
 export function labeledRequirementMessage(requirement: Requirement): string {
   const message = localRequirementMessage(requirement);
-  return AVAILABILITY.includes(requirement.kind)
+  return UNLABELED.includes(requirement.kind)
     ? message
     : `${requirement.id}: ${message}`;
 }

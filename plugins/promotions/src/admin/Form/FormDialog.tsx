@@ -38,6 +38,7 @@ export function FormDialog<T>(props: {
     unassigned: [] as FieldError[],
   });
   const [failures, setFailures] = useState(0);
+  const [isWaiting, setWaiting] = useState(false);
 
   useEffect(() => {
     if (failures > 0) {
@@ -92,7 +93,12 @@ export function FormDialog<T>(props: {
       onClose={props.onClose}
       closeLabel={props.labels.cancel}
       actions={
-        <Button type="submit" form={formId} isPending={busy}>
+        <Button
+          type="submit"
+          form={formId}
+          isPending={busy}
+          isDisabled={isWaiting}
+        >
           {props.labels.submit}
         </Button>
       }
@@ -123,6 +129,7 @@ export function FormDialog<T>(props: {
             mounted,
             errors: failure.assigned,
             showProblems: failures > 0,
+            setWaiting,
           }}
         >
           {props.children({ path: '', value, set })}

@@ -12,6 +12,8 @@ export const FormContext = createContext({
   /** The backend's errors, assigned to mounted fields. */
   errors: [] as FieldError[],
   showProblems: false,
+  /** Disables submitting while a preview loads. */
+  setWaiting: (_isWaiting: boolean) => {},
 });
 
 /**

@@ -4,7 +4,7 @@ import { useApi } from '@backstage/core-plugin-api';
 import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import { useDebouncedQuery } from './useDebouncedQuery';
 import { useTexts } from '../../texts/useTexts';
-import { shortRef } from '../../model/fleetFilter';
+import { useEntityName } from '../../data/useDisplayName';
 import { Field } from '../Form/field';
 import { Problem } from '../../ui';
 import { closestFirst, Picker } from './Picker';
@@ -22,6 +22,7 @@ export function PeoplePicker(props: {
   offerOwner?: boolean;
 }) {
   const t = useTexts();
+  const entityName = useEntityName();
   const catalog = useApi(catalogApiRef);
   const [search, setSearch] = useState('');
   const term = search.trim();
@@ -41,7 +42,7 @@ export function PeoplePicker(props: {
     id === OWNER
       ? t('people.owner')
       : t(id.startsWith('user:') ? 'people.user' : 'people.group', {
-          name: shortRef(id),
+          name: entityName(id),
         });
   return (
     <>

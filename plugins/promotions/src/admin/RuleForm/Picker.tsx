@@ -1,6 +1,7 @@
 import { ComponentProps, useState } from 'react';
 import { Button, Checkbox, Tag, TagGroup, TextField } from '@backstage/ui';
 import { useTexts } from '../../texts/useTexts';
+import { useEntityName } from '../../data/useDisplayName';
 import { shortRef } from '../../model/fleetFilter';
 import { Field, orEmpty } from '../Form/field';
 import { Hint } from '../../ui';
@@ -25,12 +26,13 @@ export function Picker(props: {
   search?: { value: string; onChange(text: string): void };
   /** Undefined while loading. */
   matches?: string[];
-  /** Defaults to the name of an entity reference. */
+  /** Defaults to the display name of an entity. */
   nameOf?(id: string): string;
   problem?: string;
 }) {
   const t = useTexts();
-  const { labels, search, matches, nameOf = shortRef } = props;
+  const entityName = useEntityName();
+  const { labels, search, matches, nameOf = entityName } = props;
   const { path, value, set } = orEmpty(props.field, []);
   const offered = (matches ?? []).slice(0, MAX_VISIBLE);
   const tagged = search ? value : value.filter(id => !offered.includes(id));
@@ -111,7 +113,11 @@ export function ListPicker({
 }) {
   const [value, onChange] = useState('');
   const searchTerm = value.trim().toLocaleLowerCase('en-US');
-  const matches = all?.filter(id => shortRef(id).includes(searchTerm));
+  const matches = all?.filter(id =>
+    `${shortRef(id)} ${props.nameOf?.(id) ?? ''}`
+      .toLocaleLowerCase('en-US')
+      .includes(searchTerm),
+  );
   return (
     <Picker
       {...props}

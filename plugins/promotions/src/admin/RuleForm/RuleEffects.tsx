@@ -1,12 +1,13 @@
 import { Alert, Text } from '@backstage/ui';
 import { PolicyPreview } from '@promotions/backstage-plugin-promotions-common';
-import { shortRef } from '../../model/fleetFilter';
+import { useEntityName } from '../../data/useDisplayName';
 import { useTexts } from '../../texts/useTexts';
 import { Hint } from '../../ui';
 
 /** Lists what a change of a policy or a freeze would do. */
 export function RuleEffects({ preview }: { preview: PolicyPreview }) {
   const t = useTexts();
+  const entityName = useEntityName();
   const { warnings = [], effects, unchecked } = preview;
   return (
     <>
@@ -21,7 +22,7 @@ export function RuleEffects({ preview }: { preview: PolicyPreview }) {
           {effects.map(({ kind, entityRef, stage, versions }, index) => (
             <li key={index}>
               {t(`ruleEffects.${kind}`, {
-                component: shortRef(entityRef),
+                component: entityName(entityRef),
                 stage,
                 versions: versions.join(', '),
               })}

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
 import { Radio, RadioGroup } from '@backstage/ui';
 import { FreezeScopeRequest } from '@promotions/backstage-plugin-promotions-common';
+import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { useFleetChoices } from '../../data/useFleetChoices';
 import { useTexts } from '../../texts/useTexts';
 import { clausesOf } from '../ScopeFacts/entityFilter';
@@ -85,7 +86,28 @@ export function ScopeFields<T extends FreezeScopeRequest>(props: {
           }}
         />
       )}
-      {isComplete && <ScopePreview kind={kind} scope={{ ...scope, draft }} />}
+      {isComplete && (
+        <ScopePreview
+          kind={kind}
+          scope={{ ...scope, draft }}
+          onAddEnvironments={names =>
+            field.set({
+              ...field.value,
+              ...(environments
+                ? { environments: [...environments, ...names] }
+                : {
+                    selection: {
+                      ...selection,
+                      environments: [
+                        ...(selection?.environments ?? []),
+                        ...names,
+                      ],
+                    },
+                  }),
+            })
+          }
+        />
+      )}
     </>
   );
 }
@@ -96,6 +118,7 @@ function Criteria(props: {
 }) {
   const t = useTexts();
   const { kind, field } = props;
+  const titleOf = useEnvironmentTitle();
   const choices = useFleetChoices();
   const environments = useEnvironmentNames(kind, choices.data);
   const selection = orEmpty(fieldOf(field, 'selection'), {});
@@ -112,6 +135,7 @@ function Criteria(props: {
           field={fieldOf(selection, 'environments')}
           labels={environmentLabels}
           all={environments}
+          nameOf={titleOf}
         />
       )}
       {(!isFreeze || initial.environments) && (
@@ -122,6 +146,7 @@ function Criteria(props: {
             help: t('scopeForm.environmentsHelp'),
           }}
           all={environments}
+          nameOf={titleOf}
         />
       )}
       {isFreeze && (

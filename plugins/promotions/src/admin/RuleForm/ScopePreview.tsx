@@ -1,3 +1,4 @@
+import { useContext, useEffect } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import { Alert, Text } from '@backstage/ui';
 import {
@@ -10,19 +11,25 @@ import { promotionsFleetApiRef } from '../../api';
 import { useDebouncedQuery } from './useDebouncedQuery';
 import { useShortList } from '../../ui/useShortList';
 import { useTexts } from '../../texts/useTexts';
-import { shortRef } from '../../model/fleetFilter';
+import { useEntityName } from '../../data/useDisplayName';
 import { fieldErrorsOf } from '../Form/fieldErrors';
+import { FormContext } from '../Form/useFieldError';
 import { Hint, Loading, Problem } from '../../ui';
 import { ReachFold } from '../ScopeFacts';
 import { RuleEffects } from './RuleEffects';
+import { SkippedStages } from './SkippedStages';
 import styles from './RuleForm.module.css';
 
 type Preview = PolicyPreview & Partial<FreezePreview>;
 
-/** Previews the stages and the effects of a rule. Never blocks the form. */
+/** A slow preview must not prevent a freeze during an incident. */
+const MAX_WAIT_MS = 10_000;
+
+/** Previews the stages and the effects of a rule. The form waits for it. */
 export function ScopePreview(props: {
   kind: 'freeze' | 'policy';
   scope: FreezeScopeRequest;
+  onAddEnvironments(names: string[]): void;
 }) {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
@@ -38,7 +45,7 @@ export function ScopePreview(props: {
       <Text as="h3" weight="bold">
         {title}
       </Text>
-      <AffectedStages scope={scope} load={() => preview.call(api, scope)} />
+      <AffectedStages {...props} load={() => preview.call(api, scope)} />
       <Hint>{t('freezeScope.alsoHits')}</Hint>
     </section>
   );
@@ -47,13 +54,22 @@ export function ScopePreview(props: {
 function AffectedStages(props: {
   scope: FreezeScopeRequest;
   load(): Promise<Preview>;
+  onAddEnvironments(names: string[]): void;
 }) {
   const t = useTexts();
+  const entityName = useEntityName();
+  const { setWaiting } = useContext(FormContext);
   const short = useShortList();
-  const { data, error, loading, refresh } = useDebouncedQuery(
-    JSON.stringify(props.scope),
-    props.load,
-  );
+  const key = JSON.stringify(props.scope);
+  const { data, error, loading, refresh } = useDebouncedQuery(key, props.load);
+  useEffect(() => {
+    setWaiting(loading);
+    const timer = setTimeout(() => setWaiting(false), MAX_WAIT_MS);
+    return () => {
+      clearTimeout(timer);
+      setWaiting(false);
+    };
+  }, [key, loading, setWaiting]);
   if (error) {
     return fieldErrorsOf(error).length > 0 ? (
       <Alert status="warning" icon title={t('scopeForm.invalid')} />
@@ -64,18 +80,11 @@ function AffectedStages(props: {
   if (loading || !data) {
     return <Loading heights={[24, 48]} />;
   }
-  const skipped = short(
-    (data.skipped ?? []).map(
-      it =>
-        `${shortRef(it.entityRef)} ${it.stage}${
-          it.environment ? ` (${it.environment})` : ''
-        }`,
-    ),
-  );
-  if (data.stages === 0 && !skipped) {
+  const { skipped = [] } = data;
+  if (data.stages === 0 && skipped.length === 0) {
     return <Alert status="warning" icon title={t('freezeScope.nothing')} />;
   }
-  const names = short((data.missed ?? []).map(shortRef));
+  const names = short((data.missed ?? []).map(entityName));
   return (
     <>
       {names && (
@@ -85,12 +94,10 @@ function AffectedStages(props: {
           title={t('freezeScope.missed', { names })}
         />
       )}
-      {skipped && (
-        <Alert
-          status="warning"
-          icon
-          title={t('freezeScope.skipped', { names: skipped })}
-          description={t('freezeScope.skippedHelp')}
+      {skipped.length > 0 && (
+        <SkippedStages
+          skipped={skipped}
+          onAddEnvironments={props.onAddEnvironments}
         />
       )}
       <RuleEffects preview={data} />

@@ -3,7 +3,8 @@ import { RuleReach } from '@promotions/backstage-plugin-promotions-common';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useShortList } from '../../ui/useShortList';
 import { useTexts } from '../../texts/useTexts';
-import { shortRef } from '../../model/fleetFilter';
+import { useComponentName } from '../../data/useComponentName';
+import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { Fold } from '../../ui';
 import styles from './ScopeFacts.module.css';
 
@@ -16,6 +17,8 @@ export function ReachFold(props: {
   inForm?: boolean;
 }) {
   const t = useTexts();
+  const componentName = useComponentName();
+  const titleOf = useEnvironmentTitle();
   const short = useShortList();
   const hrefOf = usePipelineHref();
   const { stages, pipelines, environments, items } = props.reach;
@@ -26,14 +29,12 @@ export function ReachFold(props: {
       title={t('reach.summary', {
         stages: t('reach.stages', { count: stages }),
         pipelines: t('reach.pipelines', { count: pipelines }),
-        environments: short(environments),
+        environments: short(environments.map(titleOf)),
       })}
     >
       <ul className={styles.reach} aria-live="off">
         {items.map(item => {
-          const entity = shortRef(item.entityRef);
-          const name =
-            entity === item.name ? entity : `${entity} (${item.name})`;
+          const name = componentName(item);
           return (
             <li key={item.id}>
               {props.inForm ? (

@@ -1,5 +1,6 @@
 import { ReactNode } from 'react';
 import { FreezeScope } from '@promotions/backstage-plugin-promotions-common';
+import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { useTexts } from '../../texts/useTexts';
 import { clausesOf, Predicate } from './entityFilter';
 import { patternsText, predicateText } from './scopeText';
@@ -16,6 +17,7 @@ export function ScopeFacts(props: {
   children?: ReactNode;
 }) {
   const t = useTexts();
+  const titleOf = useEnvironmentTitle();
   const { isCompact } = props;
   const { stages, labels, environments, selection } = props.scope;
   const entities = props.scope.entities as Predicate;
@@ -30,7 +32,9 @@ export function ScopeFacts(props: {
       {props.children}
       {selection && <SelectionFacts selection={selection} />}
       {environments && (
-        <Fact title={t('scope.environments')}>{environments.join(', ')}</Fact>
+        <Fact title={t('scope.environments')}>
+          {environments.map(titleOf).join(', ')}
+        </Fact>
       )}
       {!(isCompact && everywhere && isNarrowed) && (
         <Fact title={t('scope.stages')}>

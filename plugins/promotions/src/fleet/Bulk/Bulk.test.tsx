@@ -5,7 +5,8 @@ import {
   FleetApi,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
-import { makeDecision } from '../../__testUtils__/build';
+import { mayNotEnter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { makeDecision, makeRequirement } from '../../__testUtils__/build';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { BulkBar } from './BulkBar';
 import { BulkDialog } from './BulkDialog';
@@ -41,6 +42,37 @@ function select(items: BulkRow[], api: Partial<PromotionsApi>) {
 }
 
 describe('bulk actions', () => {
+  it('lists each obstacle on its own line, and describes a freeze once', async () => {
+    const frozen = 'Frozen until further notice ("DB incident"): Restoring.';
+    const decision = makeDecision('prod', 'new', [
+      makeRequirement('upstream', {
+        kind: 'upstream',
+        status: 'Unmet',
+        message: 'Blocked until verified in staging.',
+      }),
+      makeRequirement('freeze/db-incident', {
+        kind: 'freeze',
+        status: 'Unmet',
+        message: frozen,
+        details: { freeze: { title: 'DB incident' } },
+      }),
+    ]);
+    const message = mayNotEnter('2', decision);
+    select(
+      ['a', 'b'].map(id => row(id, { offer: 'refused', decision, message })),
+      {},
+    );
+    await press('Promote');
+    expect(await screen.findByText(frozen)).toBeVisible();
+    expect(screen.getAllByText('Frozen: DB incident')).toHaveLength(2);
+    expect(
+      screen.getAllByText('Blocked until verified in staging.'),
+    ).toHaveLength(2);
+    expect(screen.getByRole('dialog')).not.toHaveTextContent(
+      /freeze\/|not ready/,
+    );
+  });
+
   it('promotes the selected rows as displayed and retries only failures', async () => {
     const createPromotion = jest
       .fn()

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { usePermission } from '@backstage/plugin-permission-react';
 import { Button, Select } from '@backstage/ui';
 import { freezeManagePermission } from '@promotions/backstage-plugin-promotions-common';
+import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { useTexts } from '../../texts/useTexts';
 import { BulkTask } from './bulk';
 import { NewFreezeDialog } from '../../admin/FreezesPage/NewFreezeDialog';
@@ -19,6 +20,7 @@ export function BulkBar(props: {
 }) {
   const { selection, environments, onDone } = props;
   const t = useTexts();
+  const titleOf = useEnvironmentTitle();
   const mayFreeze = usePermission({ permission: freezeManagePermission });
   const [chosen, setChosen] = useState<string>();
   const [task, setTask] = useState<BulkTask>();
@@ -36,7 +38,10 @@ export function BulkBar(props: {
         size="small"
         value={environment ?? null}
         onChange={key => setChosen(String(key))}
-        options={environments.map(name => ({ value: name, label: name }))}
+        options={environments.map(name => ({
+          value: name,
+          label: titleOf(name),
+        }))}
       />
       {ACTIONS.map(action => (
         <Button

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useBulkPlan } from './useBulkPlan';
 import { useBulkRun } from './useBulkRun';
+import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { useTexts } from '../../texts/useTexts';
 import { BulkTask, isPossible } from './bulk';
 import { Dialog, Hint, Problem } from '../../ui';
@@ -22,6 +23,7 @@ export function BulkDialog(props: {
 }) {
   const { task } = props;
   const t = useTexts();
+  const titleOf = useEnvironmentTitle();
   const formId = useId();
   const { rows, progress, error, retry } = useBulkPlan(task);
   const { busy, results, start, stop } = useBulkRun(task.action);
@@ -62,7 +64,10 @@ export function BulkDialog(props: {
       title={
         'search' in task
           ? t('bulk.everywhere', { action })
-          : t('bulk.inEnvironment', { action, environment: task.environment })
+          : t('bulk.inEnvironment', {
+              action,
+              environment: titleOf(task.environment),
+            })
       }
       width={900}
       isDismissable={false}

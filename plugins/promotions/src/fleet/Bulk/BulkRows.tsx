@@ -10,9 +10,10 @@ import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
 import { isPossible } from './bulk';
-import { componentName } from './componentName';
+import { useComponentName } from '../../data/useComponentName';
+import { FreezeNotices, RowMessage } from './RowMessage';
 import { CommitsFold } from '../../promotion/Changes';
-import { Hint, Sentence, StatusBadge, TableHead, useActorName } from '../../ui';
+import { Hint, StatusBadge, TableHead, useActorName } from '../../ui';
 import tables from '../../ui/table.module.css';
 import styles from './Bulk.module.css';
 
@@ -75,6 +76,7 @@ export function BulkRows(props: {
           );
         })}
       </div>
+      <FreezeNotices rows={rows} />
       <table className={tables.table}>
         <TableHead
           headings={[
@@ -127,10 +129,7 @@ function Line(props: {
   const hrefOf = usePipelineHref();
   const runHref = useRunHref();
   const actorName = useActorName();
-  const name = componentName(pipeline);
-  const message =
-    (result ?? row).message ??
-    (gates && t('bulk.gates', { gates: gates.join(', ') }));
+  const name = useComponentName()(pipeline);
   const warnings = [
     row.decision?.overwrites,
     ...(row.decision ? memberDecisions(row.decision) : [])
@@ -171,11 +170,7 @@ function Line(props: {
         <StatusBadge plain tone={TONES[state]}>
           {t(`bulk.state.${state}`)}
         </StatusBadge>
-        {message && (
-          <Hint>
-            <Sentence text={message} />
-          </Hint>
-        )}
+        <RowMessage row={row} message={(result ?? row).message} />
         {warnings.length > 0 && (
           <div>
             <StatusBadge plain tone="warning">

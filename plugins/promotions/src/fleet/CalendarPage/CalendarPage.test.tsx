@@ -76,7 +76,7 @@ describe('CalendarPage', () => {
   it('shows a day in the selected time zone, including a repeated DST hour', async () => {
     const getCalendar = open('day=2026-10-25&tag=java');
     expect(await details()).toHaveTextContent(
-      /Frozen: clocks02:30 AM GMT\+2 to 02:30 AM GMT\+141 stages of 40 pipelines in prodClosed: officeAll day/,
+      /Frozen: clocks2:30 AM GMT\+2 to 2:30 AM GMT\+141 stages of 40 pipelines in prodClosed: officeAll day/,
     );
     expect(getCalendar).toHaveBeenCalledWith({
       month: '2026-10',
@@ -85,7 +85,7 @@ describe('CalendarPage', () => {
     });
 
     await userEvent.click(screen.getByText('1 planned'));
-    expect(await details()).toHaveTextContent(/^Open: officeFrom 09:00 AM/);
+    expect(await details()).toHaveTextContent(/^Open: officeFrom 9:00 AM/);
     expect(screen.getByText('shop 2.0.0 to prod')).toHaveAttribute(
       'href',
       '/promotions/runs/P1',

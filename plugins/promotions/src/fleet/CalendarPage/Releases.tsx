@@ -11,7 +11,7 @@ import { useFleetFilter } from '../../ui/FleetFilters/useFleetFilter';
 import { usePages } from '../../data/usePages';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
-import { shortRef } from '../../model/fleetFilter';
+import { useEntityName } from '../../data/useDisplayName';
 import { LoadMore, Loading, Problem } from '../../ui';
 import { Mark } from './DayMarks';
 import styles from './Calendar.module.css';
@@ -98,13 +98,14 @@ function Release(props: {
   children?: ReactNode;
 }) {
   const t = useTexts();
+  const entityName = useEntityName();
   const { at, entityRef, version, stage } = props.release;
   return (
     <li>
       <time dateTime={at}>{props.clock(at)}</time>
       <Link href={props.href}>
         {t('calendar.release', {
-          component: shortRef(entityRef),
+          component: entityName(entityRef),
           version,
           stage,
         })}

@@ -2,10 +2,9 @@ import {
   CalendarDay,
   CalendarRule,
 } from '@promotions/backstage-plugin-promotions-common';
+import { CLOCK, DAY } from '../../model/time';
 
 // Dates such as `2026-12-24` have no time zone, so date arithmetic uses UTC.
-const DAY = 86_400_000;
-
 function addDays(date: string, days: number): string {
   return new Date(Date.parse(date) + days * DAY).toISOString().slice(0, 10);
 }
@@ -122,8 +121,7 @@ export function timeFormatter(
 ): (at: string) => string {
   const isRegularDay = Date.parse(day.to) - Date.parse(day.from) === DAY;
   const { format } = new Intl.DateTimeFormat(language, {
-    hour: '2-digit',
-    minute: '2-digit',
+    ...CLOCK,
     timeZone,
     timeZoneName: isRegularDay ? undefined : 'short',
   });

@@ -7,6 +7,7 @@ import {
 import { promotionsFleetApiRef } from '../../api';
 import { useLanguage } from '../../texts/useLanguage';
 import { usePages } from '../../data/usePages';
+import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { useTexts } from '../../texts/useTexts';
 import { rangeText } from '../../metrics/deliveryRange';
 import { errorKind } from '../../data/errorKind';
@@ -88,6 +89,7 @@ export function ChangeLogPage() {
 
 function Entries({ entries }: { entries: ChangeLogEntry[] }) {
   const t = useTexts();
+  const titleOf = useEnvironmentTitle();
   if (entries.length === 0) {
     return (
       <Empty title={t('changeLog.empty')} hint={t('changeLog.emptyHint')} />
@@ -113,7 +115,8 @@ function Entries({ entries }: { entries: ChangeLogEntry[] }) {
         {
           heading: t('changeLog.column.environment'),
           cell: ({ environments }) =>
-            environments.join(', ') || t('changeLog.allEnvironments'),
+            environments.map(titleOf).join(', ') ||
+            t('changeLog.allEnvironments'),
         },
         {
           heading: t('changeLog.column.actor'),

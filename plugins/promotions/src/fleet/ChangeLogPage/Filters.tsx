@@ -2,7 +2,8 @@ import { useState } from 'react';
 import { SearchField } from '@backstage/ui';
 import { useFleetChoices } from '../../data/useFleetChoices';
 import { useTexts } from '../../texts/useTexts';
-import { shortRef } from '../../model/fleetFilter';
+import { useEntityName } from '../../data/useDisplayName';
+import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { Choice, DayFields, RangeChoice } from '../../metrics';
 import { ChoiceMenu } from '../../ui/FleetFilters';
 import { CATEGORIES, useView } from './useView';
@@ -11,6 +12,8 @@ import styles from './ChangeLogPage.module.css';
 
 export function Filters() {
   const t = useTexts();
+  const entityName = useEntityName();
+  const titleOf = useEnvironmentTitle();
   const { data } = useFleetChoices();
   const { range, days, span, category, component, query, change } = useView();
   const offered = {
@@ -27,7 +30,10 @@ export function Filters() {
             <ChoiceMenu
               key={key}
               label={t(`filters.${key}`)}
-              options={ids.map(id => ({ id, label: shortRef(id) }))}
+              options={ids.map(id => ({
+                id,
+                label: key === 'owner' ? entityName(id) : titleOf(id),
+              }))}
               value={chosen}
               onChange={all =>
                 change({ [key]: all.find(id => !chosen.includes(id)) })

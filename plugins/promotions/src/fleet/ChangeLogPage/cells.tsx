@@ -1,6 +1,6 @@
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
-import { shortRef } from '../../model/fleetFilter';
+import { useEntityName } from '../../data/useDisplayName';
 import { ChangeRequestLink } from '../../promotion/Changes';
 import { Actors, StatusBadge } from '../../ui';
 import { OutputCommitLink } from '../../pipeline/History/PromotionOutputLinks';
@@ -11,9 +11,10 @@ interface Props {
   entry: ChangeLogEntry;
 }
 
-/** Names are not linked, because they are those at the time of the change. */
+/** Names are not linked, because the component or the stage may be gone. */
 export function Change({ entry }: Props) {
   const t = useTexts();
+  const entityName = useEntityName();
   const { kind, entityRef, name = '', stage = '', pipelineName = '' } = entry;
   const versions = entry.versions?.join(', ') ?? '';
   const values = { name, stage, pipelineName, versions };
@@ -21,7 +22,7 @@ export function Change({ entry }: Props) {
   return (
     <div className={styles.change}>
       <span>
-        {entityRef && <strong>{shortRef(entityRef)}: </strong>}
+        {entityRef && <strong>{entityName(entityRef)}: </strong>}
         {t(`changeLog.kind.${entry.rollback ? 'rollback' : change}`, values)}
       </span>
       {entry.changeRequests?.map(request => (

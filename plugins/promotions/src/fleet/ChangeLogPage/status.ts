@@ -6,7 +6,7 @@ import { Texts } from '../../texts/useTexts';
 /** How a change has ended. For a promotion, this covers its whole release. */
 export function statusOf(
   t: Texts,
-  { outcome, release, rollback }: ChangeLogEntry,
+  { kind, outcome, release, rollback }: ChangeLogEntry,
 ): { tone: Tone; label: string } {
   if (release?.state === 'Failed' && release.failedPhase) {
     const label = t(`changeLog.failed.${release.failedPhase}`);
@@ -16,6 +16,9 @@ export function statusOf(
     const status = releaseStatus(release);
     const label = t(releaseLabel(status, rollback));
     return { tone: releaseTone(status), label };
+  }
+  if (kind === 'freeze' && outcome === 'Deleted') {
+    return { tone: 'neutral', label: t('changeLog.freezeEnded') };
   }
   const isEdit =
     outcome === 'Created' || outcome === 'Changed' || outcome === 'Deleted';

@@ -65,7 +65,11 @@ describe('FleetAttention', () => {
       new FakeMatrix([
         ...manyRows(300),
         having('v', finding('waitingForMerge', 'waiting')),
-        makeRow('w', { broken: true, cells: [] }),
+        makeRow('w', {
+          broken: true,
+          documentError: { message: 'Add stages.', since: ago(9) },
+          cells: [],
+        }),
         having(
           'x',
           finding('unhealthy', 'danger', {
@@ -81,7 +85,7 @@ describe('FleetAttention', () => {
     expect(await lines()).toEqual([
       'x live Unhealthy HTTP 503 4m ago View',
       'y live Aborted View',
-      'w Invalid document View',
+      'w Invalid document Add stages. 9m ago View',
       'v live Waiting for merge View',
     ]);
     const list = await section();
@@ -224,8 +228,8 @@ describe('FleetAttention', () => {
     expect(list.queryByRole('button')).toBeNull();
     await userEvent.click(review);
     await screen.findByText('Approve');
-    expect(await screen.findByRole('article')).toHaveTextContent(
-      /6\.5\.1.*6\.6\.0.*ApproveReject/,
+    expect(await screen.findByRole('dialog')).toHaveTextContent(
+      /6\.5\.1.*6\.6\.0.*RejectApprove/,
     );
   });
 });

@@ -42,8 +42,8 @@ export function FindingLine(props: {
       }
       tone={finding?.tone ?? 'danger'}
       status={finding ? label(finding) : t('matrix.states.invalidDocument')}
-      cause={finding && causeOf(finding)}
-      since={finding?.since}
+      cause={finding ? causeOf(finding) : row.documentError?.message}
+      since={(finding ?? row.documentError)?.since}
     >
       <ButtonLink
         variant="tertiary"

@@ -1,6 +1,8 @@
 import { Outlet } from 'react-router-dom';
 import { Container } from '@backstage/ui';
 import { useAutomationPaused } from './useAutomationPaused';
+import { EnvironmentsContext } from '../../data/environmentTitles';
+import { useFleetChoices } from '../../data/useFleetChoices';
 import { useFocusRecovery } from '../../navigation/useFocusRecovery';
 import { useInbox } from '../../promotion/ApprovalsPage/useInbox';
 import { AutomationPausedAlert, StaleAlert, themeClassName } from '../../ui';
@@ -12,13 +14,16 @@ export function FleetPage() {
   const focusRecovery = useFocusRecovery();
   const inbox = useInbox();
   const isPaused = useAutomationPaused();
+  const choices = useFleetChoices();
   return (
     <Container className={themeClassName}>
       <div className={styles.page} {...focusRecovery}>
         <FleetNav inbox={inbox.data} />
         <StaleAlert />
         {isPaused && <AutomationPausedAlert />}
-        <Outlet context={inbox} />
+        <EnvironmentsContext.Provider value={choices.data?.environments}>
+          <Outlet context={inbox} />
+        </EnvironmentsContext.Provider>
       </div>
     </Container>
   );

@@ -179,6 +179,7 @@ export function MatrixGrid(props: {
                 role="columnheader"
                 key={column.name}
                 className={styles.cell}
+                data-folded={Boolean(column.folded)}
                 data-pinned={column.name === pinned}
                 title={(column.folded ?? [column])
                   .map(({ name, title = name }) => title)

@@ -4,7 +4,7 @@ import { Checkbox, VisuallyHidden } from '@backstage/ui';
 import { MatrixRow } from '@promotions/backstage-plugin-promotions-common';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useTexts } from '../../texts/useTexts';
-import { shortRef } from '../../model/fleetFilter';
+import { useEntityName } from '../../data/useDisplayName';
 import { cellIn, foldedStageName, GridColumn } from './columns';
 import { columnsIn } from './layout';
 import { fullNameOf, namesOf } from './rows';
@@ -27,10 +27,11 @@ export const PipelineCells = memo(function Cells(props: {
 }) {
   const { row, tabStop, isPhone } = props;
   const t = useTexts();
+  const entityName = useEntityName();
   const hrefOf = usePipelineHref();
   const target = { id: row.pipelineId, entityRef: row.entityRef };
   const { component, pipeline } = namesOf(row);
-  const subtitle = [pipeline, row.owner && shortRef(row.owner)]
+  const subtitle = [pipeline, row.owner && entityName(row.owner)]
     .filter(Boolean)
     .join(' · ');
   const tabIndex = (column: number) => (column === tabStop ? 0 : -1);
@@ -56,9 +57,11 @@ export const PipelineCells = memo(function Cells(props: {
         </Link>
         <small title={subtitle}>{subtitle}</small>
         {row.broken && (
-          <StatusBadge plain tone="danger">
-            {t('tab.document.Broken')}
-          </StatusBadge>
+          <span title={row.documentError?.message}>
+            <StatusBadge plain tone="danger">
+              {t('tab.document.Broken')}
+            </StatusBadge>
+          </span>
         )}
       </div>
       {columnsIn(row, props.columns, isPhone).map((column, index) => {
@@ -73,6 +76,7 @@ export const PipelineCells = memo(function Cells(props: {
             role="gridcell"
             key={column.name}
             className={styles.cell}
+            data-folded={Boolean(column.folded)}
             data-pinned={column.name === props.pinned}
             tabIndex={cell ? undefined : tabIndex(index + 2)}
           >

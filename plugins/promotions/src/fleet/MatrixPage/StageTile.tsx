@@ -59,8 +59,9 @@ export function StageTile(props: {
   const isFrozen = cell.stages.some(({ freeze }) => freeze);
   const scope = scopeOf(t, cell, stage, foldedName);
   // A tile has room for three lines. The tooltip has the rest.
-  const isFull = headline && (note || scope);
-  const sharesLine = note && foldedName && (headline || versionLabel);
+  const isFull = headline ? note || scope : note && foldedName;
+  // The note needs a whole line, so the stage's name replaces the version's age.
+  const nameInHeadline = note && headline && foldedName?.(stage);
   const summaryOf = (each: MatrixStage) =>
     [
       foldedName?.(each) ?? each.name,
@@ -102,7 +103,8 @@ export function StageTile(props: {
             ))}
             {headline}
           </span>{' '}
-          {since && (
+          {nameInHeadline && <span>{nameInHeadline}</span>}
+          {since && !nameInHeadline && (
             <small>
               <RelativeTime at={since} narrow />
             </small>
@@ -129,15 +131,8 @@ export function StageTile(props: {
       {versionLabel && !isFull && (
         <div className={styles.statusMessage}>{versionLabel}</div>
       )}
-      {note && (
-        <div className={styles.statusMessage}>
-          {sharesLine && `${foldedName(stage)} · `}
-          {note}
-        </div>
-      )}
-      {(!note || (foldedName && !sharesLine)) && scope && (
-        <small>{scope}</small>
-      )}
+      {note && <div className={styles.statusMessage}>{note}</div>}
+      {(!note || (foldedName && !headline)) && scope && <small>{scope}</small>}
     </Link>
   );
 }

@@ -2,9 +2,9 @@ import { Link } from '@backstage/ui';
 import { CommitHit } from '@promotions/backstage-plugin-promotions-common';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useTexts } from '../../texts/useTexts';
-import { componentName } from '../Bulk/componentName';
+import { useComponentName } from '../../data/useComponentName';
 import { CommitHash, Hint, RelativeTime, StatusBadge } from '../../ui';
-import { stageLabel } from './HitTable';
+import { useStageLabel } from './HitTable';
 import { ResultTable } from './ResultTable';
 import styles from './VersionsPage.module.css';
 
@@ -18,6 +18,8 @@ const TONES = {
 /** Lists commits with their first version, and whether each stage runs them. */
 export function CommitTable({ hits }: { hits: CommitHit[] }) {
   const t = useTexts();
+  const componentName = useComponentName();
+  const stageLabel = useStageLabel();
   const hrefOf = usePipelineHref();
   return (
     <ResultTable

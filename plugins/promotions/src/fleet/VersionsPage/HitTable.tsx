@@ -6,7 +6,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useTexts } from '../../texts/useTexts';
-import { componentName } from '../Bulk/componentName';
+import { useComponentName } from '../../data/useComponentName';
+import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { Hint, RelativeTime, StatusBadge } from '../../ui';
 import { ResultTable } from './ResultTable';
 import styles from './VersionsPage.module.css';
@@ -21,6 +22,7 @@ const TONES = {
 
 export function HitTable({ hits }: { hits: VersionHit[] }) {
   const t = useTexts();
+  const componentName = useComponentName();
   const hrefOf = usePipelineHref();
   return (
     <ResultTable
@@ -59,6 +61,7 @@ function Places({
   withdrawn,
 }: VersionHit['freight'][number]) {
   const t = useTexts();
+  const stageLabel = useStageLabel();
   const isRejected = (stage: string) =>
     rejections.some(it => !it.stage || it.stage === stage);
   return (
@@ -88,7 +91,9 @@ function Places({
       {withdrawn && (
         <li>
           <StatusBadge plain tone="warning">
-            {t('freight.withdrawn')}
+            {t(
+              withdrawn.retractedBy ? 'freight.retracted' : 'freight.withdrawn',
+            )}
           </StatusBadge>
           <span className={styles.since}>{withdrawn.reason}</span>
         </li>
@@ -106,8 +111,10 @@ function Places({
   );
 }
 
-export function stageLabel(stage: string, environment: string): string {
-  return stage === environment ? stage : `${stage} (${environment})`;
+export function useStageLabel() {
+  const titleOf = useEnvironmentTitle();
+  return (stage: string, environment: string) =>
+    stage === environment ? stage : `${stage} (${titleOf(environment)})`;
 }
 
 function describeArtifact(artifact: Artifact): string {

@@ -1,3 +1,5 @@
+import { CLOCK } from '../../model/time';
+
 /** Groups consecutive items by day in the user's time zone. */
 export function byDay<T>(
   items: readonly T[],
@@ -38,10 +40,7 @@ export function dayName(day: string, now: Date, language: string): string {
 
 /** Formats a time without its date. */
 export function timeOfDay(at: string, language: string): string {
-  return new Intl.DateTimeFormat(language, {
-    hour: 'numeric',
-    minute: '2-digit',
-  }).format(new Date(at));
+  return new Intl.DateTimeFormat(language, CLOCK).format(new Date(at));
 }
 
 function startOfDay(date: Date): Date {

@@ -21,7 +21,7 @@ import { StagePanel } from '../StagePanel';
 import { DocumentErrors } from './DocumentErrors';
 import { DocumentWarnings } from './DocumentWarnings';
 import { IdentityNotice } from './IdentityNotice';
-import { wasAlreadyPromoted, PromotedAlert } from './PromotedAlert';
+import { isOutdated, PromotedAlert } from './PromotedAlert';
 import { TabHead } from './TabHead';
 import { LiveBoard } from '../board/useBoard';
 import styles from './PromotionsTab.module.css';
@@ -62,6 +62,7 @@ export function PipelineView(props: PipelineViewProps) {
   const [done, setDone] = useState<
     Omit<PromotionDraft, keyof StageSnapshot> & {
       response: CreatePromotionResponse | undefined;
+      revision: number;
     }
   >();
 
@@ -105,7 +106,7 @@ export function PipelineView(props: PipelineViewProps) {
       onChange: setDraft,
       onClose: () => setDraft(undefined),
       onDone: (response: CreatePromotionResponse | undefined) => {
-        setDone({ ...draft, response });
+        setDone({ ...draft, response, revision: pipeline.revision });
         setDraft(undefined);
         // Close the panel, which would cover the confirmation. With another
         // key, this replaces the dialog's history entry instead of going back.
@@ -140,17 +141,15 @@ export function PipelineView(props: PipelineViewProps) {
           }}
         />
       )}
-      {done &&
-        (wasAlreadyPromoted(done.response) ||
-          !isFinished(board, done.response)) && (
-          <PromotedAlert
-            response={done.response}
-            isOverridden={done.breakGlass}
-            stage={done.stage}
-            freight={version(live.freightById.get(done.freight), done.freight)}
-            onDismiss={() => setDone(undefined)}
-          />
-        )}
+      {done && !isOutdated(board, done) && (
+        <PromotedAlert
+          response={done.response}
+          isOverridden={done.breakGlass}
+          stage={done.stage}
+          freight={version(live.freightById.get(done.freight), done.freight)}
+          onDismiss={() => setDone(undefined)}
+        />
+      )}
       {live.loading && <Loading heights={[200, 320]} />}
       {error && <Problem error={error} onRetry={live.refresh} />}
       {hasStages && (
@@ -212,22 +211,4 @@ export function PipelineView(props: PipelineViewProps) {
 /** Shows its children one render after they appear. */
 function Deferred({ children }: { children: ReactNode }) {
   return useDeferredValue(Boolean(children)) ? <>{children}</> : null;
-}
-
-/** Whether the user's promotion has finished, which hides its confirmation. */
-function isFinished(
-  board: Board | undefined,
-  response: CreatePromotionResponse | undefined,
-): boolean {
-  const own = response?.promotion;
-  const stage = board?.stages.find(({ name }) => name === own?.stage);
-  if (!own || !stage) {
-    return false;
-  }
-  const { promotion, queue, lastPromotion: last, run } = stage;
-  const isActive =
-    [promotion, ...queue].some(it => it?.id === own.id) ||
-    (run?.promotionId === own.id && run.state === 'Progressing');
-  // A board that was loaded before the request does not list it either.
-  return !isActive && (last?.finishedAt ?? '') >= own.createdAt;
 }

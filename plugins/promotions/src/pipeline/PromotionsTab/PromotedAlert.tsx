@@ -1,5 +1,9 @@
 import { Button, ButtonLink } from '@backstage/ui';
-import { CreatePromotionResponse } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Board,
+  CreatePromotionResponse,
+} from '@promotions/backstage-plugin-promotions-common';
+import { isLiveRequest } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isRollbackPromotion } from '../../model/rollback';
 import { useRunHref } from '../../navigation/useRunHref';
 import { useTexts } from '../../texts/useTexts';
@@ -54,10 +58,46 @@ function textsOf(response: CreatePromotionResponse | undefined) {
   return isRollbackPromotion(response?.promotion) ? 'tab.rollback' : 'tab';
 }
 
+/**
+ * Whether the confirmation is no longer true.
+ *
+ * @param done - the response, and the board's revision when it arrived
+ */
+export function isOutdated(
+  board: Board | undefined,
+  {
+    response,
+    revision,
+  }: { response?: CreatePromotionResponse; revision: number },
+): boolean {
+  const own = response?.promotion;
+  if (!board || !own || wasAlreadyPromoted(response)) {
+    return false;
+  }
+  const {
+    promotion,
+    queue = [],
+    lastPromotion,
+    run,
+  } = board.stages.find(({ name }) => name === own.stage) ?? {};
+  const pending = queue.find(({ id }) => id === own.id);
+  if (pending) {
+    return response.overriders
+      ? pending.request?.state !== 'needsOverride'
+      : !isLiveRequest(pending);
+  }
+  if (
+    promotion?.id === own.id ||
+    (run?.promotionId === own.id && run.state === 'Progressing')
+  ) {
+    return response.decision.verdict !== 'Eligible';
+  }
+  // A board that was loaded before the request does not list it either.
+  return board.pipeline.revision > revision || lastPromotion?.id === own.id;
+}
+
 /** Whether the same promotion had already succeeded before the request. */
-export function wasAlreadyPromoted(
-  response: CreatePromotionResponse | undefined,
-) {
+function wasAlreadyPromoted(response: CreatePromotionResponse | undefined) {
   return (
     response?.outcome === 'existing' &&
     response.promotion?.phase === 'Succeeded'

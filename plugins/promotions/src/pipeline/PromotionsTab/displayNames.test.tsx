@@ -27,9 +27,16 @@ const bob = {
 /** No response refers to this user. */
 const uninvolved = { ...bob, metadata: { name: 'kyverno' } };
 
+const release = {
+  ...bob,
+  kind: 'Group',
+  metadata: { name: 'release', namespace: 'default' },
+  spec: { profile: { displayName: 'Release Managers' } },
+};
+
 function openTab(api: FakePromotionsApi) {
   const presentation = DefaultEntityPresentationApi.create({
-    catalogApi: catalogApiMock({ entities: [bob, uninvolved] }),
+    catalogApi: catalogApiMock({ entities: [bob, uninvolved, release] }),
   });
   renderOnEntity(
     <TestApiProvider apis={[[entityPresentationApiRef, presentation]]}>
@@ -59,10 +66,23 @@ it.each<[string, ReleaseOutcome]>([
       message: 'Rejected by kyverno. Rolled back by bob.',
     },
   ],
+  ['By Bob Builder.', { state: 'Failed', message: 'By bob.' }],
+  [
+    'No approval from the owner (Release Managers) or Bob Builder. Copied from release.',
+    {
+      state: 'Failed',
+      message:
+        'No approval from the owner (release) or bob. Copied from release.',
+    },
+  ],
 ])('says "%s" in the history', async (text, outcome) => {
   const api = new FakePromotionsApi(straightBoard());
   api.released = [
-    makePromotion('prod', 'quiet-heron', { outcome, abortRequestedBy: BOB }),
+    makePromotion('prod', 'quiet-heron', {
+      outcome,
+      abortRequestedBy: BOB,
+      requestedBy: 'group:default/release',
+    }),
   ];
   openTab(api);
 

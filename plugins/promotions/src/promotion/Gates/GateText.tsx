@@ -6,6 +6,7 @@ import {
   WindowGate,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useLanguage } from '../../texts/useLanguage';
+import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { useTexts } from '../../texts/useTexts';
 import { parseActor } from '../../model/actors';
 import { durationText } from '../../model/time';
@@ -38,6 +39,7 @@ export function GateText(props: {
 function GateDescription(props: { gate: Gate }): ReactNode {
   const t = useTexts();
   const language = useLanguage();
+  const titleOf = useEnvironmentTitle();
   const { gate } = props;
   switch (gate.kind) {
     case 'condition':
@@ -55,10 +57,12 @@ function GateDescription(props: { gate: Gate }): ReactNode {
     case 'verifiedIn':
       return gate.soak > 0
         ? t('configuration.verifiedInGateSoak', {
-            environment: gate.environment,
+            environment: titleOf(gate.environment),
             duration: durationText(gate.soak, language),
           })
-        : t('configuration.verifiedInGate', { environment: gate.environment });
+        : t('configuration.verifiedInGate', {
+            environment: titleOf(gate.environment),
+          });
     case 'lock':
       return t('configuration.lockGate', { lock: gate.lock });
     case 'dependency':

@@ -53,7 +53,7 @@ it("approves on the request's page, below the change and the cause of a stale ap
   const view = await findRequest();
   const button = await view.findByRole('button', { name: /^Approve/ });
   expect(screen.getByRole('article', { name: 'Request' })).toHaveTextContent(
-    /6\.5\.1.*6\.6\.0.*Step 3 \(git-commit\): message.*ApproveReject/,
+    /6\.5\.1.*6\.6\.0.*Step 3 \(git-commit\): message.*RejectApprove/,
   );
   expect(
     screen.getByRole('article', { name: 'Request' }),

@@ -66,6 +66,13 @@ export function ApprovalDecision(
     props.promotion && {
       with: props.promotion.freight.filter(id => id !== freight),
     };
+  const decisions =
+    props.stepApprovals.length > 0
+      ? props.stepApprovals
+      : props.members.map(it => it.decision);
+  const approvals = decisions
+    .flatMap(it => it.requirements)
+    .filter(it => it.kind === 'approval');
   return (
     <>
       <EarlyApprovals approvals={gateApproval.early} />
@@ -77,6 +84,7 @@ export function ApprovalDecision(
           stage: stage.name,
           gate: requirementName(requirement),
         }}
+        isOneOfMany={approvals.length > 1}
         plan={plan}
         onDecide={async choice => {
           await api.approve(pipelineId, { ...target, ...set, ...choice });

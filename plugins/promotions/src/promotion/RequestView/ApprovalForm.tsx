@@ -6,13 +6,15 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
-import { ActionError } from '../../ui';
+import { ActionError, InFooter } from '../../ui';
 import shared from '../../ui/shared.module.css';
 import styles from './RequestView.module.css';
 
 export interface ApprovalFormProps {
   /** Used in the accessible names of the buttons. */
   names: { freight: string; stage: string; gate: string };
+  /** Gives the form a row of its own, because the request has other approvals. */
+  isOneOfMany: boolean;
   approve: boolean;
   reject: boolean;
   /** The user's own decision, if there is one to withdraw. */
@@ -73,11 +75,60 @@ export function ApprovalForm(props: ApprovalFormProps) {
       ? 'approvals.withdrawRejection'
       : 'approvals.withdraw',
   );
-  return (
+  const buttons = (
+    <>
+      {mine && (
+        <Button
+          size="small"
+          variant="tertiary"
+          aria-label={t('approvals.withdrawOf', {
+            ...names,
+            action: withdraw,
+          })}
+          isPending={busy && pendingAction === 'withdraw'}
+          isDisabled={busy && pendingAction !== 'withdraw'}
+          onPress={() => attempt('withdraw', onWithdraw)}
+        >
+          {withdraw}
+        </Button>
+      )}
+      {props.reject && (
+        <Button
+          size="small"
+          variant="secondary"
+          aria-label={t('approvals.rejectOf', names)}
+          isPending={busy && pendingAction === 'reject'}
+          isDisabled={busy && pendingAction !== 'reject'}
+          onPress={() => decide('reject')}
+        >
+          {t('approvals.rejectAction')}
+        </Button>
+      )}
+      {props.approve && (
+        <Button
+          size="small"
+          aria-label={t('approvals.approveOf', names)}
+          isPending={busy && pendingAction === 'approve'}
+          isDisabled={busy && pendingAction !== 'approve'}
+          onPress={() => decide('approve')}
+        >
+          {t('approvals.approveAction')}
+        </Button>
+      )}
+    </>
+  );
+  const fields = (
     <div className={styles.form} role="group" aria-label={t('approvals.yours')}>
+      {props.isOneOfMany && (
+        <strong>
+          {names.freight} ({names.gate})
+        </strong>
+      )}
       {(props.approve || props.reject) && (
         <TextField
-          label={t('approvals.comment')}
+          className={styles.comment}
+          aria-label={t('approvals.comment')}
+          placeholder={t('approvals.comment')}
           size="small"
           value={comment}
           onChange={value => {
@@ -87,52 +138,24 @@ export function ApprovalForm(props: ApprovalFormProps) {
           isInvalid={missing}
         />
       )}
-      {missing && (
-        <p role="alert" className={shared.fieldError}>
-          {t('approvals.commentNeeded')}
-        </p>
-      )}
-      <ActionError error={error} title={t('approvals.failed')} />
-      <div className={shared.buttons}>
-        {props.approve && (
-          <Button
-            size="small"
-            aria-label={t('approvals.approveOf', names)}
-            isPending={busy && pendingAction === 'approve'}
-            isDisabled={busy && pendingAction !== 'approve'}
-            onPress={() => decide('approve')}
-          >
-            {t('approvals.approveAction')}
-          </Button>
-        )}
-        {props.reject && (
-          <Button
-            size="small"
-            variant="secondary"
-            aria-label={t('approvals.rejectOf', names)}
-            isPending={busy && pendingAction === 'reject'}
-            isDisabled={busy && pendingAction !== 'reject'}
-            onPress={() => decide('reject')}
-          >
-            {t('approvals.rejectAction')}
-          </Button>
-        )}
-        {mine && (
-          <Button
-            size="small"
-            variant="tertiary"
-            aria-label={t('approvals.withdrawOf', {
-              ...names,
-              action: withdraw,
-            })}
-            isPending={busy && pendingAction === 'withdraw'}
-            isDisabled={busy && pendingAction !== 'withdraw'}
-            onPress={() => attempt('withdraw', onWithdraw)}
-          >
-            {withdraw}
-          </Button>
-        )}
-      </div>
+      {props.isOneOfMany && buttons}
     </div>
+  );
+  return (
+    <InFooter
+      fields={
+        <>
+          {(props.isOneOfMany || props.approve || props.reject) && fields}
+          {missing && (
+            <p role="alert" className={shared.fieldError}>
+              {t('approvals.commentNeeded')}
+            </p>
+          )}
+          <ActionError error={error} title={t('approvals.failed')} />
+        </>
+      }
+    >
+      {!props.isOneOfMany && buttons}
+    </InFooter>
   );
 }

@@ -1,4 +1,4 @@
-import { ReactNode, useState } from 'react';
+import { useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import { Button, TextField } from '@backstage/ui';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
@@ -13,19 +13,14 @@ import { useLastingError } from '../../data/useLastingError';
 import { useTexts } from '../../texts/useTexts';
 import { jointPlan, jointRequirements } from '../../model/freightSets';
 import { scopeOfRequest } from '../../model/overrides';
-import { ActionError, Section } from '../../ui';
+import { ActionError, InFooter, Section } from '../../ui';
 import { requirementTitle } from '../Decision/requirementName';
 import { DeclineButton } from './DeclineButton';
 import { RequestPartProps } from './props';
-import shared from '../../ui/shared.module.css';
 
 /** Grants or declines the override that a pending promotion requests. */
 export function OverrideForm(
-  props: RequestPartProps & {
-    promotion: Promotion;
-    /** Further buttons. */
-    children: ReactNode;
-  },
+  props: RequestPartProps & { promotion: Promotion },
 ) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
@@ -60,37 +55,39 @@ export function OverrideForm(
     track('override', { pipelineId, stage });
   };
   return (
-    <Section
-      title={t('inbox.overrideRequested')}
-      note={requirements.map(it => requirementTitle(t, it)).join(', ')}
-      level="h3"
-    >
-      <TextField
-        label={t('dialog.reason')}
-        description={t('request.overrideHelp')}
-        size="small"
-        isRequired
-        value={reason}
-        onChange={setReason}
-      />
-      <ActionError error={error} title={t('panel.failed')} />
-      <div className={shared.buttons}>
-        <Button
-          size="small"
-          destructive
-          isPending={busy}
-          isDisabled={!reason.trim()}
-          onPress={() => run(override).then(onChanged)}
+    <InFooter
+      fields={
+        <Section
+          title={t('inbox.overrideRequested')}
+          note={requirements.map(it => requirementTitle(t, it)).join(', ')}
+          level="h3"
         >
-          {t(open.length > requirements.length ? 'dialog.passOnly' : startText)}
-        </Button>
-        <DeclineButton
-          promotion={promotion}
-          names={props.names}
-          onDone={onChanged}
-        />
-        {props.children}
-      </div>
-    </Section>
+          <TextField
+            label={t('dialog.reason')}
+            description={t('request.overrideHelp')}
+            size="small"
+            isRequired
+            value={reason}
+            onChange={setReason}
+          />
+          <ActionError error={error} title={t('panel.failed')} />
+        </Section>
+      }
+    >
+      <DeclineButton
+        promotion={promotion}
+        names={props.names}
+        onDone={onChanged}
+      />
+      <Button
+        size="small"
+        destructive
+        isPending={busy}
+        isDisabled={!reason.trim()}
+        onPress={() => run(override).then(onChanged)}
+      >
+        {t(open.length > requirements.length ? 'dialog.passOnly' : startText)}
+      </Button>
+    </InFooter>
   );
 }

@@ -5,7 +5,7 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
-import { ActionError, Section } from '../../ui';
+import { ActionError, InFooter, Section } from '../../ui';
 import { PlanChanges } from '../Decision';
 import { RequestPartProps } from './props';
 
@@ -42,14 +42,17 @@ export function PlanConfirmation(
         title={t('run.planChange.changes')}
         changes={props.change.changes}
       />
-      <ActionError error={error} title={t('run.planChange.failed')} />
-      {props.stage.permissions.promote && (
-        <div>
+      <InFooter
+        fields={
+          <ActionError error={error} title={t('run.planChange.failed')} />
+        }
+      >
+        {props.stage.permissions.promote && (
           <Button size="small" isPending={busy} onPress={confirm}>
             {t('run.planChange.confirm')}
           </Button>
-        </div>
-      )}
+        )}
+      </InFooter>
     </Section>
   );
 }

@@ -5,13 +5,13 @@ import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-com
 import { useTexts } from '../../texts/useTexts';
 import { canBreakGlass } from '../../model/overrides';
 import { snapshotOf } from '../../model/stageSnapshot';
+import { InFooter } from '../../ui';
 import { WhoList } from '../Decision';
 import { DraftDialog, PromotionDraft } from '../PromoteDialog';
 import { AbortButton } from '../Requests';
 import { ConfirmRequestButton } from './ConfirmRequestButton';
 import { OverrideForm } from './OverrideForm';
 import { RequestPartProps } from './props';
-import shared from '../../ui/shared.module.css';
 
 /** The decisions on a pending request as a whole. */
 export function RequestActions(
@@ -36,37 +36,31 @@ export function RequestActions(
       reason: promotion.reason,
       ...snapshotOf(stage),
     });
-  const buttons = (
-    <>
-      {promote && promotion.request?.outdatedBy === 'recovery' && (
-        <ConfirmRequestButton promotion={promotion} onDone={onChanged} />
-      )}
-      {override && !needsOverride && canBreakGlass(props.decision) && (
-        <Button size="small" variant="secondary" onPress={startOverride}>
-          {t('panel.breakGlass')}
-        </Button>
-      )}
-      {abort && (
-        <AbortButton
-          size="small"
-          promotion={promotion}
-          names={names}
-          isRollback={isRollback}
-          onDone={onChanged}
-        />
-      )}
-    </>
-  );
   return (
     <>
       {needsOverride && !override && overriders.length > 0 && (
         <WhoList label={t('request.overriders')} who={overriders} />
       )}
-      {needsOverride && override ? (
-        <OverrideForm {...props}>{buttons}</OverrideForm>
-      ) : (
-        <div className={shared.buttons}>{buttons}</div>
-      )}
+      <InFooter>
+        {abort && (
+          <AbortButton
+            size="small"
+            promotion={promotion}
+            names={names}
+            isRollback={isRollback}
+            onDone={onChanged}
+          />
+        )}
+        {override && !needsOverride && canBreakGlass(props.decision) && (
+          <Button size="small" variant="secondary" onPress={startOverride}>
+            {t('panel.breakGlass')}
+          </Button>
+        )}
+        {promote && promotion.request?.outdatedBy === 'recovery' && (
+          <ConfirmRequestButton promotion={promotion} onDone={onChanged} />
+        )}
+      </InFooter>
+      {needsOverride && override && <OverrideForm {...props} />}
       {draft && freight && (
         <DraftDialog
           pipelineId={props.pipelineId}

@@ -61,6 +61,11 @@ const apiWith = (prod: Partial<BoardStage>) =>
 const press = async (name: string) =>
   userEvent.click(await screen.findByRole('button', { name }));
 
+function footerButtons() {
+  const buttons = document.querySelectorAll('.bui-DialogFooter button');
+  return [...buttons].map(it => it.textContent);
+}
+
 describe('the request view', () => {
   it("warns that it will close a rollback's pull request", async () => {
     const view = await openRequest(
@@ -91,7 +96,7 @@ describe('the request view', () => {
     expect(
       screen.getByRole('dialog', { name: 'podinfo 6.6.0 to prod' }),
     ).toHaveTextContent(
-      /Needs approvalRequested by bob, 1 minute ago: Release of the week.*HTTP 503.*6\.5\.1.*6\.6\.0.*Add a cart.*The window opens.*1 of 2 approved.*ApproveReject/,
+      /Needs approvalRequested by bob, 1 minute ago: Release of the week.*HTTP 503.*6\.5\.1.*6\.6\.0.*Add a cart.*The window opens.*1 of 2 approved.*RejectApprove/,
     );
   });
 
@@ -140,23 +145,21 @@ describe('the request view', () => {
   });
 
   it.each([
-    [{ state: 'needsApproval' }, ['Override requirements', 'Withdraw']],
+    [{ state: 'needsApproval' }, ['Withdraw', 'Override requirements']],
     [
       { state: 'needsOverride', requirements: [FREEZE] },
-      ['Override and promote', 'Decline', 'Withdraw'],
+      ['Withdraw', 'Decline', 'Override and promote'],
     ],
-    [{ state: 'declined' }, ['Override requirements', 'Withdraw']],
+    [{ state: 'declined' }, ['Withdraw', 'Override requirements']],
     [
       { state: 'outdated', outdatedBy: 'recovery' },
-      ['Confirm', 'Override requirements', 'Withdraw'],
+      ['Withdraw', 'Override requirements', 'Confirm'],
     ],
   ] as Array<[RequestStatus, string[]]>)(
     'offers for %j: %j',
     async (status, buttons) => {
-      const view = await openRequest(apiWith({ queue: [requestIn(status)] }));
-      expect(view.getAllByRole('button').map(it => it.textContent)).toEqual(
-        buttons,
-      );
+      await openRequest(apiWith({ queue: [requestIn(status)] }));
+      expect(footerButtons()).toEqual(['Close', ...buttons]);
     },
   );
 
@@ -171,7 +174,7 @@ describe('the request view', () => {
     expect(
       view.getByText('Can be overridden by').parentElement,
     ).toHaveTextContent(/web$/);
-    expect(view.queryByRole('button')).toBeNull();
+    expect(footerButtons()).toEqual(['Close']);
   });
 
   it('follows the request when other users decide, and when it starts', async () => {
@@ -193,7 +196,7 @@ describe('the request view', () => {
     const promotion = makePromotion('prod', 'calm-fox');
     api.boards.set('pipeline-guarded', frozenBoard({ promotion }));
     expect(await view.findByText('Promoting', {}, POLL)).toBeVisible();
-    expect(view.queryByRole('button')).toBeNull();
+    expect(footerButtons()).toEqual(['Close']);
     expect(screen.getByRole('link', { name: 'View promotion' })).toBeVisible();
   });
 
@@ -213,20 +216,6 @@ describe('the request view', () => {
       reason: 'Release of the week',
       plan: 'p1',
     });
-  });
-
-  it('shows a requested override above the requirements', async () => {
-    const queue = [
-      requestIn({ state: 'needsOverride', requirements: [FREEZE] }),
-    ];
-    const view = await openRequest(apiWith({ queue }));
-    const headings = view.getAllByRole('heading', {
-      name: /^(Overr|Requirem)/,
-    });
-    expect(headings.map(it => it.textContent)).toEqual([
-      'Override requested',
-      'Requirements',
-    ]);
   });
 
   it("opens from a link with the stage's former name", async () => {

@@ -1,4 +1,6 @@
+import { useContext } from 'react';
 import { useTexts } from '../../texts/useTexts';
+import { FooterContext, useFooter } from '../../ui';
 import { DecisionWarnings, SupersededPromotion, useMembers } from '../Decision';
 import { OtherRequests } from './OtherRequests';
 import { PlanConfirmation } from './PlanConfirmation';
@@ -9,6 +11,7 @@ import { RequestRequirements } from './RequestRequirements';
 import { RequestStatus } from './RequestStatus';
 import { StageHealth } from './StageHealth';
 import { RequestState } from './useRequest';
+import shared from '../../ui/shared.module.css';
 import styles from './RequestView.module.css';
 
 /** A request with its state, its changes and every decision that the user may take. */
@@ -32,41 +35,50 @@ export function RequestView(props: {
     },
     onChanged,
   };
-  const actions = promotion?.phase === 'Pending' && (
-    <RequestActions {...part} promotion={promotion} />
-  );
-  // Below the requirements, the buttons of the override would be out of view.
-  const decidesOverride =
-    promotion?.request?.state === 'needsOverride' &&
-    request.stage.permissions.override;
+  const dialogFooter = useContext(FooterContext);
+  const footer = useFooter();
   return (
-    <article aria-label={t('request.title')} className={styles.view}>
-      <RequestStatus {...part} />
-      <StageHealth {...part} />
-      <OtherRequests {...part} />
-      {!hasStarted && (
-        <DecisionWarnings
-          decisions={members.map(({ decision }) => decision)}
-          nameOf={id => members.find(it => it.decision.freight === id)!.name}
-        />
-      )}
-      {!hasStarted && (
-        <SupersededPromotion
-          stage={request.stage}
-          freight={members.map(it => it.decision.freight)}
-          freightById={freightById}
-          request={promotion}
-        />
-      )}
-      {(!hasStarted || stepApprovals.length > 0) && (
-        <RequestChanges {...part} />
-      )}
-      {promotion && planChange && (
-        <PlanConfirmation {...part} promotion={promotion} change={planChange} />
-      )}
-      {decidesOverride && actions}
-      <RequestRequirements {...part} />
-      {!decidesOverride && actions}
-    </article>
+    <FooterContext.Provider value={dialogFooter ?? footer.slots}>
+      <article aria-label={t('request.title')} className={styles.view}>
+        <RequestStatus {...part} />
+        <StageHealth {...part} />
+        <OtherRequests {...part} />
+        {!hasStarted && (
+          <DecisionWarnings
+            decisions={members.map(({ decision }) => decision)}
+            nameOf={id => members.find(it => it.decision.freight === id)!.name}
+          />
+        )}
+        {!hasStarted && (
+          <SupersededPromotion
+            stage={request.stage}
+            freight={members.map(it => it.decision.freight)}
+            freightById={freightById}
+            request={promotion}
+          />
+        )}
+        {(!hasStarted || stepApprovals.length > 0) && (
+          <RequestChanges {...part} />
+        )}
+        {promotion && planChange && (
+          <PlanConfirmation
+            {...part}
+            promotion={promotion}
+            change={planChange}
+          />
+        )}
+        <RequestRequirements {...part} />
+        {promotion?.phase === 'Pending' && (
+          <RequestActions {...part} promotion={promotion} />
+        )}
+        {/* A page has no footer of its own. */}
+        {!dialogFooter && (
+          <div className={`${shared.buttons} ${styles.decisions}`}>
+            {footer.fields}
+            {footer.buttons}
+          </div>
+        )}
+      </article>
+    </FooterContext.Provider>
   );
 }

@@ -140,6 +140,14 @@ describe('an approval in the request view', () => {
     expect(view.getByRole('button', { name: WITHDRAW })).toBeVisible();
   });
 
+  it('has its decisions in the footer of the dialog', async () => {
+    const view = await open(new FakePromotionsApi(guardedBoard()));
+    const approve = await view.findByRole('button', { name: APPROVE });
+    const footer = within(approve.closest<HTMLElement>('.bui-DialogFooter')!);
+    expect(footer.getByRole('button', { name: REJECT })).toBeVisible();
+    expect(footer.getByRole('textbox', { name: 'Comment' })).toBeVisible();
+  });
+
   it('requires a comment to reject', async () => {
     const api = new FakePromotionsApi(guardedBoard());
     const approve = jest.spyOn(api, 'approve');

@@ -88,7 +88,7 @@ function Line(props: {
   return (
     <li className={styles.line} data-level={level}>
       <time dateTime={at} title={at}>
-        {new Date(at).toLocaleTimeString(language, { hour12: false })}
+        {new Date(at).toLocaleTimeString(language)}
       </time>
       <span className={styles.text}>
         {level !== 'info' && <Level level={level} />}

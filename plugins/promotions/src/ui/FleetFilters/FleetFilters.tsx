@@ -4,8 +4,9 @@ import { Button } from '@backstage/ui';
 import { useQueryParams } from '../../navigation/useQueryParams';
 import { useFleetChoices } from '../../data/useFleetChoices';
 import { useFleetFilter } from './useFleetFilter';
+import { useEntityName } from '../../data/useDisplayName';
 import { useTexts } from '../../texts/useTexts';
-import { FILTER_KEYS, FILTER_LISTS, shortRef } from '../../model/fleetFilter';
+import { FILTER_KEYS, FILTER_LISTS } from '../../model/fleetFilter';
 import { ChoiceMenu } from './ChoiceMenu';
 import shared from '../shared.module.css';
 
@@ -34,6 +35,7 @@ export function FleetFilters(props: {
   alsoClears?: string[];
 }) {
   const t = useTexts();
+  const entityName = useEntityName();
   const [params, change] = useQueryParams();
   const [filter] = useFleetFilter();
   const { data, error, refresh } = useFleetChoices();
@@ -57,10 +59,10 @@ export function FleetFilters(props: {
     if (key === 'environment') {
       return data?.environments.find(({ name }) => name === id)?.title ?? id;
     }
-    return key === 'type' || key === 'tag' ? id : shortRef(id);
+    return key === 'type' || key === 'tag' ? id : entityName(id);
   }
   const menus: Menu[] = FILTER_LISTS.filter(
-    key => filter[key] || offered[key]?.length !== 0,
+    key => isShown(key) && (filter[key] || offered[key]?.length !== 0),
   ).map(key => ({
     param: key,
     label: t(`filters.${key}`),

@@ -1,0 +1,13 @@
+import { createContext, useContext } from 'react';
+import { MatrixColumn } from '@promotions/backstage-plugin-promotions-common';
+
+/** The fleet's environments. Most responses refer to them only by name. */
+export const EnvironmentsContext = createContext<MatrixColumn[] | undefined>(
+  undefined,
+);
+
+/** Returns a function that gives the title of an environment, or else its name. */
+export function useEnvironmentTitle(): (name: string) => string {
+  const environments = useContext(EnvironmentsContext);
+  return name => environments?.find(it => it.name === name)?.title ?? name;
+}
