@@ -288,6 +288,12 @@ The database is behind in 8 pipelines. Nothing was changed. Check the plan, beca
     expect(await company.github.repo.head('main')).toBe(head);
   });
 
+  it('keeps a pause when an adopted version is verified', async () => {
+    expect((await company.cli('promote undone dev 1.0.0 --wait')).code).toBe(0);
+
+    expect((await company.stage('undone', 'dev')).holds).toHaveLength(1);
+  });
+
   it('releases the next version', async () => {
     await company.github.repo.close((await company.pullRequest('shop')).number);
 
@@ -336,5 +342,14 @@ The database is behind in 8 pipelines. Nothing was changed. Check the plan, beca
       current: [{ freight: (await company.version('idle', '1.0.0')).id }],
       holds: [{ cause: 'outsideChange' }],
     });
+  });
+
+  it('marks the claimed version if the stage is rolled back instead', async () => {
+    await company.create('idle', '6.6.6');
+
+    expect((await company.cli('rollback idle dev 1.0.0 --wait')).code).toBe(0);
+
+    const { status } = await company.version('idle', '6.6.6');
+    expect(status.rolledBackFrom).toHaveProperty('dev');
   });
 });

@@ -97,8 +97,11 @@ export class RepeatDetector {
     if (!hasSameImages) {
       return false;
     }
+    // The caller's own comparison confirms the reported version, which may be another one.
     const isProven =
-      imageMatch === 'confirmed' && hasOnlyImages(versions, stored);
+      seen.images !== undefined &&
+      imageMatch === 'confirmed' &&
+      hasOnlyImages(versions, stored);
     const names = (
       seen.sources ?? seen.revisions.map(revision => ({ revision }))
     ).map(({ revision }) => listNames(revision, seen.aliases));

@@ -9,6 +9,7 @@ import {
   LostRelease,
   reportAbout,
   versionIn,
+  versionsIn,
   withAdoption,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot, PipelineAccess } from '../../engine/changePipeline';
@@ -87,10 +88,13 @@ export async function planAdoptions(
           after: 'rollback',
         });
       }
+      // Rebuilds of one tag get their aliases.
+      const ids = releases.map(it => it.freight);
+      const versions = versionsIn(next, from ? [from, ...ids] : ids);
       changes.adoptions.push({
         ...key,
-        from: from && nameOf(from),
-        versions: releases.map(it => nameOf(it.freight)),
+        from: from && versions[0],
+        versions: versions.slice(-ids.length),
         commit: last.commits.at(0)?.commit,
         rolledBack: adopted.rolledBack.map(nameOf),
         paused: findHold(next, stage.name, origin) !== undefined,

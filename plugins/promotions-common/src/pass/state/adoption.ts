@@ -63,7 +63,7 @@ export function withAdoption<S extends PipelineSnapshot>(
       next = withMark(next, [replaced!.id], stage, {
         kind: commits[0] ? 'git' : 'cluster',
         at,
-        by: ENGINE_ACTOR,
+        by: 'a promotion after the backup',
         promotionId: '',
         reason: `It went back to ${value} after the backup, according to ${source}.`,
       });

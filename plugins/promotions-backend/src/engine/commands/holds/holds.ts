@@ -34,6 +34,14 @@ export function holdAfter(
 ): EngineSnapshot {
   const key = { stage: stage.name, origin: freight.origin };
   const existing = findHold(snapshot, stage.name, freight.origin);
+  const isVerification = snapshot.current.some(
+    it =>
+      it.stage === stage.name && it.freight === freight.id && it.adoptedFrom,
+  );
+  // Verifying an adopted version says nothing about what should follow it.
+  if (isVerification && !rollback) {
+    return snapshot;
+  }
   // Without automatic promotion, a hold only marks an automatic rollback.
   if (!hasAutoPromotion(snapshot, stage)) {
     return existing && !isManualHold(existing) && !rollback

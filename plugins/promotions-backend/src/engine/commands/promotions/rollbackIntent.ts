@@ -46,11 +46,15 @@ export function rollbackIntent(
   const [unfinished] =
     rollback && definition ? findUnfinished(snapshot, definition) : [];
   const arriving = [running, unfinished].flatMap(item => item?.freight ?? []);
+  // A rollback before catching up replaces what a lost promotion has released.
+  const lost = (facts.desired ?? []).flatMap(({ change, freight }) =>
+    rollback && change?.claimedPromotion ? freight : [],
+  );
   const from = members.flatMap(member => {
     const present = versionToOverwrite(facts, member, byId)?.id ?? '';
     const isReturn = moveOf(facts, member.id, byId) === 'return';
     const undone = rollback || isReturn ? promoted : [];
-    const replaced = [present, ...undone, ...arriving]
+    const replaced = [present, ...undone, ...arriving, ...lost]
       .flatMap(id => byId.get(id) ?? [])
       .filter(({ id, origin }) => origin === member.origin && id !== member.id);
     if (rollback) {
