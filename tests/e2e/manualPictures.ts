@@ -103,19 +103,6 @@ export const pictures: Picture[] = [
     },
   },
   {
-    name: 'start-new-version',
-    async open(rita) {
-      await rita.openPromotions('example-website');
-      await rita.button('New version').first().click();
-      const dialog = rita.page.getByRole('dialog');
-      await dialog
-        .getByLabel('Repository')
-        .fill('registry.example.com/example-website');
-      await dialog.getByLabel('Tag').fill('1.1.0');
-      return dialog;
-    },
-  },
-  {
     name: 'start-roll-back',
     browser: { width: 1100 },
     async open(rita, demo) {

@@ -116,10 +116,9 @@ export class GettingStarted {
       const { page } = person;
       await page.getByRole('button', { name: 'New version' }).first().click();
       const dialog = page.getByRole('dialog');
-      const image = `${this.registry.host}/example-website`;
-      await dialog.getByLabel('Repository').fill(image);
       await dialog.getByLabel('Tag').fill('1.1.0');
       await person.press(person.button('Create'));
+      await person.press(person.button('Create anyway'));
       await dialog.waitFor({ state: 'detached' });
       await person.promote('dev');
       await this.#waitForTag('dev', '1.1.0');

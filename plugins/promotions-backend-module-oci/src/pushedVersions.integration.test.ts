@@ -6,7 +6,7 @@ const COMMIT = 'a'.repeat(40);
 const fixture = createRegistryFixture({
   origins: url => ({
     ...Object.fromEntries(
-      ['early', 'late', 'outage'].map(name => [
+      ['early', 'late', 'outage', 'listed', 'mistyped'].map(name => [
         name,
         {
           subscriptions: [
@@ -198,4 +198,52 @@ describe('a tag with a digest', () => {
     expect(fixture.ungranted.requests).toEqual([]);
     expect(await timelineOf(path)).not.toContain('5.0.0 is not confirmed');
   });
+});
+
+it('lists the tags that exist, and makes the same version from one as discovery', async () => {
+  const { poll, push, path } = await open('listed');
+  hideTags();
+  const digest = await push('v1.0.0');
+  await push('v1.1.0');
+  fixture.proxy.reset();
+  const { board } = await poll(({ versions }) => versions.length > 0);
+
+  const { items } = await fixture.call(
+    `${path}/artifacts?origin=${board.origins[0]}`,
+  );
+
+  const [newest, older] = items[0].choices;
+  expect(older).toMatchObject([{ tag: 'v1.0.0', digest }, { commit: COMMIT }]);
+  const create = (artifacts: object[]) =>
+    fixture.call(`${path}/freight`, { artifacts });
+  expect(await create(newest)).toEqual(
+    expect.objectContaining({
+      id: board.freight[0].id,
+      artifacts: board.freight[0].artifacts,
+    }),
+  );
+  expect(await create(older)).toMatchObject({ artifacts: older });
+  await expect(
+    fixture.call(`${path}/retractions`, { freight: 'v1.1.0' }),
+  ).rejects.toThrow('was not created by hand');
+});
+
+it('warns of a tag that the registry lacks', async () => {
+  const { poll, push, path } = await open('mistyped');
+  await push('v3.1.1');
+  const { board } = await poll(({ versions }) => versions.length === 1);
+  const { repository } = board.freight[0].artifacts[0] as {
+    repository: string;
+  };
+
+  const { warnings } = await fixture.call(`${path}/freight-checks`, {
+    artifacts: [{ kind: 'image', repository, tag: 'v31.2.0' }],
+  });
+
+  expect(warnings).toEqual([
+    expect.stringContaining('The registry has no image with that tag'),
+    expect.stringContaining('skips numbers'),
+    expect.stringContaining('has a digest for app'),
+    expect.stringContaining('has the commit app'),
+  ]);
 });

@@ -53,6 +53,7 @@ export * from './pass/state';
 export * from './rules/administration';
 export * from './rules/availability';
 export * from './rules/baseline';
+export * from './rules/retraction';
 export * from './rules/candidate';
 export * from './rules/conditions';
 export * from './rules/decision';

@@ -61,6 +61,7 @@ export interface PromotionsEvent extends PromotionsEventPayload {
     | 'freight.rejected'
     | 'freight.rejectionLifted'
     | 'freight.restored'
+    | 'freight.retracted'
     | 'freight.updated'
     | 'freight.withdrawn'
     | 'gate.approvalWithdrawn'

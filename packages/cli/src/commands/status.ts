@@ -10,6 +10,7 @@ import {
   explainStage,
   findingsOf,
   namedFacts,
+  omitRepeats,
   stageState,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -113,7 +114,9 @@ function details({ findings: [first], explanation }: StageSummary): string {
     return findingText(first);
   }
   const next = explanation.status === 'Released' ? '' : explanation.summary;
-  return first.cause.message ? `${first.summary} ${next}` : next;
+  return first.cause.message && !next.includes(first.summary)
+    ? `${first.summary} ${next}`
+    : next;
 }
 
 function isSettled({ tone }: Finding): boolean {
@@ -123,7 +126,7 @@ function isSettled({ tone }: Finding): boolean {
 /** Lists the findings and open requirements that the table does not give. */
 function otherFindings(stages: StageSummary[]): string[] {
   const lines = stages.flatMap(({ name, findings, explanation }) => {
-    const [first, ...others] = findings;
+    const [first, ...others] = omitRepeats(findings);
     const { status, version, causes } = explanation;
     const isInTable = isSettled(first) && status !== 'Released';
     const shown = isInTable ? causes.at(0) : undefined;

@@ -6,6 +6,7 @@ import {
   findingsOf,
   namedFacts,
   needsAttention,
+  omitRepeats,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
 import { readStage, StageView } from '../release/readStage';
@@ -72,8 +73,9 @@ function format({
   );
   const others = [
     ...causes.slice(1).filter(cause => !findingOf(cause)),
-    ...findings.filter(
-      it => ![main, lead, aborted].includes(it) && isNoteworthy(it),
+    ...omitRepeats(findings).filter(
+      (it, n) =>
+        ![main, lead, aborted].includes(findings[n]) && isNoteworthy(it),
     ),
   ];
   return [

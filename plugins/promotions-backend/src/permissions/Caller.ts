@@ -40,7 +40,10 @@ import {
 import { StageView } from './StageView';
 
 /** The permission behind each flag in the `permissions` of a board's stage. */
-const STAGE_FLAGS: Record<keyof StagePermissions, StagePermission> = {
+const STAGE_FLAGS: Record<
+  Exclude<keyof StagePermissions, 'retract'>,
+  StagePermission
+> = {
   promote: promotionCreatePermission,
   abort: promotionAbortPermission,
   clear: freightApprovePermission,

@@ -5,6 +5,7 @@ import {
   DocumentValidation,
   Environment,
   Freeze,
+  Artifact,
   Freight,
   FreightWithStatus,
   Hold,
@@ -90,6 +91,23 @@ export interface PromotionsApi {
   /** Gets freight by id or alias. */
   getFreight?(id: string, freight: string): Promise<FreightWithStatus>;
   createFreight(id: string, request: CreateFreightRequest): Promise<Freight>;
+  /** Lists the choices for each subscription of an origin. Optional for implementations. */
+  listOriginArtifacts?(
+    id: string,
+    query: { origin: string },
+  ): Promise<{
+    items: Array<{ choices: Artifact[][]; image?: string; error?: string }>;
+  }>;
+  /** Creates nothing. Optional for implementations. */
+  checkFreight?(
+    id: string,
+    request: CreateFreightRequest,
+  ): Promise<{ warnings: string[] }>;
+  /** Optional for implementations. */
+  retractFreight?(
+    id: string,
+    request: { freight: string; reason?: string },
+  ): Promise<void>;
   updateFreight(
     id: string,
     freight: string,

@@ -10,7 +10,12 @@ import { commitHitPageSchema, versionHitPageSchema } from './operations/bulk';
 import { catchUpRequestSchema } from './operations/catchUp';
 import { changeLogPageSchema } from './operations/changeLog';
 import { deploymentPageSchema } from './operations/delivery';
-import { freightPageSchema } from './operations/freight';
+import {
+  freightCheckSchema,
+  freightPageSchema,
+  originArtifactsSchema,
+  retractFreightSchema,
+} from './operations/freight';
 import {
   archivePageSchema,
   pipelinePageSchema,
@@ -66,6 +71,9 @@ const namedSchemas: Record<string, z.ZodType> = {
   FreezeRequest: schemas.freezeRequestSchema,
   Freight: model.freightSchema,
   FreightChanges: schemas.freightChangesSchema,
+  FreightCheck: freightCheckSchema,
+  OriginArtifacts: originArtifactsSchema,
+  RetractFreightRequest: retractFreightSchema,
   FreightPage: freightPageSchema,
   FreightRequest: model.freightRequestSchema,
   FreightWithStatus: model.freightWithStatusSchema,

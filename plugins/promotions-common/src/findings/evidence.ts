@@ -1,6 +1,6 @@
 import { runningOn } from '../execution/lifecycle';
 import { findLatestRelease, listReleases } from '../execution/releases';
-import { sentence } from '../lib/sentences';
+import { formatList, sentence, splitSentences } from '../lib/sentences';
 import { FINDINGS } from '../model/findingKinds';
 import { setNameIn } from '../versions';
 import { Draft } from './Draft';
@@ -42,11 +42,23 @@ export function withEvidence(finding: Draft, facts: StageFacts): Draft {
     futile ?? older?.evidence,
     !isNamed && commit?.evidence,
   ];
+  const hashes = suspects.at(0)?.commits?.map(it => it.slice(0, 8));
+  // The label says what is wrong, so the cause is worth more than the symptom.
+  const brief =
+    futile ??
+    older?.evidence ??
+    (hashes?.length
+      ? `The cause may be commit ${formatList(
+          hashes,
+          'or',
+        )}, which no promotion made.`
+      : undefined);
   const message = [cause.message && sentence(cause.message), ...evidence];
   return {
     ...finding,
     cause: {
       ...cause,
+      ...(brief && { brief: splitSentences(brief)[0] }),
       ...(commit && { commits: commit.commits }),
       ...(evidence.some(Boolean) && {
         message: message.filter(Boolean).join(' '),

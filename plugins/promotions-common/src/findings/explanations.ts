@@ -64,6 +64,7 @@ const EXPLANATIONS: Explanation[] = [
     by: ['commit', 'changeIneffective', 'deployFailed', 'partway'],
     explains: ['drifted'],
   },
+  { by: ['heldBack'], explains: ['promotionFailed'], when: isSameVersion },
   { by: ['notStopped'], explains: ['abortedPartway'], when: isSameRelease },
   { by: ['notStopped'], explains: ['runsRejected'], when: isSameVersion },
   { by: ['drifted'], explains: ['deploying'] },

@@ -8,7 +8,7 @@ import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { compareFreight } from '../versions';
 import { aboutPromotion, currentIds, Draft } from './Draft';
 import { findSuspectsOf } from './evidence';
-import { objectionDuring, StageFacts } from './stageFacts';
+import { objectionDuring, objectionIn, StageFacts } from './stageFacts';
 import { findDoubtAbout } from './suspects';
 
 /** An action before it has its text. */
@@ -59,10 +59,14 @@ export function possibleAction(
       return cause.system ? { kind, freight, promotionId, runId } : undefined;
     case 'fixOrigin':
       return cause.system ? undefined : { kind, freight };
-    case 'releaseFixAndResume':
+    case 'releaseFixAndResume': {
+      const next = facts.isAutomatic
+        ? ` Then resume automation in ${facts.name}.`
+        : '';
       return finding.needs === 'nobody'
         ? undefined
-        : { kind, freight, promotionId };
+        : { kind, freight, promotionId, values: { next } };
+    }
     case 'chooseVersion': {
       const doubt = findDoubtAboutWayBack(facts);
       const ids = memberDecisions(facts.rollback!).map(it => it.freight);
@@ -79,6 +83,8 @@ export function possibleAction(
       const values = { failure: formatList(resources) || 'the failure' };
       return { kind, freight, promotionId, runId, values };
     }
+    case 'verifyAdopted':
+      return objectionIn(facts, freight) ? undefined : about(freight);
     case 'keep':
       return about(inGit && inGit.value === undefined ? inGit.freight : []);
     case 'restore':

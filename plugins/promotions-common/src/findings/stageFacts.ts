@@ -46,6 +46,7 @@ import { approvalFacts, BlockedApproval } from './approvalFacts';
 /** Everything that the findings of a stage follow from. */
 export interface StageFacts extends StageRecords {
   isFinal?: boolean;
+  finalStages?: string[];
   controlFlow: boolean;
   /** Whether it has no steps, and its versions arrive without promotions. */
   isDeployedElsewhere?: boolean;
@@ -84,6 +85,8 @@ export interface StageFacts extends StageRecords {
   lastDowntime?: Incident;
   originNotes: OriginNote[];
   automationPaused?: boolean;
+  /** Whether a policy promotes to the stage, unless automation is paused. */
+  isAutomatic?: boolean;
   /** Whether its policy overwrites changes made outside Promotions. */
   overwritesChanges?: boolean;
   /** In milliseconds. */
@@ -145,10 +148,12 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
   const recent = records.conditions.some(isOpenPullRequest)
     ? ended
     : [last.lastSuccess, last.lastInterrupted];
-  const isFinal = finalStages(pipeline).includes(name);
+  const final = finalStages(pipeline);
+  const isFinal = final.includes(name);
   return {
     ...records,
     isFinal,
+    finalStages: final,
     controlFlow: isControlFlow(stage),
     isDeployedElsewhere:
       stage.promotion.steps.length === 0 &&
@@ -202,6 +207,7 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
     ),
     originNotes: source.originNotes,
     automationPaused: source.pausedSince !== undefined,
+    isAutomatic: own(source.autoPromotion, name)?.enabled,
     overwritesChanges: own(source.autoPromotion, name)?.overwriteOutsideChanges,
     progressDeadline:
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,

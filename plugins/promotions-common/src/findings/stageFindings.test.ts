@@ -151,6 +151,25 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'The health of prod is unknown: Access denied.',
     'fixHealthCheck v2',
   ],
+  heldBack: [
+    {
+      requests: [{ origin: 'app', sources: { direct: true } }],
+      freight: [
+        ['v2', '2.0.0', 2],
+        ['v3', '1.5.0', 1],
+      ].map(([id, version, rank]) => ({
+        id,
+        origin: 'app',
+        artifacts: [{ kind: 'generic', name: 'app', version }],
+        createdBy: 'user:default/ada',
+        createdAt: `2026-01-0${3 - Number(rank)}T00:00:00.000Z`,
+        madeAt: `2026-01-0${rank}T00:00:00.000Z`,
+        status: { currentlyIn: {}, verifiedIn: {}, rejections: [] },
+      })),
+    },
+    '2.0.0 holds back later versions in prod: 1.5.0 is newer, but has a lower number. ada created 2.0.0 by hand.',
+    'retract v2',
+  ],
   outage: [
     health({ message: 'Timed out', diagnosis: { outage: 'Cluster main' } }),
     'Cluster main cannot be read: Timed out.',
@@ -692,7 +711,11 @@ describe('health', () => {
   });
 
   it('is unknown once a report has expired', () => {
-    const reported = health({ status: 'True', expiresAt: at(62) });
+    const reported = health({
+      status: 'True',
+      observedAt: at(60),
+      expiresAt: at(62),
+    });
     expect(kinds(reported, 61)).toEqual(['verified']);
     expect(kinds(reported, 62)).toEqual(['healthUnknown']);
   });

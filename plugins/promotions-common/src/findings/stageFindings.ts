@@ -23,6 +23,7 @@ import {
   checkStarved,
 } from './checks/automation';
 import { checkHealth, checkUncheckedWorkloads } from './checks/health';
+import { checkHeldBack } from './checks/heldBack';
 import { checkDrift, checkGit } from './checks/outsideChanges';
 import {
   checkEndedPromotions,
@@ -76,6 +77,7 @@ const OTHER_CHECKS: Check[] = [
   checkOutages,
   checkManifests,
   checkOrigins,
+  checkHeldBack,
   checkPauses,
   checkManual,
   checkSetup,
@@ -109,7 +111,8 @@ export function completeFinding(
   all: Draft[] = [],
 ): KnownFinding {
   const { requirement, gate, dueAt: _dueAt, ...fields } = finding;
-  const { kind, freight, cause } = fields;
+  const { kind, freight } = fields;
+  const cause = rewordExpressionError(fields.cause);
   const { label, sentence: template } = FINDINGS[kind];
   const { name: stage, overrideContacts = [] } = facts;
   const nameOf = (ids: string[]) => nameInStage(facts, facts.freight, ids);
@@ -124,6 +127,7 @@ export function completeFinding(
   });
   return {
     ...fields,
+    cause,
     label,
     title: sentence(title),
     summary: withCause(
@@ -149,6 +153,17 @@ export function completeFinding(
         }) + describePermission(action, facts),
     })),
   };
+}
+
+/** A step stores the error for the pipeline's author. A finding is for the user on call. */
+function rewordExpressionError(cause: Draft['cause']): Draft['cause'] {
+  const message = cause.message
+    ?.replace(
+      /\bAt (\S+): Field '(.*?)' not found/,
+      'The field `$2` is missing, but a step needs it for `$1`',
+    )
+    .replace(/\bAt (with\b\S*): /, 'A step cannot evaluate `$1`: ');
+  return message ? { ...cause, message } : cause;
 }
 
 /** Orders findings, also of different stages, with the most urgent first. */

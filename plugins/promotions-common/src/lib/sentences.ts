@@ -88,6 +88,29 @@ export function sentence(text: string): string {
   return /[.!?…]$/.test(text) ? text : `${text}.`;
 }
 
+/** Splits a message into sentences, except within parentheses. */
+export function splitSentences(text: string): string[] {
+  return text.split(/(?<=[.!?])\s+(?![^(]*\))/).filter(Boolean);
+}
+
+/** Returns the author of an outside change, to follow "by". Two are no names. */
+export function authorAfterBy(author: string): string {
+  return ['A force push', 'Someone'].includes(author)
+    ? author.toLowerCase()
+    : author;
+}
+
+/** Describes the status that a condition had before it became unknown. */
+export function describeLastResult(status: string): string {
+  const other = status === 'False' ? 'failed' : `reported ${status}`;
+  return `The last check ${status === 'True' ? 'passed' : other}`;
+}
+
+/** Says how a promotion ended, if it did not succeed. */
+export function endingVerb(phase: string): string {
+  return phase === 'Aborted' ? 'was aborted' : 'failed';
+}
+
 /** Returns ` (text)` without a final period, or an empty string. */
 export function parenthetical(text: string | undefined): string {
   return text ? ` (${text.replace(/\.$/, '')})` : '';
@@ -98,7 +121,8 @@ export function withoutBackticks(text: string): string {
   return text.replaceAll('`', '');
 }
 
-/** Completes a sentence with its cause, if it has one. */
+/** Completes a sentence with its cause, if any. One that starts with "after" needs no colon. */
 export function withCause(text: string, cause: string | undefined): string {
-  return sentence(cause ? `${text}: ${cause}` : text);
+  const separator = cause?.startsWith('after ') ? ' ' : ': ';
+  return sentence(cause ? `${text}${separator}${cause}` : text);
 }

@@ -17,7 +17,9 @@ describe('conditionAt', () => {
       ...healthy,
       status: 'Unknown',
       reason: 'Expired',
-      message: `Report expired. The last status was True at ${healthy.observedAt}.`,
+      message: expect.stringMatching(
+        /^Report expired\. The last check passed at [\d-]+ \d\d:\d\d UTC\.$/,
+      ),
       lastTransitionAt: minutesAgo(-5),
       healthyUntil: minutesAgo(-5),
     });

@@ -1,5 +1,6 @@
 import { Condition } from './index';
 import { withHealthHistory } from './targetHealth';
+import { describeLastResult, instantName } from '../lib/sentences';
 import { toMillis } from '../lib/time/instant';
 
 /** Reason of a condition whose last report has expired. */
@@ -25,7 +26,9 @@ export function conditionAt(condition: Condition, now: number): Condition {
     expiresAt,
     status: 'Unknown',
     reason: EXPIRED,
-    message: `Report expired. The last status was ${condition.status} at ${condition.observedAt}.`,
+    message: `Report expired. ${describeLastResult(
+      condition.status,
+    )} at ${instantName(condition.observedAt)}.`,
     lastTransitionAt: unknown ? condition.lastTransitionAt : expiresAt,
   });
 }

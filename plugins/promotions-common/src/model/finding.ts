@@ -22,6 +22,11 @@ export const findingFields = {
   since: timestamp.optional(),
   cause: z.object({
     message: text.optional(),
+    brief: text
+      .optional()
+      .describe(
+        'The cause in one sentence. Defaults to the first sentence of `message`.',
+      ),
     by: text
       .optional()
       .describe('The user who paused, rolled back or declined.'),

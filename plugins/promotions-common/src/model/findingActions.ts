@@ -10,6 +10,8 @@ export const ACTIONS = {
     'Fix {{failure}} in {{stage}}. The release is verified once the stage is healthy.',
   reject:
     'If {{freight}} must not be released, a user with the permission promotions.freight.reject can reject it.',
+  retract:
+    'If {{freight}} is a mistake, retract it on the Promotions tab. Otherwise, release it.',
   pauseUpstream:
     'Pause automation in the previous stage until a version qualifies, or shorten the soak time.',
   keep: 'Keep {{freight}} by promoting it to {{stage}}{{obstacle}}.',
@@ -18,7 +20,7 @@ export const ACTIONS = {
   passUpstream:
     'To promote {{freight}} to {{stage}}, first promote it through the upstream stages, or ask a user with the permission promotions.freight.approve to skip them.',
   completeVersion:
-    '{{freight}} lacks what `{{expression}}` reads, so it would fail again. Release a version that has it, or change the step.',
+    '{{freight}} has no value for `{{expression}}`, so it would fail again. Release a version that has it, or change the step.',
   endRunning:
     '{{verb}} the promotion of {{freight}} to {{stage}}, or abort it. No other can start until then.',
   awaitRunning:
@@ -69,8 +71,7 @@ export const ACTIONS = {
     'Find the cause in the logs of {{stage}} and fix it, or release a fixed version.',
   releaseFixOrRepeat:
     'Release a fixed version, or promote {{freight}} to {{stage}} again.',
-  releaseFixAndResume:
-    'Release a fixed version. Then resume automation in {{stage}}.',
+  releaseFixAndResume: 'Release a fixed version.{{next}}',
   fixHealthCheck:
     'Check the health source of {{stage}}, and that Promotions can read it.',
   checkWorkloads:

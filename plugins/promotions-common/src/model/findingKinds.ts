@@ -216,6 +216,17 @@ export const FINDINGS = {
     isOnTarget: true,
     cause: 'inProgress',
   },
+  heldBack: {
+    ...WAITING,
+    label: 'Versions held back',
+    sentence: '{{freight}} holds back later versions in {{stage}}',
+    tone: 'warning',
+    actions: ['retract'],
+    needs: 'owners',
+    notification: 'stage-stalled',
+    endsWith: 'poll',
+    cause: null,
+  },
   outage: {
     ...WAITING,
     label: 'Cannot be read',

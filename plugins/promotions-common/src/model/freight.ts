@@ -181,10 +181,13 @@ export const freightFields = {
         .boolean()
         .optional()
         .describe('Set if a reference no longer resolves.'),
+      retractedBy: text
+        .optional()
+        .describe('Set if this caller retracted it. It then sorts last.'),
     })
     .optional()
     .describe(
-      'Present while the source of one of its artifacts no longer offers it. Withdrawn freight is not suggested, and policies do not promote it.',
+      'Present while the source of one of its artifacts no longer offers it, or it is retracted. Withdrawn freight is not suggested, and policies do not promote it.',
     ),
 };
 

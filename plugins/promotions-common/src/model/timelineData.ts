@@ -49,6 +49,7 @@ export interface TimelineData {
   'freight.rejected': undefined;
   'freight.rejectionLifted': undefined;
   'freight.restored': undefined;
+  'freight.retracted': undefined;
   'freight.updated': Partial<Pick<Freight, 'alias' | 'labels' | 'metadata'>> & {
     step?: string;
   };

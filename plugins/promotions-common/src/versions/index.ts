@@ -22,3 +22,4 @@ export * from './search/VersionSearch';
 export * from './sets';
 export * from './version';
 export * from './versionScorer';
+export * from './findMistakes';

@@ -17,7 +17,7 @@ export function originOrder(origin: Origin | undefined): FreightOrder {
 /**
  * Places new freight in the order of its origin, by setting `madeAt`: above all
  * freight with a lower version or position, below all with a higher one, and
- * otherwise at its own time. Existing freight never moves.
+ * otherwise at its own time. Existing freight never moves, and retracted freight stays last.
  *
  * @param others - the existing freight of the pipeline
  */
@@ -26,6 +26,9 @@ export function withMadeAt<T extends Freight>(
   others: readonly Freight[],
   order: FreightOrder = 'Auto',
 ): T {
+  if (freight.withdrawn?.retractedBy) {
+    return freight;
+  }
   const builtAt = freightMadeAt(freight);
   const at = (madeAt: string): T => ({
     ...freight,
@@ -80,7 +83,7 @@ function neighboursOf(
   let higher: Freight | undefined;
   for (const other of ranks.length > 0 ? others : []) {
     const sign =
-      other.origin === freight.origin
+      other.origin === freight.origin && !other.withdrawn?.retractedBy
         ? compareRanks(ranks, ranksOf(other, order))
         : 0;
     if (

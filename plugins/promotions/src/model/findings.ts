@@ -31,6 +31,7 @@ const BUTTONS = {
   resolveConflict: 'merge',
   overrideMergeBlock: 'allowMerge',
   resume: 'resume',
+  retract: 'retract',
 } as const satisfies Partial<Record<ActionKind, string>>;
 
 export type ButtonAction = KnownAction & {

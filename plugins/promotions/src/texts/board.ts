@@ -114,6 +114,11 @@ export const boardTexts = {
     excluded: 'Left out by subscriptions ({{number}})',
     excludedMore: '{{versions}} and {{number}} more',
     withdrawn: 'Removed at source',
+    retracted: 'Retracted',
+    retract: 'Retract',
+    retractOf: 'Retract {{freight}}',
+    retractHelp:
+      'Stops its promotions, and lets versions with lower numbers replace it. To undo this, create it again.',
     withdrawnWarning: 'Do not ship: {{freight}} was removed at its source',
     withdrawnHelp:
       'The stage keeps this version until another is promoted. Policies never downgrade.',
@@ -214,6 +219,7 @@ export const boardTexts = {
     target: {
       Started: 'deploying',
       Succeeded: 'deployed',
+      updated: 'has the version',
       Failed: 'failed',
       none: 'no report yet',
       drift: 'not promoted',
@@ -269,6 +275,7 @@ export const boardTexts = {
     nothingPromoted: 'Nothing promoted yet.',
     tagEditedBy: 'Tag edited by {{author}} in',
     setBy: 'Set by {{author}} in',
+    replacedBy: '{{author}} replaced {{from}} with {{to}} in',
     setupWarning: 'This promotion may fail',
     overwrites: 'This overwrites a change made outside Promotions',
   },
@@ -307,6 +314,8 @@ export const boardTexts = {
     keep: 'Keep {{freight}}',
     keepIn: 'Keep {{freight}} in {{stage}}',
     verifyAgain: 'Verify again',
+    retract: 'Retract {{freight}}',
+    retractIn: 'Retract {{freight}}, which holds back {{stage}}',
     verifyAgainIn: 'Verify again in {{stage}}',
     rerunTasks: 'Rerun tasks',
     rerunTasksIn: 'Rerun tasks in {{stage}}',
@@ -352,6 +361,9 @@ export const boardTexts = {
   stageCard: {
     blocker: { syncWindow, waiting, paused, allPaused, manual, origin, setup },
     findings: 'Other findings',
+    help: 'Help',
+    helpOf: 'Help for {{stage}}: {{label}}',
+    dismiss: 'Dismiss rollback notice',
     menuOf: 'Actions for {{stage}}',
     verifyAgain: 'Verify again',
     pause: 'Pause automation',
@@ -369,6 +381,7 @@ export const boardTexts = {
     share: '{{label}} {{done}}/{{total}}',
     onTargets: 'on {{names}}',
     task: '{{name}} {{state}}',
+    // The next three are unused, but apps may translate them.
     passing_one: '{{count}} condition passes',
     passing_other: '{{count}} conditions pass',
     passingList: 'Passing conditions',
@@ -404,11 +417,14 @@ export const boardTexts = {
   checklist: {
     of: 'Requirements for {{freight}} in {{stage}}',
     verifiedIn: 'Verified in {{stages}}',
+    notVerifiedIn: 'Not verified in {{stages}}',
     approvals: 'Approvals',
+    needsApproval: 'Not approved yet',
     share: '{{done}} of {{total}}',
     approvers: 'Approvers:',
     remaining: '{{duration}} left',
     until: 'until {{date}}',
+    // Unused, but apps may translate it.
     notYet: 'Not yet',
     unattainable: 'cannot be met',
     afterApproval: 'Checked after approval',

@@ -20,8 +20,8 @@ type NamesIn<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}`
 
 /** Placeholder names by message key. */
 type Names = {
-  [K in Key]: K extends keyof Messages
-    ? NamesIn<Messages[K]>
+  [K in Key]: Messages extends Record<K, infer Text>
+    ? NamesIn<Text>
     : NamesIn<Messages[Extract<Plural<K>, keyof Messages>]> | 'count';
 };
 

@@ -65,7 +65,9 @@ export async function saveFreight(
           .where({ pipeline_id: pipelineId, id: after.id })
           .update({
             ...freight.changedColumns(before, after),
-            ...((before.origin !== after.origin || isCompleted) &&
+            ...((before.origin !== after.origin ||
+              before.madeAt !== after.madeAt ||
+              isCompleted) &&
               orderColumns(after)),
             ...(isCompleted && { commits_due_at: 0 }),
           }),

@@ -19,6 +19,7 @@ export { rerun } from './stageRuns/rerun';
 export { previewRetry, retryPromotion } from './promotions/retryPromotion';
 export { revokeOverride } from './gates/revokeOverride';
 export { setHold } from './holds/setHold';
+export { retractFreight } from './freight/retractFreight';
 export { updateFreight } from './freight/updateFreight';
 export { withdrawApproval } from './gates/withdrawApproval';
 export { withdrawClearing } from './freight/withdrawClearing';

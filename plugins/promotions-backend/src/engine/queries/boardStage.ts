@@ -91,7 +91,10 @@ export function buildStage(options: {
   const { current, queue, overwritten, desired, waitingSteps } = facts;
   const asks = inStage(options.asks);
   const obsolete = queue.filter(isObsolete);
-  const allowed = permissions.stage(stage);
+  const allowed = {
+    ...permissions.stage(stage),
+    retract: permissions.createFreight,
+  };
   const suggestion = controlFlow
     ? undefined
     : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;

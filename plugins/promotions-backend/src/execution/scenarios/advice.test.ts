@@ -91,7 +91,7 @@ describeEachDatabase('advice', databases => {
     setup = await createTestEngine(databases, { pipeline, worker: {} });
     const { freight } = await setup.waitForEnd(await setup.promote('1.0.0'));
     expect((await read()).actions).toEqual([
-      '1.0.0 lacks what `freight.metadata.ticket` reads, so it would fail again. Release a version that has it, or change the step.',
+      '1.0.0 has no value for `freight.metadata.ticket`, so it would fail again. Release a version that has it, or change the step.',
     ]);
     await setup.engine.updateFreight(
       setup.id,

@@ -45,6 +45,7 @@ export function markWithdrawals<S extends PipelineSnapshot>(
   const { origin, changed, at } = change;
   const isAffected = (freight: Freight) =>
     declaredOrigin(freight) === origin &&
+    !freight.withdrawn?.retractedBy &&
     freight.artifacts.some(artifact => changed.has(identity(artifact)));
   let next = snapshot;
   for (const freight of changed.size > 0

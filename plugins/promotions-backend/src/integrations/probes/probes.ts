@@ -9,6 +9,7 @@ import {
   pipelineContext,
   refersToFreight,
   sentence,
+  describeLastResult,
   sourceVariables,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -336,7 +337,7 @@ function unknown(
     status: 'Unknown',
     reason: 'ProbeFailed',
     message: lastKnownStatus
-      ? `${sentence(error)} It was ${lastKnownStatus} before.`
+      ? `${sentence(error)} ${describeLastResult(lastKnownStatus)}.`
       : error,
     lastKnownStatus,
     diagnosis,

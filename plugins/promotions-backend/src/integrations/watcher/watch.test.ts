@@ -259,7 +259,7 @@ describeSqlite('a watched condition', databases => {
     expect(await condition()).toMatchObject({
       status: 'Unknown',
       reason: 'ProbeFailed',
-      message: 'fetch failed: It is closed. It was True before.',
+      message: 'fetch failed: It is closed. The last check passed.',
       lastKnownStatus: 'True',
     });
   });

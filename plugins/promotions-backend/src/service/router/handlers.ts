@@ -9,6 +9,7 @@ import { InputRefresher } from '../../engine/InputRefresher';
 import { Previewer } from '../../execution/preview/Previewer';
 import { Fleet } from '../../fleet/scope';
 import { ChangesAccess } from '../../integrations/comparison/freightChanges';
+import { listArtifacts } from '../../integrations/discovery/listArtifacts';
 import { ImageResolver } from '../../integrations/discovery/resolveImages';
 import { RestoreCatchUp } from '../../integrations/restore/RestoreCatchUp';
 import { DocumentValidator } from '../validation/DocumentValidator';
@@ -31,6 +32,10 @@ export interface HandlerSources {
   catchUp: RestoreCatchUp;
   /** Adds digests to the images of new freight. */
   resolver?: ImageResolver;
+  artifactsOf?(
+    pipelineId: string,
+    origin: string,
+  ): ReturnType<typeof listArtifacts>;
   /** Base URL of the API, for the OpenAPI document. */
   baseUrl?: string;
 }

@@ -36,6 +36,7 @@ export async function serveApi(parts: Core & Workers & Watching & Documents) {
     refresher: access.refresher,
     catchUp: new RestoreCatchUp(access, parts.observer),
     resolver,
+    artifactsOf: parts.artifactsOf,
     auditor,
     baseUrl: await services.discovery.getExternalBaseUrl('promotions'),
   });

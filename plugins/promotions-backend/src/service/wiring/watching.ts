@@ -1,3 +1,4 @@
+import { listArtifacts } from '../../integrations/discovery/listArtifacts';
 import {
   ImageResolver,
   resolveImages,
@@ -84,7 +85,17 @@ export function createWatching(parts: Core) {
   });
   const resolver: ImageResolver = (id, request) =>
     resolveImages(discovery, id, request);
-  return { resolver, receiver, watcher, forges, watched, desiredStates };
+  const artifactsOf = (id: string, origin: string) =>
+    listArtifacts(discovery, id, origin);
+  return {
+    resolver,
+    artifactsOf,
+    receiver,
+    watcher,
+    forges,
+    watched,
+    desiredStates,
+  };
 }
 
 export type Watching = ReturnType<typeof createWatching>;

@@ -1,5 +1,9 @@
 import { z } from 'zod';
-import { freightSchema, freightWithStatusSchema } from '../../model';
+import {
+  artifactSchema,
+  freightSchema,
+  freightWithStatusSchema,
+} from '../../model';
 import {
   freightApprovePermission,
   freightCreatePermission,
@@ -20,6 +24,30 @@ import { freightParams, pipelineParams } from './parameters';
 const tag = 'freight';
 
 export const freightPageSchema = pageOf(freightWithStatusSchema);
+
+export const originArtifactsSchema = z.object({
+  items: z.array(
+    z.object({
+      choices: z
+        .array(z.array(artifactSchema))
+        .describe(
+          'Newest first. Each is an artifact, followed by the commit that it was built from, if that is known.',
+        ),
+      image: z
+        .string()
+        .optional()
+        .describe('The repository of an `image` subscription.'),
+      error: z.string().optional().describe('Why the list may be outdated.'),
+    }),
+  ),
+});
+
+export const freightCheckSchema = z.object({ warnings: z.array(z.string()) });
+
+export const retractFreightSchema = z.strictObject({
+  freight: freightRef,
+  reason: prose(apiLimits.reason).optional(),
+});
 
 export const freightOperations = {
   listFreight: operation({
@@ -59,6 +87,47 @@ export const freightOperations = {
     },
     refusals: {
       409: 'The alias is already used by other freight in the pipeline.',
+    },
+  }),
+  listOriginArtifacts: operation({
+    id: 'listOriginArtifacts',
+    method: 'get',
+    path: '/pipelines/{id}/artifacts',
+    tag,
+    summary: 'List the artifacts from which freight of an origin can be made',
+    description: 'Queries the sources, and returns up to 50 artifacts of each.',
+    permission: freightCreatePermission,
+    params: pipelineParams,
+    query: z.strictObject({ origin: name }),
+    result: originArtifactsSchema,
+    success: { 200: 'One item for each subscription of the origin.' },
+  }),
+  checkFreight: operation({
+    id: 'checkFreight',
+    method: 'post',
+    path: '/pipelines/{id}/freight-checks',
+    tag,
+    summary: 'Check new freight for likely mistakes, without creating it',
+    permission: freightCreatePermission,
+    params: pipelineParams,
+    body: createFreightSchema,
+    result: freightCheckSchema,
+    success: { 200: 'The warnings, if any.' },
+  }),
+  retractFreight: operation({
+    id: 'retractFreight',
+    method: 'post',
+    path: '/pipelines/{id}/retractions',
+    tag,
+    summary: 'Retract freight that was created by mistake',
+    description:
+      'It is no longer suggested, its promotions stop, and any other freight can replace it. Creating it again undoes this.',
+    permission: freightCreatePermission,
+    params: pipelineParams,
+    body: retractFreightSchema,
+    success: { 204: 'The freight is retracted.' },
+    refusals: {
+      409: 'The freight was not created through the API, or a final stage runs it.',
     },
   }),
   getFreight: operation({

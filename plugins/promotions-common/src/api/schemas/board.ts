@@ -52,6 +52,9 @@ export const stagePermissionsFields = {
   ),
   override: flag.describe('Override gates and freezes.'),
   reportCondition: flag,
+  retract: flag
+    .optional()
+    .describe('Retract freight that was created by hand.'),
 };
 
 /**

@@ -1,18 +1,26 @@
 import { sentence } from '../../lib/sentences';
 import { Hold, permissionToLift } from '../../model';
+import { isManualHold } from '../../model/actors';
 import { isOpen } from '../../model/decision';
 import { isSetupProblem } from '../../rules/gates/setup';
 import { Check, currentIds, Draft, draft } from '../Draft';
 
-export const checkPauses: Check = ({ holds, automationPaused }) => [
-  ...holds.map(hold =>
-    draft('paused', {
-      since: hold.at,
-      cause: { ...describeHold(hold, holds), origin: hold.origin },
-      // A user's own pause is intended. Any other is easily forgotten.
-      needs: permissionToLift(hold) === 'hold' ? 'nobody' : 'owners',
-    }),
-  ),
+export const checkPauses: Check = ({
+  holds,
+  automationPaused,
+  isAutomatic,
+}) => [
+  ...holds
+    // The hold of an automatic rollback only stops automatic promotion.
+    .filter(it => isAutomatic || it.cause || it.after || isManualHold(it))
+    .map(hold =>
+      draft('paused', {
+        since: hold.at,
+        cause: { ...describeHold(hold, holds), origin: hold.origin },
+        // A user's own pause is intended. Any other is easily forgotten.
+        needs: permissionToLift(hold) === 'hold' ? 'nobody' : 'owners',
+      }),
+    ),
   ...(automationPaused ? [draft('allPaused')] : []),
 ];
 

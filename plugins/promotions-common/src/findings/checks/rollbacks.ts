@@ -1,5 +1,6 @@
 import { hasPassed, MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import { newestStartedFirst } from '../../execution/releases';
+import { splitSentences } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
 import { isPresentRollback } from '../../model/conditionTypes';
 import { isRollbackPromotion, rolledBackBy } from '../../rules/rollbackMarks';
@@ -45,13 +46,23 @@ export const checkRolledBack: Check = facts => {
       ...aboutPromotion(last),
       since: last.finishedAt,
       cause: {
-        ...(last.trigger === 'person' && { by: last.requestedBy }),
+        ...(last.trigger === 'person'
+          ? { by: last.requestedBy }
+          : { brief: summarizeEvidence(last.reason) }),
         message: last.reason,
       },
       ...(!isOpen && { needs: 'nobody', tone: 'neutral' }),
     }),
   ];
 };
+
+/** A policy's reason starts with the version and the stage, which the card already names. */
+function summarizeEvidence(reason = ''): string | undefined {
+  const [first, second] = splitSentences(reason);
+  return first?.includes(' is unhealthy')
+    ? first.replace(/^.*? is unhealthy/, 'It was unhealthy')
+    : second;
+}
 
 /** Reports that a rollback was called off, and nothing speaks against its version any more. */
 export const checkCalledOff: Check = (facts, now) => {

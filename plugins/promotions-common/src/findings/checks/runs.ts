@@ -6,7 +6,7 @@ import { formatList, parenthetical } from '../../lib/sentences';
 import { StageRun } from '../../model';
 import { unpromotedInGit } from '../../rules/desired';
 import { Check, currentIds, Draft, draft } from '../Draft';
-import { StageFacts } from '../stageFacts';
+import { objectionIn, StageFacts } from '../stageFacts';
 import { whyUnchecked } from './health';
 
 const IN_PROGRESS = {
@@ -54,10 +54,13 @@ export function atRest(facts: StageFacts): Draft {
   }
   const adopted = current.filter(it => it.adoptedFrom);
   if (adopted.length > 0) {
+    const freight = adopted.map(it => it.freight);
+    const message =
+      objectionIn(facts, freight)?.message ?? 'Promote it again to verify it';
     return draft('adopted', {
-      freight: adopted.map(it => it.freight),
+      freight,
       since: adopted[0].since,
-      cause: { message: 'Promote it again to verify it' },
+      cause: { message },
     });
   }
   const run = runs.at(0);

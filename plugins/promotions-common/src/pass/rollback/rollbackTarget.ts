@@ -1,3 +1,4 @@
+import { endingVerb } from '../../lib/sentences';
 import { isAdoptedIn } from '../../rules/baseline';
 import { decideTogether } from '../../rules/decision';
 import { stagesOfRequirement } from '../../rules/decision/hideStages';
@@ -176,7 +177,7 @@ function whyNotAutomatic(
   if (earlier) {
     return earlier.phase === 'Succeeded'
       ? `${stage.name} has already been rolled back once.`
-      : `The rollback of ${stage.name} ended as ${earlier.phase}.`;
+      : `The rollback of ${stage.name} ${endingVerb(earlier.phase)}.`;
   }
   const hold = snapshot.holds
     .filter(isManualHold)

@@ -42,7 +42,13 @@ export function changeFreight<S extends PipelineSnapshot>(
   update: Partial<
     Pick<
       Freight,
-      'alias' | 'metadata' | 'labels' | 'artifacts' | 'madeAt' | 'createdBy'
+      | 'alias'
+      | 'metadata'
+      | 'labels'
+      | 'artifacts'
+      | 'madeAt'
+      | 'createdBy'
+      | 'withdrawn'
     >
   >,
 ): S {

@@ -421,7 +421,9 @@ describe('a candidate is skipped', () => {
         promote: null,
         candidate: 'f2',
         reason: 'failed',
-        message: `The last promotion of alias-f2 to prod ended as ${phase} and is not retried automatically.`,
+        message: `The last promotion of alias-f2 to prod ${
+          phase === 'Aborted' ? 'was aborted' : 'failed'
+        } and is not retried automatically.`,
       });
     },
   );

@@ -14,7 +14,7 @@ import {
   Stage,
 } from '../../model';
 import { own } from '../../lib/own';
-import { formatList, sentence } from '../../lib/sentences';
+import { endingVerb, formatList, sentence } from '../../lib/sentences';
 import { findHold, whyNotAutomatic } from './automation';
 import { chooseFreight } from './choose';
 import { whyAwaitVerification } from './progress';
@@ -265,7 +265,9 @@ function currentOrFailed(
     const name = promotionPhrase(attempt, version, stage.name);
     return {
       reason: 'failed',
-      message: `The last ${name} ended as ${attempt.phase} and is not retried automatically.`,
+      message: `The last ${name} ${endingVerb(
+        attempt.phase,
+      )} and is not retried automatically.`,
     };
   }
   const run = index.newestRun(stage.name, freight.id);

@@ -121,7 +121,9 @@ describe('a dependency', () => {
   ])('is unmet if the last promotion ended as %s', phase => {
     expect(evaluate([on('users', { last: ended(phase) })])).toMatchObject({
       status: 'Unmet',
-      message: `The last promotion of users to prod (1.4.0) ended as ${phase}.`,
+      message: `The last promotion of users to prod (1.4.0) ${
+        phase === 'Aborted' ? 'was aborted' : 'failed'
+      }.`,
     });
   });
 

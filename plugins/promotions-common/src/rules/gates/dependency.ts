@@ -1,6 +1,6 @@
 import { isInVersionRange, readVersion } from '../../versions';
 import { DependencyGate, DependencyState } from '../../model';
-import { entityName, formatList } from '../../lib/sentences';
+import { endingVerb, entityName, formatList } from '../../lib/sentences';
 import { compareText } from '../../lib/time/instant';
 import { GateResult, GateRule } from './GateRule';
 
@@ -99,7 +99,9 @@ function problemOf(
   }
   const [promoted = last.alias] = last.versions;
   if (last.phase !== 'Succeeded') {
-    return `The last promotion of ${name} to ${stage} (${promoted}) ended as ${last.phase}.`;
+    return `The last promotion of ${name} to ${stage} (${promoted}) ${endingVerb(
+      last.phase,
+    )}.`;
   }
   if (
     constraint !== undefined &&

@@ -86,13 +86,15 @@ function mannerOf(mark: Objection['rollback']): string | undefined {
  */
 export function describeObjection(
   freight: Freight,
-  { kind, reason, artifacts = [] }: Objection,
+  { kind, reason, retractedBy, artifacts = [] }: Objection,
   stages = ['another stage'],
 ): string {
   const rolledBack = `was rolled back in ${formatList(stages)}.`;
   const predicates: Record<ObjectionKind, string> = {
     rejected: 'was rejected.',
-    withdrawn: `was removed at source. ${reason}`,
+    withdrawn: retractedBy
+      ? 'was retracted.'
+      : `was removed at source. ${reason}`,
     rolledBackHere: rolledBack,
     rolledBack,
     rolledBackArtifact: `needs a manual promotion: it contains ${formatList(
@@ -107,10 +109,13 @@ export function describeObjection(
 }
 
 /** Says why a promotion stops. Forges show it too, so it names no other stage. */
-export function stopReason({ kind, by = '', reason }: Objection): string {
+export function stopReason(objection: Objection): string {
+  const { kind, by = '', reason, retractedBy } = objection;
   const reasons: Record<ObjectionKind, string> = {
     rejected: withCause(`Rejected by ${personName(by)}`, reason),
-    withdrawn: `The version was removed at source. ${reason}`,
+    withdrawn: `${
+      retractedBy ? '' : 'The version was removed at source. '
+    }${reason}`,
     rolledBackHere: 'The version was rolled back after this request.',
     rolledBack: 'Another stage rolled the version back after this request.',
     rolledBackArtifact:

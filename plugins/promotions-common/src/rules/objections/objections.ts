@@ -28,6 +28,7 @@ export interface Objection {
   reason?: string;
   /** Whether a withdrawn reference is confirmed to be missing. */
   missing?: boolean;
+  retractedBy?: string;
   rollback?: RollbackMark;
   /** Names of the rolled-back artifacts. */
   artifacts?: string[];

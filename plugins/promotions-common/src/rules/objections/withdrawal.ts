@@ -23,6 +23,7 @@ export function withdrawalIn(
 ): FreightWithStatus['withdrawn'] {
   const hasCopy =
     freight.withdrawn &&
+    !freight.withdrawn.retractedBy &&
     hasCopied(snapshot, stage, freight) &&
     copiesEachArtifact(snapshot, stage, freight) &&
     snapshot.pipeline.origins

@@ -94,6 +94,7 @@ export function factsOnBoard(
     awaitingApproval: asks.map(({ freight }) => freight),
     originNotes: board.originNotes ?? [],
     automationPaused: board.automationPaused,
+    isAutomatic: stage.autoPromotion.enabled || stage.autoPromotion.paused,
     overrideContacts: stage.contacts?.override,
   };
 }

@@ -43,7 +43,7 @@ export function FreightMarksLine({ marks }: { marks: FreightMarks }) {
           <Chip
             kind="problem"
             Icon={CloudOffIcon}
-            text={t('freight.withdrawn')}
+            text={t(`freight.${marks.withdrawn}`)}
           />
         )}
         {rolledBackIn.length > 0 && (

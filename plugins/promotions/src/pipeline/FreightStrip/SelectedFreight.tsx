@@ -9,7 +9,10 @@ import {
   Rejection,
   repositoryName,
 } from '@promotions/backstage-plugin-promotions-common';
-import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  displayVersion,
+  isMadeByCaller,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
@@ -65,8 +68,9 @@ export function SelectedFreight(props: SelectedFreightProps) {
       {freight.withdrawn && (
         <div className={styles.rejection}>
           <StatusBadge tone="warning" plain>
-            {t('freight.withdrawn')} <RelativeTime at={freight.withdrawn.at} />
-            {`: ${freight.withdrawn.reason}`}
+            {!freight.withdrawn.retractedBy && `${t('freight.withdrawn')}: `}
+            {freight.withdrawn.reason}{' '}
+            <RelativeTime at={freight.withdrawn.at} />
           </StatusBadge>
         </div>
       )}
@@ -109,11 +113,42 @@ export function SelectedFreight(props: SelectedFreightProps) {
             onSettled={props.onChanged}
           />
         )}
+        {mayRetract(board, freight) && api.retractFreight && (
+          <ReasonForm
+            label={t('freight.retract')}
+            name={t('freight.retractOf', { freight: displayVersion(freight) })}
+            help={t('freight.retractHelp')}
+            confirm={t('freight.retract')}
+            destructive
+            onSubmit={reason =>
+              api.retractFreight!(board.pipeline.id, {
+                freight: freight.id,
+                reason,
+              })
+            }
+            onSettled={props.onChanged}
+          />
+        )}
         <Button size="small" variant="tertiary" onPress={props.onClear}>
           {t('freight.clear')}
         </Button>
       </div>
     </div>
+  );
+}
+
+function mayRetract(
+  { permissions, stages }: Board,
+  freight: FreightWithStatus,
+) {
+  const isInFinalStage = Object.keys(freight.status.currentlyIn).some(
+    name => !stages.some(({ upstreams }) => upstreams.includes(name)),
+  );
+  return (
+    permissions.createFreight &&
+    isMadeByCaller(freight) &&
+    !freight.withdrawn?.retractedBy &&
+    !isInFinalStage
   );
 }
 

@@ -20,7 +20,7 @@ export interface FreightMarks {
   attemptedIn: string[];
   /** Stages that still run it while they are rolled back. */
   rollingBackIn?: string[];
-  withdrawn?: boolean;
+  withdrawn?: 'withdrawn' | 'retracted';
   clearedFor: string[];
   /** Stages in which it has approvals and no rejection. */
   approvedFor: Array<{ stage: string; by: string[] }>;
@@ -61,7 +61,9 @@ export function freightMarks(
     rolledBackIn: rolledBack,
     attemptedIn: rolledBackIn(freight, 'attempted'),
     ...(rollingBackIn.length > 0 && { rollingBackIn }),
-    ...(freight.withdrawn && { withdrawn: true }),
+    ...(freight.withdrawn && {
+      withdrawn: freight.withdrawn.retractedBy ? 'retracted' : 'withdrawn',
+    }),
     clearedFor: keysOf(status.clearedFor),
     approvedFor: names.flatMap(name => approvedFor(freight, name)),
   };

@@ -10,7 +10,7 @@ export function useMarkTexts(marks: FreightMarks) {
     stages.length > 0 ? [`${label} ${stages.join(', ')}`] : [];
   return {
     problems: [
-      ...(marks.withdrawn ? [t('freight.withdrawn')] : []),
+      ...(marks.withdrawn ? [t(`freight.${marks.withdrawn}`)] : []),
       ...(marks.rejected ? [t('freight.rejected')] : []),
       ...(marks.rejectedFor.length > 0
         ? [t('freight.rejectedFor', { stages: marks.rejectedFor.join(', ') })]

@@ -25,6 +25,7 @@ const TONES: Partial<Record<TimelineKind, Tone>> = {
   'run.aborted': 'warning',
   'freight.cleared': 'warning',
   'freight.rejected': 'warning',
+  'freight.retracted': 'warning',
   'freight.withdrawn': 'warning',
   'gate.approved': 'met',
   'gate.rejected': 'warning',

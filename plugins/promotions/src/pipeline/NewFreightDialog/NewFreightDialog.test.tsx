@@ -1,3 +1,7 @@
+import {
+  Artifact,
+  PromotionsApi,
+} from '@promotions/backstage-plugin-promotions-common';
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { busyBoard, straightBoard } from '../../__testUtils__/boards';
@@ -14,72 +18,120 @@ async function openDialog(api: FakePromotionsApi) {
   return within(await screen.findByRole('dialog'));
 }
 
+const REPOSITORY = 'ghcr.io/acme/shop';
+const image = (tag: string) =>
+  ({
+    kind: 'image',
+    name: 'shop',
+    repository: REPOSITORY,
+    tag,
+    digest: `sha256:${tag}`,
+  } as const);
+const commit = (name: string, subject: string) =>
+  ({
+    kind: 'commit',
+    name,
+    repository: 'https://git.example.com/shop',
+    commit: 'a'.repeat(40),
+    subject,
+  } as const);
+
+/** Creates an API whose versions all have these artifacts. */
+function apiWith(artifacts: Artifact[], methods: Partial<PromotionsApi> = {}) {
+  const board = busyBoard();
+  const freight = board.freight.map(it => ({ ...it, artifacts }));
+  const api = new FakePromotionsApi({
+    ...board,
+    freight: artifacts.length > 0 ? freight : [],
+  });
+  return {
+    api: Object.assign(api, methods),
+    create: jest.spyOn<PromotionsApi, 'createFreight'>(api, 'createFreight'),
+  };
+}
+
 describe('NewFreightDialog', () => {
-  it('creates image freight and selects it', async () => {
-    const api = new FakePromotionsApi(busyBoard());
-    const create = jest.spyOn(api, 'createFreight');
-    const dialog = await openDialog(api);
-    await fill(
-      dialog.getByRole('textbox', { name: /^Repository/ }),
-      'ghcr.io/stefanprodan/podinfo',
-    );
-    await userEvent.type(
-      dialog.getByRole('textbox', { name: /^Tag/ }),
-      '7.0.0',
-    );
-    await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
-    expect(create).toHaveBeenCalledWith('pipeline-busy', {
-      origin: 'app',
-      alias: undefined,
-      artifacts: [
-        {
-          kind: 'image',
-          repository: 'ghcr.io/stefanprodan/podinfo',
-          tag: '7.0.0',
-        },
-      ],
+  it('offers what each subscription lists, with digests and commits', async () => {
+    const older = [image('1.0.0'), commit('shop', 'Add a cart')];
+    const config = commit('config', 'Raise limits');
+    const { api, create } = apiWith([image('0.9.0')], {
+      listOriginArtifacts: async () => ({
+        items: [
+          { choices: [[image('1.1.0')], older] },
+          { choices: [[config]] },
+        ],
+      }),
     });
+    const dialog = await openDialog(api);
+
+    await userEvent.click(
+      await dialog.findByRole('button', { name: /Image shop/ }),
+    );
+    await userEvent.click(
+      screen.getByRole('option', { name: '1.0.0 · Add a cart' }),
+    );
+    expect(
+      dialog.getByRole('button', { name: /Commit of config/ }),
+    ).toBeVisible();
+    await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
+
+    expect(create.mock.calls[0][1].artifacts).toEqual([
+      older[0],
+      config,
+      older[1],
+    ]);
     expect(
       await screen.findByText('The stages show the status of 7.0.0.'),
     ).toBeVisible();
   });
 
-  it('creates generic freight with an alias', async () => {
-    const api = new FakePromotionsApi(busyBoard());
-    const create = jest.spyOn(api, 'createFreight');
+  it('has the fields of the newest version, and warns before it creates', async () => {
+    const { api, create } = apiWith([image('3.1.1'), commit('config', '')], {
+      checkFreight: async () => ({ warnings: ['This skips numbers.'] }),
+    });
+    const dialog = await openDialog(api);
+    await fill(
+      await dialog.findByRole('textbox', { name: /^Image shop/ }),
+      '31.2.0@sha256:1',
+    );
+    await fill(
+      dialog.getByRole('textbox', { name: /^Commit of config/ }),
+      'b'.repeat(40),
+    );
+
+    await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
+    expect(await dialog.findByRole('alert')).toHaveTextContent(
+      'This skips numbers.',
+    );
+    expect(create).not.toHaveBeenCalled();
+    await userEvent.click(
+      dialog.getByRole('button', { name: 'Create anyway' }),
+    );
+
+    expect(create.mock.calls[0][1].artifacts).toMatchObject([
+      { repository: REPOSITORY, tag: '31.2.0', digest: 'sha256:1' },
+      { name: 'config', commit: 'b'.repeat(40) },
+    ]);
+  });
+
+  it('creates a first version of any kind, and shows an error', async () => {
+    const { api, create } = apiWith([]);
+    create.mockRejectedValue(new Error('The alias third is taken.'));
     const dialog = await openDialog(api);
     await userEvent.click(
-      dialog.getByRole('radio', { name: 'Other artifact' }),
+      await dialog.findByRole('radio', { name: 'Other artifact' }),
     );
-    await userEvent.type(
-      dialog.getByRole('textbox', { name: /^Name/ }),
-      'model',
-    );
-    await userEvent.type(
-      dialog.getByRole('textbox', { name: /^Version/ }),
-      '3',
-    );
-    await userEvent.type(
-      dialog.getByRole('textbox', { name: /^Alias/ }),
-      'third',
-    );
+    await fill(dialog.getByRole('textbox', { name: /^Name/ }), 'model');
+    await fill(dialog.getByRole('textbox', { name: /^Version/ }), '3');
+    await fill(dialog.getByRole('textbox', { name: /^Alias/ }), 'third');
+
     await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
+
     expect(create).toHaveBeenCalledWith('pipeline-busy', {
       origin: 'app',
       alias: 'third',
       artifacts: [{ kind: 'generic', name: 'model', version: '3' }],
     });
-  });
-
-  it('shows the error when creation fails', async () => {
-    const api = new FakePromotionsApi(busyBoard());
-    jest
-      .spyOn(api, 'createFreight')
-      .mockRejectedValue(new Error('The alias third is taken.'));
-    const dialog = await openDialog(api);
-    await userEvent.type(dialog.getByRole('textbox', { name: /^Repo/ }), 'a/b');
-    await userEvent.type(dialog.getByRole('textbox', { name: /^Tag/ }), '1');
-    await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
     expect(await dialog.findByRole('alert')).toHaveTextContent(
       'The alias third is taken.',
     );

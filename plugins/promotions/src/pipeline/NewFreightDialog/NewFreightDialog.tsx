@@ -1,50 +1,99 @@
-import { FormEvent, useId, useState } from 'react';
-import { Button, Radio, RadioGroup, Select, TextField } from '@backstage/ui';
+import { FormEvent, useCallback, useId, useState } from 'react';
+import { Alert, Button, Select, TextField } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
 import {
   ArtifactInput,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
+import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../texts/useTexts';
-import { ActionError, Dialog } from '../../ui';
+import { ActionError, Dialog, Loading } from '../../ui';
 import { useAction } from '../../data/useAction';
+import { usePolling } from '../../data/usePolling';
+import { FirstArtifactFields } from './FirstArtifactFields';
+import { ListedFields } from './ListedFields';
+import { TypedFields } from './TypedFields';
 import styles from './NewFreightDialog.module.css';
 
-type Kind = 'image' | 'generic';
-
-/** Creates freight with a single artifact manually. */
+/** Creates freight from the artifacts of an origin. */
 export function NewFreightDialog(props: {
   pipelineId: string;
   origins: string[];
+  /** The existing freight, newest first. */
+  freight: readonly Freight[];
   onClose(): void;
   onCreated(freight: Freight): void;
 }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const formId = useId();
-  const { origins } = props;
-  const [kind, setKind] = useState<Kind>('image');
+  const { pipelineId, origins } = props;
   const [origin, setOrigin] = useState(origins[0]);
-  const [artifactName, setArtifactName] = useState('');
-  const [version, setVersion] = useState('');
   const [alias, setAlias] = useState('');
+  const [draft, setDraft] = useState<{
+    artifacts: ArtifactInput[];
+    /** Set once the user has seen them. */
+    warnings?: string[];
+  }>({ artifacts: [] });
+  const onChange = useCallback(
+    (artifacts: ArtifactInput[]) => setDraft({ artifacts }),
+    [],
+  );
+  const listing = usePolling({
+    key: `${pipelineId} ${origin}`,
+    load: async () =>
+      (await api.listOriginArtifacts?.(pipelineId, { origin }))?.items ?? [],
+  });
   const { busy, error, run } = useAction();
+  const items = listing.data ?? [];
+  const isListed = items.length > 0 && items.every(it => it.choices.length > 0);
+  const listingError =
+    listing.error?.message ?? items.find(it => it.error)?.error;
+  // A poll must not change the fields while the user types.
+  const [existing] = useState(props.freight);
+  const example = existing.find(
+    it => declaredOrigin(it) === origin && !it.withdrawn,
+  );
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const artifact: ArtifactInput =
-      kind === 'image'
-        ? { kind, repository: artifactName.trim(), tag: version.trim() }
-        : { kind, name: artifactName.trim(), version: version.trim() };
+    const { artifacts } = draft;
+    const request = { origin, alias: alias.trim() || undefined, artifacts };
     run(async () => {
-      const freight = await api.createFreight(props.pipelineId, {
-        origin,
-        alias: alias.trim() || undefined,
-        artifacts: [artifact],
-      });
-      props.onCreated(freight);
+      const { warnings = [] } =
+        (!isListed &&
+          !draft.warnings &&
+          (await api.checkFreight?.(pipelineId, request))) ||
+        {};
+      if (warnings.length > 0) {
+        setDraft(it => (it === draft ? { artifacts, warnings } : it));
+      } else {
+        props.onCreated(await api.createFreight(pipelineId, request));
+      }
     });
+  };
+
+  const fields = () => {
+    if (listing.loading) {
+      return <Loading heights={[56]} />;
+    }
+    if (isListed) {
+      return <ListedFields key={origin} lists={items} onChange={onChange} />;
+    }
+    return example ? (
+      <TypedFields
+        key={origin}
+        example={example.artifacts}
+        onChange={onChange}
+      />
+    ) : (
+      <FirstArtifactFields
+        key={origin}
+        image={items.at(0)?.image}
+        onChange={onChange}
+      />
+    );
   };
 
   return (
@@ -55,8 +104,13 @@ export function NewFreightDialog(props: {
       onClose={props.onClose}
       closeLabel={t('newFreight.cancel')}
       actions={
-        <Button type="submit" form={formId} isPending={busy}>
-          {t('newFreight.create')}
+        <Button
+          type="submit"
+          form={formId}
+          isPending={busy}
+          isDisabled={listing.loading}
+        >
+          {t(draft.warnings ? 'newFreight.createAnyway' : 'newFreight.create')}
         </Button>
       }
     >
@@ -66,38 +120,36 @@ export function NewFreightDialog(props: {
           <Select
             label={t('newFreight.origin')}
             value={origin}
-            onChange={key => setOrigin(String(key))}
+            onChange={key => {
+              setOrigin(String(key));
+              onChange([]);
+            }}
             options={origins.map(name => ({ value: name, label: name }))}
           />
         )}
-        <RadioGroup
-          label={t('newFreight.kind')}
-          value={kind}
-          onChange={value => setKind(value as Kind)}
-        >
-          <Radio value="image">{t('newFreight.image')}</Radio>
-          <Radio value="generic">{t('newFreight.generic')}</Radio>
-        </RadioGroup>
-        <TextField
-          label={t(
-            kind === 'image' ? 'newFreight.repository' : 'newFreight.name',
-          )}
-          isRequired
-          value={artifactName}
-          onChange={setArtifactName}
-        />
-        <TextField
-          label={t(kind === 'image' ? 'newFreight.tag' : 'newFreight.version')}
-          isRequired
-          value={version}
-          onChange={setVersion}
-        />
+        {listingError && (
+          <p className={styles.hint}>
+            {t('newFreight.notListed', { cause: listingError })}
+          </p>
+        )}
+        {fields()}
         <TextField
           label={t('newFreight.alias')}
           description={t('newFreight.aliasHelp')}
           value={alias}
           onChange={setAlias}
         />
+        {draft.warnings && (
+          <Alert
+            role="alert"
+            status="warning"
+            icon
+            title={t('newFreight.warningTitle')}
+            description={draft.warnings.map(it => (
+              <div key={it}>{it}</div>
+            ))}
+          />
+        )}
         <ActionError error={error} title={t('newFreight.failedTitle')} />
       </form>
     </Dialog>

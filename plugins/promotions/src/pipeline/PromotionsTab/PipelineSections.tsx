@@ -47,6 +47,7 @@ export function PipelineSections(
         <NewFreightDialog
           pipelineId={board.pipeline.id}
           origins={board.origins}
+          freight={live.freight}
           onClose={() => setCreating(false)}
           onCreated={freight => {
             setCreating(false);

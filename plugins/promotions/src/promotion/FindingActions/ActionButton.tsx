@@ -25,6 +25,7 @@ const ARIA_LABEL_KEYS = {
   rerunTasks: 'rerunTasksIn',
   allowMerge: 'allowMergeIn',
   resume: 'resumeIn',
+  retract: 'retractIn',
   investigate: 'investigateIn',
 } as const;
 

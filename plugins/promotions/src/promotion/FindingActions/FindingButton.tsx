@@ -71,6 +71,8 @@ export function FindingButton(props: Props) {
   const requests: Partial<Record<typeof button, () => Promise<unknown>>> = {
     verifyAgain: () => api.rerun(runId, { phase: 'verification' }),
     rerunTasks: () => api.rerun(runId, { phase: 'promotionTasks' }),
+    retract: async () =>
+      api.retractFreight?.(pipelineId, { freight: action.freight[0] }),
     resume: async () => {
       for (const origin of automationActions(stage).resume) {
         await api.liftHold(pipelineId, { stage: stage.name, origin });

@@ -28,6 +28,7 @@ export function usePermittedActions(
     rollback: mayRollBack,
     choose: mayRollBack,
     merge: true,
+    retract: stage?.permissions.retract === true,
     allowMerge: stage?.permissions.override,
     abort: stage?.permissions.abort,
     resume: stage && automationActions(stage).resume.length > 0,

@@ -9,6 +9,7 @@ import {
 import {
   changeFreight,
   declaredOrigin,
+  displayVersion,
   ENGINE_ACTOR,
   findQualifiers,
   followOrigins,
@@ -110,7 +111,9 @@ export async function createAllFreight(
           createdAt: new Date(createdAtMs).toISOString(),
           createdBy: actor.ref,
         });
-        const { freight: found, created, isCompleted } = creation;
+        const { created, isCompleted } = creation;
+        const found = withoutRetraction(next, creation.freight);
+        const isRestored = found !== creation.freight;
         const isNowListed =
           isUnlisted(found) &&
           missingIn(found, nameArtifacts(request.artifacts)).length === 0;
@@ -129,6 +132,16 @@ export async function createAllFreight(
               message,
             })),
           );
+        } else if (isRestored) {
+          next = appendTimeline(changeFreight(next, freight.id, freight), {
+            at,
+            kind: 'freight.restored',
+            actor: actor.ref,
+            freight: freight.id,
+            message: `${displayVersion(
+              freight,
+            )} was created again, and is no longer retracted.`,
+          });
         } else if (isCompleted || isNowListed) {
           next = changeFreight(next, freight.id, freight);
         }
@@ -147,6 +160,20 @@ export async function createAllFreight(
     // withdrawn by `prepare`.
     { partial: false },
   );
+}
+
+/** Gives retracted freight its place in the order again. */
+function withoutRetraction(
+  { pipeline, freight: others }: PipelineSnapshot,
+  freight: Freight,
+): Freight {
+  return freight.withdrawn?.retractedBy
+    ? withMadeAt(
+        { ...freight, withdrawn: undefined, madeAt: undefined },
+        others,
+        originOrder(pipeline.origins.find(it => it.name === freight.origin)),
+      )
+    : freight;
 }
 
 /**
@@ -335,7 +362,7 @@ function assertKnownImage(
 }
 
 /** @throws InputError */
-function findOrigin(snapshot: PipelineSnapshot, name?: string): string {
+export function findOrigin(snapshot: PipelineSnapshot, name?: string): string {
   const { origins } = snapshot.pipeline;
   if (name === undefined && origins.length === 1) {
     return origins[0].name;
@@ -355,7 +382,7 @@ function findOrigin(snapshot: PipelineSnapshot, name?: string): string {
 }
 
 /** @throws InputError if two artifacts of one kind have the same name */
-function nameArtifacts(
+export function nameArtifacts(
   artifacts: CreateFreightRequest['artifacts'],
 ): Artifact[] {
   const seen = new Set<string>();

@@ -54,6 +54,10 @@ export function validRequest(
       expiresAt: '2026-12-02T12:00:00Z',
     },
     confirmPipeline: { continues: null },
+    checkFreight: {
+      artifacts: [{ kind: 'generic', name: 'app', version: '9.0.0' }],
+    },
+    retractFreight: { freight },
     applyCatchUp: { pipelineId: 'unknown', digest: 'any' },
     validateDocument: {
       entityRef: 'component:default/podinfo',
@@ -86,6 +90,7 @@ export function validRequest(
     getDecisions: `?freight=${freight}`,
     getChanges: `?freight=${freight}&stage=dev`,
     compareFreight: `?from=${freight}&to=${freight}`,
+    listOriginArtifacts: '?origin=app',
     findVersions: '?search=1.0.0',
     findCommits: '?search=rounding',
     planBulk: `?action=promote&environment=dev&pipeline=${id}`,

@@ -1,3 +1,4 @@
+import { checkFreight } from '../../../engine/queries/checkFreight';
 import {
   resolveFreight,
   withFreightIds,
@@ -10,6 +11,8 @@ export function freightHandlers({
   engine,
   store,
   resolver,
+  artifactsOf,
+  changes: { access },
 }: HandlerSources): Handlers {
   return {
     async listFreight({ pipeline, query }) {
@@ -23,6 +26,20 @@ export function freightHandlers({
       const draft = (await resolver?.(id, body)) ?? body;
       const { freight, created } = await engine.createFreight(id, draft, actor);
       return created ? new Created(freight) : freight;
+    },
+
+    listOriginArtifacts: async ({ pipeline, query }) => ({
+      items: (await artifactsOf?.(pipeline.id, query.origin)) ?? [],
+    }),
+
+    async checkFreight({ pipeline: { id }, body }) {
+      const draft = (await resolver?.(id, body)) ?? body;
+      return { warnings: await checkFreight(access, id, draft) };
+    },
+
+    async retractFreight({ pipeline, actor, body }) {
+      const request = await withFreightIds(store, pipeline.id, body);
+      await engine.retractFreight(pipeline.id, request, actor);
     },
 
     async getFreight({ pipeline, params }) {

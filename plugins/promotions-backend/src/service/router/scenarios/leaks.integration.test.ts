@@ -109,6 +109,16 @@ function requestsFor({
     withdrawClearing: [
       { params: pipeline, query: { stage: 'prod', freight: young } },
     ],
+    listOriginArtifacts: [{ params: pipeline, query: { origin: 'app' } }],
+    checkFreight: [
+      {
+        params: pipeline,
+        body: {
+          artifacts: [{ kind: 'generic', name: 'app', version: '99.0.0' }],
+        },
+      },
+    ],
+    retractFreight: [{ params: pipeline, body: { freight: 'old-otter' } }],
     rejectFreight: [
       {
         params: pipeline,

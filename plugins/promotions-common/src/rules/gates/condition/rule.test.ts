@@ -288,7 +288,7 @@ describe('a condition gate', () => {
         {
           status: 'Unmet',
           message: expect.stringMatching(
-            /^Healthy is Unknown in staging \(Report expired\. The last status was True at .*\)\. It must be True\.$/,
+            /^Healthy is Unknown in staging \(Report expired\. The last check passed at .*\)\. It must be True\.$/,
           ),
           since: minutesAgo(-5),
         },

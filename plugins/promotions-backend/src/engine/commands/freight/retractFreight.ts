@@ -1,0 +1,51 @@
+import { ConflictError } from '@backstage/errors';
+import {
+  appendTimeline,
+  changeFreight,
+  displayVersion,
+  retracted,
+  whyNotRetractable,
+  withCause,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Actor } from '../../callers';
+import { changePipeline, PipelineAccess } from '../../changePipeline';
+import { findFreight, withoutStatus } from '../../lookup';
+
+/** @throws ConflictError if its origin created it, or a final stage runs it */
+export async function retractFreight(
+  access: PipelineAccess,
+  pipelineId: string,
+  { freight: id, reason }: { freight: string; reason?: string },
+  actor: Actor,
+): Promise<void> {
+  await changePipeline(
+    access,
+    pipelineId,
+    (snapshot, now) => {
+      const freight = findFreight(snapshot, id);
+      if (freight.withdrawn?.retractedBy) {
+        return { result: undefined };
+      }
+      const refusal = whyNotRetractable(snapshot, freight);
+      if (refusal) {
+        throw new ConflictError(refusal);
+      }
+      const at = now.toISOString();
+      const update = retracted(withoutStatus(freight), {
+        by: actor.ref,
+        at,
+        reason,
+      });
+      const next = appendTimeline(changeFreight(snapshot, id, update), {
+        at,
+        kind: 'freight.retracted',
+        actor: actor.ref,
+        freight: id,
+        message: withCause(`${displayVersion(freight)} was retracted`, reason),
+      });
+      return { next, result: undefined };
+    },
+    // Freight of any age can now replace it.
+    { partial: false },
+  );
+}

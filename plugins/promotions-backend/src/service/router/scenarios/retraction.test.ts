@@ -1,0 +1,111 @@
+import { Board } from '@promotions/backstage-plugin-promotions-common';
+import { createTestApi } from '@promotions/testkit/api';
+import { describeEachDatabase } from '@promotions/testkit/databases';
+import { linearPipeline } from '@promotions/testkit/engine';
+
+const artifacts = (version: string) => [
+  { kind: 'generic', name: 'app', version },
+];
+
+describeEachDatabase('a mistyped version', databases => {
+  async function setUp() {
+    const api = await createTestApi(await databases.create(), {
+      pipeline: linearPipeline(),
+    });
+    const post = (path: string, body: object) => {
+      api.pass(1000);
+      return api.call('post', `/pipelines/${api.id}/${path}`).send(body);
+    };
+    const board = async (): Promise<Board> =>
+      (await api.call('get', `/pipelines/${api.id}/board`).expect(200)).body;
+    const create = (version: string) =>
+      post('freight', { artifacts: artifacts(version) });
+    const versions = async () =>
+      (await board()).freight.map(
+        it => (it.artifacts[0] as { version: string }).version,
+      );
+    await api
+      .call('post', '/policies')
+      .send({ name: 'auto', stages: ['dev'], autoPromotion: true })
+      .expect(201);
+    for (const version of ['3.1.1', '31.2.0']) {
+      await create(version).expect(201);
+      await api.finish(api.id, 'dev');
+    }
+    return { api, post, board, create, versions };
+  }
+
+  it('gets a warning before it is created', async () => {
+    const { post, versions } = await setUp();
+    const check = async (version: string) =>
+      (await post('freight-checks', { artifacts: artifacts(version) })).body
+        .warnings;
+
+    expect(await check('31.3.0')).toEqual([]);
+    expect(await check('31.20.0')).toEqual([
+      expect.stringContaining('This skips numbers after 31.2.0'),
+    ]);
+    expect(await versions()).toEqual(['31.2.0', '3.1.1']);
+  });
+
+  it('is reported with the version that it holds back', async () => {
+    const { board, create } = await setUp();
+    const findingOf = async () =>
+      (await board()).stages[0].findings!.find(it => it.kind === 'heldBack');
+    expect(await findingOf()).toBeUndefined();
+
+    await create('3.1.2');
+
+    expect(await findingOf()).toMatchObject({
+      needs: 'owners',
+      summary: expect.stringMatching(/^31.2.0 holds back .* 3.1.2 is newer/),
+      actions: [{ kind: 'retract' }],
+    });
+  });
+
+  it('lets the policy promote lower numbers once it is retracted', async () => {
+    const { api, post, board, create, versions } = await setUp();
+    const { body: held } = await create('3.1.2');
+
+    await post('retractions', { freight: '31.2.0', reason: 'A typo.' }).expect(
+      204,
+    );
+
+    const [dev] = (await board()).stages;
+    expect(dev.promotion).toMatchObject({
+      freight: [held.id],
+      trigger: 'policy',
+    });
+    expect(dev.promotion).not.toHaveProperty('rollback');
+    expect(dev.findings!.map(it => it.kind)).not.toContain('heldBack');
+    await api.finish(api.id, 'dev');
+    const { body: later } = await create('3.1.3');
+    expect((await board()).stages[0].suggestion?.freight).toBe(later.id);
+    expect(await versions()).toEqual(['3.1.3', '3.1.2', '3.1.1', '31.2.0']);
+  });
+
+  it('regains its place when it is created again', async () => {
+    const { post, board, create, versions } = await setUp();
+    await post('retractions', { freight: '31.2.0' }).expect(204);
+
+    await create('31.2.0').expect(200);
+
+    expect(await versions()).toEqual(['31.2.0', '3.1.1']);
+    expect((await board()).freight[0]).not.toHaveProperty('withdrawn');
+  });
+
+  it('cannot be retracted while a final stage runs it', async () => {
+    const { api, post } = await setUp();
+    await post('clearings', { stage: 'prod', freight: '31.2.0' }).expect(204);
+    await post('promotions', { stage: 'prod', freight: '31.2.0' }).expect(201);
+    await api.finish(api.id, 'prod');
+
+    const { body } = await post('retractions', { freight: '31.2.0' }).expect(
+      409,
+    );
+
+    expect(body.error.message).toBe(
+      'A final stage runs 31.2.0. Roll that stage back first.',
+    );
+  });
+});

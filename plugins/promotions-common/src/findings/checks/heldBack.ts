@@ -1,0 +1,65 @@
+import { compareInstants } from '../../lib/time/instant';
+import { personName } from '../../lib/sentences';
+import { FreightWithStatus } from '../../model';
+import { compareFreight, displayVersion, mainOrigins } from '../../versions';
+import { Check, currentIds, draft } from '../Draft';
+import { StageFacts } from '../stageFacts';
+
+/** Number of an origin's highest versions that are compared. Every snapshot has them. */
+const MAX_COMPARED = 3;
+
+/** Reports a version that a user created, and that outranks one that arrived later. */
+export const checkHeldBack: Check = facts =>
+  mainOrigins(facts.requests).flatMap(origin => {
+    const [highest, ...lower] = listHighest(facts, origin);
+    const held = lower.find(
+      it => compareInstants(it.createdAt, highest.createdAt) > 0,
+    );
+    if (!held || !highest.createdBy.startsWith('user:')) {
+      return [];
+    }
+    const { currentlyIn, verifiedIn, rolledBackFrom = {} } = highest.status;
+    const isReleased = Object.keys({ ...currentlyIn, ...verifiedIn }).some(
+      stage =>
+        facts.finalStages?.includes(stage) &&
+        !Object.hasOwn(rolledBackFrom, stage),
+    );
+    const isAffected =
+      currentIds(facts).includes(highest.id) ||
+      facts.requests.some(it => it.origin === origin && it.sources.direct);
+    const hasPassed =
+      Object.hasOwn(held.status.verifiedIn, facts.name) ||
+      currentIds(facts).includes(held.id);
+    return isAffected && !isReleased && !hasPassed && !held.via
+      ? draft('heldBack', {
+          freight: [highest.id],
+          since: held.createdAt,
+          cause: {
+            message: `${displayVersion(
+              held,
+            )} is newer, but has a lower number. ${personName(
+              highest.createdBy,
+            )} created ${displayVersion(highest)} by hand.`,
+          },
+        })
+      : [];
+  });
+
+/** A version with an objection is in the way only where it is current. */
+function listHighest(facts: StageFacts, origin: string): FreightWithStatus[] {
+  const all = facts.freight.filter(
+    (it): it is FreightWithStatus => it.origin === origin && 'status' in it,
+  );
+  // Most pipelines have no such version, and need no sorting.
+  if (!all.some(it => it.createdBy.startsWith('user:'))) {
+    return [];
+  }
+  return all
+    .sort(compareFreight)
+    .slice(0, MAX_COMPARED)
+    .filter(
+      ({ id, withdrawn, status }) =>
+        (!withdrawn && status.rejections.length === 0) ||
+        (currentIds(facts).includes(id) && !withdrawn?.retractedBy),
+    );
+}

@@ -1,0 +1,49 @@
+import { useEffect, useState } from 'react';
+import { Select } from '@backstage/ui';
+import {
+  Artifact,
+  artifactVersion,
+} from '@promotions/backstage-plugin-promotions-common';
+import { useTexts } from '../../texts/useTexts';
+import { ArtifactFieldsProps } from './fieldProps';
+
+/** One list for each subscription of an origin. The newest artifacts are preselected. */
+export function ListedFields({
+  lists,
+  onChange,
+}: ArtifactFieldsProps & { lists: Array<{ choices: Artifact[][] }> }) {
+  const t = useTexts();
+  const [selected, setSelected] = useState(() => lists.map(() => 0));
+  useEffect(() => {
+    const sets = lists.map(({ choices }, n) => choices[selected[n]]);
+    // A version is named after its first artifact, so source commits come last.
+    onChange([...sets.map(([it]) => it), ...sets.flatMap(it => it.slice(1))]);
+  }, [lists, selected, onChange]);
+  return (
+    <>
+      {lists.map(({ choices }, n) => {
+        const [[{ kind, name }]] = choices;
+        return (
+          <Select
+            key={n}
+            label={t(`newFreight.artifact.${kind}`, { name })}
+            searchable
+            value={String(selected[n])}
+            onChange={key =>
+              setSelected(selected.map((it, i) => (i === n ? Number(key) : it)))
+            }
+            options={choices.map((set, index) => ({
+              value: String(index),
+              label: describeChoice(set),
+            }))}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+function describeChoice(set: Artifact[]): string {
+  const subject = set.find(it => it.kind === 'commit')?.subject;
+  return [artifactVersion(set[0]), subject].filter(Boolean).join(' · ');
+}
