@@ -29,13 +29,15 @@ function targetExists(page: string, target: string): boolean {
   );
 }
 
-/** Derives anchors from headings, as GitHub does. */
 function anchorsOf(text: string): string[] {
-  return Array.from(text.matchAll(/^#+ (.*)$/gm), ([, heading]) =>
-    heading
-      .trim()
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}\s_-]/gu, '')
-      .replace(/\s/g, '-'),
-  );
+  return Array.from(text.matchAll(/^#+ (.*)$/gm), ([, it]) => anchorOf(it));
+}
+
+/** Derives the anchor of a heading, as GitHub does. */
+export function anchorOf(heading: string): string {
+  return heading
+    .trim()
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}\s_-]/gu, '')
+    .replace(/\s/g, '-');
 }

@@ -1,16 +1,19 @@
 /*
  * yarn docs:reference: updates the generated regions of the pages in
- * docs/reference, and creates missing pages.
+ * docs/reference, creates missing pages, and copies the findings to the plugin.
  */
 import { fn } from 'jest-mock';
 import fs from 'node:fs';
 import { referencePages } from '.';
+import { extractFindingHelp, HELP_FILE } from './findingHelp';
 import { currentText, FOLDER, pathOf, updatedText } from './regions';
 
 // Backstage's mock services call jest.fn().
 Object.assign(globalThis, { jest: { fn } });
 
 async function generate() {
+  const help = JSON.stringify(extractFindingHelp(), null, 2);
+  fs.writeFileSync(HELP_FILE, `${help}\n`);
   for (const page of await referencePages()) {
     const current = currentText(page);
     const updated = updatedText(page, current);

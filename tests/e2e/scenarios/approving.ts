@@ -30,7 +30,7 @@ export const approving: Story = {
     const approvals = ada
       .stage('prod')
       .getByRole('listitem')
-      .filter({ hasText: 'Approvals' });
+      .filter({ hasText: /Approvals|Not approved yet/ });
     await ada.stage('prod').getByText('Requested by').waitFor();
     await approvals.getByText('0 of 2').waitFor();
     expectEqual(await approvals.getByRole('button').count(), 0, 'its buttons');

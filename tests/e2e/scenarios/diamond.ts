@@ -41,12 +41,12 @@ export const diamond: Scenario[] = [
       const prodCard = rita.stage('prod');
       await prodCard
         .getByRole('listitem')
-        .filter({ hasText: 'Verified in staging-a and staging-b' })
+        .filter({ hasText: 'Not verified in staging-b' })
         .getByText('1 of 2')
         .waitFor();
       await rita
         .stage('staging-b')
-        .getByRole('button', { name: /^(Not healthy yet|Unhealthy)$/ })
+        .getByText(/^(Not healthy yet|Unhealthy)$/)
         .waitFor();
 
       // "Why not" leads to the health check of staging-b.

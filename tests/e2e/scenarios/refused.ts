@@ -39,7 +39,7 @@ export const refused: Story = {
     // The second names the stage that must verify the version first.
     await panel
       .getByRole('listitem')
-      .filter({ hasText: /Upstream verification.*staging/ })
+      .filter({ hasText: /Not verified upstream.*staging/ })
       .waitFor();
     await rita.close(panel);
     await podinfo.verified(freight, 'dev');

@@ -475,6 +475,22 @@ export const situationScreens: Screen[] = [
     ready: `${DIALOG} >> text=may be partly deployed`,
   },
   {
+    name: 'situations panel with conditions',
+    path: incident(`${TAB}?stage=notHealthyYet&view=conditions`),
+    mockApi: gallery(1, false),
+    ready: `${DIALOG} >> text=Last reported`,
+  },
+  {
+    name: 'situations help',
+    path: incident(`${TAB}?stage=prod&view=help`),
+    ready: `${DIALOG} >> text=From the manual`,
+  },
+  {
+    name: 'situations after an automatic rollback',
+    path: incident(tabOf('search')),
+    ready: '[data-stage=prod]',
+  },
+  {
     name: 'situations requested rollback',
     path: incident(TAB),
     act: press('Roll back to 1.0.0 in prod'),

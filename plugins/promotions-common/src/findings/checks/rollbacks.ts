@@ -16,10 +16,12 @@ export const checkAutoRollback: Check = ({ conditions }) => {
   return [...new Set(all.map(({ message }) => message))].map(message => {
     const members = all.filter(it => it.message === message);
     const [{ status, observedAt }] = members;
+    // The message starts with the failure, which has its own finding.
+    const why = message?.split('rollback is not possible. ')[1];
     return draft(status === 'False' ? 'rollbackRefused' : 'rollbackDue', {
       freight: members.flatMap(({ freight }) => freight ?? []),
       since: observedAt,
-      cause: { message },
+      cause: { message, ...(why && { brief: splitSentences(why)[0] }) },
     });
   });
 };

@@ -30,6 +30,7 @@ export function withFindings(board: Board): Board {
       noWayBack,
       suggestion,
       autoPromotion,
+      isAutomatic: autoPromotion.enabled,
       links,
     };
     return {

@@ -67,8 +67,8 @@ describe('PromotionsTab', () => {
     const button = prod.getByRole('button', {
       name: 'Why not? Requirements for 6.5.1 in prod',
     });
-    expect(prod.getByText('Soak time').closest('li')).toHaveTextContent(
-      /^Waiting: Soak time(20 min|19 min \d+ sec) left$/,
+    expect(prod.getByText('Needs soak time').closest('li')).toHaveTextContent(
+      /^Waiting: Needs soak time(20 min|19 min \d+ sec) left$/,
     );
     expect(
       prod.queryByRole('button', { name: /^Promote/ }),
@@ -84,7 +84,7 @@ describe('PromotionsTab', () => {
   it('explains what a diamond pipeline waits for', async () => {
     renderOnEntity(<PromotionsTab />, new FakePromotionsApi(diamondBoard()));
     expect(await stage('prod')).toHaveTextContent(
-      /Next6\.6\.0BlockedNot met: Verified in staging-a and staging-b1 of 2staging-b is unhealthy/,
+      /Next6\.6\.0BlockedNot met: Not verified in staging-b1 of 2staging-b is unhealthy/,
     );
   });
 
@@ -127,8 +127,8 @@ describe('PromotionsTab', () => {
     ).toHaveAttribute('href', '/promotions/runs/promotion-staging-calm-fox');
 
     const prod = within(await stage('prod'));
-    expect(prod.getByText('Promotion failed')).toBeVisible();
-    expect(prod.getByText(/failed: .*the branch is protected/)).toBeVisible();
+    expect(prod.getByText(/^Promotion failed/)).toBeVisible();
+    expect(prod.getByText(/the branch is protected/)).toBeVisible();
     expect(prod.getByText('Drifted')).toBeVisible();
 
     const checks = within(await stage('checks'));

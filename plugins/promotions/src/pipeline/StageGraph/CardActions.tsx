@@ -17,7 +17,6 @@ import { CardPartProps } from './props';
 import { RequirementProgress, RequirementTitle } from './RequirementLabels';
 import { ButtonAction, buttonActions } from '../../model/findings';
 import {
-  ActionButton,
   FindingButton,
   usePermittedActions,
 } from '../../promotion/FindingActions';
@@ -35,8 +34,6 @@ export function CardActions(
     isRequestListed?: boolean;
     /** Optional. Defaults to those of all findings. */
     actions?: ButtonAction[];
-    /** Adds a primary button that opens the panel, if no action is primary. */
-    onInvestigate?(): void;
   },
 ) {
   const t = useTexts();
@@ -58,18 +55,9 @@ export function CardActions(
     actions.some(isPromotion) &&
     !permitted.some(isPromotion) &&
     !isRequestListed;
-  const investigate = !primary && props.onInvestigate;
-  return permitted.length > 0 || isForbidden || investigate ? (
+  return permitted.length > 0 || isForbidden ? (
     <div className={styles.part} data-testid="situation-actions">
       <div className={styles.actions}>
-        {investigate && (
-          <ActionButton
-            kind="investigate"
-            freight=""
-            stage={stage.name}
-            onPress={investigate}
-          />
-        )}
         {permitted.map(action => (
           <FindingButton
             key={`${action.button} ${action.freight} ${action.promotionId}`}
@@ -98,10 +86,14 @@ function isRollingBack({ promotion, queue }: BoardStage): boolean {
 }
 
 /** Names the requirement that blocks an action, and how to override it. */
-function Obstacle(props: Props & { decision: Decision }) {
+export function Obstacle(props: {
+  stage: BoardStage;
+  decision: Decision;
+  isBrief?: boolean;
+}) {
   const t = useTexts();
   const { stage, decision } = props;
-  const advice = overrideAdvice(stage, decision);
+  const advice = !props.isBrief && overrideAdvice(stage, decision);
   const open = jointRequirements(decision).filter(isOpen);
   const requirement = open.find(({ kind }) => kind !== 'approval') ?? open[0];
   return requirement ? (

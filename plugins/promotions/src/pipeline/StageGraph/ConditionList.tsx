@@ -33,13 +33,10 @@ export function openCheck({ stage, onOpen }: StageCardProps) {
 }
 
 /** The conditions of the promoted version. */
-export function ConditionList(
-  props: Props & { checks: StageCheck[]; label?: string },
-) {
+export function ConditionList(props: Props & { checks: StageCheck[] }) {
   const t = useTexts();
-  const { label = t('graph.conditions') } = props;
   return (
-    <ul className={styles.checks} aria-label={label}>
+    <ul className={styles.checks} aria-label={t('graph.conditions')}>
       {props.checks.map((check, index) => (
         <li key={index} className={styles.check}>
           <ConditionBadge {...props} check={check} />
@@ -50,7 +47,7 @@ export function ConditionList(
 }
 
 /** Opens the reason and history of a condition. A failing one says where, and since when. */
-export function ConditionBadge(props: Props & { check: StageCheck }) {
+function ConditionBadge(props: Props & { check: StageCheck }) {
   const t = useTexts();
   const short = useShortList(2);
   const kindLabel = useFindingLabel();
@@ -106,7 +103,7 @@ export function ConditionBadge(props: Props & { check: StageCheck }) {
 }
 
 /** How long a problem has lasted, or when it happened. A stall's cause has its duration. */
-function Age({ finding }: { finding: Finding }) {
+export function Age({ finding }: { finding: Finding }) {
   const { since, cause, detailOf } = finding;
   if (
     !since ||

@@ -1,5 +1,10 @@
-import { hasDrift } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  hasDrift,
+  isInGroup,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useFindingLabel } from '../../ui/useFindingTexts';
+import { isHealthCheck } from '../../model/tones';
 import { useTexts } from '../../texts/useTexts';
 import { hasIncident } from '../board/incident';
 import { stageChecks } from '../board/stageChecks';
@@ -8,7 +13,6 @@ import { ActualVersions } from './ActualVersions';
 import { ConditionCounts } from './ConditionCounts';
 import { ConditionList, openCheck } from './ConditionList';
 import { RunningMark } from './DoNotShip';
-import { Incident } from './Incident';
 import { RunLogLink } from './LogLink';
 import { CardPartProps } from './props';
 import { StageLinks } from './StageLinks';
@@ -21,6 +25,7 @@ import styles from './StageCard.module.css';
 export function CurrentVersion(props: CardPartProps) {
   const t = useTexts();
   const { board, stage, live } = props;
+  const isIncident = hasIncident(stage);
   const promoted = stage.current
     .map(({ freight }) => freight)
     .filter(id => !stage.overwritten?.includes(id));
@@ -31,13 +36,13 @@ export function CurrentVersion(props: CardPartProps) {
   return (
     <div className={styles.part} data-testid="current-version">
       <ActualVersions {...props} />
-      <VersionNote {...props} />
+      {!isIncident && <VersionNote {...props} />}
       {stage.controlFlow && (
         <p className={styles.secondary} title={t('graph.controlFlowHelp')}>
           {t('stageStatus.passesOn')}
         </p>
       )}
-      {hasIncident(stage) ? <Incident {...props} /> : <Conditions {...props} />}
+      {isIncident ? <Health {...props} /> : <Conditions {...props} />}
       {[...runningOrArriving].map(id => (
         <RunningMark
           key={id}
@@ -48,6 +53,18 @@ export function CurrentVersion(props: CardPartProps) {
       ))}
     </div>
   );
+}
+
+/** The health checks that no finding of an incident describes. The panel has the other conditions. */
+function Health(props: CardPartProps) {
+  const { stage } = props;
+  const checks = stageChecks(stage).filter(
+    it => !it.finding && isHealthCheck(stage, it),
+  );
+  const isDown = findingsOf(stage).some(it => isInGroup(it, 'down'));
+  return checks.length > 0 && !isDown ? (
+    <ConditionList {...props} checks={checks} onOpen={openCheck(props)} />
+  ) : null;
 }
 
 function Conditions(props: CardPartProps) {

@@ -39,6 +39,7 @@ export function useLabelWithVersion(props: Omit<Props, 'isCompact'>) {
   return (finding: Finding): string => {
     const { kind, freight, promotionId, runId, cause } = finding;
     const isAboutOther =
+      kind !== 'rolledBack' &&
       ((promotionId ?? runId) !== undefined || kind === 'needsApproval') &&
       freight.some(id => !stage.actual?.freight.includes(id));
     const subject = isAboutOther
@@ -79,12 +80,10 @@ export function FindingMessage(
 export function FindingLines(
   props: Props & {
     findings: Finding[];
-    /** Whether to show the full texts, with their advice. */
-    isExpanded?: boolean;
   },
 ) {
   const t = useTexts();
-  const { stage, isCompact, isExpanded } = props;
+  const { stage, isCompact } = props;
   const labelOf = useCardLabel(props);
   const sentenceOf = useFindingSentence(stage, props.nameOf);
   const checks = isCompact ? [] : stageChecks(stage);
@@ -92,18 +91,13 @@ export function FindingLines(
   const hasBadge = (finding: Finding) =>
     checks.some(it => it.finding === finding);
   const causeOf = useFindingCause();
-  const hasText = ({ detailOf }: Finding) =>
-    isExpanded || !(isCompact || detailOf);
+  const hasText = ({ detailOf }: Finding) => !(isCompact || detailOf);
   const findings = props.findings.filter(it => hasText(it) || !hasBadge(it));
   if (findings.length === 0) {
     return null;
   }
   return (
-    <ul
-      className={styles.findings}
-      aria-label={t('stageCard.findings')}
-      data-expanded={isExpanded}
-    >
+    <ul className={styles.findings} aria-label={t('stageCard.findings')}>
       {findings.map((finding, index) => {
         const { tone, cause, detailOf, freight } = finding;
         const sentence = sentenceOf(finding);
@@ -116,13 +110,13 @@ export function FindingLines(
             ? sentence
             : causeOf(cause);
         return (
-          <li key={index} title={full} data-detail={Boolean(detailOf)}>
+          <li key={index} title={full}>
             <ToneIcon tone={tone} />
             <span className={styles.findingText}>
               {!hasBadge(finding) && <strong>{labelOf(finding)}</strong>}{' '}
               {hasText(finding) && (
                 <span>
-                  <Sentence text={isExpanded ? full : text ?? ''} />
+                  <Sentence text={text ?? ''} />
                 </span>
               )}
             </span>

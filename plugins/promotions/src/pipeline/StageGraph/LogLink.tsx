@@ -31,7 +31,10 @@ export function LogLink(props: {
 }
 
 /** Links to the log of a deployment or verification that has a problem. */
-export function RunLogLink({ stage, nameOf }: CardPartProps) {
+export function RunLogLink({
+  stage,
+  nameOf,
+}: Pick<CardPartProps, 'stage' | 'nameOf'>) {
   const finding = findingsOf(stage).find(it => it.runId && isProblem(it));
   return finding?.promotionId ? (
     <LogLink

@@ -22,7 +22,7 @@ import styles from './PromotionStatus.module.css';
 /** Shows the running promotion, or the last one if it did not succeed. */
 export function PromotionStatus(
   props: Pick<CardPartProps, 'stage' | 'live' | 'nameOf' | 'isCompact'> & {
-    /** Whether another finding has the card's one sentence. */
+    /** Whether the finding is shown elsewhere, so that only the progress is left. */
     isBrief?: boolean;
   },
 ) {
@@ -52,15 +52,19 @@ export function PromotionStatus(
   const position = { index: `${step?.index}`, number: `${steps.length}` };
   return (
     <div className={cardStyles.part} data-testid="promotion-status">
-      <VersionHeading
-        {...props}
-        label={
-          isRollbackPromotion(promotion) ? t('stageCard.rollbackTo') : undefined
-        }
-        ids={freight}
-      >
-        <StatusBadge tone={finding.tone}>{label(finding)}</StatusBadge>
-      </VersionHeading>
+      {!isBrief && (
+        <VersionHeading
+          {...props}
+          label={
+            isRollbackPromotion(promotion)
+              ? t('stageCard.rollbackTo')
+              : undefined
+          }
+          ids={freight}
+        >
+          <StatusBadge tone={finding.tone}>{label(finding)}</StatusBadge>
+        </VersionHeading>
+      )}
       {isWorking && !isCompact && (
         <LinearProgress
           className={styles.progress}
@@ -83,12 +87,12 @@ export function PromotionStatus(
               : t('graph.stepNumber', position)}
           </span>
         )}
-        {promotion.finishedAt && (
+        {promotion.finishedAt && !isBrief && (
           <span className={cardStyles.secondary}>
             <RelativeTime at={promotion.finishedAt} />
           </span>
         )}
-        <StageLinks stage={stage} links={finding.links ?? []} />
+        {!isBrief && <StageLinks stage={stage} links={finding.links ?? []} />}
         <LogLink
           promotionId={promotion.id}
           freight={freight.map(nameOf).join(', ')}

@@ -86,9 +86,7 @@ export function QueuedPromotion(
         {awaitsUser && (
           <ReviewButton
             {...names}
-            variant={
-              isLive && !props.isReviewSecondary ? 'primary' : 'secondary'
-            }
+            variant={isLive ? 'primary' : 'secondary'}
             onPress={open}
           />
         )}

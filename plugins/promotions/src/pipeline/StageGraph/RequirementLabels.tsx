@@ -7,7 +7,7 @@ import { useLanguage } from '../../texts/useLanguage';
 import { useTexts } from '../../texts/useTexts';
 import { needsApproval } from '../../model/approvals';
 import { upstreamProgress } from '../../promotion/Decision/checklist';
-import { requirementName } from '../../promotion/Decision/requirementName';
+import { requirementTitle } from '../../promotion/Decision/requirementName';
 import { exactTime } from '../../model/time';
 import { Countdown } from '../../ui';
 
@@ -25,20 +25,22 @@ export function RequirementTitle(props: {
   const language = useLanguage();
   const { requirement, decision } = props;
   const { kind, status } = requirement;
-  const name = requirementName(requirement);
-  if (kind === 'upstream') {
-    const { verified, missing, required } = upstreamProgress(requirement);
-    const names = status === 'Met' ? verified : [...verified, ...missing];
+  const open = isOpen(requirement);
+  if (kind === 'upstream' && (open || status === 'Met')) {
+    const { verified, missing } = upstreamProgress(requirement);
+    const names = open ? missing : verified;
     if (names.length > 0 && names.length <= MAX_NAMED_STAGES) {
-      const isChoice = status !== 'Met' && required < names.length;
-      const list = new Intl.ListFormat(language, {
-        type: isChoice ? 'disjunction' : 'conjunction',
-      });
-      return <>{t('checklist.verifiedIn', { stages: list.format(names) })}</>;
+      const stages = new Intl.ListFormat(language, {
+        type: open ? 'disjunction' : 'conjunction',
+      }).format(names);
+      return (
+        <>
+          {t(open ? 'checklist.notVerifiedIn' : 'checklist.verifiedIn', {
+            stages,
+          })}
+        </>
+      );
     }
-  }
-  if (kind === 'freeze' && isOpen(requirement)) {
-    return <>{t('graph.frozen', { name })}</>;
   }
   const isOnlyApproval =
     kind === 'approval' &&
@@ -46,8 +48,8 @@ export function RequirementTitle(props: {
   return (
     <>
       {isOnlyApproval
-        ? t('checklist.approvals')
-        : t(`requirement.${kind}`, { name })}
+        ? t(open ? 'checklist.needsApproval' : 'checklist.approvals')
+        : requirementTitle(t, requirement)}
     </>
   );
 }
@@ -90,11 +92,7 @@ export function RequirementProgress(props: {
   }
   if (kind === 'upstream') {
     const { verified, required } = upstreamProgress(requirement);
-    return required > 1 ? (
-      share(verified.length, required)
-    ) : (
-      <>{t('checklist.notYet')}</>
-    );
+    return required > 1 ? share(verified.length, required) : null;
   }
   // For other requirements, `until` is only the time of the next evaluation.
   const isTimed = status === 'Waiting' && kind !== 'check';

@@ -98,9 +98,7 @@ describe('running version', () => {
     const staging = screen.getByRole('article', { name: 'staging-b' });
     expect(staging).toHaveAttribute('data-health', 'waiting');
     expect(staging).toHaveTextContent(/Not healthy yet.*ECONNREFUSED/);
-    await userEvent.click(
-      within(staging).getByRole('button', { name: 'Not healthy yet' }),
-    );
+    await userEvent.click(within(staging).getByText('Investigate'));
     expect(await screen.findByRole('dialog')).toHaveTextContent(
       /^Stage staging-bNot healthy yet/,
     );
@@ -150,9 +148,11 @@ describe('checklist', () => {
     expect(rows(prod, 'Requirements for 6.6.0 in prod')).toEqual([
       'Met: Upstream verification',
       expect.stringMatching(
-        /^Waiting: Window: office-hours(30|29) min.* left$/,
+        /^Waiting: Window closed: office-hours(30|29) min.* left$/,
       ),
-      expect.stringMatching(/^Waiting: Approvals1 of 2Approvers: .*release$/),
+      expect.stringMatching(
+        /^Waiting: Not approved yet1 of 2Approvers: .*release$/,
+      ),
     ]);
     expect(
       prod.getByRole('button', { name: 'Request promotion of 6.6.0 to prod' }),
@@ -266,7 +266,7 @@ describe('approval', () => {
     await screen.findByText('Add a cart');
     await screen.findByText('Approve');
     expect(screen.getByRole('dialog')).toHaveTextContent(
-      /6\.5\.1.*6\.6\.0.*Add a cart.*Files changed.*ApproveReject/,
+      /6\.5\.1.*6\.6\.0.*Add a cart.*Files changed.*RejectApprove/,
     );
     expect(approve).not.toHaveBeenCalled();
     await userEvent.click(screen.getByRole('button', { name: /^Approve 6/ }));
@@ -468,20 +468,22 @@ describe('promotion', () => {
     const prod = await card(
       Object.assign(api, { retryPromotion, previewRetry }),
     );
-    await prod.findByText('Step 2 of 2');
     expect(prod.getByTestId('current-version')).toHaveTextContent(
-      /^6\.5\.1.*HealthyDeployedVerified$/,
+      /^6\.5\.1.*Healthy$/,
     );
-    expect(prod.getByTestId('promotion-status')).toHaveTextContent(
-      /^6\.6\.0Promotion failed.* to prod failed: The branch is protected\./,
+    expect(prod.getByTestId('incident')).toHaveTextContent(
+      /^Promotion failed: 6\.6\.0.*agoThe branch is protected\./,
     );
     expect(prod.queryByText('Promote 6.6.0')).toBeNull();
-    expect(prod.getByRole('link', { name: /^View log/ })).toHaveAttribute(
+    await userEvent.click(await prod.findByRole('button', { name: /^Retry/ }));
+    expect(retryPromotion).toHaveBeenCalledWith(failed.id, expect.anything());
+
+    await userEvent.click(prod.getByText('Investigate'));
+    expect(await screen.findByText('Step 2 of 2')).toBeVisible();
+    expect(screen.getByRole('link', { name: /^View log/ })).toHaveAttribute(
       'href',
       `/promotions/runs/${failed.id}`,
     );
-    await userEvent.click(await prod.findByRole('button', { name: /^Retry/ }));
-    expect(retryPromotion).toHaveBeenCalledWith(failed.id, expect.anything());
   });
 
   it('says what the running step waits for', async () => {
@@ -507,9 +509,7 @@ describe('promotion', () => {
     });
     const rerun = jest.spyOn(api, 'rerun');
     const prod = await card(api);
-    expect(prod.getByRole('button', { name: /fail/ })).toHaveTextContent(
-      'Verification failed',
-    );
+    expect(prod.getByText('Verification failed')).toBeVisible();
     expect(prod.getByText(/smoke failed \(HTTP 500\)/)).toBeVisible();
     expect(prod.queryByText(/^Promote/)).toBeNull();
     await userEvent.click(prod.getByText('Verify again'));
@@ -542,7 +542,7 @@ describe('promotion', () => {
     expect(prod.queryByText('Next')).toBeNull();
   });
 
-  it('offers a newer version next to a failure', async () => {
+  it('offers a newer version in the menu after a failure', async () => {
     const prod = await card(
       apiWith({
         current: makeStage('prod', 'brave-otter').current,
@@ -552,9 +552,11 @@ describe('promotion', () => {
         suggestion: makeDecision('prod', 'calm-fox'),
       }),
     );
+    expect(prod.queryByText('Promote 6.6.0')).toBeNull();
+    await userEvent.click(prod.getByLabelText('Actions for prod'));
     expect(
-      prod.getByRole('button', { name: 'Promote 6.6.0 to prod' }),
-    ).toHaveAttribute('data-variant', 'secondary');
+      screen.getByRole('menuitem', { name: 'Promote 6.6.0' }),
+    ).toBeVisible();
   });
 });
 
@@ -627,7 +629,9 @@ it('counts conditions in a large pipeline, without a request per card', async ()
         makeCondition(name, n ? 'Healthy' : 'Scan', { status: 'False' }),
       ],
       promotion: n % 2 ? makePromotion(name, 'calm-fox') : undefined,
-      lastPromotion: makePromotion(name, 'calm-fox', { phase: 'Failed' }),
+      lastPromotion: n
+        ? makePromotion(name, 'calm-fox', { phase: 'Failed' })
+        : undefined,
       queue: [makePromotion(name, 'brave-otter', { phase: 'Pending' })],
     });
   });
@@ -638,7 +642,7 @@ it('counts conditions in a large pipeline, without a request per card', async ()
   expect(prod.getByText('1 failing')).toBeVisible();
   expect(prod.getByText('2 passing')).toBeVisible();
   expect(screen.getByTestId('stage-ring-2')).toHaveTextContent(
-    /Unhealthy.*2 conditions pass/,
+    /Unhealthy.*Investigate/,
   );
   expect(promotions).not.toHaveBeenCalled();
   expect(decisions).not.toHaveBeenCalled();

@@ -3,10 +3,13 @@ import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError, EnvironmentMark, useVersionIn } from '../../ui';
 import { CurrentVersion } from './CurrentVersion';
+import { HelpLink } from './HelpLink';
+import { Incident } from './Incident';
 import { StageCardProps } from './props';
 import { StageMenu } from './StageMenu';
 import { Upcoming } from './Upcoming';
 import { cardFindings } from '../board/cardFindings';
+import { hasIncident } from '../board/incident';
 import graphStyles from './StageGraph.module.css';
 import styles from './StageCard.module.css';
 
@@ -16,6 +19,7 @@ export function StageCard(props: StageCardProps) {
   const t = useTexts();
   const menuAction = useAction();
   const part = { ...props, nameOf: useVersionIn(stage, live.freightById) };
+  const isIncident = hasIncident(stage);
   const runsIt = stage.actual?.freight.some(id => id === selected);
 
   return (
@@ -43,6 +47,7 @@ export function StageCard(props: StageCardProps) {
         {stage.environment && (
           <EnvironmentMark environment={stage.environment} />
         )}
+        {!isIncident && <HelpLink {...props} isIcon />}
         <StageMenu {...part} action={menuAction} />
       </div>
       <span className={graphStyles.after}>
@@ -55,7 +60,7 @@ export function StageCard(props: StageCardProps) {
         title={t('stageCard.actionFailed')}
       />
       <CurrentVersion {...part} />
-      <Upcoming {...part} />
+      {isIncident ? <Incident {...part} /> : <Upcoming {...part} />}
     </Box>
   );
 }

@@ -9,7 +9,6 @@ import {
 import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { freezeState } from '../../model/freezeState';
-import { hasIncident } from '../board/incident';
 import styles from './StageCard.module.css';
 
 /**
@@ -49,8 +48,7 @@ export function StageFlags(props: {
       <LockOpenIcon fontSize="inherit" />,
     ],
     stage.autoPromotion.enabled &&
-      stage.holds.length === 0 &&
-      !hasIncident(stage) && [
+      stage.holds.length === 0 && [
         t('graph.auto.on'),
         <FlashAutoIcon fontSize="inherit" />,
         stage.autoPromotion.message,

@@ -1,12 +1,16 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { ButtonIcon, Menu, MenuItem, MenuTrigger } from '@backstage/ui';
 import MoreHorizIcon from '@material-ui/icons/MoreHoriz';
-import { wayBack } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  wayBack,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { Action } from '../../data/useAction';
 import { useActionDraft, useMayRollBack } from '../../promotion/FindingActions';
 import { useTexts } from '../../texts/useTexts';
 import { automationActions } from '../../model/automationActions';
+import { buttonActions } from '../../model/findings';
 import { memberIds } from '../../model/freightSets';
 import { menuClassName } from '../../ui';
 import { promotionDraft } from '../../promotion/PromoteDialog';
@@ -31,12 +35,23 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
     hasIncident(stage) && !props.selected
       ? nextOffer({ stage, freightById: props.live.freightById })
       : {};
+  // The card of an incident has only the first of these.
+  const further = buttonActions(stage).flatMap(it =>
+    hasIncident(stage) &&
+    stage.permissions.promote &&
+    !it.isFirst &&
+    (it.button === 'keep' || it.button === 'restore' || it.button === 'again')
+      ? { ...it, button: it.button }
+      : [],
+  );
+  // Without a policy, resuming only ends the finding of an automatic rollback.
+  const isPaused = findingsOf(stage).some(it => it.kind === 'paused');
   // The stage's name also opens its details.
   if (
     !rollback &&
     !next &&
     !verifyAgain &&
-    pause.length + resume.length === 0
+    further.length + pause.length + resume.length === 0
   ) {
     return null;
   }
@@ -73,6 +88,13 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
             })}
           </MenuItem>
         )}
+        {further.map(it => (
+          <MenuItem key={it.kind} onAction={() => props.onDraft(draftOf(it))}>
+            {t(`action.${it.button}`, {
+              freight: it.freight.map(props.nameOf).join(', '),
+            })}
+          </MenuItem>
+        ))}
         {next?.action && (
           <MenuItem
             onAction={() =>
@@ -100,7 +122,7 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
         )}
         {resume.length > 0 && (
           <MenuItem onAction={() => changeHolds('liftHold', resume)}>
-            {t('stageCard.resume')}
+            {t(isPaused ? 'stageCard.resume' : 'stageCard.dismiss')}
           </MenuItem>
         )}
         <MenuItem onAction={() => props.onOpen(stage.name, 'now')}>

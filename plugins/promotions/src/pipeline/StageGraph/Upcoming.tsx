@@ -1,17 +1,13 @@
-import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { isLiveRequest } from '@promotions/backstage-plugin-promotions-common/engine';
-import { useDecisions } from '../board/useDecisions';
+import { buttonActions } from '../../model/findings';
 import { useTexts } from '../../texts/useTexts';
-import { isDecisionFor, memberIds } from '../../model/freightSets';
+import { memberIds } from '../../model/freightSets';
 import { requestedRollback, skippedVersion } from '../../model/rollback';
 import { nextOffer } from '../board/nextOffer';
-import { cardButtons, hasIncident, incidentPromotion } from '../board/incident';
-import { rankedRequests, remedyRequests } from '../board/requests';
+import { rankedRequests } from '../board/requests';
 import { cardFindings } from '../board/cardFindings';
-import { awaitsApproval, awaitsDecision } from './cardApprovals';
 import { FindingLines } from './Findings';
 import { DoNotShip } from './DoNotShip';
-import { FurtherFindings } from './Incident';
 import { Message } from './Message';
 import { NextVersion } from './NextVersion';
 import { PromotionStatus } from './PromotionStatus';
@@ -20,6 +16,7 @@ import { QueuedPromotion } from './QueuedPromotion';
 import { RequirementChecklist } from './RequirementChecklist';
 import { CardActions } from './CardActions';
 import { StageFlags } from './StageFlags';
+import { useQueuedDecision } from './useQueuedDecision';
 import styles from './StageCard.module.css';
 
 const NOTES = {
@@ -34,8 +31,7 @@ export function Upcoming(props: CardPartProps) {
   const t = useTexts();
   const { stage, live, selected, decisions, nameOf } = props;
   const { freightById } = live;
-  const incident = hasIncident(stage);
-  const offer = nextOffer({
+  const { next, note } = nextOffer({
     stage,
     freightById,
     selection: selected
@@ -45,16 +41,15 @@ export function Upcoming(props: CardPartProps) {
         }
       : undefined,
   });
-  const { note } = offer;
-  // In an incident, the next version waits in the menu.
-  const next = incident && !selected ? undefined : offer.next;
-  const requests = incident ? remedyRequests(stage) : rankedRequests(stage);
+  const requests = rankedRequests(stage);
   const [queued] = requests;
   const queuedDecision = useQueuedDecision(props, queued);
-  const skipped =
-    selected || incident ? undefined : skippedVersion(stage, freightById);
-  const actions = cardButtons(stage);
-  const { lead, lower } = cardFindings(stage);
+  const skipped = selected ? undefined : skippedVersion(stage, freightById);
+  // The menu can resume automation, and the panel has every action.
+  const actions = buttonActions(stage).filter(
+    it => it.button !== 'resume' || !(next?.action ?? queued),
+  );
+  const { lower } = cardFindings(stage);
   // A selected version would compete with the actions for another one.
   const isAboutSelection = selected !== undefined && next !== undefined;
   const isRollbackListed =
@@ -72,14 +67,6 @@ export function Upcoming(props: CardPartProps) {
       kind !== 'needsApproval' ||
       !checklists.some(it => it && memberIds(it).includes(freight[0])),
   );
-  // An incident has one primary button: its first action, Review or Investigate.
-  const isReviewSecondary = incident && actions.some(it => it.isFirst);
-  const hasReview =
-    (queued && isLiveRequest(queued) && awaitsDecision(stage, queued)) ||
-    [queuedDecision, ...(stage.asks ?? [])].some(
-      it => it && props.me && awaitsApproval(stage, it, props.me),
-    );
-  const part = { ...props, isReviewSecondary };
   const flags = (
     <StageFlags
       stage={stage}
@@ -98,16 +85,12 @@ export function Upcoming(props: CardPartProps) {
   );
   return (
     <div className={styles.upcoming} data-testid="upcoming">
-      {(stage.promotion || !isAboutSelection) &&
-        (!incident || incidentPromotion(stage)) && (
-          <PromotionStatus {...props} isBrief={Boolean(incident && lead)} />
-        )}
-      {!incident && <FindingLines {...props} findings={lines} />}
-      {incident && !lead && <FurtherFindings {...props} />}
+      {(stage.promotion || !isAboutSelection) && <PromotionStatus {...props} />}
+      <FindingLines {...props} findings={lines} />
       {stage.asks?.map(decision => (
         <RequirementChecklist
           key={decision.requirements[0].id}
-          {...part}
+          {...props}
           decision={decision}
         />
       ))}
@@ -115,17 +98,12 @@ export function Upcoming(props: CardPartProps) {
         <CardActions
           {...props}
           actions={actions}
-          onInvestigate={
-            incident && (isReviewSecondary || !hasReview)
-              ? () => props.onOpen(stage.name, 'now')
-              : undefined
-          }
           isRequestListed={queued && queued === requestedRollback(stage)}
         />
       )}
       {queued && (
         <QueuedPromotion
-          {...part}
+          {...props}
           promotion={queued}
           decision={queuedDecision}
         />
@@ -150,24 +128,4 @@ export function Upcoming(props: CardPartProps) {
       {!isNextListed && flags}
     </div>
   );
-}
-
-/**
- * Returns the current decision for the first queued promotion. It takes a
- * request only if the board suggests another version.
- */
-function useQueuedDecision(
-  { board, stage, isCompact }: CardPartProps,
-  queued: Promotion | undefined,
-) {
-  const { suggestion, rollback } = stage;
-  const isSuggested =
-    queued && suggestion && isDecisionFor(suggestion, queued.freight);
-  const { byStage } = useDecisions(
-    board,
-    isSuggested || isCompact ? undefined : queued,
-  );
-  const fallback =
-    queued && queued === requestedRollback(stage) ? rollback : undefined;
-  return isSuggested ? suggestion : byStage.get(stage.name) ?? fallback;
 }

@@ -1,4 +1,5 @@
 import {
+  authorAfterBy,
   findingsOf,
   outsideChangeIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -32,7 +33,7 @@ export function VersionNote({ stage, nameOf }: CardPartProps) {
       t('facts.gitHas', { freight: heldText(outside, nameOf) }),
     outside &&
       t(outside.change.ineffective ? 'facts.tagEditedBy' : 'facts.setBy', {
-        author: outside.change.author,
+        author: authorAfterBy(outside.change.author),
       }),
   ].filter(Boolean);
   return sentences.length === 0 ? null : (

@@ -72,26 +72,29 @@ async function card(
   return {
     prod,
     upper: prod.getByTestId('current-version'),
-    buttons: within(prod.getByTestId('upcoming'))
+    lower: prod.getByTestId(/upcoming|incident/),
+    buttons: within(prod.getByTestId(/upcoming|incident/))
       .queryAllByRole('button')
+      .filter(button => button.dataset.variant)
       .map(button => button.textContent),
   };
 }
 
 describe('a stage that was changed outside Promotions', () => {
   it('leads with what runs, and offers to keep it or to restore the promoted version', async () => {
-    const { prod, upper, buttons } = await card({ ...reverted, ...runs(OLD) });
-    expect(upper).toHaveTextContent(
-      /^6.5.0.*runningExpected 6.5.1. Set by Sam in 4e1c0aa7Changed outside Promotions5m agoHealthy$/,
+    const { prod, upper, lower, buttons } = await card({
+      ...reverted,
+      ...runs(OLD),
+    });
+    expect(upper).toHaveTextContent(/^6.5.0.*runningHealthy$/);
+    expect(lower).toHaveTextContent(
+      /^Changed outside Promotions5m agoSam replaced 6.5.1 with 6.5.0 in 4e1c0aa7/,
     );
     expect(prod.getByRole('link', { name: '4e1c0aa7' })).toHaveAttribute(
       'href',
       `https://github.com/acme/deploy/commit/${COMMIT}`,
     );
-    expect(buttons).toEqual(['Keep 6.5.0', 'Restore 6.5.1']);
-
-    // Roll back would be the menu's only action.
-    expect(prod.queryByLabelText('Actions for prod')).toBeNull();
+    expect(buttons).toEqual(['Keep 6.5.0']);
   });
 
   it('warns before it is overwritten', async () => {
@@ -102,7 +105,8 @@ describe('a stage that was changed outside Promotions', () => {
       decision: reverted.suggestion!,
     });
     const { prod } = await card(reverted, api);
-    await userEvent.click(prod.getByText('Restore 6.5.1'));
+    await userEvent.click(prod.getByLabelText('Actions for prod'));
+    await userEvent.click(screen.getByText('Restore 6.5.1'));
     expect(await screen.findByText(OVERWRITES)).toBeVisible();
     expect(screen.getByText('Restore anyway')).toBeVisible();
     expect(screen.getByRole('dialog')).toHaveTextContent(/6.5.0→6.5.1/);
@@ -149,12 +153,12 @@ describe('a stage that was changed outside Promotions', () => {
   });
 
   it('shows the health of the target, but no checks of the replaced version', async () => {
-    const { upper } = await card({
+    const { upper, lower } = await card({
       ...reverted,
       ...runs(PROMOTED),
       desired: desired({ value: 'hotfix', change: changeOf(PROMOTED) }),
     });
-    expect(upper).toHaveTextContent(/^6.5.1.*Git has hotfix. Set by Sam/);
+    expect(lower).toHaveTextContent('Sam replaced 6.5.1 with hotfix');
     expect(upper).toHaveTextContent('Healthy');
     expect(upper).not.toHaveTextContent(/Deployed|Verified/);
   });
@@ -162,21 +166,21 @@ describe('a stage that was changed outside Promotions', () => {
   it('says that the digest still selects the version, and offers the rollback', async () => {
     const ineffective = { tag: '6.5.0', freight: PROMOTED };
     const change = { ...changeOf(PROMOTED), replaced: [], ineffective };
-    const { upper, buttons } = await card({
+    const { upper, lower, buttons } = await card({
       ...reverted,
       ...runs(PROMOTED),
       desired: desired({ freight: [PROMOTED], change }),
     });
-    expect(upper).toHaveTextContent(/^6.5.1.*the digest still selects 6.5.1/);
+    expect(lower).toHaveTextContent(/the digest still selects 6.5.1/);
     expect(upper).not.toHaveTextContent(/Verified|Set by|Changed outside/);
     expect(buttons).toContain('Roll back to 6.5.0');
   });
 
   it('shows bad health, without a rollback', async () => {
     const conditions = [makeCondition('prod', 'Healthy', { status: 'False' })];
-    const { upper, buttons } = await card({ ...reverted, conditions });
-    expect(upper).toHaveTextContent('Unhealthy');
-    expect(buttons).toEqual(['Investigate', 'Restore 6.5.1', 'Keep 6.5.0']);
+    const { lower, buttons } = await card({ ...reverted, conditions });
+    expect(lower).toHaveTextContent('Unhealthy');
+    expect(buttons).toEqual(['Investigate']);
   });
 
   it('is quiet if the change only undid a failed promotion', async () => {
@@ -195,6 +199,13 @@ describe('a stage that was changed outside Promotions', () => {
     expect(prod.queryByText(/partly|Roll back|Restore|outside/)).toBeNull();
   });
 
+  it('does not treat a force push as a name', async () => {
+    const change = { ...changeOf(PROMOTED), author: 'A force push' };
+    const api = apiWith({ desired: desired({ freight: [OLD], change }) });
+    const panel = await openPanel(api, 'prod', { view: 'Status' });
+    expect(panel.getByText(/^Set by a force push in/)).toBeVisible();
+  });
+
   it('has the three versions in its panel', async () => {
     const api = apiWith({ ...reverted, ...runs(PROMOTED) });
     const panel = await openPanel(api, 'prod', { view: 'Status' });
@@ -205,11 +216,12 @@ describe('a stage that was changed outside Promotions', () => {
 });
 
 it('leads with the running version after a change in the cluster', async () => {
-  const { upper, buttons } = await card({
+  const { upper, lower, buttons } = await card({
     ...runs(OLD),
     suggestion: makeDecision('prod', 'quiet-heron'),
   });
-  expect(upper).toHaveTextContent(/^6.5.0.*runningExpected 6.5.1.*Drifted/);
+  expect(upper).toHaveTextContent(/^6.5.0.*running/);
+  expect(lower).toHaveTextContent(/^Drifted/);
   expect(upper).not.toHaveTextContent('Verified');
   expect(buttons).toEqual(['Restore 6.5.1']);
 });

@@ -65,8 +65,8 @@ function failedDeployment(
 describe('failed promotion', () => {
   it('names the version that failed and the one that still runs', async () => {
     const prod = await card(apiWith(ended()));
-    expect(prod.getByTestId('upcoming')).toHaveTextContent(
-      /^6.6.0Promotion failed/,
+    expect(prod.getByTestId('incident')).toHaveTextContent(
+      /^Promotion failed.*6.6.0/,
     );
     expect(prod.getByTestId('current-version')).toHaveTextContent(
       /^6.5.1.*Healthy/,
@@ -90,7 +90,10 @@ describe('failed promotion', () => {
       const prod = await card(api);
       expect(prod.getByText(/^6.6.0 may be partly deployed/)).toBeVisible();
       expect(prod.queryByText(/Restore/)).toBeNull();
-      await userEvent.click(prod.getByText('Roll back to 6.5.1'));
+      await userEvent.click(prod.getByLabelText('Actions for prod'));
+      await userEvent.click(
+        screen.getByRole('menuitem', { name: 'Roll back to 6.5.1' }),
+      );
       expect(await screen.findByRole('dialog')).toHaveTextContent(
         /Leaves6.6.0.*Returns6.5.1/,
       );
@@ -163,8 +166,8 @@ it('is unhealthy whichever version the target runs', async () => {
   ];
   const targets = makeStage('prod', 'calm-fox').targets;
   const prod = await card(apiWith({ conditions, targets }));
-  const chip = prod.getByRole('button', { name: 'Unhealthy' });
-  expect(chip.firstChild).toHaveAttribute('data-tone', 'danger');
+  const chip = prod.getByText('Unhealthy');
+  expect(chip.parentElement).toHaveAttribute('data-tone', 'danger');
 });
 
 describe('automatic rollback', () => {
@@ -202,8 +205,8 @@ describe('automatic rollback', () => {
         }),
       }),
     );
-    expect(prod.getByTestId('current-version')).toHaveTextContent(
-      /prod could not be rolled back from 6.5.1.*Rolled back automatically from 6.6.0/,
+    expect(prod.getByTestId('incident')).toHaveTextContent(
+      /^Not rolled back.*Rolled back automatically from 6.6.0/,
     );
   });
 

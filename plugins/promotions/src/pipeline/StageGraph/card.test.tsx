@@ -90,12 +90,11 @@ describe('NowTab', () => {
         },
       ],
     });
-    expect(
-      prod.getByText('Rolled back automatically from 6.6.0'),
-    ).toBeVisible();
+    expect(prod.getByText(/^prod was rolled back to 6.5.1/)).toBeVisible();
     // Shown once, although the hold has the same reason.
     expect(prod.getByText(/6.6.0 failed in prod/)).toBeVisible();
-    expect(prod.getByText('Automation paused')).toBeVisible();
+    // The stage has no automatic promotion.
+    expect(prod.queryByText(/paused|resume/i)).toBeNull();
     expect(prod.queryByText(/RolledBack/)).not.toBeInTheDocument();
   });
 
@@ -116,7 +115,6 @@ describe('NowTab', () => {
         }),
       ],
     });
-    expect(prod.getByRole('button', { name: 'Not rolled back' })).toBeVisible();
     expect(
       prod.getByText(
         /from 6.6.0: It is not rolled back: no other freight was verified/,

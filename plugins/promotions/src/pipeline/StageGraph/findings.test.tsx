@@ -139,21 +139,23 @@ describe('the card of a verified stage', () => {
       within(prod)
         .getAllByRole('button', { name: /^(Restore|Keep)/ })
         .map(it => it.textContent),
-    ).toEqual(['Restore 6.5.1', 'Keep 6.5.0']);
+    ).toEqual(['Restore 6.5.1']);
   });
 
-  it("advises to revert a person's commit, and offers to investigate", async () => {
+  it("names a person's commit, and offers to investigate", async () => {
     const prod = await card(apiWith(personsCommit));
-    expect(prod).toHaveTextContent('Revert commit 4e1c0aa7');
-    expect(within(prod).getByRole('button', { name: ROLL_BACK })).toBeVisible();
+    expect(prod).toHaveTextContent('The cause may be commit 4e1c0aa7');
     expect(primaryIn(prod)).toEqual(['Investigate']);
+    await userEvent.click(within(prod).getByText('Investigate'));
+    const panel = within(await screen.findByRole('dialog'));
+    expect(panel.getByText(/^Revert commit 4e1c0aa7/)).toBeVisible();
+    expect(panel.getByRole('button', { name: ROLL_BACK })).toBeVisible();
   });
 
   it('is not green during an outage', async () => {
     const prod = await card(apiWith(outage));
     expect(prod).toHaveAttribute('data-health', 'warning');
-    expect(prod).toHaveTextContent('Cluster eu cannot be read: HTTP 401.');
-    expect(within(prod).getByText('Health unknown')).toBeVisible();
+    expect(prod).toHaveTextContent(/Cannot be read: Cluster eu.*HTTP 401\./);
     expect(greenIn(prod)).toHaveLength(0);
   });
 
@@ -186,7 +188,7 @@ describe('the card of a verified stage', () => {
     };
     const prod = await card(apiWith({ findings: [finding] }));
     expect(prod).toHaveTextContent(
-      /Over quota.*prod has exceeded its quota.Raise it./,
+      /Over quota.*prod has exceeded its quota.Investigate/,
     );
   });
 });
@@ -250,18 +252,18 @@ describe('the card, the overview card and the promotion page', () => {
       promotion.id,
       makeDetails({ ...promotion, pipeline: { id, name, entityRef } }),
     );
-    const expectAction = (element: Element, fallback: string[] = []) =>
+    const expectAction = (element: Element) =>
       waitFor(() => {
-        expect(primaryIn(element)).toEqual(button ? [button] : fallback);
+        expect(primaryIn(element)).toEqual(button ? [button] : []);
         expect(element).toHaveTextContent(button ?? advice);
       });
 
     const article = await card(api);
-    // The badge of a failing health check replaces the start of the sentence.
-    expect(article).toHaveTextContent(
-      sentence.replace(/^prod is .*?: /, 'for 10 min'),
+    await waitFor(() =>
+      expect(primaryIn(article)).toEqual([button ?? 'Investigate']),
     );
-    await expectAction(article, ['Investigate']);
+    await userEvent.click(within(article).getByLabelText('Details of prod'));
+    expect(await screen.findByRole('dialog')).toHaveTextContent(sentence);
     cleanup();
 
     renderOnEntity(<OverviewCard />, api);

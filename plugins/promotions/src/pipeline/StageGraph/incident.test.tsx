@@ -53,23 +53,10 @@ describe('the card of an incident', () => {
     ],
   };
 
-  it('has one sentence, and folds the passing conditions', async () => {
+  it('has one sentence and one button, and the next version in its menu', async () => {
     const prod = await card(unhealthy);
-    expect(prod.getByTestId('current-version')).toHaveTextContent(
-      /Unhealthyon us for 15 minHTTP 503\.Scan failingfor 15 min3 conditions pass$/,
-    );
-    await userEvent.click(
-      prod.getByRole('button', { expanded: false, name: /pass$/ }),
-    );
-    expect(
-      prod.getByRole('list', { name: 'Passing conditions' }),
-    ).toHaveTextContent('DeployedSmoke testVerified');
-  });
-
-  it('has one button, and the next version in its menu', async () => {
-    const prod = await card(unhealthy);
-    expect(prod.getByTestId('upcoming')).toHaveTextContent(
-      /^Roll back to 6.5.0$/,
+    expect(prod.getByTestId('incident')).toHaveTextContent(
+      /^Unhealthyon us for 15 minHTTP 503\.Roll back to 6.5.0InvestigateHelp$/,
     );
     await userEvent.click(prod.getByLabelText('Actions for prod'));
     await userEvent.click(
@@ -81,7 +68,7 @@ describe('the card of an incident', () => {
     ).toBeInTheDocument();
   });
 
-  it('has one line for each further finding, which opens its details', async () => {
+  it('names further findings, whose causes are in the panel', async () => {
     const prod = await card({
       ...unhealthy,
       permissions: permissions('promote', 'hold'),
@@ -94,30 +81,19 @@ describe('the card of an incident', () => {
       holds: [{ stage: 'prod', origin: 'app', by: BOB, at: ago(3) }],
     });
     const lines = within(prod.getByRole('list', { name: 'Other findings' }));
-    expect(textsOf(lines.getAllByRole('button'))).toEqual([
+    expect(textsOf(lines.getAllByRole('listitem'))).toEqual([
       'Promotion failed: 6.4.9',
       expect.stringMatching(/: 6.6.0$/),
       'Automation paused',
     ]);
-    expect(prod.getByTestId('upcoming')).toHaveTextContent(
-      /^Roll back to 6.5.0$/,
-    );
-    await userEvent.click(lines.getAllByRole('button')[0]);
+    await userEvent.click(prod.getByText('Investigate'));
     expect(await screen.findByRole('dialog')).toHaveTextContent(
       'The branch is protected.',
     );
   });
 
-  it('links only to the unhealthy target and to the stage, and to the rest in the panel', async () => {
+  it('has the links to its targets in the panel', async () => {
     const prod = await card({ ...unhealthy, targets, links });
-    expect(textsOf(prod.getAllByRole('link'))).toEqual([
-      'Argo CD (us)',
-      'Logs',
-    ]);
-    expect(prod.getByRole('link', { name: /^Argo CD/ })).toHaveAttribute(
-      'href',
-      'https://example.com/us',
-    );
     await userEvent.click(
       prod.getByRole('button', { name: 'Details of prod' }),
     );
@@ -126,6 +102,112 @@ describe('the card of an incident', () => {
       panel.getByRole('list', { name: 'Links of prod' }),
     ).toHaveTextContent('Argo CD (eu)Argo CD (us)Logs');
   });
+});
+
+describe('the card after an automatic rollback', () => {
+  const rolledBack = {
+    lastPromotion: makePromotion('prod', 'quiet-heron', {
+      phase: 'Succeeded',
+      trigger: 'policy',
+      rollbackOf: 'id-of-loud-magpie',
+      reason:
+        '6.4.9 failed in prod. The verification task Smoke test failed. HTTP 500.',
+    }),
+    conditions: [
+      makeCondition('prod', 'Healthy'),
+      makeCondition('prod', 'RolledBack', { reason: 'Promoted' }),
+    ],
+    holds: [{ stage: 'prod', origin: 'app', by: 'policy:safe', at: ago(5) }],
+  };
+
+  it('says what failed, and offers the fix', async () => {
+    const prod = await card(rolledBack);
+    expect(prod.getByTestId('current-version')).toHaveTextContent(
+      /agoHealthy$/,
+    );
+    expect(prod.getByTestId('incident')).toHaveTextContent(
+      /^Rolled back automatically from 6.4.9[^.]*The verification task Smoke test failed\.Promote 6.6.0InvestigateHelp$/,
+    );
+  });
+
+  it.each([
+    [false, 'Release a fixed version.'],
+    [true, 'Release a fixed version. Then resume automation in prod.'],
+  ])(
+    'advises to resume only with automatic promotion: %s',
+    async (enabled, advice) => {
+      const autoPromotion = { enabled, message: '' };
+      const prod = await card({ ...rolledBack, autoPromotion });
+      await userEvent.click(prod.getByText('Investigate'));
+      expect(await screen.findByText(advice)).toBeVisible();
+    },
+  );
+});
+
+it('words the error of an expression for a person', async () => {
+  const prod = await card({
+    lastPromotion: makePromotion('prod', 'calm-fox', {
+      phase: 'Errored',
+      finishedAt: ago(1),
+      message: "At with.set.image: Field 'digest' not found.",
+    }),
+  });
+  expect(prod.getByTestId('incident')).toHaveTextContent(
+    'The field digest is missing, but a step needs it for with.set.image.',
+  );
+});
+
+it('says in one clause why automation is paused', async () => {
+  const hold = { stage: 'prod', origin: 'app', by: BOB, at: ago(1) };
+  const prod = await card({ holds: [{ ...hold, after: 'rollback' }] });
+  await userEvent.click(prod.getByLabelText('Details of prod'));
+  expect(await screen.findByRole('dialog')).toHaveTextContent(
+    'Automation is paused in prod after a rollback.',
+  );
+});
+
+it('shows the cause of an incident once in the panel', async () => {
+  const message = 'The check returned 503 (Service Unavailable).';
+  const progress = `Unhealthy (${message.slice(
+    0,
+    -1,
+  )}). Waiting for it to recover.`;
+  const prod = await card({
+    run: makeRun('prod', 'quiet-heron', {
+      state: 'Progressing',
+      deploy: 'Progressing',
+      message: progress,
+    }),
+    conditions: [
+      makeCondition('prod', 'Healthy', { status: 'False', message }),
+      makeCondition('prod', 'Deployed', {
+        status: 'Unknown',
+        reason: 'Progressing',
+        message: progress,
+      }),
+    ],
+  });
+  await userEvent.click(prod.getByText('Investigate'));
+  const panel = await screen.findByRole('dialog');
+  await userEvent.click(within(panel).getByText('Conditions'));
+  await within(panel).findByText('In progress');
+  expect(panel.textContent!.match(/503/g)).toHaveLength(1);
+  expect(
+    within(panel).getByRole('list', { name: 'Targets' }),
+  ).toHaveTextContent('has the version');
+});
+
+it.each([
+  ['False', 'Unhealthy', 'unhealthy'],
+  ['True', 'Verified', 'deployed-or-verified'],
+])('links to the manual if Healthy is %s', async (status, label, anchor) => {
+  const prod = await card({ conditions: [health('eu', status)] });
+  await userEvent.click(
+    prod.getByRole('link', { name: `Help for prod: ${label}` }),
+  );
+  expect(await screen.findByRole('tabpanel')).toHaveTextContent(
+    `reference/release-problems.md#${anchor}`,
+  );
 });
 
 describe('the card of a stage with a requested rollback', () => {
@@ -139,16 +221,14 @@ describe('the card of a stage with a requested rollback', () => {
       request: { state: 'needsOverride', since: ago(1) },
     });
     const prod = await card({ conditions, queue: [request] });
-    expect(prod.getByText(/^Override requested/)).toBeVisible();
+    expect(prod.getByText('Needs override: 6.5.0')).toBeVisible();
     expect(prod.queryByText(/to override the requirement/)).toBeNull();
   });
 
   it('calls it a rollback once it runs', async () => {
     const promotion = makePromotion('prod', 'brave-otter', { rollback });
     const prod = await card({ conditions, promotion });
-    expect(prod.getByTestId('promotion-status')).toHaveTextContent(
-      /^Rollback to6.5.0/,
-    );
+    expect(prod.getByText('Rolling back: 6.5.0')).toBeVisible();
   });
 });
 

@@ -49,20 +49,18 @@ describe('the card of a release in progress', () => {
   it('is red and offers the rollback if the release is unhealthy', async () => {
     const { card } = await open(deploying(UNHEALTHY));
     expect(card).toHaveAttribute('data-health', 'danger');
-    expect(card).toHaveTextContent('prod is unhealthy: HTTP 503.');
+    expect(card).toHaveTextContent(/agoUnhealthy.*HTTP 503\./);
     expect(
       within(card).getByRole('button', { name: /^Roll back to 6.5.0/ }),
     ).toBeVisible();
   });
 
-  it('says what a stalled release waits for, and what to check', async () => {
+  it('says what a stalled release waits for', async () => {
     const { card } = await open(deploying(STALLED));
     expect(card).toHaveAttribute('data-health', 'warning');
     expect(within(card).getByText('Stalled')).toBeVisible();
     expect(within(card).queryByText('Deploying')).toBeNull();
-    expect(card).toHaveTextContent(
-      `6.5.1 in prod is stalled: ${STALLED.message}Check that the deployment tool has synced`,
-    );
+    expect(card).toHaveTextContent(`Stalled${STALLED.message}Investigate`);
   });
 
   it.each([

@@ -98,8 +98,8 @@ describe('an unhealthy stage', () => {
       freeze,
     ]);
     const prod = await card(api);
-    expect(prod.getByTestId('situation-actions')).toHaveTextContent(
-      /Frozen: Year end.*You can override this/,
+    expect(prod.getByTestId('incident')).toHaveTextContent(
+      /Frozen: Year end.*Roll back to/,
     );
     await userEvent.click(prod.getByRole('button', ROLL_BACK));
     expect(await screen.findByText('Override and roll back')).toBeVisible();
@@ -119,7 +119,6 @@ describe('an unhealthy stage', () => {
     ]);
     const create = jest.spyOn(api, 'createPromotion');
     const prod = await card(api);
-    expect(prod.getByText('You can request an override.')).toBeVisible();
     await userEvent.click(prod.getByRole('button', ROLL_BACK));
     expect(
       (await screen.findByText('Notifies:')).parentElement,
@@ -131,13 +130,7 @@ describe('an unhealthy stage', () => {
     await confirm('Request rollback');
 
     expect(create.mock.lastCall?.[1]).toMatchObject({ requestOverride: true });
-    expect(await prod.findByText(/^Override requested/)).toHaveTextContent(
-      /admins\.$/,
-    );
-    const upcoming = prod.getByTestId('upcoming');
-    expect(upcoming).toHaveTextContent(/^InvestigateRollback to6.5.0/);
-    expect(upcoming.textContent!.match(/Year end/g)).toHaveLength(1);
-    expect(upcoming).not.toHaveTextContent(/Next|Upstream|No deployments/);
+    expect(await prod.findByText('Needs override: 6.5.0')).toBeVisible();
     expect(prod.queryByRole('button', ROLL_BACK)).toBeNull();
   });
 
@@ -159,8 +152,10 @@ describe('an unhealthy stage', () => {
         ]),
       );
       await act(() => jest.advanceTimersByTimeAsync(1000));
-      expect(prod.getByText('cannot be met')).toBeVisible();
-      expect(prod.queryAllByRole('button', ROLL_BACK)).toHaveLength(count);
+      expect(prod.getByText('Needs override: 6.5.0')).toBeVisible();
+      await userEvent.click(prod.getByText('Investigate'));
+      const panel = within(await screen.findByRole('dialog'));
+      expect(panel.queryAllByRole('button', ROLL_BACK)).toHaveLength(count);
     },
   );
 
@@ -191,9 +186,7 @@ describe('an unhealthy stage', () => {
   it('says that an approval cannot be met', async () => {
     const approval = makeApprovalRequirement({ unattainable: true });
     const prod = await card(unhealthy({ contacts }, [approval]));
-    expect(prod.getByTestId('situation-actions')).toHaveTextContent(
-      'cannot be met',
-    );
+    expect(prod.getByTestId('incident')).toHaveTextContent('cannot be met');
     await userEvent.click(prod.getByRole('button', ROLL_BACK));
     expect(await screen.findByText(/^Needs an override/)).toBeVisible();
     expect(screen.queryByText(/Starts automatically/)).toBeNull();
@@ -210,8 +203,9 @@ describe('an unhealthy stage', () => {
       unhealthy({ permissions: permissions(), contacts }),
     );
     expect(prod.queryByRole('button', ROLL_BACK)).toBeNull();
+    await userEvent.click(prod.getByText('Investigate'));
     expect(
-      prod.getByText(/^Ask a user who can promote to prod/),
+      await screen.findByText(/^Ask a user who can promote to prod/),
     ).toHaveTextContent(/sre\.$/);
   });
 });

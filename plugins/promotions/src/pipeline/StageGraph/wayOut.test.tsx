@@ -144,10 +144,9 @@ async function pressPrimary(label: string) {
     );
     return actions.length > 0 ? 'action' : 'dead end';
   }
-  const hasReason =
-    /Ask a user who can promote|Not rejected|Retry blocked/.test(
-      screen.getByTestId('situation-actions').textContent!,
-    );
+  const hasReason = /Ask a user who can promote|Rejected|Retry blocked/.test(
+    screen.getByTestId('situation-actions').textContent!,
+  );
   return hasReason && !primaryButton() ? 'reason' : 'no reason';
 }
 

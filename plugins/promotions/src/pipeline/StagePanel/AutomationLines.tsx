@@ -9,7 +9,8 @@ import styles from './Now.module.css';
 export function AutomationLines(props: { stage: BoardStage }) {
   const t = useTexts();
   const { stage } = props;
-  const { enabled, policy, message, maxAutoChange } = stage.autoPromotion;
+  const { enabled, policy, paused, message, maxAutoChange } =
+    stage.autoPromotion;
   const { autoRollback } = stage;
   if (stage.controlFlow) {
     return null;
@@ -30,7 +31,9 @@ export function AutomationLines(props: { stage: BoardStage }) {
               {t(`policies.promotesUpTo.${maxAutoChange}`)}
             </span>
           )}
-          {message && <span className={styles.block}>{message}</span>}
+          {(enabled || policy || paused) && (
+            <span className={styles.block}>{message}</span>
+          )}
         </span>
       </p>
       {stage.noWayBack && stage.current.length > 0 && (

@@ -12,7 +12,11 @@ import { usePolling } from '../../data/usePolling';
 import { useTexts } from '../../texts/useTexts';
 import { stageConditionTone } from '../../model/tones';
 import { Hint, LoadState, Problem, RelativeTime, ToneIcon } from '../../ui';
-import { ConditionReason, ConditionSource } from './ConditionTexts';
+import {
+  ConditionReason,
+  ConditionSource,
+  describeStatus,
+} from './ConditionTexts';
 import styles from './ConditionHistory.module.css';
 
 const POLL_INTERVAL_MS = 10_000;
@@ -87,6 +91,7 @@ function Transition(props: {
 }) {
   const t = useTexts();
   const { at, from, to, reason, source } = props.transition;
+  const status = describeStatus(t, to, reason);
   const tone = stageConditionTone(props.stage, {
     type: props.type,
     status: to,
@@ -98,8 +103,11 @@ function Transition(props: {
       <div className={styles.body}>
         <span className={styles.title}>
           {from === undefined
-            ? t('panel.firstReport', { to })
-            : t('panel.transition', { from, to })}
+            ? t('panel.firstReport', { to: status })
+            : t('panel.transition', {
+                from: describeStatus(t, from),
+                to: status,
+              })}
         </span>
         <ConditionReason {...props.transition} />
         <span className={styles.note}>

@@ -1,11 +1,20 @@
 import { Condition } from '@promotions/backstage-plugin-promotions-common';
 import { ENGINE_ACTOR } from '@promotions/backstage-plugin-promotions-common/engine';
-import { useTexts } from '../../texts/useTexts';
+import { Texts, useTexts } from '../../texts/useTexts';
 import { parseActor } from '../../model/actors';
 import { Actor } from '../../ui';
 
 /** These reasons only repeat the status. */
-const GENERIC_REASONS = ['AsExpected', 'NotAsExpected'];
+const GENERIC_REASONS = ['AsExpected', 'NotAsExpected', 'Progressing'];
+
+/** Returns the status of a condition in words. A custom status stays as it is. */
+export function describeStatus(t: Texts, status: string, reason?: string) {
+  const key =
+    status === 'Unknown' && reason === 'Progressing' ? reason : status;
+  return key === 'True' || key === 'False' || key === 'Progressing'
+    ? t(`panel.status.${key}`)
+    : status;
+}
 
 /** The reason of a condition in words, and its message. */
 export function ConditionReason({

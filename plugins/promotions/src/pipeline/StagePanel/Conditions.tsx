@@ -4,11 +4,19 @@ import {
   BoardStage,
   Condition,
 } from '@promotions/backstage-plugin-promotions-common';
+import {
+  findingsOf,
+  omitKnownFacts,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { conditionResult, otherFreightOf } from '../../model/tones';
 import { RelativeTime, Remaining, Since, StatusBadge } from '../../ui';
 import { ConditionHistory } from './ConditionHistory';
-import { ConditionReason, ConditionSource } from './ConditionTexts';
+import {
+  ConditionReason,
+  ConditionSource,
+  describeStatus,
+} from './ConditionTexts';
 import shared from '../../ui/shared.module.css';
 import styles from './StagePanel.module.css';
 
@@ -61,7 +69,7 @@ function ConditionRow(props: {
           {target ? t('panel.conditionIn', { type, target }) : type}
         </span>
         <StatusBadge tone={conditionResult(stage, condition).tone}>
-          {status}
+          {describeStatus(t, status, condition.reason)}
         </StatusBadge>
         <Button
           size="small"
@@ -81,7 +89,10 @@ function ConditionRow(props: {
       {other && (
         <p>{t('panel.aboutOther', { freight: props.nameOf(other) })}</p>
       )}
-      <ConditionReason {...condition} />
+      <ConditionReason
+        reason={condition.reason}
+        message={omitKnownFacts(condition.message, findingsOf(stage))}
+      />
       <p className={styles.hint}>
         {t('panel.changed')} <RelativeTime at={condition.lastTransitionAt} />
         {' · '}

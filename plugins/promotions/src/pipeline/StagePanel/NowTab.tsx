@@ -1,14 +1,8 @@
 import { useEffect, useRef } from 'react';
-import {
-  findingsOf,
-  isAtRest,
-} from '@promotions/backstage-plugin-promotions-common/engine';
-import { useFindingSentence } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { stageChecks } from '../board/stageChecks';
-import { Fold, Section, Sentence, useVersionIn } from '../../ui';
+import { Fold, Section, useVersionIn } from '../../ui';
 import { ConditionList } from '../StageGraph/ConditionList';
-import { PromotionStatus } from '../StageGraph/PromotionStatus';
 import type { StageCardProps } from '../StageGraph/props';
 import { CardActions } from '../StageGraph/CardActions';
 import { AutomationLines } from './AutomationLines';
@@ -18,12 +12,10 @@ import { FreezeLines } from './FreezeLines';
 import { QueueLines } from './QueueLines';
 import { TargetList } from './TargetList';
 import { VersionFacts } from './VersionFacts';
-import { adviceBesideButtons } from '../../model/findings';
-import { cardFindings } from '../board/cardFindings';
-import { FindingLines } from '../StageGraph/Findings';
-import { Message } from '../StageGraph/Message';
+import { FindingList } from './FindingList';
+import { RunLogLink } from '../StageGraph/LogLink';
 import { StageLinks } from '../StageGraph/StageLinks';
-import styles from './Now.module.css';
+import styles from '../StageGraph/StageCard.module.css';
 
 /** Shows the findings and the actions of the card, and the facts behind them. */
 export function NowTab(
@@ -46,38 +38,26 @@ export function NowTab(
   }, [view, condition]);
   const { freightById } = props.live;
   const nameOf = useVersionIn(stage, freightById);
-  const sentenceOf = useFindingSentence(stage, nameOf);
-  const { lead, current, promotion, upper, lower } = cardFindings(stage);
-  const advice = lead && adviceBesideButtons(lead);
-  const isPromotionFirst = promotion === findingsOf(stage)[0];
-  const checks = stageChecks(stage);
+  const checks = stageChecks(stage).filter(it => !it.finding);
+  const freight = stage.current.map(it => nameOf(it.freight)).join(', ');
   const part = { ...props, nameOf, isCompact: false };
-  const running = (
-    <>
-      {(lead || isAtRest(current)) && (
-        <p className={styles.situation}>
-          <Sentence text={sentenceOf(current)} />
-        </p>
-      )}
-      {advice && <Message text={advice} isAdvice />}
-      {checks.length > 0 && (
-        <ConditionList
-          {...part}
-          checks={checks}
-          onOpen={({ type }) => props.onCondition(type)}
-        />
-      )}
-      <FindingLines {...part} findings={upper} isExpanded />
-    </>
-  );
   return (
     <>
-      {!isPromotionFirst && running}
-      <PromotionStatus {...part} />
-      <FindingLines {...part} findings={lower} isExpanded />
+      <FindingList {...part} />
       <CardActions {...part} />
-      {isPromotionFirst && running}
-      <StageLinks stage={stage} />
+      <div className={styles.inline}>
+        <RunLogLink {...part} />
+        <StageLinks stage={stage} />
+      </div>
+      {checks.length > 0 && (
+        <Section title={t('panel.checksOf', { freight })} level="h3">
+          <ConditionList
+            {...part}
+            checks={checks}
+            onOpen={({ type }) => props.onCondition(type)}
+          />
+        </Section>
+      )}
       <QueueLines stage={stage} nameOf={nameOf} />
       <VersionFacts stage={stage} freightById={freightById} />
       {stage.targets.length > 0 && (
@@ -85,8 +65,10 @@ export function NowTab(
           <TargetList stage={stage} freightById={freightById} />
         </Section>
       )}
-      <FreezeLines stage={stage} />
-      <AutomationLines stage={stage} />
+      <Section title={t('panel.rules')} level="h3">
+        <FreezeLines stage={stage} />
+        <AutomationLines stage={stage} />
+      </Section>
       {stage.conditions.length > 0 && (
         <div ref={view === 'conditions' ? linked : undefined}>
           <Fold

@@ -34,7 +34,7 @@ describe('StagePanel', () => {
       panel.getAllByRole('listitem').map(item => item.textContent),
     ).toEqual([
       expect.stringMatching(
-        /^Soak timeWaitingIt has been in staging for 40 of 60 minutes\.for 40 min/,
+        /^Needs soak timeWaitingIt has been in staging for 40 of 60 minutes\.for 40 min/,
       ),
       expect.stringMatching(/^Upstream verificationMet/),
       expect.stringMatching(/^Condition: staging-is-healthyChecked later/),
@@ -101,11 +101,8 @@ describe('StagePanel', () => {
     const panel = await openPanel(new FakePromotionsApi(busyBoard()), 'prod', {
       section: 'conditions',
     });
-    expect(
-      panel.getByText(
-        'Not promoted: us reports 6.4.2-hotfix, which is not the version promoted to prod.',
-      ),
-    ).toBeVisible();
+    expect(panel.getByText(/us reports 6.4.2-hotfix/)).toBeVisible();
+    expect(panel.getByText('Not promoted')).toBeVisible();
     expect(panel.getAllByText(/Reported by the http check/)).toHaveLength(3);
   });
 
@@ -129,13 +126,13 @@ describe('StagePanel', () => {
     ['history', 'History'],
     ['runs', 'History'],
     ['constructor', 'Status'],
-  ])('has three tabs, and opens view=%s on %s', async (view, tab) => {
+  ])('has four tabs, and opens view=%s on %s', async (view, tab) => {
     renderOnEntity(<Stages />, new FakePromotionsApi(straightBoard()), {
       search: `?stage=prod&view=${view}`,
     });
     expect(
       (await screen.findAllByRole('tab')).map(it => it.textContent),
-    ).toEqual(['Status', 'Requirements', 'History']);
+    ).toEqual(['Status', 'Requirements', 'History', 'Help']);
     expect(screen.getByRole('tab', { selected: true })).toHaveTextContent(tab);
   });
 

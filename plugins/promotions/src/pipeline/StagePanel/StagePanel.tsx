@@ -17,18 +17,19 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LiveBoard } from '../board/useBoard';
-import { useFindingLabel } from '../../ui/useFindingTexts';
+import { useCardLabel } from '../StageGraph/Findings';
 import { useTexts } from '../../texts/useTexts';
-import { StatusBadge } from '../../ui';
+import { StatusBadge, useVersionIn } from '../../ui';
 import { useMembers } from '../../promotion/Decision';
 import { promotionDraft, PromotionDraft } from '../../promotion/PromoteDialog';
+import { HelpTab } from './HelpTab';
 import { HistoryTab } from './HistoryTab';
 import { NowTab } from './NowTab';
 import { WhyTab } from './WhyTab';
 import { themeClassName } from '../../ui/themeClassName';
 import styles from './StagePanel.module.css';
 
-const TABS = ['now', 'why', 'history'] as const;
+const TABS = ['now', 'why', 'history', 'help'] as const;
 
 /** The tab of each value of `view`. Shared links contain all of them. */
 const TAB_BY_VIEW = {
@@ -39,6 +40,7 @@ const TAB_BY_VIEW = {
   approvals: 'why',
   history: 'history',
   runs: 'history',
+  help: 'help',
 } as const;
 
 export type StageView = keyof typeof TAB_BY_VIEW;
@@ -89,8 +91,9 @@ function PanelBody(
   props: StagePanelProps & { stage: BoardStage; titleId: string },
 ) {
   const t = useTexts();
-  const label = useFindingLabel();
   const { board, live, stage, decision, onChanged } = props;
+  const nameOf = useVersionIn(stage, live.freightById);
+  const label = useCardLabel({ stage, nameOf });
   const members = useMembers(decision, live.freightById);
   const state = findingsOf(stage)[0];
   const [, tab] = Object.entries(TAB_BY_VIEW).find(
@@ -167,6 +170,9 @@ function PanelBody(
             stage={stage}
             live={live}
           />
+        </TabPanel>
+        <TabPanel id="help" className={styles.panel}>
+          <HelpTab stage={stage} />
         </TabPanel>
       </Tabs>
     </>

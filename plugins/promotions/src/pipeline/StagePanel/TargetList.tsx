@@ -2,6 +2,7 @@ import {
   BoardStage,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
+import { hasPassed } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';
 import { targetTone } from '../../model/tones';
@@ -19,7 +20,7 @@ export function TargetList(props: {
 }) {
   const t = useTexts();
   const nameOf = useVersionIn(props.stage, props.freightById);
-  const { targets, requiredTargets, current } = props.stage;
+  const { targets, requiredTargets, current, run } = props.stage;
   if (targets.length === 0) {
     return null;
   }
@@ -34,12 +35,23 @@ export function TargetList(props: {
           const asStage = current.some(item => item.freight === freight?.id);
           const drift =
             state?.drift && state.phase === 'Succeeded' && facts?.running;
+          // A deployment also needs the target to be healthy.
+          const isUpdated =
+            state?.phase === 'Succeeded' &&
+            !state.drift &&
+            run &&
+            state.freight === run.freight &&
+            !hasPassed(run.deploy);
+          const phase = isUpdated ? 'updated' : state?.phase ?? 'none';
           return (
             <li key={name} className={styles.target} title={state?.message}>
-              <StatusBadge tone={targetTone(state)} plain>
+              <StatusBadge
+                tone={isUpdated ? 'waiting' : targetTone(state)}
+                plain
+              >
                 {name}{' '}
                 <span className={styles.secondary}>
-                  {t(`graph.target.${state?.phase ?? 'none'}`)}
+                  {t(`graph.target.${phase}`)}
                   {state?.drift && `, ${t('graph.target.drift')}`}
                 </span>
               </StatusBadge>

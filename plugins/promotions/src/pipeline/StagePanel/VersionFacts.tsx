@@ -2,7 +2,10 @@ import {
   BoardStage,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { mergeHeld } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  authorAfterBy,
+  mergeHeld,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';
 import { CommitHash, Section, useVersionIn } from '../../ui';
@@ -44,7 +47,7 @@ export function VersionFacts(props: {
               {change && (
                 <span className={styles.block}>
                   {t(change.ineffective ? 'facts.tagEditedBy' : 'facts.setBy', {
-                    author: change.author,
+                    author: authorAfterBy(change.author),
                   })}{' '}
                   <CommitHash repository={repository} commit={change.commit} />
                 </span>

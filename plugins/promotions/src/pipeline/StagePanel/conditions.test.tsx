@@ -83,10 +83,8 @@ describe('the conditions in the panel', () => {
     expect(
       history.getAllByRole('listitem').map(item => item.textContent),
     ).toEqual([
-      expect.stringMatching(
-        /^Changed from False to TrueAnswered15 minutes ago/,
-      ),
-      expect.stringMatching(/^First reported as False1 hour ago/),
+      expect.stringMatching(/^Changed from No to YesAnswered15 minutes ago/),
+      expect.stringMatching(/^First reported as No1 hour ago/),
     ]);
     expect(list).toHaveBeenCalledWith('pipeline-guarded', 'prod', 'Healthy', {
       target: 'us',

@@ -100,10 +100,10 @@ describe('WhyTab', () => {
       new FakePromotionsApi(guardedBoard()),
       'prod',
     );
-    expect(row(panel, 'Window: office-hours')).toHaveTextContent(
+    expect(row(panel, 'Window closed: office-hours')).toHaveTextContent(
       /next update in (30 min|29 min \d+ sec)$/,
     );
-    const approval = within(row(panel, 'Approval: release'));
+    const approval = within(row(panel, 'Needs approval: release'));
     expect(approval.getByText('Can be resolved by')).toBeVisible();
     expect(approval.getByRole('link', { name: /release/ })).toBeVisible();
     expect(approval.getByText('1 of 2 approved')).toBeVisible();
@@ -119,7 +119,7 @@ describe('WhyTab', () => {
       new FakePromotionsApi(guardedBoard({}, [rejected])),
       'prod',
     );
-    expect(row(panel, 'Approval: release')).toHaveTextContent(
+    expect(row(panel, 'Needs approval: release')).toHaveTextContent(
       'Can be resolved byjane',
     );
   });
@@ -142,11 +142,11 @@ describe('WhyTab', () => {
       ),
       'prod',
     );
-    expect(row(panel, 'Freeze: year-end')).toHaveTextContent(
+    expect(row(panel, 'Frozen: year-end')).toHaveTextContent(
       'Can be resolved byusers who can manage freezes',
     );
     // Permissions of other plugins are shown by name.
-    expect(row(panel, 'Window: office')).toHaveTextContent(
+    expect(row(panel, 'Window closed: office')).toHaveTextContent(
       'users who can acme.office.open',
     );
   });
@@ -189,7 +189,9 @@ describe('WhyTab', () => {
     );
     expect(panel.getByText('Required by policy calm')).toBeVisible();
     expect(
-      panel.getByRole('link', { name: /View details of Check: no-incident/ }),
+      panel.getByRole('link', {
+        name: /View details of Check not passed: no-incident/,
+      }),
     ).toHaveAttribute('href', 'https://status.example.com/42');
   });
 
@@ -209,7 +211,7 @@ describe('WhyTab', () => {
       new FakePromotionsApi(guardedBoard({}, [lock])),
       'prod',
     );
-    expect(panel.getByText('Lock: db')).toBeVisible();
+    expect(panel.getByText('Locked: db')).toBeVisible();
     expect(panel.queryByText('Action required')).not.toBeInTheDocument();
   });
 
@@ -224,7 +226,7 @@ describe('WhyTab', () => {
       new FakePromotionsApi(guardedBoard({}, [freeze])),
       'prod',
     );
-    expect(panel.getByText('Freeze: Year end').closest('li')).toHaveTextContent(
+    expect(panel.getByText('Frozen: Year end').closest('li')).toHaveTextContent(
       /ends in/,
     );
     expect(panel.queryByText(/scheduled change/)).toBeNull();
@@ -269,7 +271,7 @@ describe('overridden gate', () => {
       'override-of-freeze/year-end',
     );
     await waitFor(() =>
-      expect(row(panel, 'Freeze: year-end')).toHaveTextContent(/Not met/),
+      expect(row(panel, 'Frozen: year-end')).toHaveTextContent(/Not met/),
     );
   });
 });

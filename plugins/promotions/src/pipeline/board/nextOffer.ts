@@ -9,8 +9,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { moveOf } from '../../model/rollback';
 import { promoteState } from './promoteState';
-import { cardButtons, hasIncident } from './incident';
-import { hasKind } from '../../model/findings';
+import { hasIncident } from './incident';
+import { buttonActions, hasKind } from '../../model/findings';
 
 const MOVES = {
   forward: 'promote',
@@ -39,7 +39,7 @@ export function nextOffer(options: {
 } {
   const { stage, freightById, selection } = options;
   const isIncident = hasIncident(stage);
-  const actions = cardButtons(stage).filter(it => it.button !== 'resume');
+  const actions = buttonActions(stage).filter(it => it.button !== 'resume');
   const decision = selection ? selection.decision : stage.suggestion;
   const freight = decision && freightById.get(decision.freight);
   const current = stage.current.find(

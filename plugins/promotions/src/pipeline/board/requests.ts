@@ -8,11 +8,6 @@ import {
   isRollbackPromotion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** Returns the requests that can end an incident, the one to show first. */
-export function remedyRequests(stage: BoardStage): Promotion[] {
-  return rankedRequests(stage).filter(it => isRemedy(stage, it));
-}
-
 /**
  * Returns the requests of a stage, the one to show first: a live one, among
  * those a rollback, and then the one that the first finding is about.

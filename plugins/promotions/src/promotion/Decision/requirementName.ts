@@ -1,4 +1,5 @@
 import { Requirement } from '@promotions/backstage-plugin-promotions-common';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Texts } from '../../texts/useTexts';
 
 /**
@@ -19,9 +20,10 @@ export function requirementName({
   return prefix && id.startsWith(prefix) ? id.slice(prefix.length) : id;
 }
 
-/** Returns the translated title of a requirement, with its kind and name. */
+/** Returns the translated title of a requirement, with its kind and name. An open one reads as unmet. */
 export function requirementTitle(t: Texts, requirement: Requirement): string {
-  return t(`requirement.${requirement.kind}`, {
+  const group = isOpen(requirement) ? 'requirement.unmet' : 'requirement';
+  return t(`${group}.${requirement.kind}`, {
     name: requirementName(requirement),
   });
 }

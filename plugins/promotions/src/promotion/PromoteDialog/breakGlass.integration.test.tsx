@@ -115,10 +115,10 @@ describe('BreakGlassDialog', () => {
       dialog.getByText(/^This overrides the selected requirements/),
     ).toBeVisible();
     expect(
-      await dialog.findByRole('checkbox', { name: /^Freeze: year-end/ }),
+      await dialog.findByRole('checkbox', { name: /^Frozen: year-end/ }),
     ).toBeChecked();
     const unevaluated = dialog.getByRole('checkbox', {
-      name: /^Approval: release/,
+      name: /^Needs approval: release/,
     });
     expect(unevaluated).not.toBeChecked();
     expect(
@@ -132,9 +132,9 @@ describe('BreakGlassDialog', () => {
     );
     const frozen = await openDialog(apiWith(requirements));
     expect(
-      await frozen.findByRole('checkbox', { name: /^Freeze: year-end/ }),
+      await frozen.findByRole('checkbox', { name: /^Frozen: year-end/ }),
     ).toBeChecked();
-    const approval = { name: /^Approval: release/ };
+    const approval = { name: /^Needs approval: release/ };
     expect(frozen.getByRole('checkbox', approval)).not.toBeChecked();
     cleanup();
 
@@ -150,7 +150,7 @@ describe('BreakGlassDialog', () => {
     const dialog = await openDialog(api);
     await giveReason(dialog);
     await userEvent.click(
-      dialog.getByRole('checkbox', { name: /^Approval: release/ }),
+      dialog.getByRole('checkbox', { name: /^Needs approval: release/ }),
     );
     expect(dialog.queryByText('Valid for')).not.toBeInTheDocument();
     await overrideAndPromote(dialog);
@@ -282,7 +282,7 @@ describe('BreakGlassDialog', () => {
     expect(override).not.toHaveBeenCalled();
     await giveReason(dialog);
     await userEvent.click(
-      await dialog.findByRole('checkbox', { name: /^Freeze: year-end/ }),
+      await dialog.findByRole('checkbox', { name: /^Frozen: year-end/ }),
     );
     await overrideAndPromote(dialog);
     expect(dialog.getByRole('alert')).toHaveTextContent(
@@ -339,11 +339,11 @@ describe('BreakGlassDialog', () => {
     expect(await dialog.findByText('Still blocked')).toBeVisible();
     expect(dialog.getByText(/^Nothing was overridden/)).toBeVisible();
     expect(
-      dialog.getByRole('checkbox', { name: /^Freeze: year-end/ }),
+      dialog.getByRole('checkbox', { name: /^Frozen: year-end/ }),
     ).toBeChecked();
     // The new preview evaluated the approval gate for the first time.
     const approval = dialog.getByRole('checkbox', {
-      name: /^Approval: release.*bob has rejected it/,
+      name: /^Needs approval: release.*bob has rejected it/,
     });
     expect(approval).not.toBeChecked();
     expect(dialog.getByText(/^Also select release/)).toBeVisible();
@@ -403,7 +403,7 @@ describe('BreakGlassDialog', () => {
   it('explains that availability requirements cannot be overridden', async () => {
     const api = apiWith();
     const dialog = await openDialog(api);
-    await dialog.findByRole('checkbox', { name: /^Freeze: year-end/ });
+    await dialog.findByRole('checkbox', { name: /^Frozen: year-end/ });
     api.boards.set(
       'pipeline-guarded',
       guardedBoard({ permissions: permissions('promote', 'override') }, [

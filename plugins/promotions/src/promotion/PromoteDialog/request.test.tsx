@@ -36,7 +36,7 @@ describe('promotion requests', () => {
     });
     expect(button).toBeEnabled();
     expect(button.closest('article')).toHaveTextContent(
-      /Waiting: Window: office-hours/,
+      /Waiting: Window closed: office-hours/,
     );
   });
 
@@ -58,7 +58,7 @@ describe('promotion requests', () => {
     );
     const [window, approval] = waits.getAllByRole('listitem');
     expect(window).toHaveTextContent(
-      'Window: office-hoursThe window opens at 09:00.',
+      'Window closed: office-hoursThe window opens at 09:00.',
     );
     expect(window).not.toHaveTextContent('Notifies');
     expect(approval).toHaveTextContent(/Notifies:.*release/);

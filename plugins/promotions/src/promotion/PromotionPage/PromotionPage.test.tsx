@@ -82,7 +82,7 @@ describe('PromotionPage', () => {
     const now = within(
       await screen.findByRole('region', { name: 'Requirements' }),
     );
-    expect(await now.findByText('Window: office-hours')).toBeVisible();
+    expect(await now.findByText('Window closed: office-hours')).toBeVisible();
     expect(now.getByText(/^next update/)).toHaveTextContent(/in (30|29) min/);
     expect(now.queryByText('Freeze: year-end')).not.toBeInTheDocument();
     expect(
@@ -101,7 +101,7 @@ describe('PromotionPage', () => {
     const recorded = within(
       await screen.findByRole('region', { name: 'Requirements at request' }),
     );
-    expect(recorded.getByText('Freeze: year-end')).toBeVisible();
+    expect(recorded.getByText('Frozen: year-end')).toBeVisible();
     expect(recorded.getByText(/^until/)).toHaveTextContent(/20\d\d/);
   });
 

@@ -1,0 +1,72 @@
+import { Finding } from '@promotions/backstage-plugin-promotions-common';
+import {
+  isInGroup,
+  outsideChangeIn,
+  sentence,
+  splitSentences,
+  withCause,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { hasKind } from '../../model/findings';
+import { heldText } from '../../model/heldVersions';
+import { useTexts } from '../../texts/useTexts';
+import { CommitHash } from '../../ui';
+import { useFindingSentence } from '../../ui/useFindingTexts';
+import { Message } from './Message';
+import { CardPartProps } from './props';
+import styles from './StageCard.module.css';
+
+/** Whether the title of a finding has a fact that its label lacks. */
+export function needsTitle(finding: Finding): boolean {
+  return (
+    !finding.cause.message ||
+    hasKind(finding, 'notStopped', 'originFailing', 'heldBack') ||
+    (isInGroup(finding, 'partway') && !hasKind(finding, 'rollbackFailed'))
+  );
+}
+
+/** The one sentence of an incident's card. It omits what the badge says. */
+export function IncidentSentence(
+  props: CardPartProps & {
+    finding: Finding;
+    /** The targets that are named beside the badge. */
+    targets: string[];
+  },
+) {
+  const t = useTexts();
+  const { stage, nameOf, finding } = props;
+  const sentenceOf = useFindingSentence(stage, nameOf);
+  const outside = hasKind(finding, 'changedOutside') && outsideChangeIn(stage);
+  if (outside) {
+    return (
+      <p className={styles.message} data-tone={finding.tone}>
+        {t('facts.replacedBy', {
+          author: outside.change.author,
+          from: finding.freight.map(nameOf).join(', '),
+          to: heldText(outside, nameOf) || t('facts.unknown'),
+        })}{' '}
+        <CommitHash
+          repository={outside.repository}
+          commit={outside.change.commit}
+        />
+      </p>
+    );
+  }
+  const message = summarizeCause(finding, props.targets);
+  const text =
+    message && !needsTitle(finding)
+      ? sentence(message)
+      : sentenceOf({ ...finding, cause: { ...finding.cause, message } });
+  return <Message text={text} tone={finding.tone} />;
+}
+
+function summarizeCause(finding: Finding, targets: string[]) {
+  const { brief, message = '' } = finding.cause;
+  const target = targets.find(name => message.startsWith(`${name}: `));
+  const [first, second] = splitSentences(
+    target ? message.slice(target.length + 2) : message,
+  );
+  // A stall begins with its duration, and then says what it waits for.
+  return isInGroup(finding, 'stall') && second
+    ? withCause(first.replace(/\.$/, ''), second)
+    : brief ?? first;
+}
