@@ -7,6 +7,7 @@ import { fieldError } from '../../__testUtils__/fake/FakeAdministration';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
 import { renderOnEntity, renderPage } from '../../__testUtils__/render';
+import { submit } from '../../__testUtils__/submit';
 import { NewFreezeDialog } from './NewFreezeDialog';
 
 function apiWith(...freezes: ReturnType<typeof makeFreeze>[]) {
@@ -188,7 +189,7 @@ describe('NewFreezeDialog', () => {
       fireEvent.change(form.getByLabelText(label), { target: { value } });
     field('Start', '2099-12-24T18:00');
     field('End', '2099-12-24T17:00');
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     expect(form.getByRole('alert')).toHaveTextContent(
       'The end must be after the start.',
     );
@@ -196,7 +197,7 @@ describe('NewFreezeDialog', () => {
     field('End', '2100-01-04T06:00');
     const stages = form.getByRole('textbox', { name: /^Stage names/ });
     await userEvent.type(stages, 'prod*');
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     expect(create).toHaveBeenCalledWith({
       name: 'year-end',
       reason: 'Nobody is there',
@@ -230,7 +231,7 @@ describe('NewFreezeDialog', () => {
     await userEvent.click(form.getByRole('checkbox', { name: 'live' }));
     expect(form.queryByRole('checkbox', { name: 'canary' })).toBeNull();
     await form.findByText('4 stages of 1 pipeline in live');
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     expect(api.freezes[0].selection).toEqual({
       entityRefs: ['component:default/shop'],
       owners: ['group:default/team-1999'],
@@ -270,7 +271,7 @@ describe('NewFreezeDialog', () => {
       fill(form.getByRole('textbox', { name: label }), text);
     await type(/^Schedule/, '0 17 * * 9');
     await type(/^Duration/, '2d');
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     expect(create).not.toHaveBeenCalled();
     expect(form.getByRole('textbox', { name: /^Schedule/ })).toHaveAttribute(
       'aria-invalid',
@@ -280,7 +281,7 @@ describe('NewFreezeDialog', () => {
       form.getByRole('textbox', { name: /^Schedule/ }),
       '{Backspace}5',
     );
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     expect(create.mock.lastCall?.[0].windows).toEqual([
       {
         schedule: '0 17 * * 5',
@@ -308,20 +309,19 @@ describe('NewFreezeDialog', () => {
       target: { value: '17:30' },
     });
     await userEvent.type(form.getByLabelText(/^Duration/), '2d');
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     expect(api.freezes[0].windows).toMatchObject([{ schedule: '30 17 * * 5' }]);
   });
 
   it('requires an explicit scope', async () => {
     const api = apiWith();
     const form = await openForm(api, { scope: '' });
-    const submit = form.getByRole('button', { name: 'Create freeze' });
-    await userEvent.click(submit);
+    await submit('Create freeze');
     expect(
       form.getByText('Choose which stages this applies to.').closest('p'),
     ).toHaveFocus();
     await userEvent.click(form.getByRole('radio', { name: 'Selected stages' }));
-    await userEvent.click(submit);
+    await submit('Create freeze');
     expect(form.getByText(/^Select at least one environment/)).toBeVisible();
     expect(api.freezes).toEqual([]);
   });
@@ -331,14 +331,14 @@ describe('NewFreezeDialog', () => {
     const form = await openForm(api, { scope: 'Selected stages' });
     await userEvent.click(await form.findByRole('checkbox', { name: 'live' }));
     await userEvent.click(form.getByRole('radio', { name: /^All stages/ }));
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     expect(api.freezes).toHaveLength(1);
     expect(api.freezes[0].selection).toBeUndefined();
   });
 
   it('accepts any title', async () => {
     const form = await openForm(apiWith(), { title: '年末' });
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     expect(await screen.findByRole('article', { name: '年末' })).toBeVisible();
     expect(screen.getByText('Freeze created: 年末')).toBeVisible();
   });
@@ -349,7 +349,7 @@ describe('NewFreezeDialog', () => {
       .spyOn(api, 'createFreeze')
       .mockRejectedValue(fieldError('reason', 'must not be blank'));
     const form = await openForm(api);
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     const reason = form.getByRole('textbox', { name: /^Reason/ });
     await waitFor(() => expect(reason).toHaveFocus());
     expect(reason).toHaveAccessibleDescription(/Must not be blank\./);
@@ -362,7 +362,7 @@ describe('NewFreezeDialog', () => {
     const api = apiWith();
     jest.spyOn(api, 'createFreeze').mockRejectedValue(new Error('Timed out.'));
     const form = await openForm(api);
-    await userEvent.click(form.getByRole('button', { name: 'Create freeze' }));
+    await submit('Create freeze');
     expect(await form.findByRole('alert')).toHaveTextContent('Timed out.');
   });
 
@@ -379,7 +379,7 @@ describe('NewFreezeDialog', () => {
     );
     await userEvent.type(await screen.findByLabelText(/^Title/), 'X');
     await userEvent.type(screen.getByLabelText(/^Reason/), 'Y');
-    await userEvent.click(screen.getByText('Create freeze'));
+    await submit('Create freeze');
     await waitFor(() => expect(onCreated).toHaveBeenCalled());
     expect(actions()).toEqual([{ action: 'freeze', subject: '*' }]);
   });
@@ -395,7 +395,7 @@ describe('NewFreezeDialog', () => {
       api,
       { fleet },
     );
-    await userEvent.click(await screen.findByText('Create freeze'));
+    await submit('Create freeze');
     expect(screen.getByText(/^Too many components/)).toBeVisible();
   });
 });
@@ -403,4 +403,47 @@ describe('NewFreezeDialog', () => {
 it('warns about stages that a freeze skips for lack of an environment', async () => {
   await openForm(new FakePromotionsApi());
   expect(await screen.findByText('Not frozen: cart prod')).toBeVisible();
+});
+
+it('waits for the preview, and offers to freeze a skipped environment', async () => {
+  const api = apiWith();
+  const create = jest.spyOn(api, 'createFreeze');
+  const previewFreeze: FleetApi['previewFreeze'] = async scope => ({
+    ...(await fleet.previewFreeze(scope)),
+    skipped: scope.selection?.environments?.includes('pay')
+      ? []
+      : [
+          {
+            entityRef: 'component:default/billing',
+            stage: 'prod',
+            environment: 'pay',
+          },
+        ],
+  });
+  const getFleetChoices = async () => ({
+    ...(await fleet.getFleetChoices()),
+    environments: [
+      { name: 'pay', title: 'Payments' },
+      { name: 'live', title: 'Production' },
+    ],
+  });
+  renderPage(
+    '/promotions/freezes',
+    api,
+    {},
+    { ...fleet, getFleetChoices, previewFreeze },
+  );
+  await userEvent.click(await screen.findByText('New freeze'));
+  await fill(await screen.findByRole('textbox', { name: /^Title/ }), 'Stop');
+  await fill(screen.getByRole('textbox', { name: /^Reason/ }), 'Incident');
+  await userEvent.click(screen.getByText('Selected stages'));
+  await userEvent.click(await screen.findByText('Production'));
+  await screen.findByText('Not frozen: billing prod (Payments)');
+  const button = screen.getByText('Create freeze').closest('button')!;
+  fireEvent.click(screen.getByText('Also freeze Payments'));
+  expect(button).toBeDisabled();
+  await submit('Create freeze');
+  expect(create.mock.lastCall?.[0].selection).toEqual({
+    environments: ['live', 'pay'],
+  });
 });

@@ -7,6 +7,7 @@ import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { fill } from '../../__testUtils__/fill';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { PolicyDraft } from '../RuleForm/ruleRequests';
+import { submit } from '../../__testUtils__/submit';
 import { PoliciesPage } from './PoliciesPage';
 
 /** One gate of each kind, with all of its settings. */
@@ -104,7 +105,7 @@ async function open(button: string, ...policies: Policy[]) {
 }
 
 async function save(button = 'Save') {
-  await click(button);
+  await submit(button);
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
 }
 
@@ -180,7 +181,7 @@ describe('PolicyDialog', () => {
 
   it('requires a name, a scope and an effect', async () => {
     const api = await open('New policy');
-    await click('Create');
+    await submit('Create');
     expect(screen.getByLabelText(/^Name/)).toHaveFocus();
     expect(screen.getByText(/^Choose which stages/)).toBeVisible();
     expect(screen.getByText(/^Set automatic promotion or/)).toBeVisible();
@@ -227,7 +228,7 @@ describe('PolicyDialog', () => {
     await userEvent.click(screen.getByRole('option', { name: 'Expression' }));
     const expression = screen.getByRole('textbox', { name: /^Expression/ });
     await userEvent.type(expression, '1 <');
-    await click('Save');
+    await submit('Save');
     await waitFor(() => expect(expression).toHaveFocus());
     expect(expression).toBeInvalid();
 
@@ -246,13 +247,13 @@ describe('PolicyDialog', () => {
     const theirs = ours({ position: 7, updatedAt: '2026-12-02T00:00:00.000Z' });
     api.policies = [theirs];
     await type(/^Description/, 'Mine');
-    await click('Save');
+    await submit('Save');
     expect(await screen.findByRole('alert')).toHaveTextContent(
       'Another administrator changed this',
     );
     // The refreshed list must not make a second attempt succeed.
     await screen.findByText('Load latest version');
-    await click('Save');
+    await submit('Save');
     expect(api.policies).toEqual([theirs]);
 
     await click('Load latest version');
