@@ -56,6 +56,7 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
       'stage and its overlay or file, in order. Append :key to name the value',
       collect,
     )
+    .option('--no-production', 'do not treat the last --stage as production')
     .option('--repository <url>', 'HTTPS URL. Defaults to the remote origin')
     .option(
       '--cluster <name>',

@@ -45,7 +45,7 @@ describe('branches that are named for environments', () => {
       const { code, stderr } = await run([...args, ...options]);
       expect(code).toBe(2);
       expect(stderr).toContain(
-        'checking it:\n  promotions init shop gitops --stage dev=shop/web.yaml',
+        '\n  promotions init shop gitops --stage dev=shop/web.yaml\n',
       );
     }
     const { stdout } = await run([...args, '--stage', 'dev=shop/web.yaml']);

@@ -4,8 +4,8 @@ import { Io } from '../io';
 import { environmentIn, otherBranches } from './branches';
 import { draftPipeline } from './draftPipeline';
 import { findLeftOut } from './leftOut';
-import { Draft, Request } from './model';
-import { isExact, Question, toAnswer, toDoubt } from './question';
+import { Draft, Request, Stage } from './model';
+import { Answer, isExact, Question, toDoubt } from './question';
 import { tryPipeline } from './trial/tryPipeline';
 
 /**
@@ -14,10 +14,10 @@ import { tryPipeline } from './trial/tryPipeline';
  * @throws Question if there is a doubt, or the trial disproves a stage
  */
 export async function checkedPipeline(request: Request, io: Io) {
-  const { document, draft, places, warnings } = draftPipeline(request);
+  const { document, draft, places, warnings, propose } = draftPipeline(request);
   const { stages, named, guesses } = draft;
   const branches = await otherBranches(draft);
-  assertProductionBranch(draft, branches);
+  assertProductionBranch(draft, branches, propose);
   const leftOut = [...(await findLeftOut(places, draft)), ...branches];
   const lines = leftOut.map(it => `\n      ${it.path} ${it.reason}`).join('');
   if (
@@ -27,7 +27,7 @@ export async function checkedPipeline(request: Request, io: Io) {
   ) {
     throw new Question(
       `No stage is production, and these are left out:${lines}`,
-      [toAnswer(stages, draft)],
+      [propose(stages)],
     );
   }
   if (lines) {
@@ -44,21 +44,26 @@ export async function checkedPipeline(request: Request, io: Io) {
     throw new Question(
       `The trial promotion failed, so nothing was written:\n${problems}Correct those files, or name others with --stage.`,
       // Otherwise another stage would become production.
-      rest.at(-1)?.isProduction ? [toAnswer(rest, draft)] : [],
+      rest.at(-1)?.isProduction ? [propose(rest)] : [],
     );
   }
   const unpinned = checks.flatMap(it => it.unpinned ?? []);
   const [doubt] = toDoubt('A promotion loses the digest of', unpinned, false);
   if (doubt && !isExact(request)) {
-    throw new Question(doubt.message, [toAnswer(stages, draft, 'image')]);
+    const answer = propose(stages, 'image');
+    answer.warnings.push(doubt.message);
+    throw new Question(doubt.message, [answer]);
   }
   warnings.push(...(doubt ? [doubt.message] : []));
   return { document, draft, checks, leftOut, warnings };
 }
 
 /** Stops at a production on the branch of another environment. */
-function assertProductionBranch(draft: Draft, others: { path: string }[]) {
-  const { stages } = draft;
+function assertProductionBranch(
+  { stages }: Draft,
+  others: { path: string }[],
+  propose: (stages: Stage[]) => Answer,
+) {
   // A trunk such as `develop` can have the folders of all environments.
   const isTrunk =
     stages.length > 1 && !others.some(it => namesProduction(wordsOf(it.path)));
@@ -71,7 +76,7 @@ function assertProductionBranch(draft: Draft, others: { path: string }[]) {
       const renamed = stages.map(it => (it === stage ? { ...it, name } : it));
       throw new Question(
         `The stage ${stage.name} cannot be production, because its branch ${stage.branch} is named for ${word}.`,
-        [toAnswer(renamed, draft)],
+        [propose(renamed)],
       );
     }
   }

@@ -64,6 +64,7 @@ export async function readCheckout(
     // The manifests that install Flux.
     .filter(file => !file.endsWith('gotk-components.yaml'));
   const manifests = new Manifests(await readInputs(yaml, { ...io, cwd: root }));
+  const refs = await git('for-each-ref', '--format=%(refname)');
   return {
     root,
     folder: joinPath((await git('rev-parse', '--show-prefix')) ?? ''),
@@ -74,7 +75,19 @@ export async function readCheckout(
       'main',
     files,
     manifests,
-    controllers: findControllers(manifests, httpUrl),
+    controllers: findControllers(manifests, httpUrl).map(it => ({
+      ...it,
+      revision: it.revision && qualifyTag(it.revision, refs?.split('\n') ?? []),
+    })),
     overlays: findOverlays(manifests),
   };
+}
+
+/** Argo CD names tags as it names branches. A shallow clone lacks them, so a version counts too. */
+function qualifyTag(revision: string, refs: string[]): string {
+  const has = (kind: string) => refs.includes(`refs/${kind}/${revision}`);
+  const isTag = has('tags') || /^(?!refs\/).*\d+\.\d+\.\d+$/.test(revision);
+  return isTag && !has('heads') && !has('remotes/origin')
+    ? `refs/tags/${revision}`
+    : revision;
 }

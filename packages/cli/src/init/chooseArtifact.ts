@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import {
+  environmentOf,
   FILLER,
   mentions,
   rankOf,
@@ -9,7 +10,7 @@ import {
 import { groupBy, unique } from '../generate/lists';
 import { toCandidates } from './candidates';
 import { IMAGE_PLACEHOLDER, imageWithTagKey, lastSegment } from './imageValues';
-import { nameIn, valueAt } from './Manifests';
+import { isInside, nameIn, valueAt } from './Manifests';
 import { Checkout, Place, Request } from './model';
 import { overlayAt } from './overlays';
 import { isAlias, nameOf } from './VersionField';
@@ -45,14 +46,40 @@ const hasKey = ({ repository, key, manifest }: Place, name: string) =>
     .map(it => `${wordsOf(`${it}`).filter(word => !KEY_WORD.test(word))}`)
     .findLast(Boolean) === `${wordsOf(name)}`;
 
-/** The repository that the values files agree on, beside a key such as `shop.image.tag`. */
-function repositoryBeside(place: Place, { component, checkout }: Request) {
+/**
+ * Returns the repository of a place. Beside a key such as `shop.image.tag`, it
+ * is the one in the nearest common file, or else the one that all files agree on.
+ */
+export function repositoryOf(place: Place, { component, checkout }: Request) {
   const parent = place.key.slice(0, -1);
-  const found = checkout.manifests.all
-    .map(it => ({ ...Object(valueAt(it.value, ...parent)), tag: '0' }))
-    .flatMap(map => imageWithTagKey(map, parent)?.repository ?? []);
-  const isKnown = parent.length > 0 && hasKey(place, component);
-  return isKnown && unique(found).length === 1 ? found[0] : IMAGE_PLACEHOLDER;
+  if (parent.length === 0 || !hasKey(place, component)) {
+    return isAlias(place) ? undefined : place.repository;
+  }
+  const found = checkout.manifests.all.flatMap(({ file, value }) => {
+    const map = { ...Object(valueAt(value, ...parent)), tag: '0' };
+    const repository = imageWithTagKey(map, parent)?.repository;
+    return repository ? [{ repository, folder: posix.dirname(file) }] : [];
+  });
+  const [nearest = found] = groupBy(
+    found.filter(it => isInside(place.file, it.folder)),
+    it => it.folder,
+  ).sort(([a], [b]) => b.folder.length - a.folder.length);
+  const repositories = unique(nearest.map(it => it.repository));
+  return repositories.length === 1 ? repositories[0] : undefined;
+}
+
+/** Identifies an artifact whose name can contain the environment, as `shop-staging` does. */
+function familyOf(place: Place, all: Place[], component: string): string {
+  const rankAt = (it: Place) => environmentOf(it.path, component)?.rank;
+  const name = nameOf(place);
+  const rank = environmentOf(name, component)?.rank;
+  if (!place.repository || rank === undefined || rank !== rankAt(place)) {
+    return name;
+  }
+  // Beside `shop` in the same environment, `shop-test` is another image.
+  const stem = withoutEnvironment(name);
+  const isTaken = all.some(it => nameOf(it) === stem && rankAt(it) === rank);
+  return isTaken || !stem ? name : stem;
 }
 
 const isMain = ({ manifest, key }: Place) =>
@@ -74,15 +101,24 @@ export function chooseArtifact(all: Place[], request: Request) {
     .map(it => it.field);
   const pool = unique([...staged, ...(named.length > 0 ? [] : all)]);
   const own = pool.filter(it => named.length || isNamedAfter(it, component));
-  const hasName = ({ chart, repository = '', overlayImage = '' }: Place) =>
-    !chart && [repository, overlayImage].map(lastSegment).includes(wanted);
+  const families = new Map(all.map(it => [it, familyOf(it, all, component)]));
+  const family = (it: Place) => families.get(it)!;
+  const hasName = (it: Place) =>
+    !it.chart &&
+    [
+      it.repository ?? '',
+      it.overlayImage ?? '',
+      it.repository ? family(it) : '',
+    ]
+      .map(lastSegment)
+      .includes(wanted);
 
   function toChoice(found: Place[]) {
     const first = found.find(hasName) ?? found[0];
     // A values file can omit the repository that another one has for that key.
     const isAlike = (it: Place, other: Place) =>
       it.repository
-        ? nameOf(it) === nameOf(other) ||
+        ? family(it) === family(other) ||
           (!it.chart && it.repository === other.repository)
         : `${it.key}` === `${other.key}` &&
           (own.includes(it) ||
@@ -99,7 +135,8 @@ export function chooseArtifact(all: Place[], request: Request) {
       image ??
       [first, ...all.filter(hasName)].find(it => it.repository && !isAlias(it))
         ?.repository ??
-      repositoryBeside(first, request);
+      repositoryOf(first, request) ??
+      IMAGE_PLACEHOLDER;
     return { artifact: { repository, chart: first.chart }, places };
   }
   const toChoices = (places: Place[]) => {
@@ -107,7 +144,7 @@ export function chooseArtifact(all: Place[], request: Request) {
     const distinct = places.filter(
       it => it.repository ?? !keys.includes(`${it.key}`),
     );
-    return groupBy(distinct, nameOf).map(toChoice);
+    return groupBy(distinct, family).map(toChoice);
   };
 
   const exact = pool.filter(it => it.namedBy ?? hasName(it));
@@ -145,7 +182,7 @@ export function chooseArtifact(all: Place[], request: Request) {
   }
   const firm = pool.filter(it => !it.isLoose);
   const isOnlyImage =
-    unique(firm.map(nameOf)).length === 1 &&
+    unique(firm.map(family)).length === 1 &&
     pool.some(it => likely.includes(it) || isAlias(it)) &&
     (staged.length > 1 || pool.some(it => it.repository)) &&
     !checkout.files.some(file => bearsName(file.split('/'), component));

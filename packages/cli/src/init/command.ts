@@ -25,6 +25,7 @@ import { describeReport, Report, summarizeStage } from './report';
 interface InitOptions {
   image?: string;
   stage?: string[];
+  production?: boolean;
   repository?: string;
   cluster?: string | false;
   approvers?: string;

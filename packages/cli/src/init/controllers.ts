@@ -61,7 +61,7 @@ export function findControllers(
     ...common('Application', manifest, value),
     ...applicationPaths(value, url),
   });
-  return [
+  const controllers: Controller[] = [
     ...manifests
       .ofKind('Application', 'argoproj.io')
       .map(it => application(it)),
@@ -86,6 +86,34 @@ export function findControllers(
       };
     }),
   ];
+  // Another URL can be a former name, unless objects here use the present one too.
+  const isUrlInUse = manifests.all.some(({ value }) =>
+    [
+      ['url'],
+      ['source', 'repoURL'],
+      ['sources', 0, 'repoURL'],
+      ['template', 'spec', 'source', 'repoURL'],
+    ]
+      .flatMap(key => textAt(value, 'spec', ...key) ?? [])
+      .some(it => isSameRepository(it, url)),
+  );
+  return controllers.map(it =>
+    isUrlInUse && isUnrelated(it.otherRepository, url)
+      ? {
+          ...it,
+          folders: [],
+          valueFiles: [],
+          overrides: [],
+          otherRepository: undefined,
+        }
+      : it,
+  );
+}
+
+/** A mirror usually keeps the repository's name, and a variable can be any URL. */
+function isUnrelated(other: string | undefined, url: string) {
+  const name = (it: string) => posix.basename(it, '.git').toLowerCase();
+  return other && !other.includes('{') && name(other) !== name(url);
 }
 
 /** The folder of this repository that a Kustomization deploys, and its `ref`. */
@@ -113,15 +141,17 @@ function fluxSource(
   const name = ref('name')?.replace('refs/heads/', '');
   const tag = ref('semver') ?? ref('tag');
   const path = joinPath(textAt(value, 'spec', 'path') ?? '');
+  const sourceUrl = textAt(repository?.value, 'spec', 'url') ?? url;
+  const isOwn = isSameRepository(sourceUrl, url);
   // Another URL can be a mirror or a former name, but every repository has a root.
   const isForeign =
     /^(OCIRepository|Bucket)$/.test(textAt(source, 'kind') ?? '') ||
-    (path === '.' &&
-      !isSameRepository(textAt(repository?.value, 'spec', 'url') ?? url, url));
+    (path === '.' && !isOwn);
   const isPatch = !source && path === '.';
   return {
     folders: isForeign || isPatch ? [] : [path],
     isRecursive: true,
+    otherRepository: isOwn ? undefined : sourceUrl,
     revision:
       ref('commit') ?? name ?? (tag ? `refs/tags/${tag}` : ref('branch')),
   };

@@ -42,15 +42,28 @@ export function deploys(
   return layerOf(controller, field) >= 0 || controller.folders.some(includes);
 }
 
+/** Caches the Applications in Helm templates, because every proposal is checked against them. */
+const templated = new WeakMap<Checkout, Controller[]>();
+
+function findTemplated(checkout: Checkout): Controller[] {
+  if (!templated.has(checkout)) {
+    const templates = checkout.manifests.inputs
+      .filter(it => /^kind: Application$[^]*\{\{/m.test(it.text))
+      .map(({ file, text }) => ({
+        file,
+        text: text.replace(VARIABLE, '${}').replace(/^ *\$\{\} *$/gm, ''),
+      }));
+    templated.set(
+      checkout,
+      findControllers(new Manifests(templates), checkout.url),
+    );
+  }
+  return templated.get(checkout)!;
+}
+
 /** Whether a field fits an object with variables, or one in a Helm template. */
 export function mayBeDeployed(field: VersionField, checkout: Checkout) {
-  const { manifests, controllers, overlays, url } = checkout;
-  const templates = manifests.inputs
-    .filter(it => /^kind: Application$[^]*\{\{/m.test(it.text))
-    .map(({ file, text }) => ({
-      file,
-      text: text.replace(VARIABLE, '${}').replace(/^ *\$\{\} *$/gm, ''),
-    }));
+  const { controllers, overlays } = checkout;
   const folders = [posix.dirname(field.file), ...overlays.map(it => it.folder)];
   // A path that is only variables would fit anything.
   const fitting = (paths: string[], patterns: string[]) =>
@@ -58,7 +71,7 @@ export function mayBeDeployed(field: VersionField, checkout: Checkout) {
       .map(it => it.replace(VARIABLE, '*'))
       .filter(glob => /\w/.test(glob))
       .flatMap(glob => paths.filter(path => matchesPath(glob, path)));
-  return [...controllers, ...findControllers(new Manifests(templates), url)]
+  return [...controllers, ...findTemplated(checkout)]
     .map(it => ({
       ...it,
       folders: fitting(folders, it.folders),

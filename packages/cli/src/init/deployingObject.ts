@@ -35,7 +35,7 @@ export function addObjects(draft: Draft) {
     const grant = { type: 'cluster' as const, cluster: object.cluster };
     if (object.otherRepository) {
       guesses.add(
-        `Applications that name ${object.otherRepository} deploy this repository.`,
+        `${object.kind}s that name ${object.otherRepository} deploy this repository.`,
       );
     }
     if (object.kind === 'Application') {

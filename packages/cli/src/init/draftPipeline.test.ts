@@ -1,3 +1,4 @@
+import { unique } from '../generate/lists';
 import { toYaml } from '../generate/toYaml';
 import { validateOffline } from '../validate/validateOffline';
 import {
@@ -15,7 +16,8 @@ import {
 import { findControllers } from './controllers';
 import { draftPipeline } from './draftPipeline';
 import { Manifests } from './Manifests';
-import { Request } from './model';
+import { Checkout, Request } from './model';
+import { parseStage } from './namedStages';
 import { findOverlays } from './overlays';
 import { Question } from './question';
 
@@ -64,15 +66,27 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
   };
 }
 
-/** The options that would settle the question, as text. */
-function answersTo(...args: Parameters<typeof draft>) {
+/** The options that would settle the question, as text. Each must select the stages that it lists. */
+function answersTo(files: Files, request: Partial<Request> = {}, folder = '.') {
+  let question: Question;
   try {
-    return draft(...args);
+    return draft(files, request, folder);
   } catch (error) {
-    return (error as Question).answers.map(
-      ({ options }) => options.image ?? options.stage.join(' '),
-    );
+    question = error as Question;
   }
+  const checkout = { folder, files: Object.keys(files) } as Checkout;
+  return question.answers.map(({ options }) => {
+    const named = options.stage.map(it => parseStage(it, checkout));
+    const image = options.image?.replace('<image>', IMAGE) ?? request.image;
+    const answered = () =>
+      draft(files, { ...request, ...options, image, named }, folder);
+    if (named.length === 0) {
+      expect(answered).toThrow(Question);
+    } else {
+      expect(answered().names).toEqual(unique(named.map(it => it.name)));
+    }
+    return options.image ?? options.stage.join(' ');
+  });
 }
 
 describe('overlays', () => {

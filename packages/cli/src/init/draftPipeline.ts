@@ -15,7 +15,7 @@ import { select } from './select';
 /** Finds a component's environments, and describes them as a pipeline. */
 export function draftPipeline(request: Request) {
   const { component, checkout, named } = request;
-  const { artifact, stages, places, warnings } = select(request);
+  const { artifact, stages, ...selection } = select(request);
   const draft: Draft = {
     ...request,
     name: toName(component),
@@ -24,7 +24,8 @@ export function draftPipeline(request: Request) {
       const branch = branchOf(stage, checkout);
       const isProduction =
         namesProduction(wordsOf(stage.name)) ||
-        (stage.name === named.at(-1)?.name &&
+        (request.production !== false &&
+          stage.name === named.at(-1)?.name &&
           endsInProduction(stage.name, branch));
       return { ...stage, branch, isProduction };
     }),
@@ -36,7 +37,7 @@ export function draftPipeline(request: Request) {
   addRepositories(draft);
   addObjects(draft);
   addProduction(draft);
-  return { document: pipelineDocument(draft), draft, places, warnings };
+  return { document: pipelineDocument(draft), draft, ...selection };
 }
 
 function notesAbout({ component, artifact, named, stages, checkout }: Draft) {
@@ -62,9 +63,8 @@ function notesAbout({ component, artifact, named, stages, checkout }: Draft) {
 }
 
 function stageNotes(stage: PipelineStage, { artifact, checkout }: Draft) {
-  const { name, fields, controllers, branch } = stage;
+  const { name, fields, branch } = stage;
   const [{ path, tag = '', chart, isInherited }] = fields;
-  const revision = controllers.find(it => it.revision)?.revision ?? branch;
   return [
     ...describeFluxSettings(stage),
     isInherited &&
@@ -78,7 +78,5 @@ function stageNotes(stage: PipelineStage, { artifact, checkout }: Draft) {
       `The first promotion to ${name} replaces the range ${tag} with a fixed version.`,
     branch !== checkout.branch &&
       `${name} is deployed from the branch ${branch}, which is assumed to have the same files.`,
-    branch !== revision &&
-      `${name} is deployed from ${revision}, so a commit to ${branch} does not reach it until you change that revision.`,
   ];
 }

@@ -1,8 +1,12 @@
 import { posix } from 'node:path';
-import { environmentOf, mentions } from '../generate/environmentNames';
+import {
+  environmentOf,
+  mentions,
+  withoutEnvironment,
+} from '../generate/environmentNames';
 import { groupBy, unique } from '../generate/lists';
 import { withoutOverridden } from './candidates';
-import { isPlaceholder } from './imageValues';
+import { isPlaceholder, lastSegment } from './imageValues';
 import { Place, Request, Stage } from './model';
 import { Address, isExact, toDoubt } from './question';
 import { isAlias, nameOf } from './VersionField';
@@ -34,7 +38,19 @@ export function editDoubts(stages: Stage[], all: Place[], request: Request) {
     written.some(own => own.path === it.path) &&
     (isDistinctive(written) || mentions(it.repository ?? '', component));
   const behind = siblings.flat();
+  const images = stages
+    .map(({ fields: [first] }) => first)
+    .filter(it => it.repository && !it.chart && !isAlias(it))
+    .map(it => it.repository!);
+  const names = unique(images.map(lastSegment));
+  const isPerStage =
+    names.length > 1 && unique(names.map(withoutEnvironment)).length === 1;
   const doubts = [
+    ...toDoubt(
+      'Promotions copy one build to all of these, which is wrong if each environment needs its own',
+      isPerStage ? images : [],
+      named.length > 0 || !!image,
+    ),
     ...toDoubt(
       'A promotion gives one tag to references that differ',
       mixed.map(it => `${it.name} has ${tagsOf(it.fields).join(' and ')}`),
@@ -81,7 +97,9 @@ function findSiblings(stages: Stage[], all: Place[], request: Request) {
         mentions(`${it.path} ${it.repository}`, component)));
   const isWritten = (it: Place) =>
     written.some(own =>
-      it.repository ? nameOf(own) === nameOf(it) : own === it,
+      it.repository || mentions(nameOf(it), component)
+        ? nameOf(own) === nameOf(it)
+        : own === it,
     );
   const others = all.filter(
     it => it.tag && !it.chart && !it.isLoose && isVersion(it) && !isWritten(it),

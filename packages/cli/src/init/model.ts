@@ -36,6 +36,8 @@ export interface Request {
   component: string;
   image?: string;
   named: NamedStage[];
+  /** `false` if the last of `named` is not production by its position. */
+  production?: boolean;
   /** Without a cluster, no stage syncs its controller. `false` also omits the hint. */
   cluster?: string | false;
   approvers?: string[];

@@ -50,7 +50,7 @@ it.each([false, true])(
     expect(await run(args, { isTTY, stdin: '1\n' })).toMatchObject({
       code: 2,
       stderr: expect.stringContaining(
-        "after replacing <image>. The last stage is production:\n  promotions init shop gitops --image '<image>' --stage dev=dev/shop.yaml:image.tag --stage prod=prod/shop.yaml:image.tag\n",
+        "after replacing <image>:\n  # dev, prod: image.tag at 1.0.0\n  promotions init shop gitops --image '<image>' --stage dev=dev/shop.yaml:image.tag --stage prod=prod/shop.yaml:image.tag\n",
       ),
     });
     expect((await run([...args, '--image', 'acme/shop'])).code).toBe(0);

@@ -2,16 +2,20 @@ import { posix } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import { CliError } from '../exitCodes';
+import { namesProduction, rankOf, wordsOf } from '../generate/environmentNames';
 import { keyPath } from '../generate/keyPath';
 import { groupBy, unique } from '../generate/lists';
 import { Io, print } from '../io';
-import { endsInProduction } from './branches';
+import { branchOf, endsInProduction } from './branches';
 import { IMAGE_PLACEHOLDER, lastSegment } from './imageValues';
 import { nameIn } from './Manifests';
 import { Artifact, Checkout, Place, Request, Stage } from './model';
+import { endsEarly } from './stages';
 import { nameOf } from './VersionField';
 
 export const MAX_ANSWERS = 20;
+
+const DEFAULTS: Record<string, unknown> = { output: '.', production: true };
 
 /** The suffix of the path in `--stage`: a key, or an image name if that is unambiguous. */
 export type Address = 'key' | 'image';
@@ -22,14 +26,16 @@ export function toDoubt(text: string, items: string[], isSettled: boolean) {
   return items.length > 0 ? [{ message, isSettled }] : [];
 }
 
-/** Whether the options say exactly what changes, which settles every doubt. */
+/** Whether the options say exactly what changes, which turns every doubt into a warning. */
 export const isExact = ({ named, image }: Request) =>
   named.length > 0 && named.every(it => image ?? it.key);
 
 export interface Answer {
   /** The stages, and the versions that the last one has. */
   label: string;
-  options: { image?: string; stage: string[] };
+  options: { image?: string; stage: string[]; production?: false };
+  /** The doubts that the user accepts by choosing it. */
+  warnings: string[];
   /** Each path with its present version, and what deploys it. */
   candidates: string[];
 }
@@ -41,8 +47,20 @@ export class Question extends Error {
   constructor(message: string, answers: Answer[]) {
     super(message);
     const groups = groupBy(answers, it => JSON.stringify(it.options));
-    this.answers = groups.slice(0, MAX_ANSWERS).map(([first]) => first);
+    const distinct = groups.slice(0, MAX_ANSWERS).map(([first]) => first);
+    this.answers = distinct.map(it => ({
+      ...it,
+      label: toLabel(it, distinct),
+    }));
   }
+}
+
+/** Adds the stages that distinguish an answer from others with the same label. */
+function toLabel({ label, options }: Answer, all: Answer[]) {
+  const own = options.stage.filter(stage =>
+    all.some(it => it.label === label && !it.options.stage.includes(stage)),
+  );
+  return own.length > 0 ? `${label}, with ${own.join(', ')}` : label;
 }
 
 const versionOf = ({ tags, tag, digest }: Place) =>
@@ -51,7 +69,7 @@ const versionOf = ({ tags, tag, digest }: Place) =>
 /** Returns the options that select these stages. Adds keys where paths are not enough. */
 export function toAnswer(
   stages: Stage[],
-  { artifact, component, checkout }: Request & { artifact: Artifact },
+  { artifact, component, checkout, named }: Request & { artifact: Artifact },
   address?: Address,
 ): Answer {
   const fields = stages.flatMap(it => it.fields);
@@ -79,9 +97,19 @@ export function toAnswer(
   const order = stages.map(it => it.name).join(', ');
   const last = stages.at(-1)!.fields;
   const versions = unique(last.map(it => `${nameOf(it)} at ${versionOf(it)}`));
+  // Otherwise the last `--stage` would become production.
+  const lacksProduction =
+    named.length === 0 &&
+    endsEarly(stages) &&
+    endsInProduction(stages.at(-1)!.name, branchOf(stages.at(-1)!, checkout));
   return {
     label: `${order}: ${versions.join(', ')}`,
-    options: isImplied ? { stage } : { image, stage },
+    options: {
+      ...(!isImplied && { image }),
+      stage,
+      ...(lacksProduction && { production: false }),
+    },
+    warnings: [],
     candidates: fields.map(describe),
   };
 }
@@ -97,11 +125,12 @@ function describe(place: Place) {
 function toWords(options: object): string[] {
   return Object.entries(options).flatMap(([key, value]) => {
     const flag = key.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`);
-    if (typeof value === 'boolean') {
-      return `--${value ? '' : 'no-'}${flag}`;
+    if (DEFAULTS[key] === value) {
+      return [];
     }
-    const isDefault = key === 'output' && value === '.';
-    return isDefault ? [] : [value].flat().flatMap(it => [`--${flag}`, it]);
+    return typeof value === 'boolean'
+      ? `--${value ? '' : 'no-'}${flag}`
+      : [value].flat().flatMap(it => [`--${flag}`, it]);
   });
 }
 
@@ -111,12 +140,38 @@ function quote(word: string): string {
     : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
 
+/** Returns the lines above an answer, including the guesses that its order makes. */
+function toHeading(
+  answer: Answer,
+  production: boolean | undefined,
+  branch: string,
+) {
+  const { label, options } = answer;
+  const names = unique(options.stage.map(it => it.split('=')[0]));
+  const last = names.pop();
+  const isImplicit =
+    last &&
+    (options.production ?? production) !== false &&
+    endsInProduction(last, branch) &&
+    !namesProduction(wordsOf(last));
+  const unknown = names.filter(it => rankOf(wordsOf(it)) < 0).join(', ');
+  const warnings = [
+    ...answer.warnings,
+    unknown &&
+      `These stages are ordered by a guess, and are not production: ${unknown}.`,
+    isImplicit && `${last} is last, so it becomes production.`,
+  ];
+  return [label, ...warnings.filter(Boolean).map(it => `Warning: ${it}`)];
+}
+
 /**
  * Prompts for an answer in a terminal, and returns the options with it.
  *
  * @throws CliError with one command for each answer, if there is no reply
  */
-export async function prompt<T extends { json?: boolean }>(
+export async function prompt<
+  T extends { json?: boolean; production?: boolean },
+>(
   { message, answers }: Question,
   args: string[],
   options: T,
@@ -128,12 +183,17 @@ export async function prompt<T extends { json?: boolean }>(
   }
   const choices = answers.map(it => it.options);
   const candidates = unique(answers.flatMap(it => it.candidates));
-  const text = `${message}\nCandidates:\n  ${candidates.join('\n  ')}\n`;
+  const text = `${message}\nCandidates:\n  ${candidates.join(
+    '\n  ',
+  )}\nTo include another path, add --stage <name>=<path> at its place in the order.\n`;
+  const headings = answers.map(it => toHeading(it, options.production, branch));
   const isComplete = choices[0].image !== IMAGE_PLACEHOLDER;
   if (isComplete && io.stdin.isTTY && io.stderr.isTTY && !options.json) {
     const lines = answers.map(
       (it, i) =>
-        `\n  ${i + 1}. ${toWords(it.options).join(' ')}\n     ${it.label}`,
+        `\n  ${i + 1}. ${toWords(it.options).join(' ')}\n     ${headings[
+          i
+        ].join('\n     ')}`,
     );
     print(io.stderr, `${text}Options:${lines.join('')}`);
     io.stderr.write('Enter a number, or nothing to stop: ');
@@ -148,22 +208,19 @@ export async function prompt<T extends { json?: boolean }>(
   const commands = choices
     .map(choice => [...args, ...toWords({ ...options, ...choice })])
     .map(words => `${program} ${words.map(quote).join(' ')}`);
-  const [last] = choices[0].stage.at(-1)!.split('=');
-  const [which, lines] =
-    commands.length > 1
-      ? [
-          'one of these',
-          commands.flatMap((it, i) => [`# ${answers[i].label}`, it]),
-        ]
-      : ['this', commands];
+  const lines = commands.flatMap((command, i) => [
+    ...headings[i].map(it => `# ${it}`),
+    command,
+  ]);
+  const which = commands.length > 1 ? 'one of these' : 'this';
   const task = isComplete ? 'checking it' : `replacing ${IMAGE_PLACEHOLDER}`;
-  const note = endsInProduction(last, branch)
-    ? '. The last stage is production'
+  const note = headings.some(it => it.length > 1)
+    ? '. Running a command accepts its warnings'
     : '';
   throw new CliError(
     'usage',
     `${text}Run ${which}, after ${task}${note}:\n  ${lines.join('\n  ')}`,
-    { commands, candidates },
+    { commands, headings, candidates },
   );
 }
 

@@ -1,14 +1,14 @@
 import { CliError } from '../exitCodes';
 import { unique } from '../generate/lists';
+import { deferDoubts, findAnswers, findDoubts } from './answers';
 import { chooseArtifact } from './chooseArtifact';
 import { deploys } from './deployers';
-import { editDoubts } from './editDoubts';
-import { findStages } from './findStages';
+import { findStages, withoutFixtures } from './findStages';
 import { IMAGE_PLACEHOLDER } from './imageValues';
 import { isInside } from './Manifests';
-import { Place, Request } from './model';
+import { Place, Request, Stage } from './model';
 import { namedFields } from './namedStages';
-import { MAX_ANSWERS, Question, toAnswer } from './question';
+import { Address, MAX_ANSWERS, Question, toAnswer } from './question';
 import { nameOf, VersionField } from './VersionField';
 import { versionFields } from './versionFields';
 
@@ -35,7 +35,8 @@ function findPlaces({ checkout, image, named }: Request): Place[] {
 }
 
 /**
- * Selects the artifact and the fields of each stage.
+ * Selects the artifact and the fields of each stage. `propose` returns the
+ * answer for other stages of that artifact, with its warnings.
  *
  * @throws Question if there is a doubt that the options do not settle
  */
@@ -46,30 +47,26 @@ export function select(request: Request) {
     it => it.namedBy ?? isInside(it.path, checkout.folder),
   );
   const { choices, isCertain, isOnlyImage } = chooseArtifact(all, request);
-  // Each answer also settles the later doubts, so that one is enough.
-  const answersFor = ({ artifact, places }: (typeof choices)[number]) =>
-    findStages(places, request).alternatives.flatMap(stages => {
-      const { variants, address } = editDoubts(stages, all, request);
-      return [...variants, stages].map(it =>
-        toAnswer(it, { ...request, artifact }, address),
-      );
-    });
   if (!isCertain) {
     const name = image ?? component;
-    const answers = choices.slice(0, MAX_ANSWERS).map(answersFor);
+    const answers = choices
+      .slice(0, MAX_ANSWERS)
+      .map(it => findAnswers(it, all, request))
+      .map(it => deferDoubts(it, request));
     throw new Question(
       `No version of ${name} found for certain. Check the name, or set --image and name each stage's key, ${KEY_HINT}. If CI passes the version, set it in a file for each environment.`,
       [...answers.flatMap(it => it.slice(0, 1)), ...answers.flat()],
     );
   }
 
-  const [{ artifact, places }] = choices;
+  const [{ artifact, places: found }] = choices;
+  const places = withoutFixtures(found, request);
   const subject = artifact.chart ?? artifact.repository;
-  const { stages, alternatives, ...found } = findStages(places, request);
+  const { stages, alternatives } = findStages(places, request);
   const files = stages.flatMap(stage => stage.fields.map(it => it.file));
   const empty = named.find(it => !files.some(file => isInside(file, it.path)));
   if (empty || alternatives.length === 0) {
-    const shared = unique(places.map(it => it.path)).join(', ');
+    const shared = unique(found.map(it => it.path)).join(', ');
     throw new CliError(
       'usage',
       empty
@@ -77,15 +74,18 @@ export function select(request: Request) {
         : `No environment found. Only a base or the defaults of a chart set the version: ${shared}. Set it for each environment, or name the files with --stage.`,
     );
   }
-  const doubts = [...found.doubts, ...editDoubts(stages, all, request).doubts];
+  const doubts = findDoubts(stages, places, all, request);
   const warnings = doubts.map(it => it.message);
   if (subject === IMAGE_PLACEHOLDER) {
     warnings.unshift(
-      `${places[0].path} does not name the image's repository, such as ghcr.io/acme/shop.`,
+      `${found[0].path} does not name the image's repository, such as ghcr.io/acme/shop.`,
     );
   }
   if (subject === IMAGE_PLACEHOLDER || doubts.some(it => !it.isSettled)) {
-    throw new Question(warnings.join('\n'), answersFor(choices[0]));
+    throw new Question(
+      warnings.join('\n'),
+      findAnswers(choices[0], all, request),
+    );
   }
   if (isOnlyImage && !image) {
     warnings.unshift(
@@ -93,5 +93,15 @@ export function select(request: Request) {
     );
   }
   const copies = everywhere.filter(it => it.repository === subject);
-  return { artifact, stages, warnings, places: unique([...places, ...copies]) };
+  const propose = (others: Stage[], address?: Address) => ({
+    ...toAnswer(others, { ...request, artifact }, address),
+    warnings: findDoubts(others, places, all, request).map(it => it.message),
+  });
+  return {
+    artifact,
+    stages,
+    warnings,
+    propose,
+    places: unique([...found, ...copies]),
+  };
 }

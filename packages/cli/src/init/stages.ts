@@ -1,6 +1,8 @@
 import { posix } from 'node:path';
 import {
+  environmentOf,
   FILLER,
+  namesProduction,
   PRODUCTION_RANK,
   rankOf,
   wordsOf,
@@ -8,7 +10,17 @@ import {
 import { groupBy, unique } from '../generate/lists';
 import { toName } from '../generate/names';
 import { Candidate } from './candidates';
-import { NamedStage, Stage } from './model';
+import { NamedStage, Place, Stage } from './model';
+
+export const isDeployed = (it: Pick<Stage, 'controllers'>) =>
+  it.controllers.length > 0;
+export const pathsOf = (places: Place[]) => unique(places.map(it => it.path));
+export const hasProduction = (stages: Stage[]) =>
+  stages.some(it => namesProduction(wordsOf(it.name)));
+
+/** Whether the last stage is named for an environment before production. */
+export const endsEarly = (stages: Stage[]) =>
+  !hasProduction(stages) && rankOf(wordsOf(stages.at(-1)!.name)) >= 0;
 
 /** Groups the fields into stages, upstream first. */
 export function toStages(candidates: Candidate[]): Stage[] {
@@ -32,7 +44,8 @@ export function toNamedStages(stages: Stage[]): NamedStage[] {
 /** Names paths by the words in which they differ, and puts them in a likely order. */
 export function proposeStages(
   paths: string[],
-  known: NamedStage[] = [],
+  known: NamedStage[],
+  component: string,
   fallback = 'production',
 ): NamedStage[] {
   const all = [...paths, ...known.map(({ path }) => path)];
@@ -56,13 +69,18 @@ export function proposeStages(
       it => wordsIn(it.path).includes(word) && !it.name.includes(word),
     );
   for (const group of groupBy(paths, stageOf)) {
+    // The name decides whether a stage is production, so it keeps the environment.
+    const own = environmentOf(group[0], component)?.words ?? [];
+    const isEnvironment = (word: string) =>
+      own.includes(word) && rankOf([word]) >= 0;
     const words = wordsIn(
       group.length > 1 ? stageOf(group[0]) : group[0],
     ).filter(
       word =>
         !FILLER.test(word) &&
         !isCluster(word) &&
-        !all.every(other => wordsIn(other).includes(word)),
+        (isEnvironment(word) ||
+          !all.every(other => wordsIn(other).includes(word))),
     );
     const taken = stages.map(({ name }) => name);
     const name = toName(unique(words).join('-') || fallback, taken);

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import {
+  cp,
   mkdir,
   mkdtemp,
   readdir,
@@ -8,13 +9,25 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { CliOptions, runCli } from '../../__testUtils__/runCli';
 // Loads the command before the first test's time limit starts.
 import '../command';
 import { Report } from '../report';
-import { Files, textsOf, URL } from './repositories';
+import { Files, IMAGE, textsOf, URL } from './repositories';
+
+type Output = Report & {
+  message?: string;
+  commands?: string[];
+  headings?: string[][];
+};
+
+/** The result of a run, and the paths that its production owns. */
+export type Pipeline = Report & { owned: string[]; image: unknown };
+
+/** Only the trial finds this doubt, and proposals are not tried. */
+const TRIAL_WARNING = /loses the digest/;
 
 /** Gives each test an empty folder, with a checkout in `gitops`. */
 export function useInit(defaults: CliOptions = {}) {
@@ -38,10 +51,61 @@ export function useInit(defaults: CliOptions = {}) {
     git('config', 'remote.origin.url', URL);
     git('add', '.');
   }
-  const read = async (file: string) =>
-    parse(await readFile(join(cwd, file), 'utf8'));
+  const read = async (file: string, folder = cwd) =>
+    parse(await readFile(resolve(folder, file), 'utf8'));
 
-  /** Runs `init shop --json` on the files. */
+  /**
+   * Runs every printed command in a copy of the folder, recursively. Each must
+   * ask a new question, or write a pipeline with no warning that its heading lacks.
+   */
+  async function follow(question: Output, asked: string[] = []) {
+    const { commands = [], headings = [] } = question;
+    const pipelines: Pipeline[] = [];
+    expect(new Set(headings.map(([label]) => label)).size).toBe(
+      commands.length,
+    );
+    for (const [index, command] of commands.entries()) {
+      expect(asked).not.toContain(command);
+      const copy = await mkdtemp(join(tmpdir(), 'init-'));
+      try {
+        await cp(cwd, copy, { recursive: true });
+        const words = command
+          .replace('<image>', IMAGE)
+          .split(' ')
+          .map(it => it.replace(/^'|'$/g, ''));
+        const { code, stdout } = await run([...words.slice(1), '--force'], {
+          cwd: copy,
+        });
+        const output: Output = JSON.parse(stdout);
+        if (code !== 0) {
+          expect(output.commands ?? output.message).toEqual(expect.any(Array));
+          pipelines.push(...(await follow(output, [...asked, command])));
+          continue;
+        }
+        for (const warning of output.warnings.filter(
+          it => !TRIAL_WARNING.test(it),
+        )) {
+          expect(headings[index]).toContain(`Warning: ${warning}`);
+        }
+        pipelines.push(await readPipeline(output, copy));
+      } finally {
+        await rm(copy, { recursive: true });
+      }
+    }
+    return pipelines;
+  }
+
+  async function readPipeline(
+    report: Report,
+    folder: string,
+  ): Promise<Pipeline> {
+    const { promotions } = await read(report.files.configuration, folder);
+    const { spec } = await read(report.files.document, folder);
+    const owned = promotions.environments?.[0].owns.repositories[0].paths ?? [];
+    return { ...report, owned, image: spec.image?.repository ?? spec.image };
+  }
+
+  /** Runs `init shop --json` on the files, and then the commands that it prints. */
   async function init(files: Files, ...options: string[]) {
     await commit(files);
     const { code, stdout } = await run([
@@ -51,13 +115,14 @@ export function useInit(defaults: CliOptions = {}) {
       '--json',
       ...options,
     ]);
-    const report: Report & { message?: string; commands?: string[] } =
-      JSON.parse(stdout);
+    const report: Output = JSON.parse(stdout);
     const written = (await readdir(cwd)).filter(name => name !== 'gitops');
     return {
       ...report,
       code,
       written,
+      pipelines:
+        code === 0 ? [await readPipeline(report, cwd)] : await follow(report),
       checks: report.stages?.map(
         ({ name, check }) => `${name} ${check.status}`,
       ),
