@@ -18,7 +18,8 @@ export function useComponentName() {
     const ref = shortRef(entityRef);
     const details = [
       ref.includes('/') && ref !== component && ref.split('/')[0],
-      name !== lastSegment(entityRef) && title,
+      // A pipeline that never had a valid document is named after its location.
+      name !== lastSegment(entityRef) && name === lastSegment(name) && title,
     ].filter(Boolean);
     return details.length > 0
       ? `${component} (${details.join(', ')})`

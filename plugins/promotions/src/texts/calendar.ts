@@ -24,7 +24,7 @@ export const calendarTexts = {
     skippedHelp:
       'These stages have no environment, or another one. Select their environment too, or clear the environments and enter their stage name.',
     otherEnvironment:
-      'They have the same stage name, but belong to another environment.',
+      'Stages in other environments are not frozen, even if they have the same name.',
     addEnvironments: 'Also freeze {{names}}',
     alsoHits:
       'Also applies to matching stages that are added later or hidden from you.',

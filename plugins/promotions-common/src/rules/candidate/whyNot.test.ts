@@ -8,7 +8,7 @@ describe('labeledRequirementMessage', () => {
     ['upstream', 'Not now.'],
     ['soak', 'Not now.'],
     ['window', 'office: Not now.'],
-    ['freeze', 'office: Not now.'],
+    ['freeze', 'Not now.'],
   ])('formats a %s requirement as %s', (kind, expected) => {
     expect(
       labeledRequirementMessage({

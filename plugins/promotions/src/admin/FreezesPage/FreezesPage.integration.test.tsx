@@ -337,7 +337,7 @@ describe('NewFreezeDialog', () => {
   });
 
   it('accepts any title', async () => {
-    const form = await openForm(apiWith(), { title: '年末' });
+    await openForm(apiWith(), { title: '年末' });
     await submit('Create freeze');
     expect(await screen.findByRole('article', { name: '年末' })).toBeVisible();
     expect(screen.getByText('Freeze created: 年末')).toBeVisible();
