@@ -16,7 +16,9 @@ export const DEFECTIVE = '9.0.0';
 const SENDER = { name: 'cluster', secret: 'a-secret-of-the-cluster' };
 
 /** The YAML of a pipeline's stages, given a function that writes a git stage's `promotion`. */
-export type Stages = (git: (strategy: string) => string) => string;
+export type Stages = (
+  git: (strategy: string, file?: string) => string,
+) => string;
 
 /** A backend on SQLite and a simulated GitHub, with a backup that can be restored. */
 export class Company {
@@ -31,7 +33,7 @@ export class Company {
   static async start(pipelines: Record<string, Stages>): Promise<Company> {
     const github = await TestGithub.start();
     const paths = Object.keys(pipelines).flatMap(name =>
-      ['dev', 'prod'].map(stage => `${name}/${stage}.yaml`),
+      ['dev', 'prod', 'api', 'web'].map(file => `${name}/${file}.yaml`),
     );
     await github.repo.commit(
       Object.fromEntries(paths.map(path => [path, 'tag: 0.0.0\n'])),
@@ -66,8 +68,8 @@ export class Company {
     await this.#backend?.stop();
     const { github } = this;
     const documents = Object.entries(this.pipelines).map(([name, stages]) => {
-      const git = (strategy: string) =>
-        `{ strategy: ${strategy}, repository: '${github.cloneUrl}', update: { path: '${name}/\${{ stage.name }}.yaml', set: { tag: '\${{ freight.version }}' } } }`;
+      const git = (strategy: string, file = 'stage.name') =>
+        `{ strategy: ${strategy}, repository: '${github.cloneUrl}', update: { path: '${name}/\${{ ${file} }}.yaml', set: { tag: '\${{ freight.version }}' } } }`;
       return [
         name,
         `
@@ -119,9 +121,10 @@ spec:
     return this.backend.client.getFreight(pipeline, version);
   }
 
-  create(pipeline: string, version: string) {
+  create(pipeline: string, version: string, origin?: string) {
     return this.backend.client.createFreight(pipeline, {
-      artifacts: [{ kind: 'generic', name: 'app', version }],
+      origin,
+      artifacts: [{ kind: 'generic', name: origin ?? 'app', version }],
     });
   }
 
@@ -140,8 +143,8 @@ spec:
   }
 
   /** Creates a version, which the policy promotes to `dev`. */
-  async release(pipeline: string, version: string) {
-    await this.create(pipeline, version);
+  async release(pipeline: string, version: string, origin?: string) {
+    await this.create(pipeline, version, origin);
     await this.verified(pipeline, 'dev', version);
   }
 

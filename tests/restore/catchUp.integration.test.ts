@@ -16,6 +16,11 @@ const PIPELINES: Record<string, Stages> = {
     - { name: prod, promotion: ${git(
       'commit',
     )}, gates: [{ name: release, approval: {} }] }`,
+  paired: git => `
+    - name: dev
+      freight: [{ origin: api, sources: { direct: true } }, { origin: web, sources: { direct: true } }]
+      promotion: ${git('commit', 'freight.origin')}
+  origins: [{ name: api }, { name: web }]`,
   undone: devOnly,
   edited: devOnly,
   idle: devOnly,
@@ -75,6 +80,8 @@ async function beforeBackup() {
   for (const name of ['undone', 'edited', 'idle', 'failing']) {
     await company.release(name, '1.0.0');
   }
+  await company.release('paired', '1.0.0', 'api');
+  await company.release('paired', '5.0.0', 'web');
   await company.create('reported', '1.0.0');
   await company.create('reported', '1.1.0');
   await company.request('reported', 'prod', '1.0.0');
@@ -91,6 +98,9 @@ async function afterBackup() {
   await company.request('shop', 'prod', '1.3.0');
   await company.pullRequest('shop');
   await approve('1.1.0');
+  await company.release('paired', '1.1.0', 'api');
+  await company.release('paired', '5.1.0', 'web');
+  await company.release('paired', '5.2.0', 'web');
   await company.release('undone', '1.1.0');
   await company.cli('rollback undone dev --wait');
   await company.release('failing', '1.1.0');
@@ -147,12 +157,12 @@ describe('catching up after a restore', () => {
 
     expect(code).toBe(0);
     expect(
-      stdout.replace(/\b[0-9a-f]{8}\b/g, 'HASH').replace(/http:\S+/, 'URL'),
+      stdout.replace(/\b[0-9a-f]{8,12}\b/g, 'HASH').replace(/http:\S+/, 'URL'),
     ).toBe(`component:default/approved
   prod: 1.0.0 -> 1.1.0 (commit HASH).
 
 component:default/edited
-  dev: 1.0.0 -> 1.1.0 (commit HASH).
+  dev: 1.0.0 -> 1.1.0 (commit HASH). Automation stays paused.
   Creates 1.1.0 from what git names.
 
 component:default/failing
@@ -161,6 +171,11 @@ component:default/failing
 
 component:default/merged
   prod: 1.0.0 -> 1.1.0 (commit HASH).
+
+component:default/paired
+  dev: 1.0.0 -> 1.1.0 (commit HASH).
+  dev: 5.0.0 -> 5.1.0 -> 5.2.0 (commit HASH).
+  Creates 1.1.0, 5.1.0 and 5.2.0 from what git names.
 
 component:default/reported
   prod: 1.0.0 -> 1.1.0 (reported by its targets).
@@ -185,7 +200,7 @@ Not settled:
   component:default/edited, dev: Commit HASH claims no promotion, and remains an outside change. Keep or undo it on the stage's card.
   component:default/silent, dev: eu has not reported since 1.1.0 was committed. Check what it runs, and send its event again.
 
-The database is behind in 8 pipelines. Nothing was changed. Check the plan, because anybody who can push can claim a promotion. Then repeat with --apply.
+The database is behind in 9 pipelines. Nothing was changed. Check the plan, because anybody who can push can claim a promotion. Then run: promotions catch-up --apply HASH
 `);
     expect(await leadOf('shop', 'prod')).toEqual([
       'unknownPromotion',
@@ -197,13 +212,16 @@ The database is behind in 8 pipelines. Nothing was changed. Check the plan, beca
     const { client } = company.backend;
     const { id: pipelineId } = await client.getPipeline('shop');
 
+    expect((await company.cli('catch-up --apply other')).code).toBe(3);
     await expect(
       client.applyCatchUp!({ pipelineId, digest: 'other' }),
     ).rejects.toMatchObject({ statusCode: 409 });
   });
 
   it('records what is deployed, without a verification or a write', async () => {
-    const { code } = await company.cli('catch-up --apply');
+    const { plan } = JSON.parse((await company.cli('catch-up --json')).stdout);
+
+    const { code } = await company.cli(`catch-up --apply ${plan}`);
 
     expect(code).toBe(0);
     const { status } = await company.version('shop', '1.2.0');
@@ -240,7 +258,7 @@ The database is behind in 8 pipelines. Nothing was changed. Check the plan, beca
   });
 
   it('has nothing to adopt a second time', async () => {
-    const { stdout } = await company.cli('catch-up --apply');
+    const { stdout } = await company.cli('catch-up');
 
     expect(stdout).toContain('Nothing to adopt.');
     expect(stdout).toContain('remains an outside change');
@@ -292,6 +310,8 @@ The database is behind in 8 pipelines. Nothing was changed. Check the plan, beca
     expect((await company.cli('promote undone dev 1.0.0 --wait')).code).toBe(0);
 
     expect((await company.stage('undone', 'dev')).holds).toHaveLength(1);
+    const { status } = await company.version('undone', '1.0.0');
+    expect(status.baselineOf?.dev).toBeUndefined();
   });
 
   it('releases the next version', async () => {

@@ -36,7 +36,7 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
       .description(
         'Record what was deployed since the backup of a restored database.',
       )
-      .option('--apply', 'apply the plan after printing it')
+      .option('--apply <plan>', 'apply the plan that was printed with this id')
       .option('--json', 'print JSON'),
   ).action(lazy(() => import('./commands/catchUp')));
 

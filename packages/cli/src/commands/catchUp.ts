@@ -3,11 +3,12 @@ import {
   PromotionsClient,
 } from '@promotions/backstage-plugin-promotions-common';
 import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
+import { createHash } from 'node:crypto';
 import { CliError, ExitCode } from '../exitCodes';
 import { Io, print, printJson } from '../io';
 import { connect, ServerOptions } from '../server/connect';
 
-type Options = ServerOptions & { apply?: boolean; json?: boolean };
+type Options = ServerOptions & { apply?: string; json?: boolean };
 
 /** Prints where git or the targets are ahead of the database, and optionally records that. */
 export async function run(_: string[], options: Options, io: Io) {
@@ -30,13 +31,18 @@ export async function run(_: string[], options: Options, io: Io) {
       plan.unsettled.map(it => `${nameOf(plan)}, ${it.stage}: ${it.message}`),
     ),
   );
+  const id = identify(due);
+  const details = { plan: id, plans, pullRequests };
+  if (options.apply && due.length > 0 && options.apply !== id) {
+    const message = `The plan is no longer ${options.apply}, so nothing was changed. Check it again, and use --apply ${id}.`;
+    throw new CliError('refused', message, details);
+  }
   const failures = options.apply ? await applyPlans(client, due) : [];
-  const details = { plans, pullRequests };
   if (failures.length > 0) {
     const title = `Not applied to ${failures.length} of ${due.length} pipelines:`;
     throw new CliError('failed', [title, ...failures].join('\n  '), details);
   }
-  const message = summarize(due.length, options);
+  const message = summarize(due.length, id, options);
   if (options.json) {
     printJson(io.stdout, { outcome: 'ok', message, ...details });
   } else {
@@ -73,6 +79,12 @@ async function applyPlans(client: PromotionsClient, plans: CatchUpPlan[]) {
   return failures;
 }
 
+/** Binds the command that applies a plan to the one that was reviewed. */
+function identify(plans: CatchUpPlan[]): string {
+  const digests = plans.map(it => `${it.pipelineId} ${it.digest}`);
+  return createHash('sha256').update(digests.join()).digest('hex').slice(0, 12);
+}
+
 function nameOf({ entityRef, name }: CatchUpPlan): string {
   return entityRef.endsWith(`/${name}`) ? entityRef : `${entityRef} (${name})`;
 }
@@ -97,12 +109,12 @@ function describePlan({ adoptions, created }: CatchUpPlan): string[] {
     : stages;
 }
 
-function summarize(count: number, { apply }: Options): string {
+function summarize(count: number, id: string, { apply }: Options): string {
   const pipelines = count === 1 ? '1 pipeline' : `${count} pipelines`;
   if (count === 0) {
     return 'Nothing to adopt.';
   }
   return apply
     ? `Caught up ${pipelines}. To verify an adopted version, promote it to its stage again.`
-    : `The database is behind in ${pipelines}. Nothing was changed. Check the plan, because anybody who can push can claim a promotion. Then repeat with --apply.`;
+    : `The database is behind in ${pipelines}. Nothing was changed. Check the plan, because anybody who can push can claim a promotion. Then run: promotions catch-up --apply ${id}`;
 }

@@ -28,6 +28,7 @@ import {
   TargetState,
   TaskPhase,
 } from '../model';
+import { isAdoptedIn } from '../rules/baseline';
 import { hasReturned } from '../rules/rollbackMarks';
 import { withCause } from '../lib/sentences';
 import { own } from '../lib/own';
@@ -325,7 +326,12 @@ function verify(
   const isNewPlace =
     environment !== undefined &&
     !(isSamePlace && deployed === stored?.deployed);
-  if (!again || isNewPlace || hasReturned(freight.status, stage)) {
+  if (
+    !again ||
+    isNewPlace ||
+    hasReturned(freight.status, stage) ||
+    isAdoptedIn(stage, freight)
+  ) {
     changes.verified.push({
       stage,
       freight: id,

@@ -6,9 +6,9 @@ import { finalStages } from './finalStages';
 /** Before every build time that counts. */
 const RETRACTED_MADE_AT = '1971-01-01T00:00:00.000Z';
 
-/** Whether a user or a service created the freight through the API. */
-export function isMadeByCaller({ createdBy }: Pick<Freight, 'createdBy'>) {
-  return /^(user|service):/.test(createdBy);
+/** Whether a user created the freight, as opposed to CI or its origin. */
+export function isMadeByHand({ createdBy }: Pick<Freight, 'createdBy'>) {
+  return createdBy.startsWith('user:');
 }
 
 /** Explains why the freight cannot be retracted. Undefined if it can. */
@@ -18,7 +18,7 @@ export function whyNotRetractable(
 ): string | undefined {
   const { id, status } = freight;
   const version = displayVersion(freight);
-  if (!isMadeByCaller(freight)) {
+  if (!isMadeByHand(freight)) {
     return `${version} was not created by hand. Remove it at its source, or reject it.`;
   }
   const isInFinalStage = finalStages(snapshot.pipeline).some(

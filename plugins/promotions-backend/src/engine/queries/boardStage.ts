@@ -20,6 +20,7 @@ import {
   hasPromotionEnded,
   instantName,
   isControlFlow,
+  finalStages,
   isOnlyBaseline,
   isRunOf,
   isOpen,
@@ -168,6 +169,7 @@ export function buildStage(options: {
       ...(rollback ? { rollback } : { noWayBack }),
       ...failuresOf(snapshot, stage),
     }),
+    final: finalStages(snapshot.pipeline).includes(stage.name) || undefined,
     permissions: allowed,
   };
 }

@@ -6,7 +6,7 @@ import {
   versionIn,
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { BranchHistory, LostWrite } from './readBranch';
+import { BranchHistory, LostWrite, short } from './readBranch';
 
 /** A release that the database lacks. Its freight may not exist yet. */
 export type Release = Pick<LostWrite, 'freight' | 'artifacts'> & {
@@ -19,6 +19,8 @@ export interface StageGap {
   /** By origin, oldest first. */
   releases: Map<string, Release[]>;
   unsettled: string[];
+  /** Whether a commit by hand has followed the releases. */
+  hasOutsideChange?: boolean;
 }
 
 const PROMOTE = 'Promote the version that it should run.';
@@ -30,14 +32,9 @@ export function findLostReleases(
   branches: BranchHistory[],
 ): StageGap {
   const gap: StageGap = { releases: new Map(), unsettled: [] };
-  const unnamed = branches.find(it => it.unnamed)?.unnamed;
-  if (unnamed) {
-    gap.unsettled.push(
-      `Commit ${unnamed.commit.slice(0, 8)} set ${
-        unnamed.value
-      }, which identifies no version. Create that version and catch up again, or promote the one that the stage should run.`,
-    );
-    return gap;
+  const problem = branches.find(it => it.problem)?.problem;
+  if (problem) {
+    return { ...gap, unsettled: [problem] };
   }
   for (const origin of mainOrigins(stage.freight)) {
     const current = snapshot.current.find(
@@ -56,10 +53,10 @@ export function findLostReleases(
   for (const commit of new Set(
     branches.flatMap(it => it.outsideCommit ?? []),
   )) {
+    gap.hasOutsideChange = true;
     gap.unsettled.push(
-      `Commit ${commit.slice(
-        0,
-        8,
+      `Commit ${short(
+        commit,
       )} claims no promotion, and remains an outside change. Keep or undo it on the stage's card.`,
     );
   }

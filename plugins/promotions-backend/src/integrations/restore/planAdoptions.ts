@@ -31,7 +31,11 @@ export async function planAdoptions(
   let next = snapshot;
   const nameOf = (id: string) => versionIn(next, id);
   for (const stage of snapshot.pipeline.stages) {
-    const { releases: lost = [], unsettled = [] } = gaps.get(stage.name) ?? {};
+    const {
+      releases: lost = [],
+      unsettled = [],
+      hasOutsideChange,
+    } = gaps.get(stage.name) ?? {};
     const note = (message: string) =>
       changes.unsettled.push({ stage: stage.name, message });
     unsettled.forEach(note);
@@ -71,6 +75,7 @@ export async function planAdoptions(
         releases,
         destination,
         outdatedTargets,
+        hasOutsideChange,
       };
       const adopted = withAdoption(next, adoption, by);
       next = adopted.next;

@@ -36,104 +36,158 @@ export interface BranchHistory {
   writes: LostWrite[];
   /** The last change, if it claims no lost promotion and still stands. */
   outsideCommit?: string;
-  /** A commit of a lost promotion whose values name no version. */
-  unnamed?: { commit: string; value: string };
+  /** Why nothing can be adopted, and what to do instead. */
+  problem?: string;
 }
 
-/** Reads what happened to a stage's version fields since its last recorded write. */
+/** A commit that changed the version fields. */
+interface Change extends Pick<LostWrite, 'commit' | 'committedAt'> {
+  before?: Reading;
+  after: Reading;
+  isClaimed: boolean;
+  /** The origins whose last recorded write is this commit or a later one. */
+  recordedFor: string[];
+}
+
+/** Reads what happened to a stage's version fields since its last recorded writes. */
 export async function readBranch(
   store: Store,
   reader: PlaceReader,
   head: string,
 ): Promise<BranchHistory> {
-  const { place, snapshot, stage } = reader.known;
-  const changes = await readChanges(store, reader, head);
+  const { git, known } = reader;
+  const { place, snapshot, stage } = known;
+  const recorded = await findRecordedCommits(store, reader);
+  for (const commit of recorded.values()) {
+    await git.deepen(head, commit);
+    if (!(await git.contains(head, commit))) {
+      const problem = `The branch no longer has commit ${short(
+        commit,
+      )}, which the database has recorded. Promote the version that the stage should run.`;
+      return { place, origins: [], writes: [], problem };
+    }
+  }
+  const changes = await readChanges(store, reader, head, recorded);
   const readings = changes.flatMap(it => [it.before ?? [], it.after].flat());
   const freightIn = (reading: Reading | undefined, origin: string) =>
     snapshot.freight.find(
       it => it.origin === origin && reading?.freight.includes(it.id),
     );
-  const atHead = await reader.readAt(head);
-  const history: BranchHistory = {
-    place,
-    origins: mainOrigins(stage.freight).filter(origin =>
-      [atHead, ...readings].some(it => freightIn(it, origin)),
-    ),
-    writes: [],
+  const identify = (reading: Reading | undefined, origin: string) => {
+    const stored = freightIn(reading, origin);
+    const example = readings.find(it => freightIn(it, origin));
+    return stored || !reading || !example
+      ? stored && { freight: stored.id }
+      : deriveFreight(freightIn(example, origin)!, example, reading);
   };
-  for (const { claim, before, after, commit, committedAt } of changes) {
-    const written = history.origins.flatMap(origin => {
-      const example = readings.find(it => freightIn(it, origin));
-      const identify = (reading: Reading | undefined) => {
-        const known = freightIn(reading, origin);
-        return known || !reading || !example
-          ? known && { freight: known.id }
-          : deriveFreight(freightIn(example, origin)!, example, reading);
-      };
-      const version = identify(after);
-      return version && version.freight !== identify(before)?.freight
+  const atHead = await reader.readAt(head);
+  const origins = mainOrigins(stage.freight).filter(origin =>
+    [atHead, ...readings].some(it => freightIn(it, origin)),
+  );
+  const history: BranchHistory = { place, origins, writes: [] };
+  for (const change of changes.filter(it => it.isClaimed)) {
+    const { before, after, commit, committedAt, recordedFor } = change;
+    const written = origins.flatMap(origin => {
+      const version = identify(after, origin);
+      return version && version.freight !== identify(before, origin)?.freight
         ? { ...version, origin, commit, committedAt }
         : [];
     });
-    if (claim) {
-      history.writes.push(...written);
-      const isUnnamed = written.length === 0 && after.value !== undefined;
-      history.unnamed ??= isUnnamed
-        ? { commit, value: after.value! }
+    history.writes.push(
+      ...written.filter(it => !recordedFor.includes(it.origin)),
+    );
+    history.problem =
+      written.length + recordedFor.length === 0 && after.value !== undefined
+        ? `Commit ${short(commit)} set ${
+            after.value
+          }, which identifies no version. Create that version and catch up again, or promote the one that the stage should run.`
         : undefined;
-    }
   }
-  const last = changes.at(-1);
-  const intended =
-    changes.filter(it => it.claim).at(-1)?.after ?? changes.at(0)?.before;
-  const stands =
-    last &&
-    intended &&
-    (reader.expected || history.writes.length > 0) &&
-    fieldChanges(intended.fields, last.after.fields, snapshot.freight).length >
-      0;
-  return { ...history, outsideCommit: stands ? last.commit : undefined };
+  const hasBasis = recorded.size + history.writes.length > 0;
+  return {
+    ...history,
+    outsideCommit: hasBasis
+      ? findOutsideCommit(changes, snapshot.freight)
+      : undefined,
+  };
 }
 
-/** Lists the commits that changed the fields, oldest first. */
-async function readChanges(store: Store, reader: PlaceReader, head: string) {
+/** Returns the last commit, if it leaves other values than the last promotion. */
+function findOutsideCommit(changes: Change[], freight: Freight[]) {
+  const last = changes.at(-1);
+  const promoted =
+    changes.findLast(it => it.isClaimed || it.recordedFor.length > 0)?.after ??
+    changes.at(0)?.before;
+  return last && promoted && differ(promoted, last.after, freight)
+    ? last.commit
+    : undefined;
+}
+
+/** Lists the changes since the oldest recorded commit, oldest first. */
+async function readChanges(
+  store: Store,
+  reader: PlaceReader,
+  head: string,
+  recorded: Map<string, string>,
+): Promise<Change[]> {
   const { git, fields, known } = reader;
-  const recorded = await findRecordedCommit(store, reader);
-  if (recorded) {
-    await git.deepen(head, recorded);
+  let oldest: string | undefined;
+  for (const commit of recorded.values()) {
+    oldest = !oldest || (await git.contains(oldest, commit)) ? commit : oldest;
   }
-  const isRewritten = recorded && !(await git.contains(head, recorded));
   const range = {
-    after: isRewritten ? undefined : recorded,
+    after: oldest,
     to: head,
     paths: pathsOf(fields),
     limit: MAX_COMMITS,
   };
-  const changes = [];
+  const changes: Change[] = [];
   for (const { commit, committedAt } of await git.log(range)) {
     // A file can be broken, and repaired later.
     const read = (it: string) => reader.readAt(it).catch(() => undefined);
     const [before, after] = [await read(`${commit}^`), await read(commit)];
-    const isChange =
-      after &&
-      (!before ||
-        fieldChanges(before.fields, after.fields, known.snapshot.freight)
-          .length > 0);
-    if (isChange) {
-      const claim = await findLostClaim(store, git, commit);
-      changes.push({ commit, committedAt, before, after, claim });
+    if (!after || (before && !differ(before, after, known.snapshot.freight))) {
+      continue;
     }
+    const recordedFor: string[] = [];
+    for (const [origin, write] of recorded) {
+      if (write !== oldest && (await git.contains(write, commit))) {
+        recordedFor.push(origin);
+      }
+    }
+    const isClaimed = (await findLostClaim(store, git, commit)) !== undefined;
+    changes.push({
+      commit,
+      committedAt,
+      before,
+      after,
+      isClaimed,
+      recordedFor,
+    });
   }
   return changes;
 }
 
-async function findRecordedCommit(store: Store, { known }: PlaceReader) {
-  for (const { commit, promotionId } of known.writes) {
-    if (commit && !(await isLost(store, promotionId))) {
-      return commit;
+/** Returns the commit of each origin's last write whose promotion is not lost. */
+async function findRecordedCommits(store: Store, { known }: PlaceReader) {
+  const commits = new Map<string, string>();
+  for (const { commit, promotionId, freight } of known.writes) {
+    const origins = known.snapshot.freight
+      .filter(({ id, origin }) => freight.includes(id) && !commits.has(origin))
+      .map(({ origin }) => origin);
+    if (commit && origins.length > 0 && !(await isLost(store, promotionId))) {
+      origins.forEach(origin => commits.set(origin, commit));
     }
   }
-  return undefined;
+  return commits;
+}
+
+function differ(a: Reading, b: Reading, freight: Freight[]): boolean {
+  return fieldChanges(a.fields, b.fields, freight).length > 0;
+}
+
+export function short(commit: string): string {
+  return commit.slice(0, 8);
 }
 
 /** Derives the artifacts that a reading names from the fields of a known version. */

@@ -127,7 +127,7 @@ export const freightOperations = {
     body: retractFreightSchema,
     success: { 204: 'The freight is retracted.' },
     refusals: {
-      409: 'The freight was not created through the API, or a final stage runs it.',
+      409: 'No user created the freight, or a final stage runs it.',
     },
   }),
   getFreight: operation({

@@ -319,6 +319,7 @@ export const boardStageFields = {
     .describe(
       'Freight whose latest attempt in the stage failed, newest first. Absent if there is none.',
     ),
+  final: flag.optional().describe('Set if no later stage deploys.'),
   permissions: stagePermissions,
   contacts: z
     .object({ promote: z.array(text), override: z.array(text) })

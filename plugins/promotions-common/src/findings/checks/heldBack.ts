@@ -1,6 +1,7 @@
 import { compareInstants } from '../../lib/time/instant';
 import { personName } from '../../lib/sentences';
 import { FreightWithStatus } from '../../model';
+import { isMadeByHand } from '../../rules/retraction';
 import { compareFreight, displayVersion, mainOrigins } from '../../versions';
 import { Check, currentIds, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
@@ -15,7 +16,7 @@ export const checkHeldBack: Check = facts =>
     const held = lower.find(
       it => compareInstants(it.createdAt, highest.createdAt) > 0,
     );
-    if (!held || !highest.createdBy.startsWith('user:')) {
+    if (!held || !isMadeByHand(highest)) {
       return [];
     }
     const { currentlyIn, verifiedIn, rolledBackFrom = {} } = highest.status;
@@ -51,7 +52,7 @@ function listHighest(facts: StageFacts, origin: string): FreightWithStatus[] {
     (it): it is FreightWithStatus => it.origin === origin && 'status' in it,
   );
   // Most pipelines have no such version, and need no sorting.
-  if (!all.some(it => it.createdBy.startsWith('user:'))) {
+  if (!all.some(isMadeByHand)) {
     return [];
   }
   return all

@@ -27,6 +27,8 @@ export interface Adoption {
   destination: string;
   /** Targets whose stored reports predate the last release. */
   outdatedTargets: string[];
+  /** Whether a commit by hand has followed the releases, and still needs its pause. */
+  hasOutsideChange?: boolean;
 }
 
 /**
@@ -48,7 +50,7 @@ export function withAdoption<S extends PipelineSnapshot>(
   const timeOf = (n: number) =>
     new Date(now.getTime() - releases.length + n).toISOString();
   const rolledBack: string[] = [];
-  let next = withoutOutdatedFacts(snapshot, stage, adoption.outdatedTargets);
+  let next = withoutOutdatedFacts(snapshot, stage, adoption);
   let replaced = find(before?.freight);
   let hasGoneBack = false;
   for (const [n, { freight, commits }] of releases.entries()) {
@@ -98,7 +100,10 @@ export function withAdoption<S extends PipelineSnapshot>(
 function withoutOutdatedFacts<S extends PipelineSnapshot>(
   snapshot: S,
   stage: string,
-  outdatedTargets: string[],
+  {
+    outdatedTargets,
+    hasOutsideChange,
+  }: Pick<Adoption, 'outdatedTargets' | 'hasOutsideChange'>,
 ): S {
   return {
     ...snapshot,
@@ -106,7 +111,8 @@ function withoutOutdatedFacts<S extends PipelineSnapshot>(
       it.stage === stage ? { ...it, change: undefined } : it,
     ),
     holds: snapshot.holds.filter(
-      it => it.stage !== stage || it.cause !== 'outsideChange',
+      it =>
+        it.stage !== stage || it.cause !== 'outsideChange' || hasOutsideChange,
     ),
     conditions: snapshot.conditions.filter(
       it =>

@@ -196,7 +196,7 @@ function returning(
 ): Requirement {
   const message = isVerified
     ? `Not required: ${stage.name} has already verified it.`
-    : `Not required: ${stage.name} had it before its first promotion.`;
+    : `Not required: ${stage.name} has already had it.`;
   return { id, kind: id, status: 'Met', message, since };
 }
 

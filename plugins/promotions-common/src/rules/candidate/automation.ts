@@ -7,6 +7,8 @@ import {
   PipelineSnapshot,
   Stage,
 } from '../../model';
+import { compareFreight, displayVersion } from '../../versions';
+import { isAdoptedIn } from '../baseline';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { describeObjection, EFFECTS, objectionsTo } from '../objections';
 import { whyOverChangeLimit } from './changeLimit';
@@ -59,6 +61,19 @@ export function whyManualOnly(
   freight: FreightWithStatus,
   promoted?: Freight,
 ): string | undefined {
+  const current = snapshotIndex(snapshot).currentFreight(
+    stage.name,
+    freight.origin,
+  );
+  if (
+    current &&
+    isAdoptedIn(stage.name, current) &&
+    compareFreight(current, freight) < 0
+  ) {
+    return `${displayVersion(
+      freight,
+    )} needs a manual promotion: it is older than the adopted version.`;
+  }
   const stored = promoted && snapshotIndex(snapshot).freight(promoted.id);
   const accepted = stored ? objectionsTo(snapshot, stage, stored) : [];
   const objection = objectionsTo(snapshot, stage, freight).find(

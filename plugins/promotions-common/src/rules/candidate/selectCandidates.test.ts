@@ -234,6 +234,23 @@ describe('the policy candidate', () => {
       });
     });
 
+    it('is not older than a version that was adopted after a restore', () => {
+      const adopted = ready(mid);
+      const prod = {
+        replacedAt: adopted.createdAt,
+        destination: '',
+        adopted: true,
+      };
+      const status = { ...adopted.status, baselineOf: { prod } };
+
+      expect(
+        select([ready(old), { ...adopted, status }], {
+          sources,
+          current: [runs('staging', 'f1'), runs('prod', 'f2')],
+        }).promote,
+      ).toBeNull();
+    });
+
     it('must be eligible', () => {
       expect(
         select([ready(old), mid], {

@@ -33,8 +33,7 @@ const WAIVED: GateResult = Object.freeze({
 
 const WAIVED_FOR_BASELINE: GateResult = Object.freeze({
   status: 'Met',
-  message:
-    'Not required: this stage had the version before its first promotion.',
+  message: 'Not required: this stage has already had the version.',
 });
 
 /**

@@ -11,7 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   displayVersion,
-  isMadeByCaller,
+  isMadeByHand,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
@@ -141,12 +141,13 @@ function mayRetract(
   { permissions, stages }: Board,
   freight: FreightWithStatus,
 ) {
-  const isInFinalStage = Object.keys(freight.status.currentlyIn).some(
-    name => !stages.some(({ upstreams }) => upstreams.includes(name)),
+  const isInFinalStage = stages.some(
+    ({ name, final }) =>
+      final && Object.hasOwn(freight.status.currentlyIn, name),
   );
   return (
     permissions.createFreight &&
-    isMadeByCaller(freight) &&
+    isMadeByHand(freight) &&
     !freight.withdrawn?.retractedBy &&
     !isInFinalStage
   );

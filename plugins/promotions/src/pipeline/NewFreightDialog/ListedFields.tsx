@@ -9,10 +9,12 @@ import { ArtifactFieldsProps } from './fieldProps';
 
 /** One list for each subscription of an origin. The newest artifacts are preselected. */
 export function ListedFields({
-  lists,
+  lists: initial,
   onChange,
 }: ArtifactFieldsProps & { lists: Array<{ choices: Artifact[][] }> }) {
   const t = useTexts();
+  // A later listing must not move the selection.
+  const [lists] = useState(initial);
   const [selected, setSelected] = useState(() => lists.map(() => 0));
   useEffect(() => {
     const sets = lists.map(({ choices }, n) => choices[selected[n]]);

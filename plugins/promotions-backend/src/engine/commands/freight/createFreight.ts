@@ -112,7 +112,12 @@ export async function createAllFreight(
           createdBy: actor.ref,
         });
         const { created, isCompleted } = creation;
-        const found = withoutRetraction(next, creation.freight);
+        const found = await withoutRetraction(
+          access,
+          next,
+          creation.freight,
+          at,
+        );
         const isRestored = found !== creation.freight;
         const isNowListed =
           isUnlisted(found) &&
@@ -163,17 +168,28 @@ export async function createAllFreight(
 }
 
 /** Gives retracted freight its place in the order again. */
-function withoutRetraction(
-  { pipeline, freight: others }: PipelineSnapshot,
+async function withoutRetraction(
+  access: PipelineAccess,
+  snapshot: PipelineSnapshot,
   freight: Freight,
-): Freight {
-  return freight.withdrawn?.retractedBy
-    ? withMadeAt(
-        { ...freight, withdrawn: undefined, madeAt: undefined },
-        others,
-        originOrder(pipeline.origins.find(it => it.name === freight.origin)),
-      )
-    : freight;
+  at: string,
+): Promise<Freight> {
+  if (!freight.withdrawn?.retractedBy) {
+    return freight;
+  }
+  const tracked = await trackedArtifacts(
+    access,
+    snapshot,
+    declaredOrigin(freight),
+  );
+  const withdrawn = withdrawalOf(freight.artifacts, tracked, at);
+  return withMadeAt(
+    { ...freight, withdrawn, madeAt: undefined },
+    snapshot.freight,
+    originOrder(
+      snapshot.pipeline.origins.find(it => it.name === freight.origin),
+    ),
+  );
 }
 
 /**
