@@ -27,9 +27,12 @@ interface Release {
   settingToGoBack?: object;
   /** Whether pull requests and unresolved reports are in flight too. */
   waitsForGit?: boolean;
+  /** Whether its documents can have `links`. */
+  knowsLinks?: boolean;
 }
 
 const RELEASES: Release[] = [
+  { version: '1.2.0', commit: '14f0b5e3', waitsForGit: true, knowsLinks: true },
   { version: '1.1.0', commit: '10f03c30', waitsForGit: true },
   { version: '1.0.0', commit: 'f4697f5' },
   { version: '0.1.0', commit: '802c373', settingToGoBack: documentedSetting() },
@@ -65,7 +68,13 @@ async function main(): Promise<boolean> {
 }
 
 async function updateAndGoBack(
-  { version, commit, settingToGoBack: config, waitsForGit }: Release,
+  {
+    version,
+    commit,
+    settingToGoBack: config,
+    waitsForGit,
+    knowsLinks,
+  }: Release,
   report: Report,
 ) {
   const release = extractRelease(commit);
@@ -82,7 +91,11 @@ async function updateAndGoBack(
     await report.case(name, () => rollOut(cluster, report, deployment));
     if (version === '1.1.0') {
       await report.case(`a document with links, ${name}`, () =>
-        checkLinks(cluster, WITH_LINKS, deployment.release ? 'Broken' : 'Good'),
+        checkLinks(
+          cluster,
+          WITH_LINKS,
+          deployment.release && !knowsLinks ? 'Broken' : 'Good',
+        ),
       );
     }
   };
