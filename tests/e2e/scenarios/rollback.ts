@@ -27,7 +27,7 @@ export const rollback: Story = {
     await demo.setDeployments('podinfo', 'prod', false);
     try {
       await rita.promote('prod');
-      await card.getByText('Deployment failed', { exact: true }).waitFor();
+      await card.getByText(/^Deployment failed/).waitFor();
     } finally {
       await demo.setDeployments('podinfo', 'prod', true);
     }
@@ -88,7 +88,10 @@ export const duringFreeze: Scenario = {
     await rita.press(rita.button('Roll back to 1.0.0 in prod'));
     await rita.page.getByRole('dialog').getByText('Notifies:').waitFor();
     await rita.press(rita.button('Request rollback'));
-    await rita.stage('prod').getByText('Override requested.').waitFor();
+    await rita
+      .stage('prod')
+      .getByText(/^Needs override/)
+      .waitFor();
 
     const sam = await person('sam');
     await sam.open(await linkSentTo(demo, 'sam', good));

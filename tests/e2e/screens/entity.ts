@@ -57,7 +57,7 @@ export const entityScreens: Screen[] = [
   {
     name: 'tab after a failure',
     path: allStates(({ component }) => tabOf(component)),
-    ready: 'text=Roll back to',
+    ready: 'text=Investigate',
   },
   {
     name: 'tab rejecting a version',

@@ -7,7 +7,7 @@ import {
 } from '../TestPipeline';
 import { Demo } from '../Demo';
 import { scene } from './scenes';
-import { DIALOG, press, Screen, tabOf } from './Screen';
+import { DIALOG, Screen, tabOf } from './Screen';
 
 const TAB = tabOf('layaway');
 
@@ -62,7 +62,10 @@ export const outsideChangeScreens: Screen[] = [
   {
     name: 'outside change warning',
     path: reverted(TAB),
-    act: press('Restore 1.2.0 in staging'),
+    act: async page => {
+      await page.getByLabel('Actions for staging').click();
+      await page.getByRole('menuitem', { name: 'Restore 1.2.0' }).click();
+    },
     ready: `${DIALOG} >> text=This overwrites a change`,
   },
   {

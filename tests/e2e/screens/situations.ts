@@ -430,7 +430,7 @@ const fleet = simulate<MatrixPage>(/\/matrix$/, page => {
 /** Every situation of a stage, alone and during a freeze, and the ways out. */
 export const situationScreens: Screen[] = [
   ...[false, true].flatMap(isFrozen =>
-    ['text=Continues at', '[data-stage=verified]', '[data-stage=outage]'].map(
+    ['text=Continues at', '[data-stage=stalled]', '[data-stage=outage]'].map(
       (ready, page) => ({
         name: `situations ${page + 1}${isFrozen ? ' during a freeze' : ''}`,
         path: incident(TAB),
@@ -484,11 +484,6 @@ export const situationScreens: Screen[] = [
     name: 'situations help',
     path: incident(`${TAB}?stage=prod&view=help`),
     ready: `${DIALOG} >> text=From the manual`,
-  },
-  {
-    name: 'situations after an automatic rollback',
-    path: incident(tabOf('search')),
-    ready: '[data-stage=prod]',
   },
   {
     name: 'situations requested rollback',

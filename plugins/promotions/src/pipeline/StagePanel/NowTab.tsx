@@ -65,10 +65,13 @@ export function NowTab(
           <TargetList stage={stage} freightById={freightById} />
         </Section>
       )}
-      <Section title={t('panel.rules')} level="h3">
-        <FreezeLines stage={stage} />
-        <AutomationLines stage={stage} />
-      </Section>
+      {(!stage.controlFlow ||
+        stage.freezes.length + stage.overrides.length > 0) && (
+        <Section title={t('panel.rules')} level="h3">
+          <FreezeLines stage={stage} />
+          <AutomationLines stage={stage} />
+        </Section>
+      )}
       {stage.conditions.length > 0 && (
         <div ref={view === 'conditions' ? linked : undefined}>
           <Fold
