@@ -167,7 +167,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
         status: { currentlyIn: {}, verifiedIn: {}, rejections: [] },
       })),
     },
-    '2.0.0 holds back later versions in prod: 1.5.0 is newer, but has a lower number. ada created 2.0.0 by hand.',
+    '2.0.0 blocks later versions in prod: 1.5.0 is newer, but has a lower number. ada created 2.0.0 by hand.',
     'retract v2',
   ],
   outage: [

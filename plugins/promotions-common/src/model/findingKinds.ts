@@ -219,7 +219,7 @@ export const FINDINGS = {
   heldBack: {
     ...WAITING,
     label: 'Versions held back',
-    sentence: '{{freight}} holds back later versions in {{stage}}',
+    sentence: '{{freight}} blocks later versions in {{stage}}',
     tone: 'warning',
     actions: ['retract'],
     needs: 'owners',

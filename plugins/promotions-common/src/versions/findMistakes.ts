@@ -19,7 +19,7 @@ export function findMistakes(artifacts: Artifact[], newest: Freight): string[] {
   });
   return skipsNumbers(artifacts, newest)
     ? [
-        `This skips numbers after ${name}, the newest version. If it is a typo, it holds back every later version with a lower number.`,
+        `This skips numbers after ${name}, the newest version. If it is a typo, it blocks every later version with a lower number.`,
         ...missing,
       ]
     : missing;

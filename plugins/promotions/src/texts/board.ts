@@ -118,7 +118,7 @@ export const boardTexts = {
     retract: 'Retract',
     retractOf: 'Retract {{freight}}',
     retractHelp:
-      'Stops its promotions, and lets versions with lower numbers replace it. To undo this, create it again.',
+      'Stops its promotions, and lets versions with lower numbers replace it. To get it back, create it again.',
     withdrawnWarning: 'Do not ship: {{freight}} was removed at its source',
     withdrawnHelp:
       'The stage keeps this version until another is promoted. Policies never downgrade.',
@@ -315,7 +315,7 @@ export const boardTexts = {
     keepIn: 'Keep {{freight}} in {{stage}}',
     verifyAgain: 'Verify again',
     retract: 'Retract {{freight}}',
-    retractIn: 'Retract {{freight}}, which holds back {{stage}}',
+    retractIn: 'Retract {{freight}}, which blocks {{stage}}',
     verifyAgainIn: 'Verify again in {{stage}}',
     rerunTasks: 'Rerun tasks',
     rerunTasksIn: 'Rerun tasks in {{stage}}',

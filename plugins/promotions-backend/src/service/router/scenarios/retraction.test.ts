@@ -58,7 +58,7 @@ describeEachDatabase('a mistyped version', databases => {
 
     expect(await findingOf()).toMatchObject({
       needs: 'owners',
-      summary: expect.stringMatching(/^31.2.0 holds back .* 3.1.2 is newer/),
+      summary: expect.stringMatching(/^31.2.0 blocks .* 3.1.2 is newer/),
       actions: [{ kind: 'retract' }],
     });
   });
