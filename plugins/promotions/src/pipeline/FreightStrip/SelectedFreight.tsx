@@ -10,6 +10,7 @@ import {
   repositoryName,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  authorAfterBy,
   displayVersion,
   isMadeByHand,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -262,7 +263,7 @@ function RolledBackBy({
   const target = by.match(/^target:(.+)/)?.[1];
   const outside = target
     ? t('freight.outsideOn', { target })
-    : t('freight.outsideBy', { author: by });
+    : t('freight.outsideBy', { author: authorAfterBy(by) });
   return promotionId ? (
     <>
       {t('freight.by')} <Actor actor={by} />
