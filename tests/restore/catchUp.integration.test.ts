@@ -24,6 +24,8 @@ const PIPELINES: Record<string, Stages> = {
   undone: devOnly,
   edited: devOnly,
   idle: devOnly,
+  first: devOnly,
+  fixed: devOnly,
   failing: devOnly,
   reported: () => `
     - { name: prod, targets: [{ name: eu }], promotion: { steps: [{ uses: compose-output }] } }`,
@@ -82,6 +84,10 @@ async function beforeBackup() {
   }
   await company.release('paired', '1.0.0', 'api');
   await company.release('paired', '5.0.0', 'web');
+  await company.release('fixed', '1.0.0');
+  await company.release('fixed', '1.1.0');
+  await company.cli('rollback fixed dev --wait');
+  await company.github.repo.commit({ 'first/dev.yaml': 'tag: 0.9.0\n' });
   await company.create('reported', '1.0.0');
   await company.create('reported', '1.1.0');
   await company.request('reported', 'prod', '1.0.0');
@@ -101,6 +107,9 @@ async function afterBackup() {
   await company.release('paired', '1.1.0', 'api');
   await company.release('paired', '5.1.0', 'web');
   await company.release('paired', '5.2.0', 'web');
+  await company.release('first', '1.0.0');
+  await company.create('fixed', '1.2.0');
+  await company.cli('promote fixed dev 1.2.0 --wait');
   await company.release('undone', '1.1.0');
   await company.cli('rollback undone dev --wait');
   await company.release('failing', '1.1.0');
@@ -123,6 +132,8 @@ beforeAll(async () => {
   await afterBackup();
   await company.restore();
   head = await company.github.repo.head('main');
+  // Without any version, nothing shows which artifacts git names.
+  await company.create('first', '1.0.0');
   await company.report('reported', 'prod', '1.1.0');
   await until(async () => !(await company.stage('merged', 'prod')).promotion);
   await company.backend.runTask('poll-desired-state');
@@ -169,6 +180,14 @@ component:default/failing
   dev: 1.0.0 -> 1.1.0 (commit HASH).
   Creates 1.1.0 from what git names.
 
+component:default/first
+  dev: 0.9.0 -> 1.0.0 (commit HASH).
+  Creates 0.9.0 from what git names.
+
+component:default/fixed
+  dev: 1.0.0 -> 1.2.0 (commit HASH).
+  Creates 1.2.0 from what git names.
+
 component:default/merged
   prod: 1.0.0 -> 1.1.0 (commit HASH).
 
@@ -193,14 +212,14 @@ component:default/undone
   dev: 1.0.0 -> 1.1.0 -> 1.0.0 (commit HASH). Marks 1.1.0 as rolled back. Automation stays paused.
   Creates 1.1.0 from what git names.
 
-No promotion owns these pull requests. Close them, and promote again:
+No promotion owns these pull requests. Close them:
   URL  Promote shop 1.3.0 to prod
 
 Not settled:
   component:default/edited, dev: Commit HASH claims no promotion, and remains an outside change. Keep or undo it on the stage's card.
   component:default/silent, dev: eu has not reported since 1.1.0 was committed. Check what it runs, and send its event again.
 
-The database is behind in 9 pipelines. Nothing was changed. Check the plan, because anybody who can push can claim a promotion. Then run: promotions catch-up --apply HASH
+The database is behind in 11 pipelines. Nothing was changed. Check the plan, because anybody who can push can claim a promotion. Then run: promotions catch-up --apply HASH
 `);
     expect(await leadOf('shop', 'prod')).toEqual([
       'unknownPromotion',
@@ -286,6 +305,12 @@ The database is behind in 9 pipelines. Nothing was changed. Check the plan, beca
   it('offers an adopted version to Roll back', async () => {
     expect((await company.stage('shop', 'prod')).rollback?.freight).toBe(
       (await company.version('shop', '1.1.0')).id,
+    );
+  });
+
+  it('offers the version that a lost first promotion replaced', async () => {
+    expect((await company.stage('first', 'dev')).rollback?.freight).toBe(
+      (await company.version('first', '0.9.0')).id,
     );
   });
 

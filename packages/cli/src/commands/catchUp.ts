@@ -22,7 +22,7 @@ export async function run(_: string[], options: Options, io: Io) {
   const due = plans.filter(({ adoptions }) => adoptions.length > 0);
   due.forEach(plan => printSection(nameOf(plan), describePlan(plan)));
   printSection(
-    'No promotion owns these pull requests. Close them, and promote again:',
+    'No promotion owns these pull requests. Close them:',
     pullRequests.map(({ url, title }) => `${url}  ${title}`),
   );
   printSection(

@@ -57,6 +57,7 @@ export function adviceFor(
 function mayFollowRestore(finding: Draft, facts: StageFacts): boolean {
   return Boolean(
     facts.automationPaused &&
+      !facts.current.some(it => it.adoptedFrom) &&
       (FINDINGS[finding.kind].endsWith === 'match' ||
         (isInGroup(finding, 'partway') &&
           facts.lastInterrupted?.message === ABORTED_BY_PAUSE)),

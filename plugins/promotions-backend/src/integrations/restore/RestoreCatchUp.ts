@@ -112,10 +112,9 @@ export class RestoreCatchUp {
       }
     }
     const { next, changes } = await planAdoptions(
-      this.access,
+      { access: this.access, ...by },
       snapshot,
       gaps,
-      by,
     );
     const { id: pipelineId, name, entityRef } = snapshot.summary;
     const digest = digestOf(JSON.stringify(changes.adoptions));

@@ -9,7 +9,7 @@ import {
 import { BranchHistory, LostWrite, short } from './readBranch';
 
 /** A release that the database lacks. Its freight may not exist yet. */
-export type Release = Pick<LostWrite, 'freight' | 'artifacts'> & {
+export type Release = Pick<LostWrite, 'freight' | 'artifacts' | 'replaced'> & {
   committedAt?: string;
   commits: Array<Omit<WritePlace, 'stage'> & { commit: string }>;
 };
@@ -82,9 +82,10 @@ function fromGit(
   }
   return (trails.at(0)?.writes ?? [])
     .filter((it, n, all) => it.freight !== (all[n - 1]?.freight ?? current))
-    .map(({ freight, artifacts, committedAt }) => ({
+    .map(({ freight, artifacts, replaced, committedAt }) => ({
       freight,
       artifacts,
+      replaced,
       committedAt,
       commits: trails.flatMap(({ place, writes }) =>
         writes

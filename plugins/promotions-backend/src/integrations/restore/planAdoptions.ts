@@ -1,5 +1,6 @@
 import {
   CatchUpPlan,
+  compareFreight,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -7,110 +8,171 @@ import {
   findHold,
   hasAutoPromotion,
   LostRelease,
+  permissionToLift,
   reportAbout,
   versionIn,
   versionsIn,
   withAdoption,
+  withBaseline,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot, PipelineAccess } from '../../engine/changePipeline';
 import { withUnlistedFreight } from '../../engine/commands/freight/createFreight';
-import { hold } from '../../engine/commands/holds/holds';
+import { hold, resume } from '../../engine/commands/holds/holds';
 import { currentWatches } from '../probes/healthChecks';
 import { Release, StageGap } from './findLostReleases';
+import { NamedVersion } from './readBranch';
 
 type Changes = Pick<CatchUpPlan, 'adoptions' | 'created' | 'unsettled'>;
 
+interface Context {
+  access: PipelineAccess;
+  actor: string;
+  now: Date;
+}
+
+/** The lost releases of one origin in one stage. */
+interface Trail extends Pick<StageGap, 'hasOutsideChange'> {
+  stage: Stage;
+  origin: string;
+  found: Release[];
+}
+
 /** Computes the snapshot after catching up, and describes how it differs. */
 export async function planAdoptions(
-  access: PipelineAccess,
+  context: Context,
   snapshot: EngineSnapshot,
   gaps: Map<string, StageGap>,
-  by: { actor: string; now: Date },
 ): Promise<{ next: EngineSnapshot; changes: Changes }> {
   const changes: Changes = { adoptions: [], created: [], unsettled: [] };
   let next = snapshot;
-  const nameOf = (id: string) => versionIn(next, id);
   for (const stage of snapshot.pipeline.stages) {
-    const {
-      releases: lost = [],
-      unsettled = [],
-      hasOutsideChange,
-    } = gaps.get(stage.name) ?? {};
-    const note = (message: string) =>
-      changes.unsettled.push({ stage: stage.name, message });
-    unsettled.forEach(note);
-    for (const [origin, found] of lost) {
-      const releases: LostRelease[] = [];
-      for (const { freight, artifacts, committedAt, commits } of found) {
-        const stored = artifacts
-          ? await withUnlistedFreight(
-              access,
-              next,
-              { origin, artifacts },
-              by.now,
-              committedAt,
-            )
-          : { id: freight, snapshot: next };
-        next = stored.snapshot;
-        releases.push({ freight: stored.id, commits });
-      }
-      const last = { ...found.at(-1)!, freight: releases.at(-1)!.freight };
-      const outdatedTargets = findOutdatedTargets(next, stage, last);
-      outdatedTargets.forEach(target =>
-        note(
-          `${target} has not reported since ${nameOf(
-            last.freight,
-          )} was committed. Check what it runs, and send its event again.`,
-        ),
-      );
-      const destination = baselineDestination(stage, uses =>
-        access.registry.steps.get(uses),
-      );
-      const from = next.current.find(
-        it => it.stage === stage.name && it.origin === origin,
-      )?.freight;
-      const adoption = {
+    const gap = gaps.get(stage.name);
+    const messages = [...(gap?.unsettled ?? [])];
+    for (const [origin, found] of gap?.releases ?? []) {
+      const adopted = await adopt(context, next, {
+        ...gap,
         stage,
         origin,
-        releases,
-        destination,
-        outdatedTargets,
-        hasOutsideChange,
-      };
-      const adopted = withAdoption(next, adoption, by);
-      next = adopted.next;
-      const key = { stage: stage.name, origin };
-      if (
-        adopted.hasGoneBack &&
-        hasAutoPromotion(next, stage) &&
-        !findHold(next, stage.name, origin)
-      ) {
-        next = hold(next, {
-          ...key,
-          by: by.actor,
-          at: by.now.toISOString(),
-          reason: `It went back to ${nameOf(last.freight)} after the backup.`,
-          after: 'rollback',
-        });
-      }
-      // Rebuilds of one tag get their aliases.
-      const ids = releases.map(it => it.freight);
-      const versions = versionsIn(next, from ? [from, ...ids] : ids);
-      changes.adoptions.push({
-        ...key,
-        from: from && versions[0],
-        versions: versions.slice(-ids.length),
-        commit: last.commits.at(0)?.commit,
-        rolledBack: adopted.rolledBack.map(nameOf),
-        paused: findHold(next, stage.name, origin) !== undefined,
+        found,
       });
+      next = adopted.next;
+      changes.adoptions.push(adopted.description);
+      messages.push(...adopted.unsettled);
     }
+    changes.unsettled.push(
+      ...messages.map(message => ({ stage: stage.name, message })),
+    );
   }
   const existing = new Set(snapshot.freight.map(({ id }) => id));
   changes.created = next.freight
     .filter(({ id }) => !existing.has(id))
-    .map(({ id }) => nameOf(id));
+    .map(({ id }) => versionIn(next, id));
   return { next, changes };
+}
+
+async function adopt(context: Context, snapshot: EngineSnapshot, trail: Trail) {
+  const { access, now } = context;
+  const { stage, origin, found, hasOutsideChange } = trail;
+  let next = snapshot;
+  const store = async (
+    { freight, artifacts }: NamedVersion,
+    writtenAt?: string,
+  ) => {
+    const stored = artifacts
+      ? await withUnlistedFreight(
+          access,
+          next,
+          { origin, artifacts },
+          now,
+          writtenAt,
+        )
+      : { id: freight, snapshot: next };
+    next = stored.snapshot;
+    return stored.id;
+  };
+  const destination = baselineDestination(stage, uses =>
+    access.registry.steps.get(uses),
+  );
+  let from = next.current.find(
+    it => it.stage === stage.name && it.origin === origin,
+  )?.freight;
+  const [{ replaced, committedAt: replacedAt }] = found;
+  // The stage's first promotion is among the lost ones.
+  if (!from && replaced && replacedAt) {
+    from = await store(replaced);
+    next = withBaseline(
+      next,
+      { stage: stage.name, freight: from },
+      { replacedAt, destination },
+    );
+  }
+  const releases: LostRelease[] = [];
+  for (const release of found) {
+    const freight = await store(release, release.committedAt);
+    releases.push({ freight, commits: release.commits });
+  }
+  const last = { ...found.at(-1)!, ...releases.at(-1)! };
+  const outdatedTargets = findOutdatedTargets(next, stage, last);
+  const adopted = withAdoption(
+    next,
+    { stage, origin, releases, destination, outdatedTargets, hasOutsideChange },
+    context,
+  );
+  next = withPause(context, adopted.next, trail, { ...last, ...adopted });
+  // Rebuilds of one tag get their aliases.
+  const ids = releases.map(it => it.freight);
+  const versions = versionsIn(next, from ? [from, ...ids] : ids);
+  const description = {
+    stage: stage.name,
+    origin,
+    from: from && versions[0],
+    versions: versions.slice(-ids.length),
+    commit: last.commits.at(0)?.commit,
+    rolledBack: adopted.rolledBack.map(id => versionIn(next, id)),
+    paused: findHold(next, stage.name, origin) !== undefined,
+  };
+  const unsettled = outdatedTargets.map(
+    target =>
+      `${target} has not reported since ${versions.at(
+        -1,
+      )} was committed. Check what it runs, and send its event again.`,
+  );
+  return { next, description, unsettled };
+}
+
+/** Pauses a stage that went back. Releasing the newest version ends the pause after a rollback. */
+function withPause(
+  { actor, now }: Context,
+  snapshot: EngineSnapshot,
+  { stage, origin, hasOutsideChange }: Trail,
+  last: { freight: string; hasGoneBack: boolean },
+): EngineSnapshot {
+  const key = { stage: stage.name, origin };
+  const existing = findHold(snapshot, stage.name, origin);
+  if (last.hasGoneBack) {
+    const reason = `It went back to ${versionIn(
+      snapshot,
+      last.freight,
+    )} after the backup.`;
+    return existing || !hasAutoPromotion(snapshot, stage)
+      ? snapshot
+      : hold(snapshot, {
+          ...key,
+          by: actor,
+          at: now.toISOString(),
+          reason,
+          after: 'rollback',
+        });
+  }
+  const [newest] = snapshot.freight
+    .filter(it => it.origin === origin)
+    .sort(compareFreight);
+  const hasRecovered =
+    existing &&
+    permissionToLift(existing) === 'promote' &&
+    newest.id === last.freight &&
+    !hasOutsideChange;
+  return hasRecovered ? resume(snapshot, key, { ref: actor }, now) : snapshot;
 }
 
 /** A watch corrects its target's report after a restore, but lost events are not repeated. */

@@ -18,12 +18,17 @@ import { PlaceReader, Reading } from '../../execution/desiredState/PlaceReader';
 /** Maximum number of commits to a stage's files that are examined. */
 const MAX_COMMITS = 500;
 
-/** A commit of a lost promotion that changed the version of an origin. */
-export interface LostWrite {
-  origin: string;
+/** A version that git names. */
+export interface NamedVersion {
   freight: string;
   /** Set if the pipeline lacks the freight. */
   artifacts?: Artifact[];
+}
+
+/** A commit of a lost promotion that changed the version of an origin. */
+export interface LostWrite extends NamedVersion {
+  origin: string;
+  replaced?: NamedVersion;
   commit: string;
   committedAt: string;
 }
@@ -89,8 +94,9 @@ export async function readBranch(
     const { before, after, commit, committedAt, recordedFor } = change;
     const written = origins.flatMap(origin => {
       const version = identify(after, origin);
-      return version && version.freight !== identify(before, origin)?.freight
-        ? { ...version, origin, commit, committedAt }
+      const replaced = identify(before, origin);
+      return version && version.freight !== replaced?.freight
+        ? { ...version, origin, replaced, commit, committedAt }
         : [];
     });
     history.writes.push(

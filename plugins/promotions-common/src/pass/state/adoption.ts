@@ -67,7 +67,7 @@ export function withAdoption<S extends PipelineSnapshot>(
         at,
         by: 'a promotion after the backup',
         promotionId: '',
-        reason: `It went back to ${value} after the backup, according to ${source}.`,
+        reason: `It went back to ${value}, according to ${source}.`,
       });
     }
     const entry = { stage, origin, freight, since: at, adoptedFrom: commits };

@@ -101,7 +101,7 @@ export function hold(snapshot: EngineSnapshot, set: Hold): EngineSnapshot {
 export function resume(
   snapshot: EngineSnapshot,
   { stage, origin }: Pick<Hold, 'stage' | 'origin'>,
-  actor: Actor,
+  actor: Pick<Actor, 'ref'>,
   now: Date,
 ): EngineSnapshot {
   return appendTimeline(withoutHold(snapshot, { stage, origin }), {
