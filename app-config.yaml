@@ -9,7 +9,7 @@ app:
     - app/routes:
         config:
           redirects:
-            - { from: /, to: /promotions }
+            - { from: /, to: /catalog/default/component/orders/promotions }
     - page:home:
         config:
           defaultConfig:

@@ -29,7 +29,7 @@ function start(database: BenchDatabase, port: number): Promise<Backend> {
   ]);
   const documents = [1, 2].map(version =>
     fs.readFileSync(
-      path.join(__dirname, `../demo/templates/service-${version}.yaml`),
+      path.join(__dirname, `templates/service-${version}.yaml`),
       'utf8',
     ),
   );

@@ -39,7 +39,18 @@ catalog:
     - type: url
       target: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/raw/newsletter/main/catalog-info.yaml
     - type: url
-      target: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/raw/receipts/main/catalog-info.yaml
+      target: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/raw/orders/main/catalog-info.yaml
+
+kubernetes:
+  serviceLocatorMethod: { type: multiTenant }
+  clusterLocatorMethods:
+    - type: config
+      clusters:
+        - name: main
+          url: http://localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}
+          authProvider: serviceAccount
+          # The simulated cluster accepts any token.
+          serviceAccountToken: not-a-real-token
 
 demo:
   clusterUrl: http://localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}
@@ -49,14 +60,18 @@ promotions:
   documents:
     refreshInterval: { seconds: 10 }
   templates:
-    documents:
-      - $file: templates/service-1.yaml
-      - $file: templates/service-2.yaml
+    documents: { $include: templates.yaml }
   discovery:
     interval: { seconds: 5 }
   git:
     pullRequests:
       interval: { seconds: 3 }
+  kubernetes:
+    credentials:
+      - { cluster: main, token: not-a-real-token }
+    argocd:
+      - cluster: main
+        url: http://localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}
   grants:
     - name: demo-components
       entities: { kind: Component }
@@ -69,6 +84,8 @@ promotions:
           allowLoopback: true
           # The GitHub module requires a token; the simulation accepts any.
           credentials: { username: x-access-token, password: not-a-real-token }
+      clusters:
+        - { cluster: main, namespaces: [argocd] }
       hosts:
         - host: localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}
           allowLoopback: true
@@ -111,7 +128,9 @@ promotions:
           - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
             paths: [prod, eu, us]
           - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
-            paths: [prod, eu, us]
+            paths: [prod, eu, us, base]
+        clusters:
+          - { cluster: main, namespaces: [argocd], names: ['*-prod'] }
     - name: payments
       title: Payments
       description: Component owners request a promotion, and two release managers approve it.
@@ -129,13 +148,15 @@ promotions:
       autoPromotion: true
     - name: staging-follows-dev
       entities:
-        metadata.name: { $in: [checkout, search, ledger, billing] }
+        metadata.name: { $in: [orders, checkout, search, ledger, billing] }
       environments: [staging]
       autoPromotion: true
-    - name: staging-follows-registry
-      entities: { metadata.name: receipts }
-      environments: [staging]
-      autoPromotion: true
+    - name: release
+      entities: { metadata.name: orders }
+      environments: [production]
+      gates:
+        - name: release
+          approval: { from: ['group:default/release-managers'] }
     - name: clean-production
       description: Blocks versions that failed in an earlier stage.
       environments: [production, payments]

@@ -1,3 +1,4 @@
+import { Application } from '@promotions/testkit/kubernetes';
 import {
   PipelineSummary,
   PromotionsClient,
@@ -11,7 +12,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { createPostgresServer } from '../engine/databases';
-import { Application, ApplicationReconciler } from './ApplicationReconciler';
+import { ApplicationReconciler } from './ApplicationReconciler';
 import type { commands as backendCommands } from './backendProcess';
 import { Branch } from './Branch';
 import { Child } from './Child';

@@ -1,4 +1,4 @@
-# Components whose pipelines come from the template in ../templates.
+# Components whose pipelines come from the template in ../templates.yaml.
 apiVersion: backstage.io/v1alpha1
 kind: Component
 metadata:
@@ -30,63 +30,6 @@ spec:
 apiVersion: backstage.io/v1alpha1
 kind: Component
 metadata:
-  name: coupons
-  title: Coupons
-  description: Validates and redeems discount codes.
-  tags: [node]
-  annotations:
-    promotions/pipeline: service
-spec:
-  type: service
-  lifecycle: production
-  owner: team-payments
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: currency
-  title: Currency
-  description: Exchange rates and currency conversion.
-  tags: [java]
-  annotations:
-    promotions/pipeline: service
-spec:
-  type: service
-  lifecycle: production
-  owner: team-payments
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: fraud
-  title: Fraud
-  description: Scores orders for fraud risk.
-  tags: [go]
-  annotations:
-    promotions/pipeline: service
-spec:
-  type: service
-  lifecycle: production
-  owner: team-payments
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: gateway
-  title: Gateway
-  description: The public API gateway.
-  tags: [node]
-  annotations:
-    promotions/pipeline: service
-    promotions/parameters: '{"replicas": 6}'
-spec:
-  type: service
-  lifecycle: production
-  owner: team-web
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
   name: inventory
   title: Inventory
   description: Tracks stock levels.
@@ -108,119 +51,6 @@ metadata:
   annotations:
     promotions/pipeline: service
     promotions/parameters: '{"replicas": 1}'
-spec:
-  type: service
-  lifecycle: production
-  owner: team-web
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: orders
-  title: Orders
-  description: Tracks orders from payment to delivery.
-  tags: [node]
-  annotations:
-    promotions/pipeline: service
-spec:
-  type: service
-  lifecycle: production
-  owner: team-payments
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: pricing
-  title: Pricing
-  description: Calculates prices and discounts.
-  tags: [java]
-  annotations:
-    promotions/pipeline: service
-spec:
-  type: service
-  lifecycle: production
-  owner: team-payments
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: refunds
-  title: Refunds
-  description: Processes refunds.
-  tags: [go]
-  annotations:
-    promotions/pipeline: service
-spec:
-  type: service
-  lifecycle: production
-  owner: team-payments
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: reviews
-  title: Reviews
-  description: Product reviews and ratings.
-  tags: [node]
-  annotations:
-    promotions/pipeline: service
-spec:
-  type: service
-  lifecycle: production
-  owner: team-web
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: shipping
-  title: Shipping
-  description: Books shipments with carriers.
-  tags: [java]
-  annotations:
-    promotions/pipeline: service
-spec:
-  type: service
-  lifecycle: production
-  owner: team-web
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: storefront
-  title: Storefront
-  description: The online store.
-  tags: [go]
-  annotations:
-    promotions/pipeline: service
-    promotions/parameters: '{"replicas": 4}'
-spec:
-  type: website
-  lifecycle: production
-  owner: team-web
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: taxes
-  title: Taxes
-  description: Calculates sales tax and VAT.
-  tags: [node]
-  annotations:
-    promotions/pipeline: service
-spec:
-  type: service
-  lifecycle: production
-  owner: team-payments
----
-apiVersion: backstage.io/v1alpha1
-kind: Component
-metadata:
-  name: wishlist
-  title: Wishlist
-  description: Customer wish lists.
-  tags: [java]
-  annotations:
-    promotions/pipeline: service
 spec:
   type: service
   lifecycle: production

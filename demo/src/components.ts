@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { parseAllDocuments } from 'yaml';
 
 const PACKAGE = dirname(require.resolve('@promotions/demo/package.json'));
 
@@ -13,14 +11,18 @@ export interface DemoTarget {
   brokenAtFirst?: boolean;
 }
 
-/** A demo component. Its files are in `components/<name>`. */
+/** A demo component. Its files are in `components/<name>`, or in `components/templated`. */
 export interface DemoComponent {
   name: string;
   entityRef: string;
   /** Empty if the component is not deployed. */
   targets: DemoTarget[];
-  /** Releases are pushed to the registry as well. */
-  image?: boolean;
+  /** Follows the GitOps recipe: its releases are images, which Argo CD deploys. */
+  isRecipe?: boolean;
+  /** Its pipeline comes from the template, and its entity from `catalog/fleet.yaml`. */
+  isTemplated?: boolean;
+  /** Replaces the version in its initial files. */
+  firstVersion?: string;
 }
 
 const component = (
@@ -36,8 +38,21 @@ const component = (
 
 const target = (stage: string, name = stage): DemoTarget => ({ stage, name });
 
+const LINEAR = [target('dev'), target('staging'), target('prod')];
+
+/** The components whose pipelines come from the template. */
+export const templated = Object.entries({
+  accounts: '3.4.0',
+  cart: '2.5.0',
+  inventory: '1.10.0',
+  mailer: '4.2.0',
+}).map(([name, firstVersion]) =>
+  component(name, LINEAR, { isTemplated: true, firstVersion }),
+);
+
 export const components: DemoComponent[] = [
-  component('podinfo', [target('dev'), target('staging'), target('prod')]),
+  component('orders', LINEAR, { isRecipe: true }),
+  component('podinfo', LINEAR),
   component('checkout', [
     target('dev'),
     target('staging-a'),
@@ -50,28 +65,14 @@ export const components: DemoComponent[] = [
     target('prod', 'eu'),
     target('prod', 'us'),
   ]),
-  component('ledger', [target('dev'), target('staging'), target('prod')]),
-  component('billing', [target('dev'), target('staging'), target('prod')]),
-  component('receipts', [target('staging'), target('prod')], { image: true }),
+  component('ledger', LINEAR),
+  component('billing', LINEAR),
   component('newsletter', []),
+  ...templated,
 ];
 
 /** The components that have deployment targets. */
 export const deployed = components.filter(({ targets }) => targets.length > 0);
-
-/** A component whose pipeline comes from the template. */
-export interface TemplatedComponent {
-  name: string;
-  owner: string;
-}
-
-export function templatedComponents(): TemplatedComponent[] {
-  const catalog = readFileSync(join(PACKAGE, 'catalog/fleet.yaml'), 'utf8');
-  return parseAllDocuments(catalog).map(document => {
-    const { metadata, spec } = document.toJS();
-    return { name: metadata.name, owner: spec.owner };
-  });
-}
 
 /** A repository's URL on the simulated GitHub, for which Backstage links commits. */
 export function cloneUrl(gitUrl: string, repository: string): string {
@@ -79,8 +80,24 @@ export function cloneUrl(gitUrl: string, repository: string): string {
 }
 
 /** Directory with the initial files of a component's repository. */
-export function filesOf(name: string, kind: 'source' | 'deploy'): string {
-  return join(PACKAGE, 'components', name, kind);
+export function filesOf(
+  { name, isTemplated }: DemoComponent,
+  kind: 'source' | 'deploy',
+): string {
+  return join(PACKAGE, 'components', isTemplated ? 'templated' : name, kind);
+}
+
+/** Path of the file that names a target's version, in the deployment repository. */
+export function versionFile({ isRecipe }: DemoComponent, { name }: DemoTarget) {
+  return `${name}/${isRecipe ? 'kustomization' : 'values'}.yaml`;
+}
+
+/** Name of the Argo CD Application that deploys a target. */
+export function applicationName(
+  { name }: DemoComponent,
+  { stage }: DemoTarget,
+) {
+  return `${name}-${stage}`;
 }
 
 /** Name of a component's deployment repository. */

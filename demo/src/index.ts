@@ -1,1 +1,1 @@
-export { templatedComponents } from './components';
+export { deployed, templated } from './components';

@@ -10,9 +10,6 @@ async function main(): Promise<void> {
   const settings = readSettings(process.env);
   const { git, cluster } = addresses(settings);
   const services = await startServices(settings);
-  services.imageError.then(
-    error => error && log(`receipts will get no releases: ${error.message}`),
-  );
   const releases = new Releases({
     gitUrl: git,
     every: settings.releaseEvery,

@@ -1,7 +1,5 @@
 import { GitServer, Repositories } from '@promotions/testkit/git';
 import { SimulatedGithub } from '@promotions/testkit/github';
-import { forward, sendText } from '@promotions/testkit/http';
-import { startRegistry } from '@promotions/testkit/registry';
 import { join } from 'node:path';
 import {
   SimulatedCluster,
@@ -12,10 +10,11 @@ import { pushNewestImage } from './releases/image';
 import { release } from './releases/release';
 import { seed } from './seed/seed';
 import { addresses, DemoSettings } from './shared/settings';
+import { SimulatedRegistry } from './SimulatedRegistry';
 
 export type DemoServices = Awaited<ReturnType<typeof startServices>>;
 
-/** Starts the git server, the registry and the simulated cluster. */
+/** Starts the git server, the simulated registry and the simulated cluster. */
 export async function startServices(
   settings: DemoSettings,
   clusterOptions: Partial<SimulatedClusterOptions> = {},
@@ -36,12 +35,7 @@ export async function startServices(
     webUrl: git,
     persist: true,
   });
-  // Not awaited, because only one component needs the registry.
-  const registry = startRegistry(join(dataDir, 'registry'));
-  const registryError = registry.then(
-    () => undefined,
-    (error: Error) => error,
-  );
+  const registry = new SimulatedRegistry(join(dataDir, 'registry.json'));
   const gitServer = new GitServer({
     root,
     host,
@@ -49,15 +43,15 @@ export async function startServices(
     pushLog: join(dataDir, 'pushes.jsonl'),
     administer: (action, fields) => handleAdminAction(git, action, fields),
     forge: (req, res) => github.serve(req, res),
-    registry: (req, res) =>
-      registry.then(
-        ({ url }) => forward(req, res, url),
-        error => sendText(res, 503, `${error.message}\n`),
-      ),
+    registry: (req, res) => registry.serve(req, res),
   });
   await gitServer.start();
+  for (const { name } of components.filter(({ isRecipe }) => isRecipe)) {
+    await pushNewestImage(git, repositories, name);
+  }
   const cluster = new SimulatedCluster({
     stateFile: join(dataDir, 'cluster.json'),
+    repositories,
     gitUrl: git,
     backendUrl: backend,
     secret: senderSecret,
@@ -70,32 +64,11 @@ export async function startServices(
   return {
     repositories,
     cluster,
-    /** Resolves once the newest images are pushed, or to the reason why they are not. */
-    imageError: registryError.then(
-      error => error ?? pushNewestImages(git, repositories),
-    ),
     async stop() {
       await cluster.stop();
       await gitServer.stop();
-      if (!(await registryError)) {
-        await (await registry).stop();
-      }
     },
   };
-}
-
-async function pushNewestImages(
-  gitUrl: string,
-  repositories: Repositories,
-): Promise<Error | undefined> {
-  try {
-    for (const { name } of components.filter(({ image }) => image)) {
-      await pushNewestImage(gitUrl, repositories, name);
-    }
-    return undefined;
-  } catch (error) {
-    return error as Error;
-  }
 }
 
 /** Handles release requests that are sent to the git server. */

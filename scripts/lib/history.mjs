@@ -14,7 +14,14 @@ const PENDING = 'history.pending';
 const DONE = 'history.done';
 
 /** Everything that the demo stores. The data directory may contain other files. */
-const DATA = ['db', 'git', 'registry', 'work', 'cluster.json', 'pushes.jsonl'];
+const DATA = [
+  'db',
+  'git',
+  'work',
+  'cluster.json',
+  'registry.json',
+  'pushes.jsonl',
+];
 
 export function hasHistory(dataDir) {
   return existsSync(join(dataDir, DONE));

@@ -14,6 +14,8 @@ const typescript = file => [
 const withConfig = file => ({
   cwd: fromRoot('packages/backend'),
   args: [
+    // Caused by the proxy of Backstage's Kubernetes plugin.
+    '--disable-warning=DEP0060',
     ...typescript(file),
     '--config',
     fromRoot('app-config.yaml'),
@@ -87,6 +89,8 @@ export function describeDemo(env) {
   const history = withConfig('demo/src/history/main.ts');
   // It starts git often, and forking takes longer the more memory is in use.
   history.args.unshift('--max-old-space-size=384');
+  // Skipping time makes libraries warn about their timers and caches.
+  history.args.unshift('--no-warnings');
   return { url, processes, environment, history };
 }
 

@@ -24,7 +24,7 @@ const documents = [
       const whole = isWhole ? text : asDocument(text);
       return whole ? { name: `${page}:${line}`, text: whole, isWhole } : [];
     }),
-  ...['demo/components', 'demo/templates']
+  ...['demo/components', 'bench/templates']
     .flatMap(folder =>
       fs
         .readdirSync(path.join(ROOT, folder), { recursive: true })

@@ -1,5 +1,5 @@
 import { Locator } from 'playwright-core';
-import { templatedComponents } from '@promotions/demo';
+import { templated } from '@promotions/demo';
 import { Person } from './Browser';
 import { Demo, until } from './Demo';
 import { expectEqual, expectTrue } from './expect';
@@ -71,15 +71,15 @@ async function edgesOf(element: Locator) {
 
 /** Returns a function that resumes the automation and ends the freeze. */
 async function pauseAndFreeze(demo: Demo) {
-  const names = templatedComponents()
-    .slice(0, PAUSES)
-    .map(({ name }) => name);
+  const places = templated
+    .flatMap(({ name }) => ['dev', 'staging'].map(stage => ({ name, stage })))
+    .slice(0, PAUSES);
   const body = { reason: 'Load test' };
   const routes: string[] = [];
-  for (const name of names) {
+  for (const { name, stage } of places) {
     const { id } = await demo.pipeline(name);
-    const [{ origin }] = (await demo.stage(name, 'dev')).current;
-    const route = `/pipelines/${id}/stages/dev/holds/${origin}`;
+    const [{ origin }] = (await demo.stage(name, stage)).current;
+    const route = `/pipelines/${id}/stages/${stage}/holds/${origin}`;
     await callOrThrow(demo, 'sam', route, { method: 'PUT', body });
     routes.push(route);
   }
@@ -87,7 +87,7 @@ async function pauseAndFreeze(demo: Demo) {
     body: {
       ...body,
       name: 'load-test',
-      entities: { 'metadata.name': names[0] },
+      entities: { 'metadata.name': places[0].name },
       windows: [{ from: new Date().toISOString() }],
     },
   });

@@ -4,6 +4,7 @@ import { Demo, until } from './Demo';
 import { expectTrue } from './expect';
 import { createIncident } from './incident';
 import { callOrThrow, stageAfter, TestPipeline } from './TestPipeline';
+import { Versions } from './Versions';
 
 /** A picture in docs/images, and how to reach what it shows. */
 export interface Picture {
@@ -18,7 +19,7 @@ export interface Picture {
 
 const DARK = { colorScheme: 'dark' } as const;
 
-/** Those that add a component come last, so that the matrix does not show it. */
+/** Those that add a version or a component come last, so that the others do not show it. */
 export const pictures: Picture[] = [
   { name: 'tab-light', open: openApproval },
   { name: 'tab-dark', open: openApproval, browser: DARK },
@@ -32,19 +33,9 @@ export const pictures: Picture[] = [
     },
   },
   {
-    name: 'dialog-light',
-    async open(rita) {
-      await rita.openPromotions('podinfo');
-      await rita.press(rita.promoteButton('staging'));
-      const dialog = rita.page.getByRole('dialog');
-      await dialog.getByText('Files changed').click();
-      await dialog.getByText('values.yaml').first().waitFor();
-    },
-  },
-  {
     name: 'run-light',
     async open(rita, demo) {
-      const { lastPromotion } = await demo.stage('podinfo', 'prod');
+      const { lastPromotion } = await demo.stage('orders', 'prod');
       await rita.open(`/promotions/runs/${lastPromotion.id}`);
       await rita.page.getByRole('region', { name: 'Steps' }).waitFor();
     },
@@ -52,8 +43,8 @@ export const pictures: Picture[] = [
   {
     name: 'card-light',
     async open(rita) {
-      await rita.open('/catalog/default/component/podinfo');
-      await rita.page.getByText('v1.2.0').first().waitFor();
+      await rita.open('/catalog/default/component/orders');
+      await rita.page.getByText('3.2.0').first().waitFor();
     },
   },
   {
@@ -64,6 +55,18 @@ export const pictures: Picture[] = [
       await page.getByText('v4.12.1').first().waitFor();
       await page.getByRole('link', { name: /^Review Billing/ }).click();
       await page.getByRole('button', { name: /^Approve/ }).waitFor();
+    },
+  },
+  {
+    name: 'dialog-light',
+    async open(rita, demo) {
+      const orders = new Versions(demo, 'orders');
+      await orders.verified(await orders.notYetIn('staging'), 'staging');
+      await rita.openPromotions('orders');
+      await rita.press(control(rita, /^Request promotion/));
+      const dialog = rita.page.getByRole('dialog');
+      await dialog.getByText('Files changed').click();
+      await dialog.getByText('kustomization.yaml').first().waitFor();
     },
   },
   {
@@ -130,7 +133,7 @@ function control(person: Person, name: RegExp): Locator {
 }
 
 async function openApproval(rita: Person) {
-  await rita.openPromotions('billing');
+  await rita.openPromotions('orders');
   await control(rita, /^Review/).waitFor();
   const { x, y, width, height } = (await rita.stage('prod').boundingBox())!;
   const size = rita.page.viewportSize()!;

@@ -1,4 +1,10 @@
-import { DemoComponent, deployRepository } from '../components';
+import { Repositories } from '@promotions/testkit/git';
+import {
+  DemoComponent,
+  deployRepository,
+  DemoTarget,
+  versionFile,
+} from '../components';
 
 /** The values file of one target at the head commit. */
 export interface ValuesFile {
@@ -9,53 +15,42 @@ export interface ValuesFile {
   commit: string;
 }
 
-const TIMEOUT_MS = 5_000;
-
 /** Polls the deployment repositories, and reads the files of those that changed. */
 export class GitPoller {
   private readonly heads = new Map<string, string>();
 
-  constructor(private readonly gitUrl: string) {}
+  constructor(private readonly repositories: Repositories) {}
 
   /** Returns an empty list if the branch has not moved. */
   async poll(component: DemoComponent): Promise<ValuesFile[]> {
-    const repository = deployRepository(component);
-    const head = await this.headOf(repository);
-    if (!head || head === this.heads.get(repository)) {
+    const head = await this.headOf(component);
+    if (!head || head === this.heads.get(component.name)) {
       return [];
     }
     const files = await Promise.all(
-      component.targets.map(async ({ name }) => ({
-        target: name,
+      component.targets.map(async target => ({
+        target: target.name,
         commit: head,
-        content: await this.read(repository, head, `${name}/values.yaml`),
+        content: await this.read(component, target, head),
       })),
     );
-    this.heads.set(repository, head);
+    this.heads.set(component.name, head);
     return files;
   }
 
-  private async headOf(repository: string): Promise<string | undefined> {
-    const response = await this.get(`/git/${repository}.git/refs/heads/main`);
-    return response.ok ? response.text() : undefined;
+  headOf(component: DemoComponent): Promise<string | undefined> {
+    return this.repositories.resolve(deployRepository(component), 'main');
   }
 
-  private async read(
-    repository: string,
+  /** Reads the file that names a target's version. */
+  async read(
+    component: DemoComponent,
+    target: DemoTarget,
     commit: string,
-    path: string,
   ): Promise<string | undefined> {
-    const response = await this.get(`/raw/${repository}/${commit}/${path}`);
-    return response.ok ? response.text() : undefined;
-  }
-
-  private async get(path: string): Promise<Response> {
-    const response = await fetch(`${this.gitUrl}${path}`, {
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-    });
-    if (!response.ok && response.status !== 404) {
-      throw new Error(`The git server responded with HTTP ${response.status}.`);
-    }
-    return response;
+    const repository = deployRepository(component);
+    const path = versionFile(component, target);
+    const file = await this.repositories.file(repository, commit, path);
+    return file?.content.toString();
   }
 }

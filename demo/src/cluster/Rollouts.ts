@@ -12,6 +12,9 @@ const valuesSchema = z.object({
 
 const REVISION = /^[0-9a-f]{40}$/;
 
+export const FAILING_MESSAGE =
+  'Deployments to this target are set to fail in the simulated cluster.';
+
 /**
  * Simulates rollouts: the release in a values file is reported as running a few
  * seconds later.
@@ -38,7 +41,7 @@ export class Rollouts {
       .map(target => {
         const file = files.find(({ target: name }) => name === target.name);
         return file?.content !== undefined
-          ? this.startRollout(component, target, file.content, file.commit)
+          ? this.applyFile(component, target, file.content, file.commit)
           : false;
       })
       .includes(true);
@@ -76,7 +79,27 @@ export class Rollouts {
       .includes(true);
   }
 
-  private startRollout(
+  /** @param reported - the revision that its events name */
+  start(
+    component: DemoComponent,
+    target: DemoTarget,
+    desired: DesiredRelease,
+    reported = '',
+  ): void {
+    const state = this.options.state.target(component.name, target);
+    const until = new Date(
+      this.options.now().getTime() + this.options.duration(),
+    );
+    state.rollout = {
+      ...desired,
+      reported,
+      problem: desired.problem ?? (state.failing ? FAILING_MESSAGE : undefined),
+      until: until.toISOString(),
+    };
+    this.report(component, target, state.rollout, 'Started');
+  }
+
+  private applyFile(
     component: DemoComponent,
     target: DemoTarget,
     content: string,
@@ -95,21 +118,7 @@ export class Rollouts {
     if (!desired || (!revisionChanged && isUpToDate(state, desired))) {
       return true;
     }
-    const until = new Date(
-      this.options.now().getTime() + this.options.duration(),
-    );
-    const reported = `main@sha1:${commit}`;
-    state.rollout = {
-      ...desired,
-      reported,
-      problem:
-        desired.problem ??
-        (state.failing
-          ? 'Deployments to this target are set to fail in the simulated cluster.'
-          : undefined),
-      until: until.toISOString(),
-    };
-    this.report(component, target, { ...desired, reported }, 'Started');
+    this.start(component, target, desired, `main@sha1:${commit}`);
     return true;
   }
 
@@ -120,6 +129,10 @@ export class Rollouts {
     phase: ClusterEvent['body']['phase'],
     problem?: string,
   ): void {
+    // Promotions reads the state of these targets from their Applications.
+    if (component.isRecipe) {
+      return;
+    }
     const { reported, version } = release;
     const message = {
       Started: `The simulated cluster is deploying ${version} to ${target.name}.`,

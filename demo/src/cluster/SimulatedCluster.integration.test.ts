@@ -45,8 +45,8 @@ describe('the simulated cluster', () => {
   afterEach(async () => {
     await cluster.stop();
     await backend.stop();
-    for (const [cwd, commit] of seedCommits) {
-      await git(['update-ref', 'refs/heads/main', commit], { cwd });
+    for (const [cwd, hash] of seedCommits) {
+      await git(['update-ref', 'refs/heads/main', hash], { cwd });
     }
     seedCommits.clear();
     await rm(dir, { recursive: true, force: true });
@@ -55,6 +55,7 @@ describe('the simulated cluster', () => {
   async function startCluster() {
     const started = new SimulatedCluster({
       stateFile: join(dir, 'cluster.json'),
+      repositories: gitServer.repositories,
       gitUrl: gitServer.baseUrl,
       backendUrl: backend.url,
       secret,
@@ -67,10 +68,10 @@ describe('the simulated cluster', () => {
   }
 
   /** Commits to the deployment repository, as a promotion would. */
-  async function promote(
+  async function commit(
     component: string,
-    target: string,
-    changes: Record<string, string>,
+    path: string,
+    edit: (text: string) => string,
   ) {
     const { repositories } = gitServer;
     const name = `${component}-deploy`;
@@ -78,17 +79,27 @@ describe('the simulated cluster', () => {
     if (!seedCommits.has(bare)) {
       seedCommits.set(bare, (await repositories.resolve(name, 'main'))!);
     }
-    const path = `${target}/values.yaml`;
-    let text = await git(['show', `main:${path}`], { cwd: bare });
-    for (const [key, value] of Object.entries(changes)) {
-      text = text.replace(new RegExp(`${key}:.*`), `${key}: ${value}`);
-    }
+    const text = edit(await git(['show', `main:${path}`], { cwd: bare }));
     await commitIn(bare, {
       base: 'main',
       branch: 'main',
       files: { [path]: text },
       message: 'Promote',
     });
+  }
+
+  function promote(
+    component: string,
+    target: string,
+    changes: Record<string, string>,
+  ) {
+    return commit(component, `${target}/values.yaml`, values =>
+      Object.entries(changes).reduce(
+        (text, [key, value]) =>
+          text.replace(new RegExp(`${key}:.*`), `${key}: ${value}`),
+        values,
+      ),
+    );
   }
 
   const release = { commit: `'${revision}'`, version: "'1.2.3'" };
@@ -187,6 +198,63 @@ describe('the simulated cluster', () => {
     expect((await health('checkout', 'staging-b')).status).toBe('ok');
     await callAdmin('health', { ...place, healthy: false });
     expect((await health('checkout', 'staging-b')).status).toBe('failing');
+  });
+
+  describe('Argo CD', () => {
+    async function application(patch?: object) {
+      const response = await fetch(
+        `${cluster.baseUrl}/apis/argoproj.io/v1alpha1/namespaces/argocd/applications/orders-dev`,
+        { method: patch && 'PATCH', body: JSON.stringify(patch) },
+      );
+      return response.json();
+    }
+    const sync = () =>
+      application({ operation: { initiatedBy: {}, sync: {} } });
+    const waitForStatus = (status: object) =>
+      eventually(async () =>
+        expect(await application()).toMatchObject({ status }),
+      );
+
+    it('deploys an overlay only on request, and reports its health across a restart', async () => {
+      await commit(
+        'orders',
+        'dev/kustomization.yaml',
+        text => `${text}images: [{ name: orders, newTag: 1.2.3 }]`,
+      );
+      await waitForStatus({
+        sync: { status: 'OutOfSync' },
+        health: { status: 'Missing' },
+      });
+      await sync();
+      await waitForStatus({
+        sync: { status: 'Synced' },
+        health: { status: 'Healthy' },
+        summary: { images: ['orders:1.2.3'] },
+      });
+      await cluster.stop();
+      cluster = await startCluster();
+      await callAdmin('health', { component: 'orders', target: 'dev' });
+      await waitForStatus({
+        sync: { status: 'Synced' },
+        health: { status: 'Degraded' },
+      });
+      expect(backend.received).toEqual([]);
+    });
+
+    it('fails the sync of an overlay without an image', async () => {
+      await sync();
+      await waitForStatus({
+        operationState: {
+          phase: 'Failed',
+          message: 'The overlay sets no image tag.',
+        },
+      });
+    });
+
+    it('rejects a patch of an outdated version', async () => {
+      const metadata = { resourceVersion: '0' };
+      expect(await application({ metadata })).toMatchObject({ code: 409 });
+    });
   });
 
   it('persists the change calendar across a restart', async () => {

@@ -1,3 +1,4 @@
+import { Repositories } from '@promotions/testkit/git';
 import {
   handleAdmin,
   listen,
@@ -6,20 +7,28 @@ import {
   sendText,
 } from '@promotions/testkit/http';
 import { IncomingMessage, ServerResponse } from 'node:http';
-import { deployed, DemoTarget, findComponent } from '../components';
+import {
+  deployed,
+  DemoComponent,
+  DemoTarget,
+  findComponent,
+} from '../components';
 import { release } from '../releases/release';
 import { revertInGit } from '../releases/revert';
+import { ApplicationApi } from './ApplicationApi';
 import { EventSender } from './EventSender';
 import { GitPoller } from './GitPoller';
 import { handleAnnouncement } from './chat';
 import { sendClusterPage } from './page';
 import { Rollouts } from './Rollouts';
+import { SimulatedArgoCd } from './SimulatedArgoCd';
 import { SmokeTests } from './SmokeTests';
 import { ClusterState } from './state';
 
 export interface SimulatedClusterOptions {
   /** File in which the state is persisted. */
   stateFile: string;
+  repositories: Repositories;
   gitUrl: string;
   backendUrl: string;
   /** Signing secret for events. */
@@ -44,7 +53,9 @@ export class SimulatedCluster {
   private readonly poller: GitPoller;
   private readonly sender: EventSender;
   private readonly smokeTests: SmokeTests;
+  private readonly api: ApplicationApi;
   private rollouts?: Rollouts;
+  private argoCd?: SimulatedArgoCd;
   private listening?: RunningServer;
   private timer?: NodeJS.Timeout;
   private polling?: Promise<void>;
@@ -53,7 +64,8 @@ export class SimulatedCluster {
 
   constructor(private readonly options: SimulatedClusterOptions) {
     this.state = new ClusterState(options.stateFile);
-    this.poller = new GitPoller(options.gitUrl);
+    this.api = new ApplicationApi(this.state);
+    this.poller = new GitPoller(options.repositories);
     this.smokeTests = new SmokeTests(options.smokeMs ?? 3_000);
     this.sender = new EventSender({
       state: this.state,
@@ -86,6 +98,16 @@ export class SimulatedCluster {
       now: () => new Date(),
       duration: () => minMs + Math.random() * (maxMs - minMs),
     });
+    this.argoCd = new SimulatedArgoCd({
+      state: this.state,
+      api: this.api,
+      poller: this.poller,
+      rollouts: this.rollouts,
+      gitUrl: this.options.gitUrl,
+    });
+    for (const component of deployed.filter(({ isRecipe }) => isRecipe)) {
+      this.argoCd.declare(component);
+    }
     this.sender.wake();
     this.polling = this.poll();
   }
@@ -101,9 +123,8 @@ export class SimulatedCluster {
 
   private async poll(): Promise<void> {
     for (const component of deployed) {
-      // An unreachable repository is retried on the next poll.
-      const files = await this.poller.poll(component).catch(() => []);
-      const started = this.rollouts?.applyValues(component, files);
+      // An unreadable repository is retried on the next poll.
+      const started = await this.reconcile(component).catch(() => false);
       const ended = this.rollouts?.completeDueRollouts(component);
       if (started || ended) {
         await this.state.save();
@@ -115,6 +136,16 @@ export class SimulatedCluster {
         this.polling = this.poll();
       }, this.options.pollMs ?? 1_000);
     }
+  }
+
+  /** @returns whether the state changed */
+  private async reconcile(component: DemoComponent) {
+    return component.isRecipe
+      ? this.argoCd?.reconcile(component)
+      : this.rollouts?.applyValues(
+          component,
+          await this.poller.poll(component),
+        );
   }
 
   private async handle(
@@ -136,9 +167,11 @@ export class SimulatedCluster {
         state: this.state,
         component: findComponent(first).name,
       });
+    } else if (kind === 'apis') {
+      await this.api.serve(req, res);
     } else if (req.method !== 'GET' && req.method !== 'HEAD') {
       sendText(res, 405, 'Method not allowed.\n');
-    } else if (path === '/') {
+    } else if (path === '/' || kind === 'applications') {
       const { gitUrl, backendUrl } = this.options;
       const { state, notice } = this;
       sendClusterPage(res, { state, gitUrl, backendUrl, notice });

@@ -1,6 +1,7 @@
 import { html, Html, sendPage } from '@promotions/testkit/http';
 import { ServerResponse } from 'node:http';
 import {
+  applicationName,
   deployed,
   DemoComponent,
   deployRepository,
@@ -33,8 +34,8 @@ export function sendClusterPage(
       <p>
         This cluster deploys nothing. It polls the deployment repositories every
         second, simulates each rollout, serves health checks, and sends signed
-        events to <a href="${backendUrl}">Backstage</a>. It also simulates smoke
-        tests, a change calendar and a chat. The
+        events to <a href="${backendUrl}">Backstage</a>. It also simulates Argo
+        CD, smoke tests, a change calendar and a chat. The
         <a href="${gitUrl}">repositories</a> are real.
       </p>
       ${notice ? html`<p role="status"><strong>${notice}</strong></p>` : html``}
@@ -96,6 +97,7 @@ function componentTable(
         >${deployRepository(component)}</a
       >, built from <a href="${gitUrl}/view/${name}">${name}</a>.
     </p>
+    ${component.isRecipe ? applicationList(component, state) : html``}
     <p>
       Change calendar:
       ${stopped
@@ -139,6 +141,21 @@ function componentTable(
       </table>
     </div>
   `;
+}
+
+function applicationList(component: DemoComponent, state: ClusterState): Html {
+  const items = component.targets.map(target => {
+    const name = applicationName(component, target);
+    const { status } = state.findApplication(name) ?? {};
+    const summary = status
+      ? `${status.sync?.status}, ${status.health.status}`
+      : 'Unknown';
+    return html`<li><code>${name}</code>: ${summary}</li>`;
+  });
+  return html`<p>Applications of the simulated Argo CD:</p>
+    <ul>
+      ${items}
+    </ul>`;
 }
 
 function targetRow(

@@ -1,9 +1,10 @@
 import { writeJson } from '@promotions/testkit/files';
+import { Application } from '@promotions/testkit/kubernetes';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 
 const runningSchema = z.object({
-  /** Commit of the source repository. */
+  /** Commit of the source repository, or digest of the image. */
   revision: z.string(),
   version: z.string(),
   /** ISO 8601. */
@@ -79,6 +80,7 @@ export type Announcement = z.infer<typeof announcementSchema>;
 
 const stateSchema = z.object({
   targets: z.record(z.string(), targetSchema),
+  applications: z.array(z.custom<Application>()).default([]),
   /** Components that the change calendar blocks. */
   stopped: z.array(z.string()).default([]),
   /** Components for which the chat is available. */
@@ -113,6 +115,20 @@ export class ClusterState {
       smokeFailing: false,
     };
     return this.state.targets[key];
+  }
+
+  get applications(): readonly Application[] {
+    return this.state.applications;
+  }
+
+  findApplication(name: string): Application | undefined {
+    return this.applications.find(({ metadata }) => metadata.name === name);
+  }
+
+  setApplication(application: Application): void {
+    const previous = this.findApplication(application.metadata.name);
+    const others = this.applications.filter(it => it !== previous);
+    this.state.applications = [...others, application];
   }
 
   isStopped(component: string): boolean {

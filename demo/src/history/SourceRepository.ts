@@ -1,6 +1,4 @@
-import { CommitArtifact } from '@promotions/backstage-plugin-promotions-common';
 import { commitIn, Repositories } from '@promotions/testkit/git';
-import { cloneUrl } from '../components';
 import { Author } from '../shared/commit';
 import { inMinutes } from './calendar';
 
@@ -12,22 +10,8 @@ const MINUTES_PER_COMMIT = 25;
 export class SourceRepository {
   constructor(
     private readonly repositories: Repositories,
-    private readonly gitUrl: string,
     private readonly name: string,
   ) {}
-
-  /** Creates the repository of a component that has no seed files. */
-  async create(version: string, author: Author) {
-    await this.repositories.create(this.name, async bare => {
-      await commitIn(bare, {
-        branch: 'main',
-        files: { [VERSION_FILE]: `${version}\n`, [CHANGELOG]: '# Changelog\n' },
-        message: 'Set up the service',
-        author,
-        date: inMinutes(-600),
-      });
-    });
-  }
 
   /**
    * Commits the changes over the last hours, and tags the last one. A change
@@ -42,30 +26,22 @@ export class SourceRepository {
       : `${major}.${minor}.${patch + 1}`;
     const tag = `v${version}`;
     let changelog = `${await this.#read(CHANGELOG)}\n## ${version}\n\n`;
-    const commits: CommitArtifact[] = [];
+    let commit = '';
     for (const [index, subject] of changes.entries()) {
       const remaining = changes.length - index - 1;
       const date = inMinutes(-4 - remaining * MINUTES_PER_COMMIT);
       changelog += `- ${subject}.\n`;
-      commits.unshift({
-        kind: 'commit',
-        name: this.name,
-        repository: cloneUrl(this.gitUrl, this.name),
-        commit: await commitIn(this.repositories.directory(this.name), {
-          base: 'main',
-          branch: 'main',
-          files: { [VERSION_FILE]: `${version}\n`, [CHANGELOG]: changelog },
-          message: subject,
-          author,
-          date,
-          tag: remaining === 0 ? tag : undefined,
-        }),
-        subject,
-        author: author.name,
-        createdAt: date.toISOString(),
+      commit = await commitIn(this.repositories.directory(this.name), {
+        base: 'main',
+        branch: 'main',
+        files: { [VERSION_FILE]: `${version}\n`, [CHANGELOG]: changelog },
+        message: subject,
+        author,
+        date,
+        tag: remaining === 0 ? tag : undefined,
       });
     }
-    return { version, artifact: { ...commits[0], tag } };
+    return { version, commit };
   }
 
   async #read(path: string): Promise<string> {

@@ -2,7 +2,7 @@ import {
   CreatePromotionRequest,
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
-import { components } from '../components';
+import { findComponent } from '../components';
 import { pushImage } from '../releases/image';
 import { DemoServices } from '../services';
 import { Developer, DEVELOPERS } from '../shared/commit';
@@ -28,10 +28,8 @@ export class Team {
     readonly component: string,
     readonly pipelineId: string,
   ) {
-    const { services, gitUrl } = company;
     this.source = new SourceRepository(
-      services.repositories,
-      gitUrl,
+      company.services.repositories,
       component,
     );
   }
@@ -54,20 +52,11 @@ export class Team {
   /** Commits and tags the changes, and returns the ID of the new version. */
   async release(developer: Developer, ...changes: string[]): Promise<string> {
     const { backend, gitUrl } = this.company;
-    const { component, pipelineId } = this;
-    const subscribed = components.find(({ name }) => name === component);
-    const previous = subscribed && (await this.#versionAfter(undefined));
-    const { version, artifact } = await this.source.release(
-      changes,
-      DEVELOPERS[developer],
-    );
-    if (!subscribed) {
-      const api = backend.as(developer);
-      const artifacts = [artifact];
-      return (await api.createFreight(pipelineId, { artifacts })).id;
-    }
-    if (subscribed.image) {
-      await pushImage(gitUrl, { component, version, commit: artifact.commit });
+    const { component } = this;
+    const previous = await this.#versionAfter(undefined);
+    const released = await this.source.release(changes, DEVELOPERS[developer]);
+    if (findComponent(component).isRecipe) {
+      await pushImage(gitUrl, { component, ...released });
     }
     await backend.discover(component);
     return this.#versionAfter(previous);

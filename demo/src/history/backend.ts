@@ -23,7 +23,7 @@ const MAX_SIGNAL_WAIT_MS = 2_000;
 export type HistoryBackend = Awaited<ReturnType<typeof startBackend>>;
 
 /**
- * Starts the catalog and Promotions with the demo's configuration and
+ * Starts the catalog, Kubernetes and Promotions with the demo's configuration and
  * databases. Authentication is mocked, because tokens would expire whenever the
  * clock skips ahead.
  */
@@ -57,10 +57,12 @@ export async function startBackend(port: number) {
     mockServices.httpAuth.factory(),
     mockServices.userInfo.factory(),
     import('@backstage/plugin-catalog-backend'),
+    import('@backstage/plugin-kubernetes-backend'),
     catalogModulePipelineTemplates,
     import('@promotions/backstage-plugin-promotions-backend'),
     import('@promotions/backstage-plugin-promotions-backend-module-git'),
     import('@promotions/backstage-plugin-promotions-backend-module-github'),
+    import('@promotions/backstage-plugin-promotions-backend-module-kubernetes'),
     import('@promotions/backstage-plugin-promotions-backend-module-oci'),
     createBackendModule({
       pluginId: 'promotions',

@@ -5,7 +5,7 @@
  */
 import { freePorts } from '@promotions/testkit/net';
 import { inspect } from 'node:util';
-import { components, templatedComponents } from '../components';
+import { components } from '../components';
 import { startServices } from '../services';
 import { addresses, readSettings } from '../shared/settings';
 import { HistoryBackend, startBackend } from './backend';
@@ -13,7 +13,7 @@ import { workday, WORKDAYS } from './calendar';
 import { SimulatedClock } from './SimulatedClock';
 import { planFreeze, stories } from './stories';
 import { Team } from './Team';
-import { templatedStory } from './templatedStory';
+import { templatedStories } from './templatedStories';
 import { until } from './until';
 
 async function main(): Promise<void> {
@@ -28,25 +28,17 @@ async function main(): Promise<void> {
     deployMs: [0, 0],
     smokeMs: 0,
   });
-  await services.imageError;
   const backend = await startBackend(port);
   const company = { backend, services, clock, gitUrl: addresses(settings).git };
 
-  const templated = templatedComponents();
-  const ids = await readPipelines(
-    backend,
-    components.length + templated.length,
-  );
+  const ids = await readPipelines(backend, components.length);
   await clock.run([
-    ...[
-      ...Object.entries(stories),
-      ...templated.map(
-        (item, n) => [item.name, templatedStory(item, n)] as const,
-      ),
-    ].map(([name, story]) => {
-      const id = ids.get(`component:default/${name}`)!;
-      return () => story(new Team(company, name, id));
-    }),
+    ...Object.entries({ ...stories, ...templatedStories }).map(
+      ([name, story]) => {
+        const id = ids.get(`component:default/${name}`)!;
+        return () => story(new Team(company, name, id));
+      },
+    ),
     () => planFreeze(company),
   ]);
 

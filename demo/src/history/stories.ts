@@ -5,6 +5,47 @@ import { until } from './until';
 
 export type Story = (team: Team) => Promise<void>;
 
+/** Follows the GitOps recipe. Ends with a request that waits for Rita's approval. */
+const orders: Story = async team => {
+  const { gitUrl, backend, clock } = team.company;
+  const stage = 'prod';
+  const ship = async (freight: string, day: number, pull: number) => {
+    await team.reaches(freight, 'staging');
+    await team.at(day, 14);
+    await team.request('rolf', { stage, freight });
+    await backend.as('rita').approve(team.pipelineId, {
+      stage,
+      freight,
+      gate: 'release/release',
+      decision: 'approve',
+    });
+    await until(`pull request #${pull} of orders`, async () => {
+      const response = await fetch(`${gitUrl}/git/orders-deploy/pull/${pull}`, {
+        method: 'POST',
+        headers: { 'Content-Type': 'application/json' },
+        body: '{}',
+      });
+      return response.ok;
+    });
+    await team.reaches(freight, stage);
+  };
+  await ship(await team.firstVersion(), WORKDAYS, 1);
+  await team.at(11, 11);
+  await ship(await team.release('ben', 'Add partial cancellations'), 11, 2);
+  await clock.until(minutesAgo(45));
+  const newest = await team.release(
+    'ada',
+    'Fix the status of split shipments',
+    'Add the expected delivery date',
+  );
+  await team.reaches(newest, 'staging');
+  await team.request('rolf', {
+    stage,
+    freight: newest,
+    reason: 'Weekly release.',
+  });
+};
+
 /** Ends with a new version in dev. */
 const podinfo: Story = async team => {
   const ship = async (freight: string, day: number) => {
@@ -192,49 +233,14 @@ const billing: Story = async team => {
   await request(newest, 'Needed before the next invoice run.');
 };
 
-/** Ends with a new image in staging. */
-const receipts: Story = async team => {
-  const { gitUrl, services } = team.company;
-  if (await services.imageError) {
-    return;
-  }
-  const ship = async (freight: string, day: number, pull: number) => {
-    await team.reaches(freight, 'staging');
-    await team.at(day, 14);
-    await team.request('rita', { stage: 'prod', freight });
-    await until(`pull request #${pull} of receipts`, async () => {
-      const response = await fetch(
-        `${gitUrl}/git/receipts-deploy/pull/${pull}`,
-        {
-          method: 'POST',
-          headers: { 'Content-Type': 'application/json' },
-          body: '{}',
-        },
-      );
-      return response.ok;
-    });
-    await team.reaches(freight, 'prod');
-  };
-  await ship(await team.firstVersion(), WORKDAYS, 1);
-  await team.at(11, 11);
-  await ship(await team.release('ben', 'Add a QR code for returns'), 11, 2);
-  await team.at(1, 11);
-  const newest = await team.release(
-    'ben',
-    'Embed fonts in the PDF',
-    'Fix page breaks in long receipts',
-  );
-  await team.reaches(newest, 'staging');
-};
-
 /** The stories of the components that have their own pipeline document. */
 export const stories: Record<string, Story> = {
+  orders,
   podinfo,
   checkout,
   search,
   ledger,
   billing,
-  receipts,
 };
 
 export async function planFreeze({ clock, backend }: Company): Promise<void> {

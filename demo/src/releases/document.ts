@@ -17,9 +17,14 @@ const INVALID_STAGE = `    - name: canary
  */
 export async function changeDocument(
   gitUrl: string,
-  { name }: DemoComponent,
+  { name, isTemplated }: DemoComponent,
   change: 'break' | 'fix',
 ): Promise<string | undefined> {
+  if (isTemplated) {
+    throw new Error(
+      `${name} has no pipeline document, because it uses a template. Choose another component, such as podinfo.`,
+    );
+  }
   return commitAndPush(
     `${gitUrl}/git/${name}.git`,
     DEVELOPERS.ben,

@@ -20,7 +20,7 @@ export interface Release {
  */
 export async function release(
   gitUrl: string,
-  { name, image }: DemoComponent,
+  { name, isRecipe }: DemoComponent,
 ): Promise<Release> {
   const result = { version: '', subject: '' };
   const commit = await commitAndPush(
@@ -43,7 +43,7 @@ export async function release(
     throw new Error(`The next version of ${name} changed nothing.`);
   }
   const released = { component: name, commit, ...result };
-  if (image) {
+  if (isRecipe) {
     await pushImage(gitUrl, released);
   }
   return released;

@@ -1,11 +1,16 @@
 import { git } from '@promotions/testkit/git';
-import { DemoComponent, deployRepository, DemoTarget } from '../components';
+import {
+  DemoComponent,
+  deployRepository,
+  DemoTarget,
+  versionFile,
+} from '../components';
 import { commitAndPush } from '../shared/commit';
 
 const SAM = { name: 'Sam SRE', email: 'sam@example.com' };
 
 /**
- * Reverts the last commit to a target's values without a promotion, as an
+ * Reverts the last commit to a target's version without a promotion, as an
  * engineer might during an incident.
  *
  * @returns the commit hash
@@ -16,7 +21,7 @@ export async function revertInGit(
   component: DemoComponent,
   target: DemoTarget,
 ): Promise<string | undefined> {
-  const file = `${target.name}/values.yaml`;
+  const file = versionFile(component, target);
   const url = `${gitUrl}/git/${deployRepository(component)}.git`;
   return commitAndPush(url, SAM, async cwd => {
     const log = await git(['log', '-3', '--format=%H', '--', file], { cwd });

@@ -5,7 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { components, deployed, deployRepository } from '../components';
+import {
+  components,
+  deployed,
+  deployRepository,
+  findComponent,
+  versionFile,
+} from '../components';
 import { changeDocument } from '../releases/document';
 import { release } from '../releases/release';
 import { seed } from './seed';
@@ -19,6 +25,8 @@ function check(text: string) {
       [
         'git-clone',
         'yaml-update',
+        'kustomize-set-image',
+        'argocd-sync',
         'git-commit',
         'git-push',
         'git-open-pr',
@@ -33,6 +41,8 @@ function check(text: string) {
     ]),
   });
 }
+
+const documented = components.filter(({ isTemplated }) => !isTemplated);
 
 describe('the demo repositories', () => {
   let dir: string;
@@ -63,9 +73,10 @@ describe('the demo repositories', () => {
   const documentOf = (name: string) =>
     raw(name, name === 'search' ? 'deploy/promotions.yaml' : 'promotions.yaml');
 
-  it.each(deployed)(
+  it.each(deployed.filter(({ isTemplated }) => !isTemplated))(
     'contain a valid document for $name',
-    async ({ name, targets }) => {
+    async component => {
+      const { name, targets } = component;
       const text = await documentOf(name);
       const parsed = check(text);
       expect(parsed.errors).toBeUndefined();
@@ -81,13 +92,9 @@ describe('the demo repositories', () => {
         ),
       ).toEqual(targets.map(({ stage, name: target }) => ({ stage, target })));
       for (const target of targets) {
-        const values = await raw(
-          deployRepository({ name }),
-          `${target.name}/values.yaml`,
-        );
-        expect(parse(values).release).toEqual({ commit: '', version: '' });
-        expect(text).toContain(
-          `http://localhost:2222/health/${name}/${target.name}`,
+        const path = versionFile(component, target);
+        expect(await raw(deployRepository(component), path)).not.toMatch(
+          /\d\.\d/,
         );
       }
       expect(text).not.toMatch(/:(7008|7009)/);
@@ -99,7 +106,7 @@ describe('the demo repositories', () => {
     expect(parsed.errors).toHaveLength(4);
   });
 
-  it.each(components)(
+  it.each(documented)(
     'contain the catalog entity of $name',
     async ({ name, entityRef }) => {
       const entity = parse(await raw(name, 'catalog-info.yaml'));
@@ -113,7 +120,7 @@ describe('the demo repositories', () => {
   );
 
   it('allow a document to be broken and fixed', async () => {
-    const podinfo = components[0];
+    const podinfo = findComponent('podinfo');
     const good = await documentOf('podinfo');
     await changeDocument(server.baseUrl, podinfo, 'break');
     const parsed = check(await documentOf('podinfo'));
@@ -126,6 +133,12 @@ describe('the demo repositories', () => {
     );
     await changeDocument(server.baseUrl, podinfo, 'fix');
     expect(await documentOf('podinfo')).toBe(good);
+  });
+
+  it('explain that a templated component has no document to break', async () => {
+    await expect(
+      changeDocument(server.baseUrl, findComponent('cart'), 'break'),
+    ).rejects.toThrow('cart has no pipeline document');
   });
 
   it('accept concurrent releases', async () => {
@@ -151,7 +164,10 @@ describe('the demo repositories', () => {
     await seed(new Repositories(root), { git: 2222, cluster: 1111 });
     const text = await documentOf('ledger');
     expect(text).toContain('http://127.0.0.1:2222/git/ledger.git');
-    expect(text).toContain('http://localhost:1111/health/ledger/dev');
+    expect(text).toContain('http://localhost:1111/health/ledger/');
+    expect(await raw('orders-deploy', 'base/deployment.yaml')).toContain(
+      'image: localhost:2222/images/orders',
+    );
     expect(await raw('ledger', 'src/version.txt')).toBe('1.0.3\n');
   });
 });

@@ -10,6 +10,7 @@ const author = { name: 'Pia Platform', email: 'pia@example.com' };
 // ports.
 const PORTS = { git: 7008, cluster: 7009 };
 const PORTS_FILE = 'ports.json';
+const VERSION_FILE = 'src/version.txt';
 const TEXT_FILE = /\.(yaml|md|txt)$/;
 
 type Ports = typeof PORTS;
@@ -25,22 +26,26 @@ export async function seed(
   repositories: Repositories,
   ports: Ports,
 ): Promise<void> {
-  const seeds = components.flatMap(({ name, targets }) => [
-    { repository: name, files: filesOf(name, 'source') },
-    ...(targets.length > 0
+  const seeds = components.flatMap(component => [
+    {
+      repository: component.name,
+      folder: filesOf(component, 'source'),
+      version: component.firstVersion,
+    },
+    ...(component.targets.length > 0
       ? [
           {
-            repository: deployRepository({ name }),
-            files: filesOf(name, 'deploy'),
+            repository: deployRepository(component),
+            folder: filesOf(component, 'deploy'),
           },
         ]
       : []),
   ]);
   const before = await readPorts(repositories);
   await Promise.all(
-    seeds.map(({ repository, files }) =>
-      repositories.create(repository, bare =>
-        commitSeedFiles(bare, files, ports),
+    seeds.map(item =>
+      repositories.create(item.repository, bare =>
+        commitSeedFiles(bare, item, ports),
       ),
     ),
   );
@@ -54,11 +59,14 @@ export async function seed(
 
 async function commitSeedFiles(
   bare: string,
-  folder: string,
+  initial: { folder: string; version?: string },
   ports: Ports,
 ): Promise<void> {
-  const files = await readWithPorts(folder, PORTS, ports);
-  const version = files['src/version.txt']?.trim();
+  const files = await readWithPorts(initial.folder, PORTS, ports);
+  if (initial.version) {
+    files[VERSION_FILE] = `${initial.version}\n`;
+  }
+  const version = files[VERSION_FILE]?.trim();
   await commitIn(bare, {
     branch: 'main',
     files,
@@ -101,7 +109,7 @@ async function readWithPorts(
     const text = await readFile(path, 'utf8');
     // A single pass, because the two ports may have been swapped.
     files[relative(folder, path)] = text.replace(
-      /(?<=\/\/(?:localhost|127\.0\.0\.1):)\d+\b/g,
+      /(?<=\b(?:localhost|127\.0\.0\.1):)\d+\b/g,
       port => String(ports[Number(port)] ?? port),
     );
   }

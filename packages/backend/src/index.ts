@@ -9,6 +9,7 @@ backend.add(import('@backstage/plugin-app-backend'));
 backend.add(import('@backstage/plugin-auth-backend'));
 backend.add(import('@backstage/plugin-catalog-backend'));
 backend.add(import('@backstage/plugin-events-backend'));
+backend.add(import('@backstage/plugin-kubernetes-backend'));
 backend.add(import('@backstage/plugin-mcp-actions-backend'));
 backend.add(import('@backstage/plugin-notifications-backend'));
 backend.add(import('@backstage/plugin-permission-backend'));
@@ -24,6 +25,9 @@ backend.add(
 );
 backend.add(
   import('@promotions/backstage-plugin-promotions-backend-module-helm'),
+);
+backend.add(
+  import('@promotions/backstage-plugin-promotions-backend-module-kubernetes'),
 );
 backend.add(
   import('@promotions/backstage-plugin-promotions-backend-module-oci'),

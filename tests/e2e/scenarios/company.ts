@@ -5,27 +5,20 @@ import {
   freightVersion,
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
-import { templatedComponents } from '@promotions/demo';
+import { deployed } from '@promotions/demo';
 import { Person, waitUntilEnabled } from '../Browser';
 import { Demo, until } from '../Demo';
 import { expectEqual, expectMatch, expectTrue } from '../expect';
-import { withClone } from '../git';
+import { commitsOf, withClone } from '../git';
 import { Scenario } from '../Scenario';
 import { callOrThrow } from '../TestPipeline';
 import { Versions } from '../Versions';
+import { approveAndMerge } from './recipe';
 
 const DAY = 86_400_000;
 /** The newest event of the history is 20 minutes old. */
 const LIVE_MS = 15 * 60_000;
-const DEPLOYED = [
-  'podinfo',
-  'checkout',
-  'search',
-  'ledger',
-  'billing',
-  'receipts',
-  ...templatedComponents().map(({ name }) => name),
-];
+const DEPLOYED = deployed.map(({ name }) => name);
 
 export const company: Scenario = {
   name: 'the demo is a company with weeks of history, and its tour works',
@@ -37,6 +30,7 @@ export const company: Scenario = {
     await expectCommits(demo);
     await expectNothingSinceStart(demo);
     await takeTour(demo, rita);
+    await overrideFreeze(demo, await person('sam'));
   },
 };
 
@@ -47,9 +41,9 @@ async function signInAsSuggested(rita: Person) {
     .getByRole('group', { name: 'Start here' })
     .getByRole('button', { name: 'Sign in as Rita Release' })
     .click();
-  await page.waitForURL('**/promotions');
-  await page.getByRole('grid').getByText('Billing').first().waitFor();
-  await page.getByText('its history are simulated').waitFor();
+  await page.waitForURL('**/component/orders/promotions');
+  await rita.stage('prod').waitFor();
+  await page.getByText(/Argo CD.* are simulated/).waitFor();
 }
 
 async function expectHistory(demo: Demo) {
@@ -57,6 +51,16 @@ async function expectHistory(demo: Demo) {
     const { stages, freight }: Board = await demo.board(component);
     const prod = stages.find(({ name }) => name === 'prod')!;
     expectEqual(prod.run?.state, 'Succeeded', `production of ${component}`);
+    expectTrue(
+      (
+        await commitsOf(
+          demo,
+          `${component}-deploy`,
+          prod.current[0].promotionId!,
+        )
+      ).length > 0,
+      `the promotion of ${component} has a commit`,
+    );
     freight.forEach(item =>
       expectMatch(freightVersion(item), /^v?\d+\.\d+\.\d+$/),
     );
@@ -73,7 +77,7 @@ async function expectHistory(demo: Demo) {
   const { freezes } = await new Versions(demo, 'podinfo').stage('prod');
   expectEqual(freezes.length, 1, 'upcoming freezes');
   const inbox = await get<{ items: unknown[] }>(demo, '/inbox');
-  expectEqual(inbox.items.length, 1, "requests for Rita's approval");
+  expectEqual(inbox.items.length, 2, "requests for Rita's approval");
 }
 
 async function expectCommits(demo: Demo) {
@@ -90,7 +94,7 @@ async function expectCommits(demo: Demo) {
       expectTrue(page.includes(subject), `${link} shows "${subject}"`);
     }
   }
-  for (const repository of ['podinfo', 'podinfo-deploy', 'receipts-deploy']) {
+  for (const repository of ['podinfo', 'podinfo-deploy', 'orders-deploy']) {
     const log = await withClone(demo, repository, clone =>
       clone.git('log', '--format=%ct'),
     );
@@ -142,11 +146,15 @@ async function takeTour(demo: Demo, rita: Person) {
   await rita.page.getByRole('link', { name: 'Start the tour' }).click();
   const follow = (name: string | RegExp) =>
     rita.page.getByRole('link', { name }).first().click();
+  await follow('Open Orders');
+  await approveAndMerge(demo, rita, (await demo.board('orders')).freight[0]);
+
+  await rita.open('/tour');
   await follow('Open Podinfo');
   await shipNewest('podinfo', 'staging', 'prod');
 
   await rita.open('/tour');
-  await rita.page.getByText(/^1 of \d+ done$/).waitFor();
+  await rita.page.getByText(/^2 of \d+ done$/).waitFor();
   await follow(/^Search for/);
   // The commits of the history are indexed half a minute after the start.
   await rita.page
@@ -176,6 +184,27 @@ async function takeTour(demo: Demo, rita: Person) {
 
   await rita.openPromotions('search');
   await shipNewest('search', 'prod');
+}
+
+async function overrideFreeze(demo: Demo, sam: Person) {
+  await callOrThrow(demo, 'sam', '/freezes', {
+    body: {
+      name: 'tour',
+      reason: 'The tour.',
+      environments: ['production'],
+      windows: [{ from: new Date().toISOString() }],
+    },
+  });
+  await sam.openPromotions('accounts');
+  await sam.press(
+    sam.stage('prod').getByRole('button', { name: /^Why not\?/ }),
+  );
+  await sam.press(
+    sam.page.getByRole('button', { name: /^Override requirements/ }),
+  );
+  await sam.page
+    .getByRole('heading', { name: /^Override requirements/ })
+    .waitFor();
 }
 
 function get<T>(demo: Demo, route: string): Promise<T> {

@@ -15,7 +15,7 @@ export const documents: Scenario[] = [
           'promotions.yaml',
           text
             .replace(/stages:/, 'colour: blue\n  stages:')
-            .replace(/uses: git-push/, 'uses: git-psuh'),
+            .replace(/uses: http/, 'uses: htpp'),
         );
         await clone.git('commit', '-qam', 'Break the pipeline');
         await clone.git('push', '-q');
@@ -31,7 +31,7 @@ export const documents: Scenario[] = [
       await alert.waitFor();
       const alertText = await alert.textContent();
       expectMatch(alertText, /spec\.colour/);
-      expectMatch(alertText, /git-push/);
+      expectMatch(alertText, /htpp/);
       const during = await demo.board('ledger');
       expectEqual(
         during.stages.map((s: any) => s.name),

@@ -1,3 +1,4 @@
+import { parse, stringify } from 'yaml';
 import { Demo, until } from '../Demo';
 import { expectEqual, expectMatch } from '../expect';
 import { withClone } from '../git';
@@ -15,10 +16,9 @@ export const environments: Scenario[] = [
       const freight = await verifiedInStaging(demo, id);
       const good = await withClone(demo, 'podinfo', clone => clone.read(FILE));
       const prod = (await demo.stage('podinfo', 'prod')).current[0]?.freight;
-      const renamed = good.replace('- name: prod\n', '- name: live\n');
 
       // The same steps under another stage name.
-      await change(demo, renamed);
+      await change(demo, renameProd(good, 'prod/values.yaml'));
       const live = await until('the stage is renamed', () =>
         demo.stage('podinfo', 'live'),
       );
@@ -39,9 +39,9 @@ export const environments: Scenario[] = [
       // A path that is known only at promotion time.
       await change(
         demo,
-        renamed.replace(
-          'path: prod/values.yaml',
-          `path: "\${{ freight.origin == 'app' ? 'prod' : 'dev' }}/values.yaml"`,
+        renameProd(
+          good,
+          `\${{ freight.origin == 'app' ? 'prod' : 'dev' }}/values.yaml`,
         ),
       );
       await until('the stage hides where it writes', async () => {
@@ -99,6 +99,20 @@ async function verifiedInStaging(demo: Demo, id: string): Promise<string> {
     await demo.api('rita', `/pipelines/${id}/promotions`, { body });
   }
   return until('the freight in staging', () => newest('staging'));
+}
+
+/** Renames the last stage to `live`, and lets it write to the path. */
+function renameProd(text: string, path: string): string {
+  const document = parse(text);
+  const { stages, promotion } = document.spec;
+  Object.assign(stages.at(-1), {
+    name: 'live',
+    // Their URL contains the stage's name.
+    conditions: [],
+    healthy: [],
+    promotion: { update: { ...promotion.update, path } },
+  });
+  return stringify(document);
 }
 
 async function change(demo: Demo, text: string): Promise<void> {

@@ -16,8 +16,8 @@ import { metrics } from './metrics';
 import { matrix } from './matrix';
 import { people } from './people';
 import { promoting } from './promoting';
+import { recipe } from './recipe';
 import { refused } from './refused';
-import { registry } from './registry';
 import { retry } from './retry';
 import { style } from './style';
 import { tasks } from './tasks';
@@ -34,7 +34,7 @@ export const scenarios: Scenario[] = [
   ...environments,
   ...withEachInput(approving),
   ...tasks,
-  registry,
+  recipe,
   // The second story reuses the version that the first one unblocks.
   ...withEachInput(refused, rollback),
   losingHealth,

@@ -27,7 +27,7 @@ export const matrix: Scenario = {
     await link('Billing').waitFor();
     await untilMatch(
       page.getByRole('row', { name: /Accounts/ }),
-      /1\.0\.1.*1\.0\.0.*behind/s,
+      /3\.4\.1.*3\.4\.0.*behind/s,
     );
     await pia.press(pia.button('Filters'));
     for (const [filter, name] of [

@@ -4,9 +4,6 @@ import { Demo, until } from '../Demo';
 import { expectEqual } from '../expect';
 import { Scenario } from '../Scenario';
 
-/** The components, out of sixteen, whose names hash into the first 10%. */
-const TENTH = ['Inventory', 'Refunds', 'Storefront'];
-
 export const templates: Scenario[] = [
   {
     name: 'a platform engineer rolls out a new template to a tenth of the fleet',
@@ -62,13 +59,12 @@ export const templates: Scenario[] = [
         'disabled without a preview',
       );
       await pia.press(inDialog('Preview'));
-      await dialog.getByText('3 would change').waitFor();
+      await dialog.getByText('1 would change').waitFor();
       await dialog.getByText('spec.stages.prod.gates').waitFor();
-      for (const name of TENTH) {
-        await dialog.getByRole('link', { name }).waitFor();
-      }
+      // The only component whose name hashes into the first 10%.
+      await dialog.getByRole('link', { name: 'Inventory' }).waitFor();
       await pia.press(inDialog('Roll out'));
-      await third.getByText('3 components').waitFor();
+      await third.getByText('1 component').waitFor();
       const { pipeline } = await demo.board('inventory');
       expectEqual(
         `${pipeline.id} ${pipeline.document.ref}`,

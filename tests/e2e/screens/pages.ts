@@ -171,7 +171,7 @@ export const pageScreens: Screen[] = [
     name: 'templates',
     user: 'pia',
     path: '/promotions/templates',
-    ready: 'text=16 components',
+    ready: 'text=4 components',
   },
   {
     name: 'dialog publish template',
@@ -185,7 +185,7 @@ export const pageScreens: Screen[] = [
     user: 'pia',
     path: '/promotions/templates',
     async act(page) {
-      await page.getByText('16 components').waitFor();
+      await page.getByText('4 components').waitFor();
       await press('Preview version 2')(page);
     },
     ready: 'text=1 would break',

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Manifest } from './Manifest';
-import { applyPatch, createPatch } from './mergePatch';
+import { applyPatch, createPatch } from '@promotions/testkit/kubernetes';
 
 const FOLDER = join(__dirname, '../recordings');
 

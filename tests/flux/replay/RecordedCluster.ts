@@ -8,7 +8,7 @@ import {
   REQUESTED_AT,
   toResourceType,
 } from '../lib/Manifest';
-import { applyPatch } from '../lib/mergePatch';
+import { applyPatch } from '@promotions/testkit/kubernetes';
 import { Frame } from '../lib/recording';
 
 /** Serves the objects of one frame at a time. Requests are acknowledged, and have no other effect. */

@@ -11,7 +11,7 @@ import {
 } from '../../../plugins/promotions-backend-module-kubernetes/src/cluster';
 import { FLUX_KINDS } from '../../../plugins/promotions-backend-module-kubernetes/src/flux/objects';
 import { findCondition, Manifest, REQUESTED_AT } from '../lib/Manifest';
-import { applyPatch } from '../lib/mergePatch';
+import { applyPatch } from '@promotions/testkit/kubernetes';
 import { readRecording } from '../lib/recording';
 import { findDeployer, listChanges } from './queries';
 

@@ -40,8 +40,10 @@ export async function recordStored(
     entities: ENTITIES,
   });
   api.state.now = new Date();
-  // Publishing a template checks its steps.
-  (api.access.registry as Registry).addStepRunner(...registry.steps.values());
+  // Publishing a template checks its steps and subscriptions.
+  const kinds = api.access.registry as Registry;
+  kinds.addStepRunner(...registry.steps.values());
+  kinds.addFreightSource(...registry.freightSources.values());
   await addRules(api);
   await addBaseline(api, promotion);
   await addRejections(api, promotion);

@@ -44,17 +44,16 @@ const DAY_MS = 86_400_000;
  * read, and adds a rollout, a planned freeze and an ended one.
  */
 export async function addRules(api: TestApi) {
-  const config = readDemoFile('app-config.demo.yaml');
-  const { environments, policies, templates } = parse(
-    config.replace(/\$\{\w+:-([^}]*)\}/g, '$1'),
+  const { environments, policies } = readDemoFile(
+    'app-config.demo.yaml',
   ).promotions;
   for (const [list, items] of Object.entries({ environments, policies })) {
     for (const [index, item] of items.entries()) {
       await send(api, 'post', `/${list}`, { ...item, position: index + 1 });
     }
   }
-  for (const { $file } of templates.documents) {
-    await send(api, 'post', '/templates', { document: readDemoFile($file) });
+  for (const document of readDemoFile('templates.yaml')) {
+    await send(api, 'post', '/templates', { document });
   }
   await send(api, 'put', '/templates/service/rollout', {
     version: 1,
@@ -177,8 +176,10 @@ async function send(
   return response.body;
 }
 
-function readDemoFile(name: string): string {
-  return fs.readFileSync(path.join(ROOT, 'demo', name), 'utf8');
+/** Parses a configuration file, with the defaults of its variables. */
+function readDemoFile(name: string) {
+  const text = fs.readFileSync(path.join(ROOT, 'demo', name), 'utf8');
+  return parse(text.replace(/\$\{\w+:-([^}]*)\}/g, '$1'));
 }
 
 function inDays(api: TestApi, days: number): string {

@@ -11,63 +11,33 @@ spec:
         - git:
             url: http://127.0.0.1:7008/git/billing.git
             tags: { constraint: '>=1.0.0' }
+  promotion:
+    strategy: commit
+    repository: http://127.0.0.1:7008/git/billing-deploy.git
+    update:
+      path: ${{ stage.name }}/values.yaml
+      set:
+        release.commit: ${{ freight.commits.billing.id }}
+        release.version: ${{ freight.version }}
   stages:
     - name: dev
-      labels: { environment: dev }
-      freight: [{ origin: app, sources: { direct: true } }]
       targets: [{ name: dev }]
       healthy: [Healthy]
-      conditions:
+      conditions: &health
         - type: Healthy
           uses: http
-          with: { url: http://localhost:7009/health/billing/dev }
+          with:
+            url: http://localhost:7009/health/billing/${{ stage.name }}
           every: 3s
           timeout: 2s
-      promotion:
-        vars: { repo: http://127.0.0.1:7008/git/billing-deploy.git }
-        steps:
-          - uses: git-clone
-            with: { url: '${{ vars.repo }}', branch: main }
-          - uses: yaml-update
-            with:
-              path: dev/values.yaml
-              set:
-                release.commit: '${{ freight.commits.billing.id }}'
-                release.version: '${{ freight.version }}'
-          - uses: git-commit
-            with:
-              message: 'Deploy billing ${{ freight.version }} to dev'
-          - uses: git-push
     - name: staging
-      labels: { environment: staging }
-      freight: [{ origin: app, sources: { stages: [dev] } }]
       targets: [{ name: staging }]
       healthy: [Healthy]
-      conditions:
-        - type: Healthy
-          uses: http
-          with: { url: http://localhost:7009/health/billing/staging }
-          every: 3s
-          timeout: 2s
-      promotion:
-        vars: { repo: http://127.0.0.1:7008/git/billing-deploy.git }
-        steps:
-          - uses: git-clone
-            with: { url: '${{ vars.repo }}', branch: main }
-          - uses: yaml-update
-            with:
-              path: staging/values.yaml
-              set:
-                release.commit: '${{ freight.commits.billing.id }}'
-                release.version: '${{ freight.version }}'
-          - uses: git-commit
-            with:
-              message: 'Deploy billing ${{ freight.version }} to staging'
-          - uses: git-push
+      conditions: *health
     - name: prod
-      labels: { environment: production }
-      freight: [{ origin: app, sources: { stages: [staging] } }]
       targets: [{ name: prod }]
+      healthy: [Healthy]
+      conditions: *health
       gates:
         - name: change-calendar
           check:
@@ -78,25 +48,3 @@ spec:
             timeout: 2s
         - name: payments-database
           lock: payments-database
-      healthy: [Healthy]
-      conditions:
-        - type: Healthy
-          uses: http
-          with: { url: http://localhost:7009/health/billing/prod }
-          every: 3s
-          timeout: 2s
-      promotion:
-        vars: { repo: http://127.0.0.1:7008/git/billing-deploy.git }
-        steps:
-          - uses: git-clone
-            with: { url: '${{ vars.repo }}', branch: main }
-          - uses: yaml-update
-            with:
-              path: prod/values.yaml
-              set:
-                release.commit: '${{ freight.commits.billing.id }}'
-                release.version: '${{ freight.version }}'
-          - uses: git-commit
-            with:
-              message: 'Deploy billing ${{ freight.version }} to prod'
-          - uses: git-push

@@ -3,7 +3,7 @@ import { ButtonLink, Text } from '@backstage/ui';
 import { TOUR_PATH } from '../tour';
 import styles from './DemoBanner.module.css';
 
-/** Discloses that the history is simulated, and links to the tour. */
+/** Discloses what is simulated, and links to the tour. */
 export function DemoBanner() {
   if (!useApi(configApiRef).getOptionalBoolean('demo.simulatedHistory')) {
     return null;
@@ -11,8 +11,10 @@ export function DemoBanner() {
   return (
     <aside aria-label="About this demo" className={styles.banner}>
       <Text>
-        <strong>The company and its history are simulated.</strong> The
-        promotions and git commits are real.
+        <strong>
+          Argo CD, the registry, GitHub and the history are simulated.
+        </strong>{' '}
+        The promotions and git commits are real.
       </Text>
       <ButtonLink href={TOUR_PATH} size="small" variant="primary">
         Start the tour

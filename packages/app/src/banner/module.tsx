@@ -3,11 +3,21 @@ import {
   createFrontendModule,
 } from '@backstage/frontend-plugin-api';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions';
+import { useLocation } from 'react-router-dom';
 import { DemoBanner } from './DemoBanner';
 
 const { reactElement } = coreExtensionData;
 
-/** Adds the demo's banner above the pages of Promotions. */
+/** The component that the demo opens on, as `app/routes` in app-config.yaml redirects. */
+const FIRST_COMPONENT = '/component/orders/';
+
+function FirstTabBanner() {
+  return useLocation().pathname.includes(FIRST_COMPONENT) ? (
+    <DemoBanner />
+  ) : null;
+}
+
+/** Adds the demo's banner above the pages of Promotions, and to the tab that the demo opens on. */
 export const bannerModule = createFrontendModule({
   pluginId: 'promotions',
   extensions: [
@@ -20,6 +30,20 @@ export const bannerModule = createFrontendModule({
             <>
               <DemoBanner />
               {page.get(reactElement)}
+            </>,
+          ),
+        ];
+      },
+    }),
+    promotionsPlugin.getExtension('entity-content:promotions').override({
+      factory(originalFactory) {
+        const tab = originalFactory();
+        return [
+          ...tab,
+          reactElement(
+            <>
+              <FirstTabBanner />
+              {tab.get(reactElement)}
             </>,
           ),
         ];

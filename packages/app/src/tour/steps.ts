@@ -24,6 +24,11 @@ const cluster = (component: string) => ({
 /** The steps start where the stories of the demo's history end. */
 export const TOUR_STEPS: TourStep[] = [
   {
+    title: 'Release an image with Argo CD',
+    text: 'Orders follows the GitOps recipe; Source shows its 20-line pipeline. Its newest image is healthy in staging. In prod, select Review, and then Approve. Open the pull request from the card, and select Merge. Argo CD, which is simulated, then deploys it.',
+    links: [pipeline('Orders'), cluster('orders')],
+  },
+  {
     title: 'Promote to production',
     text: 'The newest version of Podinfo is in dev. Promote it to staging; the dialog lists its commits and previews the diff. Once staging has verified it, promote it to prod.',
     links: [pipeline('Podinfo')],
@@ -59,13 +64,8 @@ export const TOUR_STEPS: TourStep[] = [
     links: [cluster('search'), pipeline('Search')],
   },
   {
-    title: 'Ship an image with a pull request',
-    text: 'Promote Receipts to prod, follow the link to the pull request, and merge it. This step needs docker-registry; the terminal says how to install it.',
-    links: [pipeline('Receipts')],
-  },
-  {
     title: 'Freeze production',
-    text: 'Switch to Sam SRE in the sidebar, and create a freeze that starts now. Then let one version of Accounts through with Override requirements.',
+    text: 'Switch to Sam SRE in the sidebar, select New freeze, and freeze production from now on. To let one version of Accounts through, select Why not? in prod, and then Override requirements.',
     links: [page('Open the freezes', 'freezes'), pipeline('Accounts')],
   },
   {
@@ -80,7 +80,7 @@ export const TOUR_STEPS: TourStep[] = [
   },
   {
     title: 'Roll out a template',
-    text: 'Sixteen components share one template. Switch to Pia Platform, and preview version 2, which would break Mailer.',
+    text: 'Four components share one template. Switch to Pia Platform, and preview version 2, which would break Mailer.',
     links: [page('Open the templates', 'templates')],
   },
 ];

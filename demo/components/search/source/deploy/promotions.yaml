@@ -11,49 +11,43 @@ spec:
         - git:
             url: http://127.0.0.1:7008/git/search.git
             tags: { constraint: '>=1.0.0' }
+  promotion:
+    strategy: commit
+    repository: http://127.0.0.1:7008/git/search-deploy.git
+    forEachTarget: true
+    update:
+      path: ${{ target.name }}/values.yaml
+      set:
+        release.commit: ${{ freight.commits.search.id }}
+        release.version: ${{ freight.version }}
   stages:
     - name: dev
-      labels: { environment: dev }
-      freight: [{ origin: app, sources: { direct: true } }]
       targets: [{ name: dev }]
       healthy: [Healthy]
-      conditions:
-        - type: Healthy
+      conditions: &health
+        - &check
+          type: Healthy
           uses: http
-          with: { url: http://localhost:7009/health/search/dev }
+          with:
+            url: http://localhost:7009/health/search/${{ stage.name }}
           every: 3s
           timeout: 2s
-      promotion:
-        steps:
-          - { uses: 'task:set-release', id: set, with: { target: dev } }
     - name: staging
-      labels: { environment: staging }
-      freight: [{ origin: app, sources: { stages: [dev] } }]
       targets: [{ name: staging }]
       healthy: [Healthy]
-      conditions:
-        - type: Healthy
-          uses: http
-          with: { url: http://localhost:7009/health/search/staging }
-          every: 3s
-          timeout: 2s
-      promotion:
-        steps:
-          - { uses: 'task:set-release', id: set, with: { target: staging } }
+      conditions: *health
       verification:
         timeout: 5m
         tasks:
           - id: smoke
             name: Smoke test
             uses: http
-            with:
+            with: &smoke
               url: http://localhost:7009/smoke/search/staging
               successExpression: response.body.passed
               failureExpression: response.body.failed
               every: 1s
     - name: prod
-      labels: { environment: production }
-      freight: [{ origin: app, sources: { stages: [staging] } }]
       links: [{ title: Cluster, url: 'http://localhost:7009/' }]
       targets:
         - name: eu
@@ -65,43 +59,23 @@ spec:
       requiredTargets: all
       healthy: [Healthy]
       conditions:
-        - type: Healthy
+        - <<: *check
           target: eu
-          uses: http
           with: { url: http://localhost:7009/health/search/eu }
-          every: 3s
-          timeout: 2s
-        - type: Healthy
+        - <<: *check
           target: us
-          uses: http
           with: { url: http://localhost:7009/health/search/us }
-          every: 3s
-          timeout: 2s
-      promotion:
-        forEachTarget: true
-        steps:
-          - uses: task:set-release
-            id: set
-            with: { target: '${{ target.name }}' }
       verification:
         timeout: 5m
         tasks:
           - id: smoke-eu
             name: Smoke test in eu
             uses: http
-            with:
-              url: http://localhost:7009/smoke/search/eu
-              successExpression: response.body.passed
-              failureExpression: response.body.failed
-              every: 1s
+            with: { <<: *smoke, url: http://localhost:7009/smoke/search/eu }
           - id: smoke-us
             name: Smoke test in us
             uses: http
-            with:
-              url: http://localhost:7009/smoke/search/us
-              successExpression: response.body.passed
-              failureExpression: response.body.failed
-              every: 1s
+            with: { <<: *smoke, url: http://localhost:7009/smoke/search/us }
       promotionTasks:
         - id: announce
           name: Announce in chat
@@ -112,27 +86,3 @@ spec:
             json: { text: 'search ${{ freight.version }} is in production' }
           blocking: false
           retry: { limit: 1 }
-  tasks:
-    set-release:
-      description: Writes the version into the deployment repository.
-      parameters:
-        target: { description: The directory of the target. }
-      steps:
-        - uses: git-clone
-          id: repo
-          with:
-            url: http://127.0.0.1:7008/git/search-deploy.git
-            branch: main
-        - uses: yaml-update
-          id: update
-          with:
-            path: '${{ parameters.target }}/values.yaml'
-            set:
-              release.commit: '${{ freight.commits.search.id }}'
-              release.version: '${{ freight.version }}'
-        - uses: git-commit
-          id: commit
-          with:
-            message: 'Deploy search ${{ freight.version }} to ${{ parameters.target }}'
-        - uses: git-push
-          id: push

@@ -1,4 +1,4 @@
-# The steps deploy nothing, so that these components need no deployment repositories.
+# The steps deploy nothing, so that the benchmark needs no repositories.
 apiVersion: promotions/v1alpha1
 kind: PipelineTemplate
 metadata:

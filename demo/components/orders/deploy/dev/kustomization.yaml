@@ -1,0 +1,2 @@
+namespace: orders-dev
+resources: [../base]

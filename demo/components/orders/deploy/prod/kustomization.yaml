@@ -1,0 +1,2 @@
+namespace: orders-prod
+resources: [../base]

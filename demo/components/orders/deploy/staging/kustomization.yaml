@@ -1,0 +1,2 @@
+namespace: orders-staging
+resources: [../base]

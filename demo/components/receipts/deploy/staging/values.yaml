@@ -1,6 +1,0 @@
-# Values of receipts in staging, for the simulated cluster. Promotions update `release`.
-replicas: 1
-release:
-  commit: ''
-  version: ''
-image: ''

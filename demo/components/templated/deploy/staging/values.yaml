@@ -1,0 +1,5 @@
+# Values in staging, for the simulated cluster. Promotions update them.
+replicas: 1
+release:
+  commit: ''
+  version: ''
