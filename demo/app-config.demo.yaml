@@ -42,6 +42,8 @@ catalog:
       target: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/raw/orders/main/catalog-info.yaml
 
 kubernetes:
+  # Each new proxy logs a line, and leaves a listener behind.
+  proxy: { middlewareCache: { ttl: { milliseconds: 86400000 } } }
   serviceLocatorMethod: { type: multiTenant }
   clusterLocatorMethods:
     - type: config

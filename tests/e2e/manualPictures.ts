@@ -1,3 +1,4 @@
+import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { Locator, Page } from 'playwright-core';
 import { Browser, Person, UserName } from './Browser';
 import { Demo, until } from './Demo';
@@ -61,9 +62,13 @@ export const pictures: Picture[] = [
     name: 'dialog-light',
     async open(rita, demo) {
       const orders = new Versions(demo, 'orders');
-      await orders.verified(await orders.notYetIn('staging'), 'staging');
+      const freight = await orders.notYetIn('staging');
+      await orders.verified(freight, 'staging');
       await rita.openPromotions('orders');
-      await rita.press(control(rita, /^Request promotion/));
+      await rita.press(rita.version(freightVersion(freight)));
+      await rita.press(
+        rita.page.getByRole('button', { name: /^Request promotion/ }).last(),
+      );
       const dialog = rita.page.getByRole('dialog');
       await dialog.getByText('Files changed').click();
       await dialog.getByText('kustomization.yaml').first().waitFor();

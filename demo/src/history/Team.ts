@@ -12,6 +12,8 @@ import { SimulatedClock } from './SimulatedClock';
 import { SourceRepository } from './SourceRepository';
 import { until } from './until';
 
+const REDISCOVER_MS = 15_000;
+
 export interface Company {
   backend: HistoryBackend;
   services: DemoServices;
@@ -103,10 +105,16 @@ export class Team {
   }
 
   #versionAfter(previous: string | undefined): Promise<string> {
-    const api = this.company.backend.as('guest');
+    const { backend } = this.company;
+    const api = backend.as('guest');
+    // A poll can time out on a busy machine, and the next regular one is minutes away.
+    const timer = setInterval(
+      () => backend.discover(this.component),
+      REDISCOVER_MS,
+    );
     return this.until('a new version', async () => {
       const { items } = await api.listFreight(this.pipelineId, { limit: 1 });
       return items[0]?.id !== previous && items[0]?.id;
-    });
+    }).finally(() => clearInterval(timer));
   }
 }

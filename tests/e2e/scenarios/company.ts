@@ -158,7 +158,7 @@ async function takeTour(demo: Demo, rita: Person) {
   await follow(/^Search for/);
   // The commits of the history are indexed half a minute after the start.
   await rita.page
-    .getByRole('row', { name: /Fix the content type.*podinfo v1.*In prod/ })
+    .getByRole('row', { name: /Fix the content type.*podinfo v1.*In prod/i })
     .waitFor({ timeout: 90_000 });
 
   await rita.page.goto(demo.clusterUrl);

@@ -59,7 +59,7 @@ export async function approveAndMerge(
   const card = rita.stage('prod');
   await rita.press(card.getByRole('button', { name: /^Review/ }));
   await rita.press(rita.page.getByRole('button', { name: /^Approve/ }));
-  const link = card.locator('a[href*="/pull/"]').first();
+  const link = card.getByRole('link', { name: /^View pull request/ });
   await rita.page.goto((await link.getAttribute('href'))!);
   await rita.page.getByText('This GitHub is simulated').waitFor();
   const { current } = await orders.stage('prod');

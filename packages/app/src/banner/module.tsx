@@ -3,6 +3,7 @@ import {
   createFrontendModule,
 } from '@backstage/frontend-plugin-api';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions';
+import { Box } from '@backstage/ui';
 import { useLocation } from 'react-router-dom';
 import { DemoBanner } from './DemoBanner';
 
@@ -13,7 +14,9 @@ const FIRST_COMPONENT = '/component/orders/';
 
 function FirstTabBanner() {
   return useLocation().pathname.includes(FIRST_COMPONENT) ? (
-    <DemoBanner />
+    <Box mb="3">
+      <DemoBanner />
+    </Box>
   ) : null;
 }
 

@@ -25,7 +25,7 @@ const cluster = (component: string) => ({
 export const TOUR_STEPS: TourStep[] = [
   {
     title: 'Release an image with Argo CD',
-    text: 'Orders follows the GitOps recipe; Source shows its 20-line pipeline. Its newest image is healthy in staging. In prod, select Review, and then Approve. Open the pull request from the card, and select Merge. Argo CD, which is simulated, then deploys it.',
+    text: 'Orders follows the GitOps recipe; Source shows its 20-line pipeline. Its newest image is healthy in staging. In prod, select Review, and then Approve. Select View pull request, and then Merge. Argo CD, which is simulated, then deploys it.',
     links: [pipeline('Orders'), cluster('orders')],
   },
   {

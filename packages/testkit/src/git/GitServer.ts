@@ -13,7 +13,6 @@ import { PushLog } from './pushLog';
 import { Repositories } from './Repositories';
 import { viewCommit, viewIndex, viewRepository } from './view';
 
-const BRANCH_REF = 'refs/heads/';
 const COMMITS_PAGE = /^(commit\/|compare\/[0-9a-f]{4,40}\.{3})[0-9a-f]{4,40}$/;
 
 export interface GitServerOptions {
@@ -146,10 +145,6 @@ export class GitServer {
       notFound(res);
       return;
     }
-    if (rest.startsWith(BRANCH_REF)) {
-      await this.serveRef(res, repo, rest.slice(BRANCH_REF.length));
-      return;
-    }
     const isPush = rest === 'git-receive-pack';
     if (isPush) {
       await this.options.onPush?.('before', repo);
@@ -166,20 +161,6 @@ export class GitServer {
         }
       },
     });
-  }
-
-  /** Serves the commit of a branch without a git process, for frequent polling. */
-  private async serveRef(
-    res: ServerResponse,
-    repo: string,
-    branch: string,
-  ): Promise<void> {
-    const commit = await this.repositories.resolve(repo, branch);
-    if (commit) {
-      sendText(res, 200, commit);
-    } else {
-      notFound(res);
-    }
   }
 
   private async serveContent(
