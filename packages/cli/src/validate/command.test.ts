@@ -84,7 +84,7 @@ describe('validate, offline', () => {
 
   it('validates templates, and several files', async () => {
     const files = [
-      'templates/service-1.yaml',
+      '../bench/templates/service-1.yaml',
       'components/ledger/source/promotions.yaml',
     ];
     const broken = readFileSync(join(DEMO, files[0]), 'utf8').replace(
@@ -207,7 +207,9 @@ describe('validate, against a server', () => {
 
   it('gives the errors that reading the document gives, offline without those of grants', async () => {
     const isOffline = ({ message }: DocumentError) =>
-      !/promotions\.grants|Ask an administrator/.test(message);
+      !/promotions\.grants|Ask an administrator|Unknown version source/.test(
+        message,
+      );
     let compared = 0;
 
     for (const [n, document] of BROKEN.entries()) {

@@ -141,7 +141,7 @@ export class GitServer {
     }
     const repo = segments[0]?.replace(/\.git$/, '') ?? '';
     const rest = segments.slice(1).join('/');
-    if (!this.repositories.has(repo)) {
+    if (!this.repositories.has(repo) || rest.includes('..')) {
       notFound(res);
       return;
     }
