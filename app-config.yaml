@@ -45,6 +45,9 @@ backend:
       # Request logs would drown out all other messages.
       - matchers: { type: incomingRequest }
         level: warn
+      # It logs every request to the simulated Argo CD.
+      - matchers: { plugin: kubernetes }
+        level: warn
   database:
     client: better-sqlite3
     connection:

@@ -66,14 +66,15 @@ export class ApplicationApi {
       .forEach(it => sendEvent(res, it));
     const seconds =
       Number(query.get('timeoutSeconds')) || DEFAULT_WATCH_SECONDS;
-    const end = () => {
-      clearTimeout(timer);
+    const timer = setTimeout(() => {
       this.#watches.delete(res);
       res.end();
-    };
-    const timer = setTimeout(end, seconds * 1000);
+    }, seconds * 1000);
     this.#watches.add(res);
-    res.once('close', end);
+    res.once('close', () => {
+      clearTimeout(timer);
+      this.#watches.delete(res);
+    });
   }
 }
 

@@ -243,12 +243,9 @@ describe('the simulated cluster', () => {
 
     it('fails the sync of an overlay without an image', async () => {
       await sync();
-      await waitForStatus({
-        operationState: {
-          phase: 'Failed',
-          message: 'The overlay sets no image tag.',
-        },
-      });
+      await waitForStatus({ operationState: { phase: 'Failed' } });
+      const { message } = (await application()).status.operationState;
+      expect(message).toBe('The overlay sets no image tag.');
     });
 
     it('rejects a patch of an outdated version', async () => {

@@ -31,7 +31,7 @@ export const matrix: Scenario = {
     );
     await pia.press(pia.button('Filters'));
     for (const [filter, name] of [
-      ['System', 'storefront'],
+      ['System', 'Storefront'],
       ['Environment', 'Development'],
     ]) {
       await pia.press(pia.button(filter));
@@ -48,7 +48,7 @@ export const matrix: Scenario = {
     await link('Billing').waitFor();
     await pia.press(pia.button('Views'));
     await page.getByRole('menuitem', { name: 'Shop' }).click();
-    await pia.button('System: storefront').waitFor();
+    await pia.button('System: Storefront').waitFor();
     await link('Billing').waitFor({ state: 'detached' });
 
     const [download] = await Promise.all([
