@@ -51,7 +51,7 @@ export const commandLine: Scenario = {
         await promotions('status podinfo'),
         new RegExp(`^prod +${tag} `, 'm'),
       );
-      expectMatch(await promotions('logs podinfo prod'), /\[push\]/);
+      expectMatch(await promotions('logs podinfo prod'), /\[git-push\]/);
     } finally {
       await fs.rm(cwd, { recursive: true, force: true });
     }
