@@ -30,8 +30,9 @@ describe('a condition with a TTL', () => {
       }),
     ]);
     const [{ message }] = late.changes.conditions;
-    expect(message).toContain('True');
-    expect(message).toContain(minutesAgo(4));
+    expect(message).toBe(
+      'Report expired. The last check passed at 2026-01-10 11:56 UTC.',
+    );
     expect(late.wakeAt).toBeNull();
     expect(changed(pass(late.snapshot, later(11 * MINUTE)))).toEqual([]);
   });

@@ -6,7 +6,7 @@ import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { Stages } from '../../__testUtils__/Stages';
 
-it('offers the log and a retry on a compact card, without a request until it is pressed', async () => {
+it('offers the evidence and a retry on a compact card, without a request until it is pressed', async () => {
   const failed = makePromotion('ring-0', 'calm-fox', { phase: 'Failed' });
   const stages = Array.from({ length: 13 }, (_, n) =>
     makeStage(`ring-${n}`, 'quiet-heron', {
@@ -26,10 +26,7 @@ it('offers the log and a retry on a compact card, without a request until it is 
     Object.assign(api, { previewRetry, retryPromotion }),
   );
   const card = within(await screen.findByTestId('stage-ring-0'));
-  expect(card.getByRole('link', { name: /^View log/ })).toHaveAttribute(
-    'href',
-    `/promotions/runs/${failed.id}`,
-  );
+  expect(card.getByText('Investigate')).toBeVisible();
   expect(previewRetry).not.toHaveBeenCalled();
 
   await userEvent.click(card.getByRole('button', { name: 'Retry in ring-0' }));

@@ -81,9 +81,9 @@ describe('StagePanel for a set', () => {
     const api = apiWith(next);
     const approve = jest.spyOn(api, 'approve').mockResolvedValue(chart);
     const view = await openRequest(api);
-    const list = within(view.getByRole('region', { name: 'Requirements' }));
-    const member = within(list.getByLabelText('chart 2.0.0'));
-    await userEvent.click(await member.findByText('Approve'));
+    await userEvent.click(
+      await view.findByRole('button', { name: /^Approve.*chart/ }),
+    );
     expect(approve.mock.lastCall?.[1].freight).toBe(chart.freight);
   });
 });

@@ -123,6 +123,7 @@ describe('PromoteDialog', () => {
     });
     api.boards.set(board.pipeline.id, {
       ...board,
+      pipeline: { ...board.pipeline, revision: board.pipeline.revision + 1 },
       stages: board.stages.map(stage =>
         stage.name === 'staging' ? { ...stage, lastPromotion } : stage,
       ),
