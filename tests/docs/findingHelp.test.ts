@@ -1,6 +1,5 @@
 import fs from 'node:fs';
 import { FINDING_KINDS } from '@promotions/backstage-plugin-promotions-common/engine';
-import { brokenLinks } from './lib/links';
 import { extractFindingHelp, HELP_FILE } from './reference/findingHelp';
 
 const shipped: ReturnType<typeof extractFindingHelp> = JSON.parse(
@@ -15,14 +14,6 @@ describe('the help of a stage', () => {
   it('has one section for every kind of finding', () => {
     expect(shipped.flatMap(({ kinds }) => kinds).sort()).toEqual(
       [...FINDING_KINDS].sort(),
-    );
-  });
-
-  it('leads to anchors that exist', () => {
-    const text = shipped.map(it => `[${it.title}](${it.page})`).join('\n');
-
-    expect(brokenLinks({ name: 'docs/README.md', text, blocks: [] })).toEqual(
-      [],
     );
   });
 });

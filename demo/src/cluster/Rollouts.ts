@@ -63,6 +63,7 @@ export class Rollouts {
         }
         state.rollout = undefined;
         if (rollout.problem) {
+          state.failed = rollout.reported;
           this.report(component, target, rollout, 'Failed', rollout.problem);
         } else {
           state.running = {
@@ -90,6 +91,7 @@ export class Rollouts {
     const until = new Date(
       this.options.now().getTime() + this.options.duration(),
     );
+    state.failed = undefined;
     state.rollout = {
       ...desired,
       reported,
@@ -97,6 +99,18 @@ export class Rollouts {
       until: until.toISOString(),
     };
     this.report(component, target, state.rollout, 'Started');
+  }
+
+  /** Repeats a failed rollout, as a user would in a deployment tool. */
+  retry(component: DemoComponent, target: DemoTarget): void {
+    const { seen = '', failed } = this.options.state.target(
+      component.name,
+      target,
+    );
+    const desired = readValues(seen);
+    if (failed && desired) {
+      this.start(component, target, desired, failed);
+    }
   }
 
   private applyFile(

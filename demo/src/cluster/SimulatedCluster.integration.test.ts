@@ -344,6 +344,12 @@ describe('the simulated cluster', () => {
       ]),
     );
     expect((await health('podinfo', 'staging')).status).toBe('failing');
+
+    await callAdmin('deployments', { ...place, succeed: true });
+    await callAdmin('retry', place);
+    await eventually(() =>
+      expect(backend.phases('podinfo', 'staging').at(-1)).toBe('Succeeded'),
+    );
   });
 
   it('reports the rollback of a failed deployment', async () => {

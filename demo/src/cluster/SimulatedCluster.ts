@@ -274,6 +274,12 @@ export class SimulatedCluster {
         state.smokeFailing ? 'fail' : 'pass'
       }.`;
     }
+    if (action === 'retry') {
+      this.rollouts?.retry(component, target);
+      await this.state.save();
+      this.sender.wake();
+      return `The deployment of ${label} is retried.`;
+    }
     if (action === 'deployments') {
       state.failing = !isTrue(fields.succeed);
       await this.state.save();

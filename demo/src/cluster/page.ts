@@ -161,7 +161,7 @@ function applicationList(component: DemoComponent, state: ClusterState): Html {
 function targetRow(
   component: string,
   { name }: DemoTarget,
-  { running, rollout, broken, failing, smokeFailing }: TargetState,
+  { running, rollout, failed, broken, failing, smokeFailing }: TargetState,
 ): Html {
   const runs = running
     ? html`${versionOf(running)} since ${formatTime(running.since)}`
@@ -203,6 +203,9 @@ function targetRow(
         failing ? 'Fix' : 'Break',
         `deployments of ${component} in ${name}`,
       )}
+      ${failed
+        ? button('/admin/retry', place, 'Retry', `${component} in ${name}`)
+        : html``}
     </td>
     <td>
       ${smokeFailing

@@ -33,6 +33,8 @@ const targetSchema = z.object({
     .optional(),
   /** Content of the values file that was processed last. */
   seen: z.string().optional(),
+  /** The revision whose rollout failed last, as its events name it. */
+  failed: z.string().optional(),
   /** The health check is set to fail. */
   broken: z.boolean().default(false),
   /** The health check starts to fail when the next rollout completes. */

@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { anchorOf } from '../lib/links';
 import { readPage, ROOT } from '../lib/pages';
 
 const PAGE = 'reference/release-problems.md';
@@ -19,7 +18,6 @@ export function extractFindingHelp() {
     return kinds
       ? {
           title,
-          page: `${PAGE}#${anchorOf(title)}`,
           kinds: kinds.match(/\w+/g) ?? [],
           paragraphs: paragraphs.map(withoutMarkup),
         }

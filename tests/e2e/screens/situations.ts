@@ -483,7 +483,7 @@ export const situationScreens: Screen[] = [
   {
     name: 'situations help',
     path: incident(`${TAB}?stage=prod&view=help`),
-    ready: `${DIALOG} >> text=From the manual`,
+    ready: `${DIALOG} [role=tabpanel] h3`,
   },
   {
     name: 'situations requested rollback',

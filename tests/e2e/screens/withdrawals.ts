@@ -40,7 +40,18 @@ const withdrawn = scene(async demo => {
   return newest(freight => freight.withdrawn);
 });
 
-/** A version that its source has withdrawn, and tags that are no versions. */
+/** Staging runs 31.2.0, a typo, and 3.1.3 has arrived since. */
+const mistyped = scene(async demo => {
+  const pipeline = await TestPipeline.create(demo, 'wishlist', [
+    stageAfter([], 'staging'),
+    stageAfter(['staging'], 'prod'),
+  ]);
+  await pipeline.ship(await pipeline.addVersion('3.1.1'), 'staging');
+  await pipeline.ship(await pipeline.addVersion('31.2.0'), 'staging');
+  return pipeline.addVersion('3.1.3');
+});
+
+/** Versions that are withdrawn or mistyped, and tags that are no versions. */
 export const withdrawalScreens: Screen[] = [
   {
     name: 'withdrawn tab',
@@ -53,5 +64,16 @@ export const withdrawalScreens: Screen[] = [
     path: withdrawn(id => `${TAB}?freight=${id}`),
     act: press(/^Promote v?7\.1\.0 to prod/),
     ready: `${DIALOG} >> text=was removed at its source`,
+  },
+  {
+    name: 'mistyped tab',
+    path: mistyped(tabOf('wishlist')),
+    ready: 'text=3.1.3 is newer',
+  },
+  {
+    name: 'mistyped retraction',
+    path: mistyped(tabOf('wishlist')),
+    act: press(/^Retract 31\.2\.0/),
+    ready: 'text=To get it back',
   },
 ];

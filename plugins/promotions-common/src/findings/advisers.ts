@@ -10,6 +10,7 @@ import { stallOf } from '../model/problem';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { runsInFinalStage } from './checks/heldBack';
 import { findReadError } from './checks/sources';
 import { hasRecovered } from './checks/waits';
 import { Draft } from './Draft';
@@ -85,6 +86,9 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
   ],
   rejected: ({ promotionId }) => [promotionId ? 'withdraw' : 'releaseOther'],
   pause: ({ cause }) => [cause.origin === undefined ? 'promote' : 'resume'],
+  retraction: (finding, facts) => [
+    runsInFinalStage(finding, facts) ? 'rollBackFinal' : 'retract',
+  ],
   requirement: (finding, facts) => [forRequirement(finding, facts)],
   promotion: (_, { controlFlow, permissions }) => [
     controlFlow && 'wait',

@@ -39,7 +39,7 @@ const RERUNS: ActionKind[] = [
  */
 export function evaluateAction(
   action: Advice,
-  { cause }: Draft,
+  { cause, kind: problem }: Draft,
   facts: StageFacts,
 ): Advice | undefined {
   const { kind, freight, promotionId } = action;
@@ -56,6 +56,13 @@ export function evaluateAction(
   const command = kind === 'promoteAgain' && findRetryCommand(freight, facts);
   if (command) {
     return { kind: 'retryInCluster', freight, values: { command } };
+  }
+  if (
+    kind === 'promoteAgain' &&
+    problem === 'deployFailed' &&
+    facts.endsInGit
+  ) {
+    return { kind: 'retryDeployment', freight };
   }
   if (facts.isDeployedElsewhere && REPAIRS.includes(kind)) {
     return { kind: 'changeAtSource', freight: [] };

@@ -70,6 +70,11 @@ describe('a stage that only events describe', () => {
     expect(findings(facts)[0].actions.at(-1)?.kind).toBe('retryInCluster');
   });
 
+  it('advises a retry in the tool if a promotion would change nothing in git', () => {
+    const facts = { ...failedDeployment(), endsInGit: true };
+    expect(findings(facts)[0].actions.at(-1)?.kind).toBe('retryDeployment');
+  });
+
   it('advises no promotion if promotions deploy nothing', () => {
     const facts = { ...failedDeployment(), isDeployedElsewhere: true };
     expect(findings(facts)[0].actions).toMatchObject([

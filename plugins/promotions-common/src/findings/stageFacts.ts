@@ -1,3 +1,4 @@
+import { GIT_STEP } from '../document/gitSteps';
 import { canRerun, healthTypes, TASK_PHASES } from '../execution/lifecycle';
 import { readStageRecords, StageRecords } from '../execution/releases';
 import { stepCause } from '../execution/steps/cause';
@@ -50,6 +51,8 @@ export interface StageFacts extends StageRecords {
   controlFlow: boolean;
   /** Whether it has no steps, and its versions arrive without promotions. */
   isDeployedElsewhere?: boolean;
+  /** Whether no step follows the change in git, so that a repeated promotion starts no deployment. */
+  endsInGit?: boolean;
   requests: Stage['freight'];
   overwritten: string[];
   desired: DesiredState[];
@@ -160,6 +163,9 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
       stage.targets.length > 0 &&
       current.length > 0 &&
       current.every(it => !it.promotionId),
+    endsInGit: Object.values(GIT_STEP).includes(
+      stage.promotion.steps.at(-1)?.uses ?? '',
+    ),
     requests: stage.freight,
     overwritten: overwrittenFreight(stage, current, id =>
       source.freight.find(item => item.id === id),

@@ -404,7 +404,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   running: [{ runs: [] }, '2.0.0 is deployed to prod.'],
   adopted: [
     { current: [{ origin: 'app', freight: 'v2', adoptedFrom: [] }], runs: [] },
-    '2.0.0 was adopted in prod after a restore: Promote it again to verify it.',
+    '2.0.0 was adopted in prod after a restore: It is not verified.',
     'verifyAdopted v2',
   ],
   verified: [{}, '2.0.0 is verified in prod.'],

@@ -186,6 +186,10 @@ export const memberDecisionFields = {
           .boolean()
           .optional()
           .describe('Set if a withdrawn reference no longer resolves.'),
+        retracted: z
+          .boolean()
+          .optional()
+          .describe('Set if it is withdrawn because a user retracted it.'),
         artifacts: z
           .array(text)
           .optional()

@@ -12,6 +12,8 @@ export const ACTIONS = {
     'If {{freight}} must not be released, a user with the permission promotions.freight.reject can reject it.',
   retract:
     'If {{freight}} is a mistake, retract it on the Promotions tab. Otherwise, release it.',
+  rollBackFinal:
+    'If {{freight}} is a mistake, roll back the final stage that runs it, and then retract it.',
   pauseUpstream:
     'Pause automation in the previous stage until a version qualifies, or shorten the soak time.',
   keep: 'Keep {{freight}} by promoting it to {{stage}}{{obstacle}}.',
@@ -40,6 +42,8 @@ export const ACTIONS = {
     'Read the log and fix the problem. Then promote {{freight}} to {{stage}} again{{obstacle}}.',
   retryInCluster:
     'Fix the problem. Then run `{{command}}`, because promoting again starts no new attempt.',
+  retryDeployment:
+    'Fix the problem. Then retry the deployment in your deployment tool, because git already has {{freight}}.',
   changeAtSource:
     'Promotions does not deploy {{stage}}. Publish a fixed version, or pin an earlier one where the deployment tool reads it.',
   retry:

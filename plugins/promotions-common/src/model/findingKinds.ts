@@ -218,10 +218,10 @@ export const FINDINGS = {
   },
   heldBack: {
     ...WAITING,
-    label: 'Versions held back',
+    label: 'Versions blocked',
     sentence: '{{freight}} blocks later versions in {{stage}}',
     tone: 'warning',
-    actions: ['retract'],
+    actions: 'retraction',
     needs: 'owners',
     notification: 'stage-stalled',
     endsWith: 'poll',

@@ -37,7 +37,7 @@ export function whyNotRetractable(
 }
 
 /** Withdraws the freight and sorts it last, so that every other version can replace it. */
-export function retracted<F extends Freight>(
+export function markRetracted<F extends Freight>(
   freight: F,
   { by, at, reason }: { by: string; at: string; reason?: string },
 ): F {

@@ -30,7 +30,7 @@ function hasDigest(artifact: Artifact): boolean {
 }
 
 /** Whether the first number that differs is more than one higher. */
-function skipsNumbers(artifacts: Artifact[], newest: Freight): boolean {
+export function skipsNumbers(artifacts: Artifact[], newest: Freight): boolean {
   const before = versionsByArtifact(newest);
   return [...versionsByArtifact({ artifacts })].some(([key, version]) => {
     const earlier = before.get(key);

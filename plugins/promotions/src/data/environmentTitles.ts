@@ -1,10 +1,10 @@
 import { createContext, useContext } from 'react';
 import { MatrixColumn } from '@promotions/backstage-plugin-promotions-common';
 
-/** The fleet's environments. Most responses refer to them only by name. */
-export const EnvironmentsContext = createContext<MatrixColumn[] | undefined>(
-  undefined,
-);
+/** The environments of the fleet or the pipeline. Most responses refer to them only by name. */
+export const EnvironmentsContext = createContext<
+  Array<Pick<MatrixColumn, 'name' | 'title'>> | undefined
+>(undefined);
 
 /** Returns a function that gives the title of an environment, or else its name. */
 export function useEnvironmentTitle(): (name: string) => string {

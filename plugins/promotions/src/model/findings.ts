@@ -71,6 +71,7 @@ export function adviceBesideButtons(finding: Finding): string | undefined {
       'chooseVersion',
       'endRunning',
       'reconsiderRollback',
+      'retract',
     ].includes(kind)
     ? adviceOf(finding)
     : undefined;

@@ -118,7 +118,7 @@ export const boardTexts = {
     retract: 'Retract',
     retractOf: 'Retract {{freight}}',
     retractHelp:
-      'Stops its promotions, and lets versions with lower numbers replace it. To get it back, create it again.',
+      'For a version that was created by mistake. Stops its promotions, lets lower numbers replace it, and removes it from Roll back. To get it back, create it again.',
     withdrawnWarning: 'Do not ship: {{freight}} was removed at its source',
     withdrawnHelp:
       'The stage keeps this version until another is promoted. Policies never downgrade.',
@@ -164,6 +164,7 @@ export const boardTexts = {
   },
   doNotShip: {
     rejected: 'Do not ship: {{freight}} was rejected',
+    retracted: 'Do not ship: {{freight}} was retracted',
     reintroduces: '{{freight}} contains a rolled-back artifact',
     failedUpstream: '{{freight}} has since failed verification upstream',
     failed: 'Do not ship: {{freight}} failed here',
@@ -175,6 +176,7 @@ export const boardTexts = {
     prevents: {
       rejected: 'It cannot be promoted until the rejection is withdrawn.',
       withdrawn: 'It is not suggested or promoted automatically.',
+      retracted: 'It is not suggested or promoted automatically.',
       rolledBack: 'It is not suggested or promoted automatically.',
       reintroduces: 'Promote it manually only if it fixes the problem.',
       failedUpstream: 'It is not promoted automatically.',
@@ -314,7 +316,6 @@ export const boardTexts = {
     keep: 'Keep {{freight}}',
     keepIn: 'Keep {{freight}} in {{stage}}',
     verifyAgain: 'Verify again',
-    retract: 'Retract {{freight}}',
     retractIn: 'Retract {{freight}}, which blocks {{stage}}',
     verifyAgainIn: 'Verify again in {{stage}}',
     rerunTasks: 'Rerun tasks',

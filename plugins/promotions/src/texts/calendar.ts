@@ -30,7 +30,7 @@ export const calendarTexts = {
       'Also applies to matching stages that are added later or hidden from you.',
   },
   ruleEffects: {
-    none: 'Nothing starts or stops now.',
+    none: 'No pending promotion or open pull request is affected.',
     promote: '{{component}}: {{versions}} will be promoted to {{stage}}',
     rollBack: '{{component}}: {{stage}} will be rolled back to {{versions}}',
     queue:

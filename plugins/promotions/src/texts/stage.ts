@@ -147,7 +147,6 @@ export const stageTexts = {
     findings: 'Findings',
     rules: 'Freezes and automation',
     help: 'Help',
-    manual: 'From the manual: `{{page}}`',
     noHelp: 'This version of the manual does not explain {{label}}.',
     checksOf: 'Checks of {{freight}}',
     status: { True: 'Yes', False: 'No', Progressing: 'In progress' },

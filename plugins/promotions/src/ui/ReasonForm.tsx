@@ -16,6 +16,7 @@ export interface ReasonFormProps {
   confirm: string;
   required?: boolean;
   destructive?: boolean;
+  isPrimary?: boolean;
   onSubmit(reason: string | undefined): Promise<unknown>;
   /** Called after each attempt. A failure can mean that the page is stale. */
   onSettled(): void;
@@ -55,7 +56,7 @@ export function ReasonForm(props: ReasonFormProps) {
       <Button
         ref={button}
         size="small"
-        variant="secondary"
+        variant={props.isPrimary ? 'primary' : 'secondary'}
         aria-label={props.name}
         onPress={() => setOpen(true)}
       >

@@ -32,7 +32,7 @@ export interface HandlerSources {
   catchUp: RestoreCatchUp;
   /** Adds digests to the images of new freight. */
   resolver?: ImageResolver;
-  artifactsOf?(
+  listOriginArtifacts?(
     pipelineId: string,
     origin: string,
   ): ReturnType<typeof listArtifacts>;

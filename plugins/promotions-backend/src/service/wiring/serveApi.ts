@@ -36,7 +36,7 @@ export async function serveApi(parts: Core & Workers & Watching & Documents) {
     refresher: access.refresher,
     catchUp: new RestoreCatchUp(access, parts.observer),
     resolver,
-    artifactsOf: parts.artifactsOf,
+    listOriginArtifacts: parts.listOriginArtifacts,
     auditor,
     baseUrl: await services.discovery.getExternalBaseUrl('promotions'),
   });

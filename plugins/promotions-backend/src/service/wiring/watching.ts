@@ -85,11 +85,11 @@ export function createWatching(parts: Core) {
   });
   const resolver: ImageResolver = (id, request) =>
     resolveImages(discovery, id, request);
-  const artifactsOf = (id: string, origin: string) =>
+  const listOriginArtifacts = (id: string, origin: string) =>
     listArtifacts(discovery, id, origin);
   return {
     resolver,
-    artifactsOf,
+    listOriginArtifacts,
     receiver,
     watcher,
     forges,

@@ -3,7 +3,8 @@ import { personName } from '../../lib/sentences';
 import { FreightWithStatus } from '../../model';
 import { isMadeByHand } from '../../rules/retraction';
 import { compareFreight, displayVersion, mainOrigins } from '../../versions';
-import { Check, currentIds, draft } from '../Draft';
+import { skipsNumbers } from '../../versions/findMistakes';
+import { Check, currentIds, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
 
 /** Number of an origin's highest versions that are compared. Every snapshot has them. */
@@ -31,7 +32,9 @@ export const checkHeldBack: Check = facts =>
     const hasPassed =
       Object.hasOwn(held.status.verifiedIn, facts.name) ||
       currentIds(facts).includes(held.id);
-    return isAffected && !isReleased && !hasPassed && !held.via
+    // A release is meant to outrank a later hotfix, unless its number looks mistyped.
+    const isMeant = isReleased && !skipsNumbers(highest.artifacts, held);
+    return isAffected && !isMeant && !hasPassed && !held.via
       ? draft('heldBack', {
           freight: [highest.id],
           since: held.createdAt,
@@ -45,6 +48,16 @@ export const checkHeldBack: Check = facts =>
         })
       : [];
   });
+
+/** Whether a final stage runs the version of a finding, which prevents its retraction. */
+export function runsInFinalStage({ freight }: Draft, facts: StageFacts) {
+  const version = facts.freight.find(
+    (it): it is FreightWithStatus => it.id === freight[0] && 'status' in it,
+  );
+  return Object.keys(version?.status.currentlyIn ?? {}).some(stage =>
+    facts.finalStages?.includes(stage),
+  );
+}
 
 /** A version with an objection is in the way only where it is current. */
 function listHighest(facts: StageFacts, origin: string): FreightWithStatus[] {

@@ -56,7 +56,7 @@ export function atRest(facts: StageFacts): Draft {
   if (adopted.length > 0) {
     const freight = adopted.map(it => it.freight);
     const message =
-      objectionIn(facts, freight)?.message ?? 'Promote it again to verify it';
+      objectionIn(facts, freight)?.message ?? 'It is not verified';
     return draft('adopted', {
       freight,
       since: adopted[0].since,

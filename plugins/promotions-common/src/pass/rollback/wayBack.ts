@@ -160,7 +160,9 @@ function whyNoWayBack(snapshot: PipelineSnapshot, stage: Stage): NoWayBack {
     ? describeObjection(earlier, objection, [name])
     : `${displayVersion(earlier)} failed in ${name}.`;
   const remedy =
-    (objection && REMEDIES[objection.kind]) ??
+    (objection?.retractedBy
+      ? 'create that version again'
+      : objection && REMEDIES[objection.kind]) ??
     'specify the version to roll back to';
   return {
     freight: earlier.id,

@@ -13,9 +13,14 @@ const HIDDEN_STAGE = 'a stage that you cannot view';
 export function toWarnings(objections: Objection[]): Warning[] {
   return objections
     .filter(({ kind }) => ['force', 'warn'].includes(EFFECTS[kind].promote))
-    .map(({ kind, stage, reason = '', missing, rollback, artifacts }) => {
+    .map(({ kind, stage, reason = '', rollback, artifacts, ...source }) => {
       if (kind === 'withdrawn') {
-        return { kind, ...(missing && { missing }), message: reason };
+        return {
+          kind,
+          ...(source.missing && { missing: true }),
+          ...(source.retractedBy && { retracted: true }),
+          message: reason,
+        };
       }
       const warning: Omit<Warning, 'message'> = {
         kind: rollback ? 'rolledBack' : 'failedUpstream',

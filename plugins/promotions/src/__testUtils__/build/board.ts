@@ -39,7 +39,10 @@ export function makeBoard(
     pipeline: makePipeline('podinfo'),
     at: ago(0),
     origins: ['app'],
-    stages,
+    stages: stages.map(stage => ({
+      final: !stages.some(it => it.upstreams.includes(stage.name)),
+      ...stage,
+    })),
     freight,
     freightTotal: freight.length,
     permissions: { createFreight: false, refresh: true, reject: false },

@@ -158,7 +158,9 @@ describe('FreezesPage', () => {
     previewEnd.mockResolvedValue({ ...preview, effects: [] });
     await confirm();
     await screen.findByText(/^The list has changed/);
-    await screen.findByText('Nothing starts or stops now.');
+    await screen.findByText(
+      'No pending promotion or open pull request is affected.',
+    );
     expect(api.freezes).toHaveLength(1);
 
     await confirm();

@@ -19,6 +19,7 @@ import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { LiveBoard } from '../board/useBoard';
 import { rollbackStateIn } from '../../model/rollback';
+import { RetractForm } from '../../promotion/FindingActions';
 import { useTexts } from '../../texts/useTexts';
 import { freightMarks } from './freightMarks';
 import {
@@ -114,19 +115,12 @@ export function SelectedFreight(props: SelectedFreightProps) {
             onSettled={props.onChanged}
           />
         )}
-        {mayRetract(board, freight) && api.retractFreight && (
-          <ReasonForm
+        {mayRetract(board, freight) && (
+          <RetractForm
+            pipelineId={board.pipeline.id}
+            freight={freight.id}
             label={t('freight.retract')}
             name={t('freight.retractOf', { freight: displayVersion(freight) })}
-            help={t('freight.retractHelp')}
-            confirm={t('freight.retract')}
-            destructive
-            onSubmit={reason =>
-              api.retractFreight!(board.pipeline.id, {
-                freight: freight.id,
-                reason,
-              })
-            }
             onSettled={props.onChanged}
           />
         )}

@@ -114,6 +114,21 @@ describe('NewFreightDialog', () => {
     ]);
   });
 
+  it('also warns about a listed tag', async () => {
+    const { api } = apiWith([image('3.1.1')], {
+      listOriginArtifacts: async () => ({
+        items: [{ choices: [[image('31.2.0')]] }],
+      }),
+      checkFreight: async () => ({ warnings: ['This skips numbers.'] }),
+    });
+    const dialog = await openDialog(api);
+    await dialog.findByRole('button', { name: /Image shop/ });
+
+    await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
+
+    expect(await dialog.findByRole('alert')).toHaveTextContent('skips numbers');
+  });
+
   it('creates a first version of any kind, and shows an error', async () => {
     const { api, create } = apiWith([]);
     create.mockRejectedValue(new Error('The alias third is taken.'));

@@ -62,9 +62,7 @@ export function NewFreightDialog(props: {
     const request = { origin, alias: alias.trim() || undefined, artifacts };
     run(async () => {
       const { warnings = [] } =
-        (!isListed &&
-          !draft.warnings &&
-          (await api.checkFreight?.(pipelineId, request))) ||
+        (!draft.warnings && (await api.checkFreight?.(pipelineId, request))) ||
         {};
       if (warnings.length > 0) {
         setDraft(it => (it === draft ? { artifacts, warnings } : it));

@@ -103,7 +103,6 @@ export function StageLine(props: {
             {running.map(freight => (
               <RunningMark
                 key={freight}
-                stages={board.stages}
                 stage={stage}
                 freight={freightById.get(freight)}
               />

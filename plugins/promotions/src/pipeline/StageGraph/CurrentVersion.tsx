@@ -24,7 +24,7 @@ import styles from './StageCard.module.css';
 /** The upper half of a card: the actual versions and their conditions. */
 export function CurrentVersion(props: CardPartProps) {
   const t = useTexts();
-  const { board, stage, live } = props;
+  const { stage, live } = props;
   const isIncident = hasIncident(stage);
   const promoted = stage.current
     .map(({ freight }) => freight)
@@ -46,7 +46,6 @@ export function CurrentVersion(props: CardPartProps) {
       {[...runningOrArriving].map(id => (
         <RunningMark
           key={id}
-          stages={board.stages}
           stage={stage}
           freight={live.freightById.get(id)}
         />

@@ -67,14 +67,13 @@ export function DoNotShip(props: {
 
 /** Marks a version that a stage already runs. The cards of later stages warn against it. */
 export function RunningMark(props: {
-  stages: BoardStage[];
   stage: BoardStage;
   freight: FreightWithStatus | undefined;
 }) {
   const t = useTexts();
-  const { stages, stage, freight } = props;
+  const { stage, freight } = props;
   const reason = freight && reasonNotToShip(stage, freight);
-  const isFinal = !stages.some(it => it.upstreams.includes(stage.name));
+  const isFinal = stage.final;
   const hasFinding =
     reason?.kind === 'rejected' &&
     findingsOf(stage).some(
@@ -90,7 +89,7 @@ export function RunningMark(props: {
 }
 
 function markOf(t: Texts, { kind, stages = [], isAttempt }: ReasonNotToShip) {
-  return kind === 'rejected' || kind === 'withdrawn'
+  return kind === 'rejected' || kind === 'withdrawn' || kind === 'retracted'
     ? t(`freight.${kind}`)
     : `${t(
         isAttempt ? 'freight.attemptedIn' : 'freight.rolledBackIn',

@@ -3,7 +3,7 @@ import { useTexts } from '../../texts/useTexts';
 import { StatusBadge } from '../../ui';
 import { useShortList } from '../../ui/useShortList';
 import { furtherFindings } from '../board/incident';
-import { nextOffer } from '../board/nextOffer';
+import { CardOffer } from '../board/nextOffer';
 import { stageChecks } from '../board/stageChecks';
 import { Age } from './ConditionList';
 import { useCardLabel, useLabelWithVersion } from './Findings';
@@ -17,12 +17,12 @@ import styles from './StageCard.module.css';
  * The lower half of a card during an incident: the status, one sentence and one
  * button. The panel has the evidence and the other actions.
  */
-export function Incident(props: CardPartProps) {
+export function Incident(props: CardPartProps & { offer: CardOffer }) {
   const t = useTexts();
   const short = useShortList(2);
   const labelOf = useCardLabel(props);
   const labelWithVersion = useLabelWithVersion(props);
-  const { stage, live, selected, decisions } = props;
+  const { stage, selected } = props;
   const [lead] = findingsOf(stage);
   const further = furtherFindings(stage);
   const targets = stageChecks(stage).flatMap(it =>
@@ -30,16 +30,7 @@ export function Incident(props: CardPartProps) {
       ? it.targets
       : [],
   );
-  const { next } = nextOffer({
-    stage,
-    freightById: live.freightById,
-    selection: selected
-      ? {
-          decision: decisions.byStage.get(stage.name),
-          checking: decisions.loading,
-        }
-      : undefined,
-  });
+  const { next } = props.offer;
   return (
     <div className={styles.upcoming} data-testid="incident">
       <div className={styles.check}>

@@ -10,16 +10,28 @@ import { StageMenu } from './StageMenu';
 import { Upcoming } from './Upcoming';
 import { cardFindings } from '../board/cardFindings';
 import { hasIncident } from '../board/incident';
+import { nextOffer } from '../board/nextOffer';
 import graphStyles from './StageGraph.module.css';
 import styles from './StageCard.module.css';
 
 /** Shows what runs in a stage and its health, then what is next and why not. */
 export function StageCard(props: StageCardProps) {
-  const { stage, live, selected, onOpen } = props;
+  const { stage, live, selected, decisions, onOpen } = props;
   const t = useTexts();
   const menuAction = useAction();
   const part = { ...props, nameOf: useVersionIn(stage, live.freightById) };
   const isIncident = hasIncident(stage);
+  const offer = nextOffer({
+    stage,
+    freightById: live.freightById,
+    selection: selected
+      ? {
+          decision: decisions.byStage.get(stage.name),
+          checking: decisions.loading,
+        }
+      : undefined,
+  });
+  const LowerHalf = isIncident ? Incident : Upcoming;
   const runsIt = stage.actual?.freight.some(id => id === selected);
 
   return (
@@ -60,7 +72,7 @@ export function StageCard(props: StageCardProps) {
         title={t('stageCard.actionFailed')}
       />
       <CurrentVersion {...part} />
-      {isIncident ? <Incident {...part} /> : <Upcoming {...part} />}
+      <LowerHalf {...part} offer={offer} />
     </Box>
   );
 }

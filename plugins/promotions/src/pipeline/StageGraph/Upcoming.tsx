@@ -3,7 +3,7 @@ import { buttonActions } from '../../model/findings';
 import { useTexts } from '../../texts/useTexts';
 import { memberIds } from '../../model/freightSets';
 import { requestedRollback, skippedVersion } from '../../model/rollback';
-import { nextOffer } from '../board/nextOffer';
+import { CardOffer } from '../board/nextOffer';
 import { rankedRequests } from '../board/requests';
 import { cardFindings } from '../board/cardFindings';
 import { FindingLines } from './Findings';
@@ -27,20 +27,11 @@ const NOTES = {
 } as const;
 
 /** The lower half of a card: what is promoted, has failed or is next. */
-export function Upcoming(props: CardPartProps) {
+export function Upcoming(props: CardPartProps & { offer: CardOffer }) {
   const t = useTexts();
-  const { stage, live, selected, decisions, nameOf } = props;
+  const { stage, live, selected, nameOf } = props;
   const { freightById } = live;
-  const { next, note } = nextOffer({
-    stage,
-    freightById,
-    selection: selected
-      ? {
-          decision: decisions.byStage.get(stage.name),
-          checking: decisions.loading,
-        }
-      : undefined,
-  });
+  const { next, note } = props.offer;
   const requests = rankedRequests(stage);
   const [queued] = requests;
   const queuedDecision = useQueuedDecision(props, queued);

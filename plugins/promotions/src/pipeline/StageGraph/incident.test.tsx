@@ -198,16 +198,14 @@ it('shows the cause of an incident once in the panel', async () => {
 });
 
 it.each([
-  ['False', 'Unhealthy', 'unhealthy'],
-  ['True', 'Verified', 'deployed-or-verified'],
-])('links to the manual if Healthy is %s', async (status, label, anchor) => {
+  ['False', 'Unhealthy', 'A health check fails'],
+  ['True', 'Verified', 'The stage runs its promoted version'],
+])('links to the manual if Healthy is %s', async (status, label, text) => {
   const prod = await card({ conditions: [health('eu', status)] });
   await userEvent.click(
     prod.getByRole('link', { name: `Help for prod: ${label}` }),
   );
-  expect(await screen.findByRole('tabpanel')).toHaveTextContent(
-    `reference/release-problems.md#${anchor}`,
-  );
+  expect(await screen.findByRole('tabpanel')).toHaveTextContent(text);
 });
 
 describe('the card of a stage with a requested rollback', () => {

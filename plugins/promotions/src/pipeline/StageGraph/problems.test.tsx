@@ -126,4 +126,6 @@ it('flags a failing origin on the stage that takes its versions', async () => {
     flag,
   );
   expect(card).not.toHaveTextContent(flag);
+  // An incident would hide the versions that the stage can still take.
+  expect(screen.queryByTestId('incident')).toBeNull();
 });

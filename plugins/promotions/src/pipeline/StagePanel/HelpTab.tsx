@@ -23,15 +23,12 @@ export function HelpTab({ stage }: { stage: BoardStage }) {
       {[...new Set(sections)].map(
         section =>
           section && (
-            <Section key={section.page} title={section.title} level="h3">
+            <Section key={section.title} title={section.title} level="h3">
               {section.paragraphs.map(text => (
                 <p key={text} className={styles.situation}>
                   <Sentence text={text} />
                 </p>
               ))}
-              <Hint>
-                <Sentence text={t('panel.manual', { page: section.page })} />
-              </Hint>
             </Section>
           ),
       )}

@@ -17,6 +17,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LiveBoard } from '../board/useBoard';
+import { EnvironmentsContext } from '../../data/environmentTitles';
 import { useCardLabel } from '../StageGraph/Findings';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge, useVersionIn } from '../../ui';
@@ -80,7 +81,11 @@ export function StagePanel(props: StagePanelProps) {
     >
       {stage && (
         <BgProvider bg="neutral-1">
-          <PanelBody {...props} stage={stage} titleId={id} />
+          <EnvironmentsContext.Provider
+            value={props.board.stages.flatMap(it => it.environment ?? [])}
+          >
+            <PanelBody {...props} stage={stage} titleId={id} />
+          </EnvironmentsContext.Provider>
         </BgProvider>
       )}
     </Drawer>

@@ -5,11 +5,15 @@ import {
   KnownFinding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** Whether a problem needs a person, or a health check already fails. */
+/**
+ * Whether a problem needs a person, or a health check already fails. A problem
+ * of an origin does not count, because the stage can still take its versions.
+ */
 export function hasIncident(stage: BoardStage): boolean {
   return findingsOf(stage).some(
-    ({ kind, tone, detailOf }) =>
+    ({ kind, tone, detailOf, cause }) =>
       !detailOf &&
+      cause.origin === undefined &&
       (tone === 'danger' || tone === 'warning' || kind === 'notHealthyYet'),
   );
 }

@@ -27,16 +27,18 @@ export interface NextOffer {
   isSecondary: boolean;
 }
 
-/** Returns the next version of a card, or a note on why it has none. */
+/** The next version of a card, or a note on why it has none. */
+export interface CardOffer {
+  next?: NextOffer;
+  note?: 'upToDate' | 'nothing' | 'checking' | 'current';
+}
+
 export function nextOffer(options: {
   stage: BoardStage;
   freightById: ReadonlyMap<string, FreightWithStatus>;
   /** Present if the user has selected a version. */
   selection?: { decision: Decision | undefined; checking: boolean };
-}): {
-  next?: NextOffer;
-  note?: 'upToDate' | 'nothing' | 'checking' | 'current';
-} {
+}): CardOffer {
   const { stage, freightById, selection } = options;
   const isIncident = hasIncident(stage);
   const actions = buttonActions(stage).filter(it => it.button !== 'resume');

@@ -14,6 +14,7 @@ import {
 const DO_NOT_SHIP = {
   rejected: 'doNotShip.rejected',
   withdrawn: 'freight.withdrawnWarning',
+  retracted: 'doNotShip.retracted',
   rolledBack: 'rolledBack.warning',
   reintroduces: 'doNotShip.reintroduces',
   failedUpstream: 'doNotShip.failedUpstream',
@@ -35,8 +36,9 @@ export interface ReasonNotToShip {
 export function strongestWarning(warnings: Warning[]): ReasonNotToShip {
   const warning = warnings.find(it => !it.ineffective) ?? warnings[0];
   const isArtifact = kindOfWarning(warning) === 'rolledBackArtifact';
+  const kind = warning.retracted ? 'retracted' : warning.kind;
   return {
-    kind: isArtifact ? 'reintroduces' : warning.kind,
+    kind: isArtifact ? 'reintroduces' : kind,
     warning,
     isAttempt: warning.ineffective,
   };
@@ -85,7 +87,8 @@ function fromDecision({
 function fromObjections(objections: Objection[]): ReasonNotToShip | undefined {
   const first = objections.at(0);
   if (first?.kind === 'rejected' || first?.kind === 'withdrawn') {
-    return { kind: first.kind, cause: first.reason };
+    const kind = first.retractedBy ? 'retracted' : first.kind;
+    return { kind, cause: first.reason };
   }
   const effective = objections.filter(it => !it.rollback?.ineffective);
   const isAttempt = effective.length === 0;

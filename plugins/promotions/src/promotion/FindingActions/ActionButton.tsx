@@ -25,7 +25,6 @@ const ARIA_LABEL_KEYS = {
   rerunTasks: 'rerunTasksIn',
   allowMerge: 'allowMergeIn',
   resume: 'resumeIn',
-  retract: 'retractIn',
   investigate: 'investigateIn',
 } as const;
 

@@ -16,6 +16,7 @@ import { AbortButton } from '../Requests';
 import { usePromotion } from '../PromotionPage/usePromotion';
 import { RetryButton } from '../Retry';
 import { ActionButton } from './ActionButton';
+import { RetractForm } from './RetractForm';
 import { useActionDraft } from './useActionDraft';
 
 interface Props {
@@ -68,11 +69,23 @@ export function FindingButton(props: Props) {
       </ButtonLink>
     );
   }
+  if (button === 'retract') {
+    const [freight] = action.freight;
+    const names = { freight: nameOf(freight), stage: stage.name };
+    return (
+      <RetractForm
+        pipelineId={pipelineId}
+        freight={freight}
+        label={t('freight.retractOf', { freight: names.freight })}
+        name={t('action.retractIn', names)}
+        isPrimary={props.isPrimary}
+        onSettled={onChanged}
+      />
+    );
+  }
   const requests: Partial<Record<typeof button, () => Promise<unknown>>> = {
     verifyAgain: () => api.rerun(runId, { phase: 'verification' }),
     rerunTasks: () => api.rerun(runId, { phase: 'promotionTasks' }),
-    retract: async () =>
-      api.retractFreight?.(pipelineId, { freight: action.freight[0] }),
     resume: async () => {
       for (const origin of automationActions(stage).resume) {
         await api.liftHold(pipelineId, { stage: stage.name, origin });

@@ -1,5 +1,6 @@
 export { ActionButton, type ActionButtonProps } from './ActionButton';
 export { FindingButton } from './FindingButton';
+export { RetractForm } from './RetractForm';
 export { useActionDraft } from './useActionDraft';
 export { useMayRollBack } from './useMayRollBack';
 export { usePermittedActions } from './usePermittedActions';

@@ -118,7 +118,7 @@ describe('BreakGlassDialog', () => {
       await dialog.findByRole('checkbox', { name: /^Frozen: year-end/ }),
     ).toBeChecked();
     const unevaluated = dialog.getByRole('checkbox', {
-      name: /^Needs approval: release/,
+      name: /^Approval: release/,
     });
     expect(unevaluated).not.toBeChecked();
     expect(
@@ -134,7 +134,7 @@ describe('BreakGlassDialog', () => {
     expect(
       await frozen.findByRole('checkbox', { name: /^Frozen: year-end/ }),
     ).toBeChecked();
-    const approval = { name: /^Needs approval: release/ };
+    const approval = { name: /^Approval: release/ };
     expect(frozen.getByRole('checkbox', approval)).not.toBeChecked();
     cleanup();
 
@@ -150,7 +150,7 @@ describe('BreakGlassDialog', () => {
     const dialog = await openDialog(api);
     await giveReason(dialog);
     await userEvent.click(
-      dialog.getByRole('checkbox', { name: /^Needs approval: release/ }),
+      dialog.getByRole('checkbox', { name: /^Approval: release/ }),
     );
     expect(dialog.queryByText('Valid for')).not.toBeInTheDocument();
     await overrideAndPromote(dialog);

@@ -3,7 +3,7 @@ import {
   appendTimeline,
   changeFreight,
   displayVersion,
-  retracted,
+  markRetracted,
   whyNotRetractable,
   withCause,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -31,7 +31,7 @@ export async function retractFreight(
         throw new ConflictError(refusal);
       }
       const at = now.toISOString();
-      const update = retracted(withoutStatus(freight), {
+      const update = markRetracted(withoutStatus(freight), {
         by: actor.ref,
         at,
         reason,

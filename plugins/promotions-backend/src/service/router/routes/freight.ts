@@ -11,7 +11,7 @@ export function freightHandlers({
   engine,
   store,
   resolver,
-  artifactsOf,
+  listOriginArtifacts,
   changes: { access },
 }: HandlerSources): Handlers {
   return {
@@ -29,7 +29,7 @@ export function freightHandlers({
     },
 
     listOriginArtifacts: async ({ pipeline, query }) => ({
-      items: (await artifactsOf?.(pipeline.id, query.origin)) ?? [],
+      items: (await listOriginArtifacts?.(pipeline.id, query.origin)) ?? [],
     }),
 
     async checkFreight({ pipeline: { id }, body }) {

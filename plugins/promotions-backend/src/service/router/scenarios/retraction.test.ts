@@ -95,7 +95,7 @@ describeEachDatabase('a mistyped version', databases => {
   });
 
   it('cannot be retracted while a final stage runs it', async () => {
-    const { api, post } = await setUp();
+    const { api, post, board, create } = await setUp();
     await post('clearings', { stage: 'prod', freight: '31.2.0' }).expect(204);
     await post('promotions', { stage: 'prod', freight: '31.2.0' }).expect(201);
     await api.finish(api.id, 'prod');
@@ -107,5 +107,11 @@ describeEachDatabase('a mistyped version', databases => {
     expect(body.error.message).toBe(
       'A final stage runs 31.2.0. Roll that stage back first.',
     );
+    const findingOf = async () =>
+      (await board()).stages[0].findings!.find(it => it.kind === 'heldBack');
+    await create('3.1.2');
+    expect(await findingOf()).toMatchObject({
+      actions: [{ kind: 'rollBackFinal' }],
+    });
   });
 });
