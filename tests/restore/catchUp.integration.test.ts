@@ -9,13 +9,16 @@ const devOnly: Stages = git => `
 const reviewed: Stages = git => `${devOnly(git)}
     - { name: prod, promotion: ${git('pull-request')} }`;
 
+const approved: Stages = git => `${devOnly(git)}
+    - { name: prod, promotion: ${git(
+      'commit',
+    )}, gates: [{ name: release, approval: {} }] }`;
+
 const PIPELINES: Record<string, Stages> = {
   shop: reviewed,
   merged: reviewed,
-  approved: git => `${devOnly(git)}
-    - { name: prod, promotion: ${git(
-      'commit',
-    )}, gates: [{ name: release, approval: {} }] }`,
+  approved,
+  unused: approved,
   paired: git => `
     - name: dev
       freight: [{ origin: api, sources: { direct: true } }, { origin: web, sources: { direct: true } }]
@@ -79,6 +82,8 @@ async function beforeBackup() {
   await requestApproval('1.0.0');
   await approve('1.0.0');
   await requestApproval('1.1.0');
+  await company.release('unused', '1.0.0');
+  await company.cli('approve unused prod 1.0.0');
   for (const name of ['undone', 'edited', 'idle', 'failing']) {
     await company.release(name, '1.0.0');
   }
@@ -163,6 +168,14 @@ describe('catching up after a restore', () => {
     );
   });
 
+  it('no longer reports a pull request of the backup as open', async () => {
+    const { conditions } = await company.stage('merged', 'prod');
+
+    expect(conditions.find(it => it.type === 'PullRequestOpen')?.status).toBe(
+      'Unknown',
+    );
+  });
+
   it('prints its plan, and changes nothing', async () => {
     const { code, stdout } = await company.cli('catch-up');
 
@@ -218,6 +231,7 @@ No promotion owns these pull requests. Close them:
 Not settled:
   component:default/edited, dev: Commit HASH claims no promotion, and remains an outside change. Keep or undo it on the stage's card.
   component:default/silent, dev: eu has not reported since 1.1.0 was committed. Check what it runs, and send its event again.
+  component:default/unused, prod: ada approved 1.0.0 before the backup. If that approval was withdrawn since, withdraw it again.
 
 The database is behind in 11 pipelines. Nothing was changed. Check the plan, because anybody who can push can claim a promotion. Then run: promotions catch-up --apply HASH
 `);
@@ -317,7 +331,7 @@ The database is behind in 11 pipelines. Nothing was changed. Check the plan, bec
   it('verifies an adopted version that is promoted again', async () => {
     await company.create('shop', '1.3.0');
     expect((await company.cli('why shop prod 1.3.0')).stdout).toContain(
-      'Promote it again to verify it',
+      'To verify 1.3.0, promote it to dev again',
     );
 
     expect(await company.cli('promote shop dev 1.3.0 --wait')).toMatchObject({

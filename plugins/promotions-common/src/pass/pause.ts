@@ -1,5 +1,6 @@
 import { isUnfinished } from '../execution/lifecycle';
-import { ENGINE_ACTOR, PipelineSnapshot, StageTask } from '../model';
+import { isOpenPullRequest } from '../execution/steps/pullRequests';
+import { Condition, ENGINE_ACTOR, PipelineSnapshot, StageTask } from '../model';
 import { ABORTED_BY_PAUSE, predatesPause } from '../lib/pause';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
@@ -32,6 +33,30 @@ export function planPausedTasks({ snapshot, now }: PassContext): PassChanges {
     }
   }
   return changes;
+}
+
+/**
+ * The pause aborts the promotions that followed these pull requests, and a
+ * restored database does not know whether they have ended since.
+ */
+export function planUntrackedRequests({ snapshot, now }: PassContext) {
+  const isWatched = ({ url }: Condition) =>
+    snapshot.current.some(({ healthChecks = [] }) =>
+      healthChecks.some(({ about }) => about === url),
+    );
+  const at = now.toISOString();
+  const conditions = snapshot.conditions
+    .filter(it => predatesPause(it.observedAt, snapshot.pausedSince))
+    .filter(it => isOpenPullRequest(it) && !isWatched(it))
+    .map(it => ({
+      ...it,
+      status: 'Unknown' as const,
+      reason: 'Untracked',
+      message: 'No promotion follows this pull request any more.',
+      observedAt: at,
+      lastTransitionAt: at,
+    }));
+  return { ...noChanges(), conditions };
 }
 
 /** Whether a rerun or a promotion during the pause created the task. */

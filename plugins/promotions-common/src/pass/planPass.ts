@@ -33,7 +33,7 @@ import { trackLandings } from './landings';
 import { planObjections } from './objections';
 import { planMergeBlocks } from './mergeBlocks';
 import { planCancellations } from './cancellations';
-import { planPausedTasks } from './pause';
+import { planPausedTasks, planUntrackedRequests } from './pause';
 import { planOutsideChanges } from './outsideChanges';
 import { planProblems } from './problems';
 import { withRequestStates } from './requests';
@@ -58,6 +58,7 @@ const PLANNERS = [
   planOutsideChanges,
   planStageRuns,
   planPausedTasks,
+  planUntrackedRequests,
   planControlFlow,
   planRemovals,
   planCancellations,

@@ -20,6 +20,7 @@ import { withUnlistedFreight } from '../../engine/commands/freight/createFreight
 import { hold, resume } from '../../engine/commands/holds/holds';
 import { currentWatches } from '../probes/healthChecks';
 import { Release, StageGap } from './findLostReleases';
+import { listUnusedApprovals } from './listUnusedApprovals';
 import { NamedVersion } from './readBranch';
 
 type Changes = Pick<CatchUpPlan, 'adoptions' | 'created' | 'unsettled'>;
@@ -59,6 +60,7 @@ export async function planAdoptions(
       changes.adoptions.push(adopted.description);
       messages.push(...adopted.unsettled);
     }
+    messages.push(...listUnusedApprovals(next, stage));
     changes.unsettled.push(
       ...messages.map(message => ({ stage: stage.name, message })),
     );
