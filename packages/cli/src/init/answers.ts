@@ -1,3 +1,4 @@
+import { unique } from '../generate/lists';
 import { repositoryOf } from './chooseArtifact';
 import { editDoubts } from './editDoubts';
 import { findStages, withoutFixtures } from './findStages';
@@ -41,11 +42,13 @@ export function findAnswers(
     if (!artifact) {
       return [];
     }
-    const { variants, address } = editDoubts(stages, others, request);
     const withImage = { ...request, image: artifact.repository };
-    return [...variants, stages].map(variant => ({
+    const { variants, address } = editDoubts(stages, others, withImage);
+    return unique([...variants, stages]).map(variant => ({
       ...toAnswer(variant, { ...request, artifact }, address),
-      warnings: findDoubts(variant, places, all, request).map(it => it.message),
+      warnings: findDoubts(variant, places, all, withImage).map(
+        it => it.message,
+      ),
       isSuspect:
         findSuspects(variant, request).suspects.length > 0 ||
         editDoubts(variant, others, withImage).doubts.some(it => !it.isSettled),

@@ -18,7 +18,7 @@ import { isAlias, nameOf } from './VersionField';
 const KEY_WORD = /^(spec|image|tag|version)$/;
 
 /** Whether a file, folder or object has exactly this name, apart from its environment. */
-function bearsName(texts: string[], name: string): boolean {
+export function bearsName(texts: string[], name: string): boolean {
   const bare = (text: string) =>
     `${wordsOf(text).filter(it => rankOf([it]) < 0 && !FILLER.test(it))}`;
   return texts

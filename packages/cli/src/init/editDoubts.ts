@@ -8,6 +8,7 @@ import { groupBy, unique } from '../generate/lists';
 import { withoutOverridden } from './candidates';
 import { isPlaceholder, lastSegment } from './imageValues';
 import { Place, Request, Stage } from './model';
+import { findOtherServices } from './otherServices';
 import { Address, isExact, toDoubt } from './question';
 import { isAlias, nameOf } from './VersionField';
 
@@ -45,7 +46,16 @@ export function editDoubts(stages: Stage[], all: Place[], request: Request) {
   const names = unique(images.map(lastSegment));
   const isPerStage =
     names.length > 1 && unique(names.map(withoutEnvironment)).length === 1;
+  const servicesIn = (list: Stage[]) =>
+    list.flatMap(it => findOtherServices(it, request));
   const doubts = [
+    ...toDoubt(
+      `Promotions also write the version of ${component} to other services`,
+      servicesIn(stages)
+        .map(it => it.repository ?? it.path)
+        .sort(),
+      true,
+    ),
     ...toDoubt(
       'Promotions copy one build to all of these, which is wrong if each environment needs its own',
       isPerStage ? images : [],
@@ -77,7 +87,17 @@ export function editDoubts(stages: Stage[], all: Place[], request: Request) {
   // Only the component's image is copied to the registry of each stage.
   const copies = groupBy(behind, it => `${it.repository} ${nameOf(it)}`);
   if (behind[0] && copies.length === groupBy(behind, nameOf).length) {
-    variants.push(withFields((fields, i) => [...fields, ...siblings[i]]));
+    const together = withFields((fields, i) => [...fields, ...siblings[i]]);
+    const services = servicesIn(together).map(nameOf);
+    const companions = siblings.map(places =>
+      places.filter(it => !services.includes(nameOf(it))),
+    );
+    // The variants that change only the component's own service come first.
+    variants.push(
+      withFields((fields, i) => [...fields, ...companions[i]]),
+      stages,
+      together,
+    );
   }
   const address: Address = mixed.length > 0 ? 'key' : 'image';
   return { doubts, variants, address: variants[0] && address };

@@ -3,6 +3,7 @@ import {
   deployment,
   Files,
   forEach,
+  helmRelease,
   IMAGE,
   overlays,
   URL,
@@ -253,3 +254,114 @@ it.each(['stable', 'shop-0.1.0'])(
     ]);
   },
 );
+
+describe('services that have the same version', () => {
+  const SERVICES = ['cart', 'shop'];
+  const WARNING =
+    'Promotions also write the version of shop to other services: ghcr.io/acme/cart.';
+  const inBases = (resource: (name: string, repository: string) => object) =>
+    forEach(SERVICES, name => ({
+      [`base/${name}/kustomization.yaml`]: { resources: ['all.yaml'] },
+      [`base/${name}/all.yaml`]: resource(name, `ghcr.io/acme/${name}`),
+    }));
+  const resources = SERVICES.map(name => `../base/${name}`);
+  const patch = (name: string) => `---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: { name: ${name} }
+spec:
+  values:
+    image:
+      tag: 1.4.0 # {"$imagepolicy": "flux-system:${name}:tag"}
+`;
+  const patches: Files = {
+    ...inBases((name, repository) => ({
+      ...helmRelease(undefined, { values: image('1.0.0', repository) }),
+      metadata: { name },
+    })),
+    ...forEach(BOTH, stage => ({
+      [`${stage}/patches.yaml`]: SERVICES.map(patch).join(''),
+      [`${stage}/kustomization.yaml`]: {
+        resources,
+        patches: [{ path: 'patches.yaml' }],
+      },
+    })),
+  };
+  const values = forEach(SERVICES, name =>
+    forEach(BOTH, stage => ({
+      [`${name}/values-${stage}.yaml`]: image(
+        stage === 'dev' ? '2.4.0' : '2.3.0',
+        `ghcr.io/acme/${name}`,
+      ),
+    })),
+  );
+  const overlay = {
+    ...inBases(deployment),
+    ...forEach(BOTH, stage => ({
+      [`${stage}/kustomization.yaml`]: {
+        resources,
+        images: SERVICES.map(it => ({
+          name: `ghcr.io/acme/${it}`,
+          newTag: '1.4.0',
+        })),
+      },
+    })),
+  };
+
+  it.each([
+    ['one file of patches', patches],
+    ['separate values files', values],
+    ['one overlay', overlay],
+  ])(
+    'are changed only by the last command, with a warning, in %s',
+    async (_, files) => {
+      const { commands, headings, pipelines } = await init(files);
+
+      expect(commands!.map(it => it.includes('cart'))).toEqual([false, true]);
+      expect(pipelines[0].warnings).not.toContain(WARNING);
+      expect(headings![1]).toContain(`Warning: ${WARNING}`);
+      expect(pipelines[1].warnings).toContain(WARNING);
+    },
+  );
+
+  it('have every base of the written production file protected', async () => {
+    const { pipelines } = await init({
+      ...patches,
+      'base/shop/kustomization.yaml': { resources: ['all.yaml', '../common'] },
+      'base/common/kustomization.yaml': { resources: [] },
+    });
+    const owned = ['prod', 'base/cart', 'base/shop', 'base/common'];
+
+    expect(pipelines.map(it => it.owned)).toEqual([owned, owned]);
+  });
+
+  it("follow the component's own ImagePolicy", async () => {
+    const { pipelines } = await init({
+      ...patches,
+      ...forEach(SERVICES, name => ({
+        [`policies/${name}.yaml`]: {
+          apiVersion: 'image.toolkit.fluxcd.io/v1',
+          kind: 'ImagePolicy',
+          metadata: { name },
+          spec: { policy: { semver: { range: '1.x' } } },
+        },
+      })),
+    });
+    const notes = [expect.stringContaining('in policies/shop.yaml')];
+
+    expect(
+      pipelines.map(it => it.guesses.filter(g => g.includes('ImagePolicy'))),
+    ).toEqual([notes, notes]);
+  });
+});
+
+it('suggests a similar name, and prints no command with the misspelled one', async () => {
+  const { code, message, commands } = await init({
+    ...overlays(BOTH, 'a/', 'acme/shpo'),
+    ...overlays(BOTH, 'b/', 'acme/cart'),
+  });
+
+  expect([code, commands]).toEqual([2, undefined]);
+  expect(message).toContain('Did you mean `shpo`?');
+  expect((await init({}, '--image=acme/shpo')).checks).toEqual(PROVEN);
+});

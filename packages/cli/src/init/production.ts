@@ -4,8 +4,8 @@ import { Controller } from './controllers';
 import { environmentOf, PRODUCTION_RANK } from '../generate/environmentNames';
 import { groupBy, nonEmpty, unique } from '../generate/lists';
 import { otherRepositories } from './edits';
-import { isInside, joinPath, Manifest, nameIn } from './Manifests';
-import { Checkout, Draft, PipelineStage } from './model';
+import { isInside, joinPath, listAt, nameIn, textAt } from './Manifests';
+import { Checkout, Draft, PipelineStage, Place } from './model';
 import { overlayAt } from './overlays';
 
 const DEFAULT_APPROVERS = ['group:default/release'];
@@ -82,20 +82,35 @@ function ownedRegistries({ stages, artifact }: Draft) {
     .map(image => ({ url: registryUrl(image), branches: ['*'] }));
 }
 
-/** The paths that deploy a stage, without the other components of a shared parent. */
-function deployingPaths(stage: PipelineStage, { overlays }: Checkout) {
-  const [{ path, manifest }] = stage.fields;
-  const isOwn = (it: Manifest) => nameIn(it.value) === nameIn(manifest?.value);
+/** The paths that deploy a field's file, without the other components of a shared parent. */
+function deployingPaths(
+  field: Place,
+  stage: PipelineStage,
+  checkout: Checkout,
+) {
+  const { path, file, manifest, controllers } = field;
+  const { overlays, manifests } = checkout;
   const readers = overlays.filter(
     it => manifest && it.manifests.includes(manifest),
   );
   const [inner] = readers.sort((a, b) => a.bases.length - b.bases.length);
   const own = overlayAt(path, overlays);
-  const folders = own
-    ? [path, ...own.bases]
-    : [inner?.folder ?? [], inner?.bases ?? []]
-        .flat()
-        .filter(folder => overlayAt(folder, overlays)!.manifests.some(isOwn));
+  // A patch builds on the objects that it names or targets.
+  const names = [
+    ...manifests.inFile(file).map(it => nameIn(it.value)),
+    ...listAt(inner?.kustomization.value, 'patches')
+      .filter(it => joinPath(inner.folder, textAt(it, 'path') ?? '') === file)
+      .map(it => textAt(it, 'target', 'name')),
+  ];
+  const bases = (inner?.bases ?? [])
+    .map(folder => overlayAt(folder, overlays)!)
+    .filter(base =>
+      base.manifests.some(it => names.includes(nameIn(it.value))),
+    );
+  const folders = [
+    (own ?? inner)?.folder ?? [],
+    own?.bases ?? bases.flatMap(it => [it.folder, ...it.bases]),
+  ].flat();
   const narrow = (folder: string, { kind, isRecursive }: Controller) => {
     const outer = overlayAt(folder, overlays);
     if (outer?.bases.includes((own ?? inner)?.folder)) {
@@ -107,11 +122,13 @@ function deployingPaths(stage: PipelineStage, { overlays }: Checkout) {
   };
   return [
     ...folders,
-    ...stage.controllers.flatMap(it => [
-      ...it.folders.flatMap(folder => narrow(folder, it)),
-      ...it.valueFiles,
-      it.manifest.file,
-    ]),
+    ...stage.controllers
+      .filter(it => controllers.includes(it))
+      .flatMap(it => [
+        ...it.folders.flatMap(folder => narrow(folder, it)),
+        ...it.valueFiles,
+        it.manifest.file,
+      ]),
   ];
 }
 
@@ -138,11 +155,13 @@ function ownedFiles(production: PipelineStage[], draft: Draft) {
     ),
   ];
   const inputsOf = (stage: PipelineStage) =>
-    deployingPaths(stage, checkout).filter(
-      path =>
-        checkout.manifests.files.some(file => isInside(file, path)) &&
-        !otherPaths.some(other => isInside(other, path)),
-    );
+    stage.fields
+      .flatMap(it => deployingPaths(it, stage, checkout))
+      .filter(
+        path =>
+          checkout.manifests.files.some(file => isInside(file, path)) &&
+          !otherPaths.some(other => isInside(other, path)),
+      );
   return groupBy(production, it => it.branch).map(group => {
     const paths = unique(
       group.flatMap(stage => [...pathsOf(stage), ...inputsOf(stage)]),

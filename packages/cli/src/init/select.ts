@@ -1,10 +1,12 @@
+import { didYouMean } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
+import { mentions } from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { deferDoubts, findAnswers, findDoubts } from './answers';
 import { chooseArtifact } from './chooseArtifact';
 import { deploys } from './deployers';
 import { findStages, withoutFixtures } from './findStages';
-import { IMAGE_PLACEHOLDER } from './imageValues';
+import { IMAGE_PLACEHOLDER, lastSegment } from './imageValues';
 import { isInside } from './Manifests';
 import { Place, Request, Stage } from './model';
 import { namedFields } from './namedStages';
@@ -34,6 +36,15 @@ function findPlaces({ checkout, image, named }: Request): Place[] {
   });
 }
 
+/** Suggests the name of a similar image or chart, unless the repository uses this name. */
+function suggestName(name: string, all: Place[]) {
+  const names = all.map(it => it.chart ?? lastSegment(it.repository ?? ''));
+  const texts = [...names, ...all.map(it => `${it.path} ${it.key}`)];
+  return texts.some(it => mentions(it, name))
+    ? ''
+    : didYouMean(name, names.filter(Boolean));
+}
+
 /**
  * Selects the artifact and the fields of each stage. `propose` returns the
  * answer for other stages of that artifact, with its warnings.
@@ -47,6 +58,14 @@ export function select(request: Request) {
     it => it.namedBy ?? isInside(it.path, checkout.folder),
   );
   const { choices, isCertain, isOnlyImage } = chooseArtifact(all, request);
+  const suggestion = suggestName(lastSegment(image ?? component), all);
+  // Every proposed command would repeat the misspelled name.
+  if (!isCertain && suggestion && !image) {
+    throw new CliError(
+      'usage',
+      `No version of ${component} found.${suggestion} If ${component} is correct, set --image.`,
+    );
+  }
   if (!isCertain) {
     const name = image ?? component;
     const answers = choices
@@ -54,7 +73,7 @@ export function select(request: Request) {
       .map(it => findAnswers(it, all, request))
       .map(it => deferDoubts(it, request));
     throw new Question(
-      `No version of ${name} found for certain. Check the name, or set --image and name each stage's key, ${KEY_HINT}. If CI passes the version, set it in a file for each environment.`,
+      `No version of ${name} found for certain.${suggestion} Check the name, or set --image and name each stage's key, ${KEY_HINT}. If CI passes the version, set it in a file for each environment.`,
       [...answers.flatMap(it => it.slice(0, 1)), ...answers.flat()],
     );
   }
@@ -89,7 +108,7 @@ export function select(request: Request) {
   }
   if (isOnlyImage && !image) {
     warnings.unshift(
-      `The names differ: ${component} is assumed to be ${subject}, because the repository has no other image. To change that, set --image.`,
+      `The names differ: ${component} is assumed to be ${subject}, because the repository has no other image. To change that, set --image.${suggestion}`,
     );
   }
   const copies = everywhere.filter(it => it.repository === subject);
