@@ -14,6 +14,7 @@ module.exports = packageConfig(__dirname, {
         'import/**',
         'journeys/**',
         'pairs/**',
+        'restore/**',
         'docs/{prometheus,recipe,recipeRoles,signIn}.integration.test.ts',
       ],
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },
