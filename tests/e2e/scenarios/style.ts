@@ -53,7 +53,7 @@ export const style: Scenario[] = [
       );
 
       const dialog = await openDialog(rita);
-      const input = await styleOf(dialog.getByLabel('Tag'), 'outline-style');
+      const input = await styleOf(dialog.getByLabel('Alias'), 'outline-style');
       expectEqual(input, ['solid'], 'the edge of an input');
       const dim = (selector: string) =>
         styleOf(page.locator(selector), 'background-color');

@@ -203,7 +203,7 @@ function situationsOf(
       ],
     },
     changedOutside: inGit({ change }),
-    unknownPromotion: inGit({
+    lostPromotion: inGit({
       change: { ...change, claimedPromotion: '01JGK3V9Q8ZB4T7W2M5XNRC6DE' },
     }),
     changeIneffective: inGit({
