@@ -38,7 +38,7 @@ const incident = scene(async demo => {
   await promoteAndFail(demo, pipeline, next, 'preview');
 });
 
-type Combination = 'byCommit' | 'deleted' | 'twoProblems';
+type Combination = 'byCommit' | 'byClaim' | 'deleted' | 'twoProblems';
 
 /**
  * Simulates the situations, as changes to the incident's real stages. To fit
@@ -203,7 +203,7 @@ function situationsOf(
       ],
     },
     changedOutside: inGit({ change }),
-    lostPromotion: inGit({
+    byClaim: inGit({
       change: { ...change, claimedPromotion: '01JGK3V9Q8ZB4T7W2M5XNRC6DE' },
     }),
     changeIneffective: inGit({

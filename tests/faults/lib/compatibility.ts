@@ -3,8 +3,8 @@ import { findPipeline, refresh } from './pipelines';
 import { TestCluster } from './TestCluster';
 import { until } from './until';
 
-/** A deferred report is retried after half its age. */
-const RETRY_TIMEOUT_MS = 120_000;
+/** A deferred report is retried after half its age, and can be two rollouts old. */
+const RETRY_TIMEOUT_MS = 360_000;
 
 /**
  * Adds `links`, which 1.1 does not know, to a document. Whether or not the
