@@ -20,6 +20,18 @@ it('prints complete commands outside a terminal', async () => {
   );
 });
 
+it('warns that a command orders the regions of an environment', async () => {
+  const stages = ['dev', 'prod-eu', 'prod-us'];
+  await commit({
+    ...overlays(stages, 'a/', 'acme/cart'),
+    ...overlays(stages, 'b/', 'acme/search'),
+  });
+
+  expect((await run(['init', 'shop', 'gitops'])).stderr).toContain(
+    'follow each other, instead of being parallel: prod-eu, prod-us.',
+  );
+});
+
 it('chooses the image and its stages in one command', async () => {
   await commit({
     ...files,

@@ -148,6 +148,11 @@ function toHeading(
 ) {
   const { label, options } = answer;
   const names = unique(options.stage.map(it => it.split('=')[0]));
+  // Only stages that are found, not named, become parallel.
+  const peers = groupBy(
+    names.filter(it => rankOf(wordsOf(it)) >= 0),
+    it => `${rankOf(wordsOf(it))}`,
+  ).filter(group => group.length > 1);
   const last = names.pop();
   const isImplicit =
     last &&
@@ -159,6 +164,12 @@ function toHeading(
     ...answer.warnings,
     unknown &&
       `These stages are ordered by a guess, and are not production: ${unknown}.`,
+    ...peers.map(
+      group =>
+        `These stages follow each other, instead of being parallel: ${group.join(
+          ', ',
+        )}.`,
+    ),
     isImplicit && `${last} is last, so it becomes production.`,
   ];
   return [label, ...warnings.filter(Boolean).map(it => `Warning: ${it}`)];
