@@ -240,7 +240,7 @@ describe('reports of commits that do not change a target', () => {
   });
 
   it('are not overtaken by a failure while they wait for git', async () => {
-    const { pipeline } = await repeating('slow');
+    const { pipeline, freight } = await repeating('slow');
     const revision = await unrelatedCommit();
     // The timestamps of Flux are whole seconds, so the order decides.
     const at = new Date().toISOString();
@@ -262,12 +262,15 @@ describe('reports of commits that do not change a target', () => {
     expect([await send('Succeeded'), await failure]).toEqual([202, 202]);
 
     onRequest = undefined;
-    const { targets } = await pipeline.stageWhen(
-      'dev',
-      ({ targets: [{ state }] }) =>
-        state?.revision === revision && state.freight,
-    );
-    expect(targets[0].state?.phase).toBe('Failed');
+    // Both responses can precede the passes, and each report can have its own.
+    await until(async () => {
+      const pending = await knex('deployment_events')
+        .where({ pipeline_id: pipeline.id })
+        .whereRaw('(report is not null or event is not null)');
+      return pending.length === 0;
+    });
+    const [{ state }] = (await pipeline.stage('dev')).targets;
+    expect(state).toMatchObject({ revision, freight, phase: 'Failed' });
   });
 
   /** Makes git hang until the work has ended. */

@@ -134,7 +134,7 @@ describe('BreakGlassDialog', () => {
     expect(
       await frozen.findByRole('checkbox', { name: /^Frozen: year-end/ }),
     ).toBeChecked();
-    const approval = { name: /^Approval: release/ };
+    const approval = { name: /^Needs approval: release/ };
     expect(frozen.getByRole('checkbox', approval)).not.toBeChecked();
     cleanup();
 
