@@ -124,6 +124,21 @@ describe('WhyTab', () => {
     );
   });
 
+  it('does not list the type of a check as who can meet it', async () => {
+    const message = 'Waiting for the http check.';
+    const check = makeRequirement('calendar', {
+      kind: 'check',
+      status: 'Waiting',
+      message,
+      who: ['http'],
+    });
+    const panel = await openPanel(
+      new FakePromotionsApi(guardedBoard({}, [check])),
+      'prod',
+    );
+    expect(row(panel, message)).not.toHaveTextContent('Can be resolved by');
+  });
+
   it('describes the permission that can meet a requirement', async () => {
     const panel = await openPanel(
       new FakePromotionsApi(

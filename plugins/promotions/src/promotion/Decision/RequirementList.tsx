@@ -54,7 +54,8 @@ function RequirementRow(props: {
   const who = approval?.rejections.length
     ? approval.rejections.map(({ by }) => by)
     : requirement.who;
-  const open = isOpen(requirement);
+  // A check lists only its type, such as "http", which its message names.
+  const isResolvable = isOpen(requirement) && requirement.kind !== 'check';
   const title = requirementTitle(t, requirement);
   const instructions = approval && requirement.details?.message;
   return (
@@ -79,7 +80,7 @@ function RequirementRow(props: {
         {policy && (
           <p className={styles.meta}>{t('requirement.policy', { policy })}</p>
         )}
-        {open && !historical && who && who.length > 0 && (
+        {isResolvable && !historical && who && who.length > 0 && (
           <WhoList label={t('requirement.who')} who={who} />
         )}
         {approval && <ApprovalDetails progress={approval} />}

@@ -213,7 +213,7 @@ describeSqlite('requests for an override', databases => {
     await promote({ ...ROLLBACK, ...REQUEST }).expect(201);
 
     const stage = await prod(BEN);
-    expect(stage.queue[0].message).toMatch(/^Cannot be met: /);
+    expect(stage.queue[0].message).toMatch(/^Every approver .* must approve/);
     expect(wayBack(stage)).toBeDefined();
     expect(await inbox(ADMIN)).toMatchObject([
       { overridable: ['careful/release'] },

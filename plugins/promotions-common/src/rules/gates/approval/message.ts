@@ -59,7 +59,7 @@ function selfApprovalNeeded(
   const role = author === 'creator' ? 'created the version' : `${request} it`;
   const cause = `${rule}, but one of them ${role}, and cannot also approve it.`;
   const remedy = 'Ask a user who is not an approver to request it.';
-  return `${isRequested ? 'Cannot be met: ' : ''}${cause} ${remedy}`;
+  return `${cause} ${remedy}`;
 }
 
 function ignoredNote({ decision, why }: ApprovalProgress['ignored'][number]) {
