@@ -89,11 +89,11 @@ function recordedObjections(
   if (withdrawal) {
     all.push({ kind: 'withdrawn', ...withdrawal });
   }
-  for (const it of rollbacks) {
-    all.push({
-      kind: it.stage === name ? 'rolledBackHere' : 'rolledBack',
-      ...it,
-    });
+  for (const it of rollbacks.filter(({ stage }) => stage === name)) {
+    all.push({ kind: 'rolledBackHere', ...it });
+  }
+  for (const it of rollbacks.filter(({ stage }) => stage !== name)) {
+    all.push({ kind: 'rolledBack', ...it });
   }
   return all;
 }
