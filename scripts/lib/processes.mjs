@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasHistory } from './history.mjs';
 import { cacheDir, dataDir, fromRoot } from './root.mjs';
@@ -9,6 +10,12 @@ const typescript = file => [
   '@promotions/testkit/register',
   fromRoot(file),
 ];
+
+/** Without their components, the pipelines that earlier demos stored would be archived. */
+const earlierConfig = data =>
+  data && existsSync(join(data, 'git/receipts.git'))
+    ? ['--config', fromRoot('demo/earlier/app-config.yaml')]
+    : [];
 
 /** A process that loads the backend's configuration. */
 const withConfig = file => ({
@@ -43,6 +50,7 @@ export function describeDemo(env) {
   const gitUrl = `http://localhost:${gitPort}`;
   const clusterUrl = `http://localhost:${clusterPort}`;
 
+  const backend = withConfig('packages/backend/src/index.ts');
   const processes = [
     {
       name: 'demo',
@@ -55,8 +63,11 @@ export function describeDemo(env) {
     },
     {
       name: 'backend',
-      ...withConfig('packages/backend/src/index.ts'),
-      // A getter, because the history is simulated after this is described.
+      cwd: backend.cwd,
+      // Getters, because the data is deleted or simulated after this is described.
+      get args() {
+        return [...backend.args, ...earlierConfig(env.PROMOTIONS_DATA)];
+      },
       get env() {
         return {
           APP_CONFIG_demo_simulatedHistory: String(
