@@ -7,7 +7,7 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  describeEachDatabase,
+  describeAnyDatabase,
   TestDatabases,
 } from '@promotions/testkit/databases';
 import {
@@ -145,7 +145,7 @@ async function start(
   };
 }
 
-describeEachDatabase('deploying through a CI job', databases => {
+describeAnyDatabase('deploying through a CI job', databases => {
   describe.each(Object.keys(CI_SERVICES) as Name[])('%s', name => {
     it('starts the job, links to it, and polls through an outage', async () => {
       const ci = await start(databases, name);

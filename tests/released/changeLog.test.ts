@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { backfillChangeLog } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { openStored, readStored, releases, Stored } from './lib/stored';
 
 type Row = Record<string, unknown>;
@@ -35,7 +35,7 @@ function pushedCommits(stored: Stored): string[] {
 describe.each(releases())('the change log of data stored by %s', release => {
   const stored = readStored(release);
 
-  describeEachDatabase('today', databases => {
+  describeAnyDatabase('today', databases => {
     it('has every push, successful promotion and stored rule', async () => {
       const api = await openStored(await databases.createEmpty(), stored);
       const { store, state } = api;

@@ -1,11 +1,11 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { createOutboxSender } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { createTestEngine, until } from '@promotions/testkit/engine';
 import { readStored, restore } from './lib/stored';
 import { PEOPLE } from './record/scenario';
 
-describeEachDatabase('the outbox that 1.0.0 left behind', databases => {
+describeAnyDatabase('the outbox that 1.0.0 left behind', databases => {
   it('is published and sent', async () => {
     const stored = readStored('1.0.0');
     const database = await databases.createEmpty();

@@ -1,7 +1,6 @@
 import {
+  describeAnyDatabase,
   describeEachDatabase,
-  describePostgres,
-  runsOnPostgres,
   TestDatabases,
 } from '@promotions/testkit/databases';
 import { findLostData } from './lib/lostData';
@@ -61,8 +60,8 @@ describe.each(releases())('data stored by %s', release => {
     });
   };
 
-  describeEachDatabase('today', tests);
-  if (release === OLDEST && !runsOnPostgres(__filename)) {
-    describePostgres('today', tests);
-  }
+  // The oldest data passes through every migration.
+  const describeDatabases =
+    release === OLDEST ? describeEachDatabase : describeAnyDatabase;
+  describeDatabases('today', tests);
 });

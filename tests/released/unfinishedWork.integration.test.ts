@@ -1,5 +1,5 @@
 import { autoPromotionPolicy, TestApi } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   createTestEngine,
@@ -27,7 +27,7 @@ describe.each(releases())('unfinished work of %s', release => {
     return { id: String(found.id), freight: String(found.freight_key) };
   };
 
-  describeEachDatabase('continues with the current worker', databases => {
+  describeAnyDatabase('continues with the current worker', databases => {
     let world: TestEngine;
     beforeEach(async () => {
       const database = await databases.createEmpty();
@@ -75,7 +75,7 @@ describe.each(releases())('unfinished work of %s', release => {
     });
   });
 
-  describeEachDatabase('still applies', databases => {
+  describeAnyDatabase('still applies', databases => {
     let api: TestApi;
     beforeEach(async () => {
       api = await openStored(await databases.createEmpty(), stored);

@@ -4,7 +4,7 @@ import {
   promotionsExtensionPoint,
 } from '@promotions/backstage-plugin-promotions-node';
 import { startBackend } from '@promotions/testkit/backend';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { BareRemote } from '@promotions/testkit/git';
 import { rm, writeFile } from 'node:fs/promises';
@@ -39,7 +39,7 @@ afterEach(async () => {
   }
 });
 
-describeEachDatabase('a retry with a git server', databases => {
+describeAnyDatabase('a retry with a git server', databases => {
   async function setUp(
     files: Record<string, string> = { 'values.yaml': 'tag: 1.0.0\n' },
   ) {

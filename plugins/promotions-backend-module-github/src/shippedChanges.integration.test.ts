@@ -1,6 +1,6 @@
 import { DatabaseService } from '@backstage/backend-plugin-api';
 import { createMockDirectory } from '@backstage/backend-test-utils';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { TestGithub } from '@promotions/testkit/github';
 import { GithubBackend, startGithubBackend } from './__testUtils__/Backend';
@@ -84,7 +84,7 @@ afterEach(async () => {
   await github.stop();
 });
 
-describeEachDatabase('the changes of a promotion', databases => {
+describeAnyDatabase('the changes of a promotion', databases => {
   it('survive later promotions, deleted branches and a restart', async () => {
     const { repo } = github;
     const { database, knex } = await databases.create();

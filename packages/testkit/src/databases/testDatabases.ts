@@ -1,6 +1,5 @@
 import { Knex } from 'knex';
 import { createPostgres, startPostgres } from './postgres';
-import { runsOnPostgres } from './postgresScope';
 import { createSqlite } from './sqlite';
 import { DatabaseInstance, TestDatabase, TestDatabases } from './types';
 
@@ -11,9 +10,8 @@ type Tests = (databases: TestDatabases) => void;
 const POSTGRES_START_TIMEOUT_MS = 120_000;
 
 /**
- * Runs the tests on SQLite and on PostgreSQL. The integration suite uses
- * PostgreSQL only for the files that {@link runsOnPostgres} selects, and the
- * release suite for all files.
+ * Runs tests of SQL, locks or concurrency on SQLite, and in the integration
+ * suite on PostgreSQL.
  *
  * @example
  * describeEachDatabase('freight', databases => {
@@ -25,8 +23,18 @@ const POSTGRES_START_TIMEOUT_MS = 120_000;
  */
 export function describeEachDatabase(name: string, tests: Tests): void {
   describeSqlite(name, tests);
-  if (runsOnPostgres(expect.getState().testPath!)) {
-    describePostgres(name, tests);
+  describePostgres(name, tests);
+}
+
+/**
+ * Runs tests that need a database, but do not depend on its kind, on SQLite.
+ * Only the release stage `postgres` repeats them on PostgreSQL.
+ */
+export function describeAnyDatabase(name: string, tests: Tests): void {
+  describeSqlite(name, tests);
+  if (process.env.PROMOTIONS_POSTGRES_TESTS === 'all') {
+    // The stage selects these blocks by their title.
+    describePostgres(`${name}, before a release`, tests);
   }
 }
 

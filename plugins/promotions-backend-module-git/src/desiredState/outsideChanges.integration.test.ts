@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { GitServerOptions, Remote } from '@promotions/testkit/git';
 import { existsSync } from 'node:fs';
@@ -24,7 +24,7 @@ afterEach(async () => {
   }
 });
 
-describeEachDatabase('changes outside Promotions', databases => {
+describeAnyDatabase('changes outside Promotions', databases => {
   /** `stages` has the further keys of each stage of the pipeline `shop`. */
   async function setUp(
     stages: Record<string, object>,

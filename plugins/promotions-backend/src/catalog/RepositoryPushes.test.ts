@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { DefaultEventsService } from '@backstage/plugin-events-node';
 import { setImmediate } from 'node:timers/promises';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   closeAll,
   component,
@@ -170,7 +170,7 @@ describe('RepositoryPushes', () => {
   });
 });
 
-describeEachDatabase('document sync after a push', databases => {
+describeAnyDatabase('document sync after a push', databases => {
   afterEach(closeAll);
 
   it('immediately reads only the documents of that repository', async () => {

@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
@@ -23,7 +23,7 @@ const CLOSING = {
   windows: [{ from: '2026-01-01T00:00:00Z' }],
 };
 
-describeEachDatabase('timeline entries for rules', databases => {
+describeAnyDatabase('timeline entries for rules', databases => {
   it('records who created, changed and ended a freeze, per stage and with the reason', async () => {
     const setup = await createTestEngine(databases);
     const { engine, advanceSeconds } = setup;

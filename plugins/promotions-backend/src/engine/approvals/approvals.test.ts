@@ -5,7 +5,7 @@ import {
   PromotionRefusedError,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  describeEachDatabase,
+  describeAnyDatabase,
   describeSqlite,
 } from '@promotions/testkit/databases';
 import {
@@ -53,7 +53,7 @@ const withGates = (...gates: Gate[]) => ({
   pipeline: linearPipeline({ dev: gates }),
 });
 
-describeEachDatabase('a promotion request', databases => {
+describeAnyDatabase('a promotion request', databases => {
   it('waits for approvals and starts with the last one', async () => {
     const setup = await createTestEngine(
       databases,
@@ -128,7 +128,7 @@ describeEachDatabase('a promotion request', databases => {
   });
 });
 
-describeEachDatabase('approving', databases => {
+describeAnyDatabase('approving', databases => {
   const RELEASE = { from: ['group:default/release'] };
   const people = {
     members: {
@@ -454,7 +454,7 @@ describeEachDatabase('approving', databases => {
   });
 });
 
-describeEachDatabase('withdrawing', databases => {
+describeAnyDatabase('withdrawing', databases => {
   const withdraw = (setup: TestEngine, freight: string, actor: Actor) =>
     setup.engine.withdrawApproval(
       setup.id,
@@ -509,7 +509,7 @@ describeEachDatabase('withdrawing', databases => {
   });
 });
 
-describeEachDatabase('freight that is too old for the snapshot', databases => {
+describeAnyDatabase('freight that is too old for the snapshot', databases => {
   it('is evaluated with its approvals', async () => {
     const setup = await createTestEngine(
       databases,

@@ -2,7 +2,7 @@ import {
   Gate,
   OverrideRequest,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   aFreeze,
@@ -52,7 +52,7 @@ const withGates = (...gates: Gate[]) => ({
   pipeline: linearPipeline({ dev: gates }),
 });
 
-describeEachDatabase('an override', databases => {
+describeAnyDatabase('an override', databases => {
   it('bypasses the gate immediately, and records the user, reason and expiry', async () => {
     const setup = await createTestEngine(databases, withGates(SLOW));
     const freight = await setup.freight('1.0.0');

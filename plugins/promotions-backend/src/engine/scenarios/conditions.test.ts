@@ -1,5 +1,5 @@
 import { ReportConditionRequest } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   createTestEngine,
@@ -9,7 +9,7 @@ import {
 } from '@promotions/testkit/engine';
 import { writeChanges } from '@promotions/testkit/fixtures';
 
-describeEachDatabase('a reported condition', databases => {
+describeAnyDatabase('a reported condition', databases => {
   const HEALTHY = {
     kind: 'condition' as const,
     name: 'healthy',

@@ -1,6 +1,6 @@
 import { ConfigReader } from '@backstage/config';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   aPolicy,
@@ -14,7 +14,7 @@ import { releaseActions } from '../__testUtils__/releaseActions';
 const steps = [{ uses: 'compose-output', with: {} }];
 const targets = [{ name: 'dev' }];
 
-describeEachDatabase('drift', databases => {
+describeAnyDatabase('drift', databases => {
   /** dev has run 1.0.0 and runs 2.0.0. The grace period is the default minute. */
   async function start() {
     const setup = await createTestEngine(databases, {

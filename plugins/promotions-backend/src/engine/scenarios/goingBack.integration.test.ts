@@ -1,6 +1,6 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import { hideStages } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   aFreeze,
@@ -23,7 +23,7 @@ const freeze = aFreeze('release', {
   ],
 });
 
-describeEachDatabase('rolling back', databases => {
+describeAnyDatabase('rolling back', databases => {
   /** 1.0.0 and 1.1.0 have passed dev and staging; prod runs 1.0.0. */
   async function start(options: TestEngineOptions = {}) {
     const setup = await createTestEngine(databases, options);

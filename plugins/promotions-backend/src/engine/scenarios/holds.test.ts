@@ -1,5 +1,5 @@
 import { InputError, NotFoundError } from '@backstage/errors';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   approvalGate,
@@ -10,7 +10,7 @@ import {
   UMA,
 } from '@promotions/testkit/engine';
 
-describeEachDatabase('a hold', databases => {
+describeAnyDatabase('a hold', databases => {
   it('blocks automatic promotion with its reason until it is lifted', async () => {
     const setup = await createTestEngine(databases, { automatic: ['dev'] });
     const { engine, id } = setup;
@@ -79,7 +79,7 @@ describeEachDatabase('a hold', databases => {
   });
 });
 
-describeEachDatabase('clearing and rejecting', databases => {
+describeAnyDatabase('clearing and rejecting', databases => {
   it('a withdrawn clearing no longer admits the freight', async () => {
     const setup = await createTestEngine(databases);
     const { engine, id } = setup;

@@ -3,7 +3,7 @@ import {
   Pipeline,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   aPolicy,
   approvalGate,
@@ -96,7 +96,7 @@ const PIPELINES = {
 };
 
 // `TwinEngines` compares every write and every answer.
-describeEachDatabase('partial and complete snapshots', databases => {
+describeAnyDatabase('partial and complete snapshots', databases => {
   let succeeded = 0;
 
   async function start(document: Pipeline, automatic: string[]) {

@@ -4,7 +4,7 @@ import {
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
 import { instantName } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   createTestEngine,
@@ -17,7 +17,7 @@ import { releaseActions } from '../__testUtils__/releaseActions';
 const steps = [{ uses: 'compose-output', with: {} }];
 const targets = [{ name: 'dev' }];
 
-describeEachDatabase('promoting the current version again', databases => {
+describeAnyDatabase('promoting the current version again', databases => {
   async function start(stage: Partial<StageDocument> = {}, origins?: string[]) {
     const setup = await createTestEngine(databases, {
       pipeline: singleStagePipeline({

@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   aPolicy,
@@ -40,7 +40,7 @@ async function deploy(
 const holdsOf = async ({ store, id }: TestEngine) =>
   (await store.readSnapshot(id))?.holds;
 
-describeEachDatabase('automatic rollback', databases => {
+describeAnyDatabase('automatic rollback', databases => {
   it('rolls back failed freight once and sets a hold', async () => {
     const setup = await createTestEngine(databases, {
       policies: [rollback],

@@ -2,7 +2,7 @@ import {
   findingsOf,
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   aFreeze,
@@ -17,7 +17,7 @@ const windows = [
   { from: '2026-01-10T12:01:00.000Z', to: '2026-01-10T13:00:00.000Z' },
 ];
 
-describeEachDatabase('the evidence for an automatic rollback', databases => {
+describeAnyDatabase('the evidence for an automatic rollback', databases => {
   /** dev has run 1.0.0 and runs 2.0.0. The grace period is the default minute. */
   async function start(options: TestEngineOptions = {}) {
     const pipeline = linearPipeline();

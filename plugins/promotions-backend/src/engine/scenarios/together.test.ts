@@ -3,7 +3,7 @@ import {
   InboxItem,
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import {
   ADA,
@@ -28,7 +28,7 @@ const SAME = 'freight.origins.app.version == freight.origins.chart.version';
 const shipped = (item: InboxItem) =>
   new Set([item, ...(item.with ?? [])].map(({ freight }) => freight.id));
 
-describeEachDatabase('a set of freight', databases => {
+describeAnyDatabase('a set of freight', databases => {
   async function setUp(
     stage: Partial<StageDocument> = {},
     options: TestEngineOptions = {},

@@ -1,11 +1,11 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   createTestEngine,
   singleStagePipeline,
 } from '@promotions/testkit/engine';
 import { releaseActions } from '../__testUtils__/releaseActions';
 
-describeEachDatabase('verification', databases => {
+describeAnyDatabase('verification', databases => {
   it('does not pass while the target runs another version', async () => {
     const steps = [{ uses: 'compose-output', with: {} }];
     const setup = await createTestEngine(databases, {

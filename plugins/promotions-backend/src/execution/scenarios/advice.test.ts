@@ -1,6 +1,6 @@
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
 import { explainStage } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   boardStages,
@@ -17,7 +17,7 @@ import { Fleet } from '../../fleet/scope/Fleet';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { runnerOf } from '../worker/__testUtils__/work';
 
-describeEachDatabase('advice', databases => {
+describeAnyDatabase('advice', databases => {
   let setup: TestEngine;
   afterEach(() => setup.stop());
 

@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { startStage, TestEngine } from '@promotions/testkit/engine';
 import { runnerOf } from '../worker/__testUtils__/work';
 
@@ -53,7 +53,7 @@ const stepsOf = (more: object = {}, broken: string = 'false') => [
   },
 ];
 
-describeEachDatabase('bundles that run per target', databases => {
+describeAnyDatabase('bundles that run per target', databases => {
   async function setUp(steps: ReturnType<typeof stepsOf>) {
     const deployed: string[] = [];
     const deploy = runnerOf('deploy', ({ config, target }) => {

@@ -1,5 +1,5 @@
 import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   boardStages,
   startStage,
@@ -19,7 +19,7 @@ const FAILING = {
   with: { message: MESSAGE },
 };
 
-describeEachDatabase('the cause on the card of a stage', databases => {
+describeAnyDatabase('the cause on the card of a stage', databases => {
   async function causeAfterFailure(stage: object) {
     setup = await startStage(databases, {
       stage,

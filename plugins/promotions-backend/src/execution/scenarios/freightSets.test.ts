@@ -1,14 +1,14 @@
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
 import { ADA, startStage, TestEngine, until } from '@promotions/testkit/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 
 const COMMIT = 'c0ffee'.padEnd(40, '1');
 
 let setup: TestEngine;
 afterEach(() => setup.stop());
 
-describeEachDatabase('the steps of a set', databases => {
+describeAnyDatabase('the steps of a set', databases => {
   it.each([false, true])(
     'run once, and their revision deploys all members (unchanged: %s)',
     async unchanged => {

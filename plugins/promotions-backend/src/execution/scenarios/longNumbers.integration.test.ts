@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { outboundTo, startStage, TestEngine } from '@promotions/testkit/engine';
 import { TestServer } from '@promotions/testkit/net';
 import { readFile } from 'node:fs/promises';
@@ -37,7 +37,7 @@ const BOTH = {
 const SCALARS = { ...BOTH, third: '${{ outputs.read.all.third }}' };
 const ASSIGNED = `id = ${ID}\ntext = "${ID}"\nthird = ${THIRD}\n`;
 
-describeEachDatabase('long numbers in stored outputs', databases => {
+describeAnyDatabase('long numbers in stored outputs', databases => {
   let engine: TestEngine | undefined;
   let server: TestServer;
   beforeAll(async () => {

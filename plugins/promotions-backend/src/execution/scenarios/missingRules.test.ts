@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   createTestEngine,
@@ -13,7 +13,7 @@ import { runnerOf } from '../worker/__testUtils__/work';
 const REMOVED = 'dev was removed from the pipeline.';
 const ARCHIVED = 'The catalog no longer declares the pipeline.';
 
-describeEachDatabase('a promotion without its rules', databases => {
+describeAnyDatabase('a promotion without its rules', databases => {
   let started: TestEngine | undefined;
   afterEach(() => started?.stop());
 

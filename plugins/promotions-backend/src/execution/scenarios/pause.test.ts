@@ -1,6 +1,6 @@
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   createTestEngine,
@@ -28,7 +28,7 @@ const runners = [deploy];
 const promotion = { steps: [{ uses: 'compose-output', with: {} }] };
 const verification = { tasks: [{ id: 'test', uses: 'deploy' }] };
 
-describeEachDatabase('work from before a pause of automation', databases => {
+describeAnyDatabase('work from before a pause of automation', databases => {
   let setup: TestEngine;
 
   afterEach(() => setup.stop());

@@ -5,7 +5,7 @@ import {
   findingsOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { StepResult } from '@promotions/backstage-plugin-promotions-node';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   aPolicy,
@@ -30,7 +30,7 @@ const ABOUT_PROBLEMS = ['stage-unhealthy', 'stage-stalled'];
 
 type StageFields = Omit<StageDocument, 'name'>;
 
-describeEachDatabase('a release in progress', databases => {
+describeAnyDatabase('a release in progress', databases => {
   let started: TestEngine | undefined;
   afterEach(() => started?.stop());
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ADA, TestEngine, until } from '@promotions/testkit/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { WatchedPipelines } from '../../integrations/watcher/WatchedPipelines';
 import { startWatchedStage } from '../worker/__testUtils__/watchedStage';
 import { statusServer } from '../worker/__testUtils__/statusServer';
@@ -10,7 +10,7 @@ let setup: TestEngine;
 afterEach(() => setup.stop());
 const remote = statusServer();
 
-describeEachDatabase(
+describeAnyDatabase(
   'conditions and health checks that steps report',
   databases => {
     const checked = (path: string) => ({

@@ -6,7 +6,7 @@ import {
   TestEngine,
   until,
 } from '@promotions/testkit/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 
 const repository = 'https://git.example.com/deployments.git';
 const COMMIT = 'a'.repeat(40);
@@ -31,7 +31,7 @@ const leaves = createStepRunner({
   }),
 });
 
-describeEachDatabase('revisions that a promotion reports', databases => {
+describeAnyDatabase('revisions that a promotion reports', databases => {
   async function promoted(config: object, steps: object[] = []) {
     setup = await startStage(databases, {
       stage: {

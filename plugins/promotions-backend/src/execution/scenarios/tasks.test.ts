@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ADA, TestEngine, until } from '@promotions/testkit/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { startWatchedStage } from '../worker/__testUtils__/watchedStage';
 import { statusServer } from '../worker/__testUtils__/statusServer';
 import { runnerOf } from '../worker/__testUtils__/work';
@@ -14,7 +14,7 @@ const post = (path: string) => ({
   with: { url: `${remote.server.url}${path}`, method: 'POST', expect: 200 },
 });
 
-describeEachDatabase('tasks that send HTTP requests', databases => {
+describeAnyDatabase('tasks that send HTTP requests', databases => {
   const runOf = async () => (await setup.snapshot()).runs[0];
   const endedRun = (state: 'Succeeded' | 'Failed') =>
     until(async () => {

@@ -6,7 +6,7 @@ import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
-  describeEachDatabase,
+  describeAnyDatabase,
   TestDatabase,
   TestDatabases,
 } from '@promotions/testkit/databases';
@@ -176,7 +176,7 @@ function expectNoSecret(...texts: unknown[]) {
   }
 }
 
-describeEachDatabase('a step with secrets', databases => {
+describeAnyDatabase('a step with secrets', databases => {
   it('receives them and does not leak them', async () => {
     const { promotion, steps, logged, stored } = await promote(databases, [
       http({ id: 'call' }),

@@ -1,5 +1,5 @@
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { image, setUp } from './__testUtils__/setUp';
 
 const digest = `sha256:${'a'.repeat(64)}`;
@@ -7,7 +7,7 @@ const before = { ...image('1.0.0'), digest } as Artifact;
 const after = { ...before, repository: 'new.example.com/app' } as Artifact;
 const listing = (...artifacts: Artifact[]) => ({ images: { artifacts } });
 
-describeEachDatabase('an image that has moved', databases => {
+describeAnyDatabase('an image that has moved', databases => {
   it('is offered again if it was deleted from the previous repository first', async () => {
     const { poll, list, versions, withdrawn } = await setUp(databases);
     Object.assign(list, { lookUpTag: async () => ({ digest }) });

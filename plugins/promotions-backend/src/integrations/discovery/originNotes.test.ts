@@ -1,9 +1,9 @@
 import { HostError } from '@promotions/backstage-plugin-promotions-node/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { readSnapshot } from '../../engine/changePipeline';
 import { setUp } from './__testUtils__/setUp';
 
-describeEachDatabase('a failing origin', databases => {
+describeAnyDatabase('a failing origin', databases => {
   it('wakes its pipeline only when the failure starts, widens or ends', async () => {
     const { poll, access, id, list, engine, notes } = await setUp(databases);
     Object.assign(list, { diagnose: () => ({ outage: 'Registry ghcr.io' }) });

@@ -1,10 +1,10 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { createFreight } from '../../engine/commands/freight/createFreight';
 import { chart, image, REPOSITORY, SECRET, setUp } from './__testUtils__/setUp';
 
 const builtFrom = { repository: REPOSITORY, commit: 'a'.repeat(40) };
 
-describeEachDatabase('freight discovery', databases => {
+describeAnyDatabase('freight discovery', databases => {
   it('starts with the newest artifact, then uses all new ones, and promotes the newest', async () => {
     const { poll, versions, promoted } = await setUp(databases);
     await poll({ images: { artifacts: [] } });
@@ -220,7 +220,7 @@ describeEachDatabase('freight discovery', databases => {
   });
 });
 
-describeEachDatabase('pushed freight', databases => {
+describeAnyDatabase('pushed freight', databases => {
   it('is ordered by version if it has no creation time', async () => {
     const { access, id, versions, promoted } = await setUp(databases);
     for (const tag of ['1.9.0', '1.10.0', '1.9.1']) {

@@ -3,7 +3,7 @@ import {
   selectCandidates,
   suggestRollback,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { readSnapshot } from '../../engine/changePipeline';
 import { readDiscoveryNotes } from '../../engine/queries/discoveryNotes';
 import { chart, image, SECRET, setUp } from './__testUtils__/setUp';
@@ -22,7 +22,7 @@ const without = (tag: string, ...tags: string[]) => ({
 
 const ada = { ref: 'user:default/ada', kind: 'person' } as const;
 
-describeEachDatabase('a source that only lists artifacts', databases => {
+describeAnyDatabase('a source that only lists artifacts', databases => {
   it('withdraws and aborts nothing, and explains when it goes back', async () => {
     const { poll, withdrawn, timelineNotes, engine, access, id } = await setUp(
       databases,
@@ -65,7 +65,7 @@ describeEachDatabase('a source that only lists artifacts', databases => {
   });
 });
 
-describeEachDatabase('a source that reports withdrawals', databases => {
+describeAnyDatabase('a source that reports withdrawals', databases => {
   it('withdraws freight from before the upgrade, and restores it', async () => {
     const { poll, withdrawn, store, id, engine } = await setUp(databases);
     await poll(listing('1.1.0'));

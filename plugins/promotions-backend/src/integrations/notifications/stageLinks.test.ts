@@ -1,5 +1,5 @@
 import { withConditions } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   boardStages,
@@ -13,7 +13,7 @@ import { OutboxRecorder } from '../outbox/__testUtils__/OutboxRecorder';
 const LOGS = 'https://logs.example.com/${{ target.name }}';
 const ARGO = 'https://argocd.example.com/applications/argocd';
 
-describeEachDatabase('the links of a stage', databases => {
+describeAnyDatabase('the links of a stage', databases => {
   async function setUp() {
     const pipeline = linearPipeline();
     const targets = ['dev', 'us'].map(name => ({ name, labels: {} }));

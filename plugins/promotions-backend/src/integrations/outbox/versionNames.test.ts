@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   createTestEngine,
@@ -7,7 +7,7 @@ import {
 } from '@promotions/testkit/engine';
 import { OutboxRecorder } from './__testUtils__/OutboxRecorder';
 
-describeEachDatabase('versions that share their first artifact', databases => {
+describeAnyDatabase('versions that share their first artifact', databases => {
   it('are named by what changed, in notifications and advice', async () => {
     const pipeline = linearPipeline();
     pipeline.stages = [{ ...pipeline.stages[0], healthy: ['Healthy'] }];

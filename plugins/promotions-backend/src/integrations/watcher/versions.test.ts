@@ -2,7 +2,7 @@ import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
 import { evaluateStepCondition } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
-  describeEachDatabase,
+  describeAnyDatabase,
   describeSqlite,
 } from '@promotions/testkit/databases';
 import { aPolicy, until } from '@promotions/testkit/engine';
@@ -173,7 +173,7 @@ describeSqlite('an unchanged False result', databases => {
   });
 });
 
-describeEachDatabase('a watcher with a cached version', databases => {
+describeAnyDatabase('a watcher with a cached version', databases => {
   it('probes the next version as soon as it is written', async () => {
     const here = await versionedStage(databases, server, {
       conditions: [versionCheck()],

@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { CLUSTER, stageAfter } from '@promotions/testkit/engine';
 import {
   dev,
@@ -9,7 +9,7 @@ import {
 
 const direct = stageAfter('prod', []);
 
-describeEachDatabase('a mandatory gate', databases => {
+describeAnyDatabase('a mandatory gate', databases => {
   const start = (gate: object) =>
     editedPipeline(databases, {
       environments: ENVIRONMENTS,

@@ -5,7 +5,7 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { ALLOW, BEN, createTestApi } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { RITA, stageAfter } from '@promotions/testkit/engine';
 import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
 import { readConfig } from '../../service/config';
@@ -20,7 +20,7 @@ const live = { ...prod, name: 'live' };
 /** Has the name of the rejected stage, and deploys somewhere harmless. */
 const decoy = { ...prod, targets: [{ name: 'sandbox', labels: {} }] };
 
-describeEachDatabase('a rejection for a stage', databases => {
+describeAnyDatabase('a rejection for a stage', databases => {
   async function rejected(environments: object[] = ENVIRONMENTS) {
     const world = await editedPipeline(databases, { environments }, [
       dev,

@@ -6,7 +6,7 @@ import {
   RESOURCE_TYPE_PROMOTIONS_STAGE,
 } from '@promotions/backstage-plugin-promotions-common';
 import { ALLOW, BEN, createTestApi } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { RITA, stageAfter } from '@promotions/testkit/engine';
 import { pipeline } from '@promotions/testkit/fixtures';
 import { readConfig } from '../../service/config';
@@ -23,7 +23,7 @@ import { Environments } from './Environments';
 const prod = stageAfter('prod', []);
 const windows = [{ from: '2000-01-01T00:00:00Z' }];
 
-describeEachDatabase('a renamed environment', databases => {
+describeAnyDatabase('a renamed environment', databases => {
   async function start() {
     const world = await editedPipeline(databases, {}, [dev, staging, prod]);
     const { engine } = world.setup;

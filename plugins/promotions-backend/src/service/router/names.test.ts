@@ -5,14 +5,14 @@ import {
   createTestApi,
   threeStagePipeline,
 } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 
 const podinfo = component('podinfo');
 const shop = component('shop');
 const payroll = component('payroll');
 const billing = { ...component('billing'), kind: 'System' };
 
-describeEachDatabase('names in the REST API', databases => {
+describeAnyDatabase('names in the REST API', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create(), {
       entities: [podinfo, shop, payroll, billing],

@@ -2,7 +2,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { openApiDocument } from '@promotions/backstage-plugin-promotions-common';
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import request from 'supertest';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   autoPromotionPolicy,
@@ -13,7 +13,7 @@ import { expectResponse } from './__testUtils__/expectResponse';
 
 const artifact = { kind: 'generic', name: 'app', version: '1.0.0' };
 
-describeEachDatabase('REST API', databases => {
+describeAnyDatabase('REST API', databases => {
   async function setUp(options?: Parameters<typeof createTestApi>[1]) {
     return createTestApi(await databases.create(), options);
   }

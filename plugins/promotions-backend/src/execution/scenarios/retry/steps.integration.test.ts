@@ -1,5 +1,5 @@
 import { RetryStart } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { ADA, RITA } from '@promotions/testkit/engine';
 import {
   effect,
@@ -22,7 +22,7 @@ const PULL_REQUEST = [
 const HOUR_MS = 3_600_000;
 const ID = { with: { name: '${{ promotion.id }}' } };
 
-describeEachDatabase('the steps of a retry', databases => {
+describeAnyDatabase('the steps of a retry', databases => {
   async function setUp(steps: Steps, more: Partial<TestStage> = {}) {
     running = await retryStage(databases, {
       ...more,

@@ -1,5 +1,5 @@
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   RITA,
@@ -22,7 +22,7 @@ afterEach(async () => {
   setup = undefined;
 });
 
-describeEachDatabase('notify and publish-event', databases => {
+describeAnyDatabase('notify and publish-event', databases => {
   async function setUp(
     steps: Array<{ uses: string; with: Record<string, unknown> }>,
     gates: StageDocument['gates'] = [],

@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { startStage, TestEngine } from '@promotions/testkit/engine';
 
 let setup: TestEngine | undefined;
@@ -7,7 +7,7 @@ afterEach(async () => {
   setup = undefined;
 });
 
-describeEachDatabase('steps that change freight', databases => {
+describeAnyDatabase('steps that change freight', databases => {
   async function setUp(
     steps: Array<{ uses: string; with: Record<string, unknown> }>,
   ) {

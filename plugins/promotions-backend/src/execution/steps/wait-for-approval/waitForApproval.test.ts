@@ -1,5 +1,5 @@
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   RITA,
@@ -22,7 +22,7 @@ const approvalStep = (config: Record<string, unknown> = {}) => ({
   with: config,
 });
 
-describeEachDatabase('wait-for-approval', databases => {
+describeAnyDatabase('wait-for-approval', databases => {
   async function setUp(stage: Omit<StageDocument, 'name'>) {
     setup = await startStage(databases, {
       stage,

@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { startStage, TestEngine } from '@promotions/testkit/engine';
 import { waitForConditionRunner } from './waitForCondition';
 
@@ -8,7 +8,7 @@ afterEach(async () => {
   setup = undefined;
 });
 
-describeEachDatabase('wait-for-condition', databases => {
+describeAnyDatabase('wait-for-condition', databases => {
   async function waitingFor(config: Record<string, unknown>) {
     setup = await startStage(databases, {
       stage: {

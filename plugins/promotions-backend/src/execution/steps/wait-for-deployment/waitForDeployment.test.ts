@@ -1,4 +1,4 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { startStage, TestEngine, until } from '@promotions/testkit/engine';
 import { waitForDeploymentRunner } from './waitForDeployment';
 
@@ -8,7 +8,7 @@ afterEach(async () => {
   setup = undefined;
 });
 
-describeEachDatabase('wait-for-deployment', databases => {
+describeAnyDatabase('wait-for-deployment', databases => {
   async function waiting(
     config: Record<string, unknown> = {},
     forEachTarget = false,

@@ -1,6 +1,6 @@
 import { autoPromotionPolicy } from '@promotions/testkit/api';
 import {
-  describeEachDatabase,
+  describeAnyDatabase,
   describeSqlite,
 } from '@promotions/testkit/databases';
 import { ADA } from '@promotions/testkit/engine';
@@ -18,7 +18,7 @@ import { ALERT } from '../__testUtils__/bodies';
 
 afterEach(stopServers);
 
-describeEachDatabase('a stage after downtime', databases => {
+describeAnyDatabase('a stage after downtime', databases => {
   it('is verified by polling, and an unchanged poll writes nothing', async () => {
     const unclear = application('1.0.0', {
       annotations: { ...ALERT, 'promotions.entityRef': 'a:b:c' },

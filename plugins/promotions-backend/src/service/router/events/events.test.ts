@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { createHmac } from 'node:crypto';
 import request from 'supertest';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { component, createTestApi } from '@promotions/testkit/api';
 
 const PATH = '/events/deployments';
@@ -12,7 +12,7 @@ function sign(body: string | Buffer, secret: string, algorithm = 'sha256') {
     .digest('hex')}`;
 }
 
-describeEachDatabase('a deployment event', databases => {
+describeAnyDatabase('a deployment event', databases => {
   async function setUp(options: Parameters<typeof createTestApi>[1] = {}) {
     const api = await createTestApi(await databases.create(), {
       senders: { cluster: ['present', 'next'], other: ['others'] },

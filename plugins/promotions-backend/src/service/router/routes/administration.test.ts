@@ -1,5 +1,5 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   autoPromotionPolicy,
@@ -27,7 +27,7 @@ const policy = {
   gates: [{ name: 'four-eyes', approval: { count: 2 } }],
 };
 
-describeEachDatabase('administration routes', databases => {
+describeAnyDatabase('administration routes', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create());
     api.state.configured.policies = [autoPromotionPolicy('ours')];

@@ -6,7 +6,7 @@ import {
   RESOURCE_TYPE_PROMOTIONS_PIPELINE,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
 } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { writeChanges } from '@promotions/testkit/fixtures';
 import {
   ADA,
@@ -23,7 +23,7 @@ import { where } from '../__testUtils__/hiddenWorld';
 const names = ['a', 'b', 'c', 'd', 'e', 'f'];
 const TEAM = 'group:default/team-a';
 
-describeEachDatabase('inbox', databases => {
+describeAnyDatabase('inbox', databases => {
   /** Six pipelines with two stages, each waiting for two approvals. */
   async function setUp() {
     const entities = names.map((name, index) =>

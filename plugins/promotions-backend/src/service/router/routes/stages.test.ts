@@ -1,9 +1,9 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { ADA, createTestApi } from '@promotions/testkit/api';
 import { expectResponse } from '../__testUtils__/expectResponse';
 
-describeEachDatabase('stage routes', databases => {
+describeAnyDatabase('stage routes', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create());
     const at = (path: string) => `/pipelines/${api.id}/stages/${path}`;

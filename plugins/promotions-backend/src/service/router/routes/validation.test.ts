@@ -1,7 +1,7 @@
 import { ADA, ALLOW, createTestApi, DENY } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 
-describeEachDatabase('POST /validate', databases => {
+describeAnyDatabase('POST /validate', databases => {
   it('requires access to the entity, its documents and all its stages', async () => {
     const { call, state } = await createTestApi(await databases.create(), {
       pipeline: null,

@@ -1,10 +1,10 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createTestApi } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { expectResponse } from '../__testUtils__/expectResponse';
 
-describeEachDatabase('a policy with maxAutoChange', databases => {
+describeAnyDatabase('a policy with maxAutoChange', databases => {
   it('promotes patches, and leaves larger changes to a person', async () => {
     const { call, id, freight, settle, finish } = await createTestApi(
       await databases.create(),

@@ -1,12 +1,12 @@
 import {
-  describeEachDatabase,
+  describeAnyDatabase,
   describeSqlite,
 } from '@promotions/testkit/databases';
 import { ADA, createTestApi } from '@promotions/testkit/api';
 import { singleStagePipeline } from '@promotions/testkit/engine';
 import { goodDocument } from '@promotions/testkit/fixtures';
 
-describeEachDatabase('environment routes', databases => {
+describeAnyDatabase('environment routes', databases => {
   it('create, update and delete environments, and assign stages immediately', async () => {
     const { call, id, state } = await createTestApi(await databases.create());
     const environmentOf = async () => {

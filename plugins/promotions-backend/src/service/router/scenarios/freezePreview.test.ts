@@ -4,7 +4,7 @@ import {
   MatrixPage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { BEN, component, declared } from '@promotions/testkit/api';
 import { calendarWorld } from '../__testUtils__/calendarWorld';
 import { expectResponse } from '../__testUtils__/expectResponse';
@@ -17,7 +17,7 @@ const others = (length: number) =>
     (_, n) => `component:default/${`${n}`.padStart(63, 'x')}`,
   );
 
-describeEachDatabase('a freeze with a selection', databases => {
+describeAnyDatabase('a freeze with a selection', databases => {
   const setUp = async () => calendarWorld(await databases.create());
 
   it.each<[string, object, string[]]>([

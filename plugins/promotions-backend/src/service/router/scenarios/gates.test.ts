@@ -1,5 +1,5 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
   openApprovalGate,
@@ -11,7 +11,7 @@ import { expectResponse } from '../__testUtils__/expectResponse';
 
 const HOUR = 3_600_000;
 
-describeEachDatabase('gate API', databases => {
+describeAnyDatabase('gate API', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create(), {
       pipeline: {

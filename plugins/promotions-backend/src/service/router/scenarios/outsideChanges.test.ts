@@ -3,7 +3,7 @@ import { actionsRegistryServiceMock } from '@backstage/backend-test-utils/alpha'
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ADA, createTestApi } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { changeOutside } from '../../../engine/__testUtils__/changeOutside';
 import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/OutboxRecorder';
@@ -13,7 +13,7 @@ import { expectResponse } from '../__testUtils__/expectResponse';
 const CHANGE =
   'Sam changed dev to hotfix outside Promotions (commit 4e1c0aa7).';
 
-describeEachDatabase('a change outside Promotions', databases => {
+describeAnyDatabase('a change outside Promotions', databases => {
   /** 1.0.0 was promoted to dev, which the policy covers. */
   async function setUp(policy: object) {
     const api = await createTestApi(await databases.create());

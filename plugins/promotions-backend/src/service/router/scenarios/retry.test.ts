@@ -1,10 +1,10 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ALLOW, createTestApi, DENY } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { aFreeze } from '@promotions/testkit/engine';
 import { expectResponse } from '../__testUtils__/expectResponse';
 
-describeEachDatabase('retry routes', databases => {
+describeAnyDatabase('retry routes', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create());
     const { id: freight } = await api.freight('1.0.0');

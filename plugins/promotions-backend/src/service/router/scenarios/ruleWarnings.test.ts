@@ -1,5 +1,5 @@
 import { component, createTestApi } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { stageAfter } from '@promotions/testkit/engine';
 import { pipeline } from '@promotions/testkit/fixtures';
 import { configuredEnvironments } from '../../config/rules';
@@ -7,7 +7,7 @@ import { configuredEnvironments } from '../../config/rules';
 const NOTHING = 'Matches no stage that you can see.';
 const url = 'https://git.example.com/shop/deploy';
 
-describeEachDatabase('warnings', databases => {
+describeAnyDatabase('warnings', databases => {
   async function start() {
     const entity = component('podinfo', 'group:default/team-a');
     const prod = {

@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createServer, request as httpRequest, Server } from 'node:http';
 import { AddressInfo } from 'node:net';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { ADA, DENY } from '@promotions/testkit/api';
 import { outcomeOf, publishedApis } from '../__testUtils__/publishedApis';
 import {
@@ -14,7 +14,7 @@ import {
   validRequest,
 } from '../__testUtils__/validRequests';
 
-describeEachDatabase('published operations', databases => {
+describeAnyDatabase('published operations', databases => {
   const { setUp, shared } = publishedApis(databases);
 
   it('match the table of operations', async () => {
