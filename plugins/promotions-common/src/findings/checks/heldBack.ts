@@ -3,20 +3,20 @@ import { personName } from '../../lib/sentences';
 import { FreightWithStatus } from '../../model';
 import { isMadeByHand } from '../../rules/retraction';
 import { compareFreight, displayVersion, mainOrigins } from '../../versions';
+import { freightMadeAt } from '../../versions/compare';
 import { skipsNumbers } from '../../versions/findMistakes';
+import { isUnlisted } from '../../versions/isUnlisted';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
 
 /** Number of an origin's highest versions that are compared. Every snapshot has them. */
 const MAX_COMPARED = 3;
 
-/** Reports a version that a user created, and that outranks one that arrived later. */
+/** Reports a version that a user created, and that outranks one that was built later. */
 export const checkHeldBack: Check = facts =>
   mainOrigins(facts.requests).flatMap(origin => {
     const [highest, ...lower] = listHighest(facts, origin);
-    const held = lower.find(
-      it => compareInstants(it.createdAt, highest.createdAt) > 0,
-    );
+    const held = lower.find(it => isBuiltAfter(it, highest));
     if (!held || !isMadeByHand(highest)) {
       return [];
     }
@@ -48,6 +48,18 @@ export const checkHeldBack: Check = facts =>
         })
       : [];
   });
+
+/**
+ * Whether a version was built after the other was created. Its own creation
+ * time does not say so, because Promotions can learn of an old version late. For
+ * example, the first promotion of 1.1.0 records the 1.0.0 that it replaced in git.
+ */
+function isBuiltAfter(freight: FreightWithStatus, other: FreightWithStatus) {
+  if (isUnlisted(freight) || freight.status.baselineOf) {
+    return false;
+  }
+  return compareInstants(freightMadeAt(freight), other.createdAt) > 0;
+}
 
 /** Whether a final stage runs the version of a finding, which prevents its retraction. */
 export function runsInFinalStage({ freight }: Draft, facts: StageFacts) {

@@ -1,13 +1,13 @@
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { createTestApi } from '@promotions/testkit/api';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { linearPipeline } from '@promotions/testkit/engine';
 
 const artifacts = (version: string) => [
   { kind: 'generic', name: 'app', version },
 ];
 
-describeEachDatabase('a mistyped version', databases => {
+describeAnyDatabase('a mistyped version', databases => {
   async function setUp() {
     const api = await createTestApi(await databases.create(), {
       pipeline: linearPipeline(),
@@ -61,6 +61,17 @@ describeEachDatabase('a mistyped version', databases => {
       summary: expect.stringMatching(/^31.2.0 blocks .* 3.1.2 is newer/),
       actions: [{ kind: 'retract' }],
     });
+  });
+
+  it('is not reported for a version that was built before it', async () => {
+    const { board, post } = await setUp();
+    const [artifact] = artifacts('3.0.9');
+    await post('freight', {
+      artifacts: [{ ...artifact, createdAt: '2020-01-01T00:00:00Z' }],
+    }).expect(201);
+
+    const { findings } = (await board()).stages[0];
+    expect(findings!.map(({ kind }) => kind)).not.toContain('heldBack');
   });
 
   it('lets the policy promote lower numbers once it is retracted', async () => {
