@@ -19,6 +19,7 @@ describeEachDatabase('readLag', databases => {
     await store.settleOutbox(entries.map(({ id }) => id));
     expect(await store.readLag(when(1))).toEqual({
       duePipelines: 0,
+      failingPipelines: 0,
       claimableWork: 0,
       outbox: 0,
       pendingEvents: 0,

@@ -3,6 +3,7 @@ import { pendingEvents } from './events/events';
 import { newReports } from './events/reports';
 import { leaseExpired, WORK } from './leases/leases';
 import { QUIET_DELAY_MS } from './outbox/outbox';
+import { IS_FAILING, selectDuePipelines } from './scheduling/passes';
 import { Millis, toOptionalIso } from './sql/rows';
 
 interface Waiting {
@@ -17,6 +18,8 @@ export async function readLag(
 ): Promise<{
   duePipelines: number;
   oldestDueAt?: string;
+  /** The due pipelines whose last pass has failed. */
+  failingPipelines: number;
   claimableWork: number;
   oldestClaimableAt?: string;
   outbox: number;
@@ -24,13 +27,16 @@ export async function readLag(
   pendingEvents: number;
   oldestEventAt?: string;
 }> {
-  const pipelines = await measure(
-    tx,
-    tx('pipelines')
-      .whereNull('archived_at')
-      .where('wake_at', '<=', now.getTime()),
-    'wake_at',
-  );
+  const pipelines = await measure(tx, selectDuePipelines(tx, now), 'wake_at');
+  // An idle backend has nothing due, and needs no second query.
+  const failing =
+    pipelines.waiting > 0
+      ? await measure(
+          tx,
+          selectDuePipelines(tx, now).whereRaw(IS_FAILING),
+          'pass_failing_since',
+        )
+      : pipelines;
   const promotions = await measure(
     tx,
     claimable(tx, 'promotion', now),
@@ -53,6 +59,7 @@ export async function readLag(
   return {
     duePipelines: pipelines.waiting,
     oldestDueAt: toOptionalIso(pipelines.since),
+    failingPipelines: failing.waiting,
     claimableWork: promotions.waiting + tasks.waiting,
     oldestClaimableAt: toOptionalIso(earliest([promotions.since, tasks.since])),
     outbox: outbox.waiting,

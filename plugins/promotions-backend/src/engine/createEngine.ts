@@ -108,12 +108,21 @@ export function createEngine(access: PipelineAccess, hooks: EngineHooks) {
 
     /**
      * Runs one pass: evaluates the pipeline and writes the resulting changes.
+     * If that fails, it schedules a retry and throws.
      */
     async reconcile(pipelineId: string): Promise<void> {
       const pass = () =>
         changePipeline(access, pipelineId, () => ({ result: undefined }));
       const { telemetry } = access;
-      await (telemetry ? telemetry.timed('pass', pass, resultOf) : pass());
+      try {
+        await (telemetry ? telemetry.timed('pass', pass, resultOf) : pass());
+      } catch (error) {
+        // If the database is down, this fails too, and the first error says why.
+        await access.store
+          .recordFailedPass(pipelineId, access.now())
+          .catch(() => undefined);
+        throw error;
+      }
     },
 
     async finishPromotion(

@@ -325,7 +325,8 @@ export function entriesOf(
   const data = { ref: after.ref };
   const wasGood = before === undefined || before.document_state === 'Good';
   const isGood = after.document_state === 'Good';
-  if (before && before.archived_at !== null) {
+  const isRestored = before !== undefined && before.archived_at !== null;
+  if (isRestored) {
     add('The catalog declares the pipeline again.', {
       kind: 'pipeline.restored',
     });
@@ -338,7 +339,7 @@ export function entriesOf(
     before !== undefined &&
     isTransientFailure(fromJson(before.document_errors)) &&
     !isTransientFailure(update.status.errors);
-  if (!isGood && (wasGood || isRevealed)) {
+  if (!isGood && (wasGood || isRevealed || isRestored)) {
     // Entries are permanent and published, so they do not quote the document.
     const errors = update.status.errors.map(({ excerpt: _, ...rest }) => rest);
     add(brokenMessage(after), {
@@ -391,16 +392,7 @@ export async function archivePipelines(
   await lockPipelines(tx, [...dependents, ...before.map(({ id }) => id)]);
   const gone = (await find().forUpdate()).filter(isGone);
   for (const { id } of gone) {
-    const any = (table: string, condition: string) =>
-      tx(table)
-        .where({ pipeline_id: id })
-        .whereRaw(condition)
-        .select('pipeline_id');
-    const [open] = await tx.union([
-      any('promotions', IN_FLIGHT),
-      any('stage_runs', "state = 'Progressing'"),
-      any('alarms', 'true'),
-    ]);
+    const open = await hasOpenStages(tx, id);
     markDue(tx, open ? [{ kind: 'pipeline', id }] : []);
     // Waits are recomputed if the pipeline is restored.
     await tx('waits').where({ pipeline_id: id }).delete();
@@ -425,4 +417,22 @@ export async function archivePipelines(
   );
   await wakePipelines(tx, now, dependents);
   return gone.length;
+}
+
+/**
+ * Whether a stage has work or an alarm that a pass must end. The alarm of a
+ * broken document belongs to no stage: the entry `pipeline.archived` ends it.
+ */
+async function hasOpenStages(tx: Knex, pipelineId: string): Promise<boolean> {
+  const any = (table: string, condition: string) =>
+    tx(table)
+      .where({ pipeline_id: pipelineId })
+      .whereRaw(condition)
+      .select('pipeline_id');
+  const rows = await tx.union([
+    any('promotions', IN_FLIGHT),
+    any('stage_runs', "state = 'Progressing'"),
+    any('alarms', "stage <> ''"),
+  ]);
+  return rows.length > 0;
 }

@@ -1,6 +1,7 @@
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { markDue } from '../scheduling/due';
+import { wakeNoLaterThan } from '../scheduling/passes';
 import { PipelineChanges } from '../types';
 import { WaitRow } from '../gates/waits';
 import { PipelineRow } from '../tables/pipelines';
@@ -119,10 +120,7 @@ export async function wakePipelines(
   const woken = await update
     .update({
       revision: tx.raw('revision + 1'),
-      wake_at: tx.raw(
-        'case when wake_at < cast(? as bigint) then wake_at else cast(? as bigint) end',
-        [now.getTime(), now.getTime()],
-      ),
+      wake_at: wakeNoLaterThan(tx, now),
     })
     .returning<Array<{ id: string }>>('id');
   markDue(

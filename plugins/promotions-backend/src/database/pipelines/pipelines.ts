@@ -6,7 +6,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
-import { pendingEvents } from '../events/events';
 import { BY_NAME, readPage } from '../sql/paging';
 import {
   compact,
@@ -144,41 +143,4 @@ export async function listPipelines(
     select.where('state', query.state);
   }
   return readPage(select, BY_NAME, query, toSummary);
-}
-
-/**
- * Returns the IDs of pipelines whose `wakeAt` has passed or that have
- * unprocessed events, longest waiting first.
- */
-export async function duePipelines(
-  tx: Knex,
-  now: Date,
-  limit: number,
-): Promise<string[]> {
-  const due = tx('pipelines')
-    .where('wake_at', '<=', now.getTime())
-    .select('id', 'wake_at as since')
-    .unionAll(pendingEvents(tx).select('p.id', 'e.received_at as since'));
-  const rows: Array<Pick<PipelineRow, 'id'>> = await tx
-    .from(due.as('due'))
-    .groupBy('id')
-    .orderByRaw('min(since), id')
-    .limit(limit)
-    .select('id');
-  return rows.map(({ id }) => id);
-}
-
-/** Returns the earliest `wakeAt`, optionally only after the given time. */
-export async function nextWakeAt(
-  tx: Knex,
-  after?: Date,
-): Promise<string | undefined> {
-  const query = tx<PipelineRow>('pipelines')
-    .whereNotNull('wake_at')
-    .orderBy('wake_at');
-  if (after) {
-    query.where('wake_at', '>', after.getTime());
-  }
-  const row = await query.first('wake_at');
-  return row ? toOptionalIso(row.wake_at) : undefined;
 }

@@ -31,6 +31,10 @@ export interface PipelineRow {
   expiry_at?: Millis | null;
   /** The wake-up time to use if that expiry is extended. */
   rests_until?: Millis | null;
+  /** The first failure of the pass. See `IS_FAILING`. */
+  pass_failing_since?: Millis | null;
+  /** When a scan retries the failing pass. */
+  pass_retry_at?: Millis | null;
   /** JSON: the marks of all its documents, past and present. */
   fingerprint: string | null;
   declaration: string | null;

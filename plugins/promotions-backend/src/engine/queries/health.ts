@@ -45,6 +45,7 @@ export async function readHealth(
     status: isBehind ? 'behind' : 'ok',
     at,
     queues,
+    ...(lag.failingPipelines > 0 && { failingPipelines: lag.failingPipelines }),
     ...(polledSenders.length > 0 && {
       asked: { senders: polledSenders.length, failing: failing.size },
     }),

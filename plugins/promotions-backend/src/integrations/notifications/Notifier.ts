@@ -9,6 +9,7 @@ import { Alarms } from './Alarms';
 import { Audience, MessageContext } from './Audience';
 import {
   asksApprovers,
+  endsDocumentAlarm,
   findAlarmEnd,
   findResolution,
   NotificationKind,
@@ -49,8 +50,7 @@ export class Notifier {
   concerns(entry: OutboxMessage): boolean {
     const kind = notificationKind(entry);
     return (
-      entry.kind === 'document.mended' ||
-      (kind !== undefined && this.#kinds.has(kind))
+      endsDocumentAlarm(entry) || (kind !== undefined && this.#kinds.has(kind))
     );
   }
 

@@ -96,9 +96,14 @@ export function findAlarmEnd(message: OutboxMessage): string | undefined {
   }
 }
 
+/** Whether a message says that a broken document is valid, or no longer in use. */
+export function endsDocumentAlarm({ kind }: OutboxMessage): boolean {
+  return kind === 'document.mended' || kind === 'pipeline.archived';
+}
+
 /** Returns the problems whose end a message reports. */
 export function findResolution(message: OutboxMessage): Alert['resolves'] {
-  if (message.kind === 'document.mended') {
+  if (endsDocumentAlarm(message)) {
     return { ends: ['document'], message: message.message };
   }
   return 'resolves' in message ? message.resolves : undefined;

@@ -40,6 +40,12 @@ export const engineHealthFields = {
     .describe(
       'The length of each queue, and how long its oldest item has waited.',
     ),
+  failingPipelines: z
+    .number()
+    .optional()
+    .describe(
+      'The number of pipelines whose last pass has failed. Absent if there are none.',
+    ),
   asked: z
     .object({ senders: z.number(), failing: z.number() })
     .optional()
