@@ -29,7 +29,8 @@ export function hasHistory(dataDir) {
 
 /**
  * Simulates the demo's history, unless it has data or PROMOTIONS_DEMO_HISTORY
- * is off. Discards the data of an interrupted simulation first.
+ * is off. The demo also works without history, so a simulation that fails is
+ * only reported. Its data is discarded, like that of an interrupted one.
  *
  * @param spec - the process that simulates the history
  * @param env - its environment
@@ -42,10 +43,13 @@ export async function ensureHistory({ args, cwd }, env) {
     );
   }
   const path = name => join(env.PROMOTIONS_DATA, name);
-  if (existsSync(path(PENDING))) {
+  const discard = () => {
     for (const name of [...DATA, DONE, PENDING]) {
       rmSync(path(name), { recursive: true, force: true, maxRetries: 3 });
     }
+  };
+  if (existsSync(path(PENDING))) {
+    discard();
   }
   if (setting === 'off' || DATA.some(name => existsSync(path(name)))) {
     return;
@@ -59,10 +63,12 @@ export async function ensureHistory({ args, cwd }, env) {
     { cwd, env, stdio: ['pipe', 'inherit', 'inherit'] },
   );
   const [code] = await once(child, 'exit');
-  if (code !== 0) {
-    throw new Error(
-      'Failed to simulate the history. Start again, or set PROMOTIONS_DEMO_HISTORY=off to start without it.',
-    );
+  if (code === 0) {
+    renameSync(path(PENDING), path(DONE));
+    return;
   }
-  renameSync(path(PENDING), path(DONE));
+  discard();
+  console.warn(
+    'The history could not be simulated, so the demo starts without it. To try again when the machine is less busy, run: npm start -- --fresh',
+  );
 }

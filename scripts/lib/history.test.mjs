@@ -20,11 +20,12 @@ function simulate(file, { end = '', ...env } = {}) {
   );
 }
 
-const interrupt = () =>
-  assert.rejects(
-    simulate('partial', { end: "process.kill(process.pid, 'SIGKILL')" }),
-    /Failed to simulate the history/,
-  );
+/** Leaves the files of a simulation whose command was killed. */
+function interrupt() {
+  fs.mkdirSync(join(data, 'db'));
+  fs.writeFileSync(join(data, 'db/partial'), '');
+  fs.writeFileSync(join(data, 'history.pending'), '');
+}
 
 const stored = () => fs.readdirSync(join(data, 'db'));
 
@@ -44,7 +45,7 @@ test('leaves the data of an earlier version alone', async () => {
 
 test('starts over after an interruption, and keeps unrelated files', async () => {
   fs.writeFileSync(join(data, 'notes.txt'), '');
-  await interrupt();
+  interrupt();
   assert.equal(hasHistory(data), false);
   await simulate('complete');
   assert.deepEqual(stored(), ['complete']);
@@ -52,9 +53,16 @@ test('starts over after an interruption, and keeps unrelated files', async () =>
 });
 
 test('starts empty if the history is off, even after an interruption', async () => {
-  await interrupt();
+  interrupt();
   await simulate('first', { PROMOTIONS_DEMO_HISTORY: 'off' });
   assert.deepEqual(fs.readdirSync(data), []);
+});
+
+test('starts empty if the simulation fails, and says so', async t => {
+  const warn = t.mock.method(console, 'warn', () => {});
+  await simulate('partial', { end: 'process.exit(1)' });
+  assert.deepEqual(fs.readdirSync(data), []);
+  assert.match(warn.mock.calls[0].arguments[0], /starts without it.*--fresh/);
 });
 
 test('rejects an unknown setting', async () => {

@@ -29,6 +29,7 @@ export class Demo {
     private readonly specs: ProcessSpec[],
     private readonly environment: Record<string, string>,
     private readonly log: WriteStream,
+    readonly logFile: string,
     readonly dataDir: string,
     readonly url: string,
     readonly gitUrl: string,
@@ -56,10 +57,15 @@ export class Demo {
     const { prepareDemo } = await importScript('scripts/lib/prepareDemo.mjs');
     const { processes, environment, history, url } = describeDemo(variables);
     await prepareDemo(history, { ...variables, ...environment });
+    const { hasHistory } = await importScript('scripts/lib/history.mjs');
+    if (options.history && !hasHistory(dataDir)) {
+      throw new Error('The simulation of the history failed.');
+    }
     const demo = new Demo(
       processes,
       { ...variables, ...environment },
       createWriteStream(options.logFile),
+      options.logFile,
       dataDir,
       url,
       `http://localhost:${gitPort}`,

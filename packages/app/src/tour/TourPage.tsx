@@ -36,7 +36,7 @@ export function TourPage() {
           status="info"
           icon
           title="This demo has no history"
-          description="Most steps need it. Restart with npm start -- --fresh, without PROMOTIONS_DEMO_HISTORY=off."
+          description="Most steps need it. It was turned off with PROMOTIONS_DEMO_HISTORY=off, or its simulation failed. To simulate it, restart with npm start -- --fresh."
         />
       )}
       <Text as="p">
