@@ -1,3 +1,4 @@
+import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { Day, seededPicker } from './__testUtils__/Day';
 
@@ -53,6 +54,29 @@ describeSqlite('bad days in a real repository', databases => {
       const [{ facts }] = (await day.world.shop.stage('staging')).targets;
       expect(facts?.running?.value).toBe(await day.referee.tagAt('staging'));
     }));
+
+  it.each([
+    ['names the tag', 'poll', '0.1.0'],
+    [
+      'compares whole files, if that is the only record',
+      'upgrade',
+      'other contents',
+    ],
+  ] as const)('after a commit that keeps the tag, %s', (_, action, value) =>
+    play(true, async day => {
+      await day.act('editOtherKeys');
+      await day.act('promoteTagInGit');
+      await day.act(action);
+      await day.act('setOlderTag');
+      await day.act('poll');
+      const [{ facts }] = (await day.world.shop.stage('staging')).targets;
+      const { freight } = await day.world.shop.client.getBoard(
+        day.world.shop.id,
+      );
+      const held = freight.find(({ id }) => id === facts?.desired?.freight[0]);
+      expect(held ? freightVersion(held) : facts?.desired?.value).toBe(value);
+    }),
+  );
 
   it('writes nothing after a backup is restored', () =>
     play(false, async day => {

@@ -225,7 +225,12 @@ export class Day implements Record<Action, (stage: StageName) => unknown> {
   }
 
   async upgrade() {
-    this.referee.ledger.accepted = {};
+    const { ledger } = this.referee;
+    ledger.accepted = {};
+    // Without records, the backend reads only the last commit of each stage.
+    for (const stage of STAGES) {
+      ledger.changedTag[stage] = ledger.changedTag[stage].slice(-1);
+    }
     await this.world.upgrade();
     await Promise.all(
       STAGES.map(name => this.world.shop.stageWhen(name, it => it.desired)),

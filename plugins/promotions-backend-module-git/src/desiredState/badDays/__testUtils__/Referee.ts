@@ -7,8 +7,8 @@ import { fileOf, StageName, STAGES, tagIn, World } from './World';
 export interface Ledger {
   /** The tag that a promotion wrote last. */
   written: Partial<Record<StageName, string>>;
-  /** Whether the last commit of a promotion left the tag as it was. */
-  keptTag: Partial<Record<StageName, boolean>>;
+  /** For each recorded commit of a promotion, whether it changed the tag. */
+  changedTag: Record<StageName, boolean[]>;
   /** The tag that git had when a person resumed automation. */
   accepted: Partial<Record<StageName, string>>;
   /** The last commit that the target reported as deployed. */
@@ -29,13 +29,13 @@ function tagOf(
 }
 
 /**
- * Checks the invariants. It reads git itself, and knows nothing about version
- * fields or desired states.
+ * Checks the invariants. It reads git itself, and never the backend's records
+ * of version fields or desired states.
  */
 export class Referee {
   ledger: Ledger = {
     written: {},
-    keptTag: {},
+    changedTag: { staging: [], prod: [] },
     accepted: {},
     deployed: {},
     judged: new Set(),
@@ -126,17 +126,26 @@ export class Referee {
     this.#expectShown(stage, tag, deployed);
   }
 
-  /** A commit that keeps the tag may not reveal its field. Files are then compared whole. */
+  /**
+   * The backend must show the tag, if it can know the field: because the steps
+   * name it, or because a promotion's commit has changed it. Otherwise it can
+   * only compare whole files, and may say "other contents".
+   */
   #expectShown(stage: StageName, shown?: string, actual?: string) {
-    const tag =
-      shown === 'other contents' && this.ledger.keptTag[stage] ? actual : shown;
-    expect({ stage, tag }).toEqual({ stage, tag: actual });
+    const isFieldKnown =
+      !this.world.setup.rendered ||
+      this.ledger.changedTag[stage].includes(true);
+    const accepted = isFieldKnown ? [actual] : [actual, 'other contents'];
+    expect(accepted.map(tag => ({ stage, tag }))).toContainEqual({
+      stage,
+      tag: shown,
+    });
   }
 
   async #checkPromotion(promotion: Promotion, tag: string) {
     const { id, phase, trigger, rollback } = promotion;
     const stage = promotion.stage as StageName;
-    const { written, keptTag, accepted } = this.ledger;
+    const { written, changedTag, accepted } = this.ledger;
     const commit = await this.world.remote.served(
       'log',
       '--format=%H',
@@ -158,7 +167,7 @@ export class Referee {
       }
     }
     if (commit) {
-      keptTag[stage] = (await this.tagAt(stage, `${commit}^`)) === tag;
+      changedTag[stage].push((await this.tagAt(stage, `${commit}^`)) !== tag);
     }
     if (commit || phase === 'Succeeded') {
       written[stage] = tag;

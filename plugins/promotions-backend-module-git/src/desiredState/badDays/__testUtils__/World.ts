@@ -40,7 +40,7 @@ export class World {
     /** Run one at a time, each when the server receives a push. */
     readonly beforePush: Array<() => Promise<void>>,
     private readonly databases: TestDatabases,
-    private readonly setup: Setup,
+    readonly setup: Setup,
   ) {}
 
   static async start(databases: TestDatabases, setup: Setup): Promise<World> {
