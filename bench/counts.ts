@@ -15,8 +15,17 @@ import { line } from './lib/measure';
 import { run } from './lib/run';
 
 const TIMEOUT_SECONDS = 300;
-/** Covers two polls of a registry, and four of a condition. */
-const IDLE_SECONDS = 120;
+/**
+ * A new process continues the stored schedules, so it is quiet long before its
+ * start is over. It first probes a target when the previous process's lease ends,
+ * within 30 seconds, and first reads the documents within a minute.
+ */
+const START_SECONDS = 75;
+/**
+ * A whole number of periods of all idle work: ten reads of the documents, five
+ * polls of a registry, and three renewals of a condition.
+ */
+const IDLE_SECONDS = 600;
 const WAIT_SECONDS = 60;
 /** After this, a step has sent its requests and only waits. */
 const SETTLE_SECONDS = 10;
@@ -27,6 +36,7 @@ const COLUMNS = {
   snapshots: 'snapshots',
   reportsStored: 'reports',
   clusterRequests: 'cluster requests',
+  accessChecks: 'access checks',
 };
 
 type Counts = Record<keyof typeof COLUMNS | 'seconds', number>;
@@ -61,9 +71,9 @@ async function countSituations(company: Company) {
   await load.catchUp(TIMEOUT_SECONDS);
   await company.stopBackend();
   await company.startBackend({ promotions: true });
+  await sleep(START_SECONDS * 1000);
   await settle();
   const start = await read();
-  await sleep(SETTLE_SECONDS * 1000);
 
   const idle = await count(() => sleep(IDLE_SECONDS * 1000));
   const aboveIdle = (used: Counts, repeats = 1) =>
@@ -99,7 +109,7 @@ async function countSituations(company: Company) {
 type Situations = Awaited<ReturnType<typeof countSituations>>;
 
 const TITLES: Record<keyof Situations, string> = {
-  start: 'A start without changes',
+  start: `The first ${START_SECONDS} seconds after a start`,
   idleMinute: 'An idle minute',
   commit: 'An unrelated commit, with background work',
   promotion: 'One promotion, above idle',

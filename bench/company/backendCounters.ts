@@ -9,8 +9,10 @@ export const counters = {
   rowsWritten: 0,
   snapshots: 0,
   reportsStored: 0,
-  /** Except watches, which each last 30 seconds. */
+  /** Except watches, which each last 30 seconds, and access checks. */
   clusterRequests: 0,
+  /** Requests for no object, which check on a timer whether a forbidden watch is now allowed. */
+  accessChecks: 0,
 };
 
 const WRITE = /\b(insert into|update \S+ (as \w+\s+)?set|delete from)\b/gi;
@@ -53,7 +55,9 @@ const query = Client.prototype.query as unknown as Query;
 
 subscribe('http.server.request.start', message => {
   const { url = '' } = (message as { request: IncomingMessage }).request;
-  counters.clusterRequests += Number(
-    url.startsWith('/api/kubernetes/proxy/') && !url.includes('watch='),
-  );
+  if (url.startsWith('/api/kubernetes/proxy/') && !url.includes('watch=')) {
+    const parameters = new URL(url, 'http://localhost').searchParams;
+    const isCheck = parameters.get('fieldSelector') === 'metadata.name=-';
+    counters[isCheck ? 'accessChecks' : 'clusterRequests']++;
+  }
 });

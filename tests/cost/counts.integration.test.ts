@@ -47,6 +47,12 @@ it('writes at most one row per target in an idle minute', () => {
   );
 });
 
+it('checks its access to the cluster twice per idle minute, for any number of targets', () => {
+  for (const { idleMinute } of [small, large]) {
+    expect(Math.round(idleMinute.accessChecks)).toBeLessThanOrEqual(2);
+  }
+});
+
 it('promotes with a bounded number of statements and snapshots', () => {
   for (const { promotion } of [small, large]) {
     expect(promotion.statements).toBeLessThan(550);
