@@ -12,6 +12,7 @@ module.exports = packageConfig(__dirname, {
         'flux/**',
         'guards/**',
         'import/**',
+        'installation/workspace/**',
         'journeys/**',
         'pairs/**',
         'restore/**',

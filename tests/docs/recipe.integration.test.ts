@@ -1,12 +1,7 @@
 import { coreServices } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import {
-  documentReader,
-  provideService,
-  RunningBackend,
-  startBackend,
-} from '@promotions/testkit/backend';
+import { documentReader, provideService } from '@promotions/testkit/backend';
 import { CompanyNetwork, setEnvironment } from '@promotions/testkit/net';
 import { ImageRepository } from '@promotions/testkit/registry';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -16,6 +11,10 @@ import { TestRepository } from '../../plugins/promotions-backend-module-gitea/sr
 import { ArgoCd } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/ArgoCd';
 import { proxyRequest } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/proxyRequest';
 import { until } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/until';
+import {
+  HappyBackend,
+  startHappyBackend,
+} from '../happyPath/startHappyBackend';
 import { readPage } from './lib/pages';
 import { MODULES } from './lib/registry';
 
@@ -75,7 +74,7 @@ let gitea: TestGitea;
 let argoCd: ArgoCd;
 let network: CompanyNetwork;
 let gitops: TestRepository;
-let backend: RunningBackend;
+let backend: HappyBackend;
 let digest: string;
 let restoreEnvironment: () => void;
 
@@ -168,7 +167,7 @@ beforeAll(async () => {
   ] = `url:${location}`;
 
   restoreEnvironment = setEnvironment(network.environment);
-  backend = await startBackend({
+  backend = await startHappyBackend({
     features: [
       MODULES.git,
       MODULES.gitea,
@@ -233,7 +232,7 @@ async function imageIn(stage: string) {
   return /"image":"([^"]+)"/.exec(JSON.stringify(deployment ?? {}))?.[1];
 }
 
-it('releases an image to a protected production, and notices an edit by hand', async () => {
+it('releases an image to a protected production', async () => {
   const { id } = await backend.pipeline();
   const request = { stage: 'prod', freight: '1.5.0' };
   const released = `${IMAGE}:1.5.0@${digest}`;
@@ -241,6 +240,7 @@ it('releases an image to a protected production, and notices an edit by hand', a
   await stageWhen('staging', isVerified);
   expect(await imageIn('dev')).toEqual(released);
   expect(await imageIn('staging')).toEqual(released);
+  await backend.happyPath.check();
 
   await expect(backend.client.createPromotion(id, request)).rejects.toThrow(
     /approv/i,
@@ -256,6 +256,7 @@ it('releases an image to a protected production, and notices an edit by hand', a
     title: 'Promote orders 1.5.0 to prod',
   });
   expect(await imageIn('prod')).toBeUndefined();
+  await backend.happyPath.check(/^orders prod waitingForMerge/);
 
   await gitops.merge(1);
   const prod = await stageWhen('prod', isVerified);
@@ -270,7 +271,10 @@ it('releases an image to a protected production, and notices an edit by hand', a
       .map(stage => `Promote orders 1.5.0 to ${stage}`)
       .join('\n'),
   );
+  await backend.happyPath.check();
+});
 
+it('notices an edit by hand', async () => {
   const commit = await gitops.commit({
     'orders/staging/kustomization.yaml': overlay('1.4.0'),
   });

@@ -1,4 +1,3 @@
-import { RunningBackend, startBackend } from '@promotions/testkit/backend';
 import { until } from '@promotions/testkit/engine';
 import { BareRemote } from '@promotions/testkit/git';
 import { execFile } from 'node:child_process';
@@ -6,6 +5,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { parse, stringify } from 'yaml';
+import {
+  HappyBackend,
+  startHappyBackend,
+} from '../happyPath/startHappyBackend';
 import { readPage } from './lib/pages';
 import { MODULES } from './lib/registry';
 
@@ -16,7 +19,7 @@ const DIGEST = `sha256:${'a'.repeat(64)}`;
 const VALUES = 'orders/dev/values.yaml';
 
 let remote: BareRemote;
-let backend: RunningBackend;
+let backend: HappyBackend;
 
 beforeAll(async () => {
   const values = { image: { repository: IMAGE, tag: '1.4.0' } };
@@ -29,7 +32,7 @@ beforeAll(async () => {
     argocd: undefined,
   };
   const repositories = [{ url: remote.url, allowLoopback: true }];
-  backend = await startBackend({
+  backend = await startHappyBackend({
     features: [MODULES.git],
     documents: {
       orders: stringify({
@@ -79,6 +82,7 @@ it('deploys by digest with Helm, and can return to the tag that ran before', asy
   });
   await promote('1.5.0');
   expect(await render()).toContain(`image: "${IMAGE}:1.5.0@${DIGEST}"`);
+  await backend.happyPath.check();
 
   await promote('1.4.0');
   expect(await render()).toContain(`image: "${IMAGE}:1.4.0"`);

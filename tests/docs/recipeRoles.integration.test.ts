@@ -1,10 +1,6 @@
 import { coreServices } from '@backstage/backend-plugin-api';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
-import {
-  provideService,
-  RunningBackend,
-  startBackend,
-} from '@promotions/testkit/backend';
+import { provideService } from '@promotions/testkit/backend';
 import { BareRemote } from '@promotions/testkit/git';
 import { parse, stringify } from 'yaml';
 import { ControlPlane } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/ControlPlane';
@@ -24,6 +20,10 @@ import { until } from '../../plugins/promotions-backend-module-kubernetes/src/__
 import { APPLICATIONS } from '../../plugins/promotions-backend-module-kubernetes/src/argocd/application';
 import { PROJECTS } from '../../plugins/promotions-backend-module-kubernetes/src/argocd/projects';
 import { FLUX_KINDS } from '../../plugins/promotions-backend-module-kubernetes/src/flux/objects';
+import {
+  HappyBackend,
+  startHappyBackend,
+} from '../happyPath/startHappyBackend';
 import { readPage } from './lib/pages';
 import { MODULES } from './lib/registry';
 
@@ -55,7 +55,7 @@ const [grant] = printed.grants;
 
 let plane: ControlPlane;
 let remote: BareRemote;
-let backend: RunningBackend;
+let backend: HappyBackend;
 const created: Array<() => Promise<void>> = [];
 
 async function bind(binding: object, namespace: string) {
@@ -134,7 +134,7 @@ const gitRef = (name: string) => ({
 
 async function start(stage: object, clusters = grant.clusters) {
   const repositories = [{ url: remote.url, allowLoopback: true }];
-  backend = await startBackend({
+  backend = await startHappyBackend({
     features: [
       MODULES.git,
       MODULES.kubernetes,
@@ -208,6 +208,7 @@ describe('a Kustomization', () => {
     await promote();
     await orders.reconcile(applied(await fetchPushed(git)));
     const { findings } = await prodWhen(isVerified);
+    await backend.happyPath.check();
     // With a warning, the dialog would ask the user to "Promote anyway".
     expect(before.suggestion?.setupWarning).toBeUndefined();
     return { git, orders, before: before.findings?.slice(1), findings };
@@ -339,6 +340,7 @@ describe('a HelmRelease with its chart in git', () => {
     await build();
     await orders.reconcile(released('1.4.0'));
     await prodWhen(isVerified);
+    await backend.happyPath.check();
   });
 
   it('fails, also when repeated, if Flux ignores the edit of the chart', async () => {

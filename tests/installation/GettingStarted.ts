@@ -4,23 +4,26 @@ import path from 'node:path';
 import { chromium } from 'playwright-core';
 import { parse } from 'yaml';
 import { Remote } from '@promotions/testkit/git';
-import { TestServer } from '@promotions/testkit/net';
 import { readPage } from '../docs/lib/pages';
 import { Browser, Person } from '../e2e/Browser';
 import { until } from '../e2e/Demo';
+import { watchApp } from '../happyPath/watchApp';
+import { App, TOKEN } from './App';
 import { ExamplePipeline } from './ExamplePipeline';
 import { blocksOf, sidesOf } from './manual';
-import { NewApp, TOKEN } from './NewApp';
 
 const PAGE = 'docs/getting-started.md';
 const EXAMPLE_REPOSITORY = 'https://git.example.com/deployments.git';
-const EXAMPLE_REGISTRY = 'registry.example.com';
 
 const CONFIG = 'app-config.yaml';
+const DOCUMENT = 'examples/promotions.yaml';
 const SCREENSHOT = path.resolve(
   __dirname,
   '../../.test-results/installation/tab.png',
 );
+
+/** Backstage logs this for each plugin that uses events, because a new app has no such backend. */
+const NO_EVENTS_BACKEND = /^log .* events backend not found/;
 
 /** Matches a 403 response that gives the reason. */
 const isForbidden =
@@ -34,20 +37,24 @@ const nextStepsIn = (output: string) =>
     .split(/^ {2}\d+\. /m)
     .slice(1);
 
-/** Follows Getting started in an app, with the page's own commands and files. */
+/**
+ * Follows Getting started in an app, with the page's own commands and files.
+ * After each step, the user must see no warning that the page does not mention.
+ */
 export class GettingStarted {
+  /** The tokens of the users who have signed in. */
+  readonly #tokens: string[] = [];
+
   private constructor(
-    private readonly app: NewApp,
+    private readonly app: App,
     private readonly remote: Remote,
-    private readonly registry: TestServer,
   ) {}
 
-  /** Starts the git server that the page expects, and a registry without images. */
-  static async create(app: NewApp): Promise<GettingStarted> {
+  /** Starts the git server that the page expects. */
+  static async create(app: App): Promise<GettingStarted> {
     const credentials = { username: 'promotions', password: randomUUID() };
-    const registry = await TestServer.start(() => ({ status: 404 }));
     const [example] = /(?<=`)image: [^`]+/.exec(readPage(PAGE).text)!;
-    const values = `${example.replace(EXAMPLE_REGISTRY, registry.host)}\n`;
+    const values = `${example}\n`;
     const remote = await Remote.start(
       { credentials },
       { 'dev/values.yaml': values, 'prod/values.yaml': values },
@@ -61,7 +68,7 @@ export class GettingStarted {
         `${credentials.username}:${credentials.password}`,
       )}`,
     });
-    return new GettingStarted(app, remote, registry);
+    return new GettingStarted(app, remote);
   }
 
   /** Step 1. */
@@ -89,17 +96,15 @@ export class GettingStarted {
       expected,
     );
     const [document] = this.#blocks('2. Generate the pipeline', 'yaml');
-    const written = this.app
-      .read('examples/promotions.yaml')
-      .replace(new RegExp(`(http://)?${this.registry.host}`), EXAMPLE_REGISTRY);
-    assert.deepEqual(parse(written), parse(document));
+    assert.deepEqual(parse(this.app.read(DOCUMENT)), parse(document));
+    this.app.patch(DOCUMENT, this.#blocks('Turn off discovery', 'diff')[0]);
     this.app.append(
       'examples/org.yaml',
       this.#blocks('Add the approvers', 'yaml').join('\n'),
     );
     this.app.patch('app-config.promotions.yaml', credentials);
     await this.app.shell(
-      `yarn promotions validate --strict examples/promotions.yaml ${CONFIG}`,
+      `yarn promotions validate --strict ${DOCUMENT} ${CONFIG}`,
     );
   }
 
@@ -114,17 +119,25 @@ export class GettingStarted {
     const owner = await this.#signIn('guest', 'guests');
     await this.#inBrowser(async person => {
       const { page } = person;
+      await this.#expectNoSurprise(person);
       await page.getByRole('button', { name: 'New version' }).first().click();
       const dialog = page.getByRole('dialog');
-      await dialog.getByLabel('Tag').fill('1.1.0');
+      await dialog.getByText('Other artifact').click();
+      await dialog
+        .getByRole('textbox', { name: 'Name' })
+        .fill('example-website');
+      await dialog.getByRole('textbox', { name: 'Version' }).fill('1.1.0');
       await person.press(person.button('Create'));
-      await person.press(person.button('Create anyway'));
       await dialog.waitFor({ state: 'detached' });
       await person.promote('dev');
       await this.#waitForTag('dev', '1.1.0');
+      await this.#waitForBaseline(owner, 'dev');
+      await person.stage('dev').getByText('Verified').first().waitFor();
+      await this.#expectNoSurprise(person);
       await person.press(person.button('Request promotion of 1.1.0 to prod'));
       await person.press(person.button('Request approval'));
       await person.stage('prod').getByText('Requested by').waitFor();
+      await this.#expectNoSurprise(person, / prod needsApproval: /);
       await person.screenshot(SCREENSHOT);
     });
     await this.#expectOwnerCannotApprove(owner);
@@ -136,27 +149,58 @@ export class GettingStarted {
       CONFIG,
       this.app.read(CONFIG).replace('user:default/guest', 'user:default/rita'),
     );
-    await this.#signIn('rita', 'release');
+    const approver = await this.#signIn('rita', 'release');
     await this.#inBrowser(async person => {
       const { page } = person;
       const button = (name: RegExp) => page.getByRole('button', { name });
       await person.press(button(/^Review 1\.1\.0 for prod/));
       await person.press(button(/^Approve 1\.1\.0 for prod/));
       await this.#waitForTag('prod', '1.1.0');
+      await this.#waitForBaseline(approver, 'prod');
 
       await person.openPromotions('example-website');
       await person.stage('prod').getByText('Verified').first().waitFor();
+      await this.#expectNoSurprise(person);
       await person.press(person.button('Actions for prod'));
       await page.getByRole('menuitem', { name: 'Roll back to 1.0.0' }).click();
       await person.button('Override and roll back').waitFor();
       await page.getByRole('dialog').getByRole('textbox').fill('A first test.');
       await person.press(person.button('Override and roll back'));
       await this.#waitForTag('prod', '1.0.0');
+      await person.openPromotions('example-website');
+      await person.stage('prod').getByText('Rolled back').first().waitFor();
+      await this.#expectNoSurprise(
+        person,
+        / prod rolledBack: /,
+        / warning: Rolled back in prod/,
+        /^alarm rolled-back: /,
+      );
     });
   }
 
   async stop(): Promise<void> {
-    await Promise.all([this.remote.stop(), this.registry.stop()]);
+    await this.remote.stop();
+  }
+
+  async #expectNoSurprise({ page }: Person, ...expected: RegExp[]) {
+    const { url, logFile } = this.app;
+    await watchApp({ url, logFile, tokens: this.#tokens }).check(
+      NO_EVENTS_BACKEND,
+      ...expected,
+    );
+    const banners = page.locator(
+      '.bui-Alert:is([data-status=warning], [data-status=danger])',
+    );
+    assert.deepEqual(await banners.allInnerTexts(), []);
+  }
+
+  /** The version that a first promotion replaced is recorded shortly after the push. */
+  async #waitForBaseline({ api, id }: ExamplePipeline, stage: string) {
+    await until(`the baseline of ${stage}`, async () =>
+      (
+        await api.getBoard(id)
+      ).freight.some(it => it.status.baselineOf?.[stage]),
+    );
   }
 
   async #expectOwnerCannotApprove({ api, id }: ExamplePipeline) {
@@ -180,10 +224,14 @@ export class GettingStarted {
     assert.match(await this.remote.file('prod/values.yaml'), /1\.0\.0/);
   }
 
-  /** Opens the component's tab in a new session of the guest provider. */
+  /** Opens the component's tab in a new session. */
   async #inBrowser(use: (person: Person) => Promise<void>): Promise<void> {
     const browser = await chromium.launch(await Browser.options());
-    const page = await browser.newPage();
+    const { localStorage } = this.app.signIn();
+    const origins = [{ origin: this.app.url, localStorage }];
+    const page = await browser.newPage({
+      storageState: { cookies: [], origins },
+    });
     const person = new Person(page, this.app);
     try {
       await person.open(
@@ -218,10 +266,14 @@ export class GettingStarted {
     );
   }
 
-  /** Waits until the guest provider signs in as this user of the catalog. */
+  /** Waits until the app signs in as this user of the catalog. */
   async #signIn(user: string, group: string): Promise<ExamplePipeline> {
     const token = await until(`${user} to sign in`, async () => {
-      const response = await fetch(`${this.app.url}/api/auth/guest/refresh`);
+      const { provider, headers } = this.app.signIn();
+      const response = await fetch(
+        `${this.app.url}/api/auth/${provider}/refresh`,
+        { headers },
+      );
       const { backstageIdentity } = await response.json();
       const refs: string[] = backstageIdentity.identity.ownershipEntityRefs;
       return (
@@ -230,6 +282,7 @@ export class GettingStarted {
         (backstageIdentity.token as string)
       );
     });
+    this.#tokens.push(token);
     return ExamplePipeline.open(this.app.url, token);
   }
 }

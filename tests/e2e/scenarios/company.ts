@@ -6,6 +6,7 @@ import {
   TimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common';
 import { deployed } from '@promotions/demo';
+import { HappyPath } from '../../happyPath/HappyPath';
 import { Person, waitUntilEnabled } from '../Browser';
 import { Demo, until } from '../Demo';
 import { expectEqual, expectMatch, expectTrue } from '../expect';
@@ -13,12 +14,25 @@ import { commitsOf, withClone } from '../git';
 import { Scenario } from '../Scenario';
 import { callOrThrow } from '../TestPipeline';
 import { Versions } from '../Versions';
+import { watchDemo } from '../watchDemo';
 import { approveAndMerge } from './recipe';
 
 const DAY = 86_400_000;
 /** The newest event of the history is 20 minutes old. */
 const LIVE_MS = 15 * 60_000;
 const DEPLOYED = deployed.map(({ name }) => name);
+
+/** The problems that the history leaves, and that the tour only shows. */
+const REMAINING = [
+  /^newsletter warning: /,
+  /^(cart|inventory) \w+ warning: Rolled back in prod/,
+];
+/** The problems that the history leaves for the tour to solve, after Orders and Podinfo. */
+const UNSOLVED = [
+  /^checkout staging-b /,
+  /^billing prod needsApproval: /,
+  /^search prod rolledBack: /,
+];
 
 export const company: Scenario = {
   name: 'the demo is a company with weeks of history, and its tour works',
@@ -29,7 +43,13 @@ export const company: Scenario = {
     await expectHistory(demo);
     await expectCommits(demo);
     await expectNothingSinceStart(demo);
-    await takeTour(demo, rita);
+    const happyPath = await watchDemo(demo);
+    await happyPath.check(
+      ...REMAINING,
+      ...UNSOLVED,
+      /^orders prod needsApproval: /,
+    );
+    await takeTour(demo, rita, happyPath);
     await overrideFreeze(demo, await person('sam'));
   },
 };
@@ -135,7 +155,7 @@ async function expectNothingSinceStart(demo: Demo) {
   }
 }
 
-async function takeTour(demo: Demo, rita: Person) {
+async function takeTour(demo: Demo, rita: Person, happyPath: HappyPath) {
   const shipNewest = async (component: string, ...stages: string[]) => {
     const [newest] = (await demo.board(component)).freight;
     for (const stage of stages) {
@@ -161,6 +181,8 @@ async function takeTour(demo: Demo, rita: Person) {
     .getByRole('row', { name: /Fix the content type.*podinfo v1.*In prod/i })
     .waitFor({ timeout: 90_000 });
 
+  await happyPath.check(...REMAINING, ...UNSOLVED);
+
   await rita.page.goto(demo.clusterUrl);
   await rita.button('Revert in git: podinfo in prod').click();
   await rita.openPromotions('podinfo');
@@ -184,6 +206,13 @@ async function takeTour(demo: Demo, rita: Person) {
 
   await rita.openPromotions('search');
   await shipNewest('search', 'prod');
+  await happyPath.check(
+    ...REMAINING,
+    // The revert in git.
+    /^podinfo prod changedOutside: /,
+    /^podinfo \w+ warning: Rolled back/,
+    /^alarm changed-outside: podinfo/i,
+  );
 }
 
 async function overrideFreeze(demo: Demo, sam: Person) {

@@ -10,9 +10,9 @@ import {
   overlays,
   textsOf,
 } from '../init/__testUtils__/repositories';
+import { copyTemplate, packManifests, TEMPLATES } from './__testUtils__/newApp';
 
 const PLUGINS = join(__dirname, '../../../../plugins');
-const CLI_MANIFEST = '../packages/cli/package.json';
 const BACKEND = '@promotions/backstage-plugin-promotions-backend';
 const FRONTEND = '@promotions/backstage-plugin-promotions';
 const ALLOW_ALL =
@@ -22,51 +22,18 @@ const APP = 'packages/app/src/App.tsx';
 const CONFIG = 'app-config.yaml';
 const DOCKERFILE = 'packages/backend/Dockerfile';
 
-/** The package of the app generator, and its template. */
-const TEMPLATES = {
-  current: ['@backstage/create-app', 'default-app'],
-  'current with the old frontend': ['@backstage/create-app', 'legacy-app'],
-  oldest: ['create-app-oldest', 'next-app'],
-  'oldest with the old frontend': ['create-app-oldest', 'default-app'],
-};
-
 let parent: string;
 let root: string;
 
-/** Each packed file has only its real package.json, which is all that is read. */
 beforeAll(() => {
   parent = fs.mkdtempSync(join(tmpdir(), 'promotions-install-'));
-  fs.mkdirSync(join(parent, 'release'));
-  fs.mkdirSync(join(parent, 'package'));
-  for (const file of [
-    ...fs.globSync('*/package.json', { cwd: PLUGINS }),
-    CLI_MANIFEST,
-  ]) {
-    const text = fs.readFileSync(join(PLUGINS, file), 'utf8');
-    const packed = `release/${JSON.parse(text).name.split('/')[1]}.tgz`;
-    fs.writeFileSync(join(parent, 'package/package.json'), text);
-    execFileSync('tar', ['-czf', packed, 'package'], { cwd: parent });
-  }
+  packManifests(join(parent, 'release'));
 });
 afterAll(() => fs.rmSync(parent, { recursive: true }));
 
-/** Copies a template of `@backstage/create-app`, and fills in its versions. */
 function createApp(kind: keyof typeof TEMPLATES = 'current') {
-  const [name, template] = TEMPLATES[kind];
-  const generator = dirname(require.resolve(`${name}/package.json`));
-  const { packageVersions } = require(join(
-    generator,
-    'dist/lib/versions.cjs.js',
-  ));
   root = fs.mkdtempSync(join(parent, 'app-'));
-  fs.cpSync(join(generator, 'templates', template), root, {
-    recursive: true,
-    filter: path => !/\/(\.yarn|public)$/.test(path),
-  });
-  for (const file of Object.keys(snapshot()).filter(it => /\.hbs$/.test(it))) {
-    edit(file, /\{\{ ?version '(.+?)' ?\}\}/g, (_, it) => packageVersions[it]);
-    fs.renameSync(join(root, file), join(root, file.slice(0, -4)));
-  }
+  copyTemplate(kind, root);
 }
 
 const read = (file: string) => fs.readFileSync(join(root, file), 'utf8');

@@ -22,6 +22,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { documentReader, documentUrlOf } from './documentReader';
 import { createMemoryDatabases } from './memoryDatabases';
+import { RecordingLogger } from './RecordingLogger';
 
 const PIPELINE_REF = 'promotions/pipeline-ref';
 
@@ -101,7 +102,13 @@ export async function startBackend(options: BackendOptions = {}) {
     { context: 'test', data: config as JsonObject },
   ]);
   const scheduler = mockServices.scheduler();
+  const logger = new RecordingLogger();
   const services = [
+    createServiceFactory({
+      service: coreServices.rootLogger,
+      deps: {},
+      factory: () => logger,
+    }),
     mockServices.rootConfig.factory({ data: merged.get<JsonObject>() }),
     provideService(coreServices.scheduler, scheduler),
     ...(documents
@@ -134,6 +141,8 @@ export async function startBackend(options: BackendOptions = {}) {
   const serviceClient = clientWith(mockCredentials.service.token());
   return {
     server: backend.server,
+    /** The warnings and errors that have been logged. */
+    log: logger.entries,
     /** Origin of the backend, for the APIs of other plugins. */
     baseUrl,
     /** Base URL of the plugin's API. */

@@ -1,5 +1,6 @@
 import { STAGES } from '../manifests';
 import { World } from '../World';
+import { checkBackend } from './backend';
 import { checkChanges, checkInbox, checkPullRequests } from './changes';
 import { Comparison, StepRecord } from './Comparison';
 import {
@@ -29,6 +30,7 @@ const CHECKS = [
   checkOutcomes,
   checkNotifications,
   checkNotifiedFindings,
+  checkBackend,
 ];
 
 /** Compares git and the target with every answer of the product, and returns the differences. */

@@ -1,0 +1,81 @@
+import { coreServices } from '@backstage/backend-plugin-api';
+import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
+import {
+  documentReader,
+  documentUrlOf,
+  pipelineComponent,
+  provideService,
+} from '@promotions/testkit/backend';
+import { until } from '@promotions/testkit/engine';
+import { BareRemote } from '@promotions/testkit/git';
+import { HappyBackend, startHappyBackend } from './startHappyBackend';
+
+let backend: HappyBackend;
+afterEach(() => backend.stop());
+
+const toDocument = (spec: object) =>
+  JSON.stringify({
+    apiVersion: 'promotions/v1alpha1',
+    kind: 'Pipeline',
+    metadata: { name: 'shop' },
+    spec,
+  });
+
+it('verifies a first promotion over the version in git, also after CI reports that version', async () => {
+  const remote = await BareRemote.start({}, { 'dev.yaml': 'tag: 1.0.0\n' });
+  const promotion = {
+    strategy: 'commit',
+    repository: remote.url,
+    update: { path: 'dev.yaml', set: { tag: '${{ freight.version }}' } },
+  };
+  const repositories = [{ url: remote.url, allowLoopback: true }];
+  backend = await startHappyBackend({
+    features: [gitModule],
+    documents: { shop: toDocument({ stages: [{ name: 'dev', promotion }] }) },
+    config: { promotions: { grants: [{ name: 'git', repositories }] } },
+  });
+  const { client, serviceClient, happyPath } = backend;
+  const withVersion = (version: string) => ({
+    artifacts: [{ kind: 'generic' as const, name: 'shop', version }],
+  });
+  const listKinds = async () =>
+    (await client.getBoard('shop')).stages[0].findings!.map(it => it.kind);
+  try {
+    await client.createFreight('shop', withVersion('1.1.0'));
+    await client.createPromotion('shop', { stage: 'dev', freight: '1.1.0' });
+    await until(async () => (await client.getBoard('shop')).freight[1]);
+    await until(async () => (await listKinds()).includes('verified'));
+    await happyPath.check();
+
+    await serviceClient.createFreight('shop', withVersion('1.0.0'));
+    expect(await listKinds()).toEqual(['verified']);
+  } finally {
+    await remote.stop();
+  }
+});
+
+it('ends the alarm of a document that was never valid when its component is unregistered', async () => {
+  const component = pipelineComponent('shop', documentUrlOf('shop'));
+  const { annotations } = component.metadata;
+  const documents = { shop: toDocument({ stagse: [] }) };
+  backend = await startHappyBackend({
+    features: [
+      provideService(coreServices.urlReader, documentReader(documents)),
+    ],
+    entities: [component],
+  });
+  const titles = () => backend.notifications.map(({ title }) => title);
+  const register = async (to: typeof annotations, count: number) => {
+    component.metadata.annotations = to;
+    await backend.runTask('read-documents');
+    await until(() => titles().length >= count);
+  };
+  await until(() => titles().length > 0);
+  const [alarm] = titles();
+
+  await register({}, 2);
+  await register(annotations, 3);
+
+  expect(titles()).toEqual([alarm, `[Resolved] ${alarm}`, alarm]);
+  expect(backend.log.filter(({ level }) => level === 'error')).toEqual([]);
+});

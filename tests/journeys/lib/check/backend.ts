@@ -1,0 +1,14 @@
+import { Comparison } from './Comparison';
+
+/** Whatever happens to a stage, the backend logs no error, and discovery keeps working. */
+export function checkBackend(comparison: Comparison) {
+  const { world, board } = comparison;
+  comparison.problems.push(
+    ...world.backend.log
+      .filter(({ level }) => level === 'error')
+      .map(({ message }) => `log: ${message}`),
+    ...(board.originNotes ?? [])
+      .filter(({ failed }) => failed)
+      .map(({ message }) => `board: discovery failed: ${message}`),
+  );
+}
