@@ -7,6 +7,7 @@
 import { affectedStages, changedFiles } from './lib/affected.mjs';
 import { ensureInstalled } from './lib/install.mjs';
 import { ensurePrograms } from './lib/programs.mjs';
+import { ReleaseProgress } from './lib/releaseProgress.mjs';
 import { root } from './lib/root.mjs';
 import { runStages } from './lib/runStages.mjs';
 import { stagesOf, withArguments } from './lib/stages.mjs';
@@ -28,6 +29,11 @@ const { passed, failed } = await runStages(stages, {
   // Each check uses one core, and three take about equally long. Test stages use
   // all cores themselves.
   concurrency: suite === 'check' ? 3 : 1,
+  // A stage that the caller names always runs, and may be filtered.
+  progress:
+    suite === 'release' && args.length === 0
+      ? new ReleaseProgress()
+      : undefined,
 });
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed > 0 ? 1 : 0;

@@ -4,14 +4,21 @@ import { stripVTControlCharacters } from 'node:util';
 import { failuresIn } from './failuresIn.mjs';
 import { root } from './root.mjs';
 
-/** Runs all stages, even after a failure, and sums their test counts. */
-export async function runStages(stages, { concurrency = 1 } = {}) {
+/**
+ * Runs all stages, even after a failure, prints a table of their results, and
+ * sums their test counts.
+ *
+ * @param options.progress - a `ReleaseProgress`, to continue an earlier run
+ */
+export async function runStages(stages, { concurrency = 1, progress } = {}) {
+  const start = Date.now();
   const results = [];
   const work = async waiting => {
     while (waiting.length > 0) {
       const stage = waiting.shift();
       console.log(`\n== ${stage.name}`);
-      const result = await runStage(stage);
+      const result = await (progress?.continueWith(stage, runStage) ??
+        runStage(stage));
       console.log(`== ${describe(result)}`);
       results.push(result);
     }
@@ -21,14 +28,19 @@ export async function runStages(stages, { concurrency = 1 } = {}) {
     work(stages.filter(stage => stage.background)),
     ...Array.from({ length: concurrency }, () => work(foreground)),
   ]);
-  console.log('');
-  results.forEach(result => console.log(describe(result)));
   // Repeat the failures, because long logs are truncated from the start.
   for (const { name, lines } of results.filter(({ failed }) => failed > 0)) {
     console.log([`\nFailed in ${name}:`, ...failuresIn(lines)].join('\n'));
   }
   const sum = key => results.reduce((total, { [key]: n }) => total + n, 0);
-  return { passed: sum('passed'), failed: sum('failed') };
+  const total = { passed: sum('passed'), failed: sum('failed') };
+  // Stages can overlap, or have passed in an earlier run.
+  const seconds = progress ? sum('seconds') : (Date.now() - start) / 1000;
+  console.log(`\n${toRow('Stage', 'Result', 'Time', 'Passed')}`);
+  for (const result of [...results, { name: 'total', ...total, seconds }]) {
+    console.log(describe(result));
+  }
+  return total;
 }
 
 async function runStage(stage) {
@@ -107,10 +119,17 @@ function countsIn(lines) {
 }
 
 function describe({ name, passed, failed, seconds }) {
-  return [
-    name.padEnd(12),
-    failed === 0 ? 'ok    ' : 'FAILED',
-    `${seconds.toFixed(1)} s`.padStart(8),
-    `  ${passed} of ${passed + failed}`,
-  ].join(' ');
+  const rounded = Math.round(seconds);
+  return toRow(
+    name,
+    failed === 0 ? 'ok' : 'FAILED',
+    `${Math.floor(rounded / 60)} min ${String(rounded % 60).padStart(2)} s`,
+    `${passed} of ${passed + failed}`,
+  );
+}
+
+function toRow(name, result, time, passed) {
+  return [name.padEnd(12), result.padEnd(6), time.padStart(12), passed].join(
+    '  ',
+  );
 }

@@ -15,6 +15,10 @@ const NO_TESTS = '0 passed, 0 failed';
  * fails.
  */
 function endOfRun(...lines) {
+  return runBadAndGood(lines).split('\n\n')[0].split('\n');
+}
+
+function runBadAndGood(lines) {
   const printing = `console.log(${JSON.stringify(lines.join('\n'))})`;
   const stages = [
     {
@@ -34,10 +38,10 @@ function endOfRun(...lines) {
     '-e',
     `import("${module}").then(m => m.runStages(${JSON.stringify(stages)}))`,
   ]);
-  return String(output).split('Failed in bad:\n')[1].trimEnd().split('\n');
+  return String(output).split('Failed in bad:\n')[1].trimEnd();
 }
 
-test('a run ends with the first failures and their causes', () => {
+test('a run repeats the first failures and their causes', () => {
   assert.deepEqual(endOfRun('✗ a', '    in vain', '✓ b', '✗ c', '✗ d', '✗ e'), [
     '✗ a',
     '  in vain',
@@ -47,6 +51,22 @@ test('a run ends with the first failures and their causes', () => {
   ]);
   const many = [...'abcdefghij'].map(name => `✗ ${name}`);
   assert.deepEqual(endOfRun(...many), [...many.slice(0, 8), 'and 2 more']);
+});
+
+test('a run ends with one table of stages, results and times', () => {
+  const [, table] = runBadAndGood(['✗ a']).split('\n\n');
+  assert.deepEqual(
+    table
+      .replace(/\d+ min +\d+ s/g, 'T')
+      .split(/\n/)
+      .map(line => line.split(/ {2,}/)),
+    [
+      ['Stage', 'Result', 'Time', 'Passed'],
+      ['bad', 'FAILED', 'T', '0 of 1'],
+      ['good', 'ok', 'T', '1 of 1'],
+      ['total', 'FAILED', 'T', '1 of 2'],
+    ],
+  );
 });
 
 test('names the file of a failure outside a test', () => {

@@ -107,6 +107,7 @@ const ALL_ON_POSTGRES = {
  * - `programs`: the names in programs.mjs that must be available
  * - `env`: added to the environment
  * - `filteredEnv`: overrides `env` if the caller passes arguments
+ * - `resumeArguments`: make a release stage omit what it passed before an interruption
  * - `background`: runs beside the other stages, at the lowest priority. Only
  *   for stages that do not depend on real time.
  * - `before()`
@@ -214,6 +215,10 @@ export const suites = {
       programs: ['git'],
     },
     e2e: e2e('--short'),
+    tutorial: {
+      command: typescript('tests/installation/workspace/run.ts'),
+      programs: ['chromium', 'git'],
+    },
   },
   release: {
     installation: installation(),
@@ -279,7 +284,7 @@ export const suites = {
       ...jest(
         'postgres',
         { ...ALL_ON_POSTGRES, PROMOTIONS_OMITTED_TESTS: OMITTED_FROM_CI },
-        '--testNamePattern=\\(PostgreSQL\\)',
+        '--testNamePattern=before a release',
       ),
       programs: INTEGRATION_PROGRAMS,
     },
@@ -312,6 +317,7 @@ export const suites = {
     },
     'all-faults': {
       command: typescript('tests/faults/run.ts'),
+      resumeArguments: ['--resume'],
       programs: ['git'],
     },
   },

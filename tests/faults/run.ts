@@ -1,31 +1,17 @@
 /*
- * Injects faults into two backend replicas at every point of their work, and
- * checks the invariants.
- *
- * Usage: `npm test -- all-faults -- [options]`. Runs all faults at all points by
- * default.
- *
- * - `--short`: only the milestones, in a few minutes
- * - `--only <words>`: cases whose name contains the words (repeatable)
- * - `--from <n>`: start at the n-th case
- * - `--resume`: omit the cases that passed in the previous run
- * - `--list`: print the names of all cases
- * - `--lanes <n>`: number of replica pairs that run in parallel
+ * Injects faults into two backend replicas, and checks the invariants. Run it with
+ * `npm test -- all-faults -- [options]`. README.md describes the options.
  */
 import fs from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { importScript } from '../e2e/Demo';
 import { Case } from './lib/Case';
 import { TestCluster } from './lib/TestCluster';
 import { Report } from './lib/Report';
-import { faultsAt, listPoints } from './scenarios/atPoints';
-import { branchLeaseCases } from './scenarios/branchLease';
-import { clockCases } from './scenarios/clocks';
-import { databaseCases } from './scenarios/database';
-import { eventCases } from './scenarios/events';
-import { jobCases } from './scenarios/jobs';
-import { shutdownCases } from './scenarios/shutdown';
+import { listPoints } from './scenarios/atPoints';
+import { Scope, selectCases } from './scenarios/selectCases';
 
 const results = path.resolve(__dirname, '../../.test-results/faults');
 /** One line per case and run, with the name and the result. The last line of a case counts. */
@@ -36,9 +22,6 @@ const historyFile = path.join(results, 'history.tsv');
  * machine.
  */
 const LEASE_MS = 5_000;
-/** The concurrent-load cases that `--short` includes. */
-const SHORT =
-  /^PostgreSQL killed|^connection of one.*silent|by 10 min|^SIGTERM 300|branch, during/;
 
 const PIPELINES = { short: 4, whole: 8 };
 /**
@@ -49,10 +32,10 @@ const LANES = Math.min(8, 2 * availableParallelism());
 const { values: options } = parseArgs({
   options: {
     short: { type: 'boolean', default: false },
+    exhaustive: { type: 'boolean', default: false },
     list: { type: 'boolean', default: false },
     resume: { type: 'boolean', default: false },
     only: { type: 'string', multiple: true },
-    from: { type: 'string', default: '1' },
     lanes: { type: 'string', default: String(LANES) },
   },
 });
@@ -76,12 +59,13 @@ async function main(): Promise<boolean> {
     );
     const points = await listPoints(clusters[0]);
     console.log(`${points.length} fault points in a promotion`);
-    const cases = casesOf(points)
-      .slice(Number(options.from) - 1)
-      .filter(({ name }) => !(options.resume && previous[name] === 'passed'))
-      .filter(
-        ({ name }) => options.only?.some(words => name.includes(words)) ?? true,
-      );
+    const selected = selectCases(points, await chooseScope()).filter(
+      ({ name }) => options.only?.some(words => name.includes(words)) ?? true,
+    );
+    const cases = selected.filter(
+      ({ name }) => !(options.resume && previous[name] === 'passed'),
+    );
+    report.passedEarlier(selected.length - cases.length);
     if (options.list) {
       cases.forEach(({ name }) => console.log(name));
       console.log(`${cases.length} passed, 0 failed`);
@@ -108,19 +92,18 @@ function startCluster(n: number): Promise<TestCluster> {
   });
 }
 
-function casesOf(points: Awaited<ReturnType<typeof listPoints>>): Case[] {
-  const full = !options.short;
-  return [
-    ...eventCases,
-    ...databaseCases.filter(({ name }) => full || SHORT.test(name)),
-    ...branchLeaseCases.filter(({ name }) => full || SHORT.test(name)),
-    ...faultsAt(points, full),
-    // These need other settings. Grouping them saves restarts.
-    ...jobCases,
-    ...shutdownCases.filter(({ name }) => full || SHORT.test(name)),
-    // Last, because they leave records with future timestamps.
-    ...clockCases.filter(({ name }) => full || SHORT.test(name)),
-  ];
+async function chooseScope(): Promise<Scope> {
+  if (options.short) {
+    return { kind: 'short' };
+  }
+  // A case that is named may be outside the sample.
+  if (options.exhaustive || options.only) {
+    return { kind: 'exhaustive' };
+  }
+  const { hashCode } = await importScript('scripts/lib/releaseProgress.mjs');
+  const seed: string = process.env.PROMOTIONS_TEST_SEED ?? hashCode();
+  console.log(`Choosing crash points with PROMOTIONS_TEST_SEED=${seed}`);
+  return { kind: 'sampled', seed };
 }
 
 /** Runs cases from the shared queue on one cluster. */

@@ -31,6 +31,11 @@ export class Report {
     this.#faults.set(fault, (this.#faults.get(fault) ?? 0) + count);
   }
 
+  /** Counts the cases that an interrupted run has passed. */
+  passedEarlier(count: number) {
+    this.#passed += count;
+  }
+
   checked(invariant: Invariant, count = 1) {
     this.#checks.set(invariant, (this.#checks.get(invariant) ?? 0) + count);
   }

@@ -173,36 +173,45 @@ const isMilestone = (point: Point) =>
   !EQUIVALENT_EFFECT.test(point.label) &&
   (isHttp(point) || isPush(point) || (isWritten(point) && isAfter(point)));
 
-/** Selects the faults to inject at each point. */
-export function faultsAt(points: Point[], full: boolean): Case[] {
+/** The cases that inject a fault at a point. */
+export interface PointCases {
+  /** One point of each kind, for the faults that break the most. */
+  milestones: Case[];
+  /** All other cases, in one list for each kind of fault. */
+  others: Case[][];
+}
+
+/** Lists the faults that can be injected at each point. */
+export function listPointCases(points: Point[]): PointCases {
   const candidates = points.filter(point => !isRepeated(point));
   const at = (fault: PointFault, predicate: (point: Point) => boolean) =>
     candidates.filter(predicate).map(point => caseAt(fault, point));
-  if (!full) {
-    const late = (point: Point) =>
-      isMilestone(point) &&
-      (isPush(point) || isHttp(point)) &&
-      point.moment !== 'before';
-    return [
-      ...at('kill', isMilestone),
-      // A worker that resumes late, with effects in flight.
-      ...at('pause', late),
-      ...at(
-        'cut',
-        point => isMilestone(point) && /succeeded|push Succ/.test(point.label),
-      ),
-    ];
-  }
-  return [
-    ...at('kill', () => true),
-    ...at('pause', point => isWritten(point) || isHttp(point)),
-    ...at('pause', point => isGit(point) && isAfter(point)),
-    ...at('cut', isWritten),
-    ...at('hold', point => isWritten(point) && isAfter(point)),
+  const isInFlight = (point: Point) =>
+    (isPush(point) || isHttp(point)) && point.moment !== 'before';
+  const isAfterWrite = (point: Point) => isWritten(point) && isAfter(point);
+  const milestones = [
+    ...at('kill', isMilestone),
+    // A worker that resumes late, with effects in flight.
+    ...at('pause', point => isMilestone(point) && isInFlight(point)),
     ...at(
-      'wipe',
-      point =>
-        isWritten(point) && isAfter(point) && /_steps \(/.test(point.label),
+      'cut',
+      point => isMilestone(point) && /succeeded|push Succ/.test(point.label),
     ),
   ];
+  const all = [
+    at('kill', () => true),
+    at(
+      'pause',
+      point =>
+        isWritten(point) || isHttp(point) || (isGit(point) && isAfter(point)),
+    ),
+    at('cut', isWritten),
+    at('hold', isAfterWrite),
+    at('wipe', point => isAfterWrite(point) && /_steps \(/.test(point.label)),
+  ];
+  const names = new Set(milestones.map(({ name }) => name));
+  return {
+    milestones,
+    others: all.map(cases => cases.filter(({ name }) => !names.has(name))),
+  };
 }
