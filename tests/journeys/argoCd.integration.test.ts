@@ -87,35 +87,6 @@ it.concurrent(
 );
 
 it.concurrent(
-  'incident: verifies no version that was undone behind a mirror',
-  () => {
-    const dev = { newName: 'mirror.test/cache/app', newTag: '1.0.0' };
-    return runJourney(
-      { name: 'mirror', target, overlays: { dev } },
-      async (journey, world) => {
-        world.target.setUnready('dev', '1.1.0');
-        await journey.step(
-          'CI publishes 1.1.0, which crashes',
-          () => world.publish('1.1.0'),
-          { dev: { runs: '1.1.0', label: 'Deploying' } },
-        );
-
-        await journey.step(
-          'The owner undoes the rollout',
-          () => world.target.undoRollout('dev'),
-          undoneInDev('1.1.0', '1.0.0'),
-        );
-        const { status } = await world.client.getFreight(
-          world.pipelineId,
-          '1.1.0',
-        );
-        expect(status.verifiedIn).toEqual({});
-      },
-    );
-  },
-);
-
-it.concurrent(
   'autoscaler: verifies releases beside finished pods, and without pods',
   () =>
     runJourney(

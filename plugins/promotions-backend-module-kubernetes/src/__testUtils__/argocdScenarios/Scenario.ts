@@ -10,8 +10,6 @@ export type Integration =
   | 'argocd-sync-and-auto-sync'
   /** Argo CD's automated sync and an `argocd` condition. */
   | 'auto-sync'
-  /** A user syncs; an `argocd` condition reports. */
-  | 'condition'
   /** A user syncs; Argo CD's notifications controller reports. */
   | 'notifications'
   /** A user syncs; Promotions polls Argo CD's API. */
@@ -29,8 +27,6 @@ export interface Scenario {
   exclusive?: boolean;
   /** Selects the Applications by label instead of by name. */
   byLabel?: boolean;
-  /** Added to the configuration of the `argocd` condition. */
-  condition?: object;
   /** Returns a second stage. */
   nextStage?(shop: { name: string; repository: string }): object;
   policy?: {

@@ -91,21 +91,6 @@ spec:
 `,
 };
 
-export const CRON_JOB = {
-  'chart/templates/report.yaml': `apiVersion: batch/v1
-kind: CronJob
-metadata: { name: report }
-spec:
-  schedule: '@daily'
-  jobTemplate:
-    spec:
-      template:
-        spec:
-          restartPolicy: Never
-          containers: [{ name: job, image: '${APP_IMAGE}:{{ .Values.tag }}' }]
-`,
-};
-
 /** Packages the chart of a checkout, and serves it as a Helm repository. */
 export async function serveChart(checkout: string): Promise<RunningServer> {
   const folder = join(checkout, '../charts');

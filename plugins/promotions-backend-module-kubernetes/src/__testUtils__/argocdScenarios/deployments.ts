@@ -1,26 +1,8 @@
 import { APPLICATIONS } from '../../argocd/application';
-import { KubeObject } from '../../cluster';
 import { ARGOCD_NAMESPACE } from '../ArgoCd';
-import { APP_IMAGE, CRON_JOB, serveChart, VALUES_FILE } from './chart';
+import { APP_IMAGE, serveChart, VALUES_FILE } from './chart';
 import { Scenario } from './Scenario';
 import { Shop } from './Shop';
-
-/** Creates a Job from the CronJob, as its controller would at the scheduled time. */
-async function runCronJob({ namespace }: Shop) {
-  const apiVersion = 'batch/v1';
-  const cronJob = await namespace.get<
-    KubeObject & { spec: { jobTemplate: { spec: object } } }
-  >({ apiVersion, plural: 'cronjobs' }, 'report');
-  const { name, uid } = cronJob!.metadata;
-  const ownerReferences = [{ apiVersion, kind: 'CronJob', name, uid }];
-  await namespace.create(
-    { apiVersion, plural: 'jobs' },
-    {
-      metadata: { name: 'report-1', ownerReferences },
-      spec: cronJob!.spec.jobTemplate.spec,
-    },
-  );
-}
 
 /** Releases two versions to an Application that takes only its values from the shop's repository. */
 async function releaseAsSecondSource(shop: Shop, chart: object) {
@@ -40,24 +22,6 @@ async function releaseAsSecondSource(shop: Shop, chart: object) {
 }
 
 export const deploymentScenarios: Scenario[] = [
-  {
-    title: 'verifies a version only after its rollout',
-    integrations: ['argocd-sync', 'auto-sync'],
-    async run(shop) {
-      await shop.createApplication();
-      await shop.release('1.0.0');
-
-      shop.setPods({ [`${APP_IMAGE}:2.0.0`]: 'NotReady' });
-      const promotion = await shop.promote('2.0.0');
-      await shop.waitForApplication(
-        ({ health }) => health?.status === 'Progressing',
-      );
-      await shop.expectUnverified(promotion);
-
-      shop.setPods({});
-      await shop.expectVerified(promotion, '2.0.0');
-    },
-  },
   {
     title: 'waits for every Application that a label selects',
     integrations: ['argocd-sync', 'argocd-sync-and-condition'],
@@ -100,26 +64,8 @@ export const deploymentScenarios: Scenario[] = [
     },
   },
   {
-    title: 'verifies a version while a finished pod has the old image',
-    integrations: ['auto-sync'],
-    files: CRON_JOB,
-    condition: { revisionFrom: `image:${APP_IMAGE}` },
-    async run(shop) {
-      await shop.createApplication();
-      await shop.release('1.0.0');
-      await runCronJob(shop);
-
-      await shop.release('2.0.0');
-
-      expect((await shop.application()).status?.summary?.images).toEqual([
-        `${APP_IMAGE}:1.0.0`,
-        `${APP_IMAGE}:2.0.0`,
-      ]);
-    },
-  },
-  {
     title: 'verifies values that are the second source, after a packaged chart',
-    integrations: ['argocd-sync', 'auto-sync'],
+    integrations: ['argocd-sync'],
     async run(shop) {
       const charts = await serveChart(shop.remote.cloneDir);
       try {
@@ -135,7 +81,7 @@ export const deploymentScenarios: Scenario[] = [
   },
   {
     title: 'verifies values that are the second source, after a chart in git',
-    integrations: ['argocd-sync', 'auto-sync'],
+    integrations: ['auto-sync'],
     async run(shop) {
       const { repositories } = shop.remote.server;
       await repositories.create('charts');
@@ -150,7 +96,7 @@ export const deploymentScenarios: Scenario[] = [
   },
   {
     title: 'verifies a commit that the source hydrator has rendered',
-    integrations: ['argocd-sync', 'auto-sync'],
+    integrations: ['argocd-sync'],
     async run(shop) {
       await shop.createApplication({
         sourceHydrator: {

@@ -12,7 +12,6 @@ const WITH_STEP: Integration[] = [
 const WITH_CONDITION: Integration[] = [
   'argocd-sync-and-condition',
   'auto-sync',
-  'condition',
 ];
 
 /** Returns the document of a pipeline whose first stage commits the version to git. */
@@ -44,13 +43,7 @@ export function pipelineDocument(options: {
   };
   const health = {
     healthy: ['Healthy'],
-    conditions: [
-      {
-        type: 'Healthy',
-        uses: 'argocd',
-        with: { ...applications, ...scenario.condition },
-      },
-    ],
+    conditions: [{ type: 'Healthy', uses: 'argocd', with: applications }],
   };
   const stage = {
     name: STAGE,

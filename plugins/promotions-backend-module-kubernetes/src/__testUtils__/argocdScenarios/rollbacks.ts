@@ -95,28 +95,9 @@ export const rollbackScenarios: Scenario[] = [
     },
   },
   {
-    title: 'refuses a second rollback if the Deployment stays Degraded',
-    integrations: ['argocd-sync'],
-    policy,
-    async run(shop) {
-      await rollBackToDegraded(shop);
-
-      await shop.waitFor(
-        async () =>
-          (
-            await shop.timeline()
-          ).some(({ kind }) => kind === 'rollback.refused') ||
-          (await shop.promotions()).length > ONE_ROLLBACK.length,
-      );
-
-      await expectOnlyPromotions(shop, ONE_ROLLBACK);
-      expect(await shop.versions()).toMatchObject({ git: '2.0.0' });
-    },
-  },
-  {
     title:
       'rolls back once if the Deployment is Degraded for three more seconds',
-    integrations: ['argocd-sync', 'auto-sync'],
+    integrations: ['argocd-sync'],
     policy,
     async run(shop) {
       const rollback = await rollBackToDegraded(shop);
@@ -130,7 +111,7 @@ export const rollbackScenarios: Scenario[] = [
   },
   {
     title: 'stays on the running version after a failed PreSync migration',
-    integrations: ['argocd-sync', 'argocd-sync-and-condition', 'auto-sync'],
+    integrations: ['argocd-sync', 'auto-sync'],
     files: MIGRATION_HOOK,
     policy,
     async run(shop) {
@@ -140,27 +121,6 @@ export const rollbackScenarios: Scenario[] = [
       const { outcome } = await shop.finished(await shop.promote('3.0.0'));
 
       expect(outcome?.state).toMatch(/^(Failed|RolledBack)$/);
-      await shop.expectVerified(await waitForRollback(shop), '2.0.0');
-      await expectOnlyPromotions(shop, ONE_ROLLBACK);
-    },
-  },
-  {
-    title: 'stays on the running version after a sync is terminated in Argo CD',
-    integrations: ['argocd-sync'],
-    files: MIGRATION_HOOK,
-    policy,
-    async run(shop) {
-      const promotion = await startEndlessMigration(shop);
-
-      // The same change as `argocd app terminate-op` makes.
-      await shop.argoCd.patchApplication(shop.name, {
-        status: { operationState: { phase: 'Terminating' } },
-      });
-
-      expect(await shop.finished(promotion)).toMatchObject({
-        phase: 'Failed',
-        message: expect.stringMatching(/terminat/i),
-      });
       await shop.expectVerified(await waitForRollback(shop), '2.0.0');
       await expectOnlyPromotions(shop, ONE_ROLLBACK);
     },

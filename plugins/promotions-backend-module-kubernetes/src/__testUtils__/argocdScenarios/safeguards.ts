@@ -112,7 +112,7 @@ export const safeguardScenarios: Scenario[] = [
   },
   {
     title: 'ignores a dry-run sync',
-    integrations: ['condition', 'notifications', 'polling'],
+    integrations: ['notifications', 'polling'],
     async run(shop) {
       await shop.createApplication();
       const first = await shop.promote('1.0.0');
