@@ -1,3 +1,4 @@
+import { git as runGit } from '@promotions/testkit/git';
 import { execFileSync } from 'node:child_process';
 import {
   cp,
@@ -47,9 +48,11 @@ export function useInit(defaults: CliOptions = {}) {
       await mkdir(dirname(join(cwd, 'gitops', file)), { recursive: true });
       await writeFile(join(cwd, 'gitops', file), text);
     }
-    git('init', '--quiet', '--initial-branch=main');
-    git('config', 'remote.origin.url', URL);
-    git('add', '.');
+    // Unlike `git`, this does not fork the test worker, which is slow.
+    const call = { cwd: join(cwd, 'gitops') };
+    await runGit(['init', '--quiet', '--initial-branch=main'], call);
+    await runGit(['config', 'remote.origin.url', URL], call);
+    await runGit(['add', '.'], call);
   }
   const read = async (file: string, folder = cwd) =>
     parse(await readFile(resolve(folder, file), 'utf8'));
