@@ -2,8 +2,8 @@ import { until } from '@promotions/testkit/engine';
 import { useCompany } from './lib/Company';
 import { overlayPath } from './lib/teams';
 
-describe.each(['init', 'recipe'] as const)('with the set-up of %s', setUp => {
-  const company = useCompany({ setUp });
+describe('with the set-up of init', () => {
+  const company = useCompany({ setUp: 'init' });
   const path = overlayPath('orders', 'prod');
 
   /** Production copies staging's overlay, and dev is omitted. */

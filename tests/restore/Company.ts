@@ -3,6 +3,7 @@ import gitModule from '@promotions/backstage-plugin-promotions-backend-module-gi
 import githubModule from '@promotions/backstage-plugin-promotions-backend-module-github';
 import { RunningBackend, startBackend } from '@promotions/testkit/backend';
 import { until } from '@promotions/testkit/engine';
+import { git as runGit } from '@promotions/testkit/git';
 import { TestGithub } from '@promotions/testkit/github';
 import { reportDeployment } from '@promotions/testkit/http';
 import { cp, mkdtemp, rm } from 'node:fs/promises';
@@ -159,19 +160,14 @@ spec:
 
   /** Moves the earlier commits out of reach of the backend's first fetch. */
   async addEmptyCommits(count: number) {
-    const { repo } = this.github;
-    const identity = [
-      '-c',
-      'user.name=Dev',
-      '-c',
-      'user.email=dev@example.com',
-    ];
-    let head = (await repo.head('main'))!;
-    for (let n = 0; n < count; n++) {
-      const args = ['commit-tree', `${head}^{tree}`, '-p', head, '-m', 'Other'];
-      head = (await repo.git(...identity, ...args)).trim();
-    }
-    await repo.git('update-ref', 'refs/heads/main', head);
+    const { repo, server } = this.github;
+    const now = Math.floor(Date.now() / 1000);
+    const commit = `commit refs/heads/main\ncommitter Dev <dev@example.com> ${now} +0000\ndata 6\nOther\n`;
+    const head = await repo.head('main');
+    await runGit(['fast-import', '--quiet'], {
+      cwd: server.repositories.directory('deploy'),
+      input: `${commit}from ${head}\n${commit.repeat(count - 1)}`,
+    });
   }
 
   report(pipeline: string, stage: string, revision: string) {

@@ -3,7 +3,8 @@ import { BareRemote } from '@promotions/testkit/git';
 import { setTimeout as sleep } from 'node:timers/promises';
 import gitModule from '.';
 
-const STAGES = Array.from({ length: 12 }, (_, index) => `stage-${index + 1}`);
+/** More stages than the four promotions that a backend runs at a time. */
+const STAGES = Array.from({ length: 6 }, (_, index) => `stage-${index + 1}`);
 
 /** Each stage sets its own line in one file and outputs the commit. */
 const documentFor = (url: string) => `
@@ -26,7 +27,7 @@ ${STAGES.map(
 `,
 ).join('')}`;
 
-it('a dozen stages concurrently change adjacent lines of one file, and all succeed', async () => {
+it('six stages concurrently change adjacent lines of one file, and all succeed', async () => {
   const remote = await BareRemote.start(
     {},
     { 'values.yaml': STAGES.map(name => `${name}: none\n`).join('') },

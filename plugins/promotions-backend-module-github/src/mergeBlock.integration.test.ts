@@ -186,5 +186,7 @@ it.concurrent(
     await client.createFreeze(FREEZE);
     repo.mergeableState = 'clean';
     expect((await scenario.ended(promotion!.id)).phase).toBe('Succeeded');
+    expect(repo.pulls).toHaveLength(3);
+    expect(await repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
   }),
 );

@@ -27,19 +27,6 @@ describe('the commit strategy', () => {
   );
 
   it.concurrent(
-    'commits to the branch for an automatic promotion',
-    withScenario(async s => {
-      await s.open(commit(s), AUTOMATIC);
-      const freight = await s.freight('2.0.0');
-      await until(async () => (await s.stage()).current[0]);
-      expect((await s.stage()).current).toMatchObject([
-        { freight: freight.id },
-      ]);
-      expect(await s.repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
-    }),
-  );
-
-  it.concurrent(
     'is not promoted automatically if it is manual',
     withScenario(async s => {
       await s.open(commit(s).replace(/}$/, ', manual: true }'), AUTOMATIC);

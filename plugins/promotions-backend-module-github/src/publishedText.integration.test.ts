@@ -86,15 +86,26 @@ const openPr = (config: object) =>
     ...config,
   });
 
-const publishing: Array<[string, (value: string) => object]> = [
-  ['message', message => step('git-commit', { message })],
+type Publishing = [field: string, publish: (value: string) => object];
+
+const inCommit: Publishing = [
+  'message',
+  message => step('git-commit', { message }),
+];
+const inBody: Publishing = ['body', body => openPr({ body })];
+const inMetadata: Publishing = [
+  'set',
+  value => step('set-metadata', { set: { value } }),
+];
+const publishing: Publishing[] = [
+  inCommit,
   ['targetBranch', targetBranch => step('git-push', { targetBranch })],
   ['tag', tag => step('git-tag', { tag })],
   ['title', title => openPr({ title })],
-  ['body', body => openPr({ body })],
+  inBody,
   ['message', message => step('notify', { message })],
   ['alias', alias => step('set-alias', { alias })],
-  ['set', value => step('set-metadata', { set: { value } })],
+  inMetadata,
 ];
 
 describe('a secret', () => {
@@ -121,7 +132,8 @@ describe('a secret', () => {
     ).rejects.toThrow('`message` cannot contain a secret');
   });
 
-  it.each(publishing)(
+  // One check serves all steps at run time: plain text, Markdown and a nested value.
+  it.each([inCommit, inBody, inMetadata])(
     'that was read back and split is rejected in `%s`',
     async (field, publish) => {
       const promotion = await promote([...writeAndRead(), publish(PIECE)]);

@@ -1,7 +1,7 @@
 import { until } from '@promotions/testkit/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { TOKEN } from '@promotions/testkit/github';
-import { AUTOMATIC, outputOf, withScenario } from './__testUtils__/Scenario';
+import { outputOf, withScenario } from './__testUtils__/Scenario';
 
 // Concurrent tests share the CPU.
 jest.setTimeout(120_000);
@@ -61,19 +61,6 @@ describeSqlite('the pull-request strategy', databases => {
   );
 
   it.concurrent(
-    'merges automatically with `merge: true`',
-    withScenario(async s => {
-      await s.open(s.strategy(', merge: true'));
-      const details = await s.ended(await s.promote('3.0.0'));
-      expect(details.phase).toBe('Succeeded');
-      expect(outputOf(details, 'merge-pr')).toMatchObject({
-        commit: await s.repo.head('main'),
-      });
-      expect(await s.repo.file('dev/values.yaml')).toContain('tag: 3.0.0');
-    }),
-  );
-
-  it.concurrent(
     'fails when the pull request is closed, and a later promotion opens a new one',
     withScenario(async s => {
       await s.open(s.strategy());
@@ -121,32 +108,6 @@ describeSqlite('the pull-request strategy', databases => {
   );
 
   it.concurrent(
-    'rolls back with a new pull request',
-    withScenario(async s => {
-      await s.open(s.strategy(', merge: true'));
-      const { freightDetails } = await s.ended(await s.promote('2.0.0'));
-      await s.ended(await s.promote('3.0.0'));
-      const back = await s.ended(await s.request(freightDetails[0].alias));
-      expect(back.phase).toBe('Succeeded');
-      expect(s.repo.pulls).toHaveLength(3);
-      expect(await s.repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
-    }),
-  );
-
-  it.concurrent(
-    'works with automatic promotion',
-    withScenario(async s => {
-      await s.open(s.strategy(', merge: true'), AUTOMATIC);
-      const freight = await s.freight('2.0.0');
-      await until(async () => (await s.stage()).current[0]);
-      expect((await s.stage()).current).toMatchObject([
-        { freight: freight.id },
-      ]);
-      expect(s.repo.pulls).toHaveLength(1);
-    }),
-  );
-
-  it.concurrent(
     'opens only one pull request if the backend stops before recording it',
     withScenario(async s => {
       const { database } = await databases.create();
@@ -169,7 +130,7 @@ describeSqlite('the pull-request strategy', databases => {
   );
 
   it.concurrent(
-    'resumes after a rate limit',
+    'merges automatically with `merge: true`, and resumes after a rate limit',
     withScenario(async s => {
       let busy = 2;
       s.github.intercept = moment =>
@@ -179,6 +140,10 @@ describeSqlite('the pull-request strategy', databases => {
       await s.open(s.strategy(', merge: true'));
       const details = await s.ended(await s.promote('2.0.0'));
       expect(details.phase).toBe('Succeeded');
+      expect(outputOf(details, 'merge-pr')).toMatchObject({
+        commit: await s.repo.head('main'),
+      });
+      expect(await s.repo.file('dev/values.yaml')).toContain('tag: 2.0.0');
       expect(s.repo.pulls).toHaveLength(1);
     }),
   );

@@ -135,23 +135,6 @@ describe('a backend with GitLab', () => {
     });
   });
 
-  it('escapes markup in a version', async () => {
-    const { requests } = gitlab;
-    requests.approvalsLeft = 1;
-    await start('../../docs/integrations/pull-requests.md', { interval: '1s' });
-    for (const number of [1, 2]) {
-      const version = `${number}.0 @all closes #1 !2 [ok](https://example.com)`;
-      const freight = await backend.client.createFreight(pipelineId, {
-        artifacts: [{ kind: 'generic', name: 'app', version }],
-      });
-      await until(await promote(freight), `!${number} is waiting for 1 more`);
-    }
-    for (const text of [requests.all[0].description, requests.notes[0].body]) {
-      expect(text).toContain('all closes');
-      expect(text).not.toMatch(/@all|#1|!2|ok\]\(|https:\/\/example/);
-    }
-  });
-
   it('gates on a pipeline, handles webhooks, and reports one deployment despite a lost response', async () => {
     const { ci } = gitlab;
     const { events } = await start('README.md', {

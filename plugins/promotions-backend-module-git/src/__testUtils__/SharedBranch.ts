@@ -53,6 +53,7 @@ export interface SharedBranchOptions extends Pick<BackendOptions, 'database'> {
   policies?: object[];
   environments?: object[];
   bundles?: object;
+  limits?: object;
   features?: BackendFeature[];
 }
 
@@ -65,6 +66,7 @@ export async function startOnBranch(
     policies = [],
     environments = [],
     bundles,
+    limits = {},
     features = [],
     database,
   }: SharedBranchOptions,
@@ -89,6 +91,7 @@ export async function startOnBranch(
         ...(origins && { discovery: { interval: '1s' } }),
         policies,
         environments,
+        limits,
         senders: [
           { name: CLUSTER.name, secrets: [CLUSTER.secret] },
           { name: ARGO_CD.name, secrets: [ARGO_CD.secret], format: 'argocd' },

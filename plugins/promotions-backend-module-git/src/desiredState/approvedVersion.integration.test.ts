@@ -33,7 +33,6 @@ let running: Awaited<ReturnType<typeof startOnBranch>>;
 beforeAll(async () => {
   const names = [
     'copy',
-    'same',
     'parsed',
     'request',
     'task',
@@ -93,7 +92,6 @@ beforeAll(async () => {
     ],
     pipelines: {
       copy: [staging(), prod(copy)],
-      same: [staging(), prod(copy)],
       free: [staging(), pushingStage(url, 'prod', [copy])],
       parsed: [
         staging(),
@@ -183,10 +181,13 @@ function pipelineOf(name: string) {
 }
 
 describe('a stage in an environment', () => {
-  it("does not roll back to the version that staging's file has moved on to", async () => {
+  it("does not roll back with a copy of staging's file that keeps the bad version or has moved on", async () => {
     const shop = pipelineOf('copy');
     const old = await shop.release('1.0.0', 'staging', 'prod');
     const current = await shop.release('1.1.0', 'staging', 'prod');
+    expect((await shop.promote('prod', old)).message).toContain(
+      'would deploy 1.1.0 instead of 1.0.0',
+    );
     await shop.release('1.2.0', 'staging');
 
     const rollback = await shop.promote('prod', old);
@@ -199,18 +200,15 @@ describe('a stage in an environment', () => {
     expect((await shop.status(current)).currentlyIn).toHaveProperty('prod');
   });
 
-  it.each(['same', 'label'])(
-    'does not call it a rollback if the copied file keeps the bad version (%s)',
-    async name => {
-      const shop = pipelineOf(name);
-      const old = await shop.release('1.0.0', 'staging', 'prod');
-      await shop.release('1.1.0', 'staging', 'prod');
+  it('does not call it a rollback if only a label has the earlier version', async () => {
+    const shop = pipelineOf('label');
+    const old = await shop.release('1.0.0', 'staging', 'prod');
+    await shop.release('1.1.0', 'staging', 'prod');
 
-      expect((await shop.promote('prod', old)).message).toContain(
-        'would deploy 1.1.0 instead of 1.0.0',
-      );
-    },
-  );
+    expect((await shop.promote('prod', old)).message).toContain(
+      'would deploy 1.1.0 instead of 1.0.0',
+    );
+  });
 
   it.each([
     ['a value that a step has read', 'parsed'],

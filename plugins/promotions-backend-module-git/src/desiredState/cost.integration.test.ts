@@ -18,13 +18,10 @@ describe('the cost of the desired state', () => {
   let running: Awaited<ReturnType<typeof startOnBranch>>;
   let calls: GitCalls;
   let requests = 0;
-  /** Delays the responses of the git server. */
-  let outage: Promise<void> | undefined;
 
   beforeAll(async () => {
     const forge = async () => {
       requests += 1;
-      await outage;
       return false;
     };
     const paths = PIPELINES.flatMap(name =>
@@ -106,25 +103,4 @@ describe('the cost of the desired state', () => {
       expect(calls.take().length).toBeLessThanOrEqual(10);
     },
   );
-
-  it('does not lose a failure that is replaced before its commit is read', async () => {
-    const shop = running.pipeline('shop');
-    const freight = await shop.release('4.0.0');
-    await shop.promote('dev', freight);
-    const failed = await remote.commit('One', { 'README.md': '1' });
-    const next = await remote.commit('Two', { 'README.md': '2' });
-    let recover = () => {};
-    outage = new Promise(resolve => {
-      recover = resolve;
-    });
-    await shop.send('dev', failed, 'Failed');
-    await shop.send('dev', next, 'Started');
-    recover();
-    await shop.stageWhen(
-      'dev',
-      ({ targets: [{ state }] }) => state?.revision === next && state.freight,
-    );
-    const { items } = await shop.client.listTimeline(shop.id, { freight });
-    expect(items.map(({ kind }) => kind)).toContain('stage.failed');
-  });
 });

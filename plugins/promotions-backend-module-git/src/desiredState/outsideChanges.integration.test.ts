@@ -1,6 +1,6 @@
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
-import { GitServerOptions, Remote } from '@promotions/testkit/git';
+import { BareRemote, GitServerOptions } from '@promotions/testkit/git';
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -31,7 +31,7 @@ describeAnyDatabase('changes outside Promotions', databases => {
     options: Partial<SharedBranchOptions> = {},
     server: Partial<GitServerOptions> = {},
   ) {
-    const remote = await Remote.start(server, {
+    const remote = await BareRemote.start(server, {
       'shop/staging.yaml': values('1.0.0'),
       'shop/prod.yaml': values('1.0.0'),
     });
@@ -181,7 +181,7 @@ describeAnyDatabase('changes outside Promotions', databases => {
 
   it('writes to no target if another target of the stage was changed', async () => {
     const files = { 'eu.yaml': values('1.0.0'), 'us.yaml': values('1.0.0') };
-    const remote = await Remote.start({}, files);
+    const remote = await BareRemote.start({}, files);
     cleanUps.push(() => remote.stop());
     const set = { 'image.tag': '${{ freight.version }}' };
     const update = {
@@ -222,7 +222,6 @@ describeAnyDatabase('changes outside Promotions', databases => {
     const bad = await shop.release('2.0.0');
     await shop.promote('staging', bad);
     await remote.commit('Sync', {});
-    await remote.git('revert', '--no-commit', 'HEAD^');
     await remote.commit('Revert', { 'shop/staging.yaml': values('1.0.0') });
     await backend.as('rita').approve(shop.id, {
       stage: 'prod',
@@ -344,7 +343,7 @@ describeAnyDatabase('changes outside Promotions', databases => {
     };
     const { backend, knex, shop, setByHand } = await setUp(
       { prod: {} },
-      {},
+      { limits: { drain: '1s' } },
       stallAfterTwoPushes,
     );
     await shop.promote('prod', await shop.release('2.0.0'));

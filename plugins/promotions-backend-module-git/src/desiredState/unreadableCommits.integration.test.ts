@@ -24,6 +24,7 @@ async function start() {
       source: [{ name: 'dev' }],
     },
     origins: { source: [{ name: 'app', subscriptions }] },
+    limits: { drain: '1s' },
   });
   return running.pipeline('shop');
 }

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { chmod, readdir, rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Remote } from '@promotions/testkit/git';
+import { BareRemote } from '@promotions/testkit/git';
 import {
   ContextOverrides,
   openOutbound,
@@ -15,11 +15,11 @@ const VALUES = 'image: none\nreplicas: 1\n';
 const SIZE = 400_000;
 
 describe('a promotion with the clone cache', () => {
-  let remote: Remote;
+  let remote: BareRemote;
   let count = 0;
 
   beforeEach(async () => {
-    remote = await Remote.start(
+    remote = await BareRemote.start(
       {},
       { 'values.yaml': VALUES, large: randomBytes(SIZE).toString('latin1') },
     );
@@ -100,10 +100,13 @@ describe('a promotion with the clone cache', () => {
 
   it('fetches everything after a history rewrite', async () => {
     await promote();
-    await remote.git('checkout', '--quiet', '--orphan', 'other');
-    await remote.git('commit', '--quiet', '-m', 'Begin again');
-    const bare = remote.server.repositories.directory('deploy');
-    await remote.git('push', '--quiet', '--force', bare, 'other:main');
+    const root = await remote.served(
+      'commit-tree',
+      'main^{tree}',
+      '-m',
+      'Begin again',
+    );
+    await remote.served('update-ref', 'refs/heads/main', root);
     const parts = next();
     await promote(parts);
     expect(await remote.subjects()).toEqual([`1.${count}`, 'Begin again']);
@@ -111,7 +114,7 @@ describe('a promotion with the clone cache', () => {
     const later = next();
     await clone(later);
     for (const { workDir } of [parts, later]) {
-      const all = await remote.git(
+      const all = await remote.served(
         `--git-dir=${workDir}/.git`,
         'log',
         '--all',
@@ -163,7 +166,7 @@ describe('a promotion with the clone cache', () => {
 
 it('the clone cache is not available without valid credentials', async () => {
   const credentials = { username: 'bot', password: 'secret' };
-  const remote = await Remote.start({ credentials });
+  const remote = await BareRemote.start({ credentials });
   try {
     const clone = (workDir: string, outbound = openOutbound()) =>
       runStep('git-clone', { url: remote.url }, { workDir, outbound });

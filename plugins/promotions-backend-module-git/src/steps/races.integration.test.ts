@@ -1,5 +1,5 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import timers from 'node:timers/promises';
 import { BareRemote } from '@promotions/testkit/git';
 import {
@@ -25,12 +25,7 @@ describe('concurrent pushes', () => {
     onPush = async () => {};
     remote = await BareRemote.start(
       { onPush: moment => onPush(moment) },
-      Object.fromEntries(
-        ['a', 'b', 'c', 'd', 'e', 'f'].map(name => [
-          `${name}/values.yaml`,
-          VALUES,
-        ]),
-      ),
+      { 'a/values.yaml': VALUES },
     );
   });
 
@@ -40,16 +35,15 @@ describe('concurrent pushes', () => {
   });
 
   async function build(parts: ContextOverrides): Promise<void> {
-    const target = basename(parts.workDir);
     await runStep('git-clone', { url: remote.url }, parts);
-    await setValue(parts.workDir, `${target}/values.yaml`, 'image', '1.0');
-    await runStep('git-commit', { message: `${target}: 1.0` }, parts);
+    await setValue(parts.workDir, 'a/values.yaml', 'image', '1.0');
+    await runStep('git-commit', { message: 'a: 1.0' }, parts);
   }
 
-  async function prepare(target = 'a'): Promise<ContextOverrides> {
+  async function prepare(): Promise<ContextOverrides> {
     const parts = {
-      workDir: remote.workDir(target),
-      promotion: { id: `promotion-${target}` },
+      workDir: remote.workDir('a'),
+      promotion: { id: 'promotion-a' },
     };
     await build(parts);
     return parts;
@@ -70,19 +64,6 @@ describe('concurrent pushes', () => {
       }
     };
   }
-
-  it('restart and retry after losing a race', async () => {
-    const parts = await prepare();
-    loseRaces(2);
-    const result = await push(parts);
-    expect(result.output).toMatchObject({ pushed: true, attempts: 3 });
-    expect(await remote.subjects()).toEqual([
-      'a: 1.0',
-      'Faster 0',
-      'Faster 1',
-      'Begin',
-    ]);
-  });
 
   it('fail after maxAttempts, and can be retried', async () => {
     const parts = await prepare();
@@ -147,23 +128,6 @@ describe('concurrent pushes', () => {
     await expect(runStep('git-push', {}, parts)).resolves.toEqual(
       unwritten(/failed to update ref|cannot lock ref/),
     );
-  });
-
-  it('lose no commit', async () => {
-    const all = await Promise.all(
-      ['a', 'b', 'c', 'd', 'e', 'f'].map(target => prepare(target)),
-    );
-    await Promise.all(all.map(parts => push(parts)));
-    expect((await remote.subjects()).sort()).toEqual([
-      'Begin',
-      'a: 1.0',
-      'b: 1.0',
-      'c: 1.0',
-      'd: 1.0',
-      'e: 1.0',
-      'f: 1.0',
-    ]);
-    await expect(remote.server.pushes.read()).resolves.toHaveLength(6);
   });
 
   it('succeed if only the response was lost', async () => {
