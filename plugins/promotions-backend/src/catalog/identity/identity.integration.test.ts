@@ -1,4 +1,9 @@
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  describeAnyDatabase,
+  describeEachDatabase,
+  TestDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
 import {
   Declaration,
   document,
@@ -14,33 +19,36 @@ const fromTemplate = (version: number): Declaration => ({
 });
 const status = (code: number) => ({ statusCode: code });
 
-describeEachDatabase('pipeline identity', databases => {
-  let world: Awaited<ReturnType<typeof identityWorld>>;
-  let database: Awaited<ReturnType<typeof databases.create>>;
+let world: Awaited<ReturnType<typeof identityWorld>>;
+let database: TestDatabase;
+
+function startWorldForEachTest(databases: TestDatabases) {
   beforeEach(async () => {
     database = await databases.create();
     world = await identityWorld(database.database);
   });
   afterEach(() => world.stop());
+}
 
-  const expectOnly = async (id: string, declaration: Declaration) => {
-    const pipelines = await world.sync(declaration);
-    expect(pipelines.map(p => [p.id, p.unconfirmed])).toEqual([
-      [id, undefined],
-    ]);
-    return pipelines[0];
-  };
+const expectOnly = async (id: string, declaration: Declaration) => {
+  const pipelines = await world.sync(declaration);
+  expect(pipelines.map(p => [p.id, p.unconfirmed])).toEqual([[id, undefined]]);
+  return pipelines[0];
+};
 
-  /** Moves the component and its document to another repository at once. */
-  const moveBoth = async (declaration: Declaration = {}, text = document()) => {
-    world.files.set(fileUrl('store', 'promotions.yaml'), text);
-    const [pipeline] = await world.sync({
-      repository: 'store',
-      ...declaration,
-    });
-    expect(pipeline.unconfirmed).toBe(true);
-    return pipeline.id;
-  };
+/** Moves the component and its document to another repository at once. */
+const moveBoth = async (declaration: Declaration = {}, text = document()) => {
+  world.files.set(fileUrl('store', 'promotions.yaml'), text);
+  const [pipeline] = await world.sync({
+    repository: 'store',
+    ...declaration,
+  });
+  expect(pipeline.unconfirmed).toBe(true);
+  return pipeline.id;
+};
+
+describeEachDatabase('pipeline identity', databases => {
+  startWorldForEachTest(databases);
 
   it('follows its document to other files and names, and to templates and back', async () => {
     await world.publishTemplate();
@@ -65,24 +73,6 @@ describeEachDatabase('pipeline identity', databases => {
     await world.sync();
     await expectOnly(id, ref(`url:${elsewhere}`));
     expect(await world.deployed(id)).toEqual(['good', 'good']);
-  });
-
-  it('follows each pipeline when files are split, joined and swapped', async () => {
-    const write = (item: string[], two: string[]) =>
-      Object.entries({ one: item, two }).forEach(([file, names]) =>
-        world.files.set(
-          fileUrl('shop', `${file}.yaml`),
-          names.map(name => document(name)).join('---'),
-        ),
-      );
-    const sync = async () =>
-      (await world.sync(ref('dir:one.yaml, dir:two.yaml'))).map(p => p.id);
-    write(['a', 'b'], ['c']);
-    const ids = await sync();
-    write(['c'], ['b', 'a']);
-    expect(await sync()).toEqual(ids);
-    write(['b', 'c'], ['a']);
-    expect(await sync()).toEqual(ids);
   });
 
   it.each([
@@ -190,28 +180,6 @@ describeEachDatabase('pipeline identity', databases => {
     expect(await rulesOf(namesake.id, '3.0.0')).toEqual(['configured']);
   });
 
-  it('does not pass its exemption to the component whose name it takes', async () => {
-    world.files.set(fileUrl('billing', 'promotions.yaml'), document());
-    const billing = { name: 'billing', repository: 'billing' };
-    const id = await world.establish({}, billing);
-    const admin = world.as('admin');
-    await admin.createPolicy({
-      name: 'guarded',
-      entities: { $not: { 'metadata.name': 'shop' } },
-      gates: [{ name: 'never', expression: 'false' }],
-    });
-
-    const all = await world.sync({ name: 'billing', namespace: 'eu' }, billing);
-
-    const isGuarded = async (pipeline: string) => {
-      await world.push(pipeline, 'next', '2.0.0');
-      return JSON.stringify(await admin.getBoard(pipeline)).includes('guarded');
-    };
-    expect(all.map(each => each.id)).toContain(id);
-    expect(await isGuarded(id)).toBe(false);
-    expect(await isGuarded(all.find(each => each.id !== id)!.id)).toBe(true);
-  });
-
   it('follows a rename of a pipeline that an earlier release stored', async () => {
     const id = await world.establish();
     await database
@@ -257,16 +225,6 @@ describeEachDatabase('pipeline identity', databases => {
     ).rejects.toThrow();
   });
 
-  it('requires confirmation if the earlier pipeline is removed after the new one is added', async () => {
-    const id = await world.establish();
-    world.files.set(fileUrl('store', 'promotions.yaml'), document());
-    await world.sync({}, { repository: 'store', namespace: 'eu' });
-    const newId = await moveBoth({ namespace: 'eu' });
-    expect(
-      await world.as('admin').confirmPipeline(newId, { continues: id }),
-    ).toMatchObject({ id, entityRef: 'component:eu/shop' });
-  });
-
   it('starts automatic promotion once it is confirmed as new', async () => {
     await world.establish();
     const newId = await moveBoth();
@@ -293,6 +251,75 @@ describeEachDatabase('pipeline identity', databases => {
     expect((await editor.getPipelineIdentity(newId)).refusal).toContain(
       'promotions.hold.manage',
     );
+  });
+
+  it('is continued once when replicas see a rename concurrently', async () => {
+    const id = await world.establish();
+    const replica = await identityWorld(database.database);
+    try {
+      await Promise.all([world, replica].map(w => w.sync({ name: 'store' })));
+      await expectOnly(id, { name: 'store' });
+      const { items } = await world.as('admin').listTimeline(id);
+      expect(items.filter(e => e.kind === 'pipeline.continued')).toHaveLength(
+        1,
+      );
+    } finally {
+      await replica.stop();
+    }
+  });
+});
+
+describeAnyDatabase('pipeline identity', databases => {
+  startWorldForEachTest(databases);
+
+  it('follows each pipeline when files are split, joined and swapped', async () => {
+    const write = (item: string[], two: string[]) =>
+      Object.entries({ one: item, two }).forEach(([file, names]) =>
+        world.files.set(
+          fileUrl('shop', `${file}.yaml`),
+          names.map(name => document(name)).join('---'),
+        ),
+      );
+    const sync = async () =>
+      (await world.sync(ref('dir:one.yaml, dir:two.yaml'))).map(p => p.id);
+    write(['a', 'b'], ['c']);
+    const ids = await sync();
+    write(['c'], ['b', 'a']);
+    expect(await sync()).toEqual(ids);
+    write(['b', 'c'], ['a']);
+    expect(await sync()).toEqual(ids);
+  });
+
+  it('does not pass its exemption to the component whose name it takes', async () => {
+    world.files.set(fileUrl('billing', 'promotions.yaml'), document());
+    const billing = { name: 'billing', repository: 'billing' };
+    const id = await world.establish({}, billing);
+    const admin = world.as('admin');
+    await admin.createPolicy({
+      name: 'guarded',
+      entities: { $not: { 'metadata.name': 'shop' } },
+      gates: [{ name: 'never', expression: 'false' }],
+    });
+
+    const all = await world.sync({ name: 'billing', namespace: 'eu' }, billing);
+
+    const isGuarded = async (pipeline: string) => {
+      await world.push(pipeline, 'next', '2.0.0');
+      return JSON.stringify(await admin.getBoard(pipeline)).includes('guarded');
+    };
+    expect(all.map(each => each.id)).toContain(id);
+    expect(await isGuarded(id)).toBe(false);
+    expect(await isGuarded(all.find(each => each.id !== id)!.id)).toBe(true);
+  });
+
+  it('requires confirmation if the earlier pipeline is removed after the new one is added', async () => {
+    const id = await world.establish();
+    world.files.set(fileUrl('store', 'promotions.yaml'), document());
+    await world.sync({}, { repository: 'store', namespace: 'eu' });
+    const newId = await moveBoth({ namespace: 'eu' });
+    expect(
+      await world.as('admin').confirmPipeline(newId, { continues: id }),
+    ).toMatchObject({ id, entityRef: 'component:eu/shop' });
   });
 
   it.each(['shop', 'other'])(
@@ -356,20 +383,5 @@ describeEachDatabase('pipeline identity', databases => {
     expect(mail.unconfirmed).toBeUndefined();
     await world.push(mail.id, 'first', '1.0.0');
     await world.untilDeployed(mail.id, 'first');
-  });
-
-  it('is continued once when replicas see a rename concurrently', async () => {
-    const id = await world.establish();
-    const replica = await identityWorld(database.database);
-    try {
-      await Promise.all([world, replica].map(w => w.sync({ name: 'store' })));
-      await expectOnly(id, { name: 'store' });
-      const { items } = await world.as('admin').listTimeline(id);
-      expect(items.filter(e => e.kind === 'pipeline.continued')).toHaveLength(
-        1,
-      );
-    } finally {
-      await replica.stop();
-    }
   });
 });

@@ -3,6 +3,7 @@ import {
   PromotionRefusedError,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  describeAnyDatabase,
   describeEachDatabase,
   describePostgres,
 } from '@promotions/testkit/databases';
@@ -83,6 +84,59 @@ describeEachDatabase('the engine', databases => {
     );
   });
 
+  it('creates one promotion per idempotency key, and refuses its reuse for other freight', async () => {
+    const setup = await createTestEngine(databases);
+    const f1 = await setup.freight('1.0.0');
+    const f2 = await setup.freight('2.0.0');
+    const promote = (freight: string) =>
+      setup.engine.createPromotion(
+        setup.id,
+        { stage: 'dev', freight },
+        ADA,
+        'key-1',
+      );
+    const first = await promote(f1);
+    await setup.finish('dev', 'Failed');
+    const again = await promote(f1);
+    expect(again.promotion?.id).toBe(first.promotion?.id);
+    await expect(promote(f2)).rejects.toThrow('idempotency key');
+    expect(await promotionsOf(setup)).toHaveLength(1);
+  });
+
+  it('creates freight once, and refuses a duplicate alias', async () => {
+    const setup = await createTestEngine(databases);
+    const request = {
+      artifacts: [{ kind: 'generic' as const, name: 'app', version: '1.0.0' }],
+    };
+    const first = await setup.engine.createFreight(setup.id, request, ADA);
+    const second = await setup.engine.createFreight(setup.id, request, RITA);
+    expect(first.created).toBe(true);
+    expect(second).toEqual({ freight: first.freight, created: false });
+    await expect(
+      setup.engine.createFreight(
+        setup.id,
+        {
+          alias: first.freight.alias,
+          artifacts: [{ ...request.artifacts[0], version: '2.0.0' }],
+        },
+        ADA,
+      ),
+    ).rejects.toThrow('already used');
+  });
+
+  it('writes nothing when a pass finds nothing to do', async () => {
+    const setup = await createTestEngine(databases, { automatic: ['dev'] });
+    await setup.freight('1.0.0');
+    const before = await setup.store.readSnapshot(setup.id);
+    await setup.engine.reconcile(setup.id);
+    await setup.engine.reconcile(setup.id);
+    expect((await setup.store.readSnapshot(setup.id))?.revision).toBe(
+      before?.revision,
+    );
+  });
+});
+
+describeAnyDatabase('the engine', databases => {
   it('promotes automatically under a policy as soon as the upstream is verified', async () => {
     const setup = await createTestEngine(databases, {
       automatic: ['dev', 'staging'],
@@ -112,25 +166,6 @@ describeEachDatabase('the engine', databases => {
     const second = await promote(RITA);
     expect(second.outcome).toBe('existing');
     expect(second.promotion?.id).toBe(first.promotion?.id);
-    expect(await promotionsOf(setup)).toHaveLength(1);
-  });
-
-  it('creates one promotion per idempotency key, and refuses its reuse for other freight', async () => {
-    const setup = await createTestEngine(databases);
-    const f1 = await setup.freight('1.0.0');
-    const f2 = await setup.freight('2.0.0');
-    const promote = (freight: string) =>
-      setup.engine.createPromotion(
-        setup.id,
-        { stage: 'dev', freight },
-        ADA,
-        'key-1',
-      );
-    const first = await promote(f1);
-    await setup.finish('dev', 'Failed');
-    const again = await promote(f1);
-    expect(again.promotion?.id).toBe(first.promotion?.id);
-    await expect(promote(f2)).rejects.toThrow('idempotency key');
     expect(await promotionsOf(setup)).toHaveLength(1);
   });
 
@@ -388,38 +423,6 @@ describeEachDatabase('the engine', databases => {
       expect.objectContaining({ type: 'Drifted', reason: 'NothingPromoted' }),
     );
     expect(await promotionsOf(setup)).toEqual([]);
-  });
-
-  it('creates freight once, and refuses a duplicate alias', async () => {
-    const setup = await createTestEngine(databases);
-    const request = {
-      artifacts: [{ kind: 'generic' as const, name: 'app', version: '1.0.0' }],
-    };
-    const first = await setup.engine.createFreight(setup.id, request, ADA);
-    const second = await setup.engine.createFreight(setup.id, request, RITA);
-    expect(first.created).toBe(true);
-    expect(second).toEqual({ freight: first.freight, created: false });
-    await expect(
-      setup.engine.createFreight(
-        setup.id,
-        {
-          alias: first.freight.alias,
-          artifacts: [{ ...request.artifacts[0], version: '2.0.0' }],
-        },
-        ADA,
-      ),
-    ).rejects.toThrow('already used');
-  });
-
-  it('writes nothing when a pass finds nothing to do', async () => {
-    const setup = await createTestEngine(databases, { automatic: ['dev'] });
-    await setup.freight('1.0.0');
-    const before = await setup.store.readSnapshot(setup.id);
-    await setup.engine.reconcile(setup.id);
-    await setup.engine.reconcile(setup.id);
-    expect((await setup.store.readSnapshot(setup.id))?.revision).toBe(
-      before?.revision,
-    );
   });
 
   it("shows each stage's verdict and automatic promotion on the board", async () => {

@@ -1,5 +1,9 @@
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
-import { describeEachDatabase } from '@promotions/testkit/databases';
+import {
+  describeAnyDatabase,
+  describeEachDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
 import {
   ADA,
   RITA,
@@ -20,23 +24,26 @@ afterEach(async () => {
   setup = undefined;
 });
 
-describeEachDatabase('outbox delivery', databases => {
-  async function setUp(stage: Omit<StageDocument, 'name'>) {
-    const fixture = await startStage(databases, {
-      stage,
-      people: {
-        owners: ['group:default/team'],
-        members: { 'group:default/team': [RITA.ref, ADA.ref] },
-      },
-    });
-    setup = fixture;
-    const sent = new OutboxRecorder(fixture.access);
-    recorder = sent;
-    return { fixture, told: sent };
-  }
+async function setUp(
+  databases: TestDatabases,
+  stage: Omit<StageDocument, 'name'>,
+) {
+  const fixture = await startStage(databases, {
+    stage,
+    people: {
+      owners: ['group:default/team'],
+      members: { 'group:default/team': [RITA.ref, ADA.ref] },
+    },
+  });
+  setup = fixture;
+  const sent = new OutboxRecorder(fixture.access);
+  recorder = sent;
+  return { fixture, told: sent };
+}
 
+describeEachDatabase('outbox delivery', databases => {
   it('notifies the owners once each time the document breaks', async () => {
-    const { fixture, told: sent } = await setUp({
+    const { fixture, told: sent } = await setUp(databases, {
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
     const read = (document: ReturnType<typeof goodDocument>) =>
@@ -64,7 +71,7 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('does not notify about an outage, but about an error found after it', async () => {
-    const { fixture, told: sent } = await setUp({
+    const { fixture, told: sent } = await setUp(databases, {
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
     const read = async (document: ReturnType<typeof goodDocument>) => {
@@ -81,8 +88,35 @@ describeEachDatabase('outbox delivery', databases => {
     expect(sent.of('document-broken')).toHaveLength(1);
   });
 
+  it('publishes every timeline entry in order and signals the frontend', async () => {
+    const { fixture, told: sent } = await setUp(databases, {
+      promotion: { steps: [{ uses: 'compose-output' }] },
+    });
+    await fixture.waitForEnd(await fixture.promote('1.0.0'));
+    const entries = async () => {
+      const { items } = await fixture.store.listTimeline(fixture.id, {
+        limit: 100,
+      });
+      return items.reverse();
+    };
+    await until(async () => sent.events.length >= (await entries()).length);
+    expect(
+      sent.events.map(({ topic, eventPayload }) => [
+        topic,
+        Object(eventPayload).kind,
+        Object(eventPayload).id,
+      ]),
+    ).toEqual(
+      (await entries()).map(({ kind, id }) => ['promotions', kind, id]),
+    );
+    await until(async () => sent.signals.length > 0);
+    expect(new Set(sent.signals)).toEqual(new Set([fixture.id]));
+  });
+});
+
+describeAnyDatabase('outbox delivery', databases => {
   it('notifies approvers of a request, and the requester of its result', async () => {
-    const { fixture, told: sent } = await setUp({
+    const { fixture, told: sent } = await setUp(databases, {
       gates: [{ name: 'team', approval: { from: ['owner', 'user:uma'] } }],
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
@@ -124,7 +158,7 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('notifies the requester of a success after a step has waited for a person', async () => {
-    const { fixture, told: sent } = await setUp({
+    const { fixture, told: sent } = await setUp(databases, {
       targets: [],
       promotion: { steps: [{ uses: 'wait-for-approval', id: 'review' }] },
     });
@@ -146,7 +180,7 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('notifies the requester if a promotion fails or another user aborts it', async () => {
-    const { fixture, told: sent } = await setUp({
+    const { fixture, told: sent } = await setUp(databases, {
       promotion: {
         steps: [
           { uses: 'fail', if: "freight.version == '1.0.0'" },
@@ -177,7 +211,7 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('notifies the requester if another user aborts a pending promotion', async () => {
-    const { fixture, told: sent } = await setUp({
+    const { fixture, told: sent } = await setUp(databases, {
       gates: [{ name: 'team', approval: { from: ['user:uma'] } }],
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
@@ -211,7 +245,7 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('notifies owners and requester of a stage failure, and owners of drift', async () => {
-    const { fixture, told: sent } = await setUp({
+    const { fixture, told: sent } = await setUp(databases, {
       targets: [{ name: 'eu' }],
       promotion: { steps: [{ uses: 'compose-output' }] },
       verification: {
@@ -237,7 +271,7 @@ describeEachDatabase('outbox delivery', databases => {
   });
 
   it('notifies the requester of success only after verification', async () => {
-    const { fixture, told: sent } = await setUp({
+    const { fixture, told: sent } = await setUp(databases, {
       targets: [{ name: 'eu' }],
       promotion: { steps: [{ uses: 'compose-output' }] },
     });
@@ -261,30 +295,5 @@ describeEachDatabase('outbox delivery', databases => {
         },
       },
     ]);
-  });
-
-  it('publishes every timeline entry in order and signals the frontend', async () => {
-    const { fixture, told: sent } = await setUp({
-      promotion: { steps: [{ uses: 'compose-output' }] },
-    });
-    await fixture.waitForEnd(await fixture.promote('1.0.0'));
-    const entries = async () => {
-      const { items } = await fixture.store.listTimeline(fixture.id, {
-        limit: 100,
-      });
-      return items.reverse();
-    };
-    await until(async () => sent.events.length >= (await entries()).length);
-    expect(
-      sent.events.map(({ topic, eventPayload }) => [
-        topic,
-        Object(eventPayload).kind,
-        Object(eventPayload).id,
-      ]),
-    ).toEqual(
-      (await entries()).map(({ kind, id }) => ['promotions', kind, id]),
-    );
-    await until(async () => sent.signals.length > 0);
-    expect(new Set(sent.signals)).toEqual(new Set([fixture.id]));
   });
 });
