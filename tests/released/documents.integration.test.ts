@@ -12,6 +12,16 @@ import { readReleased, releases } from './lib/stored';
 
 jest.setTimeout(120_000);
 
+const parsed = new Map<string, Pipeline>();
+
+/** Parses each text once, because most documents are the same in several releases. */
+function parse(text: string, registry: Parameters<typeof pipelineOf>[1]) {
+  if (!parsed.has(text)) {
+    parsed.set(text, pipelineOf(text, registry));
+  }
+  return parsed.get(text)!;
+}
+
 describe.each(releases())('documents written for %s', release => {
   const { pipelines, configurations }: Documents = JSON.parse(
     readReleased(release, 'documents.json'),
@@ -21,7 +31,7 @@ describe.each(releases())('documents written for %s', release => {
     const registry = await documentedRegistry();
 
     const changed = pipelines.flatMap(({ name, text, pipeline }) =>
-      findLostData(pipeline, toJson(pipelineOf(text, registry)), name),
+      findLostData(pipeline, toJson(parse(text, registry)), name),
     );
 
     expect(pipelines.length).toBeGreaterThan(0);
@@ -37,7 +47,7 @@ describe.each(releases())('documents written for %s', release => {
       true,
     );
     for (const { name, text, pipeline } of pipelines) {
-      expect([name, digestsOf(pipelineOf(text, registry))]).toEqual([
+      expect([name, digestsOf(parse(text, registry))]).toEqual([
         name,
         digestsOf(pipeline as Pipeline),
       ]);

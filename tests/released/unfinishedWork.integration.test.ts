@@ -28,57 +28,65 @@ describe.each(releases())('unfinished work of %s', release => {
   };
 
   describeAnyDatabase('continues with the current worker', databases => {
-    let world: TestEngine;
-    beforeEach(async () => {
-      const database = await databases.createEmpty();
-      await restore(database.knex, stored);
-      const ahead = Date.parse(stored.now) - Date.now();
-      world = await createTestEngine(database, {
-        pipelineId: idOf('reports'),
-        worker: { pollOnly: true },
-        now: () => new Date(Date.now() + ahead),
-        people: PEOPLE,
+    // Nested, so that the worker stops before the outer block closes the database.
+    describe('for', () => {
+      // Restoring is slow, so the tests share the data. Each uses its own stage.
+      let world: TestEngine;
+      beforeAll(async () => {
+        const database = await databases.createEmpty();
+        await restore(database.knex, stored);
+        const ahead = Date.parse(stored.now) - Date.now();
+        world = await createTestEngine(database, {
+          pipelineId: idOf('reports'),
+          worker: { pollOnly: true },
+          now: () => new Date(Date.now() + ahead),
+          people: PEOPLE,
+        });
       });
-    });
-    afterEach(() => world.stop());
+      afterAll(() => world.stop());
 
-    const approve = (stage: string, freight: string, gate: string) =>
-      world.engine.approve(
-        world.id,
-        { stage, freight, gate, decision: 'approve' },
-        RITA,
-      );
+      const approve = (stage: string, freight: string, gate: string) =>
+        world.engine.approve(
+          world.id,
+          { stage, freight, gate, decision: 'approve' },
+          RITA,
+        );
 
-    it('a step that waits for approval, with the outputs of earlier steps', async () => {
-      const promotion = openIn('dev');
+      it('a step that waits for approval, with the outputs of earlier steps', async () => {
+        const promotion = openIn('dev');
 
-      await approve('dev', promotion.freight, 'step:ask');
+        await approve('dev', promotion.freight, 'step:ask');
 
-      const { phase, steps } = await world.waitForEnd(promotion);
-      expect(phase).toBe('Succeeded');
-      expect(steps.at(-1)!.output).toEqual({
-        version: '1.4.2',
-        by: [RITA.ref],
+        const { phase, steps } = await world.waitForEnd(promotion);
+        expect(phase).toBe('Succeeded');
+        expect(steps.at(-1)!.output).toEqual({
+          version: '1.4.2',
+          by: [RITA.ref],
+        });
       });
-    });
 
-    it('a request that waits for approval', async () => {
-      const promotion = openIn('prod');
+      it('a request that waits for approval', async () => {
+        const promotion = openIn('prod');
 
-      await approve('prod', promotion.freight, 'release');
+        await approve('prod', promotion.freight, 'release');
 
-      expect(await world.waitForEnd(promotion)).toMatchObject({
-        phase: 'Succeeded',
-        reason: 'The quarter ends.',
-        requestedBy: ADA.ref,
+        expect(await world.waitForEnd(promotion)).toMatchObject({
+          phase: 'Succeeded',
+          reason: 'The quarter ends.',
+          requestedBy: ADA.ref,
+        });
       });
     });
   });
 
   describeAnyDatabase('still applies', databases => {
     let api: TestApi;
-    beforeEach(async () => {
+    beforeAll(async () => {
       api = await openStored(await databases.createEmpty(), stored);
+    });
+    afterEach(() => {
+      api.state.now = new Date(stored.now);
+      api.state.configured.policies.length = 0;
     });
 
     const stageOf = async (pipelineId: unknown, stage: unknown) => {

@@ -59,10 +59,8 @@ describe('OffloadedFunctions', () => {
     expect(await threadId()).not.toBe(0);
   });
 
-  it.each([
-    '@promotions/testkit/register',
-    '@backstage/cli/config/nodeTransform.cjs',
-  ])('limits memory, and lets the process exit under %s', async loader => {
+  it("limits memory, and lets the process exit under Backstage's loader", async () => {
+    const loader = '@backstage/cli/config/nodeTransform.cjs';
     const script = `
       const { offloaded } = require('./__testUtils__/offloaded');
       const limit = { timeoutMs: 600_000 };

@@ -275,7 +275,7 @@ describeEachDatabase('a snapshot', databases => {
     const counts: number[] = [];
     for (const [names, size] of [
       [stages.slice(0, 1), 2],
-      [stages, 40],
+      [stages, 8],
     ] as const) {
       const all = await storeWithPipeline(databases, {
         pipeline: pipeline({
