@@ -94,7 +94,11 @@ const SLOW_PROPERTIES = [
 /** The tests that need Flux's controllers, which only the stage `flux` runs. */
 const FLUX_TESTS = ['tests/flux/realFlux.integration.test.ts'];
 
-const OMITTED_FROM_CI = [...SLOW_TESTS, ...FLUX_TESTS].join();
+/** Random days in a real repository, which only the stage `bad-days` runs. */
+const BAD_DAYS =
+  'plugins/promotions-backend-module-git/src/desiredState/badDays/properties.integration.test.ts';
+
+const OMITTED_FROM_CI = [...SLOW_TESTS, ...FLUX_TESTS, BAD_DAYS].join();
 
 const ALL_ON_POSTGRES = {
   PROMOTIONS_TEST_SUITE: 'integration',
@@ -192,6 +196,16 @@ export const suites = {
       ),
       background: true,
     },
+    // These three leave much of the CPU to the background stages, so they come first.
+    faults: {
+      command: typescript('tests/faults/run.ts', '--short', '--only', 'push'),
+      programs: ['git'],
+    },
+    e2e: e2e('--short'),
+    tutorial: {
+      command: typescript('tests/installation/workspace/run.ts'),
+      programs: ['chromium', 'git'],
+    },
     scenarios: {
       ...jest(
         'scenarios',
@@ -210,15 +224,6 @@ export const suites = {
       }),
       programs: INTEGRATION_PROGRAMS,
     },
-    faults: {
-      command: typescript('tests/faults/run.ts', '--short', '--only', 'push'),
-      programs: ['git'],
-    },
-    e2e: e2e('--short'),
-    tutorial: {
-      command: typescript('tests/installation/workspace/run.ts'),
-      programs: ['chromium', 'git'],
-    },
   },
   release: {
     installation: installation(),
@@ -233,7 +238,7 @@ export const suites = {
     },
     mcp: { command: typescript('tests/installation/mcp.ts') },
     'from-git': installation('--git'),
-    'all-e2e': e2e(),
+    'more-e2e': e2e(),
     argocd: {
       ...jest(
         'argocd',
@@ -279,7 +284,7 @@ export const suites = {
       ...jest('slow', ALL_ON_POSTGRES, ...SLOW_TESTS),
       programs: INTEGRATION_PROGRAMS,
     },
-    // CI uses PostgreSQL only for the tests of SQL and concurrency.
+    // The blocks that CI runs only on SQLite.
     postgres: {
       ...jest(
         'postgres',
@@ -288,7 +293,8 @@ export const suites = {
       ),
       programs: INTEGRATION_PROGRAMS,
     },
-    // Backstage's standard command, which runs each test file in a sandbox.
+    // CI runs the same tests, so a sample of each package is enough to show
+    // that Backstage's standard command, with its sandbox, can run them.
     'yarn-test': {
       command: [
         'yarn',
@@ -299,8 +305,8 @@ export const suites = {
         'promotions-workspace',
         'run',
         'test',
-        '--coverage',
-        '--coverageReporters=text-summary',
+        '--no-watch',
+        '--shard=1/8',
       ],
       programs: ['git'],
     },
@@ -311,7 +317,8 @@ export const suites = {
           PROMOTIONS_TEST_SUITE: 'integration',
           PROMOTIONS_PROPERTY_RUNS: 'full',
         },
-        'desiredState/badDays/properties',
+        BAD_DAYS,
+        'tests/pairs/sequences',
       ),
       programs: ['git'],
     },

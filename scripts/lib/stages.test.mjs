@@ -100,31 +100,40 @@ test('the release suite runs every test that CI omits', () => {
   for (const file of omitted) {
     assert.ok(fs.existsSync(fromRoot(file)), file);
     assert.ok(
-      [...stages.slow.command, ...stages.flux.command].includes(file),
+      ['slow', 'flux', 'bad-days'].some(it =>
+        stages[it].command.includes(file),
+      ),
       file,
     );
   }
 });
 
-test('CI includes the journeys with the real Argo CD', () => {
+test('CI includes the journeys with the real Argo CD, the recipes and the table of permissions', () => {
   const { env, programs } = stagesOf('integration').find(
     stage => stage.name === 'integration',
   );
-  assert.doesNotMatch(env.PROMOTIONS_OMITTED_TESTS, /journeys\/argoCd/);
+  assert.doesNotMatch(
+    env.PROMOTIONS_OMITTED_TESTS,
+    /journeys\/argoCd|docs\/recipe|tests\/permissions/,
+  );
   assert.ok(programs.includes('argocd'));
 });
 
 test('the release suite runs every database test on PostgreSQL', () => {
-  const { postgres, slow, flux } = Object.fromEntries(
+  const { postgres, slow } = Object.fromEntries(
     stagesOf('release').map(stage => [stage.name, stage]),
   );
   for (const { env } of [postgres, slow]) {
     assert.equal(env.PROMOTIONS_TEST_SUITE, 'integration');
     assert.equal(env.PROMOTIONS_POSTGRES_TESTS, 'all');
   }
-  for (const file of postgres.env.PROMOTIONS_OMITTED_TESTS.split(',')) {
-    assert.ok([...slow.command, ...flux.command].includes(file), file);
-  }
+  const [{ env: ci }] = stagesOf('integration').filter(
+    it => it.name === 'integration',
+  );
+  assert.equal(
+    postgres.env.PROMOTIONS_OMITTED_TESTS,
+    ci.PROMOTIONS_OMITTED_TESTS,
+  );
 });
 
 test('every plugin and package has the standard test command, with the preset', () => {

@@ -13,7 +13,7 @@ export interface Scenario {
   name: string;
   /** Runs against a second demo, which has simulated history. */
   history?: boolean;
-  /** Omitted from the short run. No other scenario may depend on it. */
+  /** Runs in the release suite instead of CI. It may depend only on other such scenarios. */
   releaseOnly?: boolean;
   run(context: ScenarioContext): Promise<void>;
 }

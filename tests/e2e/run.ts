@@ -1,9 +1,9 @@
 /*
  * Runs the end-to-end scenarios against the demo in a real browser.
  *
- * - `npm test -- all-e2e`: all scenarios
- * - `npm test -- e2e`: all but those that are marked `releaseOnly`
- * - `npm test -- all-e2e -- diamond`: the scenarios whose name contains that word
+ * - `npm test -- e2e`: all scenarios but those that are marked `releaseOnly`
+ * - `npm test -- more-e2e`: those that are marked `releaseOnly`
+ * - `npm test -- more-e2e -- diamond`: the scenarios whose name contains that word
  */
 import fs from 'node:fs/promises';
 import path from 'node:path';
@@ -23,7 +23,7 @@ async function main(): Promise<boolean> {
   const chosen = scenarios.filter(({ name, releaseOnly }) =>
     words.length > 0
       ? words.some(word => name.includes(word))
-      : !(values.short && releaseOnly),
+      : Boolean(values.short) !== Boolean(releaseOnly),
   );
   await fs.rm(results, { recursive: true, force: true });
   await fs.mkdir(results, { recursive: true });

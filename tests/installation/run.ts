@@ -10,7 +10,9 @@
  * is `current`.
  */
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { importScript } from '../e2e/Demo';
 import { AppKind, APPS } from './apps';
 import { promoteInContainer } from './container/promoteInContainer';
 import { expectSharedCopies } from './copies';
@@ -25,17 +27,31 @@ import { RegistrySource } from './RegistrySource';
 const root = path.resolve(__dirname, '../..');
 const INSTALL = 'docs/operations/install.md';
 
-function packAll() {
+/** Packs once for all stages that test the same code. */
+async function packAll() {
+  const { hashCode } = await importScript('scripts/lib/releaseProgress.mjs');
+  const { isDone, markDone, markUndone } = await importScript(
+    'scripts/lib/stamps.mjs',
+  );
+  const code = hashCode();
+  if (
+    isDone('packed', code) &&
+    existsSync(path.join(root, 'release/cli.tgz'))
+  ) {
+    return;
+  }
+  markUndone('packed');
   execFileSync(
     'yarn',
     ['release:pack', '--repository', 'https://git.example.com/promotions'],
     { cwd: root, stdio: ['ignore', 'inherit', 'inherit'] },
   );
+  markDone('packed', code);
 }
 
 async function selectSource(): Promise<PackageSource> {
   if (!process.argv.includes('--packed')) {
-    packAll();
+    await packAll();
   }
   if (process.argv.includes('--git')) {
     return GitSource.serve(root);
@@ -100,6 +116,9 @@ async function testApp(kind: AppKind, source: PackageSource) {
     // The oldest app needs Jest types that current packages no longer include.
     if (!kind.isOlder) {
       await app.shell('yarn tsc');
+    }
+    // The frontend system makes no difference to the backend's bundle.
+    if (!kind.isOlder && !kind.oldFrontend) {
       await testImage(app);
       console.log('✓ the bundle promotes in a locked-down container');
     }

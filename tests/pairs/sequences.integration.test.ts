@@ -10,7 +10,10 @@ import {
 } from './lib/sequences/play';
 
 const SEED = process.env.PROMOTIONS_TEST_SEED ?? '';
-const BATCHES = Number(process.env.PROMOTIONS_SEQUENCE_BATCHES ?? 8);
+const IS_FULL = process.env.PROMOTIONS_PROPERTY_RUNS === 'full';
+const BATCHES = Number(
+  process.env.PROMOTIONS_SEQUENCE_BATCHES ?? (IS_FULL ? 8 : 3),
+);
 const SEQUENCES_PER_BATCH = 50;
 /** Leaves time to shrink a failure on a busy machine. */
 const BATCH_TIMEOUT_MS = 10 * 60_000;

@@ -54,6 +54,16 @@ describeEachDatabase('a backlog of promotions', databases => {
       }),
   });
 
+  beforeAll(async () => {
+    backend = await startBackend({
+      features: [deployModule],
+      database: (await databases.create()).database,
+      documents: Object.fromEntries(NAMES.map(it => [it, documentOf(it)])),
+      config: { promotions: { limits: { promotions: 1 } } },
+    });
+  });
+  afterAll(() => backend?.stop());
+
   async function promote(name: string, version: string, rollback = false) {
     const client = backend.as('ada');
     const { items } = await client.listPipelines({});
@@ -96,38 +106,24 @@ describeEachDatabase('a backlog of promotions', databases => {
     return deployed;
   }
 
-  // Nested, so that the backend stops before the outer block closes the database.
-  // A query on a closing pool would block the shutdown for 60 seconds.
-  describe('with a concurrency limit of one', () => {
-    beforeAll(async () => {
-      backend = await startBackend({
-        features: [deployModule],
-        database: (await databases.create()).database,
-        documents: Object.fromEntries(NAMES.map(it => [it, documentOf(it)])),
-        config: { promotions: { limits: { promotions: 1 } } },
-      });
-    });
-    afterAll(() => backend?.stop());
+  it('runs a rollback first, and then all others', async () => {
+    expect(
+      await orderOf('1', [
+        ['mail', '1.0.0'],
+        ['search', '1.0.0'],
+        ['shop', '1.0.0', true],
+      ]),
+    ).toEqual(['shop 1.0.0', 'mail 1.0.0', 'search 1.0.0']);
+  });
 
-    it('runs a rollback first, and then all others', async () => {
-      expect(
-        await orderOf('1', [
-          ['mail', '1.0.0'],
-          ['search', '1.0.0'],
-          ['shop', '1.0.0', true],
-        ]),
-      ).toEqual(['shop 1.0.0', 'mail 1.0.0', 'search 1.0.0']);
-    });
-
-    it('runs the promotion that a rollback waits for first', async () => {
-      expect(
-        await orderOf('2', [
-          ['mail', '2.0.0'],
-          ['search', '2.0.0'],
-          ['shop', '2.2.0'],
-          ['shop', '2.0.0', true],
-        ]),
-      ).toEqual(['shop 2.2.0', 'shop 2.0.0', 'mail 2.0.0', 'search 2.0.0']);
-    });
+  it('runs the promotion that a rollback waits for first', async () => {
+    expect(
+      await orderOf('2', [
+        ['mail', '2.0.0'],
+        ['search', '2.0.0'],
+        ['shop', '2.2.0'],
+        ['shop', '2.0.0', true],
+      ]),
+    ).toEqual(['shop 2.2.0', 'shop 2.0.0', 'mail 2.0.0', 'search 2.0.0']);
   });
 });

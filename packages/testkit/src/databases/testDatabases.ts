@@ -41,7 +41,7 @@ export function describeAnyDatabase(name: string, tests: Tests): void {
 /** Runs the tests on SQLite only. */
 export function describeSqlite(name: string, tests: Tests): void {
   describe(`${name} (SQLite)`, () => {
-    tests(databasesOfBlock('better-sqlite3', createSqlite));
+    defineTests(tests, 'better-sqlite3', createSqlite);
   });
 }
 
@@ -55,22 +55,17 @@ export function describePostgres(name: string, tests: Tests): void {
   }
   describe(`${name} (PostgreSQL)`, () => {
     beforeAll(startPostgres, POSTGRES_START_TIMEOUT_MS);
-    tests(databasesOfBlock('pg', createPostgres));
+    defineTests(tests, 'pg', createPostgres);
   });
 }
 
-function databasesOfBlock(
+function defineTests(
+  tests: Tests,
   client: TestDatabase['client'],
   createInstance: (migrated: boolean) => Promise<DatabaseInstance>,
-): TestDatabases {
+): void {
   const instances: DatabaseInstance[] = [];
   const pools: Knex[] = [];
-  afterAll(async () => {
-    await Promise.all(pools.splice(0).map(knex => knex.destroy()));
-    for (const instance of instances.splice(0)) {
-      await instance.drop?.();
-    }
-  });
   const connect = (instance: DatabaseInstance): TestDatabase => {
     const knex = instance.connect();
     pools.push(knex);
@@ -86,9 +81,17 @@ function databasesOfBlock(
     instances.push(instance);
     return connect(instance);
   };
-  return {
+  tests({
     client,
     create: () => create(true),
     createEmpty: () => create(false),
-  };
+  });
+  // Hooks run in order, so this one follows those of the tests. A backend that
+  // stopped after its pool had closed would wait a minute for a connection.
+  afterAll(async () => {
+    await Promise.all(pools.splice(0).map(knex => knex.destroy()));
+    for (const instance of instances.splice(0)) {
+      await instance.drop?.();
+    }
+  });
 }

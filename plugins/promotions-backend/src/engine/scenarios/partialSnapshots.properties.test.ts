@@ -19,7 +19,8 @@ import { TwinEngines } from '../__testUtils__/TwinEngines';
 
 const SEED = process.env.PROMOTIONS_TEST_SEED ?? '';
 const IS_FULL = process.env.PROMOTIONS_PROPERTY_RUNS === 'full';
-const [HISTORIES, ROUNDS] = IS_FULL ? [3, 24] : [1, 6];
+/** The second history automates fewer stages than the first. */
+const [HISTORIES, ROUNDS] = IS_FULL ? [2, 24] : [1, 6];
 
 const approval = [approvalGate('release')];
 const origin = (name: string, alternativeTo?: string) => ({
