@@ -229,7 +229,9 @@ export class Day implements Record<Action, (stage: StageName) => unknown> {
     ledger.accepted = {};
     // Without records, the backend reads only the last commit of each stage.
     for (const stage of STAGES) {
-      ledger.changedTag[stage] = ledger.changedTag[stage].slice(-1);
+      ledger.commits[stage] = ledger.commits[stage]
+        .slice(-1)
+        .map(commit => ({ ...commit, isRecorded: false }));
     }
     await this.world.upgrade();
     await Promise.all(

@@ -3,12 +3,19 @@ import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { HeldVersions } from '@promotions/backstage-plugin-promotions-common/engine';
 import { fileOf, StageName, STAGES, tagIn, World } from './World';
 
+interface PromotionCommit {
+  hash: string;
+  changedTag: boolean;
+  /** Whether the backend has a record of its fields. An upgrade removes those. */
+  isRecorded: boolean;
+}
+
 /** The changes known to the backend. Restoring a backup resets them. */
 export interface Ledger {
   /** The tag that a promotion wrote last. */
   written: Partial<Record<StageName, string>>;
-  /** For each recorded commit of a promotion, whether it changed the tag. */
-  changedTag: Record<StageName, boolean[]>;
+  /** The commits of promotions, oldest first. */
+  commits: Record<StageName, PromotionCommit[]>;
   /** The tag that git had when a person resumed automation. */
   accepted: Partial<Record<StageName, string>>;
   /** The last commit that the target reported as deployed. */
@@ -35,7 +42,7 @@ function tagOf(
 export class Referee {
   ledger: Ledger = {
     written: {},
-    changedTag: { staging: [], prod: [] },
+    commits: { staging: [], prod: [] },
     accepted: {},
     deployed: {},
     judged: new Set(),
@@ -96,7 +103,7 @@ export class Referee {
       const { desired } = (await this.world.shop.stage(stage)).targets[0]
         .facts!;
       const shown = tagOf(desired, freight);
-      this.#expectShown(stage, shown, await this.tagAt(stage));
+      await this.#expectShown(stage, shown, await this.tagAt(stage));
     }
   }
 
@@ -123,29 +130,35 @@ export class Referee {
   async #checkDeployed(stage: StageName, tag: string | undefined) {
     const commit = this.ledger.deployed[stage];
     const deployed = commit && (await this.tagAt(stage, commit));
-    this.#expectShown(stage, tag, deployed);
+    await this.#expectShown(stage, tag, deployed);
+  }
+
+  /** Without a known field, the backend can only compare whole files. */
+  async #expectShown(stage: StageName, shown?: string, actual?: string) {
+    if (shown !== 'other contents' || (await this.#isFieldKnown(stage))) {
+      expect({ stage, tag: shown }).toEqual({ stage, tag: actual });
+    }
   }
 
   /**
-   * The backend must show the tag, if it can know the field: because the steps
-   * name it, or because a promotion's commit has changed it. Otherwise it can
-   * only compare whole files, and may say "other contents".
+   * Whether the steps name the tag's field, or a promotion has revealed it by
+   * changing the tag. Without a record, that commit must still be on the branch.
    */
-  #expectShown(stage: StageName, shown?: string, actual?: string) {
-    const isFieldKnown =
-      !this.world.setup.rendered ||
-      this.ledger.changedTag[stage].includes(true);
-    const accepted = isFieldKnown ? [actual] : [actual, 'other contents'];
-    expect(accepted.map(tag => ({ stage, tag }))).toContainEqual({
-      stage,
-      tag: shown,
-    });
+  async #isFieldKnown(stage: StageName): Promise<boolean> {
+    const { setup, remote } = this.world;
+    const branch = await remote.served('rev-list', 'main');
+    return (
+      !setup.rendered ||
+      this.ledger.commits[stage].some(
+        it => it.changedTag && (it.isRecorded || branch.includes(it.hash)),
+      )
+    );
   }
 
   async #checkPromotion(promotion: Promotion, tag: string) {
     const { id, phase, trigger, rollback } = promotion;
     const stage = promotion.stage as StageName;
-    const { written, changedTag, accepted } = this.ledger;
+    const { written, commits, accepted } = this.ledger;
     const commit = await this.world.remote.served(
       'log',
       '--format=%H',
@@ -167,7 +180,8 @@ export class Referee {
       }
     }
     if (commit) {
-      changedTag[stage].push((await this.tagAt(stage, `${commit}^`)) !== tag);
+      const changedTag = (await this.tagAt(stage, `${commit}^`)) !== tag;
+      commits[stage].push({ hash: commit, changedTag, isRecorded: true });
     }
     if (commit || phase === 'Succeeded') {
       written[stage] = tag;
