@@ -1,23 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { root } from './root.mjs';
-import { hashOf } from './stamps.mjs';
-
-const MANUAL = /^(docs\/|mkdocs\.yml$)|\.md$/;
-
-/** A short hash of all files in a checkout that git does not ignore, except the manual. */
-export function hashCode(folder = root) {
-  const files = execFileSync(
-    'git',
-    ['ls-files', '-z', '--cached', '--others', '--exclude-standard'],
-    { cwd: folder, encoding: 'utf8', maxBuffer: Infinity },
-  )
-    .split('\0')
-    .filter(file => file && !MANUAL.test(file))
-    .sort();
-  return hashOf(files.map(file => join(folder, file))).slice(0, 12);
-}
+import { hashSources } from './stamps.mjs';
 
 /**
  * Stores the results of the release stages, so that an interrupted suite can
@@ -33,7 +17,7 @@ export class ReleaseProgress {
   constructor(folder = root) {
     this.#folder = folder;
     this.#file = join(folder, '.test-results/release-progress.json');
-    this.#code = hashCode(folder);
+    this.#code = hashSources(folder);
     if (existsSync(this.#file)) {
       const { code, stages } = JSON.parse(readFileSync(this.#file, 'utf8'));
       this.#stages = code === this.#code ? stages : {};
@@ -58,10 +42,14 @@ export class ReleaseProgress {
     this.#save(name, null);
     const result = await run({ ...stage, command: [...command, ...more] });
     // The stage may have run on either version of a file that was edited meanwhile.
-    if (hashCode(this.#folder) === this.#code) {
-      const { passed, failed, seconds } = result;
-      this.#save(name, { name, passed, failed, seconds });
+    if (hashSources(this.#folder) !== this.#code) {
+      const lines = [
+        'The code has changed since the suite started, so this result does not count. Run the suite again.',
+      ];
+      return { ...result, failed: Math.max(1, result.failed), lines };
     }
+    const { passed, failed, seconds } = result;
+    this.#save(name, { name, passed, failed, seconds });
     return result;
   }
 

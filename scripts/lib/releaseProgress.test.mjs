@@ -74,8 +74,17 @@ for (const file of ['src/index.ts', 'src/new.ts']) {
   });
 }
 
-test('does not count a stage during which the code changed', async () => {
-  await runSuite(() => write('src/index.ts', 'two') ?? 0);
+test('fails a stage during which the code changed', async () => {
+  const result = await new ReleaseProgress(folder).continueWith(
+    STAGES[0],
+    () => {
+      write('src/index.ts', 'two');
+      return { name: 'first', passed: 1, failed: 0, seconds: 7 };
+    },
+  );
+  assert.equal(result.failed, 1);
+  assert.match(result.lines[0], /The code has changed/);
+
   write('src/index.ts', 'one');
-  assert.deepEqual(await runSuite(), ['second --resume']);
+  assert.deepEqual(await runSuite(), ['first', 'second']);
 });

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   existsSync,
@@ -31,6 +32,21 @@ export function hashOf(paths, { ignore = () => false } = {}) {
   };
   paths.forEach(add);
   return hash.digest('hex');
+}
+
+const MANUAL = /^(docs\/|mkdocs\.yml$)|\.md$/;
+
+/** A short hash of all files in a checkout that git does not ignore, except the manual. */
+export function hashSources(folder = root) {
+  const files = execFileSync(
+    'git',
+    ['ls-files', '-z', '--cached', '--others', '--exclude-standard'],
+    { cwd: folder, encoding: 'utf8', maxBuffer: Infinity },
+  )
+    .split('\0')
+    .filter(path => path && !MANUAL.test(path))
+    .sort();
+  return hashOf(files.map(path => join(folder, path))).slice(0, 12);
 }
 
 const file = name => resolve(cacheDir, `${name}.stamp`);

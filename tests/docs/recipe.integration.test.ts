@@ -193,7 +193,11 @@ beforeAll(async () => {
   });
 });
 
+afterEach(() => backend.happyPath.check());
+
 afterAll(async () => {
+  // Each test has been checked, and a failure here would leave the servers running.
+  backend?.happyPath.leave();
   await backend?.stop();
   restoreEnvironment?.();
   await Promise.all([argoCd?.stop(), gitea?.stop(), network?.stop()]);
@@ -271,10 +275,10 @@ it('releases an image to a protected production', async () => {
       .map(stage => `Promote orders 1.5.0 to ${stage}`)
       .join('\n'),
   );
-  await backend.happyPath.check();
 });
 
 it('notices an edit by hand', async () => {
+  backend.happyPath.leave();
   const commit = await gitops.commit({
     'orders/staging/kustomization.yaml': overlay('1.4.0'),
   });

@@ -47,8 +47,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await backend?.stop();
-  await remote?.stop();
+  await backend?.stop().finally(() => remote.stop());
 });
 
 /** Renders the chart that `helm create` generates, with the values in git. */
@@ -84,6 +83,8 @@ it('deploys by digest with Helm, and can return to the tag that ran before', asy
   expect(await render()).toContain(`image: "${IMAGE}:1.5.0@${DIGEST}"`);
   await backend.happyPath.check();
 
+  // The return is a rollback, which notifies the owners.
+  backend.happyPath.leave();
   await promote('1.4.0');
   expect(await render()).toContain(`image: "${IMAGE}:1.4.0"`);
 });

@@ -108,8 +108,11 @@ beforeEach(async () => {
   );
 });
 afterEach(async () => {
-  await backend?.stop();
-  await Promise.all([remote.stop(), ...created.splice(0).map(it => it())]);
+  try {
+    await backend?.stop();
+  } finally {
+    await Promise.all([remote.stop(), ...created.splice(0).map(it => it())]);
+  }
 });
 afterAll(() => plane?.stop());
 
@@ -151,6 +154,9 @@ async function start(stage: object, clusters = grant.clusters) {
     config: {
       promotions: {
         ...printed,
+        kubernetes: {
+          credentials: [{ cluster: 'limited', token: plane.tokens.limited }],
+        },
         grants: [{ ...grant, clusters, repositories }],
         limits: { drain: '1s' },
       },
@@ -208,7 +214,6 @@ describe('a Kustomization', () => {
     await promote();
     await orders.reconcile(applied(await fetchPushed(git)));
     const { findings } = await prodWhen(isVerified);
-    await backend.happyPath.check();
     // With a warning, the dialog would ask the user to "Promote anyway".
     expect(before.suggestion?.setupWarning).toBeUndefined();
     return { git, orders, before: before.findings?.slice(1), findings };
@@ -265,6 +270,7 @@ describe('a Kustomization', () => {
   it('needs a role that may patch it', async () => {
     await create('Kustomization', 'orders-dev/orders', { wait: true });
     await start(strategy({ flux: { ...flux, namespace: 'orders-dev' } }));
+    backend.happyPath.leave();
     expect(await setupProblem()).toContain('cannot patch');
   });
 });
@@ -322,6 +328,7 @@ describe('a HelmRelease with its chart in git', () => {
   it('is blocked before the push if the grant omits the HelmChart', async () => {
     await createChain();
     await start(strategy(), without('orders-*-orders'));
+    backend.happyPath.leave();
     await setupProblem();
     await expect(promote()).rejects.toThrow('orders-prod-orders');
   });
@@ -329,6 +336,7 @@ describe('a HelmRelease with its chart in git', () => {
   it('warns if the grant omits the source of its Kustomization', async () => {
     await createChain();
     await start(strategy(), without('flux-system'));
+    backend.happyPath.leave();
     expect(await setupProblem()).toContain('cannot be checked');
     expect((await prod()).suggestion?.verdict).toBe('Eligible');
   });
@@ -340,12 +348,12 @@ describe('a HelmRelease with its chart in git', () => {
     await build();
     await orders.reconcile(released('1.4.0'));
     await prodWhen(isVerified);
-    await backend.happyPath.check();
   });
 
   it('fails, also when repeated, if Flux ignores the edit of the chart', async () => {
     const { build } = await createChain();
     await start(editing('chart/values.yaml', 'image.tag'));
+    backend.happyPath.leave();
     expect(await setupProblem()).toContain('reconcileStrategy: Revision');
     let last: string | undefined;
     for (const isApplied of [false, true]) {
@@ -369,6 +377,7 @@ describe('a HelmRelease with its chart in git', () => {
       'chart/values.yaml': stringify({ image }),
     });
     await start(editing('chart/values.yaml', 'image.tag'));
+    backend.happyPath.leave();
     await build();
     expect(await until(() => orders.request())).toBeDefined();
   });
@@ -376,6 +385,7 @@ describe('a HelmRelease with its chart in git', () => {
   it('continues if Flux has built a chart since the promotion started', async () => {
     const { orders, build } = await createChain();
     await start(editing('chart/values.yaml', 'image.tag'));
+    backend.happyPath.leave();
     await build(() => new Date().toISOString());
     expect(await until(() => orders.request())).toBeDefined();
   });

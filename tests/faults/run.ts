@@ -14,8 +14,6 @@ import { listPoints } from './scenarios/atPoints';
 import { Scope, selectCases } from './scenarios/selectCases';
 
 const results = path.resolve(__dirname, '../../.test-results/faults');
-/** One line per case and run, with the name and the result. The last line of a case counts. */
-const historyFile = path.join(results, 'history.tsv');
 
 /**
  * Short for fast takeovers, but longer than a heartbeat's delay on a busy
@@ -47,7 +45,11 @@ async function main(): Promise<boolean> {
     await fs.rm(results, { recursive: true, force: true });
   }
   await fs.mkdir(results, { recursive: true });
-  const previous = await readHistory();
+  const { hashSources } = await importScript('scripts/lib/stamps.mjs');
+  const code: string = hashSources();
+  // Results count only for the code that produced them.
+  const historyFile = path.join(results, `history-${code}.tsv`);
+  const previous = await readHistory(historyFile);
   const report = new Report();
   try {
     clusters.push(
@@ -59,7 +61,7 @@ async function main(): Promise<boolean> {
     );
     const points = await listPoints(clusters[0]);
     console.log(`${points.length} fault points in a promotion`);
-    const selected = selectCases(points, await chooseScope()).filter(
+    const selected = selectCases(points, chooseScope(code)).filter(
       ({ name }) => options.only?.some(words => name.includes(words)) ?? true,
     );
     const cases = selected.filter(
@@ -71,15 +73,18 @@ async function main(): Promise<boolean> {
       console.log(`${cases.length} passed, 0 failed`);
       return true;
     }
-    await Promise.all(clusters.map((_, n) => work(n, cases, report)));
+    await Promise.all(
+      clusters.map((_, n) => work(n, cases, report, historyFile)),
+    );
   } finally {
     await Promise.all(clusters.map(cluster => cluster.stop()));
   }
   return report.print();
 }
 
-async function readHistory(): Promise<Record<string, string>> {
-  const text = await fs.readFile(historyFile, { encoding: 'utf8', flag: 'a+' });
+/** The file has one line per case and run, with the name and the result. The last line of a case counts. */
+async function readHistory(file: string): Promise<Record<string, string>> {
+  const text = await fs.readFile(file, { encoding: 'utf8', flag: 'a+' });
   return Object.fromEntries(text.split('\n').map(line => line.split('\t')));
 }
 
@@ -92,7 +97,7 @@ function startCluster(n: number): Promise<TestCluster> {
   });
 }
 
-async function chooseScope(): Promise<Scope> {
+function chooseScope(defaultSeed: string): Scope {
   if (options.short) {
     return { kind: 'short' };
   }
@@ -100,14 +105,18 @@ async function chooseScope(): Promise<Scope> {
   if (options.exhaustive || options.only) {
     return { kind: 'exhaustive' };
   }
-  const { hashCode } = await importScript('scripts/lib/releaseProgress.mjs');
-  const seed: string = process.env.PROMOTIONS_TEST_SEED ?? hashCode();
+  const seed = process.env.PROMOTIONS_TEST_SEED ?? defaultSeed;
   console.log(`Choosing crash points with PROMOTIONS_TEST_SEED=${seed}`);
   return { kind: 'sampled', seed };
 }
 
 /** Runs cases from the shared queue on one cluster. */
-async function work(n: number, cases: Case[], report: Report): Promise<void> {
+async function work(
+  n: number,
+  cases: Case[],
+  report: Report,
+  historyFile: string,
+): Promise<void> {
   for (let next = cases.shift(); next; next = cases.shift()) {
     const { name, run } = next;
     const cluster = clusters[n];

@@ -39,7 +39,6 @@ describe('a happy path', () => {
     backend = await startHappyBackend({ documents, features: [module] });
   }
   beforeEach(start);
-  afterEach(() => backend.stop());
 
   it('fails for a finding that needs a person, for its alarm, and for the log', async () => {
     await backend.happyPath.check();
@@ -59,14 +58,14 @@ describe('a happy path', () => {
       expect.stringMatching(/^alarm stage-stalled: shop: 31.0.0 blocks/),
       'log promotions error: Lost it: Why',
     ]);
+    backend.happyPath.leave();
+    await backend.stop();
   });
 
-  it('fails for a banner', async () => {
+  it('fails for a banner, at the latest when the backend stops', async () => {
     documents.shop = toDocument({ stagse: STAGES });
     await backend.client.refreshPipeline('shop');
-    await expect(backend.happyPath.check()).rejects.toThrow(
-      /^shop warning: .*stagse/m,
-    );
+    await expect(backend.stop()).rejects.toThrow(/^shop warning: .*stagse/m);
   });
 });
 

@@ -29,15 +29,25 @@ export interface Surfaces {
  * Such a test only waits for its own results, so it would pass beside a false alarm.
  */
 export class HappyPath {
+  #isLeft = false;
+
   constructor(private readonly surfaces: Surfaces) {}
+
+  /** Turns off all later checks, for a test that causes a problem on purpose. */
+  leave(): void {
+    this.#isLeft = true;
+  }
 
   /**
    * Throws if there is a finding that needs a person, a warning, an alarm, or an
    * error in the log. Findings count while they last, and the rest since the start.
    *
-   * @param expected - patterns of the lines of the error that are no surprise
+   * @param expected - patterns of the error's lines that the test expects
    */
   async check(...expected: RegExp[]): Promise<void> {
+    if (this.#isLeft) {
+      return;
+    }
     const { api, listNotifications, readLog } = this.surfaces;
     await this.#untilIdle();
     const lines: string[] = [];
@@ -56,11 +66,13 @@ export class HappyPath {
       }
     }
     lines.push(...describeLog(await readLog()));
-    const surprises = new Set(
+    const unexpected = new Set(
       lines.filter(line => !expected.some(pattern => pattern.test(line))),
     );
-    if (surprises.size > 0) {
-      throw new Error(['Unexpected on a happy path:', ...surprises].join('\n'));
+    if (unexpected.size > 0) {
+      throw new Error(
+        ['Unexpected on a happy path:', ...unexpected].join('\n'),
+      );
     }
   }
 

@@ -64,6 +64,7 @@ it('ends the alarm of a document that was never valid when its component is unre
     ],
     entities: [component],
   });
+  backend.happyPath.leave();
   const titles = () => backend.notifications.map(({ title }) => title);
   const register = async (to: typeof annotations, count: number) => {
     component.metadata.annotations = to;

@@ -8,7 +8,10 @@ import { HappyPath } from './HappyPath';
 
 export type HappyBackend = Awaited<ReturnType<typeof startHappyBackend>>;
 
-/** Starts a test backend with a {@link HappyPath}, which sees the notifications to all recipients. */
+/**
+ * Starts a test backend with a {@link HappyPath}, which sees the notifications to
+ * all recipients. Stopping the backend checks it once more.
+ */
 export async function startHappyBackend(options: BackendOptions) {
   const sent: Array<{ topic?: string; title: string }> = [];
   const recorder = provideService(notificationService, {
@@ -23,5 +26,6 @@ export async function startHappyBackend(options: BackendOptions) {
     listNotifications: async () => sent,
     readLog: async () => backend.log,
   });
-  return { ...backend, happyPath, notifications: sent };
+  const stop = () => happyPath.check().finally(backend.stop);
+  return { ...backend, stop, happyPath, notifications: sent };
 }

@@ -119,7 +119,7 @@ export class GettingStarted {
     const owner = await this.#signIn('guest', 'guests');
     await this.#inBrowser(async person => {
       const { page } = person;
-      await this.#expectNoSurprise(person);
+      await this.#checkHappyPath(person);
       await page.getByRole('button', { name: 'New version' }).first().click();
       const dialog = page.getByRole('dialog');
       await dialog.getByText('Other artifact').click();
@@ -133,11 +133,11 @@ export class GettingStarted {
       await this.#waitForTag('dev', '1.1.0');
       await this.#waitForBaseline(owner, 'dev');
       await person.stage('dev').getByText('Verified').first().waitFor();
-      await this.#expectNoSurprise(person);
+      await this.#checkHappyPath(person);
       await person.press(person.button('Request promotion of 1.1.0 to prod'));
       await person.press(person.button('Request approval'));
       await person.stage('prod').getByText('Requested by').waitFor();
-      await this.#expectNoSurprise(person, / prod needsApproval: /);
+      await this.#checkHappyPath(person, / prod needsApproval: /);
       await person.screenshot(SCREENSHOT);
     });
     await this.#expectOwnerCannotApprove(owner);
@@ -160,7 +160,7 @@ export class GettingStarted {
 
       await person.openPromotions('example-website');
       await person.stage('prod').getByText('Verified').first().waitFor();
-      await this.#expectNoSurprise(person);
+      await this.#checkHappyPath(person);
       await person.press(person.button('Actions for prod'));
       await page.getByRole('menuitem', { name: 'Roll back to 1.0.0' }).click();
       await person.button('Override and roll back').waitFor();
@@ -169,7 +169,7 @@ export class GettingStarted {
       await this.#waitForTag('prod', '1.0.0');
       await person.openPromotions('example-website');
       await person.stage('prod').getByText('Rolled back').first().waitFor();
-      await this.#expectNoSurprise(
+      await this.#checkHappyPath(
         person,
         / prod rolledBack: /,
         / warning: Rolled back in prod/,
@@ -182,7 +182,7 @@ export class GettingStarted {
     await this.remote.stop();
   }
 
-  async #expectNoSurprise({ page }: Person, ...expected: RegExp[]) {
+  async #checkHappyPath({ page }: Person, ...expected: RegExp[]) {
     const { url, logFile } = this.app;
     await watchApp({ url, logFile, tokens: this.#tokens }).check(
       NO_EVENTS_BACKEND,

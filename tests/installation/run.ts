@@ -10,7 +10,7 @@
  * is `current`.
  */
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import path from 'node:path';
 import { importScript } from '../e2e/Demo';
 import { AppKind, APPS } from './apps';
@@ -29,24 +29,24 @@ const INSTALL = 'docs/operations/install.md';
 
 /** Packs once for all stages that test the same code. */
 async function packAll() {
-  const { hashCode } = await importScript('scripts/lib/releaseProgress.mjs');
-  const { isDone, markDone, markUndone } = await importScript(
-    'scripts/lib/stamps.mjs',
-  );
-  const code = hashCode();
-  if (
-    isDone('packed', code) &&
-    existsSync(path.join(root, 'release/cli.tgz'))
-  ) {
+  const stamps = await importScript('scripts/lib/stamps.mjs');
+  // The packages contain their READMEs, and others may have replaced the files.
+  const hash = (): string =>
+    stamps.hashSources() +
+    stamps.hashOf(
+      globSync(['release', '{plugins,packages}/*/README.md'], {
+        cwd: root,
+      }).map(it => path.join(root, it)),
+    );
+  if (stamps.isDone('packed', hash())) {
     return;
   }
-  markUndone('packed');
   execFileSync(
     'yarn',
     ['release:pack', '--repository', 'https://git.example.com/promotions'],
     { cwd: root, stdio: ['ignore', 'inherit', 'inherit'] },
   );
-  markDone('packed', code);
+  stamps.markDone('packed', hash());
 }
 
 async function selectSource(): Promise<PackageSource> {

@@ -60,7 +60,6 @@ describe.each(releases())('data stored by %s', release => {
     });
   };
 
-  // The oldest data passes through every migration.
   const describeDatabases =
     release === OLDEST ? describeEachDatabase : describeAnyDatabase;
   describeDatabases('today', tests);

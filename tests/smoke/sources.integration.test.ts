@@ -55,12 +55,12 @@ beforeAll(async () => {
   });
   const chart = {
     strategy: 'render',
-    source: { branch: 'main' },
     update: update('values/dev.yaml'),
     helm: { path: 'chart', valuesFiles: ['values/dev.yaml'] },
   };
   const stages = Object.entries({
     chart,
+    named: { ...chart, source: { branch: 'main' } },
     overlay: { strategy: 'render', kustomize: { path: 'overlays/dev' } },
     dev: { strategy: 'commit', update: update('values/dev.yaml') },
     other: { strategy: 'commit', update: update('values/other.yaml') },
@@ -152,20 +152,23 @@ it('writes to the target of a link, unless another environment owns it', async (
   expect(await remote.file('prod/values.yaml')).toBe('tag: none');
 });
 
-it('rolls a chart back to the source that the version had', async () => {
-  await remote.commit('Release', { 'shared/pod.yaml': pod('released') });
-  const released = await render('chart', '1.0.0');
-  expect(released).toContain('shop:1.0.0');
-  await remote.commit('Rename', { 'shared/pod.yaml': pod('unreleased') });
-  expect(await render('chart', '2.0.0')).toContain('name: unreleased');
+it.each(['chart', 'named'])(
+  'rolls %s back to the source that the version had',
+  async stage => {
+    await remote.commit('Release', { 'shared/pod.yaml': pod('released') });
+    const released = await render(stage, '1.0.0');
+    expect(released).toContain('shop:1.0.0');
+    await remote.commit('Rename', { 'shared/pod.yaml': pod('unreleased') });
+    expect(await render(stage, '2.0.0')).toContain('name: unreleased');
 
-  const preview = await backend.client.previewPromotion(
-    pipelineId,
-    await request('chart', '1.0.0'),
-  );
-  expect(JSON.stringify(preview)).toContain('name: released');
-  expect(await render('chart', '1.0.0')).toBe(released);
-});
+    const preview = await backend.client.previewPromotion(
+      pipelineId,
+      await request(stage, '1.0.0'),
+    );
+    expect(JSON.stringify(preview)).toContain('name: released');
+    expect(await render(stage, '1.0.0')).toBe(released);
+  },
+);
 
 it('rolls back on the head of a source that the stage pushes', async () => {
   for (const version of ['1.0.0', '2.0.0', '1.0.0']) {

@@ -9,7 +9,7 @@ exports.up = async function up(knex) {
   await knex.schema.alterTable('pipelines', table => {
     table
       .bigInteger('pass_failing_since')
-      .comment('First failure of the pass. Applies until wake_at is later');
+      .comment('First failure of the pass. Outdated if wake_at is later');
     table.bigInteger('pass_retry_at').comment('When to retry the failing pass');
   });
 };

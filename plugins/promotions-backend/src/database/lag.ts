@@ -29,14 +29,8 @@ export async function readLag(
 }> {
   const pipelines = await measure(tx, selectDuePipelines(tx, now), 'wake_at');
   // An idle backend has nothing due, and needs no second query.
-  const failing =
-    pipelines.waiting > 0
-      ? await measure(
-          tx,
-          selectDuePipelines(tx, now).whereRaw(IS_FAILING),
-          'pass_failing_since',
-        )
-      : pipelines;
+  const failingPipelines =
+    pipelines.waiting > 0 ? await countFailing(tx, now) : 0;
   const promotions = await measure(
     tx,
     claimable(tx, 'promotion', now),
@@ -59,7 +53,7 @@ export async function readLag(
   return {
     duePipelines: pipelines.waiting,
     oldestDueAt: toOptionalIso(pipelines.since),
-    failingPipelines: failing.waiting,
+    failingPipelines,
     claimableWork: promotions.waiting + tasks.waiting,
     oldestClaimableAt: toOptionalIso(earliest([promotions.since, tasks.since])),
     outbox: outbox.waiting,
@@ -67,6 +61,13 @@ export async function readLag(
     pendingEvents: events.waiting + reports.waiting,
     oldestEventAt: toOptionalIso(earliest([events.since, reports.since])),
   };
+}
+
+async function countFailing(tx: Knex, now: Date): Promise<number> {
+  const [{ count }] = await selectDuePipelines(tx, now)
+    .whereRaw(IS_FAILING)
+    .count({ count: '*' });
+  return Number(count);
 }
 
 function claimable(

@@ -117,10 +117,7 @@ export function createEngine(access: PipelineAccess, hooks: EngineHooks) {
       try {
         await (telemetry ? telemetry.timed('pass', pass, resultOf) : pass());
       } catch (error) {
-        // If the database is down, this fails too, and the first error says why.
-        await access.store
-          .recordFailedPass(pipelineId, access.now())
-          .catch(() => undefined);
+        await access.store.recordFailedPass(pipelineId, access.now());
         throw error;
       }
     },

@@ -728,6 +728,30 @@ describe('health', () => {
   });
 });
 
+describe('a lower version that was created later', () => {
+  it.each([
+    ['git had it, and no origin lists it', { createdBy: 'promotions' }],
+    [
+      'it is a baseline',
+      {
+        status: {
+          currentlyIn: {},
+          verifiedIn: {},
+          rejections: [],
+          baselineOf: { dev: { replacedAt: at(0), destination: '' } },
+        },
+      },
+    ],
+  ])('is not blocked if %s', (_, changes) => {
+    const facts = CASES.heldBack[0] as { freight: object[] };
+    const [higher, lower] = facts.freight;
+    expect(kinds(facts)).toContain('heldBack');
+    expect(
+      kinds({ ...facts, freight: [higher, { ...lower, ...changes }] }),
+    ).not.toContain('heldBack');
+  });
+});
+
 describe('two things at once', () => {
   it.each<[StageKind, StageKind, string[]]>([
     ['unhealthy', 'promotionFailed', ['unhealthy', 'promotionFailed']],

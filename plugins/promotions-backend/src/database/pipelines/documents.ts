@@ -420,8 +420,9 @@ export async function archivePipelines(
 }
 
 /**
- * Whether a stage has work or an alarm that a pass must end. The alarm of a
- * broken document belongs to no stage: the entry `pipeline.archived` ends it.
+ * Whether a stage has work or an alarm that a pass must end. Alarms without a
+ * stage need no pass: `pipeline.archived` ends that of a broken document, and the
+ * outage monitor those of shared systems.
  */
 async function hasOpenStages(tx: Knex, pipelineId: string): Promise<boolean> {
   const any = (table: string, condition: string) =>

@@ -7,9 +7,8 @@ const MIN_RETRY_DELAY_MS = 1_000;
 const MAX_RETRY_DELAY_MS = 5 * 60_000;
 
 /**
- * SQL condition for a pipeline whose last pass has failed. Every successful pass
- * moves `wake_at` forward or clears it, which ends the failure without another
- * write, also if a replica of an earlier version runs that pass.
+ * SQL condition for a pipeline whose last pass has failed. A replica of 1.3 does
+ * not clear the column, but its successful pass moves `wake_at` past it.
  */
 export const IS_FAILING = 'wake_at <= pass_failing_since';
 

@@ -53,6 +53,8 @@ export async function applyChanges(
     .update({
       revision: revision + 1,
       updated_at: now.getTime(),
+      // Every change includes a pass, which has succeeded.
+      pass_failing_since: null,
       ...(changesVersions(changes) && {
         versions_revision: tx.raw('versions_revision + 1'),
       }),

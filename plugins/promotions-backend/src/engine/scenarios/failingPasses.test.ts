@@ -1,7 +1,13 @@
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { createTestEngine } from '@promotions/testkit/engine';
-import { brokenDocument, ENTITY } from '@promotions/testkit/fixtures';
+import {
+  brokenDocument,
+  insertEvents,
+  pendingEvent,
+} from '@promotions/testkit/fixtures';
 import { readHealth } from '../queries/health';
+
+const FAILING = { status: 'behind', failingPipelines: 1 };
 
 describeEachDatabase('a pass that keeps failing', databases => {
   async function setUp() {
@@ -17,7 +23,7 @@ describeEachDatabase('a pass that keeps failing', databases => {
     await setDocument('{');
     await store.wakePipelines(clock.now);
 
-    /** Scans once per second, as the queue does, and returns the seconds in which a pass ran. */
+    /** Scans for due work once per second, and returns the seconds in which a pass ran. */
     const scan = async (seconds: number) => {
       const ranAt: number[] = [];
       for (let second = 0; second < seconds; second++) {
@@ -30,31 +36,39 @@ describeEachDatabase('a pass that keeps failing', databases => {
       return ranAt;
     };
     const health = () => readHealth(store, clock.now);
-    return { ...setup, scan, health, repair: () => setDocument(document) };
+    return {
+      ...setup,
+      knex: database.knex,
+      scan,
+      health,
+      repair: () => setDocument(document),
+    };
   }
 
-  it('is retried less and less often, but every five minutes', async () => {
-    const { scan } = await setUp();
+  it('is retried less and less often, but every five minutes, also while an event waits', async () => {
+    const { store, clock, id, scan } = await setUp();
+    await insertEvents(store, [pendingEvent(id, 1)], clock.now);
     expect(await scan(1200)).toEqual([
       0, 1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 812, 1112,
     ]);
   });
 
-  it('shows in health until a pass succeeds, also if the pipeline is archived', async () => {
-    const { store, clock, scan, health, repair } = await setUp();
+  it('shows in health until a pass succeeds', async () => {
+    const { scan, health, repair } = await setUp();
     await scan(62);
-    const failing = { status: 'behind', failingPipelines: 1 };
-    expect(await health()).toMatchObject(failing);
+    expect(await health()).toMatchObject(FAILING);
 
     await repair();
     expect(await scan(10)).toHaveLength(1);
     expect((await health()).failingPipelines).toBeUndefined();
+  });
 
-    await store.archivePipelines(ENTITY, [], clock.now);
-    const [{ id }] = (await store.listPipelines({ limit: 1 })).items;
-    await store.recordFailedPass(id, clock.now);
-    clock.now = new Date(clock.now.getTime() + 62_000);
-    expect(await health()).toMatchObject(failing);
+  it('shows in health if the pipeline is archived', async () => {
+    const { knex, clock, scan, health } = await setUp();
+    const archived = { state: 'Archived', archived_at: clock.now.getTime() };
+    await knex('pipelines').update(archived);
+    await scan(62);
+    expect(await health()).toMatchObject(FAILING);
   });
 });
 
