@@ -46,6 +46,9 @@ const PIPELINES = [
 const THROUGHOUT = { waiting: 'app-8', git: 'app-11' };
 const WITH_LINKS = 'app-12';
 
+/** An update mostly waits for timers, and uses about half a core. */
+const CONCURRENT_RELEASES = 2;
+
 const results = path.resolve(__dirname, '../../.test-results/upgrade');
 
 interface Deployment {
@@ -59,11 +62,15 @@ async function main(): Promise<boolean> {
   await fs.mkdir(results, { recursive: true });
   const report = new Report();
   const named = process.argv.slice(2);
-  for (const release of RELEASES) {
-    if (named.length === 0 || named.includes(release.version)) {
-      await updateAndGoBack(release, report);
+  const waiting = RELEASES.filter(
+    ({ version }) => named.length === 0 || named.includes(version),
+  );
+  const work = async () => {
+    for (let next = waiting.shift(); next; next = waiting.shift()) {
+      await updateAndGoBack(next, report);
     }
-  }
+  };
+  await Promise.all(Array.from({ length: CONCURRENT_RELEASES }, work));
   return report.print();
 }
 
