@@ -66,6 +66,14 @@ describeAnyDatabase('changes outside Promotions', databases => {
     expect((await shop.stage('prod')).autoPromotion.message).toBe(
       'prod has 1.0.0 in git, which is newer than 0.9.0. A policy never downgrades.',
     );
+    const { decision } = await shop.client.createPromotion(shop.id, {
+      stage: 'prod',
+      freight: '0.9.0',
+      dryRun: true,
+    });
+    expect(decision.overwrites).toBe(
+      'prod has 1.0.0 in git, which is newer than 0.9.0.',
+    );
     const same = await shop.release('1.0.0');
     expect((await shop.stage('prod')).desired).toMatchObject([
       { freight: [same] },

@@ -98,7 +98,7 @@ export function permissionsFor(
       grant.environments.some(name => environments.has(name)),
   );
   const secretNames = () => new Set(grants.flatMap(grant => grant.secrets));
-  const notGranted = (action: string, key: string, setting?: string) => {
+  const describeGrantToAdd = (key: string, setting?: string) => {
     const elsewhere = selecting
       .filter(grant => !grants.includes(grant))
       .map(
@@ -107,12 +107,17 @@ export function permissionsFor(
       );
     const found = [...grants.map(grant => `"${grant.name}"`), ...elsewhere];
     const suffix = setting ? `, with \`${setting}\`,` : '';
-    return `The pipelines of ${refOf(
-      entity,
-    )} may not ${action}. Ask an administrator to add it to \`${key}\`${suffix} in a grant of \`promotions.grants\` that selects this entity (${
+    return `add it to \`${key}\`${suffix} in a grant of \`promotions.grants\` that selects this entity (${
       found.length > 0 ? `selected by ${found.join(', ')}` : 'selected by none'
     }).`;
   };
+  const mayNot = (action: string) =>
+    `The pipelines of ${refOf(entity)} may not ${action}.`;
+  const notGranted = (action: string, key: string, setting?: string) =>
+    `${mayNot(action)} Ask an administrator to ${describeGrantToAdd(
+      key,
+      setting,
+    )}`;
   const byHost = (url: URL): Permission => {
     const grant = grants
       .flatMap(({ hosts }) => hosts)
@@ -185,10 +190,11 @@ export function permissionsFor(
         patterns.length > 0
           ? `they are limited to ${formatList(patterns)}`
           : 'it is read-only for them';
-      return notGranted(
-        `change ${denied ?? 'anything'} in ${redactUrl(url)}: ${limit}`,
-        'repositories[].paths',
-      );
+      return [
+        mayNot(`change ${denied ?? 'anything'} in ${redactUrl(url)}: ${limit}`),
+        'Correct the path in the pipeline document, or ask an administrator to',
+        describeGrantToAdd('repositories[].paths'),
+      ].join(' ');
     },
     forgeEnvironment: text => {
       const granted = repository(text);

@@ -40,7 +40,7 @@ describe('the paths of a grant', () => {
     const change = { paths: ['clusters/eu/podinfo.yaml', 'README.md'] };
 
     expect(await refusalOf(shared, change)).toBe(
-      `The pipelines of component:default/podinfo may not change README.md in ${url}: they are limited to apps/default/podinfo and clusters/*/podinfo.yaml. Ask an administrator to add it to \`repositories[].paths\` in a grant of \`promotions.grants\` that selects this entity (selected by "shared").`,
+      `The pipelines of component:default/podinfo may not change README.md in ${url}: they are limited to apps/default/podinfo and clusters/*/podinfo.yaml. Correct the path in the pipeline document, or ask an administrator to add it to \`repositories[].paths\` in a grant of \`promotions.grants\` that selects this entity (selected by "shared").`,
     );
   });
 

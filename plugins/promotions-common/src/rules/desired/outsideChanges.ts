@@ -53,20 +53,24 @@ export function outsideChangeMessage(
     : `${subject} changed ${place} to ${value} outside Promotions (commit ${source}).`;
 }
 
-/** Describes the outside change that promoting the freight would overwrite. */
+/**
+ * Describes the outside change that promoting the freight would overwrite. Before
+ * the first promotion, nothing counts as a change, except a newer version in git.
+ */
 export function overwrittenChange(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  { status, id }: FreightWithStatus,
+  freight: FreightWithStatus,
 ): string | undefined {
   // Keeping the version that the change has set overwrites nothing.
-  return describeOutsideChange(
+  const change = describeOutsideChange(
     snapshot,
     stage,
     (_, state) =>
-      Object.hasOwn(status.currentlyIn, stage.name) ||
-      !versionsInGit(snapshot, stage, state).freight.includes(id),
+      Object.hasOwn(freight.status.currentlyIn, stage.name) ||
+      !versionsInGit(snapshot, stage, state).freight.includes(freight.id),
   );
+  return change ?? describeNewerInGit(snapshot, stage, freight);
 }
 
 function describeOutsideChange(
@@ -115,6 +119,15 @@ export function whyBehindGit(
   stage: Stage,
   freight: Freight,
 ): string | undefined {
+  const newer = describeNewerInGit(snapshot, stage, freight);
+  return newer && `${newer} A policy never downgrades.`;
+}
+
+function describeNewerInGit(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  freight: Freight,
+): string | undefined {
   const isFirst = !snapshot.current.some(
     entry => entry.stage === stage.name && entry.origin === freight.origin,
   );
@@ -128,9 +141,7 @@ export function whyBehindGit(
     `${stage.name} has ${heldName(
       snapshot,
       versionsInGit(snapshot, stage, state),
-    )} in git, which is newer than ${displayVersion(
-      freight,
-    )}. A policy never downgrades.`
+    )} in git, which is newer than ${displayVersion(freight)}.`
   );
 }
 
