@@ -11,6 +11,7 @@ import { parseArgs } from 'node:util';
 import { Company } from './company/Company';
 import { Load } from './company/Load';
 import { installPrograms, snapshotOf } from './company/prepare';
+import { within } from './company/wait';
 import { line } from './lib/measure';
 import { run } from './lib/run';
 
@@ -26,6 +27,8 @@ const START_SECONDS = 75;
  * polls of a registry, and three renewals of a condition.
  */
 const IDLE_SECONDS = 600;
+/** Periodic work comes in bursts, which would distort the count of one short release. */
+const RELEASES = 4;
 const WAIT_SECONDS = 60;
 /** After this, a step has sent its requests and only waits. */
 const SETTLE_SECONDS = 10;
@@ -90,9 +93,14 @@ async function countSituations(company: Company) {
   };
   // The first release clones the repository.
   await release();
-  const promotions = await count(release);
+  const promotions = await count(async () => {
+    for (let n = 0; n < RELEASES; n++) {
+      await release();
+    }
+  });
   load.argoCd.targets.forEach(({ name }) => load.argoCd.stalled.add(name));
   await load.pushImage();
+  await within(TIMEOUT_SECONDS, () => load.pending('dev').length === 0);
   await sleep(SETTLE_SECONDS * 1000);
   const waiting = await count(() => sleep(WAIT_SECONDS * 1000));
   await load.argoCd.stop();
@@ -101,7 +109,7 @@ async function countSituations(company: Company) {
     idleMinute: mapCounts(key => (idle[key] / idle.seconds) * 60),
     commit,
     // A release promotes to dev and staging.
-    promotion: aboveIdle(promotions, 2),
+    promotion: aboveIdle(promotions, 2 * RELEASES),
     waitingMinute: aboveIdle(waiting),
   };
 }
