@@ -29,7 +29,8 @@ const START_SECONDS = 75;
 const IDLE_SECONDS = 600;
 /** Periodic work comes in bursts, which would distort the count of one short release. */
 const RELEASES = 4;
-const WAIT_SECONDS = 60;
+/** Includes each registry's poll once, so that subtracting the idle work removes it. */
+const WAIT_SECONDS = 120;
 /** After this, a step has sent its requests and only waits. */
 const SETTLE_SECONDS = 10;
 
@@ -110,7 +111,7 @@ async function countSituations(company: Company) {
     commit,
     // A release promotes to dev and staging.
     promotion: aboveIdle(promotions, 2 * RELEASES),
-    waitingMinute: aboveIdle(waiting),
+    waitingMinute: aboveIdle(waiting, WAIT_SECONDS / 60),
   };
 }
 

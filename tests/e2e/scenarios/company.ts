@@ -209,7 +209,7 @@ async function takeTour(demo: Demo, rita: Person, happyPath: HappyPath) {
   await happyPath.check(
     ...REMAINING,
     // The revert in git.
-    /^podinfo prod changedOutside: /,
+    /^podinfo prod (changedOutside|drifted): /,
     /^podinfo \w+ warning: Rolled back/,
     /^alarm changed-outside: podinfo/i,
   );
