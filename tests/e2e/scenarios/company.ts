@@ -29,7 +29,7 @@ const REMAINING = [
 ];
 /** The problems that the history leaves for the tour to solve, after Orders and Podinfo. */
 const UNSOLVED = [
-  /^checkout staging-b /,
+  /^checkout staging-b (unhealthy|stalled): /,
   /^billing prod needsApproval: /,
   /^search prod rolledBack: /,
 ];
