@@ -18,6 +18,7 @@ import * as conditions from './conditions/conditions';
 import { Database } from './database';
 import * as declared from './pipelines/declared';
 import * as documents from './pipelines/documents';
+import { duePipelines } from './pipelines/duePipelines';
 import * as environments from './administration/environments';
 import { isLostRace, isUniqueViolation } from './sql/errors';
 import * as events from './events/events';
@@ -168,7 +169,7 @@ export class Store {
   readDocumentsRevision = this.single(declared.readDocumentsRevision);
   listStageNames = this.single(listStageNames);
   postponeWakeUps = this.single(conditions.postponeWakeUps);
-  duePipelines = this.single(passes.duePipelines);
+  duePipelines = this.single(duePipelines);
   nextWakeAt = this.single(passes.nextWakeAt);
   recordFailedPass = this.writeWithRetry(passes.recordFailedPass);
   wakePipelines = this.writeWithRetry(wakePipelines);
