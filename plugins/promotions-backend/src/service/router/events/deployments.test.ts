@@ -268,6 +268,8 @@ describeEachDatabase('deployment events, end to end', databases => {
     await expect(api.engine.reconcile(api.id)).rejects.toThrow('ended');
     api.store.applyChanges = applyChanges;
     expect((await api.store.readSnapshot(api.id))?.events).toHaveLength(1);
+    // A failed pass is retried after a second.
+    api.pass(1_000);
     await api.settle();
     expect(await verifiedIn(api, 'dev')).toEqual(['1.0.0']);
   });
