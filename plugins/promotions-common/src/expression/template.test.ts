@@ -70,7 +70,9 @@ describe('renderTemplate', () => {
     const run = () =>
       renderTemplate({ updates: [{ 'a.b': { c: 'x ${{ nope }}' } }] }, context);
     expect(run).toThrow(ExpressionError);
-    expect(run).toThrow("At updates[0]['a.b'].c: Unknown variable 'nope'.");
+    expect(run).toThrow(
+      "Cannot evaluate `nope` in `updates[0]['a.b'].c`: Unknown variable 'nope'.",
+    );
     expect(() => renderTemplate('${{ nope }}', context)).toThrow(
       /^Unknown variable/,
     );
@@ -80,7 +82,7 @@ describe('renderTemplate', () => {
     'rejects the unclosed %s',
     value => {
       expect(() => renderTemplate({ a: value }, context)).toThrow(
-        "At a: '${{' has no closing '}}'.",
+        "Cannot evaluate `a`: '${{' has no closing '}}'.",
       );
     },
   );
@@ -132,7 +134,9 @@ describe('templateExpressions', () => {
   });
 
   it('rejects an unclosed expression', () => {
-    expect(() => templateExpressions({ a: ['${{ x'] })).toThrow('At a[0]:');
+    expect(() => templateExpressions({ a: ['${{ x'] })).toThrow(
+      'Cannot evaluate `a[0]`:',
+    );
   });
 });
 

@@ -40,7 +40,10 @@ export function renderTemplate(
 ): unknown {
   const evaluate = evaluator(context, options, limits.templateWork);
   return mapText(value, [], (text, path) =>
-    withErrorPath(path, () => renderText(text, evaluate)),
+    renderParts(
+      withErrorPath(path, () => parseTemplate(text)),
+      source => withErrorPath(path, () => evaluate(source), source),
+    ),
   );
 }
 
@@ -129,11 +132,10 @@ export function checkTemplate(
   return problems;
 }
 
-function renderText(
-  text: string,
+function renderParts(
+  parts: ReturnType<typeof parseTemplate>,
   evaluate: (expression: string) => unknown,
 ): unknown {
-  const parts = parseTemplate(text);
   if (parts.length === 1 && parts[0].kind === 'expression') {
     return evaluate(parts[0].source);
   }
@@ -176,14 +178,28 @@ function mapText(
   return value;
 }
 
-function withErrorPath<T>(path: TemplatePath, run: () => T): T {
+/** Matches an expression that only reads a field, such as `freight.alias`. */
+const FIELD_ACCESS = /^\w[\w.[\]'"/-]{0,99}$/;
+
+/**
+ * Adds the location to an expression's error. The original message must remain
+ * a part of the new one, because `findFailingExpression` searches for it.
+ *
+ * @param source - the expression, which is quoted if it only reads a field
+ */
+function withErrorPath<T>(path: TemplatePath, run: () => T, source = ''): T {
   try {
     return run();
   } catch (error) {
     if (error instanceof ExpressionError && path.length > 0) {
-      throw new ExpressionError(`At ${formatPath(path)}: ${error.message}`, {
-        cause: error,
-      });
+      const field = source.trim();
+      const subject = FIELD_ACCESS.test(field) ? `\`${field}\` in ` : '';
+      throw new ExpressionError(
+        `Cannot evaluate ${subject}\`${formatPath(path)}\`: ${error.message}`,
+        {
+          cause: error,
+        },
+      );
     }
     throw error;
   }

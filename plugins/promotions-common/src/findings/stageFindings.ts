@@ -111,8 +111,7 @@ export function completeFinding(
   all: Draft[] = [],
 ): KnownFinding {
   const { requirement, gate, dueAt: _dueAt, ...fields } = finding;
-  const { kind, freight } = fields;
-  const cause = rewordExpressionError(fields.cause);
+  const { kind, freight, cause } = fields;
   const { label, sentence: template } = FINDINGS[kind];
   const { name: stage, overrideContacts = [] } = facts;
   const nameOf = (ids: string[]) => nameInStage(facts, facts.freight, ids);
@@ -127,7 +126,6 @@ export function completeFinding(
   });
   return {
     ...fields,
-    cause,
     label,
     title: sentence(title),
     summary: withCause(
@@ -153,17 +151,6 @@ export function completeFinding(
         }) + describePermission(action, facts),
     })),
   };
-}
-
-/** A step stores the error for the pipeline's author. A finding is for the user on call. */
-function rewordExpressionError(cause: Draft['cause']): Draft['cause'] {
-  const message = cause.message
-    ?.replace(
-      /\bAt (\S+): Field '(.*?)' not found/,
-      'The field `$2` is missing, but a step needs it for `$1`',
-    )
-    .replace(/\bAt (with\b\S*): /, 'A step cannot evaluate `$1`: ');
-  return message ? { ...cause, message } : cause;
 }
 
 /** Orders findings, also of different stages, with the most urgent first. */

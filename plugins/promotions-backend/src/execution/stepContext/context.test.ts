@@ -59,7 +59,7 @@ describe('a runner', () => {
     [
       'an expression is invalid',
       { path: '${{ nope }}' },
-      "At with.path: Unknown variable 'nope'.",
+      "Cannot evaluate `nope` in `with.path`: Unknown variable 'nope'.",
     ],
     [
       'the configuration does not match the schema',
@@ -91,7 +91,7 @@ describe('a runner', () => {
       vars: { a: '${{ 1 + }}' },
     });
     await host.advance();
-    expect(host.step('succeed')?.message).toContain('At vars.a: ');
+    expect(host.step('succeed')?.message).toContain('`vars.a`: ');
     expect(bench.ran).toEqual([]);
   });
 

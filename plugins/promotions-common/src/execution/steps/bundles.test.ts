@@ -434,7 +434,7 @@ describe('the variables of a step in a bundle', () => {
       bundles,
     });
     expect(() => stepVariables(work, 0)).toThrow(
-      "At parameters.value: Field 'none' not found.",
+      "in `parameters.value`: Field 'none' not found.",
     );
   });
 });

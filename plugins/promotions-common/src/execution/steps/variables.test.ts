@@ -67,7 +67,7 @@ describe('stepVariables', () => {
   it('reports the path of an invalid var', () => {
     const work = workOf({ steps: [{}], vars: { a: ['${{ vars.b }}'] } });
     expect(() => stepVariables(work, 0)).toThrow(
-      "At vars.a[0]: Unknown variable 'vars'.",
+      "in `vars.a[0]`: Unknown variable 'vars'.",
     );
   });
 

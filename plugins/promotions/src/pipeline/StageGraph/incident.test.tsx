@@ -144,16 +144,17 @@ describe('the card after an automatic rollback', () => {
   );
 });
 
-it('words the error of an expression for a person', async () => {
+it('shows the error of an expression as the step stored it', async () => {
   const prod = await card({
     lastPromotion: makePromotion('prod', 'calm-fox', {
       phase: 'Errored',
       finishedAt: ago(1),
-      message: "At with.set.image: Field 'digest' not found.",
+      message:
+        "Cannot evaluate `image.digest` in `with.set.image`: Field 'digest' not found.",
     }),
   });
   expect(prod.getByTestId('incident')).toHaveTextContent(
-    'The field digest is missing, but a step needs it for with.set.image.',
+    "Cannot evaluate image.digest in with.set.image: Field 'digest' not found.",
   );
 });
 
