@@ -10,6 +10,7 @@ import {
   fleetEnvironment,
   formatList,
   isControlFlow,
+  isOpen,
   mayNotEnter,
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -85,10 +86,10 @@ export async function planBulk(
     const narrow = await pipeline.narrowing(proposals);
     for (const proposal of proposals) {
       const decision = proposal.decision && narrow.decision(proposal.decision);
+      const refusal = await checkPermission(context, pipeline, proposal);
       rows.push({
         pipeline: { id, entityRef, name, title },
-        ...withDecisionMessage({ ...proposal, decision }),
-        ...(await checkPermission(context, pipeline, proposal)),
+        ...withDecisionMessage({ ...proposal, decision, ...refusal }),
       });
     }
   }
@@ -194,7 +195,11 @@ function orNothing(proposals: Proposal[], message: string): Proposal[] {
 function withDecisionMessage(proposal: Proposal): Proposal {
   const { offer, message, decision, freight } = proposal;
   return offer !== 'go' && !message && decision && freight
-    ? { ...proposal, message: mayNotEnter(freight.version, decision) }
+    ? {
+        ...proposal,
+        message: mayNotEnter(freight.version, decision),
+        openRequirements: decision.requirements.filter(isOpen).map(it => it.id),
+      }
     : proposal;
 }
 

@@ -109,6 +109,12 @@ export const bulkRowFields = {
       '`go`: it can be done now. `request`: the promotion can be requested, and waits. `nothing`: there is nothing to do.',
     ),
   message: text.optional().describe('Human-readable reason.'),
+  openRequirements: z
+    .array(text)
+    .optional()
+    .describe(
+      'Ids of the requirements in `decision` that `message` summarizes. Absent if the row has another reason, such as a missing permission.',
+    ),
   freight: z
     .object(freightSummaryFields)
     .optional()

@@ -5,7 +5,6 @@ import {
   FleetApi,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
-import { mayNotEnter } from '@promotions/backstage-plugin-promotions-common/engine';
 import { makeDecision, makeRequirement } from '../../__testUtils__/build';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { BulkBar } from './BulkBar';
@@ -57,13 +56,23 @@ describe('bulk actions', () => {
         details: { freeze: { title: 'DB incident' } },
       }),
     ]);
-    const message = mayNotEnter('2', decision);
+    const refused = { offer: 'refused' as const, decision };
     select(
-      ['a', 'b'].map(id => row(id, { offer: 'refused', decision, message })),
+      [
+        ...['a', 'b'].map(id =>
+          row(id, {
+            ...refused,
+            message: '2 is not ready for prod.',
+            openRequirements: ['upstream', 'freeze/db-incident'],
+          }),
+        ),
+        row('c', { ...refused, message: 'You may not promote to prod.' }),
+      ],
       {},
     );
     await press('Promote');
     expect(await screen.findByText(frozen)).toBeVisible();
+    expect(screen.getByText('You may not promote to prod.')).toBeVisible();
     expect(screen.getAllByText('Frozen: DB incident')).toHaveLength(2);
     expect(
       screen.getAllByText('Blocked until verified in staging.'),

@@ -170,7 +170,7 @@ function Line(props: {
         <StatusBadge plain tone={TONES[state]}>
           {t(`bulk.state.${state}`)}
         </StatusBadge>
-        <RowMessage row={row} message={(result ?? row).message} />
+        <RowMessage row={row} result={result} />
         {warnings.length > 0 && (
           <div>
             <StatusBadge plain tone="warning">

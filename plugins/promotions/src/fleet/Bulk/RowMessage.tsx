@@ -2,23 +2,21 @@ import {
   BulkRow,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  isOpen,
-  mayNotEnter,
-} from '@promotions/backstage-plugin-promotions-common/engine';
 import { RequirementMessage } from '../../promotion/Decision/RequirementMessage';
 import { requirementName } from '../../promotion/Decision/requirementName';
 import { useTexts } from '../../texts/useTexts';
 import { Hint, Notice, Sentence } from '../../ui';
+import { BulkResult } from './useBulkRun';
 
 /** The messages of these requirements come from a service or from the document. */
 const NEEDS_TITLE: Array<Requirement['kind']> = ['check', 'expression'];
 
 /** Explains the status of a row, with one line per open requirement. */
-export function RowMessage(props: { row: BulkRow; message?: string }) {
+export function RowMessage(props: { row: BulkRow; result?: BulkResult }) {
   const t = useTexts();
-  const { row, message } = props;
-  const requirements = findListedRequirements(row, message);
+  const { row, result } = props;
+  const { message } = result ?? row;
+  const requirements = result ? [] : findListedRequirements(row);
   if (requirements.length > 0) {
     return (
       <>
@@ -52,7 +50,7 @@ export function RowMessage(props: { row: BulkRow; message?: string }) {
 export function FreezeNotices({ rows }: { rows: BulkRow[] }) {
   const freezes = new Map(
     rows
-      .flatMap(row => findListedRequirements(row, row.message))
+      .flatMap(findListedRequirements)
       .filter(({ kind }) => kind === 'freeze')
       .map(it => [it.id, it]),
   );
@@ -69,14 +67,9 @@ export function FreezeNotices({ rows }: { rows: BulkRow[] }) {
   );
 }
 
-/** Returns the open requirements, if the message is only the API's summary of them. */
-function findListedRequirements(
-  { decision, freight }: BulkRow,
-  message?: string,
-) {
-  return decision &&
-    freight &&
-    message === mayNotEnter(freight.version, decision)
-    ? decision.requirements.filter(isOpen)
-    : [];
+/** Returns the open requirements, if they are the reason for the row's status. */
+function findListedRequirements({ decision, openRequirements }: BulkRow) {
+  return (decision?.requirements ?? []).filter(({ id }) =>
+    openRequirements?.includes(id),
+  );
 }

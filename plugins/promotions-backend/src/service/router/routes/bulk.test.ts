@@ -210,6 +210,19 @@ describeEachDatabase('version search and bulk actions', databases => {
     expect(await plan('reject', bad)).toEqual(item(/^refused.*freight.reject/));
   });
 
+  it('lists open requirements only if they are the reason for a refusal', async () => {
+    const { api, add, ship, get } = await setUp([approvalGate('ok')]);
+    await ship(await add('1', 'bad'));
+    const query = { action: 'promote', pipeline: api.id, ...staging };
+    const [waiting] = (await get('plan', query)).items;
+    expect(waiting.openRequirements).toEqual(['ok']);
+
+    api.state.policy = ({ name }) => (name.endsWith('.read') ? ALLOW : DENY);
+    const [denied] = (await get('plan', query)).items;
+    expect(denied.message).toMatch(/promotion.create/);
+    expect(denied).not.toHaveProperty('openRequirements');
+  });
+
   it('does not replace a fix that was promoted after planning', async () => {
     const { add, ship, post } = await setUp();
     const back = { stage: 'dev', freight: await ship(await add('1', 'good')) };
