@@ -372,6 +372,11 @@ export interface Config {
       /** Whether to roll back automatically. Default: not specified. */
       autoRollback?: boolean;
       /**
+       * The kinds of failure that start an automatic rollback: deployment,
+       * verification, health and steps. Default: all four.
+       */
+      rollbackOn?: Array<'deployment' | 'verification' | 'health' | 'steps'>;
+      /**
        * How long a failure must last before an automatic rollback, such as 5m.
        * At most 24h. Default: 1m.
        */

@@ -33,6 +33,10 @@ export * from './lib/time';
 export type * from './model';
 export { ENGINE_ACTOR, isControlFlow, STAGE_STATUSES } from './model';
 export { isManualHold, permissionToLift } from './model/actors';
+export {
+  RECOMMENDED_ROLLBACK_TRIGGERS,
+  ROLLBACK_TRIGGERS,
+} from './model/administration';
 export * from './model/annotations';
 export { withDefaultFacts } from './model/completeSnapshot';
 export { conditionFields } from './model/condition';

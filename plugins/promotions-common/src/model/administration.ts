@@ -51,6 +51,26 @@ const warnings = z
 /** @public */
 export const gateSchema: Schema<Gate> = gates.gateSchema;
 
+/** The kinds of failure that a policy can roll back on. */
+export const ROLLBACK_TRIGGERS = [
+  'deployment',
+  'verification',
+  'health',
+  'steps',
+] as const;
+
+export type RollbackTrigger = (typeof ROLLBACK_TRIGGERS)[number];
+
+/**
+ * The triggers of new and generated policies. `steps` is omitted, because a
+ * failed chat message would roll back a healthy version.
+ */
+export const RECOMMENDED_ROLLBACK_TRIGGERS: readonly RollbackTrigger[] = [
+  'deployment',
+  'verification',
+  'health',
+];
+
 /** @public */
 export const policyFields = {
   id,
@@ -69,6 +89,12 @@ export const policyFields = {
   autoRollback: flag
     .optional()
     .describe('If absent, the policy does not affect automatic rollback.'),
+  rollbackOn: z
+    .array(z.enum(ROLLBACK_TRIGGERS))
+    .optional()
+    .describe(
+      'The kinds of failure that start an automatic rollback. Defaults to all.',
+    ),
   rollbackGracePeriod: z
     .number()
     .optional()

@@ -1,4 +1,4 @@
-import { Freeze, MandatoryGate } from './administration';
+import { Freeze, MandatoryGate, Policy } from './administration';
 import { Appended } from './appended';
 import {
   Approval,
@@ -58,6 +58,8 @@ export interface AutoRollback
   extends Pick<AutoPromotion, 'enabled' | 'policy'> {
   /** Milliseconds that a failure must last. Defaults to 0. */
   gracePeriod?: number;
+  /** The kinds of failure that start a rollback. Defaults to all. */
+  triggers?: Policy['rollbackOn'];
 }
 
 /**

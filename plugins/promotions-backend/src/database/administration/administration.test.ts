@@ -25,6 +25,7 @@ describeEachDatabase('policies', databases => {
     labels: { risk: 'low' },
     autoPromotion: false,
     autoRollback: true,
+    rollbackOn: ['deployment', 'health'],
     rollbackGracePeriod: 300_000,
     gates: [{ kind: 'lock', name: 'database', lock: 'database' }],
     position: -3,

@@ -29,6 +29,7 @@ export const policies = new RuleTable<Policy>({
     autoPromotion: flag('auto_promotion'),
     maxAutoChange: text('max_auto_change'),
     autoRollback: flag('auto_rollback'),
+    rollbackOn: json('rollback_on'),
     rollbackGracePeriod: number('rollback_grace_ms'),
     overwriteOutsideChanges: flag('overwrite_outside_changes'),
     gates: json('gates'),

@@ -92,6 +92,7 @@ describeAnyDatabase('timeline entries for rules', databases => {
         stages: ['prod'],
         autoPromotion: false,
         autoRollback: true,
+        rollbackOn: ['deployment', 'health'],
         gates: [
           { name: 'release', approval: { count: 2 } },
           { name: 'night', wait: '8h' },
@@ -112,7 +113,7 @@ describeAnyDatabase('timeline entries for rules', databases => {
         'policy.set',
         RITA.ref,
         'prod',
-        'The policy careful now applies to prod: automatic promotion is off; automatic rollback is on; mandatory requirements: release, night.',
+        'The policy careful now applies to prod: automatic promotion is off; automatic rollback is on; rolls back on: deployment, health; mandatory requirements: release, night.',
       ],
       [
         'policy.changed',

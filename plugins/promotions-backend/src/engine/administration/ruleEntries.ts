@@ -45,6 +45,9 @@ export function summarizePolicy(policy: Policy): string {
       ? [`largest automatic change: ${policy.maxAutoChange}`]
       : []),
     ...describeSwitch('automatic rollback', policy.autoRollback),
+    ...(policy.autoRollback && policy.rollbackOn
+      ? [`rolls back on: ${policy.rollbackOn.join(', ')}`]
+      : []),
     ...describeSwitch(
       'overwriting changes made outside Promotions',
       policy.overwriteOutsideChanges,

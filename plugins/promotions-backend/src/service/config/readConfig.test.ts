@@ -108,6 +108,24 @@ describe('readConfig', () => {
       'promotions.policies[0].rollbackGracePeriod: has no effect without autoRollback',
     ],
     [
+      { policies: [{ name: 'a', autoRollback: true, rollbackOn: ['helth'] }] },
+      'promotions.policies[0].rollbackOn[0]: must be one of deployment, verification, health, steps',
+    ],
+    [
+      { policies: [{ name: 'a', autoRollback: true, rollbackOn: 'health' }] },
+      'promotions.policies[0].rollbackOn: must be a list of any of deployment,',
+    ],
+    [
+      { policies: [{ name: 'a', autoRollback: true, rollbackOn: [] }] },
+      'promotions.policies[0].rollbackOn: must name at least one kind of failure',
+    ],
+    [
+      {
+        policies: [{ name: 'a', autoPromotion: true, rollbackOn: ['health'] }],
+      },
+      'promotions.policies[0].rollbackOn: has no effect without autoRollback',
+    ],
+    [
       { policies: [{ name: 'a' }] },
       'promotions.policies[0]: must set at least one of `autoPromotion`',
     ],
@@ -276,6 +294,7 @@ describe('configured policies and freezes', () => {
         description: 'Production requires approval.',
         labels: { risk: 'high' },
         autoRollback: true,
+        rollbackOn: ['deployment', 'health'],
         rollbackGracePeriod: '5m',
         gates: [
           { name: 'release', approval: { from: ['group:release'], count: 2 } },

@@ -93,6 +93,7 @@ const AUDITED_FIELDS = [
   'reason',
   'rollback',
   'rollbackGracePeriod',
+  'rollbackOn',
   'request',
   'selection',
   'stage',

@@ -1,7 +1,7 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { JsonValue } from '@backstage/types';
 import { z } from 'zod';
-import { FreezeSelection } from '../../model/administration';
+import { FreezeSelection, ROLLBACK_TRIGGERS } from '../../model/administration';
 import { OwnedPlaces } from '../../model/environment';
 import { Fields, flag, Schema } from '../../model/fields';
 import { jsonOf, labels } from './metadata';
@@ -92,6 +92,14 @@ export const policyRequestFields = {
     .optional()
     .describe(
       'Optional. If omitted, the policy does not affect automatic rollback.',
+    ),
+  rollbackOn: z
+    .array(z.enum(ROLLBACK_TRIGGERS))
+    .min(1, 'must name at least one kind of failure. Omit it to select all')
+    .max(apiLimits.scope)
+    .optional()
+    .describe(
+      'The kinds of failure that start an automatic rollback. `steps` is any other step that fails after the stage was changed. Requires `autoRollback`. Defaults to all.',
     ),
   rollbackGracePeriod: z
     .union([z.string().max(50), z.number()])

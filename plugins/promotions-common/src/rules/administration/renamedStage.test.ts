@@ -1,7 +1,10 @@
 import { Policy } from '../../model';
 import { rulesFor } from './rules';
 
-function rulesOfRenamed(ofFormerName: Partial<Policy>) {
+function rulesOfRenamed(
+  ofFormerName: Partial<Policy>,
+  ofNewName: Partial<Policy> = {},
+) {
   const all = {
     name: 'all',
     stages: ['*'],
@@ -14,7 +17,7 @@ function rulesOfRenamed(ofFormerName: Partial<Policy>) {
   return rulesFor({
     policies: [
       { ...all, name: 'prod', stages: ['prod*'], ...ofFormerName },
-      all,
+      { ...all, ...ofNewName },
     ],
     freezes: [],
     entity: {},
@@ -28,6 +31,23 @@ describe('the policies of a renamed stage', () => {
       autoPromotion: { enabled: true, overwriteOutsideChanges: true },
       autoRollback: { enabled: true },
     });
+  });
+
+  it('roll back only on failures that count under every name', () => {
+    const rollbackOf = (
+      former?: Policy['rollbackOn'],
+      current?: Policy['rollbackOn'],
+    ) =>
+      rulesOfRenamed({ rollbackOn: former }, { rollbackOn: current })
+        .autoRollback;
+
+    expect(rollbackOf()).not.toHaveProperty('triggers');
+    expect(rollbackOf(['health']).triggers).toEqual(['health']);
+    expect(rollbackOf(undefined, ['health']).triggers).toEqual(['health']);
+    expect(
+      rollbackOf(['health', 'steps'], ['deployment', 'health']).triggers,
+    ).toEqual(['health']);
+    expect(rollbackOf(['steps'], ['health']).enabled).toBe(false);
   });
 
   it('keep the limits of its former name', () => {

@@ -6,6 +6,7 @@ import {
   FreezeScope,
   MandatoryGate,
   Policy,
+  ROLLBACK_TRIGGERS,
   Stage,
 } from '../../model';
 import { own } from '../../lib/own';
@@ -79,7 +80,7 @@ export function rulesForEntity(options: {
         ...strictest(byName.map(autoPromotionOf)),
         ...(optOuts.every(it => it.overwriteOutsideChanges) && optOuts[0]),
       },
-      autoRollback: strictest(byName.map(autoRollbackOf)),
+      autoRollback: combineRollbacks(byName.map(autoRollbackOf)),
       mandatoryGates: policies
         .filter(policy => restricts(policy, stage))
         .flatMap(policy =>
@@ -135,6 +136,23 @@ function strictest<T extends AutoPromotion>(settings: T[]): T {
   );
 }
 
+/**
+ * Combines the settings for all names of a stage. A kind of failure starts a
+ * rollback only if it does so under every name.
+ */
+function combineRollbacks(settings: AutoRollback[]): AutoRollback {
+  const setting = strictest(settings);
+  if (!setting.enabled || !settings.some(it => it.triggers)) {
+    return setting;
+  }
+  const triggers = ROLLBACK_TRIGGERS.filter(trigger =>
+    settings.every(it => it.triggers?.includes(trigger) ?? true),
+  );
+  return triggers.length > 0
+    ? { ...setting, triggers }
+    : { enabled: false, policy: setting.policy };
+}
+
 function coversStage(scope: FreezeScope, stage: RuledStage): boolean {
   const { environments } = scope;
   return (
@@ -182,5 +200,10 @@ function autoRollbackOf(policies: readonly Policy[]): AutoRollback {
     return { enabled: false, ...(policy && { policy: policy.name }) };
   }
   const { name, rollbackGracePeriod = DEFAULT_GRACE_PERIOD_MS } = policy;
-  return { enabled: true, policy: name, gracePeriod: rollbackGracePeriod };
+  return {
+    enabled: true,
+    policy: name,
+    gracePeriod: rollbackGracePeriod,
+    ...(policy.rollbackOn && { triggers: policy.rollbackOn }),
+  };
 }

@@ -13,6 +13,7 @@ import {
   parseGates,
   ParseGatesOptions,
   parseTimeWindows,
+  ROLLBACK_TRIGGERS,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 import { entities } from './entities';
@@ -28,6 +29,7 @@ export type PolicyFields = Pick<
   | 'autoPromotion'
   | 'maxAutoChange'
   | 'autoRollback'
+  | 'rollbackOn'
   | 'rollbackGracePeriod'
   | 'overwriteOutsideChanges'
   | 'gates'
@@ -91,6 +93,14 @@ const gracePeriod = z
     error: 'must be 0s or at least 1s. Add a unit, as in 30s or 5m',
   });
 
+const TRIGGER_NAMES = ROLLBACK_TRIGGERS.join(', ');
+
+const rollbackOn = z
+  .array(z.enum(ROLLBACK_TRIGGERS, `must be one of ${TRIGGER_NAMES}`), {
+    error: `must be a list of any of ${TRIGGER_NAMES}`,
+  })
+  .min(1, 'must name at least one kind of failure. Omit it to select all');
+
 const policySchema = z
   .strictObject({
     ...scope,
@@ -98,21 +108,21 @@ const policySchema = z
     autoPromotion: z.boolean().optional(),
     maxAutoChange: z.enum(['patch', 'minor']).optional(),
     autoRollback: z.boolean().optional(),
+    rollbackOn: rollbackOn.optional(),
     rollbackGracePeriod: gracePeriod.optional(),
     overwriteOutsideChanges: z.boolean().optional(),
     gates: z.unknown().optional(),
   })
   .superRefine((policy, context) => {
     const { name, autoPromotion, autoRollback, gates } = policy;
-    if (
-      policy.rollbackGracePeriod !== undefined &&
-      autoRollback === undefined
-    ) {
-      context.addIssue({
-        code: 'custom',
-        path: ['rollbackGracePeriod'],
-        message: 'has no effect without autoRollback in the same policy',
-      });
+    for (const key of ['rollbackOn', 'rollbackGracePeriod'] as const) {
+      if (policy[key] !== undefined && autoRollback === undefined) {
+        context.addIssue({
+          code: 'custom',
+          path: [key],
+          message: 'has no effect without autoRollback in the same policy',
+        });
+      }
     }
     if (policy.maxAutoChange !== undefined && !autoPromotion) {
       context.addIssue({
