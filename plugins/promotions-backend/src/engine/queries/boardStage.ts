@@ -21,6 +21,8 @@ import {
   instantName,
   isControlFlow,
   finalStages,
+  findStepsAfterDeployment,
+  formatList,
   isOnlyBaseline,
   isRunOf,
   isOpen,
@@ -33,11 +35,14 @@ import {
   requestFor,
   requireAllFreight,
   returnsTo,
+  ROLLBACK_TRIGGERS,
+  RollbackTrigger,
   selectCandidates,
   stageFacts,
   stageFailures,
   stageFindings,
   stageGates,
+  stepName,
   suggestFreight,
   targetFacts,
   whyManualOnly,
@@ -319,6 +324,13 @@ function autoPromotionView(
   };
 }
 
+const TRIGGER_SUBJECTS: Record<RollbackTrigger, string> = {
+  deployment: 'a deployment',
+  verification: 'a verification',
+  health: 'a health check',
+  steps: 'a step',
+};
+
 function autoRollbackView(
   snapshot: EngineSnapshot,
   stage: Stage,
@@ -334,18 +346,27 @@ function autoRollbackView(
     enabled = false,
     policy,
     gracePeriod = 0,
+    triggers = [...ROLLBACK_TRIGGERS],
   } = of(snapshot.autoRollback, stage) ?? {};
   if (enabled && snapshot.pausedSince) {
     return { enabled: false, policy, message: AUTOMATION_PAUSED };
   }
   if (enabled) {
     const duration =
-      gracePeriod > 0 ? ` for ${formatDuration(gracePeriod)}` : '';
+      gracePeriod > 0
+        ? ` and the failure lasts ${formatDuration(gracePeriod)}`
+        : '';
+    const subjects = formatList(
+      triggers.map(it => TRIGGER_SUBJECTS[it]),
+      'or',
+    );
+    const note = triggers.includes('steps') ? describeLaterSteps(stage) : '';
     return {
       enabled,
       policy,
       gracePeriod,
-      message: `If a release fails or is unhealthy${duration}, the policy ${policy} rolls ${stage.name} back once, to the last good version.`,
+      triggers,
+      message: `If ${subjects} fails${duration}, the policy ${policy} rolls ${stage.name} back once, to the last good version.${note}`,
     };
   }
   return {
@@ -355,6 +376,20 @@ function autoRollbackView(
       ? `The policy ${policy} disables automatic rollback of ${stage.name}.`
       : `No policy rolls ${stage.name} back automatically.`,
   };
+}
+
+/** Returns sentences to append, or nothing if no step follows the deployment. */
+function describeLaterSteps({ name, promotion }: Stage): string {
+  const steps = findStepsAfterDeployment(promotion.steps);
+  const names = [...new Set(steps.map(step => `\`${stepName(step)}\``))];
+  if (names.length === 0) {
+    return '';
+  }
+  const effect =
+    names.length === 1
+      ? `The step ${names[0]} runs after the deployment. If it fails`
+      : `The steps ${formatList(names)} run after the deployment. If one fails`;
+  return ` ${effect}, ${name} is rolled back. To avoid this, set \`continueOnError\` on the step, or set the policy's \`rollbackOn\` without \`steps\`.`;
 }
 
 function of<T>(record: Record<string, T>, stage: Stage): T | undefined {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ROLLBACK_TRIGGERS } from '../../model/administration';
 import {
   ActualVersion,
   actualVersionFields,
@@ -106,6 +107,10 @@ export const autoRollbackViewFields = {
     .number()
     .optional()
     .describe('How long a failure must last, in milliseconds.'),
+  triggers: z
+    .array(z.enum(ROLLBACK_TRIGGERS))
+    .optional()
+    .describe('The kinds of failure that start a rollback, if it is enabled.'),
   message: text,
 };
 

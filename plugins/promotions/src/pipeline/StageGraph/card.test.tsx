@@ -178,7 +178,7 @@ describe('NowTab', () => {
       autoRollback: {
         enabled: true,
         policy: 'go-back',
-        message: 'To what was verified last.',
+        message: 'To avoid this, set `continueOnError` on the step.',
       },
     });
     expect(
@@ -190,6 +190,7 @@ describe('NowTab', () => {
     expect(
       prod.getByText(/^Automatic rollback by policy go-back/),
     ).toBeVisible();
+    expect(prod.getByText('continueOnError').tagName).toBe('CODE');
   });
 
   it('shows overrides and the reason of a hold', async () => {

@@ -3,6 +3,7 @@ import RestoreIcon from '@material-ui/icons/Restore';
 import TouchAppIcon from '@material-ui/icons/TouchApp';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
+import { Sentence } from '../../ui';
 import styles from './Now.module.css';
 
 /** Shows whether automatic promotion and rollback are enabled, and why no rollback is possible. */
@@ -50,7 +51,9 @@ export function AutomationLines(props: { stage: BoardStage }) {
             {autoRollback.policy &&
               ` ${t('graph.auto.policy', { policy: autoRollback.policy })}`}
             {autoRollback.message && (
-              <span className={styles.block}>{autoRollback.message}</span>
+              <span className={styles.block}>
+                <Sentence text={autoRollback.message} />
+              </span>
             )}
           </span>
         </p>
