@@ -176,6 +176,13 @@ export const fleetTexts = {
     },
     promotesNot: 'Automatic promotion is off',
     rollsBack: 'Automatic rollback is on',
+    rollbackOn: 'Rolls back on: {{triggers}}',
+    trigger: {
+      deployment: 'failed deployment',
+      verification: 'failed verification',
+      health: 'failed health check',
+      steps: 'failed step',
+    },
     gracePeriod: 'Rollback grace period: {{duration}}',
     overwrites: 'Automation overwrites changes made outside Promotions',
     rollsBackNot: 'Automatic rollback is off',

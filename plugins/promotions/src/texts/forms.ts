@@ -75,6 +75,21 @@ export const formTexts = {
     unset: 'Not set',
     on: 'On',
     off: 'Off',
+    rollbackOn: 'Roll back on',
+    rollbackOnNone: 'Select at least one, or turn off automatic rollback.',
+    trigger: {
+      deployment: 'Failed deployment',
+      verification: 'Failed verification',
+      health: 'Failed health check',
+      steps: 'Failed step',
+    },
+    triggerHelp: {
+      deployment: 'A sync, hook or apply fails.',
+      verification: 'A test or a blocking task fails.',
+      health: 'The stage becomes unhealthy after a release.',
+      steps:
+        'Any step fails after the change, even a chat message. Select this if an HTTP request or a Job deploys.',
+    },
     gracePeriod: 'Grace period',
     gracePeriodHelp:
       'How long a failure must last before the rollback, such as 5m. Defaults to 1m.',

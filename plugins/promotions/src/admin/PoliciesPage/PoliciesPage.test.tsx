@@ -22,6 +22,7 @@ describe('PoliciesPage', () => {
         labels: { risk: 'high' },
         autoPromotion: false,
         autoRollback: true,
+        rollbackOn: ['health', 'deployment'],
         rollbackGracePeriod: 300_000,
         gates: [makeApprovalGate().gate],
         source: 'database',
@@ -44,6 +45,9 @@ describe('PoliciesPage', () => {
     const eyes = policy('four-eyes');
     expect(eyes.getByText('Automatic promotion is off')).toBeVisible();
     expect(eyes.getByText('Automatic rollback is on')).toBeVisible();
+    expect(
+      eyes.getByText('Rolls back on: failed deployment, failed health check'),
+    ).toBeVisible();
     expect(eyes.getByText('Rollback grace period: 5 min')).toBeVisible();
     expect(eyes.getByText(/^release:/)).toHaveTextContent(
       /^release: 2 approvals from .*release/,

@@ -139,6 +139,7 @@ describe('PolicyDialog', () => {
         entities: { 'spec.owner': { $in: ['team-a'] } },
         labels: { risk: 'high' },
         autoRollback: true,
+        rollbackOn: ['deployment', 'verification', 'health'],
         rollbackGracePeriod: 300_000,
         gates: [
           {
@@ -179,6 +180,50 @@ describe('PolicyDialog', () => {
     expect(api.policies[0].overwriteOutsideChanges).toBeUndefined();
   });
 
+  describe('rollback triggers', () => {
+    const trigger = (name: string) =>
+      screen.getByRole('checkbox', { name: new RegExp(`^Failed ${name}`) });
+    const turnRollback = (state: string) =>
+      userEvent.click(screen.getAllByLabelText(state)[1]);
+
+    it('are not added to a policy unless they change', async () => {
+      const api = await open('Edit', ours({ autoRollback: true }));
+      expect(trigger('step')).toBeChecked();
+      await turnRollback('Off');
+      await turnRollback('On');
+      await userEvent.click(trigger('step'));
+      await userEvent.click(trigger('step'));
+      await save();
+      expect(api.policies[0].rollbackOn).toBeUndefined();
+      await screen.findByText(/^Rolls back on: .*, failed step$/);
+    });
+
+    it('start without steps, and are dropped with automatic rollback', async () => {
+      const api = await open('Edit', ours({ autoPromotion: true }));
+      await turnRollback('On');
+      expect(trigger('step')).not.toBeChecked();
+      await userEvent.click(trigger('verification'));
+      await save();
+      expect(api.policies[0].rollbackOn).toEqual(['deployment', 'health']);
+
+      await click('Edit');
+      await turnRollback('Off');
+      await save();
+      expect(api.policies[0].rollbackOn).toBeUndefined();
+    });
+
+    it('must not be empty', async () => {
+      const api = await open(
+        'Edit',
+        ours({ autoRollback: true, rollbackOn: ['health'] }),
+      );
+      await userEvent.click(trigger('health check'));
+      await submit('Save');
+      expect(screen.getByText(/^Select at least one, or/)).toBeVisible();
+      expect(api.policies[0].rollbackOn).toEqual(['health']);
+    });
+  });
+
   it('requires a name, a scope and an effect', async () => {
     const api = await open('New policy');
     await submit('Create');
@@ -195,6 +240,7 @@ describe('PolicyDialog', () => {
       entities: { kind: 'Component', $not: { 'spec.type': 'website' } },
       labels: { risk: '' },
       autoRollback: false,
+      rollbackOn: ['steps', 'health'],
       rollbackGracePeriod: 0,
       position: -3,
       gates: Object.values(GATES),

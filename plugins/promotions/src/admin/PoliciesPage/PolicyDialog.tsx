@@ -1,6 +1,7 @@
 import { Checkbox, Radio, RadioGroup } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
 import { Policy } from '@promotions/backstage-plugin-promotions-common';
+import { RECOMMENDED_ROLLBACK_TRIGGERS } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { RuleDialogProps } from '../RuleForm/useRuleEditor';
 import { useTexts } from '../../texts/useTexts';
@@ -16,6 +17,7 @@ import {
 } from '../Form';
 import { ScopeFields } from '../RuleForm';
 import { GateRows } from './GateRows';
+import { RollbackTriggers } from './RollbackTriggers';
 
 /** Creates or edits a policy. */
 export function PolicyDialog(props: RuleDialogProps<Policy>) {
@@ -60,7 +62,7 @@ export function PolicyDialog(props: RuleDialogProps<Policy>) {
                   label={t('form.description')}
                   multiline
                 />
-                <AutomationFields field={policy} />
+                <AutomationFields field={policy} stored={rule} />
                 <IntegerInput
                   field={fieldOf(policy, 'position')}
                   label={t('form.position')}
@@ -91,8 +93,22 @@ export function PolicyDialog(props: RuleDialogProps<Policy>) {
   );
 }
 
-function AutomationFields({ field }: { field: Field<PolicyDraft> }) {
+/**
+ * Returns the triggers to start with when the user turns on automatic rollback.
+ * A policy that already rolls back keeps its setting, even if that is absent.
+ */
+function chooseInitialTriggers(stored?: Policy): Policy['rollbackOn'] {
+  return stored?.autoRollback || stored?.rollbackOn
+    ? stored.rollbackOn
+    : [...RECOMMENDED_ROLLBACK_TRIGGERS];
+}
+
+function AutomationFields(props: {
+  field: Field<PolicyDraft>;
+  stored?: Policy;
+}) {
   const t = useTexts();
+  const { field, stored } = props;
   const { autoPromotion, autoRollback, rollbackGracePeriod, gates } =
     field.value;
   const { maxAutoChange, overwriteOutsideChanges: overwrites } = field.value;
@@ -142,12 +158,19 @@ function AutomationFields({ field }: { field: Field<PolicyDraft> }) {
           field.set({
             ...field.value,
             autoRollback: value,
+            rollbackOn: value ? chooseInitialTriggers(stored) : undefined,
             rollbackGracePeriod: value ? rollbackGracePeriod : undefined,
             overwriteOutsideChanges:
               value || autoPromotion ? overwrites : undefined,
           })
         }
       />
+      {autoRollback && (
+        <RollbackTriggers
+          field={fieldOf(field, 'rollbackOn')}
+          isStored={stored?.rollbackOn !== undefined}
+        />
+      )}
       {(autoRollback || rollbackGracePeriod !== undefined) && (
         <DurationInput
           field={fieldOf(field, 'rollbackGracePeriod')}

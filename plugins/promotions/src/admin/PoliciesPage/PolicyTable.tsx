@@ -1,5 +1,6 @@
 import { ReactNode } from 'react';
 import { Policy } from '@promotions/backstage-plugin-promotions-common';
+import { ROLLBACK_TRIGGERS } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useLanguage } from '../../texts/useLanguage';
 import { useTexts } from '../../texts/useTexts';
 import { durationText } from '../../model/time';
@@ -59,11 +60,15 @@ function Effects({ policy }: { policy: Policy }) {
   const promotes = policy.maxAutoChange
     ? (`policies.promotesUpTo.${policy.maxAutoChange}` as const)
     : 'policies.promotes';
+  const triggers = ROLLBACK_TRIGGERS.filter(
+    it => policy.rollbackOn?.includes(it) ?? true,
+  ).map(it => t(`policies.trigger.${it}`));
   const settings = [
     autoPromotion !== undefined &&
       t(autoPromotion ? promotes : 'policies.promotesNot'),
     autoRollback !== undefined &&
       t(autoRollback ? 'policies.rollsBack' : 'policies.rollsBackNot'),
+    autoRollback && t('policies.rollbackOn', { triggers: triggers.join(', ') }),
     rollbackGracePeriod !== undefined &&
       t('policies.gracePeriod', {
         duration: durationText(rollbackGracePeriod, language),
