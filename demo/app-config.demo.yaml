@@ -177,4 +177,5 @@ promotions:
       entities: { metadata.name: search }
       environments: [production]
       autoRollback: true
+      rollbackOn: [deployment, verification, health]
       rollbackGracePeriod: 5s

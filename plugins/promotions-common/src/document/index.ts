@@ -5,6 +5,7 @@ export {
   renderKnown,
 } from './checks/configuration';
 export { unknownKind } from './checks/resolveKind';
+export * from './controllerSteps';
 export * from './effectiveConfig';
 export * from './gates/condition/comparison';
 export * from './gitSteps';

@@ -2,6 +2,7 @@ import { nonEmpty, unique } from '../lists';
 import { toName } from '../names';
 import { GeneratedPipeline } from '../Needs';
 import { toYaml } from '../toYaml';
+import { groupAutomatedStages } from './automation';
 import { Entity, entityFilter, LOCATION } from './entities';
 import { inferEnvironments } from './environments';
 import { grantedResources, jobAllowances } from './grants';
@@ -45,25 +46,19 @@ export function administratorsFile(
         );
       }
     }
-    for (const [type, suffix] of [
-      ['autoPromotion', 'promote'],
-      ['autoRollback', 'rollback'],
-    ] as const) {
-      const stages = unique(needs.ofType(type).map(need => need.stage));
-      if (stages.length > 0) {
-        const isProtected = stages.every(stage =>
-          hasEnvironment(pipeline, stage),
-        );
-        policies.push({
-          name: toName(
-            `${name}-${suffix}`,
-            policies.map(policy => policy.name),
-          ),
-          entities,
-          [isProtected ? 'environments' : 'stages']: stages,
-          [type]: true,
-        });
-      }
+    for (const { suffix, stages, settings } of groupAutomatedStages(pipeline)) {
+      const isProtected = stages.every(stage =>
+        hasEnvironment(pipeline, stage),
+      );
+      policies.push({
+        name: toName(
+          `${name}-${suffix}`,
+          policies.map(policy => policy.name),
+        ),
+        entities,
+        [isProtected ? 'environments' : 'stages']: stages,
+        ...settings,
+      });
     }
     for (const approval of needs.ofType('approval')) {
       policies.push({

@@ -205,3 +205,27 @@ describe('promotion policies', () => {
     expect(configuration.policies?.[0].stages).toEqual(expected);
   });
 });
+
+it('rolls back on failed steps only where a request is the deployment', () => {
+  const http = { uses: 'http', config: { url: 'https://ci.example.com' } };
+  const sync = { uses: 'argocd-update', config: { apps: [{ name: 'web' }] } };
+  const running = (...steps: object[]) => ({
+    promotionTemplate: { spec: { steps } },
+  });
+  const { configuration } = importResources(
+    resource('ProjectConfig', 'shop', {
+      promotionPolicies: [
+        { stageSelector: { name: 'glob:*' }, autoRollback: {} },
+      ],
+    }),
+    warehouse(),
+    stage('dev', [], running(sync, http)),
+    stage('qa', ['dev'], running(http, http)),
+    stage('prod', ['qa'], running(http, http)),
+  );
+  const recommended = ['deployment', 'verification', 'health'];
+  expect(configuration.policies).toMatchObject([
+    { autoRollback: true, rollbackOn: recommended },
+    { stages: ['qa', 'prod'], rollbackOn: [...recommended, 'steps'] },
+  ]);
+});
