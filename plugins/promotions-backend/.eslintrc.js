@@ -22,6 +22,7 @@ module.exports = layeredConfig(__dirname, {
       'outages',
       'forges',
       'comparison',
+      'changes',
       'desiredState',
       'watcher',
       'discovery',

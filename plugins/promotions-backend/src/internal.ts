@@ -177,6 +177,8 @@ export { decodeText } from './catalog/decodeText';
 /** @internal */
 export { projectDocument } from './fleet/scope/project';
 /** @internal */
+export { ChangeReader } from './integrations/changes/ChangeReader';
+/** @internal */
 export { withResult } from './integrations/probes/writeResult';
 /** @internal */
 export { getStatusAction } from './service/actions/getStatus';

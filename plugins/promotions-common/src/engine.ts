@@ -39,6 +39,7 @@ export {
 } from './model/administration';
 export * from './model/annotations';
 export { withDefaultFacts } from './model/completeSnapshot';
+export { MAX_APPLIED_CHANGES } from './model/change';
 export { conditionFields } from './model/condition';
 export * from './model/conditionAt';
 export * from './model/conditionTypes';

@@ -22,6 +22,7 @@ export interface CommitReader {
 /** A commit on the first-parent line of a branch. */
 export interface LoggedCommit {
   commit: string;
+  subject: string;
   author: string;
   committedAt: string;
   /** Number of the pull request that the subject names. */

@@ -158,10 +158,9 @@ export interface ConditionReport {
    */
   about?: DeployedSource[];
   /**
-   * With the status `False`: the revisions before and after the last change. If
-   * the version was deployed before it and no promotion made it, the reason
-   * becomes `OtherChange`, which prevents an automatic rollback. With the health
-   * `notReady`, it only sets `diagnosis.commits`.
+   * The revisions before and after the last change. One that came after the
+   * release prevents an automatic rollback. `diagnosis.changes` takes precedence,
+   * and can list several.
    */
   lastChange?: {
     from: DeployedSource[];

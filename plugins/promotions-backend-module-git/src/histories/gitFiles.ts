@@ -224,7 +224,12 @@ function historyReader(
           const [header, ...names] = record.split(/\0\n?/);
           const [{ subject, rest, ...commit }] = parseCommits(header);
           const changeRequest = changeRequestIn(subject, undefined);
-          return { ...commit, changeRequest, paths: names.filter(Boolean) };
+          return {
+            ...commit,
+            subject,
+            changeRequest,
+            paths: names.filter(Boolean),
+          };
         });
     },
   };

@@ -22,6 +22,7 @@ export interface Sources {
 
 export interface Source {
   repoURL: string;
+  path?: string;
   chart?: string;
   targetRevision?: string;
   kustomize?: { images?: string[] };

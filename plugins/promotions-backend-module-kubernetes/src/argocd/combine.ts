@@ -59,7 +59,6 @@ function withWorstHealth(worst: ConditionReport, all: ConditionReport[]) {
         message: `${worst.message} ${leastHealthy.message}`,
         url: leastHealthy.url,
         diagnosis: leastHealthy.diagnosis,
-        lastChange: leastHealthy.lastChange,
       };
 }
 

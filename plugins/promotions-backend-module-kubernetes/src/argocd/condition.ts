@@ -15,7 +15,6 @@ import { assertMovedCheckOwned, checkReport } from '../gitops/healthCheck';
 import { notFound, ObjectLocation } from '../watch/objects';
 import { Watches } from '../watch/Watches';
 import { APPLICATIONS, REFRESH } from './application';
-import { withBlame } from './blame';
 import { combine, Match } from './combine';
 import { reminder, REMINDER_INTERVAL_MS } from './reminder';
 import { applicationReport, ReportConfig, reportFields } from './report';
@@ -94,12 +93,7 @@ async function probeOne(
   const state = await withSyncWindow(watches, context, seen);
   const { config, freight } = context;
   return {
-    report: withBlame(
-      applicationReport(state, config, freight),
-      state,
-      config,
-      freight,
-    ),
+    report: applicationReport(state, config, freight),
     target: state.target,
     origin: JSON.stringify(
       state.applied?.sources.map(({ repoURL, chart }) => [repoURL, chart]),

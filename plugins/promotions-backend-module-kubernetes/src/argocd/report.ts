@@ -1,5 +1,8 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
-import { ROLLOUT_PAUSED } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  OTHER_CHANGE,
+  ROLLOUT_PAUSED,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   DeployedSource,
@@ -16,8 +19,9 @@ import {
   seenAt,
 } from '../watch/objects';
 import { versionNames } from './pin';
-import { ApplicationState, AppliedSync } from './state';
-import { hasUpdates, sourceUpdate } from './update';
+import { ApplicationState } from './state';
+import { AppliedSync } from './syncHistory';
+import { hasUpdates, imageName, sourceUpdate } from './update';
 import { findOtherVersion, listFields } from './updatedFields';
 
 export const reportFields = {
@@ -67,7 +71,7 @@ export function applicationReport(
 ): ConditionReport {
   const { applied } = state;
   const { revisions = [], sources = [] } = config.promoted ?? {};
-  const report = reportOf(state, config);
+  const report = reportOf(state, config, freight);
   if (state.reason === 'Deleting') {
     return report;
   }
@@ -105,7 +109,7 @@ export function applicationReport(
     : otherRevision;
 }
 
-export function deployedSources(sync: AppliedSync): DeployedSource[] {
+function deployedSources(sync: AppliedSync): DeployedSource[] {
   return sync.revisions.map((revision, index) => ({
     revision: sync.drySHA ?? revision,
     repository: controllerText(sync.sources[index]?.repoURL),
@@ -132,9 +136,14 @@ function describeUpdate(
 function reportOf(
   state: ApplicationState,
   config: ReportConfig,
+  freight: Freight[] = [],
 ): ConditionReport {
   const { name, synced, promoted } = config;
-  const { status, reason, provisional, diagnosis } = state;
+  const { status, provisional, diagnosis } = state;
+  const reason =
+    status === 'False' && failsInOtherResources(state, freight)
+      ? OTHER_CHANGE
+      : state.reason;
   const health = reason === ROLLOUT_PAUSED ? 'Suspended' : reason;
   const report = {
     ...(synced && status === 'True' && state.isOutOfSync
@@ -169,4 +178,32 @@ function reportOf(
         deployment: { ...seenAt(config, deployment.phase, []), ...deployment },
       }
     : report;
+}
+
+/**
+ * Whether only autoscalers fail, or workloads that run none of the version's
+ * images. An autoscaler is Degraded while metrics are unavailable; if the version
+ * is the cause, its workload becomes Degraded too.
+ */
+function failsInOtherResources(
+  { unhealthy = [], deployment }: ApplicationState,
+  freight: Freight[],
+): boolean {
+  const artifacts = freight.flatMap(item => item.artifacts);
+  const isOwn = (image: string) =>
+    artifacts.some(
+      item => item.kind === 'image' && item.repository === imageName(image),
+    );
+  const isTraceable =
+    // A chart can change any workload.
+    !artifacts.some(({ kind }) => kind === 'chart') &&
+    deployment?.images.some(isOwn);
+  return (
+    unhealthy.length > 0 &&
+    unhealthy.every(
+      ({ kind, images }) =>
+        kind === 'HorizontalPodAutoscaler' ||
+        (isTraceable && images.length > 0 && !images.some(isOwn)),
+    )
+  );
 }

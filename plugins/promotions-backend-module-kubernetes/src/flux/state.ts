@@ -1,4 +1,5 @@
 import {
+  MAX_APPLIED_CHANGES,
   OTHER_CHANGE,
   targetHealth,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -148,7 +149,7 @@ function buildReport(
   object: FluxObject,
   reading: FluxReading,
 ): ConditionReport {
-  const { meaning, unhealthy, deployment, isChecking, lastChange } = reading;
+  const { meaning, unhealthy, deployment, isChecking, changes = [] } = reading;
   // A check ends within seconds once the workloads are ready.
   const isRechecking =
     kind === 'Kustomization' && unhealthy && isReconciling(object);
@@ -164,6 +165,7 @@ function buildReport(
   ).find(Boolean);
   const next = unhealthy ? describeNextCheck(kind, object) : '';
   const label = `${kind} ${object.metadata.name}`;
+  const paths = object.spec?.path && { paths: [object.spec.path] };
   return {
     status,
     reason: cause.reason,
@@ -174,12 +176,15 @@ function buildReport(
         : `${label}: ${controllerText(describeFluxCause(cause))}${next}`,
     diagnosis: pickSet({
       health: status === 'Unknown' && health,
+      changes:
+        changes.length > 0 &&
+        changes.slice(-MAX_APPLIED_CHANGES).map(it => ({ ...it, ...paths })),
+      notApplied: deployment?.phase === 'Failed' && !deployment.applied,
       resources: resources.length > 0 && resources,
       unchecked:
         describeUnchecked(kind, object) ??
         (kind === 'HelmRelease' && HELM_CHECKS_ONCE),
     }),
-    lastChange,
     // Flux reconciles at each interval, which must not interrupt a period of health.
     provisional: meaning === 'progressing' || meaning === 'transient',
   };
@@ -224,7 +229,6 @@ export function withOwnership(
       message: `${report.message} ${SHARED_NOTE}`,
       // Unlike the reason, this remains while the report is about another revision.
       diagnosis: { ...report.diagnosis, shared: true },
-      lastChange: undefined,
     },
     deployed: deployed && {
       ...deployed,

@@ -46,6 +46,8 @@ export interface Planned extends Pick<Pass, 'wakeAt'> {
   checks: Pass['asks'];
   /** The commits to look up in repositories. */
   lookups: Pass['questions'];
+  /** The failing stages whose changes must be read. */
+  stagesToRead: string[];
   /** The pipeline after the write. */
   snapshot: PipelineSnapshot;
   /** Stages whose conditions may now refer to a different version. */
@@ -304,6 +306,7 @@ export async function changePipeline<T>(
         wakeAt,
         checks: pass.asks,
         lookups: pass.questions,
+        stagesToRead: pass.stagesToRead ?? [],
         snapshot: after,
         stagesToProbe: stagesWithVersionChanges(changes),
         started: startedPromotions(changes).map(change => change.after),

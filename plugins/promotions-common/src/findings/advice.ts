@@ -1,16 +1,18 @@
 import { listOpenReleases, Release } from '../execution/releases';
-import { ABORTED_BY_PAUSE } from '../lib/pause';
+import { predatesPause } from '../lib/pause';
 import { compareInstants } from '../lib/time/instant';
-import { isLiveRequest } from '../model';
+import { ENGINE_ACTOR, isLiveRequest } from '../model';
 import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { ADVISERS } from './advisers';
+import { findDoubt } from './assessment/assess';
+import { describeDoubt } from './assessment/describe';
 import { isOvertaken } from './checks/waits';
 import { currentIds, Draft } from './Draft';
 import { evaluateAction } from './dryRun';
 import { detailsOf } from './explanations';
-import { afterHealthLoss, Candidates } from './failureAdvice';
+import { assessFinding, Candidates } from './failureAdvice';
 import {
   Advice,
   awaitsUser,
@@ -45,6 +47,7 @@ export function adviceFor(
     .flatMap(kind => (kind && possibleAction(kind, subject, facts)) || [])
     .filter(action => !isRequested(action, facts))
     .flatMap(action => evaluateAction(action, subject, facts) ?? [])
+    .map(action => withDoubt(action, subject, facts))
     .filter(
       (it, n, list) => list.findIndex(({ kind }) => kind === it.kind) === n,
     );
@@ -53,14 +56,34 @@ export function adviceFor(
     : actions;
 }
 
+/** Says which question speaks against going back. */
+function withDoubt(action: Advice, finding: Draft, facts: StageFacts): Advice {
+  const assessed =
+    ['rollBack', 'chooseVersion'].includes(action.kind) &&
+    assessFinding(finding, facts);
+  if (!assessed) {
+    return action;
+  }
+  const isChoice = action.kind === 'chooseVersion';
+  const found = isChoice
+    ? assessed.betterWayBack
+    : findDoubt({ ...assessed, possible: undefined });
+  const prefix = isChoice ? '' : ' That may not help. ';
+  const doubt = found && `${prefix}${describeDoubt(facts, found)}`;
+  return { ...action, values: { ...action.values, doubt } };
+}
+
 /** Automation is paused after a restore, when the database may be behind the stage. */
 function mayFollowRestore(finding: Draft, facts: StageFacts): boolean {
+  const { abortRequestedBy, createdAt = '' } = facts.lastInterrupted ?? {};
+  const wasEndedByPause =
+    abortRequestedBy === ENGINE_ACTOR &&
+    predatesPause(createdAt, facts.pausedSince);
   return Boolean(
     facts.automationPaused &&
       !facts.current.some(it => it.adoptedFrom) &&
       (FINDINGS[finding.kind].endsWith === 'match' ||
-        (isInGroup(finding, 'partway') &&
-          facts.lastInterrupted?.message === ABORTED_BY_PAUSE)),
+        (isInGroup(finding, 'partway') && wasEndedByPause)),
   );
 }
 
@@ -74,17 +97,16 @@ function endsWithRelease({ kind }: Draft): boolean {
   );
 }
 
-/** Waiting for a release helps neither with a commit, nor once it has arrived. */
+/** A release does not undo another change, and cannot help any more once it has arrived. */
 function outlastsRelease(finding: Draft, facts: StageFacts): boolean {
-  const [first] = afterHealthLoss(finding, facts);
+  const { failure, nothingElse } = assessFinding(finding, facts) ?? {};
+  const hasArrived = (it: Release) =>
+    it.arrived.length > 0 || (it.pullRequests.length > 0 && !it.isRollback);
   return (
-    first === 'revertCommit' ||
-    (first === 'fixOlderFailure' &&
-      listOpenReleases(facts).every(
-        it =>
-          it.arrived.length > 0 ||
-          (it.pullRequests.length > 0 && !it.isRollback),
-      ))
+    nothingElse?.code === 'otherChange' ||
+    (failure?.isOlder === true &&
+      !failure.release.isRollback &&
+      listOpenReleases(facts).every(hasArrived))
   );
 }
 

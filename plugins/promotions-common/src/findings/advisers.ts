@@ -14,12 +14,11 @@ import { runsInFinalStage } from './checks/heldBack';
 import { findReadError } from './checks/sources';
 import { hasRecovered } from './checks/waits';
 import { Draft } from './Draft';
-import { findSuspectsOf } from './evidence';
 import {
-  addressSuspect,
   afterFailedTasks,
-  afterHealthLoss,
+  afterFailure,
   afterPartialPromotion,
+  assessFinding,
   Candidates,
   duringRollout,
   whileDown,
@@ -33,14 +32,9 @@ type Adviser = (finding: Draft, facts: StageFacts, all: Draft[]) => Candidates;
 export const ADVISERS: Record<AdviserName, Adviser> = {
   health: whileDown,
   rollout: duringRollout,
-  startup: (finding, facts) => [
-    afterHealthLoss(finding, facts)[0] === 'revertCommit' && 'revertCommit',
-    'watchRollout',
-    finding.runId !== undefined && 'rollBack',
-  ],
+  startup: ({ runId }) => ['watchRollout', runId !== undefined && 'rollBack'],
   unknownHealth: afterUnknownHealth,
-  deployment: (finding, facts) =>
-    addressSuspect(finding, facts, 'promoteAgain'),
+  deployment: (finding, facts) => afterFailure(finding, facts, 'promoteAgain'),
   lateDeployment: (_, { lastInterrupted }) => [
     'retry',
     !isRollbackPromotion(lastInterrupted) && 'rollBack',
@@ -49,11 +43,11 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
   partway: afterPartialPromotion,
   failedRollback: (finding, facts) => [
     findReadError(facts) !== undefined && 'fixSource',
-    findSuspectsOf(finding, facts).at(0)?.kind !== 'workload' && 'rollBack',
+    assessFinding(finding, facts)?.failure.state !== 'blocked' && 'rollBack',
     'retry',
   ],
   refusedRollback: (finding, facts) =>
-    afterHealthLoss(finding, facts).filter(it => it !== 'rollBack'),
+    afterFailure(finding, facts, 'investigate').filter(it => it !== 'rollBack'),
   stall: (finding, facts) => [
     checkOf(finding, facts),
     'abort',

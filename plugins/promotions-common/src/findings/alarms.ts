@@ -1,4 +1,8 @@
-import { findRollout, listOpenReleases } from '../execution/releases';
+import {
+  findRollout,
+  listApplyFailures,
+  listOpenReleases,
+} from '../execution/releases';
 import { toMillis } from '../lib/time/instant';
 import { FINDINGS, Incident, isProblem, ProblemEnd } from '../model';
 import { targetHealth } from '../model/targetHealth';
@@ -118,15 +122,17 @@ export function nextAlarms(
 
 function isPresent(
   end: ProblemEnd,
-  { health, healthy }: StageFacts,
+  facts: StageFacts,
   findings: Draft[],
 ): boolean {
+  const { health, healthy } = facts;
   const ends = [end, ...SUCCESSORS[end]];
   return (
     findings.some(it => ends.some(each => each === findProblemEnd(it))) ||
     // Neither a rollout nor unknown health is a recovery.
     (ends.includes('recovery') &&
       (health.some(it => it.downSince && targetHealth(it) !== 'healthy') ||
+        listApplyFailures(facts).length > 0 ||
         healthy.some(type => !health.some(it => it.type === type))))
   );
 }

@@ -55,6 +55,7 @@ const EXPLANATIONS: Explanation[] = [
     explains: ['healthUnknown'],
     when: precedesFailure,
   },
+  { by: ['notApplied'], explains: ['healthUnknown'] },
   {
     by: ['commit'],
     explains: ['failedRun', 'run'],

@@ -1,109 +1,105 @@
 import { hasPassed } from '../execution/lifecycle';
-import { hasRolloutFailed } from '../execution/steps/landing';
+import { Failure, listFailures } from '../execution/releases';
 import { ActionKind } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { assessRollback, findDoubt } from './assessment/assess';
+import { findFailureOf } from './assessment/describe';
 import { currentIds, Draft } from './Draft';
-import { findSuspectsOf } from './evidence';
-import { findDoubtAboutWayBack, wayBack } from './possibleActions';
+import { wayBack } from './possibleActions';
 import { StageFacts } from './stageFacts';
-import { blamesRelease, describeFutileRollback } from './suspects';
 
 export type Candidates = ReadonlyArray<ActionKind | false | undefined>;
+
+/** Assesses the failure of a finding. A refused rollback is about the stage's first failure. */
+export function assessFinding(finding: Draft, facts: StageFacts) {
+  const failures = listFailures(facts);
+  const failure: Failure | undefined =
+    finding.kind === 'rollbackRefused'
+      ? failures.at(0)
+      : findFailureOf(finding, failures);
+  return (
+    failure && { failure, ...assessRollback(facts, failure, facts.rollback) }
+  );
+}
 
 export function whileDown(finding: Draft, facts: StageFacts): Candidates {
   const mayPass =
     finding.kind !== 'unhealthy' &&
     finding.needs === 'nobody' &&
     finding.dueAt !== undefined;
-  const actions = afterHealthLoss(finding, facts);
-  return [mayPass && actions[0] !== 'revertCommit' && 'watch', ...actions];
-}
-
-export function afterHealthLoss(finding: Draft, facts: StageFacts): Candidates {
-  return addressSuspect(finding, facts, 'investigate');
+  return [mayPass && 'watch', ...afterFailure(finding, facts, 'investigate')];
 }
 
 /** A rollback would queue behind a promotion that does more than wait. */
 export function duringRollout(finding: Draft, facts: StageFacts): Candidates {
-  const actions = afterHealthLoss(finding, facts);
   if (facts.yieldsToRollback) {
-    return [...actions, 'abort'];
+    return [...afterFailure(finding, facts, 'investigate'), 'abort'];
   }
-  // Aborting a rollback ends no outage.
-  return [
-    actions[0] === 'revertCommit'
-      ? 'revertCommit'
-      : isRollbackPromotion(facts.promotion) && 'investigate',
-    'abort',
-  ];
+  // Aborting ends neither the outage behind a rollback, nor one that points elsewhere.
+  const isElsewhere =
+    isRollbackPromotion(facts.promotion) ||
+    assessFinding(finding, facts)?.nothingElse;
+  return [isElsewhere && 'investigate', 'abort'];
 }
 
 /**
- * Leads with the action for the first suspect. Roll back is second unless that
- * is the version.
+ * Leads with Roll back only if that is justified.
  *
- * @param otherwise - the action if no suspect suggests one
+ * @param repeat - the action that tries again, or Investigate if there is none
  */
-export function addressSuspect(
+export function afterFailure(
   finding: Draft,
   facts: StageFacts,
-  otherwise: ActionKind,
+  repeat: ActionKind,
 ): Candidates {
-  const suspects = findSuspectsOf(finding, facts);
-  const [first] = suspects;
-  if (blamesRelease(suspects)) {
-    return findDoubtAboutWayBack(facts)
-      ? ['chooseVersion', otherwise]
-      : [
-          ...(facts.rollbackDueAt ? ['awaitRollback' as const] : []),
-          'rollBack',
-          otherwise,
-        ];
+  const assessed = assessFinding(finding, facts);
+  if (!assessed) {
+    return [repeat, 'rollBack'];
   }
-  const namesCommit = suspects.some(({ commits }) => commits);
-  switch (first?.kind) {
-    case 'change': {
-      // After a promotion that stopped partway, the way back is the promoted version.
-      const isPartway = currentIds(facts).includes(
-        wayBack(facts)?.freight ?? '',
-      );
-      return [
-        first.isLate && (namesCommit ? 'revertCommit' : 'investigate'),
-        !isPartway && 'restore',
-        'rollBack',
-      ];
-    }
-    case 'missing': {
-      // Repeating a deployment recreates nothing while the first has not succeeded.
-      const deploy = facts.runs.find(it => !hasPassed(it.deploy))?.deploy;
-      return deploy === 'Failed'
-        ? ['promoteAgain', 'rollBack']
-        : [deploy ? 'checkTargets' : 'redeploy'];
-    }
-    case 'workload':
-      return ['investigate', 'rollBack'];
-    default:
-      if (namesCommit) {
-        return ['revertCommit', 'rollBack'];
-      }
-      return first && !describeFutileRollback(facts)
-        ? ['fixOlderFailure', 'rollBack']
-        : [first ? 'investigate' : otherwise, 'rollBack'];
+  const { failure, betterWayBack, nothingElse, recentRelease } = assessed;
+  // The dry run of the advice names what a refused rollback needs.
+  if (!findDoubt({ ...assessed, possible: undefined })) {
+    return [
+      facts.rollbackDueAt !== undefined && 'awaitRollback',
+      'rollBack',
+      repeat,
+    ];
   }
+  if (nothingElse?.code === 'otherVersion') {
+    // After a promotion that stopped partway, the way back is the promoted version.
+    const isPartway = currentIds(facts).includes(wayBack(facts)?.freight ?? '');
+    // A change after the failure began may be an attempt to end it.
+    const isLater = nothingElse.at > failure.since;
+    return [isLater && 'investigate', !isPartway && 'restore', 'rollBack'];
+  }
+  if (nothingElse?.code === 'deleted') {
+    // Repeating a deployment recreates nothing while the first has not succeeded.
+    const { deploy } = facts.runs.find(it => !hasPassed(it.deploy)) ?? {};
+    return deploy === 'Failed'
+      ? ['promoteAgain', 'rollBack']
+      : [deploy ? 'checkTargets' : 'redeploy'];
+  }
+  const isElsewhere =
+    failure.isOlder ||
+    recentRelease?.code === 'rollback' ||
+    (nothingElse && nothingElse.code !== 'readOnlyTask');
+  return [
+    failure.state !== 'blocked' && isElsewhere ? 'investigate' : repeat,
+    betterWayBack?.code === 'wayBackFailing' ? 'chooseVersion' : 'rollBack',
+  ];
 }
 
-/** A step can fail for many reasons, so only a target can blame the version. */
+/** A step can fail for many reasons, so only a target can speak against the version. */
 export function afterPartialPromotion(
   finding: Draft,
   facts: StageFacts,
 ): Candidates {
-  const isFailing =
-    isDown(facts) ||
-    hasRolloutFailed(facts.lastInterrupted?.landing?.rollout) ||
-    facts.targets.some(({ state }) => state?.phase === 'Failed');
-  return (isFailing || facts.rollbackDueAt) &&
-    blamesRelease(findSuspectsOf(finding, facts))
-    ? addressSuspect(finding, facts, 'retry')
+  const { triggers = [], checks = [] } =
+    assessFinding(finding, facts)?.failure ?? {};
+  return triggers.includes('deployment') ||
+    checks.length > 0 ||
+    facts.rollbackDueAt
+    ? [...afterFailure(finding, facts, 'retry'), 'retry']
     : ['retry', 'rollBack'];
 }
 
@@ -120,15 +116,14 @@ export function afterFailedTasks(
   if (facts.targets.length > 0 && facts.targets.every(runsOther)) {
     return ['rollBack', 'promoteAgain'];
   }
-  return [
-    ...(isDown(facts)
-      ? afterHealthLoss({ ...finding, kind: 'unhealthy' }, facts).slice(0, 1)
-      : ['awaitRollback' as const]),
-    run?.rerunnable?.includes(phase) ? rerun : 'promoteAgain',
-    'rollBack',
-  ];
-}
-
-function isDown({ health }: StageFacts): boolean {
-  return health.some(({ downSince }) => downSince);
+  const repeat = run?.rerunnable?.includes(phase) ? rerun : 'promoteAgain';
+  // They also wait until the stage is healthy.
+  const [whileUnhealthy] = facts.health.some(({ downSince }) => downSince)
+    ? afterFailure(
+        { ...finding, kind: 'unhealthy' },
+        facts,
+        'investigate',
+      ).filter(Boolean)
+    : [];
+  return [whileUnhealthy, ...afterFailure(finding, facts, repeat)];
 }

@@ -9,6 +9,8 @@ import { Draft } from './Draft';
 import { detailsOf } from './explanations';
 import { StageFacts } from './stageFacts';
 
+const MAX_GIT_WAIT_MS = 3_000;
+
 export interface IncidentOptions {
   facts: StageFacts;
   findings: Draft[];
@@ -18,6 +20,8 @@ export interface IncidentOptions {
   upgradedAt?: string;
   /** When this backend started. */
   upSince?: string;
+  /** Whether git is being read for the changes around a failure. */
+  isReadingChanges?: boolean;
   now: Date;
 }
 
@@ -56,6 +60,21 @@ export function nextIncidents(options: IncidentOptions) {
       observedUntil > now.getTime();
     if (isEarly && !isOld && !open.has(key)) {
       dueTimes.push(observedUntil);
+      continue;
+    }
+    // The alarm names the last change if git answers in time.
+    const readUntil =
+      Math.max(
+        finding.since ? toMillis(finding.since) : 0,
+        finding.dueAt ?? 0,
+      ) + MAX_GIT_WAIT_MS;
+    if (
+      options.isReadingChanges &&
+      FINDINGS[finding.kind].failure &&
+      readUntil > now.getTime() &&
+      !open.has(key)
+    ) {
+      dueTimes.push(readUntil);
       continue;
     }
     // The end of the promotion decides which version the change has replaced.

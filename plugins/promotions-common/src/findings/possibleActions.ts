@@ -1,15 +1,13 @@
 import { listHealthFailures } from '../execution/releases';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../execution/steps';
-import { formatList, instantName } from '../lib/sentences';
-import { ActionKind, FreightWithStatus, isLiveRequest } from '../model';
+import { instantName } from '../lib/sentences';
+import { ActionKind, isLiveRequest } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { compareFreight } from '../versions';
 import { aboutPromotion, currentIds, Draft } from './Draft';
-import { findSuspectsOf } from './evidence';
 import { objectionDuring, objectionIn, StageFacts } from './stageFacts';
-import { findDoubtAbout } from './suspects';
 
 /** An action before it has its text. */
 export interface Advice
@@ -67,22 +65,8 @@ export function possibleAction(
         ? undefined
         : { kind, freight, promotionId, values: { next } };
     }
-    case 'chooseVersion': {
-      const doubt = findDoubtAboutWayBack(facts);
-      const ids = memberDecisions(facts.rollback!).map(it => it.freight);
-      return { kind, freight: ids, values: { doubt } };
-    }
-    case 'revertCommit': {
-      const { commits = [] } =
-        findSuspectsOf(finding, facts).find(it => it.commits) ?? {};
-      const values = { commits: formatList(commits.map(it => it.slice(0, 8))) };
-      return { kind, freight, promotionId, runId, values };
-    }
-    case 'fixOlderFailure': {
-      const [{ resources = [] }] = findSuspectsOf(finding, facts);
-      const values = { failure: formatList(resources) || 'the failure' };
-      return { kind, freight, promotionId, runId, values };
-    }
+    case 'chooseVersion':
+      return about(memberDecisions(facts.rollback!).map(it => it.freight));
     case 'verifyAdopted':
       return objectionIn(facts, freight) ? undefined : about(freight);
     case 'keep':
@@ -227,17 +211,6 @@ export function wayBack(
     ![promotion, ...pending].some(it => it?.freight.includes(rollback.freight))
     ? rollback
     : undefined;
-}
-
-/** Explains why the version that Roll back offers may be no better. */
-export function findDoubtAboutWayBack(facts: StageFacts): string | undefined {
-  const ids = facts.rollback
-    ? memberDecisions(facts.rollback).map(it => it.freight)
-    : [];
-  const members = facts.freight.filter(
-    (it): it is FreightWithStatus => ids.includes(it.id) && 'status' in it,
-  );
-  return findDoubtAbout(facts, members);
 }
 
 /** An edit of the tag beside a digest leaves the promoted version in place. */

@@ -8,6 +8,7 @@ import { findSuperseders } from '../execution/steps/superseding';
 import { own } from '../lib/own';
 import { compareInstants, compareText } from '../lib/time/instant';
 import {
+  ChangeReading,
   CompleteSnapshot,
   CurrentFreight,
   Decision,
@@ -87,7 +88,9 @@ export interface StageFacts extends StageRecords {
   /** The last period in which the stage was down. */
   lastDowntime?: Incident;
   originNotes: OriginNote[];
+  changeReading?: ChangeReading;
   automationPaused?: boolean;
+  pausedSince?: string;
   /** Whether a policy promotes to the stage, unless automation is paused. */
   isAutomatic?: boolean;
   /** Whether its policy overwrites changes made outside Promotions. */
@@ -212,7 +215,9 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
       it => it.stage === name && it.key === DOWNTIME,
     ),
     originNotes: source.originNotes,
+    changeReading: source.changeReadings?.find(it => it.stage === name),
     automationPaused: source.pausedSince !== undefined,
+    pausedSince: source.pausedSince,
     isAutomatic: own(source.autoPromotion, name)?.enabled,
     overwritesChanges: own(source.autoPromotion, name)?.overwriteOutsideChanges,
     progressDeadline:

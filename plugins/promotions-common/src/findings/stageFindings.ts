@@ -1,3 +1,4 @@
+import { listFailures } from '../execution/releases';
 import {
   entityName,
   formatList,
@@ -16,6 +17,8 @@ import {
 } from '../model';
 import { promotionPhrase } from '../rules/rollbackMarks';
 import { adviceFor } from './advice';
+import { findFailureOf, withContext } from './assessment/describe';
+import { describeLastChange } from './changes/listChanges';
 import {
   checkManual,
   checkPauses,
@@ -51,7 +54,6 @@ import {
 } from './checks/waits';
 import { Check, Draft } from './Draft';
 import { describePermission } from './dryRun';
-import { withEvidence } from './evidence';
 import { withDetails } from './explanations';
 import { linksOf } from './links';
 import { nameInStage } from './namesInStage';
@@ -101,7 +103,7 @@ export function draftFindings(facts: StageFacts, now: Date): Draft[] {
     ...(ofVersion.length > 0 ? ofVersion : [atRest(facts)]),
     ...run(OTHER_CHECKS),
   ];
-  return withDetails(all.sort(byUrgency)).map(it => withEvidence(it, facts));
+  return withDetails(all.sort(byUrgency)).map(it => withContext(it, facts));
 }
 
 /** Adds the texts and the actions. */
@@ -132,6 +134,7 @@ export function completeFinding(
       cause.by ? `${title} by ${personName(cause.by)}` : title,
       cause.message,
     ),
+    ...findLastChange(finding, facts),
     links: linksOf(finding, facts),
     actions: adviceFor(finding, facts, all).map(({ values, ...action }) => ({
       ...action,
@@ -151,6 +154,16 @@ export function completeFinding(
         }) + describePermission(action, facts),
     })),
   };
+}
+
+function findLastChange(finding: Draft, facts: StageFacts) {
+  const failures =
+    FINDINGS[finding.kind].failure && !finding.detailOf
+      ? listFailures(facts)
+      : [];
+  const failure = findFailureOf(finding, failures);
+  const lastChange = failure && describeLastChange(facts, failures, failure);
+  return lastChange ? { lastChange } : undefined;
 }
 
 /** Orders findings, also of different stages, with the most urgent first. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { appliedChangeSchema } from './change';
 import { Fields, flag, Schema, text, timestamp } from './fields';
 
 const diagnosis = z.object({
@@ -13,17 +14,21 @@ const diagnosis = z.object({
     .describe(
       'The shared system that cannot be read, such as `Cluster main`. The same for all stages that use it.',
     ),
+  changes: z
+    .array(appliedChangeSchema)
+    .optional()
+    .describe('The last changes that were applied, oldest first.'),
   commits: z
     .array(text)
     .optional()
     .describe(
-      'Revisions that no promotion made, and that were deployed just before the failure.',
+      'Revisions that the source names as the cause, which prevents an automatic rollback. No built-in source sets it.',
     ),
   earlierCommits: z
     .array(text)
     .optional()
     .describe(
-      'Revisions that no promotion made, and that were deployed together with the version.',
+      'Revisions that were deployed together with the version. No built-in source sets it: see `changes`.',
     ),
   resources: z
     .array(text)
@@ -44,6 +49,9 @@ const diagnosis = z.object({
     .describe(
       'Set if the deployment tool cannot build the manifests, and so misses deleted resources.',
     ),
+  notApplied: flag
+    .optional()
+    .describe('Set if the deployment tool has failed to apply its source.'),
   unexpectedImages: z
     .array(text)
     .optional()
@@ -80,7 +88,7 @@ export const conditionFields = {
   diagnosis: diagnosis
     .optional()
     .describe(
-      'Details from the source. While the status is `True`, only `leftovers`, `sourceError` and `unchecked`.',
+      'Details from the source. While the status is `True`, only `changes`, `leftovers`, `sourceError`, `notApplied` and `unchecked`.',
     ),
   healthyUntil: timestamp
     .optional()
@@ -90,6 +98,9 @@ export const conditionFields = {
   downSince: timestamp
     .optional()
     .describe('When it was first seen to fail since it was last healthy.'),
+  unhealthySince: timestamp
+    .optional()
+    .describe('When it was first unhealthy since it was last healthy.'),
   source: text.describe(
     'The reporter, such as `promotions`, `probe:http` or `sender:<name>`.',
   ),

@@ -38,6 +38,11 @@ export const findingFields = {
     system: text.optional().describe('The shared system that cannot be read.'),
     url: text.optional().describe('The pull request.'),
   }),
+  lastChange: text
+    .optional()
+    .describe(
+      'For a failure, a sentence that names the last change, or its age.',
+    ),
   links: z
     .array(linkSchema)
     .optional()

@@ -1,13 +1,11 @@
 /** The text of every action that a finding can advise. */
 export const ACTIONS = {
-  rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.',
+  rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.{{doubt}}',
   noWayBack: '{{noWayBack}}',
   awaitRollback:
     'A policy rolls {{stage}} back at {{until}} if it still fails. A user with the permission promotions.hold.manage can prevent that by pausing automation.',
   chooseVersion:
     '{{doubt}} Choose the version to roll {{stage}} back to, or release a fixed one.',
-  fixOlderFailure:
-    'Fix {{failure}} in {{stage}}. The release is verified once the stage is healthy.',
   reject:
     'If {{freight}} must not be released, a user with the permission promotions.freight.reject can reject it.',
   retract:
@@ -67,12 +65,10 @@ export const ACTIONS = {
   withdraw: 'If the request is no longer needed, withdraw it.',
   overrideMergeBlock:
     'If it cannot wait, ask {{who}} to override the requirement for {{freight}} in {{stage}}.',
-  revertCommit:
-    'Revert commit {{commits}}, which no promotion made. Then sync {{stage}}, unless it syncs automatically. If that has not helped, look for a second cause.',
   removeOverride:
     'If nobody changed the cluster, remove what overrides the version, such as another value or an .argocd-source file. Then promote {{freight}} to {{stage}} again.',
   investigate:
-    'Find the cause in the logs of {{stage}} and fix it, or release a fixed version.',
+    'Check what changed in {{stage}}, and its logs. Then fix the cause, or release a fixed version.',
   releaseFixOrRepeat:
     'Release a fixed version, or promote {{freight}} to {{stage}} again.',
   releaseFixAndResume: 'Release a fixed version.{{next}}',
@@ -82,6 +78,8 @@ export const ACTIONS = {
     'Make the deployment tool wait for the workloads of {{stage}}, or add a health check for them.',
   fixSource:
     'Fix the manifests of {{stage}}, or the path and the branch that lead to them.',
+  fixApply:
+    'Check what changed in {{stage}}, and fix what the deployment tool reports. Until then, a release may fail too.',
   fixOutage:
     'Check the connection and the credentials. Promotions keeps retrying.',
   fixOrigin:

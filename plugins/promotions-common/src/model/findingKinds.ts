@@ -13,6 +13,7 @@ import {
   REFUSED,
   RUN,
   STALL,
+  UNAPPLIED,
   UNDECIDED,
   WAITING,
 } from './findingTraits';
@@ -392,13 +393,16 @@ export const FINDINGS = {
     actions: ['reject'],
   },
   sourceUnreadable: {
-    ...NOTE,
+    ...UNAPPLIED,
     label: 'Manifests unreadable',
     sentence: 'The manifests of {{stage}} cannot be read',
-    tone: 'warning',
     actions: ['fixSource'],
-    needs: 'owners',
-    isOnTarget: true,
+  },
+  notApplied: {
+    ...UNAPPLIED,
+    label: 'Git not applied',
+    sentence: 'The deployment tool cannot apply the last change to {{stage}}',
+    actions: ['fixApply'],
   },
   workloadsUnchecked: {
     ...NOTE,

@@ -98,7 +98,7 @@ export interface FindingTraits {
   endsWith: ProblemEnd | null;
   /** The candidates, best first, or the name of the adviser that chooses them. */
   actions: readonly ActionKind[] | string;
-  /** The failure whose suspects it names. */
+  /** The cause of the failure that it reports. */
   failure: Exclude<FailureKind, 'rollback'> | null;
   /** Whether its cause is on a target, so that it has the target's links. */
   isOnTarget: boolean;
@@ -171,6 +171,16 @@ export const FAILED_RUN = {
   ...FAILED,
   group: 'failedRun',
   status: 'Failed',
+} as const;
+
+export const UNAPPLIED = {
+  ...NOTE,
+  tone: 'warning',
+  needs: 'owners',
+  notification: 'stage-failed',
+  endsWith: 'recovery',
+  failure: 'deployment',
+  isOnTarget: true,
 } as const;
 
 export const PARTWAY = {

@@ -1,4 +1,5 @@
 export * from './administration';
+export * from './change';
 export * from './clearance';
 export * from './completeSnapshot';
 export * from './condition';

@@ -3,7 +3,7 @@ import { flag, text, timestamp } from './fields';
 
 export const healthFailureSchema = z.object({
   type: text.describe(
-    'Type of the condition, or `Deployed` for the report of a target.',
+    'Type of the condition, `Deployed` for the report of a target, or `Applied` if git could not be applied.',
   ),
   target: text.optional(),
   resource: text.optional().describe('Such as `CronJob report`.'),
@@ -12,7 +12,9 @@ export const healthFailureSchema = z.object({
   beganWith: z
     .array(text)
     .optional()
-    .describe('Ids of the freight that was its first suspect.'),
+    .describe(
+      'Ids of the freight that it began with. Only 1.3 has recorded it.',
+    ),
   awaySince: timestamp.optional().describe('Set while it does not show.'),
   endedAt: timestamp
     .optional()
@@ -55,7 +57,7 @@ export const landingSchema = z.object({
     .record(text, z.array(text))
     .optional()
     .describe(
-      'The commits that were suspected at that time, by the type of the failing condition.',
+      'Commits by the type of the failing condition. Only 1.3 has recorded them.',
     ),
   interrupts: flag
     .optional()

@@ -1,5 +1,6 @@
 import { Freeze, MandatoryGate, Policy } from './administration';
 import { Appended } from './appended';
+import { ChangeReading } from './change';
 import {
   Approval,
   ApprovalStep,
@@ -139,6 +140,8 @@ export interface PipelineSnapshot {
   desiredStates?: StoredDesiredState[];
   /** The findings that were notified. Without it, a pass notifies none. */
   incidents?: Incident[];
+  /** For failing stages. Optional. Defaults to none. */
+  changeReadings?: ChangeReading[];
   /** The waits of the last pass. Optional. Defaults to none. */
   waits?: Wait[];
   /** When the backend started. Optional. Defaults to long ago. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { appliedChangeSchema } from './change';
 import { Fields, flag, Schema, text, timestamp } from './fields';
 import { measurementsSchema } from './measurements';
 import { conditionWatchSchema, Repeat, Stage } from './pipeline';
@@ -44,6 +45,11 @@ export const targetReportFields = {
     .describe(
       'Set if the phase is `Failed` only because the applied revision is unhealthy: when that was first reported.',
     ),
+  failedSince: timestamp
+    .optional()
+    .describe(
+      'When the first attempt to apply the freight failed. Set until one has applied it.',
+    ),
   diagnosis: z
     .object({
       notApplied: flag.describe(
@@ -55,8 +61,11 @@ export const targetReportFields = {
       restored: flag.describe(
         'The deployment tool has restored what ran before a failure.',
       ),
+      changedResources: flag.describe(
+        'The deployment tool has changed resources.',
+      ),
       afterChange: flag.describe(
-        'The running version failed after a change that no promotion made.',
+        'The version failed after a change that no promotion made. Only 1.3 sets it: see `changes`.',
       ),
       retryCommand: text.describe(
         'The command that makes the deployment tool try again, if promoting again does not.',
@@ -116,6 +125,10 @@ export const targetStateFields = {
     .describe(
       'The latest report for each origin, if the stage requests several. Each event reports only one origin.',
     ),
+  changes: z
+    .array(appliedChangeSchema)
+    .optional()
+    .describe('The last changes that the target has reported, oldest first.'),
 };
 
 /**

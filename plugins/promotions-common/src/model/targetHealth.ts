@@ -19,15 +19,20 @@ export function targetHealth({
 }
 
 /**
- * Sets `healthyUntil` and `downSince` of a newly reported condition. Both last
- * until it is healthy again, so an outage is one period, however its status and
- * version change.
+ * Sets `healthyUntil`, `downSince` and `unhealthySince` of a newly reported
+ * condition. They last until it is healthy again, so an outage is one period,
+ * however its status and version change.
  */
 export function withHealthHistory(
   before: Condition | undefined,
   reported: Condition,
 ): Condition {
-  const { healthyUntil: _until, downSince: _since, ...condition } = reported;
+  const {
+    healthyUntil: _until,
+    downSince: _down,
+    unhealthySince: _unhealthy,
+    ...condition
+  } = reported;
   const health = targetHealth(condition);
   const isCheck =
     condition.source !== ENGINE_ACTOR && goodStatus(condition) === 'True';
@@ -42,9 +47,23 @@ export function withHealthHistory(
   const healthyUntil = earlier?.healthyUntil;
   const downSince =
     earlier?.downSince ?? (health === 'unknown' ? undefined : at);
+  const unhealthySince =
+    (before && findUnhealthySince(before)) ??
+    (health === 'unhealthy' ? at : undefined);
   return {
     ...condition,
     ...(healthyUntil && { healthyUntil }),
     ...(downSince && { downSince }),
+    ...(unhealthySince && { unhealthySince }),
   };
+}
+
+/** Returns when a check became unhealthy, unless it has been healthy since. */
+export function findUnhealthySince(condition: Condition): string | undefined {
+  const { unhealthySince, downSince = '', lastTransitionAt } = condition;
+  // A replica of 1.3 neither sets nor clears the field.
+  if (unhealthySince && unhealthySince >= downSince) {
+    return unhealthySince;
+  }
+  return targetHealth(condition) === 'unhealthy' ? lastTransitionAt : undefined;
 }

@@ -8,13 +8,15 @@ import {
   Promotion,
 } from '../model';
 import { findCondition } from './state';
+import { listFailures } from '../execution/releases';
+import { stageFacts } from '../findings/stageFacts';
 import { rolledBackBy } from '../rules/rollbackMarks';
 import { supersedingActor } from '../execution/steps/superseding';
 import { own } from '../lib/own';
 import { ABORTED_BY_PAUSE, predatesPause } from '../lib/pause';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
-import { findFailures } from './rollback/failures';
+import { findReplaced } from './rollback/cases';
 import { rollbackAtStart } from './rollback/rollbackAtStart';
 import { Ending, stopPromotion } from './stopPromotion';
 
@@ -119,9 +121,14 @@ function rollbackCancelled(
     return ending(`A user paused automation in ${name}.`);
   }
   const failed = promotion.rollback?.evidence?.condition;
+  const facts = stageFacts(snapshot, stage);
   const isFailing =
     (failed && findCondition(snapshot, failed)?.status === 'Unknown') ||
-    findFailures(snapshot, stage).some(({ from }) => from.includes(rollbackOf));
+    listFailures(facts).some(
+      it =>
+        (it.state === 'failed' || it.state === 'retrying') &&
+        findReplaced(facts, it).from.includes(rollbackOf),
+    );
   return isFailing
     ? undefined
     : ending(`The rollback is no longer needed: ${name} has recovered.`);

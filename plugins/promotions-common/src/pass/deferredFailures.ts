@@ -3,9 +3,13 @@ import {
   healthGracePeriod,
   targetStatesOf,
 } from '../execution/lifecycle';
-import { isBlockedReport, listReleases } from '../execution/releases';
-import { stageFacts } from '../findings/stageFacts';
-import { findSuspects } from '../findings/suspects';
+import {
+  isBlockedReport,
+  listReleases,
+  readStageRecords,
+  selectChecks,
+} from '../execution/releases';
+import { isOfOtherWorkload } from '../findings/assessment/assess';
 import { toInstant, toMillis } from '../lib/time/instant';
 import { CompleteSnapshot, Stage, TargetReport, TargetState } from '../model';
 
@@ -28,19 +32,15 @@ export function withoutDeferredFailures(
         ? { ...report, phase: 'Started' }
         : report;
     }
-    const facts = stageFacts(snapshot, stage);
-    const release = listReleases(facts).find(
+    const records = readStageRecords(snapshot, stage);
+    const release = listReleases(records).find(
       it => it.landing && it.subject.freight.includes(freight),
     );
-    const [first] = findSuspects(facts, {
-      cause: 'deployment',
-      since,
-      release,
-    });
+    const failing = release && selectChecks(records, release);
     const isDeferred =
       release?.run?.deploy !== 'Failed' &&
       (findGraceEnd(snapshot, stage, since) > now.getTime() ||
-        ['older', 'workload'].includes(first?.kind));
+        (failing && (failing.isOlder || isOfOtherWorkload(failing))));
     return isDeferred
       ? { ...report, phase: 'Started' }
       : { ...report, receivedAt: since };

@@ -4,9 +4,16 @@ import { detailsOf } from '../findings/explanations';
 import { nextIncidents } from '../findings/incidents';
 import { stageFacts } from '../findings/stageFacts';
 import { completeFinding, draftFindings } from '../findings/stageFindings';
-import { CompleteSnapshot, Incident, KnownFinding, Wait } from '../model';
+import {
+  ChangeReading,
+  CompleteSnapshot,
+  Incident,
+  KnownFinding,
+  Wait,
+} from '../model';
 import { describeRemoval } from '../rules/decision';
 import { collectAdviceFacts } from './adviceFacts';
+import { planChangeReading } from './changeReadings';
 import { datedWaits, nextApprovalIncidents } from './approvers';
 
 /**
@@ -50,8 +57,10 @@ export function planIncidents<S extends CompleteSnapshot>(
   const notifications: FindingNotification[] = [];
   const resolutions: Resolution[] = [];
   const recheckAt: string[] = [];
+  const stagesToRead: string[] = [];
+  const changeReadings: ChangeReading[] = [];
   if (!stored) {
-    return { snapshot, notifications, resolutions, recheckAt };
+    return { snapshot, notifications, resolutions, recheckAt, stagesToRead };
   }
   const upgrade = stored.find(({ key }) => key === UPGRADE);
   const incidents: Incident[] = upgrade ? [upgrade] : [];
@@ -59,12 +68,17 @@ export function planIncidents<S extends CompleteSnapshot>(
   for (const stage of pipeline.stages) {
     const facts = stageFacts(source, stage);
     const findings = draftFindings(facts, now);
+    const changes = planChangeReading(facts, now);
+    changeReadings.push(...(changes.reading ? [changes.reading] : []));
+    stagesToRead.push(...(changes.isDue ? [stage.name] : []));
+    recheckAt.push(...(changes.recheckAt ? [changes.recheckAt] : []));
     const next = nextIncidents({
       facts,
       findings,
       incidents: stored.filter(it => it.stage === stage.name),
       upgradedAt: upgrade?.startedAt,
       upSince,
+      isReadingChanges: changes.isDue,
       now,
     });
     const asked = nextApprovalIncidents(
@@ -130,7 +144,8 @@ export function planIncidents<S extends CompleteSnapshot>(
     }
   }
   return {
-    snapshot: { ...snapshot, incidents },
+    snapshot: { ...snapshot, incidents, changeReadings },
+    stagesToRead,
     notifications,
     resolutions,
     recheckAt,

@@ -1,5 +1,6 @@
 export { collectAdviceFacts } from './adviceFacts';
 export { planArchived } from './archived';
+export { listChangesToRead, withChangeReading } from './changeReadings';
 export * from './changes';
 export * from './checks';
 export * from './context';

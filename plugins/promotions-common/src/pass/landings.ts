@@ -4,15 +4,15 @@ import {
   findAtLanding,
   findLatestRelease,
   hasOrigin,
+  isApplyFailure,
+  listFailures,
   listHealthFailures,
   listReleases,
   readStageRecords,
-  Release,
+  StageRecords,
   trackLanding,
 } from '../execution/releases';
 import { LandedSteps } from '../execution/steps/landing';
-import { StageFacts, stageFacts } from '../findings/stageFacts';
-import { findSuspects, listEarlierCommits } from '../findings/suspects';
 import { own } from '../lib/own';
 import { toMillis } from '../lib/time/instant';
 import { CompleteSnapshot, HealthFailure, Landing, Promotion } from '../model';
@@ -42,7 +42,7 @@ export function withLanding<S extends CompleteSnapshot>(
     return replaceLanding(snapshot, promotion.id, updated);
   }
   const others = snapshot.promotions.filter(({ id }) => id !== promotion.id);
-  const facts = stageFacts({ ...snapshot, promotions: others }, stage);
+  const facts = readStageRecords({ ...snapshot, promotions: others }, stage);
   const replaced = listReleases(facts).find(
     ({ landing, subject }) =>
       landing &&
@@ -55,17 +55,6 @@ export function withLanding<S extends CompleteSnapshot>(
   const failing = listFailing(facts, steps.at, findAlertDelay(facts));
   // A way back needs less evidence against it than it takes to excuse a release.
   const leftWith = listFailing(facts, steps.at, facts.gracePeriod ?? 0);
-  const commits = listHealthFailures(facts)
-    .map((it): [string, string[]] => [
-      it.type,
-      [
-        ...new Set([
-          ...(it.condition?.diagnosis?.commits ?? []),
-          ...listEarlierCommits(findLatestRelease(facts), it),
-        ]),
-      ],
-    ])
-    .filter(([, ids]) => ids.length > 0);
   const interrupts =
     promotion.trigger === 'policy' &&
     replaced?.state === 'open' &&
@@ -73,7 +62,6 @@ export function withLanding<S extends CompleteSnapshot>(
   const landing = {
     ...steps,
     failing,
-    ...(commits.length > 0 && { commits: Object.fromEntries(commits) }),
     ...(interrupts && { interrupts }),
   };
   const leaving = facts.current
@@ -122,45 +110,35 @@ export function trackLandings<S extends CompleteSnapshot>(
 }
 
 /**
- * Lists the failures at a time, and what they began with.
+ * Lists the failures at a time.
  *
- * @param minDuration - applies to those that are not `False`
+ * @param minDuration - applies to the checks that are only slow or silent
  */
 function listFailing(
-  facts: StageFacts,
+  records: StageRecords,
   at: string,
   minDuration: number,
 ): HealthFailure[] {
-  const release = findLatestRelease(facts);
-  return listHealthFailures(facts).flatMap(present => {
-    const {
-      isFalse,
-      condition: _condition,
-      isShared: _isShared,
-      ...failure
-    } = present;
-    const beganWith = findInitialSuspect(facts, release, failure);
+  const { run, landing } = findLatestRelease(records) ?? {};
+  const lasting = listHealthFailures(records).filter(failure => {
     // For a release whose pods never became ready, the grace period is enough.
     const delay =
-      beganWith && release?.run?.deploy === 'Progressing'
-        ? facts.gracePeriod ?? 0
+      run?.deploy === 'Progressing' && !findAtLanding(landing, failure)
+        ? records.gracePeriod ?? 0
         : minDuration;
-    return toMillis(failure.since) + (isFalse ? 0 : delay) <= toMillis(at)
-      ? { ...failure, ...(beganWith && { beganWith }) }
-      : [];
+    const from = toMillis(failure.since) + (failure.unhealthySince ? 0 : delay);
+    return from <= toMillis(at);
   });
-}
-
-function findInitialSuspect(
-  facts: StageFacts,
-  release: Release | undefined,
-  failure: HealthFailure,
-): string[] | undefined {
-  const older = findAtLanding(release?.landing, failure);
-  return older
-    ? older.beganWith
-    : findSuspects(facts, { cause: 'health', since: failure.since }).at(0)
-        ?.freight;
+  const unapplied = listFailures(records).filter(isApplyFailure);
+  return [...lasting, ...unapplied.flatMap(it => it.checks)].map(
+    ({ type, target, resource, message, since }) => ({
+      type,
+      target,
+      resource,
+      message,
+      since,
+    }),
+  );
 }
 
 /** Returns the same snapshot if nothing changes. */

@@ -82,6 +82,8 @@ export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
   notifications?: FindingNotification[];
   /** The notified problems that have ended. */
   resolutions?: Resolution[];
+  /** The failing stages whose changes the backend must read from git. */
+  stagesToRead?: string[];
   /** The stages whose setup blocks their next promotion. */
   awaitingSetup?: Stage[];
 }
@@ -203,6 +205,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
       askAgainAt,
     })),
     questions: historyLookups(snapshot),
+    stagesToRead: incidents.stagesToRead,
     awaitingSetup: stagesAwaitingSetup(watched),
   };
 }

@@ -15,6 +15,7 @@ import {
   tasksOf,
   verificationFailedAt,
 } from '../execution/lifecycle';
+import { findAtLanding } from '../execution/releases';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { hasFailedTask } from '../execution/lifecycle/tasks';
 import {
@@ -239,17 +240,18 @@ function supersede(
   }
 }
 
-/** Fails a deployment that was still failing when its successor landed. */
+/** Fails a deployment that had a failure of its own when its successor landed. */
 function findUnready(
   { promotions }: PipelineSnapshot,
-  { stage, freight, deploy, startedAt }: StageRun,
+  { stage, promotionId, deploy, startedAt }: StageRun,
 ): Partial<StageRun> | undefined {
+  const released = promotions.find(({ id }) => id === promotionId);
   const failure = promotions
-    .filter(it => it.stage === stage && !hasPassed(deploy))
+    .filter(it => it.stage === stage && it !== released && !hasPassed(deploy))
     .flatMap(({ landing }) =>
       landing && landing.at >= startedAt ? landing.failing : [],
     )
-    .find(({ beganWith }) => beganWith?.includes(freight));
+    .find(it => !findAtLanding(released?.landing, it));
   return (
     failure && {
       deploy: 'Failed',

@@ -1,6 +1,9 @@
 import { FluxCause, readFluxCause } from './fluxCause';
-import { readHelmRelease } from './fluxHelmRelease';
-import { readKustomization } from './fluxKustomization';
+import { listHelmChanges, readHelmRelease } from './fluxHelmRelease';
+import {
+  listKustomizationChanges,
+  readKustomization,
+} from './fluxKustomization';
 import { FluxReading, fluxStatus, Status } from './fluxStatus';
 
 /**
@@ -13,13 +16,15 @@ export function readFluxStatus(
 ): FluxReading | undefined {
   const { data } = fluxStatus.safeParse(status);
   const cause = data && causeOf(data);
-  return (
-    cause &&
-    (kind === 'Kustomization' ? readKustomization : readHelmRelease)(
-      cause,
-      data,
-    )
-  );
+  if (!cause) {
+    return undefined;
+  }
+  return kind === 'Kustomization'
+    ? {
+        ...readKustomization(cause, data),
+        changes: listKustomizationChanges(data),
+      }
+    : { ...readHelmRelease(cause, data), changes: listHelmChanges(data) };
 }
 
 /**

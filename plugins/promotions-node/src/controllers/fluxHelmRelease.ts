@@ -1,3 +1,4 @@
+import { AppliedChange } from '@promotions/backstage-plugin-promotions-common/engine';
 import { FluxCause, isUnready } from './fluxCause';
 import { isUnreachable } from './outage';
 import { FluxReading, present, Release, Status } from './fluxStatus';
@@ -64,6 +65,22 @@ export function readHelmRelease(cause: FluxCause, status: Status): FluxReading {
       ...(notApplied && { diagnosis: { notApplied } }),
     },
   };
+}
+
+/** Lists the upgrades with another chart or other values, unless Helm has undone the last. */
+export function listHelmChanges(status: Status): AppliedChange[] {
+  const ready = status.conditions.find(({ type }) => type === 'Ready');
+  const history = [...status.history].sort((a, b) => a.version - b.version);
+  const contentOf = (it?: Release) => `${it?.chartVersion} ${it?.configDigest}`;
+  return history
+    .filter(it => it.lastDeployed && ready?.reason !== 'RollbackSucceeded')
+    .filter((it, n, all) => contentOf(it) !== contentOf(all[n - 1]))
+    .map(it => ({
+      at: new Date(it.lastDeployed).toISOString(),
+      from: [],
+      to: [],
+      changedResources: true,
+    }));
 }
 
 function revisionsOf({

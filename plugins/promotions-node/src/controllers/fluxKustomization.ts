@@ -1,4 +1,7 @@
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  AppliedChange,
+  commitOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   FluxCause,
   isBeforeApply,
@@ -45,7 +48,6 @@ export function readKustomization(
     isChecking:
       cause.meaning === 'progressing' &&
       activityOf(status).startsWith('Running health checks'),
-    lastChange: failure && findLastChange(status),
     deployment: findDeployment(cause, status, failure?.revision),
   };
 }
@@ -81,20 +83,31 @@ function listChecks({ history }: Status): Release[] {
   );
 }
 
-function findLastChange(status: Status): FluxReading['lastChange'] {
-  const [last, ...earlier] = listChecks(status);
-  const [to, from] = [last, earlier.find(it => it.digest !== last.digest)].map(
-    it => commitOf(it?.metadata?.revision ?? ''),
-  );
-  return to && from
-    ? {
-        from: [{ revision: from }],
-        to: [{ revision: to }],
-        // An entry names the newest commit with its content, not the first.
-        at: last.totalReconciliations > 1 ? last.lastReconciled : undefined,
-        unchanged: earlier[0].digest === last.digest,
-      }
-    : undefined;
+/**
+ * Flux has one entry for each content and result, which names the newest commit
+ * with that content. For the present content, that moves with every commit to
+ * the branch, so it is omitted.
+ */
+export function listKustomizationChanges(status: Status): AppliedChange[] {
+  const checks = listChecks(status).reverse();
+  const starts = checks.filter((it, n) => it.digest !== checks[n - 1]?.digest);
+  const commitIn = (it?: Release) =>
+    [commitOf(it?.metadata?.revision ?? '') ?? []].flat();
+  const before = (it?: Release) => it && checks[checks.indexOf(it) - 1];
+  return starts.map((entry, n) => {
+    const previous = before(entry);
+    // An entry is written when its check ends, and reused if the content returns.
+    const [, at] = [
+      entry.firstReconciled,
+      previous?.lastReconciled ?? '',
+    ].sort();
+    return {
+      ...(at && { at: new Date(at).toISOString() }),
+      from: commitIn(previous),
+      to: commitIn(before(starts[n + 1])),
+      changedResources: true,
+    };
+  });
 }
 
 /** @param unhealthy - the revision that failed the last health check */

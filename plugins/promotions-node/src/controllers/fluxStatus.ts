@@ -1,6 +1,9 @@
-import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  AppliedChange,
+  commitOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
-import type { ConditionReport, SeenDeployment } from '../sources';
+import type { SeenDeployment } from '../sources';
 import { findVersionTag, FluxCause } from './fluxCause';
 
 const text = z.string().default('');
@@ -20,9 +23,11 @@ const release = z.looseObject({
   appVersion: text,
   ociDigest: text,
   digest: text,
+  configDigest: text,
+  lastDeployed: text,
+  firstReconciled: text,
   lastReconciled: text,
   lastReconciledStatus: text,
-  totalReconciliations: z.number().default(1),
   metadata: z.record(z.string(), z.string()).optional(),
 });
 
@@ -54,8 +59,8 @@ export interface FluxReading extends FluxCause {
   unhealthy?: FluxCause;
   /** Set while Flux waits for the workloads of the revision that it has just applied. */
   isChecking?: boolean;
-  /** The last change of the manifests before they became unhealthy. */
-  lastChange?: ConditionReport['lastChange'];
+  /** The last changes of the manifests, oldest first. */
+  changes?: AppliedChange[];
   deployment?: Pick<SeenDeployment, 'phase' | 'applied' | 'diagnosis'> & {
     /**
      * Keyed as in event metadata. A failure omits revisions that are already

@@ -9,7 +9,7 @@ export const conditions = new Table<Condition>({
   name: 'conditions',
   key: ['stage', 'target', 'type'],
   staleProperties: ({ status }) =>
-    status === 'True' ? ['healthyUntil', 'downSince'] : [],
+    status === 'True' ? ['healthyUntil', 'downSince', 'unhealthySince'] : [],
   columns: {
     type: text('type'),
     stage: text('stage'),
@@ -21,6 +21,7 @@ export const conditions = new Table<Condition>({
     diagnosis: json('diagnosis'),
     healthyUntil: instant('healthy_until'),
     downSince: instant('down_since'),
+    unhealthySince: instant('unhealthy_since'),
     source: text('source'),
     url: text('url'),
     freight: text('freight_id'),

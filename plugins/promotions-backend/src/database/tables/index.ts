@@ -1,4 +1,5 @@
 import { approvals } from './approvals';
+import { changeReadings } from './changeReadings';
 import { checks } from './checks';
 import { conditions } from './conditions';
 import { desiredStates } from './desiredStates';
@@ -30,6 +31,7 @@ import { waits } from './waits';
  */
 const FACTS = {
   approvals,
+  changeReadings,
   checks,
   conditions,
   desiredStates,

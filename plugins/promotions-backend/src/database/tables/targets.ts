@@ -5,8 +5,10 @@ import { Table } from './Table';
 export const targets = new Table<TargetState>({
   name: 'target_states',
   key: ['stage', 'target'],
-  staleProperties: ({ phase }) =>
-    phase === 'Failed' ? [] : ['unhealthySince'],
+  staleProperties: ({ phase }) => [
+    ...(phase === 'Failed' ? [] : ['unhealthySince' as const]),
+    ...(phase === 'Succeeded' ? ['failedSince' as const] : []),
+  ],
   columns: {
     stage: text('stage'),
     target: text('target'),
@@ -18,6 +20,7 @@ export const targets = new Table<TargetState>({
     expected: text('expected_freight_id'),
     imageMatch: text('image_match'),
     unhealthySince: instant('unhealthy_since'),
+    failedSince: instant('failed_since'),
     diagnosis: json('diagnosis'),
     drift: flag('drift'),
     at: instant('at'),
@@ -26,5 +29,6 @@ export const targets = new Table<TargetState>({
     message: text('message'),
     sender: text('sender'),
     reports: json('reports'),
+    changes: json('changes'),
   },
 });

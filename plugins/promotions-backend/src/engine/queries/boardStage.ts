@@ -19,6 +19,7 @@ import {
   hasAutoPromotion,
   hasPromotionEnded,
   instantName,
+  investigate,
   isControlFlow,
   finalStages,
   findStepsAfterDeployment,
@@ -117,6 +118,17 @@ export function buildStage(options: {
   const { environment } = environmentOf(snapshot, stage);
   const contacts =
     options.contacts && findContacts(options.contacts, environment);
+  const shown = {
+    ...facts,
+    ...advice,
+    isStarved: isStarved(snapshot, stage),
+    suggestion,
+    autoPromotion,
+    permissions: allowed,
+    promoteContacts: contacts?.promote,
+  };
+  const findings = stageFindings(shown, now);
+  const investigation = investigate(shown, findings);
   return {
     name: stage.name,
     ...(stage.formerNames && { formerNames: stage.formerNames }),
@@ -126,18 +138,8 @@ export function buildStage(options: {
     ...(environment && { environment }),
     ...(contacts && { contacts }),
     controlFlow,
-    findings: stageFindings(
-      {
-        ...facts,
-        ...advice,
-        isStarved: isStarved(snapshot, stage),
-        suggestion,
-        autoPromotion,
-        permissions: allowed,
-        promoteContacts: contacts?.promote,
-      },
-      now,
-    ),
+    findings,
+    ...(investigation && { investigation }),
     requests: stage.freight,
     upstreams: [...new Set(stage.freight.flatMap(r => r.sources.stages))],
     targets: facts.targets.map(target => ({

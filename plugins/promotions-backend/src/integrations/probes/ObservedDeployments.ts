@@ -3,6 +3,7 @@ import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
   aboutOtherVersion,
   Cache,
+  pickSet,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import DataLoader from 'dataloader';
 import { stampAfterReport } from '../events/polling/ChangeDetector';
@@ -12,7 +13,6 @@ import { LatestReport, Store } from '../../database/Store';
 import { EventSender } from '../../engine/callers';
 import { messageOf } from '../../lib/messageOf';
 import { querySource } from '../sources/querySource';
-import { attributeFailure } from './attributeFailure';
 import type { Probe } from './probes';
 import { isNews, matches } from '../reportResolver/observations';
 import { SeenReport } from '../reportResolver/RepeatDetector';
@@ -27,12 +27,7 @@ type Place = Parameters<Store['readTargetReports']>[0][number];
 
 export type Matcher = Pick<
   RevisionMatcher,
-  | 'select'
-  | 'isCurrent'
-  | 'isOverdue'
-  | 'checkImages'
-  | 'isPromoted'
-  | 'findCommits'
+  'select' | 'isCurrent' | 'isOverdue' | 'checkImages'
 >;
 
 /** State and callbacks for interpreting the result of one probe. */
@@ -74,6 +69,31 @@ function withTargetHint(
   };
 }
 
+/** Converts the released field `lastChange` to a list of one change. */
+async function withLastChange(
+  { probe, matcher, version }: ProbeSession,
+  probeResult: QueryResult,
+): Promise<QueryResult> {
+  const { outcome } = probeResult;
+  if ('error' in outcome || !outcome.report.lastChange) {
+    return probeResult;
+  }
+  const { from, to, at, promotionId, unchanged } = outcome.report.lastChange;
+  const { pipelineId, stage, watch } = probe;
+  const place = { pipelineId, stage, target: watch.target };
+  const sameVersion = await matcher.isCurrent(place, from, version);
+  const change = {
+    ...pickSet({ at, promotionId }),
+    from: from.map(it => it.revision),
+    to: to.map(it => it.revision),
+    ...(unchanged !== undefined && { changedResources: !unchanged }),
+    ...(sameVersion !== undefined && { sameVersion }),
+  };
+  const diagnosis = { changes: [change], ...outcome.report.diagnosis };
+  const report = { ...outcome.report, diagnosis };
+  return { ...probeResult, outcome: { report } };
+}
+
 /**
  * Creates deployment events from the results of condition sources. Compares
  * them with the stored state, so a missed change does no harm.
@@ -106,19 +126,7 @@ export class ObservedDeployments {
       session,
       await this.#ifSameImages(session, reported),
     );
-    if ('error' in result.outcome) {
-      return result;
-    }
-    const { probe, matcher, version } = session;
-    const { pipelineId, stage, watch } = probe;
-    const place = { pipelineId, stage, target: watch.target };
-    const report = await attributeFailure(
-      matcher,
-      place,
-      result.outcome.report,
-      version,
-    );
-    return { ...result, outcome: { report } };
+    return withLastChange(session, result);
   }
 
   /** Call it if the reports of a probe may not have been stored. */

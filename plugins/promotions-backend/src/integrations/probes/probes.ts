@@ -16,9 +16,9 @@ import {
   ConditionReport,
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
+import { pickSet } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Observation } from '../../database/Store';
 import { QueryContext, querySource } from '../sources/querySource';
-import { withTimelyCommits } from './attributeFailure';
 import { StageWatch } from '../../database/conditions/stageWatches';
 import { ProbeInput } from './ProbeInputs';
 import {
@@ -121,8 +121,6 @@ export async function probeOnce(
     );
   }
   const condition = toCondition(outcome.report);
-  const toStore = (stored?: Condition) =>
-    withTimelyCommits(condition, stored, outcome.report.lastChange?.at);
   if (outcome.report.provisional) {
     const { status, observedAt, expiresAt } = condition;
     await write(stored => {
@@ -130,11 +128,9 @@ export async function probeOnce(
         // The stored result has the details of the failure.
         return stored?.status === status
           ? { ...stored, observedAt, expiresAt }
-          : toStore(stored);
+          : condition;
       }
-      return (stored?.expiresAt ?? '') > observedAt
-        ? undefined
-        : toStore(stored);
+      return (stored?.expiresAt ?? '') > observedAt ? undefined : condition;
     });
     return { hasResponded: true };
   }
@@ -144,7 +140,7 @@ export async function probeOnce(
     !reports?.events.length &&
     (await context.extend({ pipelineId, watchRevision, condition }));
   if (!isExtended) {
-    await write(toStore);
+    await write(() => condition);
   }
   const isUnchanged = isRepeated && isExtended && condition.status === 'True';
   return { hasResponded: true, ...(isUnchanged && { unchanged: condition }) };
@@ -296,15 +292,15 @@ function conditionOf(
   { queriedAt, version }: { queriedAt: Date; version: string | undefined },
 ): Condition {
   const at = queriedAt.toISOString();
-  const { leftovers, sourceError, unchecked } = diagnosis ?? {};
-  const whileTrue =
-    leftovers || sourceError || unchecked
-      ? {
-          ...(leftovers && { leftovers }),
-          ...(sourceError && { sourceError }),
-          ...(unchecked && { unchecked }),
-        }
-      : undefined;
+  const { changes, leftovers, sourceError, notApplied, unchecked } =
+    diagnosis ?? {};
+  const whileTrue = pickSet({
+    changes,
+    leftovers,
+    sourceError,
+    notApplied,
+    unchecked,
+  });
   return {
     type: watch.type,
     stage,
@@ -340,7 +336,8 @@ function unknown(
       ? `${sentence(error)} ${describeLastResult(lastKnownStatus)}.`
       : error,
     lastKnownStatus,
-    diagnosis,
+    // What has changed stays true while the source cannot be read.
+    diagnosis: pickSet({ ...diagnosis, changes: stored?.diagnosis?.changes }),
     url: stored?.url,
   };
 }

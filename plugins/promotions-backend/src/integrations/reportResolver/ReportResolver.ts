@@ -85,7 +85,7 @@ export class ReportResolver {
         void this.#resolve(id).then(() => options.wake(id));
       },
     });
-    this.matcher = createRevisionMatcher(access, this.commits, observer.reader);
+    this.matcher = createRevisionMatcher(access, this.commits);
     this.repeats = new RepeatDetector(observer.reader, options.timeoutMs);
     this.#repeatWrites = new DataLoader(
       all => store.saveRepeats([...all], now()),

@@ -1,7 +1,6 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   isPromotedTo,
-  outsideLikeness,
   PendingEvent,
   PipelineSnapshot,
   ReportedPlace,
@@ -16,8 +15,6 @@ import {
   queryPipeline,
 } from '../../engine/changePipeline';
 import type { LatestReport, SeenRevisions } from '../../database/Store';
-import { StageReader } from '../../execution/desiredState/StageReader';
-import { resultWithin } from '../../lib/timeout';
 import { findFailedRevision } from './findFailedRevision';
 import type { HistorySearch } from './HistorySearch';
 import { promotedSources } from './promotedSources';
@@ -28,7 +25,6 @@ import {
   relatedImages,
   subscribedImages,
 } from './runningImages';
-import { CommitSearch, DeployedChange, searchCommits } from './suspectCommits';
 
 /** A revision to report, with what the running images say about it. */
 type SelectedRevision = Pick<PendingEvent, 'expected' | 'imageMatch'> & {
@@ -48,9 +44,6 @@ interface Place {
 const SOURCES_TTL_MS = 5 * 60_000;
 const CURRENT_TTL_MS = 60_000;
 
-/** A failure is reported without its suspects rather than late. */
-const MAX_GIT_WAIT_MS = 3_000;
-
 /** How long the last sender of a target has to report a new promotion. */
 const SENDER_GRACE_MS = 10 * 60_000;
 
@@ -64,7 +57,6 @@ export class RevisionMatcher {
         query: (snapshot: EngineSnapshot) => T | Promise<T>,
       ): Promise<T | undefined>;
       commits: Pick<HistorySearch, 'read' | 'hasFailed'>;
-      reader: Pick<StageReader, 'files' | 'query'>;
       now(): Date;
     },
     private readonly cache = new Cache<{ value: unknown; expires: number }>({
@@ -252,47 +244,6 @@ export class RevisionMatcher {
     );
   }
 
-  /**
-   * Whether a promotion to the stage wrote or deployed one of the revisions.
-   *
-   * @param deployedBy - Optional. ID of the promotion that deployed them.
-   */
-  async isPromoted(
-    place: Place,
-    revisions: string[],
-    deployedBy?: string,
-  ): Promise<boolean> {
-    const key = [place, revisions, { deployedBy }];
-    const found = await this.#cached(key, CURRENT_TTL_MS, () =>
-      this.options.query(place.pipelineId, ({ left = [] }) =>
-        left.some(
-          ({ stage, revision, promotionId }) =>
-            stage === place.stage &&
-            (promotionId === deployedBy ||
-              revisions.some(item => outsideLikeness(revision, item) > 0)),
-        ),
-      ),
-    );
-    return found ?? false;
-  }
-
-  /** See `searchCommits`. Undefined while git does not answer. */
-  findCommits(find: CommitSearch, place: Place, change: DeployedChange) {
-    const { query, reader } = this.options;
-    const search = this.#cached(
-      [find.name, place, change],
-      SOURCES_TTL_MS,
-      async () => {
-        const snapshot = await query(place.pipelineId, it => it);
-        return snapshot && searchCommits(find, reader, snapshot, place, change);
-      },
-    );
-    return resultWithin(
-      MAX_GIT_WAIT_MS,
-      search.catch(() => undefined),
-    );
-  }
-
   /** Whether the target's last sender has stayed silent about the latest promotion. */
   async isOverdue(place: Place, last: LatestReport): Promise<boolean> {
     const isOverdue = await this.#cached(
@@ -384,13 +335,11 @@ function promotedTo(snapshot: PipelineSnapshot, stage: Stage) {
 export function createRevisionMatcher(
   access: PipelineAccess,
   commits: HistorySearch,
-  reader: StageReader,
 ): RevisionMatcher {
   return new RevisionMatcher({
     query: (id, query) =>
       queryPipeline(access, id, query, { withPublished: true }),
     commits,
-    reader,
     now: access.now,
   });
 }

@@ -63,8 +63,8 @@ export function matches(seen: Observation, report: Observation): boolean {
   const hasSameCause = phase !== 'Failed' || causeOf(seen) === causeOf(report);
   return (
     revision === seen.revision &&
-    // Only the outcome matters: `Started` adds nothing for a reported revision.
     ((phase === seen.phase && hasSameImages && hasSameCause) ||
-      seen.phase === 'Started')
+      // `Started` adds nothing to a success. After a failure, it is a new attempt.
+      (seen.phase === 'Started' && phase !== 'Failed'))
   );
 }

@@ -2,6 +2,7 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   conditionFields,
   fieldsWithSecrets,
+  MAX_APPLIED_CHANGES,
   renderTemplate,
   secretFieldRefusal,
   templateSecrets,
@@ -204,6 +205,9 @@ function boundedDiagnosis(reported: unknown): Diagnosis | undefined {
     data && {
       ...data,
       ...(data.outage && { outage: name(data.outage) }),
+      ...(data.changes && {
+        changes: data.changes.slice(-MAX_APPLIED_CHANGES),
+      }),
       ...(data.commits && {
         commits: data.commits.slice(0, MAX_COMMITS).map(name),
       }),

@@ -3,6 +3,7 @@ import { ensurePrivateDirectory } from '@promotions/backstage-plugin-promotions-
 import { setTemporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
 import { CatalogMonitor } from '../../catalog/CatalogMonitor';
 import { CatalogPeople } from '../../catalog/people';
+import { ChangeReader } from '../../integrations/changes/ChangeReader';
 import { Comparer } from '../../integrations/comparison/Comparer';
 import {
   withUnsetVariableHints,
@@ -183,6 +184,13 @@ export async function createCore(
     wake: id => queue.wake({ kind: 'pipeline', id }),
     logger,
   });
+  const forgeOf = (repository: string) => integrations.byUrl(repository)?.type;
+  const changeReader = new ChangeReader({
+    access,
+    reader: observer.reader,
+    forgeOf,
+    logger,
+  });
   access.readings = id => reports.commits.resultsFor(id);
   await bindStoredApprovals(access, logger);
   await bindStoredTasks(access, logger);
@@ -222,7 +230,8 @@ export async function createCore(
     /** Separate, because it keeps running while steps finish at shutdown. */
     stepObserver: new DesiredStateObserver(git),
     comparer,
-    forgeOf: (repository: string) => integrations.byUrl(repository)?.type,
+    changeReader,
+    forgeOf,
     access,
     engine,
     uiBaseUrl,

@@ -34,6 +34,9 @@ export function createEngineListener(
         void watcher.probeStage(pipelineId, stage);
       }
       void reports.commits.request(pipelineId, lookups);
+      for (const stage of planned.stagesToRead) {
+        void parts.changeReader.read(pipelineId, stage);
+      }
       outbox.wake();
       void recordSourceChanges(parts, planned);
     },

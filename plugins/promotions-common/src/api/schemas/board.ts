@@ -14,6 +14,7 @@ import {
   freightWithStatusSchema,
   gateSchema,
   holdSchema,
+  investigationSchema,
   OriginNote,
   originNoteFields,
   overrideSchema,
@@ -197,6 +198,11 @@ export const boardStageFields = {
     .optional()
     .describe(
       'Everything that is true of the stage, most urgent first. A backend before 1.2 omits it.',
+    ),
+  investigation: investigationSchema
+    .optional()
+    .describe(
+      'While the stage fails: what changed, and whether a rollback is justified.',
     ),
   requests: z.array(freightRequestSchema),
   upstreams: z.array(text).describe('Names of all upstream stages.'),

@@ -9,3 +9,4 @@ export * from './rerun';
 export * from './run';
 export * from './targetReports';
 export * from './tasks';
+export * from './reportedChanges';

@@ -175,7 +175,12 @@ export function withReport(options: {
   origin: string | undefined;
 }): TargetState | undefined {
   const { stage, known, origin } = options;
-  const { running: _earlier, ...reported } = options.report;
+  const {
+    running: _running,
+    failedSince: _since,
+    changes: _changes,
+    ...reported
+  } = options.report;
   const running =
     known && reported.phase !== 'Succeeded'
       ? runningOn(
@@ -184,14 +189,18 @@ export function withReport(options: {
         )
       : undefined;
   // Each commit to a shared branch repeats the report of an unhealthy version.
-  const unhealthySince =
-    reported.unhealthySince &&
-    known &&
-    reportAbout(known, reported.freight ?? '')?.unhealthySince;
+  const earlier = known && reportAbout(known, reported.freight ?? '');
+  const unhealthySince = reported.unhealthySince && earlier?.unhealthySince;
+  const failedSince =
+    reported.phase !== 'Succeeded' &&
+    !reported.unhealthySince &&
+    (earlier?.failedSince ??
+      (reported.phase === 'Failed' && reported.receivedAt));
   const report = {
     ...reported,
     ...(running !== undefined && { running }),
     ...(unhealthySince && { unhealthySince }),
+    ...(failedSince && { failedSince }),
     // The report of a restore does not say what had failed.
     ...(reported.diagnosis?.restored &&
       known?.phase === 'Failed' && { message: known.message }),
@@ -253,7 +262,13 @@ function reportsOf(
     return known.reports;
   }
   const origin = freight.find(({ id }) => id === known.freight)?.origin;
-  const { stage: _stage, target: _target, reports: _none, ...fields } = known;
+  const {
+    stage: _stage,
+    target: _target,
+    reports: _none,
+    changes: _changes,
+    ...fields
+  } = known;
   return origin === undefined ? [] : [{ ...fields, origin }];
 }
 

@@ -1,6 +1,6 @@
 import { toMillis } from '../../lib/time/instant';
 import { Condition, HealthFailure, Landing, TargetState } from '../../model';
-import { targetHealth } from '../../model/targetHealth';
+import { findUnhealthySince, targetHealth } from '../../model/targetHealth';
 import { StageRecords } from './stageRecords';
 
 /** Long enough for a node drain or a scale-up. */
@@ -9,22 +9,23 @@ export const MIN_ALERT_DELAY_MS = 5 * 60_000;
 /** The `type` of a failure that only a target's report shows. */
 const REPORTED = 'Deployed';
 
+/** The `type` of a failure to apply git. */
+export const APPLIED = 'Applied';
+
 /** A failure that shows now. */
 export interface PresentFailure extends HealthFailure {
-  /** Whether it is `False`, and not only slow or silent. */
-  isFalse: boolean;
+  /** When it became unhealthy. Absent while it is only slow or silent. */
+  unhealthySince?: string;
   condition?: Condition;
-  /** Whether the workload may belong to another component. */
-  isShared?: boolean;
   /** The target's report, if no condition shows the failure. */
   report?: TargetState;
 }
 
-/** Lists what fails in a stage now, by resource if the source names any. */
+/** Lists the health checks that fail now, by resource if the source names any. */
 export function listHealthFailures({
   health,
   targets,
-}: StageRecords): PresentFailure[] {
+}: Pick<StageRecords, 'health' | 'targets'>): PresentFailure[] {
   const ofConditions = health.flatMap(condition => {
     const { type, target, message, diagnosis, downSince } = condition;
     const state = targetHealth(condition);
@@ -37,8 +38,8 @@ export function listHealthFailures({
           resource,
           message,
           since: downSince ?? condition.lastTransitionAt,
-          isFalse: state === 'unhealthy',
-          isShared: diagnosis?.shared,
+          unhealthySince:
+            state === 'unhealthy' ? findUnhealthySince(condition) : undefined,
           condition,
         }));
   });
@@ -50,9 +51,38 @@ export function listHealthFailures({
           target,
           message: state.message,
           since: state.unhealthySince,
-          isFalse: true,
-          isShared: state.diagnosis?.shared,
+          unhealthySince: state.unhealthySince,
           report: state,
+        }
+      : [],
+  );
+  return [...ofConditions, ...ofReports];
+}
+
+/**
+ * Lists the targets whose deployment tool cannot apply git, whatever the health
+ * of the version that keeps running there.
+ */
+export function listApplyFailures({
+  health,
+  targets,
+}: Pick<StageRecords, 'health' | 'targets'>): PresentFailure[] {
+  const ofConditions = health
+    .filter(({ diagnosis }) => diagnosis?.sourceError || diagnosis?.notApplied)
+    .map(condition => {
+      const { target, message, observedAt: since } = condition;
+      return { type: APPLIED, target, message, since, condition };
+    });
+  const ofReports = targets.flatMap(({ name: target, state: report }) =>
+    (report?.diagnosis?.restored ||
+      (report?.failedSince && !report.unhealthySince)) &&
+    !ofConditions.some(it => (it.target ?? target) === target)
+      ? {
+          type: APPLIED,
+          target,
+          message: report.message,
+          since: report.failedSince ?? report.receivedAt,
+          report,
         }
       : [],
   );
@@ -104,7 +134,8 @@ export function trackLanding(
   const isOlder = (it: HealthFailure) =>
     findAtLanding({ ...landing, failing }, it);
   const hasFurther =
-    present.some(isOlder) && present.some(it => it.isFalse && !isOlder(it));
+    present.some(isOlder) &&
+    present.some(it => it.unhealthySince && !isOlder(it));
   return {
     ...landing,
     failing,

@@ -18,6 +18,8 @@ export interface StageRecords {
   freight: readonly Freight[];
   current: CurrentFreight[];
   targets: Array<Stage['targets'][number] & { state?: TargetState }>;
+  /** Defaults to all. */
+  requiredTargets?: number;
   conditions: Condition[];
   health: Condition[];
   /** The runs of the current freight, newest first. */
@@ -50,6 +52,7 @@ export function readStageRecords(
       ...target,
       state: states.find(state => state.target === target.name),
     })),
+    requiredTargets: stage.requiredTargets,
     conditions: inStage(source.conditions),
     health: healthConditions(source, stage),
     runs: source.runs

@@ -13,7 +13,6 @@ import { conditionAt, EXPIRED } from '../../model/conditionAt';
 import { expectedWaitOf } from '../../model/expectedWait';
 import { TargetHealth, targetHealth } from '../../model/targetHealth';
 import { stallOf } from '../../model/problem';
-import { commitOf } from '../../versions';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
 
@@ -40,11 +39,19 @@ export const checkHealth: Check = (facts, now) => {
   const affected = listOpenReleases(facts).find(
     ({ problem }) => problem?.kind === 'unhealthy',
   );
-  const all = (facts.current.length > 0 ? facts.health : [])
+  const health = (facts.current.length > 0 ? facts.health : [])
     .map(condition => conditionAt(condition, now))
-    .map(it => (isLate(facts, it) ? { ...it, ...LATE_REPORT } : it))
+    .map(it => (isLate(facts, it) ? { ...it, ...LATE_REPORT } : it));
+  const failures = listHealthFailures({ health, targets: [] });
+  const all = health
     .filter(condition => targetHealth(condition) !== 'healthy')
-    .flatMap(it => findingOf(facts, lossOf(facts, it), affected, now) ?? []);
+    .flatMap(condition => {
+      const { lastTransitionAt, healthyUntil = '' } = condition;
+      const { since = [lastTransitionAt, healthyUntil].sort()[1] } =
+        failures.find(it => it.condition === condition) ?? {};
+      const loss = relateToRelease(facts, condition, since);
+      return findingOf(facts, loss, affected, now) ?? [];
+    });
   // The problem outlasts its condition's `False`, because `Unknown` is no recovery.
   const isShown = all.some(
     it => it.kind === (affected && kindDuring(affected)),
@@ -92,18 +99,12 @@ function reportedLosses(facts: StageFacts): Draft[] {
     if (!report?.freight || report.running !== report.freight) {
       return [];
     }
-    const { target, message = 'It is not ready', diagnosis } = report;
-    const revision = commitOf(report.revision)?.slice(0, 8) ?? report.revision;
-    const text = diagnosis?.afterChange
-      ? `${sentence(
-          message,
-        )} This began when a change was applied that no promotion made. The target is at ${revision}.`
-      : message;
+    const { target, message = 'It is not ready' } = report;
     return isDeployed(report.freight)
       ? draft('unhealthy', {
           freight: currentIds(facts),
           since,
-          cause: { message: withTarget(facts, target, text) },
+          cause: { message: withTarget(facts, target, message) },
         })
       : [];
   });
@@ -129,13 +130,13 @@ function merged(findings: Draft[]): Draft[] {
   });
 }
 
-function lossOf(facts: StageFacts, condition: Condition): Loss {
-  const { lastTransitionAt, healthyUntil = '', downSince } = condition;
+/** Finds the release during which a condition stopped being healthy. */
+function relateToRelease(
+  facts: StageFacts,
+  condition: Condition,
+  since: string,
+): Loss {
   const health = targetHealth(condition);
-  const since =
-    health === 'unknown'
-      ? [lastTransitionAt, healthyUntil].sort()[1]
-      : downSince ?? lastTransitionAt;
   const rolling = findRollout(facts);
   const release = [
     rolling,

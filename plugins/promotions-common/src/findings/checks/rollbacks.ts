@@ -1,7 +1,8 @@
 import { hasPassed, MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import { newestStartedFirst } from '../../execution/releases';
-import { splitSentences } from '../../lib/sentences';
+import { withCause } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
+import { RollbackEvidence } from '../../model';
 import { isPresentRollback } from '../../model/conditionTypes';
 import { isRollbackPromotion, rolledBackBy } from '../../rules/rollbackMarks';
 import { aboutPromotion, Check, currentIds, draft } from '../Draft';
@@ -16,12 +17,10 @@ export const checkAutoRollback: Check = ({ conditions }) => {
   return [...new Set(all.map(({ message }) => message))].map(message => {
     const members = all.filter(it => it.message === message);
     const [{ status, observedAt }] = members;
-    // The message starts with the failure, which has its own finding.
-    const why = message?.split('rollback is not possible. ')[1];
     return draft(status === 'False' ? 'rollbackRefused' : 'rollbackDue', {
       freight: members.flatMap(({ freight }) => freight ?? []),
       since: observedAt,
-      cause: { message, ...(why && { brief: splitSentences(why)[0] }) },
+      cause: { message },
     });
   });
 };
@@ -50,7 +49,7 @@ export const checkRolledBack: Check = facts => {
       cause: {
         ...(last.trigger === 'person'
           ? { by: last.requestedBy }
-          : { brief: summarizeEvidence(last.reason) }),
+          : { brief: describeEvidence(last.rollback?.evidence) }),
         message: last.reason,
       },
       ...(!isOpen && { needs: 'nobody', tone: 'neutral' }),
@@ -58,12 +57,20 @@ export const checkRolledBack: Check = facts => {
   ];
 };
 
-/** A policy's reason starts with the version and the stage, which the card already names. */
-function summarizeEvidence(reason = ''): string | undefined {
-  const [first, second] = splitSentences(reason);
-  return first?.includes(' is unhealthy')
-    ? first.replace(/^.*? is unhealthy/, 'It was unhealthy')
-    : second;
+const PAST_FAILURES = {
+  promotion: 'Its promotion failed',
+  deployment: 'Its deployment failed',
+  verification: 'Its verification failed',
+  tasks: 'A promotion task failed',
+  health: 'It was unhealthy',
+};
+
+/** Omits the version and the stage, which the card already names. */
+function describeEvidence(evidence: RollbackEvidence | undefined) {
+  return (
+    evidence &&
+    withCause(PAST_FAILURES[evidence.cause], evidence.condition?.message)
+  );
 }
 
 /** Reports that a rollback was called off, and nothing speaks against its version any more. */

@@ -1,6 +1,11 @@
-import { MIN_ALERT_DELAY_MS } from '../../execution/releases';
+import {
+  isApplyFailure,
+  listApplyFailures,
+  listFailures,
+  MIN_ALERT_DELAY_MS,
+} from '../../execution/releases';
 import { toMillis } from '../../lib/time/instant';
-import { Check, Draft, draft } from '../Draft';
+import { Check, currentIds, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
 
 /** Reports each shared system that cannot be read, once. */
@@ -25,19 +30,19 @@ export const checkOutages: Check = (facts, now) => {
     );
 };
 
-/** Reports manifests that the deployment tool or Promotions cannot read, apart from an outage. */
-export const checkManifests: Check = ({
-  health,
-  desired,
-  current,
-  promotion,
-}) => {
+/** Reports manifests that the deployment tool cannot apply, or Promotions cannot read. */
+export const checkManifests: Check = facts => {
+  const { desired, current, promotion } = facts;
   if (current.length === 0 || promotion) {
     return [];
   }
-  const broken = health.find(it => it.diagnosis?.sourceError);
-  if (broken) {
-    return [draft('sourceUnreadable', { cause: { message: broken.message } })];
+  const { condition, message: error } = listApplyFailures(facts).at(0) ?? {};
+  const fields = { freight: currentIds(facts), cause: { message: error } };
+  if (condition?.diagnosis?.sourceError) {
+    return [draft('sourceUnreadable', fields)];
+  }
+  if (listFailures(facts).some(isApplyFailure)) {
+    return [draft('notApplied', fields)];
   }
   // The stage still works, and the next promotion may create the file.
   const message = findReadError({ desired });

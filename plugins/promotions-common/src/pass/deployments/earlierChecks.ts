@@ -1,4 +1,3 @@
-import { hasPassed } from '../../execution/lifecycle';
 import {
   reportAbout,
   runningOn,
@@ -14,8 +13,7 @@ type Report = Pick<
 /**
  * Interprets a success that may have changed nothing. That is normal once the
  * version runs. If the version is a variable of the reporting object, it means
- * that the object's parent has not applied it yet. Also marks a failure that
- * follows another change.
+ * that the object's parent has not applied it yet.
  */
 export function withEarlierChecks<T extends Report>(
   snapshot: PipelineSnapshot,
@@ -23,9 +21,6 @@ export function withEarlierChecks<T extends Report>(
   before: TargetState | undefined,
   freight = '',
 ): T {
-  if (report.unhealthySince && followsChange(snapshot, before, freight)) {
-    return { ...report, diagnosis: { ...report.diagnosis, afterChange: true } };
-  }
   if (!report.diagnosis?.announcesChanges) {
     return report;
   }
@@ -41,22 +36,4 @@ export function withEarlierChecks<T extends Report>(
     .flatMap(({ fields }) => fields)
     .some(({ key = [] }) => /\bspec\.(postBuild|images)\./.test(key.join('.')));
   return isVariable && !hasStarted ? { ...report, phase: 'Started' } : report;
-}
-
-/** Whether the target began to deploy something outside a release, with the version that it runs. */
-function followsChange(
-  { runs, promotions }: PipelineSnapshot,
-  before: TargetState | undefined,
-  freight: string,
-): boolean {
-  const earlier = before && reportAbout(before, freight);
-  if (earlier?.phase !== 'Started') {
-    return earlier?.diagnosis?.afterChange === true;
-  }
-  const { stage } = before!;
-  return (
-    earlier.running === freight &&
-    !promotions.some(it => it.stage === stage && it.phase === 'Running') &&
-    !runs.some(it => it.stage === stage && !hasPassed(it.deploy))
-  );
 }

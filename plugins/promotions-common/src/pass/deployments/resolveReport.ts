@@ -28,6 +28,7 @@ import {
   withReport,
 } from '../../execution/lifecycle/targetReports';
 import { hasPassed } from '../../execution/lifecycle/phase';
+import { trackChanges } from '../../execution/lifecycle/reportedChanges';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { desiredStatesOf } from '../../rules/desired/outsideChanges';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
@@ -61,10 +62,27 @@ export function resolveReport(
   previous: TargetState | undefined,
   reading?: CommitReading,
 ): ResolvedReport {
-  const { stage } = place;
+  const resolved = resolveRevision(snapshot, place, raw.revision, reading);
+  const result = applyReport(snapshot, place, raw, previous, resolved);
+  const freight =
+    resolved.kind === 'freight'
+      ? [resolved.freight, ...resolved.also].map(({ id }) => id)
+      : [result.freight ?? []].flat();
+  const changes = trackChanges(previous, raw, freight);
+  return result.target && changes.length > 0
+    ? { ...result, target: { ...result.target, changes } }
+    : result;
+}
+
+function applyReport(
+  snapshot: PipelineSnapshot,
+  { stage }: ReportedPlace,
+  raw: RawReport,
+  previous: TargetState | undefined,
+  resolved: ResolvedRevision,
+): ResolvedReport {
   const chartOnly =
     isChartBesideImages(snapshot, raw) && raw.diagnosis?.chartOnly;
-  const resolved = resolveRevision(snapshot, place, raw.revision, reading);
   const add = (
     before: TargetState | undefined,
     about: { id: string; origin: string } | undefined,

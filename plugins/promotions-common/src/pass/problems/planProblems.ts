@@ -16,7 +16,7 @@ import {
 import { stallOf } from '../../model/problem';
 import { isOpen } from '../gates';
 import { Watched } from '../watched';
-import { findHealthLoss, isObservedSince } from './healthLoss';
+import { findLongestGrace, isObservedSince } from './gracePeriod';
 import {
   activityOf,
   isDeploying,
@@ -146,7 +146,7 @@ function assessHealth(
   release: TrackedRelease,
   nowMs: number,
 ): Assessment {
-  const loss = findHealthLoss(records, release.stage, release);
+  const loss = findLongestGrace(records, release.stage, release);
   const open = release.problem?.kind === 'unhealthy' && release.problem;
   if (!loss) {
     // A check that has become `Unknown` since has not recovered.

@@ -1,4 +1,5 @@
 export * from './rollback';
-export { findUnfinished, suggestRollback } from './suggestRollback';
+export { findUnfinished } from './findWayBack';
+export { suggestRollback } from './suggestRollback';
 export * from './wayBack';
 export * from './sideEffects';

@@ -1,16 +1,21 @@
+import { MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import {
+  APPLIED,
   findLatestRelease,
   hasOrigin,
+  listFailures,
   readStageRecords,
 } from '../../execution/releases';
 import { wasClosedUnmerged } from '../../execution/steps/pullRequests';
 import { supersededBy } from '../../execution/steps/superseding';
+import { followsRelease } from '../../findings/assessment/assess';
 import { stageFacts } from '../../findings/stageFacts';
-import { findSuspects } from '../../findings/suspects';
 import { own } from '../../lib/own';
+import { toMillis } from '../../lib/time/instant';
 import {
   CompleteSnapshot,
   ENGINE_ACTOR,
+  FreightWithStatus,
   isDismissedRequest,
   Promotion,
   Stage,
@@ -25,7 +30,6 @@ import {
 } from '../../rules/rollbackMarks';
 import { compareFreight, originName } from '../../versions';
 import { appendTimeline, withoutHold } from '../state';
-import { findFailures } from './failures';
 import { rollbackAtStart } from './rollbackAtStart';
 
 /**
@@ -70,7 +74,7 @@ function markSkipped<S extends CompleteSnapshot>(
   snapshot: S,
   promotion: Promotion,
 ): S {
-  const { stage, landing, freight } = promotion;
+  const { stage, freight } = promotion;
   const restored = snapshot.freight.filter(({ id }) => freight.includes(id));
   const skipped = snapshot.freight.filter(
     it =>
@@ -78,16 +82,31 @@ function markSkipped<S extends CompleteSnapshot>(
       restored.some(
         other => other.origin === it.origin && compareFreight(it, other) < 0,
       ) &&
-      [
-        ...(landing?.failing ?? []),
-        ...(own(it.status.verifiedIn, stage)?.leftWith ?? []),
-      ].some(({ beganWith }) => beganWith?.includes(it.id)),
+      hasLeftFailing(snapshot, stage, it),
   );
   return withMark(
     snapshot,
     skipped.map(({ id }) => id),
     stage,
     markOf(promotion),
+  );
+}
+
+/** Whether a version failed to deploy, or a check failed within a day of its verification. */
+function hasLeftFailing(
+  snapshot: CompleteSnapshot,
+  stage: string,
+  { id, status }: FreightWithStatus,
+): boolean {
+  const verified = own(status.verifiedIn, stage);
+  if (!verified) {
+    return snapshotIndex(snapshot).newestRun(stage, id)?.deploy === 'Failed';
+  }
+  const { verifiedAt, leftWith = [] } = verified;
+  return leftWith.some(
+    ({ type, since }) =>
+      type !== APPLIED &&
+      toMillis(since) - toMillis(verifiedAt) <= MAX_RELEASE_AGE_MS,
   );
 }
 
@@ -140,15 +159,13 @@ function isStillFailing(
           hasOrigin(facts, promotion.freight, it.origin),
       ),
   );
-  const down = facts.health.flatMap(({ downSince }) => downSince ?? []);
-  const suspects = [
-    ...findFailures(snapshot, stage).map(it => it.suspects),
-    ...down.map(since => findSuspects(facts, { cause: 'health', since })),
-  ];
   return (
     isReplaced ||
-    suspects.some(([first]) =>
-      first?.freight?.some(id => rolledBackBy(promotion).includes(id)),
+    listFailures(facts).some(
+      it =>
+        it.release.subject.freight.some(id =>
+          rolledBackBy(promotion).includes(id),
+        ) && followsRelease(facts, it),
     )
   );
 }

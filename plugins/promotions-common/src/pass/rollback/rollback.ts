@@ -16,8 +16,8 @@ import {
 } from '../../model';
 import { hasPromotionEnded } from '../state';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
-import { MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import { hasOrigin } from '../../execution/releases';
+import { assessRollback } from '../../findings/assessment/assess';
 import { own } from '../../lib/own';
 import { formatDuration } from '../../lib/time';
 import { toInstant, toMillis } from '../../lib/time/instant';
@@ -25,14 +25,13 @@ import { noChanges, PassChanges } from '../changes';
 import { PassContext } from '../context';
 import { newPromotion } from '../promotions';
 import { stopPromotion } from '../stopPromotion';
-import { isObservedSince } from '../problems/healthLoss';
-import { FailureCase, findFailures } from './failures';
+import { isObservedSince } from '../problems/gracePeriod';
+import { listCases, RollbackCase } from './cases';
 import { lastRollback } from './lastRollback';
 import { withReleasedPlan } from './releasedPlan';
 import { newRollbackStatus, rollbackStatus } from './status';
 import {
   RollbackTarget,
-  TOO_OLD,
   chooseRollbackTarget,
   yieldsToPolicy,
 } from './rollbackTarget';
@@ -42,7 +41,7 @@ interface Case {
   context: PassContext;
   stage: Stage;
   policy: AutoRollback;
-  incident: FailureCase;
+  incident: RollbackCase;
 }
 
 /**
@@ -77,17 +76,18 @@ export function findRollbackDue(
   snapshot: CompleteSnapshot,
   stage: Stage,
 ): string | undefined {
-  const { gracePeriod = 0 } = own(snapshot.autoRollback, stage.name) ?? {};
+  const policy = own(snapshot.autoRollback, stage.name);
   const isWaiting = (entry: CurrentFreight) =>
     rollbackStatus(snapshot, stage, entry)?.reason === 'GracePeriod';
-  const failure =
+  const incident =
+    policy &&
     snapshot.current.some(it => it.stage === stage.name && isWaiting(it)) &&
-    findFailures(snapshot, stage).find(({ entries }) =>
-      entries.some(isWaiting),
+    listCases(snapshot, stage, policy).find(
+      ({ entries, facts, failure }) =>
+        entries.some(isWaiting) &&
+        !assessRollback(facts, failure, undefined).nothingElse,
     );
-  return failure
-    ? toInstant(toMillis(failure.evidence.since) + gracePeriod)
-    : undefined;
+  return incident ? toInstant(dueAt({ incident })) : undefined;
 }
 
 /**
@@ -145,7 +145,7 @@ function casesOf(context: PassContext, stage: Stage): Case[] {
   ) {
     return [];
   }
-  return findFailures(snapshot, stage)
+  return listCases(snapshot, stage, policy)
     .filter(({ entries }) => !entries.some(e => isRollingBack(context, e)))
     .map(incident => ({ context, stage, policy, incident }));
 }
@@ -165,33 +165,29 @@ function isRollingBack({ snapshot }: PassContext, entry: CurrentFreight) {
 function planCase(each: Case, changes: PassChanges) {
   const { context, stage, policy, incident } = each;
   const isDue = dueAt(each) <= context.now.getTime();
-  const { releasedAt = incident.evidence.since } = incident;
-  const isOld =
-    context.now.getTime() - toMillis(releasedAt) >
-    MAX_RELEASE_AGE_MS + (policy.gracePeriod ?? 0);
-  const back = isOld
-    ? { why: TOO_OLD }
-    : chooseRollbackTarget(
-        context,
-        stage,
-        incident,
-        policyActor(policy.policy),
-      );
-  if ('why' in back) {
+  const actor = policyActor(policy.policy);
+  const back = chooseRollbackTarget(context, stage, incident, actor);
+  const { message } = incident.evidence;
+  if ('waitsFor' in back) {
+    const text = `The policy waits. ${back.waitsFor}`;
+    setStatus(each, 'GracePeriod', text, changes);
+  } else if ('why' in back) {
     if (isDue) {
       refuse(each, back.why, changes);
+    } else {
+      incident.entries.forEach(it => closeStatus(context, stage, it, changes));
     }
   } else if (isDue && isConfirmed(each)) {
     rollBack(each, back, changes);
   } else {
-    const grace = formatDuration(policy.gracePeriod ?? 0);
-    const message = `${incident.evidence.message} ${stage.name} will be rolled back if this lasts for ${grace}.`;
-    setStatus(each, 'GracePeriod', message, changes);
+    const grace = formatDuration(incident.gracePeriod);
+    const text = `${message} ${stage.name} will be rolled back if this lasts for ${grace}.`;
+    setStatus(each, 'GracePeriod', text, changes);
   }
 }
 
-function dueAt({ policy, incident }: Case): number {
-  return toMillis(incident.evidence.since) + (policy.gracePeriod ?? 0);
+function dueAt({ incident }: Pick<Case, 'incident'>): number {
+  return toMillis(incident.evidence.since) + incident.gracePeriod;
 }
 
 function isConfirmed(each: Case): boolean {
@@ -269,7 +265,7 @@ function refuse(each: Case, why: string, changes: PassChanges) {
   const { context, stage, policy, incident } = each;
   const { evidence, entries, from } = incident;
   const message = `${evidence.message} Automatic rollback is not possible. ${why}`;
-  if (setStatus(each, 'NotPossible', message, changes)) {
+  if (setStatus(each, 'NotPossible', why, changes)) {
     changes.timeline.push({
       at: context.now.toISOString(),
       kind: 'rollback.refused',
@@ -290,17 +286,22 @@ function setStatus(
   changes: PassChanges,
 ): boolean {
   const { snapshot, now } = context;
-  const changed = incident.entries.flatMap(entry => {
+  let hasChanged = false;
+  for (const entry of incident.entries) {
     const freight = incident.from.find(
       id => snapshotIndex(snapshot).freight(id)?.origin === entry.origin,
     );
     const previous = rollbackStatus(snapshot, stage, entry);
-    return previous?.reason === reason && previous.freight === freight
-      ? []
-      : newRollbackStatus({ stage, entry, freight, reason, message, now });
-  });
-  changes.conditions.push(...changed);
-  return changed.length > 0;
+    if (previous?.reason !== reason || previous.freight !== freight) {
+      hasChanged = true;
+      changes.conditions.push(
+        newRollbackStatus({ stage, entry, freight, reason, message, now }),
+      );
+    } else if (previous.message !== message) {
+      changes.conditions.push({ ...previous, message });
+    }
+  }
+  return hasChanged;
 }
 
 /** A rollback stays on display until its hold is lifted or a fix is released. */

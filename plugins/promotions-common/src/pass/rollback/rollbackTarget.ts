@@ -1,5 +1,5 @@
 import { endingVerb } from '../../lib/sentences';
-import { isAdoptedIn } from '../../rules/baseline';
+import { baselineIn, isAdoptedIn } from '../../rules/baseline';
 import { decideTogether } from '../../rules/decision';
 import { stagesOfRequirement } from '../../rules/decision/hideStages';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
@@ -11,8 +11,8 @@ import {
   findEffect,
   objectionsTo,
 } from '../../rules/objections';
-import { displayVersion, originName, versionsIn } from '../../versions';
-import { isVerifiedIn } from '../../execution/lifecycle';
+import { displayVersion, versionsIn } from '../../versions';
+import { MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import {
   CurrentFreight,
   Decision,
@@ -24,14 +24,15 @@ import {
   Promotion,
   Stage,
 } from '../../model';
-import { blamesRelease, findDoubtAbout } from '../../findings/suspects';
-import { compareInstants } from '../../lib/time/instant';
+import { assessRollback, findDoubt } from '../../findings/assessment/assess';
+import { describeDoubt } from '../../findings/assessment/describe';
+import { compareInstants, toMillis } from '../../lib/time/instant';
 import { PassContext } from '../context';
 import { isOpen } from '../gates';
-import { FailureCase, hasFailedByItself } from './failures';
+import { RollbackCase } from './cases';
 import { lastRollback } from './lastRollback';
 import { releasedPlan } from './releasedPlan';
-import { goodBaseline, verifiedBefore } from './verifiedBefore';
+import { findWayBack, wasReleased } from './findWayBack';
 
 /** The freight to roll back to, and the decision for it. */
 export interface RollbackTarget {
@@ -41,8 +42,6 @@ export interface RollbackTarget {
   /** The release whose plan it runs. Absent outside environments. */
   release?: EarlierRelease;
 }
-
-export const TOO_OLD = 'The release is more than a day old.';
 
 interface Refusal {
   why: string;
@@ -59,33 +58,37 @@ export function yieldsToPolicy(promotion: Promotion): boolean {
   );
 }
 
-/** Chooses where a policy rolls back to, or explains why it must not. */
+/**
+ * Chooses where a policy rolls back to. A rollback must be justified, and within
+ * the limits of a policy, which are narrower than those of a user.
+ */
 export function chooseRollbackTarget(
   { snapshot, now }: PassContext,
   stage: Stage,
-  incident: FailureCase,
+  incident: RollbackCase,
   requestedBy: string,
-): RollbackTarget | Refusal {
-  const why = whyNotAutomatic(snapshot, stage, incident);
+): RollbackTarget | Refusal | { waitsFor: string } {
+  const { facts, failure } = incident;
+  const { run, promotion, subject } = failure.release;
+  const members = findWayBack(snapshot, stage, {
+    ...(run ? { from: subject.freight[0] } : { unfinished: promotion }),
+    accepts: it =>
+      !findEffect(objectionsTo(snapshot, stage, it), 'autoRollback', 'skip'),
+  });
+  const decision =
+    members && decideTogether({ snapshot, stage, members, now, requestedBy });
+  const why = whyNotAutomatic(snapshot, stage, incident, now);
   if (why !== undefined) {
     return { why };
   }
-  const members: FreightWithStatus[] = [];
-  for (const entry of incident.entries) {
-    const freight = lastGood(snapshot, stage, incident, entry);
-    if (!freight) {
-      const baseline = goodBaseline(snapshot, stage, entry.origin);
-      return {
-        why: baseline
-          ? `Roll back manually to ${displayVersion(baseline)}, which ${
-              stage.name
-            } had before its first promotion.`
-          : `${stage.name} has no other verified version of ${originName(
-              entry.origin,
-            )} that is not rejected or rolled back.`,
-      };
-    }
-    members.push(freight);
+  // The requirement that refuses the rollback is named below.
+  const assessment = assessRollback(facts, failure, decision);
+  const doubt = findDoubt({ ...assessment, possible: undefined });
+  if (doubt || !members || !decision) {
+    const text = describeDoubt(facts, doubt ?? { code: 'noWayBack' });
+    return doubt?.code === 'changesUnknown'
+      ? { waitsFor: text }
+      : { why: text };
   }
   const index = snapshotIndex(snapshot);
   const adopted = incident.entries
@@ -99,9 +102,15 @@ export function chooseRollbackTarget(
       } has not verified it since. Roll back manually.`,
     };
   }
-  const doubt = findDoubtAbout(incident.facts, members);
-  if (doubt !== undefined) {
-    return { why: doubt };
+  const baseline = members.find(
+    it => baselineIn(stage, it) && !wasReleased(snapshot, stage.name, it),
+  );
+  if (baseline) {
+    return {
+      why: `Roll back manually to ${displayVersion(baseline)}, which ${
+        stage.name
+      } had before its first promotion.`,
+    };
   }
   const nameOf = (id: string) =>
     versionsIn(snapshot, [id, ...incident.from])[0];
@@ -118,14 +127,7 @@ export function chooseRollbackTarget(
   if (waiting) {
     return { why: `A promotion of ${nameOf(waiting.id)} is already pending.` };
   }
-  const decision = decideTogether({
-    snapshot,
-    stage,
-    members,
-    now,
-    requestedBy,
-  });
-  if (decision.verdict !== 'Blocked') {
+  if (!assessment.possible) {
     const plan = releasedPlan(snapshot, stage, members);
     return 'why' in plan ? plan : { members, decision, ...plan };
   }
@@ -141,7 +143,7 @@ export function chooseRollbackTarget(
 /** Restoring what the stage runs promotes nothing new. */
 function isRunning(
   { targets }: PipelineSnapshot,
-  { entries }: FailureCase,
+  { entries }: RollbackCase,
   { id, origin }: FreightWithStatus,
 ): boolean {
   return entries.some(
@@ -156,7 +158,8 @@ function isRunning(
 function whyNotAutomatic(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  { entries, evidence, suspects }: FailureCase,
+  { entries, evidence, failure, gracePeriod }: RollbackCase,
+  now: Date,
 ): string | undefined {
   if (stage.promotion.manual) {
     return `The pipeline document allows only manual promotion to ${stage.name}.`;
@@ -192,54 +195,21 @@ function whyNotAutomatic(
   if (hold) {
     return `Automation is paused${hold.reason ? `: ${hold.reason}` : '.'}`;
   }
-  return blamesRelease(suspects)
-    ? suspects[0].doubt
-    : suspects.at(0)?.evidence ?? TOO_OLD;
+  // A policy that is turned on today does not act on last week's failure.
+  const { run, promotion } = failure.release;
+  const endedAt = (run ?? promotion)?.finishedAt ?? evidence.since;
+  return now.getTime() - toMillis(endedAt) > MAX_RELEASE_AGE_MS + gracePeriod
+    ? 'The release is more than a day old.'
+    : undefined;
 }
 
 /** A hold from before the release was not meant to prevent its rollback. */
 function changedAt(
   { promotions }: PipelineSnapshot,
   entry: CurrentFreight,
-  { promotionId }: FailureCase['evidence'],
+  { promotionId }: RollbackCase['evidence'],
 ): string {
   return (
     promotions.find(({ id }) => id === promotionId)?.finishedAt ?? entry.since
   );
-}
-
-/** Never goes below a version that runs, unless that version has failed. */
-function lastGood(
-  snapshot: PipelineSnapshot,
-  stage: Stage,
-  { from, evidence }: FailureCase,
-  entry: CurrentFreight,
-): FreightWithStatus | undefined {
-  const index = snapshotIndex(snapshot);
-  if (!from.includes(entry.freight)) {
-    return index.freight(entry.freight);
-  }
-  // A version that drifted in has passed no gate.
-  const wasReleased = ({ id, status }: FreightWithStatus) =>
-    isVerifiedIn(status, entry.stage) ||
-    index
-      .promotions(entry.stage)
-      .some(item => item.phase === 'Succeeded' && item.freight.includes(id));
-  const isCandidate = (freight: FreightWithStatus) =>
-    !from.includes(freight.id) &&
-    !findEffect(objectionsTo(snapshot, stage, freight), 'autoRollback', 'skip');
-  const stillRunning = snapshot.targets
-    .filter(state => state.stage === entry.stage)
-    .flatMap(state => index.freight(runningOn(state, entry.origin) ?? '') ?? [])
-    .filter(
-      freight =>
-        evidence.cause === 'deployment' &&
-        isCandidate(freight) &&
-        wasReleased(freight) &&
-        !hasFailedByItself(index.newestRun(entry.stage, freight.id)),
-    );
-  const [newest] = index
-    .loaded(entry.origin)
-    .filter(freight => stillRunning.includes(freight));
-  return newest ?? verifiedBefore(snapshot, entry, isCandidate);
 }

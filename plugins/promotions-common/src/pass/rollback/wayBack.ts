@@ -23,7 +23,8 @@ import {
 } from '../../rules/objections';
 import { isByHand } from '../../rules/rollbackMarks';
 import { compareFreight, displayVersion, versionsIn } from '../../versions';
-import { precedes, suggestRollback } from './suggestRollback';
+import { precedes } from './findWayBack';
+import { suggestRollback } from './suggestRollback';
 import { isWayBack } from './verifiedBefore';
 
 const REMEDIES: Partial<Record<ObjectionKind, string>> = {

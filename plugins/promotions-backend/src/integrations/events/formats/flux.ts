@@ -101,6 +101,11 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
       'promotions.sharedWith' in metadata &&
       !namesOwnResource(listUnready(cause), [place.entityRef ?? '']),
     announcesChanges: event.message.startsWith('Reconciliation finished'),
+    // A Kustomization announces each change, and Helm upgrades only after one.
+    changedResources:
+      involvedObject.kind === 'HelmRelease'
+        ? reason.startsWith('Upgrade')
+        : phase === 'Started',
     restored: reason === 'RollbackSucceeded',
     retryCommand:
       (phase === 'Failed' || reason === 'RollbackSucceeded') &&

@@ -1,11 +1,12 @@
 import { hasPassed, runningOn } from '../../execution/lifecycle';
-import { Release, StageRecords } from '../../execution/releases';
+import { Release, selectChecks, StageRecords } from '../../execution/releases';
 import { toMillis } from '../../lib/time/instant';
 import { Condition, Stage } from '../../model';
+import { findUnhealthySince } from '../../model/targetHealth';
 import { refersToFreight } from '../../rules/conditions';
 
-/** Finds the failing health check whose grace period has run for longest. */
-export function findHealthLoss(
+/** Finds the `False` health check whose grace period has run for longest. */
+export function findLongestGrace(
   records: StageRecords,
   stage: Stage,
   release: Release,
@@ -16,8 +17,10 @@ export function findHealthLoss(
   ) {
     return undefined;
   }
-  return records.health
-    .filter(({ status }) => status === 'False')
+  return selectChecks(records, release)
+    .checks.flatMap(({ condition }) =>
+      condition?.status === 'False' ? condition : [],
+    )
     .flatMap(condition => {
       const sinceMs = findGraceStart(records, stage, release, condition);
       return sinceMs === undefined ? [] : { condition, sinceMs };
@@ -37,7 +40,7 @@ function findGraceStart(
   condition: Condition,
 ): number | undefined {
   const { type, target, freight } = condition;
-  const failedAt = toMillis(condition.lastTransitionAt);
+  const failedAt = toMillis(findUnhealthySince(condition)!);
   const isNew = failedAt > toMillis(promotion?.startedAt ?? run!.startedAt);
   const isWatched = (name: string) => (target ?? name) === name;
   // Such a check fails until the version arrives.

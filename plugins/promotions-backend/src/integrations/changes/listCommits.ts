@@ -1,0 +1,113 @@
+import {
+  ChangeRequest,
+  CLOCK_SKEW_MS,
+  isRecord,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  HistoryReader,
+  LoggedCommit,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { posix } from 'node:path';
+import { parse } from 'yaml';
+
+const MAX_COMMITS = 10;
+const MAX_DIRECTORIES = 20;
+
+const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml'];
+
+/** The branch that a stage writes to. */
+interface Branch {
+  head: string;
+  /** The directories of the stage's version fields. */
+  directories: string[];
+  isRelease(commit: string): boolean;
+}
+
+/**
+ * Lists the commits of a change that touch what the target deploys, oldest
+ * first. Returns undefined if the branch does not have its revisions.
+ */
+export async function listCommits(
+  git: HistoryReader,
+  request: ChangeRequest,
+  { head, directories, isRelease }: Branch,
+): Promise<{ commits: LoggedCommit[]; isComplete: boolean } | undefined> {
+  const after = await findOnBranch(git, head, request.from);
+  const named = await findOnBranch(git, head, request.to);
+  const isElsewhere = request.to.length > 0 && !named;
+  if (isElsewhere || !(after || request.after || request.isPending)) {
+    return undefined;
+  }
+  const to = named ?? head;
+  const deployed = [...directories, ...(request.paths ?? [])];
+  const paths = await withIncluded(git, to, deployed);
+  const log = await git.log({ after, to, paths, limit: MAX_COMMITS });
+  if (request.isPending) {
+    const start = log.findLastIndex(it => isRelease(it.commit)) + 1;
+    return { commits: log.slice(start), isComplete: false };
+  }
+  // If the tool names no revision, the times of the changes bound the range.
+  const isWithin = ({ committedAt }: LoggedCommit) =>
+    (after || committedAt > request.after!) &&
+    (named ||
+      Date.parse(committedAt) <= Date.parse(request.at ?? '') + CLOCK_SKEW_MS);
+  const commits = log.filter(isWithin);
+  // Manifests can include files from anywhere. If the range has one commit, that is the change.
+  const others =
+    commits.length === 0 && request.changedResources && after
+      ? (await git.log({ after, to, limit: 2 })).filter(isWithin)
+      : [];
+  return {
+    commits: others.length === 1 ? others : commits,
+    isComplete: after !== undefined && log.length < MAX_COMMITS,
+  };
+}
+
+/** An Application can also deploy charts, and commits of other repositories or branches. */
+async function findOnBranch(git: HistoryReader, head: string, all: string[]) {
+  for (const revision of all.filter(it => /^[0-9a-f]{40,64}$/.test(it))) {
+    if (await git.has(revision)) {
+      await git.deepen(head, revision);
+      if (await git.contains(head, revision)) {
+        return revision;
+      }
+    }
+  }
+  return undefined;
+}
+
+/** Adds the bases and components that the kustomizations of the directories include. */
+async function withIncluded(
+  git: HistoryReader,
+  commit: string,
+  directories: string[],
+): Promise<string[]> {
+  const all = new Set(directories.map(it => posix.join(it, '.')));
+  for (const directory of all) {
+    const names = KUSTOMIZATIONS.map(name => posix.join(directory, name));
+    const [files] = await git.read([commit], names);
+    [...files.values()]
+      .flatMap(({ text }) => listIncluded(text))
+      .map(path => posix.join(directory, path))
+      .filter(path => !path.startsWith('..'))
+      .slice(0, Math.max(0, MAX_DIRECTORIES - all.size))
+      .forEach(path => all.add(path));
+  }
+  return [...all];
+}
+
+/** A file that does not parse includes nothing. The deployment tool reports that. */
+function listIncluded(text: string): string[] {
+  try {
+    const parsed: unknown = parse(text);
+    const { resources, bases, components } = isRecord(parsed)
+      ? parsed
+      : ({} as Record<string, unknown>);
+    return [resources, bases, components]
+      .flat()
+      .filter((it): it is string => typeof it === 'string')
+      .filter(it => it.startsWith('..'));
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,253 @@
+import {
+  RollbackEvidence,
+  RollbackTrigger,
+  StageRun,
+  TargetReport,
+} from '../../model';
+import { failedPhase, hasPassed, reportAbout } from '../lifecycle';
+import { hasRolloutFailed } from '../steps/landing';
+import {
+  APPLIED,
+  findAtLanding,
+  listApplyFailures,
+  listHealthFailures,
+  PresentFailure,
+} from './healthFailures';
+import { listReleases, Release } from './releases';
+import { StageRecords } from './stageRecords';
+
+/** Something that fails in a stage now. It says nothing about the cause. */
+export interface Failure extends Pick<RollbackEvidence, 'cause' | 'since'> {
+  /**
+   * `notReady`: pods are starting, or the service does not respond.
+   * `retrying`: the deployment tool has started another attempt.
+   * `blocked`: the tool is paused or down, or cannot apply another change.
+   */
+  state: 'failed' | 'notReady' | 'retrying' | 'blocked';
+  /** The release that has failed or, for health, the latest that has landed. */
+  release: Release;
+  message?: string;
+  /** The values of `rollbackOn` that cover it. */
+  triggers: RollbackTrigger[];
+  /** The checks that show it, without older ones if there is a newer one. */
+  checks: PresentFailure[];
+  /** Whether all those checks were failing when the release landed. */
+  isOlder: boolean;
+}
+
+type Found = Omit<Failure, 'checks' | 'isOlder'>;
+
+const CAUSES = {
+  deploy: 'deployment',
+  verification: 'verification',
+  promotionTasks: 'tasks',
+} as const;
+
+/** Lists the failures of a stage: of runs, of promotions, of health, and to apply git. */
+export function listFailures(records: StageRecords): Failure[] {
+  const landed = listReleases(records).filter(({ landing }) => landing);
+  const [latest] = [...landed].sort((a, b) =>
+    b.landing!.at.localeCompare(a.landing!.at),
+  );
+  if (!latest) {
+    return [];
+  }
+  const ofReleases = [
+    ...landed.map(it => it.run && findRunFailure(records, it, it.run)),
+    ...landed.map(it => !it.run && findPromotionFailure(records, it)),
+  ].flatMap(it => (it ? withChecks(records, it) : []));
+  return [
+    ...ofReleases,
+    ...findHealthFailure(records, latest),
+    ...findApplyFailure(records, latest),
+  ];
+}
+
+/** A run that a user aborted is not a failure. */
+export function hasFailedByItself(run: StageRun | undefined): boolean {
+  return (
+    run !== undefined &&
+    run.abortedBy === undefined &&
+    failedPhase(run) !== undefined
+  );
+}
+
+/** Whether the deployment tool cannot apply a change that came after the release. */
+export function isApplyFailure({ checks }: Failure): boolean {
+  return checks.some(({ type }) => type === APPLIED);
+}
+
+/** Whether a sync, a hook or an apply of the release has failed, and not only its health. */
+export function hasFailedToApply(records: StageRecords, release: Release) {
+  return listReports(records, release).some(
+    it => it.phase === 'Failed' && !it.unhealthySince,
+  );
+}
+
+function listReports({ targets }: StageRecords, { subject }: Release) {
+  return targets.flatMap(({ state }) =>
+    subject.freight.flatMap(id => (state && reportAbout(state, id)) ?? []),
+  );
+}
+
+function findRunFailure(
+  records: StageRecords,
+  release: Release,
+  run: StageRun,
+): Found | undefined {
+  const reports = listReports(records, release).filter(
+    it => it.receivedAt >= (run.redeployment?.startedAt ?? ''),
+  );
+  const deployment = {
+    release,
+    cause: 'deployment' as const,
+    triggers: ['deployment' as const],
+  };
+  const notBefore = (time: string) =>
+    [time, run.redeployment?.at ?? run.startedAt].sort()[1];
+  // If a new attempt fails too, the failure counts from the first.
+  const [firstAt] = reports.flatMap(it => it.failedSince ?? []).sort();
+  if (run.state === 'Failed' && hasFailedByItself(run)) {
+    const { finishedAt: since = run.startedAt, message } = run;
+    const cause = CAUSES[failedPhase(run)!];
+    const failed = { release, state: 'failed' as const, since, message };
+    return cause === 'deployment'
+      ? {
+          ...failed,
+          ...deployment,
+          since: firstAt && run.round === 1 ? notBefore(firstAt) : since,
+        }
+      : { ...failed, cause, triggers: ['verification'] };
+  }
+  if (run.state !== 'Progressing' || hasPassed(run.deploy)) {
+    return undefined;
+  }
+  // The run waits for its grace period before an unhealthy deployment fails it.
+  const unhealthy = reports.findLast(it => it.unhealthySince);
+  if (unhealthy && hasTooManyFailed(records, release)) {
+    const { unhealthySince, message = 'It is not ready' } = unhealthy;
+    const since = notBefore(unhealthySince!);
+    return { ...deployment, state: 'failed', since, message };
+  }
+  return reports.some(it => it.failedSince && it.phase === 'Started')
+    ? { ...deployment, state: 'retrying', since: firstAt }
+    : undefined;
+}
+
+function hasTooManyFailed(records: StageRecords, release: Release): boolean {
+  const { targets, requiredTargets = targets.length } = records;
+  const failed = targets.filter(target =>
+    listReports({ ...records, targets: [target] }, release).some(hasFailed),
+  );
+  return targets.length - failed.length < requiredTargets;
+}
+
+function hasFailed({ phase }: TargetReport): boolean {
+  return phase === 'Failed';
+}
+
+function findPromotionFailure(
+  records: StageRecords,
+  release: Release,
+): Found | undefined {
+  const { promotion, landing, state } = release;
+  if (!promotion || state !== 'interrupted' || promotion.phase === 'Aborted') {
+    return undefined;
+  }
+  const { finishedAt: since = promotion.createdAt, message } = promotion;
+  const { rollout } = landing!;
+  const reports = listReports(records, release);
+  const found = { release, cause: 'promotion' as const, since, message };
+  if (!rollout && !reports.some(it => hasFailed(it) || it.failedSince)) {
+    return { ...found, state: 'failed', triggers: ['steps'] };
+  }
+  const deployment = { ...found, triggers: ['deployment' as const] };
+  if (rollout?.state === 'pending' || rollout?.state === 'blocked') {
+    return { ...deployment, state: 'blocked' };
+  }
+  // A deployment tool can try again after the step has given up.
+  const later = reports.some(hasFailed)
+    ? []
+    : reports.filter(it => it.receivedAt > since);
+  if (later.length > 0 && later.every(it => it.phase === 'Succeeded')) {
+    return undefined;
+  }
+  const isRetrying =
+    later.length > 0 && (!rollout || hasRolloutFailed(rollout));
+  return { ...deployment, state: isRetrying ? 'retrying' : 'failed' };
+}
+
+function findHealthFailure(records: StageRecords, release: Release): Failure[] {
+  const { checks, isOlder } = selectChecks(records, release);
+  const unhealthy = checks.filter(it => it.unhealthySince);
+  const [first] = (unhealthy.length > 0 ? unhealthy : checks)
+    .map(it => ({ ...it, since: it.unhealthySince ?? it.since }))
+    .sort((a, b) => a.since.localeCompare(b.since));
+  if (!first) {
+    return [];
+  }
+  // One check can show an older and a further failure.
+  const { furtherSince = first.since } = release.landing!;
+  return [
+    {
+      release,
+      cause: 'health',
+      state: unhealthy.length > 0 ? 'failed' : 'notReady',
+      since: [first.since, furtherSince].sort()[1],
+      message: first.message,
+      triggers: ['health'],
+      checks,
+      isOlder,
+    },
+  ];
+}
+
+/** While a release deploys, a failure to apply git is that of the release. */
+function findApplyFailure(records: StageRecords, release: Release): Failure[] {
+  const checks = listApplyFailures(records);
+  const { since, message } = checks.at(0) ?? {};
+  return since && hasPassed(release.run?.deploy ?? 'Pending')
+    ? [
+        {
+          release,
+          cause: 'deployment',
+          state: 'blocked',
+          since,
+          message,
+          triggers: [],
+          checks,
+          isOlder: false,
+        },
+      ]
+    : [];
+}
+
+function withChecks(records: StageRecords, found: Found): Failure {
+  const { release, triggers } = found;
+  // Tasks start once the stage is healthy, and a failed sync has changed no pod.
+  if (triggers.includes('verification') || hasFailedToApply(records, release)) {
+    return { ...found, checks: [], isOlder: false };
+  }
+  const selected = selectChecks(records, release);
+  const isUnhealthy =
+    triggers.includes('deployment') &&
+    selected.checks.some(it => it.unhealthySince);
+  return {
+    ...found,
+    ...selected,
+    triggers: isUnhealthy ? [...triggers, 'health'] : triggers,
+  };
+}
+
+/** Returns the checks that have begun to fail since a release landed, or else the older ones. */
+export function selectChecks(records: StageRecords, { landing }: Release) {
+  const present = listHealthFailures(records);
+  const isOlder = (it: PresentFailure) => findAtLanding(landing, it);
+  // Beside an older failure, pods that are starting are no further failure.
+  const further = present.filter(
+    it => !isOlder(it) && (it.unhealthySince || !present.some(isOlder)),
+  );
+  return further.length > 0
+    ? { checks: further, isOlder: false }
+    : { checks: present, isOlder: present.length > 0 };
+}

@@ -1,0 +1,136 @@
+import { listReportedChanges } from '../../execution/lifecycle';
+import { Failure, findLatestRelease } from '../../execution/releases';
+import { own } from '../../lib/own';
+import { toMillis } from '../../lib/time/instant';
+import { AppliedChange, ChangeDetails, MAX_APPLIED_CHANGES } from '../../model';
+import { StageFacts } from '../stageFacts';
+
+/** The cluster's clock can differ from ours, and counts whole seconds. */
+export const CLOCK_SKEW_MS = 5_000;
+
+/** An applied change, with what is known about it. */
+export interface Arrival extends AppliedChange, ChangeDetails {
+  /** Identifies it in a `ChangeReading`. */
+  key: string;
+  /**
+   * `release`: it brought a version. `other`: it changed something else.
+   * `none`: it changed nothing. `unknown`: neither the tool nor git says which.
+   */
+  effect: 'release' | 'other' | 'none' | 'unknown';
+  /** Whether git or the database has yet to be read for it. */
+  isUnread: boolean;
+}
+
+/** The changes that one health check or target reports, oldest first. */
+export interface History {
+  target?: string;
+  url?: string;
+  arrivals: Arrival[];
+  /** Whether changes since the latest release may have left the list. */
+  isTruncated: boolean;
+}
+
+/** Returns the histories of a stage. That of a health check says more than a target's reports. */
+export function listHistories(facts: StageFacts): History[] {
+  const ofChecks = facts.conditions.flatMap(({ target, url, diagnosis }) =>
+    diagnosis?.changes ? { target, url, changes: diagnosis.changes } : [],
+  );
+  const ofTargets = facts.targets.flatMap(({ name: target, state }) =>
+    state && !ofChecks.some(it => (it.target ?? target) === target)
+      ? { target, url: state.url, changes: listReportedChanges(state) }
+      : [],
+  );
+  return [...ofChecks, ...ofTargets].map(({ changes, ...place }) => ({
+    ...place,
+    ...classify(facts, changes, place.target),
+  }));
+}
+
+/** Whether the stage writes to a branch that Promotions may read. */
+export function usesGit({ desired }: StageFacts): boolean {
+  return desired.some(({ fields = [] }) => fields.length > 0);
+}
+
+/**
+ * Lists the changes that reached the failing targets after a release and before
+ * the failure, and that may have changed resources.
+ */
+export function listChangesBefore(facts: StageFacts, failure: Failure) {
+  const { checks, since, isOlder, release } = failure;
+  const isAffected = ({ target }: History) =>
+    checks.length === 0 ||
+    checks.some(it => !it.target || !target || it.target === target);
+  const histories = listHistories(facts).filter(isAffected);
+  const arrivals = histories.flatMap(history => {
+    const before = history.arrivals.filter(it =>
+      isInOrder(findEarliestTime(it), since),
+    );
+    return before
+      .slice(before.findLastIndex(({ effect }) => effect === 'release') + 1)
+      .filter(it => isOlder || isInOrder(release.landing?.at, it.at))
+      .filter(({ effect }) => effect !== 'none');
+  });
+  return { arrivals, isTruncated: histories.some(it => it.isTruncated) };
+}
+
+/** Whether the first time may be before the second. An unknown time may be any. */
+function isInOrder(first: string | undefined, second: string | undefined) {
+  return (
+    !first || !second || toMillis(first) <= toMillis(second) + CLOCK_SKEW_MS
+  );
+}
+
+/** Flux records a change when its health check ends, which can be minutes later. */
+function findEarliestTime({ at, commits = [] }: Arrival): string | undefined {
+  return [at ?? [], commits.map(it => it.committedAt)].flat().sort()[0];
+}
+
+function classify(
+  facts: StageFacts,
+  changes: AppliedChange[],
+  target: string | undefined,
+) {
+  const arrivals = changes.map((change): Arrival => {
+    const { at, from, to, promotionId } = change;
+    const key = JSON.stringify([target, at, from, to]);
+    const details = own(facts.changeReading?.details ?? {}, key);
+    const isUnread = !details && (usesGit(facts) || promotionId !== undefined);
+    const known = { ...change, ...details };
+    return { ...known, key, isUnread, effect: findEffect(facts, known) };
+  });
+  const landedAt = findLatestRelease(facts)?.landing?.at;
+  const recent = arrivals.filter(it => isInOrder(landedAt, it.at));
+  if (!landedAt || recent.some(({ effect }) => effect === 'release')) {
+    return { arrivals, isTruncated: false };
+  }
+  // Unless git or the target says otherwise, the first change since the landing
+  // is the one that brought the release.
+  const isTruncated = recent.length >= MAX_APPLIED_CHANGES;
+  const [first] = recent;
+  if (first && !isTruncated && !first.isComplete && !first.sameVersion) {
+    first.effect = 'release';
+  }
+  return { arrivals, isTruncated };
+}
+
+/** The statement of the deployment tool decides. Without one, the commits do. */
+function findEffect(
+  { promotions }: StageFacts,
+  change: AppliedChange & ChangeDetails,
+): Arrival['effect'] {
+  const { sameVersion, promotionId, changedResources, writer, commits } =
+    change;
+  if (
+    sameVersion === false ||
+    promotions.some(({ id }) => id === promotionId) ||
+    writer?.isOwn ||
+    commits?.some(it => it.writer?.isOwn)
+  ) {
+    return 'release';
+  }
+  const hasChanged = changedResources ?? (commits && commits.length > 0);
+  if (hasChanged === undefined) {
+    return 'unknown';
+  }
+  return hasChanged ? 'other' : 'none';
+}

@@ -1,0 +1,265 @@
+import { MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
+import {
+  APPLIED,
+  Failure,
+  isApplyFailure,
+  listReleases,
+  Release,
+} from '../../execution/releases';
+import { own } from '../../lib/own';
+import { formatList, instantName, personName } from '../../lib/sentences';
+import { toMillis } from '../../lib/time/instant';
+import { ChangeCommit, ChangeWriter, StageChange } from '../../model';
+import { driftedTargets, outsideChangeIn } from '../../rules/desired';
+import { commitOf, setNameIn } from '../../versions';
+import { StageFacts } from '../stageFacts';
+import { Arrival, History, listHistories, usesGit } from './arrivals';
+import { findPendingKey } from './requests';
+
+const MAX_CHANGES = 12;
+const DAY_MS = 24 * 60 * 60_000;
+
+const FAILURE_TITLES = {
+  promotion: 'Promotion failed',
+  deployment: 'Deployment failed',
+  verification: 'Verification failed',
+  tasks: 'Promotion task failed',
+};
+
+/** Lists the failures of a stage and the changes around them, newest first. */
+export function listChanges(facts: StageFacts, failures: Failure[]) {
+  const histories = listHistories(facts);
+  const changes = listOtherEntries(facts, failures, histories);
+  const begun = failures.flatMap(it => describeFailure(facts, it));
+  const isFirst = (it: StageChange) =>
+    it ===
+    begun.find(
+      ({ title, target }) => title === it.title && target === it.target,
+    );
+  return {
+    changes: [...begun.filter(isFirst), ...changes.slice(0, MAX_CHANGES)].sort(
+      newestFirst,
+    ),
+    gaps: listGaps(facts, histories, changes.length),
+  };
+}
+
+/** Names the last change, or says for how long there had been none. */
+export function describeLastChange(
+  facts: StageFacts,
+  failures: Failure[],
+  { since }: Failure,
+): string | undefined {
+  const [last] = listOtherEntries(facts, failures, listHistories(facts));
+  if (!last) {
+    return undefined;
+  }
+  const quietMs = toMillis(since) - toMillis(last.at ?? since);
+  if (quietMs <= MAX_RELEASE_AGE_MS) {
+    return `Last change: ${nameChange(last)}.`;
+  }
+  const days = Math.floor(quietMs / DAY_MS);
+  return `No change for ${days} ${days > 1 ? 'days' : 'day'}.`;
+}
+
+/** Such as `'Raise the pool size' by Ben, deployed at 2026-01-12 14:01 UTC`. */
+export function nameChange({ kind, title, by, event, at }: StageChange) {
+  const name =
+    kind === 'commit' ? `'${title}'` : title[0].toLowerCase() + title.slice(1);
+  const author = by ? ` by ${personName(by)}` : '';
+  return `${name}${author}${at ? `, ${event} at ${instantName(at)}` : ''}`;
+}
+
+/** Describes an arrival by its commits, newest first, or else as a change in the cluster. */
+export function describeArrival(arrival: Arrival): StageChange[] {
+  const { at, to, by, writer, effect, commits = [] } = arrival;
+  if (commits.length > 0) {
+    return commits.map(it => describeCommit(it, at)).reverse();
+  }
+  const revisions = formatList(to.map(it => commitOf(it)?.slice(0, 8) ?? it));
+  const entry = { at, event: 'deployed' as const };
+  if (writer) {
+    return [{ ...entry, ...describeWriter(writer) }];
+  }
+  const title = revisions ? `Sync of ${revisions}` : 'Change of resources';
+  const detail =
+    effect === 'unknown' ? 'It may not have changed anything.' : undefined;
+  return [{ ...entry, kind: 'cluster', title, detail, by }];
+}
+
+/** Lists everything but the failures, each once. */
+function listOtherEntries(
+  facts: StageFacts,
+  failures: Failure[],
+  histories: History[],
+): StageChange[] {
+  const releases = listReleases(facts).filter(({ landing }) => landing);
+  const pendingKey = findPendingKey(facts, failures) ?? '';
+  const { commits: pending = [] } =
+    own(facts.changeReading?.details ?? {}, pendingKey) ?? {};
+  const all = [
+    ...releases.map(it => describeRelease(facts, it, histories)),
+    ...histories.flatMap(it => describeHistory(facts, it)),
+    ...pending.map(it => describeCommit(it, undefined)).reverse(),
+    ...describeOtherVersions(facts),
+  ];
+  const keyOf = ({ promotionId, commit, title, at }: StageChange) =>
+    promotionId ?? commit ?? `${title} ${at}`;
+  return all
+    .filter(it => it === all.find(other => keyOf(other) === keyOf(it)))
+    .sort(newestFirst);
+}
+
+/** A change without a time is the latest that its target has reported. */
+function newestFirst(a: StageChange, b: StageChange): number {
+  return (b.at ?? '9').localeCompare(a.at ?? '9');
+}
+
+function describeRelease(
+  facts: StageFacts,
+  { promotion, subject, isRollback, landing }: Release,
+  histories: History[],
+): StageChange {
+  const name = setNameIn(facts, subject.freight);
+  const arrival = histories
+    .flatMap(it => it.arrivals)
+    .find(({ commits = [] }) =>
+      commits.some(it => it.writer && it.writer.promotionId === promotion?.id),
+    );
+  return {
+    kind: isRollback ? 'rollback' : 'release',
+    at: arrival?.at ?? landing!.at,
+    event: arrival?.at ? 'deployed' : 'released',
+    title: isRollback ? `Rollback to ${name}` : `Release of ${name}`,
+    by: promotion?.requestedBy,
+    promotionId: promotion?.id,
+  };
+}
+
+function describeHistory(
+  facts: StageFacts,
+  { arrivals, target, url }: History,
+) {
+  return arrivals
+    .filter(
+      ({ effect, commits = [] }) =>
+        effect !== 'none' && (effect !== 'release' || commits.length > 0),
+    )
+    .reverse()
+    .flatMap(arrival =>
+      describeArrival(arrival).map(it => ({
+        ...it,
+        ...(it.kind === 'cluster' && {
+          url,
+          target: facts.targets.length > 1 ? target : undefined,
+        }),
+        ...(arrival.effect === 'release' &&
+          it.kind !== 'release' && {
+            detail: 'Deployed together with a release.',
+          }),
+      })),
+    );
+}
+
+function describeCommit(
+  { commit, subject, author, committedAt, url, writer }: ChangeCommit,
+  deployedAt: string | undefined,
+): StageChange {
+  return {
+    kind: 'commit',
+    at: deployedAt ?? committedAt,
+    event: deployedAt ? 'deployed' : 'committed',
+    title: subject,
+    by: author,
+    commit,
+    url,
+    ...(writer && {
+      ...describeWriter(writer),
+      detail: subject,
+      by: undefined,
+    }),
+    ...(writer?.isOwn && { title: 'Earlier release' }),
+  };
+}
+
+function describeWriter(writer: ChangeWriter) {
+  const { promotionId, isOwn, pipeline, entityRef, stage } = writer;
+  return isOwn
+    ? { kind: 'release', title: 'Release', promotionId }
+    : {
+        kind: 'promotion',
+        title: `Promotion of ${pipeline} to ${stage}`,
+        promotionId,
+        entityRef,
+      };
+}
+
+/** Describes the versions that were set without a promotion, in git or in the cluster. */
+function describeOtherVersions(facts: StageFacts): StageChange[] {
+  const { change, freight = [], value } = outsideChangeIn(facts) ?? {};
+  if (change) {
+    const { commit, author: by, committedAt: at } = change;
+    const title = `Set the version to ${value ?? setNameIn(facts, freight)}`;
+    return [{ kind: 'commit', at, event: 'committed', title, by, commit }];
+  }
+  return driftedTargets(facts)
+    .filter(({ report }) => !report.freight || report.expected)
+    .map(({ name, report }) => ({
+      kind: 'cluster',
+      at: report.receivedAt,
+      event: 'deployed',
+      title: `Version set to ${
+        report.freight
+          ? setNameIn(facts, [report.freight])
+          : report.value ?? report.revision
+      } in the cluster`,
+      target: facts.targets.length > 1 ? name : undefined,
+      url: report.url,
+    }));
+}
+
+function describeFailure(facts: StageFacts, failure: Failure): StageChange[] {
+  const { cause, since, message, checks, release } = failure;
+  const entry = { kind: 'failure', event: 'began' as const };
+  if (cause !== 'health' && !isApplyFailure(failure)) {
+    const { promotionId } = release.subject;
+    const title = FAILURE_TITLES[cause];
+    // The checks that have failed a deployment have their own entries.
+    return cause === 'deployment' && checks.length > 0
+      ? []
+      : [{ ...entry, at: since, title, detail: message, promotionId }];
+  }
+  return checks.map(({ type, target, condition, report, ...check }) => ({
+    ...entry,
+    // Only a target's report says since when git cannot be applied.
+    at: type === APPLIED && condition ? undefined : check.since,
+    title: nameCheck(type, check.unhealthySince !== undefined),
+    detail: check.message,
+    target: facts.targets.length > 1 ? target : undefined,
+    url: condition?.url ?? report?.url,
+  }));
+}
+
+function nameCheck(type: string, isUnhealthy: boolean): string {
+  if (type === APPLIED) {
+    return 'Git cannot be applied';
+  }
+  return `Check ${type} ${isUnhealthy ? 'failed' : 'does not pass'}`;
+}
+
+function listGaps(facts: StageFacts, histories: History[], count: number) {
+  const { name, changeReading } = facts;
+  const arrivals = histories.flatMap(it => it.arrivals);
+  const error = changeReading?.error;
+  return [
+    arrivals.length === 0 &&
+      `No deployment tool reports the changes of ${name}, so only its releases are listed.`,
+    arrivals.length > 0 &&
+      !usesGit(facts) &&
+      `Promotions reads no git repository for ${name}, so commits are missing.`,
+    error && `Commits may be missing, because git cannot be read. ${error}`,
+    !error && arrivals.some(it => it.isUnread) && 'Commits are being read.',
+    (count > MAX_CHANGES || histories.some(it => it.isTruncated)) &&
+      'Older changes are omitted.',
+  ].filter(it => typeof it === 'string');
+}

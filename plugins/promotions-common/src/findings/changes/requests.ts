@@ -1,0 +1,59 @@
+import {
+  Failure,
+  findAlertDelay,
+  isApplyFailure,
+} from '../../execution/releases';
+import { toMillis } from '../../lib/time/instant';
+import { AppliedChange } from '../../model';
+import { StageFacts } from '../stageFacts';
+import { listHistories, usesGit } from './arrivals';
+
+/** How long after an error git is read again. */
+export const REREAD_MS = 60_000;
+
+/** One change whose commits and writers the backend must read. */
+export interface ChangeRequest extends AppliedChange {
+  key: string;
+  target?: string;
+  /** When the change before it was applied. */
+  after?: string;
+  /** Requests the commits since the last release that git has, applied or not. */
+  isPending?: boolean;
+}
+
+/** Pods are not ready in every rollout, which is no reason to read git. */
+export function needsInvestigation(
+  facts: StageFacts,
+  failures: Failure[],
+  now: Date,
+): boolean {
+  return failures.some(
+    ({ state, since }) =>
+      state !== 'notReady' ||
+      toMillis(since) + findAlertDelay(facts) <= now.getTime(),
+  );
+}
+
+/** Lists the changes whose details belong into the reading of a stage. */
+export function listChangeRequests(
+  facts: StageFacts,
+  failures: Failure[],
+): ChangeRequest[] {
+  const applied = listHistories(facts).flatMap(({ target, arrivals }) =>
+    arrivals
+      .map((it, n) => ({ ...it, target, after: arrivals[n - 1]?.at }))
+      .filter(it => usesGit(facts) || it.promotionId),
+  );
+  const key = findPendingKey(facts, failures);
+  return key
+    ? [...applied, { key, from: [], to: [], isPending: true }]
+    : applied;
+}
+
+/** The key of the commits that the deployment tool cannot apply, if there are any. */
+export function findPendingKey(facts: StageFacts, failures: Failure[]) {
+  const blocked = failures.find(isApplyFailure);
+  return blocked && usesGit(facts)
+    ? JSON.stringify([blocked.message, facts.desired.map(it => it.commit)])
+    : undefined;
+}

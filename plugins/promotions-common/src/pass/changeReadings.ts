@@ -1,0 +1,52 @@
+import { listFailures } from '../execution/releases';
+import {
+  ChangeRequest,
+  listChangeRequests,
+  needsInvestigation,
+  REREAD_MS,
+} from '../findings/changes/requests';
+import { StageFacts, stageFacts } from '../findings/stageFacts';
+import { toInstant, toMillis } from '../lib/time/instant';
+import { ChangeReading, CompleteSnapshot, Stage } from '../model';
+
+/**
+ * Decides whether the backend must read the changes of a stage, and whether the
+ * stored reading is still needed.
+ */
+export function planChangeReading(facts: StageFacts, now: Date) {
+  const { changeReading: stored } = facts;
+  const failures = listFailures(facts);
+  if (!needsInvestigation(facts, failures, now)) {
+    return { isDue: false };
+  }
+  const isUnread = listChangeRequests(facts, failures).some(
+    ({ key }) => !Object.hasOwn(stored?.details ?? {}, key),
+  );
+  const retryAt = stored?.error ? toMillis(stored.readAt) + REREAD_MS : 0;
+  const isDue = isUnread && retryAt <= now.getTime();
+  // Also wakes the pipeline in case the replica that reads it stops.
+  const recheckAt = isDue ? now.getTime() + REREAD_MS : retryAt;
+  return {
+    reading: stored,
+    isDue,
+    recheckAt: isUnread ? toInstant(recheckAt) : undefined,
+  };
+}
+
+/** Lists the changes that belong into the reading of a stage. */
+export function listChangesToRead(
+  snapshot: CompleteSnapshot,
+  stage: Stage,
+): ChangeRequest[] {
+  const facts = stageFacts(snapshot, stage);
+  return listChangeRequests(facts, listFailures(facts));
+}
+
+export function withChangeReading<S extends CompleteSnapshot>(
+  snapshot: S,
+  reading: ChangeReading,
+): S {
+  const { changeReadings = [] } = snapshot;
+  const others = changeReadings.filter(it => it.stage !== reading.stage);
+  return { ...snapshot, changeReadings: [...others, reading] };
+}
