@@ -1,7 +1,7 @@
 export { findProblemEnd } from './alarms';
 export { investigate } from './assessment/describe';
 export { CLOCK_SKEW_MS } from './changes/arrivals';
-export type { ChangeRequest } from './changes/requests';
+export type { ChangeQuery } from './changes/queries';
 export { requestKind } from './checks/requests';
 export { stageLinks } from './links';
 export { mentionedFreight } from './namesInStage';

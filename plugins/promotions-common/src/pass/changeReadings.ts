@@ -1,10 +1,10 @@
 import { listFailures } from '../execution/releases';
 import {
-  ChangeRequest,
-  listChangeRequests,
+  ChangeQuery,
+  listChangeQueries,
   needsInvestigation,
   REREAD_MS,
-} from '../findings/changes/requests';
+} from '../findings/changes/queries';
 import { StageFacts, stageFacts } from '../findings/stageFacts';
 import { toInstant, toMillis } from '../lib/time/instant';
 import { ChangeReading, CompleteSnapshot, Stage } from '../model';
@@ -19,7 +19,7 @@ export function planChangeReading(facts: StageFacts, now: Date) {
   if (!needsInvestigation(facts, failures, now)) {
     return { isDue: false };
   }
-  const isUnread = listChangeRequests(facts, failures).some(
+  const isUnread = listChangeQueries(facts, failures).some(
     ({ key }) => !Object.hasOwn(stored?.details ?? {}, key),
   );
   const retryAt = stored?.error ? toMillis(stored.readAt) + REREAD_MS : 0;
@@ -37,9 +37,9 @@ export function planChangeReading(facts: StageFacts, now: Date) {
 export function listChangesToRead(
   snapshot: CompleteSnapshot,
   stage: Stage,
-): ChangeRequest[] {
+): ChangeQuery[] {
   const facts = stageFacts(snapshot, stage);
-  return listChangeRequests(facts, listFailures(facts));
+  return listChangeQueries(facts, listFailures(facts));
 }
 
 export function withChangeReading<S extends CompleteSnapshot>(

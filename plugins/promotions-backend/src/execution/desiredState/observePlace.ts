@@ -307,7 +307,7 @@ async function causeOf({
   reader,
   head,
   stored,
-}: Context): Promise<Omit<LoggedCommit, 'paths'>> {
+}: Context): Promise<Omit<LoggedCommit, 'paths' | 'subject'>> {
   const { git, fields, known, expected } = reader;
   if (expected?.commit) {
     await git.deepen(head, expected.commit);
@@ -341,6 +341,6 @@ async function causeOf({
     const author = stored?.searchedCommit ? 'A force push' : 'Someone';
     return { ...atHead, author };
   }
-  const { paths, ...commit } = cause;
+  const { paths, subject, ...commit } = cause;
   return commit;
 }

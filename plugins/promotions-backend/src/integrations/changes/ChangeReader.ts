@@ -2,7 +2,7 @@ import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   ChangeDetails,
   ChangeReading,
-  ChangeRequest,
+  ChangeQuery,
   ChangeWriter,
   desiredStatesOf,
   listChangesToRead,
@@ -94,7 +94,7 @@ export class ChangeReader {
   async #readOnce(
     snapshot: EngineSnapshot,
     stage: string,
-    requests: ChangeRequest[],
+    requests: ChangeQuery[],
     done: ChangeReading['details'],
   ): Promise<ChangeReading> {
     const stored = snapshot.changeReadings?.find(it => it.stage === stage);
@@ -120,7 +120,7 @@ export class ChangeReader {
   async #readDetails(
     snapshot: EngineSnapshot,
     stage: string,
-    request: ChangeRequest,
+    request: ChangeQuery,
   ): Promise<ChangeDetails> {
     const { reader } = this.options;
     const { files } = reader;

@@ -1,5 +1,5 @@
 import {
-  ChangeRequest,
+  ChangeQuery,
   CLOCK_SKEW_MS,
   isRecord,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -29,7 +29,7 @@ interface Branch {
  */
 export async function listCommits(
   git: HistoryReader,
-  request: ChangeRequest,
+  request: ChangeQuery,
   { head, directories, isRelease }: Branch,
 ): Promise<{ commits: LoggedCommit[]; isComplete: boolean } | undefined> {
   const after = await findOnBranch(git, head, request.from);

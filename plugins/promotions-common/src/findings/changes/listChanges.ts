@@ -14,7 +14,7 @@ import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { commitOf, setNameIn } from '../../versions';
 import { StageFacts } from '../stageFacts';
 import { Arrival, History, listHistories, usesGit } from './arrivals';
-import { findPendingKey } from './requests';
+import { findPendingKey } from './queries';
 
 const MAX_CHANGES = 12;
 const DAY_MS = 24 * 60 * 60_000;

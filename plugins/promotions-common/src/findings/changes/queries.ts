@@ -12,7 +12,7 @@ import { listHistories, usesGit } from './arrivals';
 export const REREAD_MS = 60_000;
 
 /** One change whose commits and writers the backend must read. */
-export interface ChangeRequest extends AppliedChange {
+export interface ChangeQuery extends AppliedChange {
   key: string;
   target?: string;
   /** When the change before it was applied. */
@@ -35,10 +35,10 @@ export function needsInvestigation(
 }
 
 /** Lists the changes whose details belong into the reading of a stage. */
-export function listChangeRequests(
+export function listChangeQueries(
   facts: StageFacts,
   failures: Failure[],
-): ChangeRequest[] {
+): ChangeQuery[] {
   const applied = listHistories(facts).flatMap(({ target, arrivals }) =>
     arrivals
       .map((it, n) => ({ ...it, target, after: arrivals[n - 1]?.at }))
