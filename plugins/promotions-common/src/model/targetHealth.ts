@@ -65,5 +65,7 @@ export function findUnhealthySince(condition: Condition): string | undefined {
   if (unhealthySince && unhealthySince >= downSince) {
     return unhealthySince;
   }
-  return targetHealth(condition) === 'unhealthy' ? lastTransitionAt : undefined;
+  return targetHealth(condition) === 'unhealthy'
+    ? [lastTransitionAt, downSince].sort()[1]
+    : undefined;
 }

@@ -14,7 +14,7 @@ import { reportAbout } from './targetReports';
 export function listReportedChanges(state: TargetState): AppliedChange[] {
   const { changes = [], reports, revision, diagnosis } = state;
   const [from] = changes.at(-1)?.to ?? [];
-  const to = commitOf(revision);
+  const to = from && commitOf(revision);
   return from && to && from !== to && !reports
     ? append(changes, {
         from: [from],
@@ -46,7 +46,10 @@ export function trackChanges(
     [commitOf(it ?? '') ?? []].flat(),
   );
   if (earlier.includes(undefined)) {
-    return append(known, { at, from, to, sameVersion: false });
+    // A target that reports only versions has nothing else to tell apart.
+    return to.length + known.length > 0
+      ? append(known, { at, from, to, sameVersion: false })
+      : [];
   }
   const changedResources = diagnosis?.announcesChanges
     ? false

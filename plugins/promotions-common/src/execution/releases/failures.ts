@@ -13,7 +13,7 @@ import {
   listHealthFailures,
   PresentFailure,
 } from './healthFailures';
-import { listReleases, Release } from './releases';
+import { hasOrigin, listReleases, Release } from './releases';
 import { StageRecords } from './stageRecords';
 
 /** Something that fails in a stage now. It says nothing about the cause. */
@@ -46,19 +46,26 @@ const CAUSES = {
 /** Lists the failures of a stage: of runs, of promotions, of health, and to apply git. */
 export function listFailures(records: StageRecords): Failure[] {
   const landed = listReleases(records).filter(({ landing }) => landing);
-  const [latest] = [...landed].sort((a, b) =>
+  const newestFirst = [...landed].sort((a, b) =>
     b.landing!.at.localeCompare(a.landing!.at),
   );
+  const [latest] = newestFirst;
   if (!latest) {
     return [];
   }
+  // The health check of a step is about the origin of its promotion.
+  const { freight } = listHealthFailures(records).at(0)?.condition ?? {};
+  const { origin = '' } = records.freight.find(it => it.id === freight) ?? {};
+  const checked = newestFirst.find(({ subject }) =>
+    hasOrigin(records, subject.freight, origin),
+  );
   const ofReleases = [
     ...landed.map(it => it.run && findRunFailure(records, it, it.run)),
     ...landed.map(it => !it.run && findPromotionFailure(records, it)),
   ].flatMap(it => (it ? withChecks(records, it) : []));
   return [
     ...ofReleases,
-    ...findHealthFailure(records, latest),
+    ...findHealthFailure(records, checked ?? latest),
     ...findApplyFailure(records, latest),
   ];
 }
@@ -224,11 +231,15 @@ function findApplyFailure(records: StageRecords, release: Release): Failure[] {
 
 function withChecks(records: StageRecords, found: Found): Failure {
   const { release, triggers } = found;
-  // Tasks start once the stage is healthy, and a failed sync has changed no pod.
-  if (triggers.includes('verification') || hasFailedToApply(records, release)) {
+  // Tasks start only once the stage is healthy.
+  if (triggers.includes('verification')) {
     return { ...found, checks: [], isOlder: false };
   }
   const selected = selectChecks(records, release);
+  // An older failure of health does not explain a failed hook or sync.
+  if (hasFailedToApply(records, release)) {
+    return { ...found, ...selected, isOlder: false };
+  }
   const isUnhealthy =
     triggers.includes('deployment') &&
     selected.checks.some(it => it.unhealthySince);

@@ -60,7 +60,7 @@ export function describeDoubt(facts: StageFacts, doubt: Doubt): string {
         changeReading?.error ? 'git cannot be read to see' : 'it is not known'
       } whether that changed anything.`;
     case 'otherWorkload':
-      return 'What fails may not belong to this version: another workload, an autoscaler or another change.';
+      return 'The health check attributes the failure to another workload or change.';
     case 'deleted':
       return 'A resource was deleted.';
     case 'readOnlyTask':

@@ -225,7 +225,7 @@ function describeFailure(facts: StageFacts, failure: Failure): StageChange[] {
     const { promotionId } = release.subject;
     const title = FAILURE_TITLES[cause];
     // The checks that have failed a deployment have their own entries.
-    return cause === 'deployment' && checks.length > 0
+    return cause === 'deployment' && failure.triggers.includes('health')
       ? []
       : [{ ...entry, at: since, title, detail: message, promotionId }];
   }
