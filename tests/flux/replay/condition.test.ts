@@ -113,3 +113,34 @@ it('says that a Kustomization without wait checks no workload', async () => {
     workload: { isReady: false },
   });
 });
+
+it('reports each change of the manifests, with the commit before it', async () => {
+  const { diagnosis } = (await replay('later-crash')).at(-1)!;
+  const [before, last] = diagnosis!.changes!.slice(-2);
+  expect(before.to).toEqual([expect.stringMatching(/^[0-9a-f]{40}$/)]);
+  expect(last).toMatchObject({
+    from: before.to,
+    to: [],
+    changedResources: true,
+  });
+  expect(last.at! > before.at!).toBe(true);
+});
+
+it('reports no change for a failed health check, or its recovery', async () => {
+  const reports = await replay('later-crash');
+  const failedAt = reports.findIndex(({ status }) => status === 'False');
+  const lists = reports
+    .slice(failedAt - 1)
+    .flatMap(({ diagnosis }) => JSON.stringify(diagnosis?.changes) ?? []);
+  expect(listChanges(lists)).toHaveLength(1);
+});
+
+it.each(['invalid-manifest', 'helm-rollback'])(
+  'says in %s that git is not applied',
+  async name => {
+    const failures = (await replay(name)).filter(
+      it => it.deployment?.phase === 'Failed',
+    );
+    expect(failures.at(-1)?.diagnosis?.notApplied).toBe(true);
+  },
+);

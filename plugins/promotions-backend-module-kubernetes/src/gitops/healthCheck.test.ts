@@ -226,39 +226,39 @@ describe('a Degraded Application', () => {
     expect(await degraded({ resources })).toMatchObject({ reason: 'Degraded' });
   });
 
-  it('reports its last change, but not a repeated sync', async () => {
+  it('reports its changes, but not a repeated sync', async () => {
     const history = ['ada', 'promotions/01ABC/sync', 'rita'].map(
       (username, n) => ({
         revision: 'abb'[n],
+        source: { path: 'shop/prod' },
         initiatedBy: { username },
       }),
     );
-    expect((await degraded({ history })).lastChange).toMatchObject({
-      from: [{ revision: 'a' }],
-      to: [{ revision: 'b' }],
-      promotionId: '01ABC',
+    const { diagnosis } = await degraded({
+      history,
+      operationState: undefined,
     });
+    expect(diagnosis?.changes).toEqual([
+      { from: [], to: ['a'], paths: ['shop/prod'], by: 'ada' },
+      { from: ['a'], to: ['b'], paths: ['shop/prod'], promotionId: '01ABC' },
+    ]);
   });
 
-  it.each([
-    ['2', 'OtherChange'],
-    ['1', 'Degraded'],
-  ])(
-    'after an update to 2 and a sync of %s has the reason %s',
-    async (before, reason) => {
-      const history = [
-        { revision: 'a', source: { targetRevision: before } },
-        { revision: 'b', source: { targetRevision: '2' } },
-      ];
-      const update = { sources: [{ targetRevision: '2' }], reportAs: '2' };
-      expect(
-        await degraded(
-          { history, operationState: undefined },
-          { promoted: update },
-        ),
-      ).toMatchObject({ reason });
-    },
-  );
+  it('reports an automated sync of other parameters as a change of resources', async () => {
+    const history = ['1', '2'].map(targetRevision => ({
+      revision: 'a',
+      source: { targetRevision },
+      initiatedBy: { automated: true },
+    }));
+    const { diagnosis } = await degraded({
+      history,
+      operationState: undefined,
+    });
+    expect(diagnosis?.changes).toMatchObject([
+      { changedResources: true },
+      { from: ['a'], to: ['a'], changedResources: true },
+    ]);
+  });
 });
 
 it.each([
@@ -372,40 +372,43 @@ describe('the diagnosis', () => {
   });
 
   it.each([
-    ['changed a resource', 'deployment.apps/shop configured', {}, false],
-    ['changed nothing', 'deployment.apps/shop unchanged', {}, true],
+    ['changed a resource', 'deployment.apps/shop configured', {}, true],
+    ['does not say', 'deployment.apps/shop serverside-applied', {}, undefined],
+    ['changed nothing', 'deployment.apps/shop unchanged', {}, false],
     [
       'only healed drift',
       'deployment.apps/shop configured',
       { resources: [{}] },
-      true,
+      false,
     ],
-  ])('describes a last sync that %s', async (_, message, sync, unchanged) => {
-    const at = '2026-01-10T11:59:00Z';
-    const { operationState } = synced('a');
-    const object = application('Progressing', {
-      history: [
-        { revision: 'z' },
-        ...('resources' in sync
-          ? []
-          : [{ revision: 'a', deployStartedAt: at }]),
-      ],
-      operationState: {
-        ...operationState,
-        startedAt: at,
-        operation: { sync },
-        syncResult: { revision: 'a', resources: [{ message }] },
-      },
-    });
-    expect((await probe(argoCdCondition, {}, object)).lastChange).toMatchObject(
-      {
-        from: [{ revision: 'z' }],
-        to: [{ revision: 'a' }],
+  ])(
+    'describes a last sync that %s',
+    async (_, message, sync, changedResources) => {
+      const at = '2026-01-10T11:59:00.000Z';
+      const { operationState } = synced('a');
+      const object = application('Progressing', {
+        history: [
+          { revision: 'z' },
+          ...('resources' in sync
+            ? []
+            : [{ revision: 'a', deployStartedAt: at }]),
+        ],
+        operationState: {
+          ...operationState,
+          startedAt: at,
+          operation: { sync },
+          syncResult: { revision: 'a', resources: [{ message }] },
+        },
+      });
+      const { diagnosis } = await probe(argoCdCondition, {}, object);
+      expect(diagnosis?.changes?.at(-1)).toEqual({
+        from: ['z'],
+        to: ['a'],
         at,
-        unchanged,
-      },
-    );
-  });
+        changedResources,
+      });
+    },
+  );
 
   it.each([
     ['Unknown', 'Progressing', 'Unknown', notReady],

@@ -39,9 +39,12 @@ describe('a stage that only events describe', () => {
   });
 
   it('does not lead with a rollback if another change came first', () => {
-    const facts = reported({ diagnosis: { afterChange: true } });
+    const change = { at: at(59), from: [], to: [], sameVersion: true };
+    const changes = [{ ...change, changedResources: true }];
+    const facts = reported({ changes });
     expect(findings(facts)[0]).toMatchObject({
-      summary: expect.stringMatching(/no promotion made.*aaaaaaaa\.$/),
+      lastChange:
+        'Last change: change of resources, deployed at 2026-01-01 00:59 UTC.',
       actions: [{ kind: 'investigate' }, { kind: 'rollBack' }],
     });
   });

@@ -206,8 +206,8 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
       ...failedTask('Smoke test'),
     },
     '2.0.0 is not verified in prod: Smoke test failed (HTTP 500).',
-    'verifyAgain v2',
     'rollBack v1',
+    'verifyAgain v2',
   ],
   tasksFailed: [
     {
@@ -219,8 +219,8 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
       ...failedTask('Changelog'),
     },
     'The release of 2.0.0 in prod is incomplete: Changelog failed (HTTP 500).',
-    'rerunTasks v2',
     'rollBack v1',
+    'rerunTasks v2',
   ],
   promotionFailed: [
     ended(failed),
@@ -457,7 +457,17 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
       diagnosis: { sourceError: true },
     }),
     'The manifests of prod cannot be read: No such file.',
-    'fixSource',
+    'fixSource v2',
+  ],
+  notApplied: [
+    health({
+      status: 'True',
+      message: 'Helm upgrade failed',
+      observedAt: at(60),
+      diagnosis: { notApplied: true },
+    }),
+    'The deployment tool cannot apply the last change to prod: Helm upgrade failed.',
+    'fixApply v2',
   ],
   behindPromotion: [
     {
@@ -840,20 +850,12 @@ describe('two things at once', () => {
 describe('advice follows the cause', () => {
   const because = (diagnosis: object) => health({ ...UNHEALTHY, diagnosis });
 
-  it("names a person's commit, and offers a rollback second", () => {
-    const [{ actions }] = findings(because({ commits: ['4e1c0aa7d00d'] }));
+  it('offers a rollback second, with the question that it fails', () => {
+    const [{ actions }] = findings(because({ shared: true }));
     expect(actions.map(({ text }) => text)).toEqual([
-      'Revert commit 4e1c0aa7, which no promotion made. Then sync prod, unless it syncs automatically. If that has not helped, look for a second cause.',
-      'Roll back prod to 1.0.0.',
+      'Check what changed in prod, and its logs. Then fix the cause, or release a fixed version.',
+      'Roll back prod to 1.0.0. That may not help. The health check attributes the failure to another workload or change.',
     ]);
-  });
-
-  it('names a commit that came with the version, after the version', () => {
-    const [{ summary, actions }] = findings(
-      because({ earlierCommits: ['4e1c0aa7d00d'] }),
-    );
-    expect(summary).toContain('Commit 4e1c0aa7, which no promotion made');
-    expect(actions[0].kind).toBe('rollBack');
   });
 
   it('waits for the parent of an Application that has its values inline', () => {

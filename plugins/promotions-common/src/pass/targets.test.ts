@@ -92,7 +92,7 @@ describe('an unresolved report', () => {
       histories: { [other]: [commit] },
     });
     expect(questions).toEqual([]);
-    expect(snapshot.targets).toEqual([aReport({ freight: 'f1' })]);
+    expect(snapshot.targets).toMatchObject([aReport({ freight: 'f1' })]);
     expect(changes.verified).toEqual([
       expect.objectContaining({ stage: 'dev', freight: 'f1' }),
     ]);
@@ -129,7 +129,7 @@ describe('an unresolved report', () => {
     expect(questions).toHaveLength(1);
     expect(
       pass({ ...snapshot, histories: { [other]: [commit] } }).snapshot.targets,
-    ).toEqual([aReport({ freight: 'f1' })]);
+    ).toMatchObject([aReport({ freight: 'f1' })]);
   });
 
   it('resolves once its freight exists', () => {
@@ -161,7 +161,7 @@ describe('a report that arrives before the push is recorded', () => {
     const { changes, snapshot } = pass(
       world({ left: [pushed(), before], targets: [early] }),
     );
-    expect(snapshot.targets).toEqual([{ ...early, freight: 'f1' }]);
+    expect(snapshot.targets).toMatchObject([{ ...early, freight: 'f1' }]);
     expect(changes.verified).toHaveLength(1);
     expect(pass(snapshot).changes.targets).toEqual([]);
   });

@@ -58,8 +58,6 @@ function setUp(refusal?: Error, ownMatcher?: Matcher) {
           : { revision },
       ),
     isCurrent: async (_, [{ revision }]) => revision === 'current',
-    isPromoted: async () => false,
-    findCommits: async () => 'unreadable' as const,
     checkImages: async (_, { images: [image] = [] }) =>
       image === 'shop:other'
         ? { kind: 'contradicted', image, freight: 'a' }
@@ -191,7 +189,6 @@ describe('a condition without a target', () => {
   it('checks the same images again once the version has changed', async () => {
     const query = jest.fn();
     const matcher = new RevisionMatcher({
-      reader: { files: undefined, query: jest.fn() },
       query,
       commits: { read: jest.fn(), hasFailed: jest.fn() },
       now: () => new Date(0),

@@ -68,8 +68,6 @@ describeSqlite('the diagnosis of a condition', databases => {
       checkImages: jest.fn(),
       isCurrent: async (_, [{ revision }]) =>
         ['ours', 'later'].includes(revision),
-      isPromoted: async (_, revisions) => revisions.includes('ours'),
-      findCommits: async () => 'unreadable' as const,
     };
     const context = {
       access,
@@ -101,14 +99,15 @@ describeSqlite('the diagnosis of a condition', databases => {
 
   /** Returns a function that stores a report after some minutes. */
   async function reporting() {
-    let report: ConditionReport;
+    let report: ConditionReport | Error;
     const { probe, advanceSeconds, clock } = await setUp({
       uses: 'test',
       description: '',
       schema: z.unknown(),
-      probe: async () => report,
+      probe: async () =>
+        report instanceof Error ? Promise.reject(report) : report,
     });
-    const after = (minutes: number, next: ConditionReport) => {
+    const after = (minutes: number, next: typeof report) => {
       advanceSeconds(minutes * 60);
       report = next;
       return probe();
@@ -192,44 +191,41 @@ describeSqlite('the diagnosis of a condition', databases => {
     },
   );
 
-  it('names a commit from the first pod that is not ready until the recovery', async () => {
+  it('has the released field lastChange as its only change', async () => {
     const { after, change } = await reporting();
-    await after(0, { status: 'True' });
-    const lastChange = change('ours', 'later');
-    const diagnosis = { health: 'notReady' as const };
-    expect(
-      await after(1, {
-        status: 'Unknown',
-        reason: 'Progressing',
-        diagnosis,
-        lastChange,
-      }),
-    ).toMatchObject({
-      status: 'Unknown',
-      reason: 'Progressing',
-      diagnosis: { health: 'notReady', commits: ['later'] },
-    });
-    const blamed = { reason: 'OtherChange', diagnosis: { commits: ['later'] } };
-    expect(await after(60, { status: 'False', lastChange })).toMatchObject(
-      blamed,
-    );
-    expect(
-      await after(1, { status: 'False', lastChange: change('later', 'fix') }),
-    ).toMatchObject(blamed);
-    expect(await after(1, { status: 'True' })).not.toHaveProperty('diagnosis');
+    const lastChange = change('ours', 'later', { unchanged: false });
+    const { diagnosis } = await after(1, { status: 'False', lastChange });
+    expect(diagnosis?.changes).toEqual([
+      {
+        at: lastChange.at,
+        from: ['ours'],
+        to: ['later'],
+        changedResources: true,
+        sameVersion: true,
+      },
+    ]);
   });
 
-  it.each([
-    ['ran well for an hour', 60, {}],
-    ['deployed nothing', 1, { unchanged: true }],
-  ])('does not name a commit that %s', async (_, minutes, more) => {
-    const { after, change } = await reporting();
-    await after(0, { status: 'True' });
-    const lastChange = change('ours', 'later', more);
-    const { reason, diagnosis } = await after(minutes, {
-      status: 'False',
-      lastChange,
-    });
-    expect([reason, diagnosis]).toEqual(['OtherChange', undefined]);
+  it('keeps the changes while it is True, and while its source fails', async () => {
+    const { after } = await reporting();
+    const diagnosis = { changes: [{ from: ['ours'], to: ['later'] }] };
+    expect([
+      await after(0, { status: 'True', diagnosis }),
+      await after(1, new Error('Timed out.')),
+    ]).toMatchObject([
+      { status: 'True', diagnosis },
+      { status: 'Unknown', diagnosis },
+    ]);
+  });
+
+  it('stays unhealthy since the first failure, until it is healthy', async () => {
+    const { after } = await reporting();
+    const { unhealthySince, observedAt } = await after(0, { status: 'False' });
+    await after(1, { status: 'Unknown', diagnosis: { health: 'notReady' } });
+    expect([
+      unhealthySince,
+      (await after(1, { status: 'False' })).unhealthySince,
+      (await after(1, { status: 'True' })).unhealthySince,
+    ]).toEqual([observedAt, observedAt, undefined]);
   });
 });

@@ -13,7 +13,6 @@ import {
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
 import { EngineSnapshot } from '../../engine/changePipeline';
-import { attributeFailure } from '../probes/attributeFailure';
 import { RevisionMatcher } from './RevisionMatcher';
 
 const [OURS, NEXT, LATER, OTHER, QUICK] = [...'abcde'].map(digit =>
@@ -50,7 +49,6 @@ describeSqlite('RevisionMatcher', databases => {
     } as EngineSnapshot;
     const searched: string[] = [];
     const matcher = new RevisionMatcher({
-      reader: { files: undefined, query: jest.fn() },
       query: async (_id, query) => query(snapshot),
       commits: {
         async read(unread, [lookup]) {
@@ -68,16 +66,6 @@ describeSqlite('RevisionMatcher', databases => {
     const place = { pipelineId: id, stage: 'dev', target: 'dev' };
     return {
       searched,
-      reasonAfter: async (from: string, to: string, promotionId?: string) => {
-        const lastChange = {
-          from: [{ revision: from }],
-          to: [{ revision: to }],
-          promotionId,
-        };
-        const report = { status: 'False', reason: 'Degraded', lastChange };
-        return (await attributeFailure(matcher, place, report, first.id))
-          .reason;
-      },
       matcher,
       place,
       select: (sources: DeployedSource[], revisions = ['any']) =>
@@ -221,20 +209,5 @@ describeSqlite('RevisionMatcher', databases => {
     const { isCurrent, searched } = await setUp();
     expect(await isCurrent(LATER)).toBeUndefined();
     expect(searched).toEqual([LATER]);
-  });
-
-  it.each([
-    ['a later commit of another pipeline', OURS, LATER, 'OtherChange'],
-    ['a later commit of this pipeline', OURS, NEXT, 'Degraded'],
-    ['a later commit that also brought the version', OTHER, LATER, 'Degraded'],
-  ])('attributes a failure after %s', async (_, from, to, reason) => {
-    const { reasonAfter } = await setUp();
-    expect(await reasonAfter(from, to)).toBe(reason);
-  });
-
-  it('blames the version for a later commit that its own promotion synced', async () => {
-    const { reasonAfter } = await setUp();
-    expect(await reasonAfter(OURS, LATER, first.id)).toBe('Degraded');
-    expect(await reasonAfter(OURS, LATER, 'other')).toBe('OtherChange');
   });
 });

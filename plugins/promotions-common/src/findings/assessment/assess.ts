@@ -178,7 +178,7 @@ function findOtherVersion(facts: StageFacts, failure: Failure) {
       // A target that the release has yet to reach has not been changed.
       (report.drift || report.expected) &&
       // A shared object that fails cannot report its version.
-      !isOfOtherWorkload(failure),
+      !checks.some(it => (it.condition ?? it.report)?.diagnosis?.shared),
   );
   return (
     outsideChangeIn(facts)?.change.committedAt ?? drifted?.report.receivedAt

@@ -1,7 +1,6 @@
-import { aSnapshot, aStage } from '../../__testUtils__/builders';
+import { aStage } from '../../__testUtils__/builders';
 import { withReport } from '../../execution/lifecycle/targetReports';
 import { TargetState } from '../../model';
-import { withEarlierChecks } from './earlierChecks';
 
 const AT = '2026-01-01T00:00:00.000Z';
 const stage = aStage('prod');
@@ -29,21 +28,4 @@ it('accepts a start in the same second as a success that changed nothing', () =>
       origin: 'app',
     }),
   ).toEqual(started);
-});
-
-it.each<[string, Partial<TargetState>, boolean | undefined]>([
-  ['a change that kept the version', { running: 'v2' }, true],
-  ['the start of a new version', { running: 'v1' }, undefined],
-  ['a success', { phase: 'Succeeded' }, undefined],
-  [
-    'such a failure',
-    { phase: 'Failed', diagnosis: { afterChange: true } },
-    true,
-  ],
-])('marks a failure after %s', (_, before, afterChange) => {
-  const failure = report({ phase: 'Failed', unhealthySince: AT });
-  expect(
-    withEarlierChecks(aSnapshot([stage]), failure, report(before), 'v2')
-      .diagnosis?.afterChange,
-  ).toBe(afterChange);
 });

@@ -10,6 +10,7 @@ import {
   ApprovalGate,
   FreightWithStatus,
   PipelineSnapshot,
+  RollbackTrigger,
   StageRun,
   StageTask,
 } from '../../model';
@@ -278,7 +279,7 @@ describe('automatic rollback', () => {
         type: 'RolledBack',
         status: 'False',
         reason: 'NotPossible',
-        message,
+        message: 'The pipeline document allows only manual promotion to prod.',
       }),
     );
     expect(changed(pass(refused.snapshot))).toEqual([]);
@@ -367,9 +368,106 @@ describe('automatic rollback', () => {
     expect(pass(snapshotOf({ conditions })).changes.timeline).toMatchObject([
       {
         kind: 'rollback.refused',
-        message: expect.stringContaining('this pipeline did not make'),
+        message: expect.stringContaining('another workload or change'),
       },
     ]);
+  });
+
+  it.each<[RollbackTrigger[] | undefined, string[]]>([
+    [undefined, ['deployment', 'verification', 'health', 'steps']],
+    [['deployment'], ['deployment']],
+    [['verification'], ['verification']],
+    [['health'], ['health']],
+    [['steps'], ['steps']],
+  ])('with rollbackOn %j, acts on %j', (triggers, expected) => {
+    const policy = { enabled: true, policy: 'safe', triggers };
+    const autoRollback = { prod: policy };
+    const healthy = { autoRollback, conditions: [] };
+    const ofTasks = { deploy: 'Succeeded', promotionTasks: 'Failed' } as const;
+    const snapshots = {
+      deployment: broken({ autoRollback }),
+      verification: prod({
+        ...healthy,
+        runs: [aRun({ state: 'Failed', ...ofTasks })],
+      }),
+      health: prod({ autoRollback }),
+      steps: prod({
+        ...healthy,
+        freight: [...prod().freight, freight('f4')],
+        promotions: [
+          aPromotion('prod', 'f4', 'Failed', {
+            desiredState: 'Changed',
+            finishedAt: minutesAgo(2),
+          }),
+        ],
+      }),
+    };
+    const acted = Object.entries(snapshots).flatMap(([name, snapshot]) =>
+      kinds(pass(snapshot)).length > 0 ? name : [],
+    );
+    expect(acted).toEqual(expected);
+  });
+
+  it.each([
+    [14, 0],
+    [16, 1],
+  ])(
+    'gives a version that has not been healthy for %i minutes until its progress deadline',
+    (minutes, count) => {
+      const startedAt = minutesAgo(minutes);
+      const phases = {
+        verification: 'Pending',
+        promotionTasks: 'Pending',
+      } as const;
+      const snapshot = prod({
+        current: [runs('prod', 'f3', startedAt)],
+        runs: [
+          aRun({
+            state: 'Progressing',
+            deploy: 'Progressing',
+            startedAt,
+            ...phases,
+          }),
+        ],
+        conditions: [{ ...unhealthy, observedAt: minutesAgo(0) }],
+      });
+      snapshot.pipeline.stages[0].progressDeadline = 15 * 60_000;
+      expect(created(pass(snapshot))).toHaveLength(count);
+    },
+  );
+
+  it('counts the grace period of a failed check through a retry of its controller', () => {
+    const autoRollback = {
+      prod: { enabled: true, policy: 'safe', gracePeriod: 5 * 60_000 },
+    };
+    const again = {
+      ...unhealthy,
+      lastTransitionAt: minutesAgo(1),
+      observedAt: minutesAgo(0),
+    };
+    const countAfter = (condition: typeof again) =>
+      created(pass(prod({ autoRollback, conditions: [condition] }))).length;
+    expect(countAfter(again)).toBe(0);
+    expect(countAfter({ ...again, unhealthySince: minutesAgo(6) })).toBe(1);
+  });
+
+  it('waits, and says why, while it is unknown whether a later sync has changed anything', () => {
+    const changes = [
+      { at: minutesAgo(30), from: [], to: ['ours'] },
+      { at: minutesAgo(20), from: ['ours'], to: ['later'] },
+    ];
+    const condition = { ...unhealthy, lastTransitionAt: minutesAgo(10) };
+    const waiting = pass(
+      prod({ conditions: [{ ...condition, diagnosis: { changes } }] }),
+    );
+    expect(kinds(waiting)).toEqual([]);
+    expect(waiting.snapshot.conditions).toContainEqual(
+      expect.objectContaining({
+        type: 'RolledBack',
+        status: 'Unknown',
+        message: expect.stringMatching(/^The policy waits. prod has reported/),
+      }),
+    );
   });
 
   it('handles each stage separately', () => {
@@ -557,7 +655,7 @@ describe('automatic rollback', () => {
     [
       'no other version was verified',
       { freight: [freight('f3', 20)] },
-      'no other verified version',
+      'no earlier good version',
     ],
     [
       'a user set a hold',

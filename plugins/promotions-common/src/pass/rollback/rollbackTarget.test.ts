@@ -9,7 +9,6 @@ import {
   NOW,
   someFreight,
 } from '../../__testUtils__/builders';
-import { stageFacts } from '../../findings/stageFacts';
 import { createDecider } from '../../rules/decision';
 import {
   Condition,
@@ -21,10 +20,23 @@ import {
   StepDefinition,
 } from '../../model';
 import { runs } from '../__testUtils__/line';
-import { findFailures } from './failures';
+import { listCases } from './cases';
 import { chooseRollbackTarget } from './rollbackTarget';
 
 const entry = runs('prod', 'bad', minutesAgo(5));
+
+const run: StageRun = {
+  id: 'r1',
+  stage: 'prod',
+  freight: 'bad',
+  state: 'Succeeded',
+  deploy: 'Succeeded',
+  verification: 'Succeeded',
+  promotionTasks: 'Succeeded',
+  round: 1,
+  message: '',
+  startedAt: entry.since,
+};
 
 const verified = (
   id: string,
@@ -54,6 +66,7 @@ function back(
   const snapshot = aSnapshot([aStage('dev'), prod], {
     freight: [verified('bad', 2), ...freight],
     current: [entry],
+    runs: [{ ...run, state: 'Failed', verification: 'Failed' }],
     ...more,
   });
   const found = chooseRollbackTarget(
@@ -64,20 +77,13 @@ function back(
       decide: createDecider(snapshot, NOW),
     },
     prod,
-    {
-      entries: [entry],
-      from: ['bad'],
-      facts: stageFacts({ ...snapshot, waits: [] }, prod),
-      suspects: [{ kind: 'version', evidence: '', freight: ['bad'] }],
-      evidence: { cause: 'verification', since: minutesAgo(2), message: '' },
-    },
+    listCases(snapshot, prod, { enabled: true })[0],
     'policy:safe',
   );
-  return 'why' in found ? found.why : found.members[0].id;
+  return 'members' in found ? found.members[0].id : Object.values(found)[0];
 }
 
-const NONE =
-  'prod has no other verified version of app that is not rejected or rolled back.';
+const NONE = 'prod has no earlier good version.';
 const rejected = (stage?: string) => ({
   currentlyIn: {},
   clearedFor: {},
@@ -245,18 +251,6 @@ describe('the rollback target', () => {
 });
 
 describe('an incident is detected', () => {
-  const run: StageRun = {
-    id: 'r1',
-    stage: 'prod',
-    freight: 'bad',
-    state: 'Succeeded',
-    deploy: 'Succeeded',
-    verification: 'Succeeded',
-    promotionTasks: 'Succeeded',
-    round: 1,
-    message: '',
-    startedAt: entry.since,
-  };
   const lost = aCondition('prod', 'Healthy', 'False');
   const watch = (target?: string, type = 'Healthy') => ({
     type,
@@ -286,7 +280,7 @@ describe('an incident is detected', () => {
       runs: [{ ...run, ...of }],
       conditions,
     });
-    return findFailures(snapshot, prod)[0]?.evidence.message;
+    return listCases(snapshot, prod, { enabled: true })[0]?.evidence.message;
   };
   const LOST = 'alias-bad is unhealthy in prod: Healthy is False.';
 

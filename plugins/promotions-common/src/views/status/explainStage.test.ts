@@ -189,7 +189,7 @@ describe('explainStage', () => {
       { ...eligible, ...unhealthy },
       'Unhealthy',
       'prod is unhealthy: HTTP 503.',
-      /^Find the cause in the logs of prod/,
+      /^Check what changed in prod/,
     ],
     [
       { ...eligible, promotion: { freight: ['v2'] } },
@@ -327,7 +327,7 @@ describe('explainStage', () => {
     expect(summary).toBe(
       '2.0.0 is blocked from prod. qa is unhealthy: HTTP 503.',
     );
-    expect(action).toMatch(/^Find the cause in the logs of qa/);
+    expect(action).toMatch(/^Check what changed in qa/);
     expect(causes).toMatchObject([
       { kind: 'unhealthy', stage: 'qa' },
       { kind: 'blocked', stage: 'prod', requirement: 'release' },

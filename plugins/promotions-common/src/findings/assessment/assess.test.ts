@@ -1,0 +1,360 @@
+import { listFailures } from '../../execution/releases';
+import { QUESTIONS } from '../../model';
+import {
+  aCommit,
+  afterSyncs,
+  OTHER_PROMOTION,
+  OWN_SYNC,
+  RELEASE_COMMIT,
+  Sync,
+} from '../__testUtils__/changes';
+import { at, down, health, prod, run, UNHEALTHY } from '../__testUtils__/facts';
+import { StageFacts } from '../stageFacts';
+import { assessRollback } from './assess';
+
+const DAY = 24 * 60;
+const JOB = { type: 'Healthy', resource: 'CronJob report', since: at(5) };
+const SETTING = aCommit('Raise the pool size', 50);
+
+const failsAt = (minute: number, changes: object = {}) =>
+  health({
+    ...UNHEALTHY,
+    downSince: at(minute),
+    lastTransitionAt: at(minute),
+    ...changes,
+  });
+
+const unhealthy = (diagnosis?: object) => failsAt(60, { diagnosis });
+
+const released = (changes: object, landing: object = {}) => ({
+  lastSuccess: {
+    id: 'p2',
+    phase: 'Succeeded',
+    freight: ['v2'],
+    landing: { state: 'landed', at: at(10), failing: [], ...landing },
+    ...changes,
+  },
+});
+
+/** 1.0.0 was replaced in that minute, with these failures. */
+const left = (leftWith: object[], minute = 10) => ({
+  freight: prod({}).freight.map(it => ({
+    ...it,
+    status: {
+      rejections: [],
+      verifiedIn:
+        it.id === 'v1' ? { prod: { leftAt: at(minute), leftWith } } : {},
+    },
+  })),
+});
+
+/** The promotion of 3.0.0 has failed. */
+const interrupted = (landing: object, desiredState = 'Changed') => ({
+  lastInterrupted: {
+    id: 'p3',
+    phase: 'Failed',
+    freight: ['v3'],
+    desiredState,
+    createdAt: at(40),
+    finishedAt: at(45),
+    landing: { at: at(41), failing: [], ...landing },
+  },
+});
+
+const target = (state: object, name = 'eu') => ({
+  name,
+  state: { freight: 'v2', phase: 'Succeeded', receivedAt: at(50), ...state },
+});
+
+const failedSync = {
+  ...run({ state: 'Failed', deploy: 'Failed' }),
+  targets: [target({ phase: 'Failed', failedSince: at(11) })],
+};
+
+const failedVerification = run({
+  state: 'Failed',
+  verification: 'Failed',
+  finishedAt: at(60),
+});
+
+const later = (changes: Sync): Sync => ({ at: at(50), ...changes });
+const read = (...commits: Array<typeof SETTING>) => ({
+  read: { commits, isComplete: true },
+});
+const BAD_SETTING = later({ changedResources: true, ...read(SETTING) });
+
+/** Each row has a situation, and the questions that it answers with no. */
+const CASES: Array<[string, StageFacts, string[]]> = [
+  ['a check fails after a release', prod(unhealthy()), []],
+  ['pods are not ready', prod(down('notReady')), []],
+  ['a sync fails', prod(failedSync), []],
+  ['a verification fails', prod(failedVerification), []],
+  ['a step fails after the push', prod(interrupted({})), []],
+
+  ['a check fails after 23 hours', prod(failsAt(23 * 60)), []],
+  [
+    'a check fails after 25 hours',
+    prod(failsAt(25 * 60)),
+    ['recentRelease: oldRelease'],
+  ],
+  [
+    'the release is a rollback',
+    prod({ ...unhealthy(), ...released({ rollback: { from: ['v3'] } }) }),
+    ['recentRelease: rollback'],
+  ],
+  [
+    'a promotion may have changed nothing',
+    prod({ ...unhealthy(), ...interrupted({}, 'Unknown') }),
+    ['recentRelease: notLanded'],
+  ],
+
+  [
+    'a step times out while the controller waits',
+    prod(interrupted({ rollout: { state: 'pending' } })),
+    ['presentFailure: blocked'],
+  ],
+  [
+    'the controller tries a failed sync again',
+    prod({
+      ...run({ state: 'Progressing', deploy: 'Progressing' }),
+      targets: [target({ phase: 'Started', failedSince: at(11) })],
+    }),
+    ['presentFailure: retrying'],
+  ],
+  [
+    'it does so after the step has given up',
+    prod({
+      ...interrupted({ rollout: { state: 'failed' } }),
+      targets: [target({ freight: 'v3', phase: 'Started' })],
+    }),
+    ['presentFailure: retrying'],
+  ],
+  [
+    'the controller cannot apply a later commit',
+    prod(
+      health({
+        status: 'True',
+        observedAt: at(60),
+        diagnosis: { notApplied: true },
+      }),
+    ),
+    ['presentFailure: blocked'],
+  ],
+
+  [
+    'no earlier version is good',
+    prod({ ...unhealthy(), rollback: undefined }),
+    ['betterWayBack: noWayBack'],
+  ],
+  [
+    "last night's job had failed before the release",
+    prod({
+      ...unhealthy({ resources: [JOB.resource] }),
+      ...released({}, { failing: [JOB] }),
+      ...left([JOB]),
+    }),
+    ['betterWayBack: wayBackFailing'],
+  ],
+  [
+    'the release adds a failure to that',
+    prod({
+      ...unhealthy({ resources: [JOB.resource, 'Deployment web'] }),
+      ...released({}, { failing: [JOB] }),
+      ...left([JOB]),
+    }),
+    [],
+  ],
+  [
+    'the way back had a failure that has ended',
+    prod({ ...unhealthy({ resources: ['Deployment web'] }), ...left([JOB]) }),
+    ['betterWayBack: wayBackFailing'],
+  ],
+  [
+    'git could not be applied before the release either',
+    prod({ ...failedSync, ...left([{ type: 'Applied', since: at(5) }]) }),
+    ['betterWayBack: wayBackFailing'],
+  ],
+  [
+    'the failure began with an earlier release, which the way back also undoes',
+    prod({
+      ...failsAt(5),
+      ...released({}, { failing: [{ type: 'Healthy', since: at(5) }] }),
+      ...left([], 4),
+    }),
+    [],
+  ],
+  [
+    'that release was days old by then',
+    prod({
+      ...failsAt(5),
+      ...released({}, { failing: [{ type: 'Healthy', since: at(5) }] }),
+      ...left([], -2 * DAY),
+    }),
+    ['recentRelease: oldRelease'],
+  ],
+
+  ['only the release was synced', afterSyncs([OWN_SYNC]), []],
+  [
+    'the same, while git is down',
+    afterSyncs([{ at: at(10) }], {}, 'Timed out.'),
+    [],
+  ],
+  [
+    'a commit was deployed together with the release',
+    afterSyncs([
+      { ...OWN_SYNC, ...read(aCommit('Log more', 8), RELEASE_COMMIT) },
+    ]),
+    [],
+  ],
+  [
+    'a commit was deployed before the release',
+    afterSyncs([{ at: at(8), ...read(aCommit('Log more', 8)) }, OWN_SYNC]),
+    [],
+  ],
+  [
+    'a commit followed the release',
+    afterSyncs([OWN_SYNC, BAD_SETTING]),
+    ['nothingElse: otherChange'],
+  ],
+  [
+    "another team's promotion followed it",
+    afterSyncs([OWN_SYNC, later(read(OTHER_PROMOTION))]),
+    ['nothingElse: otherChange'],
+  ],
+  [
+    'a sync that changed nothing followed that commit',
+    afterSyncs([
+      OWN_SYNC,
+      BAD_SETTING,
+      { at: at(55), changedResources: false },
+    ]),
+    ['nothingElse: otherChange'],
+  ],
+  [
+    'the controller says that a commit changed nothing',
+    afterSyncs([
+      OWN_SYNC,
+      later({ changedResources: false, ...read(SETTING) }),
+    ]),
+    [],
+  ],
+  [
+    'git has no commit to the deployed paths',
+    afterSyncs([OWN_SYNC, later(read())]),
+    [],
+  ],
+  [
+    'git has not answered yet',
+    afterSyncs([OWN_SYNC, later({})]),
+    ['nothingElse: changesUnknown'],
+  ],
+  [
+    'git cannot be read',
+    afterSyncs([OWN_SYNC, later({})], {}, 'Timed out.'),
+    ['nothingElse: changesUnknown'],
+  ],
+  [
+    'git cannot be read, but the controller has changed resources',
+    afterSyncs(
+      [{ at: at(10) }, later({ changedResources: true })],
+      {},
+      'Timed out.',
+    ),
+    ['nothingElse: otherChange'],
+  ],
+  [
+    'a commit followed the failure',
+    afterSyncs([
+      OWN_SYNC,
+      { at: at(65), changedResources: true, ...read(aCommit('Try this', 64)) },
+    ]),
+    [],
+  ],
+  [
+    'the controller recorded an earlier commit only after the failure',
+    afterSyncs([OWN_SYNC, { ...BAD_SETTING, at: at(65) }]),
+    ['nothingElse: otherChange'],
+  ],
+  [
+    'the release needed no sync, and a commit followed it',
+    afterSyncs([BAD_SETTING]),
+    ['nothingElse: otherChange'],
+  ],
+  [
+    'the release has left the list of syncs',
+    afterSyncs(
+      [20, 21, 22, 23, 24].map(it => ({ at: at(it), changedResources: false })),
+    ),
+    ['nothingElse: changesUnknown'],
+  ],
+  [
+    'a commit preceded a failed verification',
+    afterSyncs([OWN_SYNC, BAD_SETTING], { health: [], ...failedVerification }),
+    [],
+  ],
+  [
+    'the failed task ran read-only',
+    prod({
+      ...failedVerification,
+      tasks: [{ runId: 'r2', state: 'Failed', readOnly: 'Frozen.' }],
+    }),
+    ['nothingElse: readOnlyTask'],
+  ],
+  [
+    'only another workload fails',
+    prod(unhealthy({ shared: true })),
+    ['nothingElse: otherWorkload'],
+  ],
+  [
+    'a resource was deleted',
+    prod(unhealthy({ missing: true })),
+    ['nothingElse: deleted'],
+  ],
+  [
+    'a user set another version in the cluster',
+    prod({ ...unhealthy(), targets: [target({ freight: 'v1', drift: true })] }),
+    ['nothingElse: otherVersion'],
+  ],
+  [
+    'the failing target still has the earlier version',
+    prod({
+      ...failsAt(60, { target: 'us' }),
+      targets: [target({}), target({ freight: 'v1' }, 'us')],
+    }),
+    ['nothingElse: notReached'],
+  ],
+
+  [
+    'a requirement refuses the rollback',
+    prod({ ...unhealthy(), rollback: { freight: 'v1', verdict: 'Blocked' } }),
+    ['possible: refused'],
+  ],
+];
+
+it.each(CASES)('assesses a rollback if %s', (_, facts, expected) => {
+  const failure = listFailures(facts).at(-1)!;
+  const answers = assessRollback(facts, failure, facts.rollback);
+  const doubts = QUESTIONS.flatMap(question =>
+    answers[question] ? `${question}: ${answers[question]?.code}` : [],
+  );
+  expect(doubts).toEqual(expected);
+});
+
+it('finds no failure once the controller has deployed what the step gave up on', () => {
+  const facts = prod({
+    ...interrupted({ rollout: { state: 'failed' } }),
+    targets: [target({ freight: 'v3' })],
+  });
+  expect(listFailures(facts)).toEqual([]);
+});
+
+it('counts a failure to deploy from the first attempt', () => {
+  const failedAgain = run({
+    state: 'Failed',
+    deploy: 'Failed',
+    finishedAt: at(30),
+  });
+  expect(listFailures(prod({ ...failedSync, ...failedAgain }))).toMatchObject([
+    { cause: 'deployment', since: at(11) },
+  ]);
+});
