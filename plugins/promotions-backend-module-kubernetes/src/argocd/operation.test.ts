@@ -96,6 +96,7 @@ it('does not change an Application whose sync is running', async () => {
     status: 'Running',
     message: 'Waiting for Argo CD to sync shop.',
     attempt: REFRESHED,
+    isRollingOut: true,
   });
 });
 
@@ -221,7 +222,26 @@ it.each([
     ).toMatchObject({
       message: expect.stringContaining(message),
       waitingFor: wait,
+      isRollingOut: !wait,
     });
+  },
+);
+
+it.each([
+  ['a hook failed', true],
+  ['rpc error: code = Unavailable desc = connection error', false],
+])(
+  'a sync that is retried after "%s" rolls out: %s',
+  async (error, expected) => {
+    const message = `${error}. Retrying attempt #1 at 12:00PM.`;
+    const automated = { sync: { revision: OURS } };
+    for (const operation of [own, automated]) {
+      const operationState = { phase: 'Running', operation, message };
+      const retrying = { ...app({}, { operationState }), operation };
+      expect(
+        await nextAction(retrying, step({}, pushed), undefined),
+      ).toMatchObject({ isRollingOut: expected });
+    }
   },
 );
 

@@ -28,7 +28,11 @@ import { SyncContext } from './context';
 import { emptyMessage, inspect, needsInspection, pruningOf } from './inspect';
 import { describePin } from './pin';
 import { reminder, REMINDER_INTERVAL_MS } from './reminder';
-import { isSyncingReplaced, termination } from './termination';
+import {
+  isSyncingPromoted,
+  isSyncingReplaced,
+  termination,
+} from './termination';
 import { findReset, hasUpdates, updatedSpec } from './update';
 
 /** Covers a comparison that overlaps a hydration, and a mirror that lags. */
@@ -60,6 +64,8 @@ export type Progress =
       attempt: Attempt;
       patch?: object;
       waitingFor?: StepRecord['waitingFor'];
+      /** Whether Argo CD is deploying the step's version, and waits for nothing else. */
+      isRollingOut?: boolean;
     };
 
 /**
@@ -134,9 +140,12 @@ export async function nextAction(
     if (!isRunning(state)) {
       return pending(subject);
     }
-    if (isOwn(operation, context) && RETRYING.test(state?.message ?? '')) {
+    const isRetrying = RETRYING.test(state?.message ?? '');
+    const isDown =
+      isRetrying && hasFailedByOutage({ ...state, phase: 'Failed' });
+    if (isOwn(operation, context) && isRetrying) {
       const message = controllerText(syncFailure(application, state?.message));
-      return { status: 'Running', message, attempt };
+      return { status: 'Running', message, attempt, isRollingOut: !isDown };
     }
     const { reason } = argoCdState(argoCdFacts(application));
     const waitingFor = expectedWaitOf(reason);
@@ -149,7 +158,12 @@ export async function nextAction(
               : subject,
             state?.message,
           );
-    return { ...progress, waitingFor };
+    const isRollingOut =
+      !waitingFor &&
+      !isDown &&
+      (isOwn(operation, context) ||
+        (await isSyncingPromoted(application, context)));
+    return { ...progress, waitingFor, isRollingOut };
   }
   const postponed = ended && backOff(ended.message);
   if (postponed) {

@@ -1,3 +1,4 @@
+import { rolloutState } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   isTerminal,
   StepResult,
@@ -38,6 +39,7 @@ export const syncOutput = z.object({
   revisions: z
     .array(z.string())
     .describe('Synced revisions, one for each source'),
+  rollout: rolloutState.optional(),
   isHookRunning: z
     .boolean()
     .optional()
@@ -70,10 +72,13 @@ export async function sync(
       : result;
   try {
     return withPublished(
-      await retryWhileUnavailable(context, () =>
-        syncAll(clusters, context, watches, () => {
-          isUpdated = true;
-        }),
+      await retryWhileUnavailable<z.output<typeof syncOutput>>(
+        context,
+        () =>
+          syncAll(clusters, context, watches, () => {
+            isUpdated = true;
+          }),
+        { revisions: [], ...context.lastOutput, rollout: 'pending' },
       ),
     );
   } catch (error) {
@@ -190,7 +195,13 @@ async function syncAll(
       const { isUntouched, ...failure } = progress;
       // An empty list records that the step has deployed nothing.
       const left = isUntouched && applications.length === 1 && { left: [] };
-      return { ...failure, ...left, terminal: true };
+      const rollout = isUntouched ? undefined : 'failed';
+      return {
+        ...failure,
+        ...left,
+        output: { revisions: [], rollout },
+        terminal: true,
+      };
     }
     if (progress.status === 'Running') {
       attempts[name] = progress.attempt;
@@ -215,6 +226,7 @@ async function syncAll(
       waitingFor: waits.every(Boolean) ? waits[0] : undefined,
       output: {
         revisions: [],
+        rollout: waiting.some(it => it.isRollingOut) ? 'running' : 'pending',
         attempts,
         ...(isHookRunning && { isHookRunning }),
       },

@@ -193,10 +193,15 @@ export function notKubernetes(cluster: string, status: number): ClusterError {
   );
 }
 
-/** Keeps a step running until its timeout while the cluster is unavailable. */
+/**
+ * Keeps a step running until its timeout while the cluster is unavailable.
+ *
+ * @param outputInOutage - Optional. Defaults to the last output.
+ */
 export async function retryWhileUnavailable<T>(
   context: Pick<StepContext<unknown>, 'lastOutput'>,
   work: () => Promise<StepResult<T>>,
+  outputInOutage = context.lastOutput as T | undefined,
 ): Promise<StepResult<T>> {
   try {
     return await work();
@@ -214,7 +219,7 @@ export async function retryWhileUnavailable<T>(
     return {
       status: 'Running',
       message: `${error.message} Retrying.`,
-      output: context.lastOutput as T | undefined,
+      output: outputInOutage,
       retryAfterMs: error.status === 409 ? 1000 : 10_000,
     };
   }

@@ -35,10 +35,14 @@ export function fluxReconcile(clusters: Clusters, watches?: Watches) {
     defaults: { timeout: 30 * 60_000 },
     needs: place => needsObject(place),
     preflight: context => preflight(clusters, context).catch(describeRefusal),
-    run: context =>
-      retryWhileUnavailable(context, () =>
-        reconcile(clusters, watches, context),
-      ),
+    run(context) {
+      const last = progressSchema.parse(context.lastOutput ?? {});
+      return retryWhileUnavailable<Progress>(
+        context,
+        () => reconcile(clusters, watches, context),
+        { ...last, rollout: last.blockedBy ? 'blocked' : 'pending' },
+      );
+    },
   });
 }
 

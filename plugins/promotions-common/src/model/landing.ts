@@ -28,7 +28,7 @@ export type HealthFailure = z.infer<typeof healthFailureSchema>;
 export const rolloutState = z
   .enum(['pending', 'blocked', 'running', 'failed', 'undone'])
   .describe(
-    '`pending`: the tool has not applied the change. `blocked`: something other than the version must be fixed first. `undone`: it failed, and the tool restored what ran before.',
+    '`pending`: the tool has not applied the change, or has paused it. `blocked`: something other than the version must be fixed first. `undone`: it failed, and the tool restored what ran before.',
   );
 
 export const landingSchema = z.object({

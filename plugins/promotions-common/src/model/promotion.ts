@@ -101,7 +101,9 @@ export const stepRecordFields = {
   windowWaitMs: z
     .number()
     .optional()
-    .describe('Total duration of its finished waits for a window.'),
+    .describe(
+      'Total duration of its finished waits for a window or a paused rollout.',
+    ),
   errorCode: z
     .enum(['WorkDirLost'])
     .optional()

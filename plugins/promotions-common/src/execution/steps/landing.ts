@@ -1,8 +1,8 @@
-import { SYNC_STEPS } from '../../document/controllerSteps';
 import { GIT_STEP } from '../../document/gitSteps';
 import { Landing, Promotion, StepDefinition, StepRecord } from '../../model';
 import { rolloutState } from '../../model/landing';
 import { hasEnded, STEPS_THAT_WAIT_FOR_MERGE } from './phase';
+import { CONTROLLER_STEPS } from './superseding';
 import { StepWrite, writesOf } from './writes';
 
 type Definitions = ReadonlyArray<Pick<StepDefinition, 'uses' | 'with'>>;
@@ -64,12 +64,16 @@ export function findRolloutProblem(
     const { data: state } = rolloutState.safeParse(output?.rollout);
     const isProblem =
       phase === 'Running' ? state === 'blocked' : phase !== 'Aborted';
-    return state && isProblem && SYNC_STEPS.includes(uses)
+    return state && isProblem && CONTROLLER_STEPS.includes(uses)
       ? { state, message }
       : [];
   });
   // A failure on one target counts, whatever keeps the version from another.
-  return problems.find(hasRolloutFailed) ?? problems.at(0);
+  return (
+    problems.find(hasRolloutFailed) ??
+    problems.find(it => it.state === 'running') ??
+    problems.at(0)
+  );
 }
 
 /** Whether the deployment tool has tried the version, without success. */

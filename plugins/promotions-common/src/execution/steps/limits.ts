@@ -1,6 +1,7 @@
 import { StepDefinition, StepRecord } from '../../model';
 import { backoffDelay } from '../../lib/backoff';
 import { STEPS_THAT_WAIT_FOR_MERGE } from './phase';
+import { CONTROLLER_STEPS } from './superseding';
 
 /**
  * The retry and timeout limits of a step.
@@ -12,7 +13,10 @@ export interface StepLimits {
   errorThreshold: number;
   /** Milliseconds from its first attempt. Optional. Defaults to no timeout. */
   timeout?: number;
-  /** Whether the timeout excludes waits for a window, as a default one does. */
+  /**
+   * Whether the timeout excludes waits for a window or a paused rollout, as a
+   * default one does.
+   */
   excludesWindows?: boolean;
 }
 
@@ -59,18 +63,35 @@ export function retryDelay(consecutiveErrors: number): number {
 }
 
 /**
+ * Whether the step's expected wait pauses a default timeout. A wait for a person
+ * does so only during a deployment. In other steps, such as a wait for a review,
+ * the timeout exists to limit that wait.
+ */
+export function pausesTimeout({
+  uses = '',
+  waitingFor,
+}: Partial<Pick<StepRecord, 'uses' | 'waitingFor'>>): boolean {
+  return (
+    waitingFor === 'window' ||
+    (waitingFor === 'person' && CONTROLLER_STEPS.includes(uses))
+  );
+}
+
+/**
  * Returns when a step times out. Undefined if it has no timeout, has not
- * started, or a closed window has paused its timeout.
+ * started, or an expected wait has paused its timeout.
  *
  * @public
  */
 export function timesOutAt(
-  step: Pick<StepRecord, 'startedAt' | 'waitingFor' | 'windowWaitMs'>,
+  step: Pick<StepRecord, 'startedAt' | 'waitingFor' | 'windowWaitMs'> & {
+    uses?: string;
+  },
   limits: StepLimits,
 ): Date | undefined {
-  const { startedAt, waitingFor, windowWaitMs = 0 } = step;
+  const { startedAt, windowWaitMs = 0 } = step;
   const { timeout, excludesWindows } = limits;
-  const isPaused = excludesWindows && waitingFor === 'window';
+  const isPaused = excludesWindows && pausesTimeout(step);
   const excluded = excludesWindows ? windowWaitMs : 0;
   return startedAt === undefined || timeout === undefined || isPaused
     ? undefined

@@ -85,9 +85,13 @@ export function findSuperseders(
   if (!onlyWaits || isRollbackPromotion(promotion)) {
     return [];
   }
-  // A step with a `rollout` has started nothing that an abort would stop.
+  // An abort terminates a sync of Argo CD, but stops nothing that Flux does.
   return promotion.problem ||
-    steps.every(it => WATCHING_STEPS.includes(it.uses) || it.output?.rollout)
+    steps.every(
+      ({ uses, output }) =>
+        WATCHING_STEPS.includes(uses) ||
+        (uses === 'flux-reconcile' && output?.rollout),
+    )
     ? ['rollback', 'user']
     : ['rollback'];
 }

@@ -1,4 +1,5 @@
 import { StepRecord } from '../../model';
+import { findRolloutProblem } from './landing';
 import {
   retryDelay,
   stepLimits,
@@ -275,5 +276,60 @@ describe('resetStep', () => {
       now,
     );
     expect(resetStep(ended)).toEqual(aStep({ ...place, attempts: 1 }));
+  });
+});
+
+describe('a timeout during an expected wait', () => {
+  const byDefault = stepLimits({ retry: {} }, { timeout: 60_000 });
+  const byTeam = stepLimits({ retry: { timeout: 60_000 } });
+  const anHourLater = new Date(later(3600));
+  const poll = (
+    step: StepRecord,
+    waitingFor: StepRecord['waitingFor'],
+    at = now,
+  ) =>
+    endAttempt(
+      startAttempt(step, at),
+      { status: 'Running', retryAfterMs: 1000, waitingFor },
+      byDefault,
+      at,
+    );
+
+  it('continues after a paused rollout, unless the team has set it', () => {
+    const paused = poll(aStep({ uses: 'argocd-sync' }), 'person');
+    expect(isTimedOut(paused, byDefault, anHourLater)).toBe(false);
+    expect(isTimedOut(paused, byTeam, anHourLater)).toBe(true);
+    const resumed = poll(paused, undefined, anHourLater);
+    expect(timesOutAt(resumed, byDefault)).toEqual(new Date(later(3660)));
+  });
+
+  it('limits the wait for a review', () => {
+    const review = poll(aStep({ uses: 'git-wait-for-pr' }), 'person');
+    expect(isTimedOut(review, byDefault, anHourLater)).toBe(true);
+  });
+
+  it.each([
+    ['argocd-sync', 'window', 'pending', 'pending', true],
+    ['wait-for-condition', 'window', undefined, 'pending', true],
+    ['wait-for-deployment', 'person', 'running', 'pending', false],
+    ['wait-for-deployment', undefined, 'running', 'running', false],
+    ['flux-reconcile', 'window', 'blocked', 'blocked', false],
+  ] as const)(
+    'of %s for a %s turns the rollout state %s into %s',
+    (uses, wait, rollout, expected, namesWindow) => {
+      const step = poll(aStep({ uses, output: { rollout } }), wait);
+      const ended = timeOut(step, byTeam, anHourLater);
+      expect(findRolloutProblem([ended])?.state).toBe(expected);
+      expect(/Retry when the sync window opens/.test(ended.message!)).toBe(
+        namesWindow,
+      );
+    },
+  );
+
+  it('does not excuse the rollout of another target', () => {
+    const steps = ['pending', 'running'].map(rollout =>
+      aStep({ uses: 'argocd-sync', state: 'Errored', output: { rollout } }),
+    );
+    expect(findRolloutProblem(steps)?.state).toBe('running');
   });
 });

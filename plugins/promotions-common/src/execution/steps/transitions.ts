@@ -1,6 +1,7 @@
 import { formatDuration } from '../../lib/time';
 import { StepRecord } from '../../model';
-import { retryDelay, StepLimits, timesOutAt } from './limits';
+import { pausesTimeout, retryDelay, StepLimits, timesOutAt } from './limits';
+import { CONTROLLER_STEPS } from './superseding';
 
 /**
  * The result of one attempt at a step, whether returned or thrown.
@@ -105,7 +106,7 @@ export function withWait(
   return {
     ...rest,
     ...(waitingFor && { resumedAt: at }),
-    ...(waitingFor === 'window' && {
+    ...(pausesTimeout(step) && {
       windowWaitMs: (step.windowWaitMs ?? 0) + waitedMs,
     }),
     ...(wait && { waitingFor: wait, waitingSince: at }),
@@ -180,7 +181,8 @@ export function isTimedOut(
 }
 
 /**
- * Ends a step with a timeout error.
+ * Ends a step with a timeout error. If it was waiting for a sync window or a
+ * paused rollout, the rollout has not failed, and is recorded as `pending`.
  *
  * @public
  */
@@ -190,10 +192,22 @@ export function timeOut(
   now: Date,
 ): StepRecord {
   const last = step.message ? ` Last message: ${step.message}` : '';
+  const isPending =
+    CONTROLLER_STEPS.includes(step.uses) &&
+    pausesTimeout(step) &&
+    step.output?.rollout !== 'blocked';
+  const advice =
+    isPending && step.waitingFor === 'window'
+      ? ' Retry when the sync window opens.'
+      : '';
   return endStep(
-    step,
+    isPending
+      ? { ...step, output: { ...step.output, rollout: 'pending' } }
+      : step,
     'Errored',
-    `The step timed out after ${formatDuration(limits.timeout ?? 0)}.${last}`,
+    `The step timed out after ${formatDuration(
+      limits.timeout ?? 0,
+    )}.${advice}${last}`,
     now,
   );
 }

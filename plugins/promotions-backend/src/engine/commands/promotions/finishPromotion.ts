@@ -65,8 +65,9 @@ export async function finishPromotion(
       phase === 'Aborted' && latest?.abortRequestedBy === ENGINE_ACTOR;
     const message = isStopped ? latest.message : reason;
     // Steps that only watch a deployment report no change, but have released.
+    // If they fail, only a step that may have written something has.
     const watched =
-      phase === 'Succeeded' || rollout
+      phase === 'Succeeded' || (rollout && desiredState)
         ? { state: 'landed' as const, at: latest?.startedAt ?? at }
         : undefined;
     const landing = latest?.landing ?? watched;

@@ -48,6 +48,23 @@ describeAnyDatabase('wait-for-deployment', databases => {
     });
   });
 
+  it('reports the rollout as pending until a target starts it', async () => {
+    const testEngine = await waiting();
+    const promotion = await testEngine.promote('1.0.0');
+    const hasRollout = (state: string) => async () =>
+      (await testEngine.details(promotion)).steps[0].output?.rollout === state;
+    await until(hasRollout('pending'));
+    await testEngine.reportDeployment('eu', '1.0.0', 'Started');
+    await until(hasRollout('running'));
+    await testEngine.reportDeployment('eu', '1.0.0', 'Succeeded');
+    await until(hasRollout('pending'));
+    await testEngine.reportDeployment('us', '1.0.0', 'Failed');
+    const { steps, landing } = await testEngine.waitForEnd(promotion);
+    expect(steps[0].output?.rollout).toBe('failed');
+    // No step has written anything.
+    expect(landing?.state).not.toBe('landed');
+  });
+
   it('waits for a window once it blocks all remaining targets', async () => {
     const testEngine = await waiting();
     await testEngine.reportCondition('Healthy', 'Unknown', 'us', {

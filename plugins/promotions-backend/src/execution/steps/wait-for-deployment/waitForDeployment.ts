@@ -8,6 +8,7 @@ import {
   findExpectedWait,
   hasArrived,
   reportAbout,
+  rolloutState,
   withoutDeferredFailures,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -60,6 +61,7 @@ export function waitForDeploymentRunner({
         targets: z
           .array(z.string())
           .describe('Targets that reported the deployment'),
+        rollout: rolloutState.optional(),
       }),
     },
     defaults: { timeout: DEFAULT_WAIT_TIMEOUT_MS },
@@ -127,21 +129,31 @@ export function waitForDeploymentRunner({
             : withoutEarlierFailures(targets, freight, since),
         }),
       );
-      const failed = outcomes.find(({ state }) => state === 'Failed');
-      if (failed) {
-        return { status: 'Failed', message: failed.message, terminal: true };
-      }
-      const waiting = outcomes.find(({ state }) => state !== 'Succeeded');
       const ids = subjectFreight(context).map(({ id }) => id);
-      const ready = targets
-        .filter(
-          state =>
-            state.stage === stage.name &&
-            selected.targets.some(({ name }) => name === state.target) &&
-            ids.every(id => reportAbout(state, id)?.phase === 'Succeeded'),
+      const states = targets.filter(({ target }) =>
+        selected.targets.some(({ name }) => name === target),
+      );
+      const ready = states
+        .filter(state =>
+          ids.every(id => reportAbout(state, id)?.phase === 'Succeeded'),
         )
         .map(({ target }) => target);
+      const failed = outcomes.find(({ state }) => state === 'Failed');
+      if (failed) {
+        return {
+          status: 'Failed',
+          message: failed.message,
+          output: { targets: ready, rollout: 'failed' as const },
+          terminal: true,
+        };
+      }
+      const waiting = outcomes.find(({ state }) => state !== 'Succeeded');
       if (waiting) {
+        const isRollingOut = ids.some(id =>
+          withoutEarlierFailures(states, id, since)
+            .flatMap(state => reportAbout(state, id) ?? [])
+            .some(({ phase }) => phase !== 'Succeeded'),
+        );
         const cause = findExpectedWait({
           stage: selected,
           freight: ids,
@@ -153,6 +165,10 @@ export function waitForDeploymentRunner({
         return {
           status: 'Running',
           message: [waiting.message, cause?.message].join(' ').trim(),
+          output: {
+            targets: ready,
+            rollout: isRollingOut ? ('running' as const) : ('pending' as const),
+          },
           waitingFor: cause?.waitingFor,
           retryAfterMs: POLL_INTERVAL_MS,
         };
