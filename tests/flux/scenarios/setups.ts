@@ -104,6 +104,22 @@ export const setupScenarios: Scenario[] = [
     },
   },
   {
+    title: 'shows the version in git after a revert of external values',
+    cases: [['valuesFrom', 'step']],
+    async run(shop) {
+      const { site, client, name } = shop;
+      await shop.release('1.0.1', '1.1.0');
+      await site.commitVersion('1.0.1');
+      await site.expectState({ git: '1.0.1', pods: ['1.0.1'] });
+      await client.refreshPipeline(name);
+
+      await shop.waitForFinding(/^changedOutside/);
+      const { id } = await client.getFreight(name, '1.0.1');
+      const { stage } = await shop.readBoard();
+      expect(stage.actual?.freight).toEqual([id]);
+    },
+  },
+  {
     title: 'keeps a tag that was edited without its annotation',
     cases: [['values', 'events']],
     async run(shop) {

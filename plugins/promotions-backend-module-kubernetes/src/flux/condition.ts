@@ -235,6 +235,7 @@ export function promotedReport(
     deployment: {
       ...seenAt(config, hasFailed ? 'Failed' : 'Succeeded', revisions),
       ...(hasFailed && { applied: true }),
+      ...(reportAs && { diagnosis: { assumed: true } }),
       aliases: fluxAliases(applied.revision),
     },
     // A later commit may still contain the promoted one, which the backend checks.

@@ -76,6 +76,12 @@ export const targetReportFields = {
       unchecked: text.describe(
         'What a success does not prove, and how to change that.',
       ),
+      lastApplied: text.describe(
+        'Freight that the target applied before this report, and that never became healthy.',
+      ),
+      assumed: flag.describe(
+        'The target names no version, so the revision is the one that a step deployed.',
+      ),
       chartOnly: text.describe(
         'The revision names only a chart: how to report an image instead.',
       ),

@@ -141,6 +141,7 @@ function referencesOf(state: Referrers, latest: Promotion[]): string[] {
       ...reports,
     ].flatMap(({ freight }) => freight ?? []),
     ...reports.flatMap(({ running }) => running ?? []),
+    ...reports.flatMap(({ diagnosis }) => diagnosis?.lastApplied ?? []),
     ...[...state.inFlight, ...latest].flatMap(promotion => [
       ...promotion.freight,
       ...rolledBackBy(promotion),

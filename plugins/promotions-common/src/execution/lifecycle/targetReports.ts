@@ -39,16 +39,37 @@ export function runningOn(
   target: TargetState,
   origin?: string,
 ): string | undefined {
+  const report = findOriginReport(target, origin);
+  return report && deployedBy(report);
+}
+
+/**
+ * Returns the id of freight that the target has applied since its last success,
+ * and that has not become healthy. It runs, but is no version to go back to, so
+ * `runningOn` ignores it.
+ */
+export function findUnhealthyFreight(
+  target: TargetState,
+  origin?: string,
+): string | undefined {
+  const report = findOriginReport(target, origin);
+  return report?.unhealthySince
+    ? report.freight
+    : report?.diagnosis?.lastApplied;
+}
+
+function findOriginReport(
+  target: TargetState,
+  origin?: string,
+): TargetReport | undefined {
   if (runsUnknownRevision(target)) {
     return undefined;
   }
   const { reports = [] } = target;
-  const report =
-    origin === undefined
-      ? reports.find(() => target.freight === undefined) ?? target
-      : reports.find(item => item.origin === origin) ??
+  return origin === undefined
+    ? reports.find(() => target.freight === undefined) ?? target
+    : reports.find(item => item.origin === origin) ??
         (reports.length === 0 ? target : undefined);
-  return report && deployedBy(report);
 }
 
 /** Returns false if the target has since deployed something else. */
@@ -181,12 +202,14 @@ export function withReport(options: {
     changes: _changes,
     ...reported
   } = options.report;
-  const running =
+  const unreplaced =
     known && reported.phase !== 'Succeeded'
-      ? runningOn(
-          { ...known, reports: reportsOf(known, options.freight) },
-          origin,
-        )
+      ? { ...known, reports: reportsOf(known, options.freight) }
+      : undefined;
+  const running = unreplaced && runningOn(unreplaced, origin);
+  const lastApplied =
+    unreplaced && !reported.unhealthySince && !reported.diagnosis?.restored
+      ? findUnhealthyFreight(unreplaced, origin)
       : undefined;
   // Each commit to a shared branch repeats the report of an unhealthy version.
   const earlier = known && reportAbout(known, reported.freight ?? '');
@@ -199,6 +222,10 @@ export function withReport(options: {
   const report = {
     ...reported,
     ...(running !== undefined && { running }),
+    ...(lastApplied &&
+      lastApplied !== running && {
+        diagnosis: { ...reported.diagnosis, lastApplied },
+      }),
     ...(unhealthySince && { unhealthySince }),
     ...(failedSince && { failedSince }),
     // The report of a restore does not say what had failed.

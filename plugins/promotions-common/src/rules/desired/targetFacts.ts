@@ -1,4 +1,8 @@
-import { runningOn } from '../../execution/lifecycle/targetReports';
+import {
+  findUnhealthyFreight,
+  reportAbout,
+  runningOn,
+} from '../../execution/lifecycle/targetReports';
 import { mainOrigins } from '../../versions';
 import {
   DesiredState,
@@ -8,7 +12,7 @@ import {
   TargetFacts,
   TargetState,
 } from '../../model';
-import { desiredStatesOf } from './outsideChanges';
+import { desiredStatesOf, isReplacedIn } from './outsideChanges';
 import { KnownVersions, versionsInGit } from './versionsHeld';
 
 /** The part of a snapshot from which the three facts follow. */
@@ -40,7 +44,7 @@ export function targetFacts(
   const state = snapshot.targets.find(
     each => each.stage === stage.name && each.target === target,
   );
-  const running = state && runningVersions(stage, state);
+  const running = state && runningVersions(stage, state, desired);
   return {
     promoted: {
       freight: snapshot.current
@@ -71,12 +75,22 @@ export function desiredFact(
 function runningVersions(
   stage: Stage,
   state: TargetState,
+  desired: DesiredState[],
 ): HeldVersions | undefined {
   if (state.phase === 'Succeeded' && state.drift && !state.freight) {
     return { freight: [], value: state.value ?? state.revision };
   }
-  const ids = mainOrigins(stage.freight).flatMap(
-    origin => runningOn(state, origin) ?? [],
+  const inGit = desired.filter(
+    it => (it.target ?? state.target) === state.target,
   );
+  // An assumed version is reported unchanged after a commit has replaced it.
+  const isObsolete = (id: string) =>
+    reportAbout(state, id)?.diagnosis?.assumed && isReplacedIn(inGit, id);
+  const ids = mainOrigins(stage.freight)
+    .flatMap(
+      origin =>
+        findUnhealthyFreight(state, origin) ?? runningOn(state, origin) ?? [],
+    )
+    .filter(id => !isObsolete(id));
   return ids.length > 0 ? { freight: [...new Set(ids)] } : undefined;
 }
