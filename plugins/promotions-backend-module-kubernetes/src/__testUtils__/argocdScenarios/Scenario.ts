@@ -23,6 +23,8 @@ export interface Scenario {
   files?: Record<string, string>;
   /** Sets the version with `argocd-update`, instead of committing it. */
   byUpdate?: boolean;
+  /** The `retry.timeout` of `argocd-sync`. */
+  timeout?: string;
   /** Runs alone, after the other cases. */
   exclusive?: boolean;
   /** Selects the Applications by label instead of by name. */

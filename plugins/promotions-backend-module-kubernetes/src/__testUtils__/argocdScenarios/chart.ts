@@ -64,6 +64,32 @@ export const SMOKE_TEST_HOOK = {
   ].replace('PreSync', 'PostSync'),
 };
 
+/** A simulated Argo Rollout, which pauses at version 2.0.0. */
+export const CANARY = {
+  'chart/templates/canary.yaml': `apiVersion: argoproj.io/v1alpha1
+kind: Rollout
+metadata: { name: canary }
+spec: {}
+status:
+  phase: {{ eq .Values.tag "2.0.0" | ternary "Paused" "Healthy" }}
+`,
+};
+
+export const CRON_JOB = {
+  'chart/templates/report.yaml': `apiVersion: batch/v1
+kind: CronJob
+metadata: { name: report }
+spec:
+  schedule: 0 0 29 2 *
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers: [{ name: job, image: example.com/report:1 }]
+`,
+};
+
 export const CART_IMAGE = 'example.com/cart:9';
 
 /** Another team's Deployment, which is Degraded as soon as it is not ready. */

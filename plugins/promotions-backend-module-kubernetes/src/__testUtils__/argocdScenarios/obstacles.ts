@@ -1,6 +1,21 @@
-import { INGRESS } from './chart';
+import { CANARY, CRON_JOB, INGRESS, SMOKE_TEST_HOOK } from './chart';
 import { Scenario } from './Scenario';
-import { DEPLOYMENTS } from './Shop';
+import { DEPLOYMENTS, Shop } from './Shop';
+
+const ROLLOUTS = { apiVersion: 'argoproj.io/v1alpha1', plural: 'rollouts' };
+const CRON_JOBS = { apiVersion: 'batch/v1', plural: 'cronjobs' };
+
+/** Promotes 2.0.0, and expects its step to time out without a rollback. */
+async function expectHarmlessTimeout(shop: Shop, message: RegExp) {
+  const id = await shop.promote('2.0.0');
+  expect(await shop.stepsEnded(id)).toMatchObject({
+    message: expect.stringMatching(message),
+    landing: { rollout: { state: 'pending' } },
+  });
+  await shop.expectFor(5_000, async () =>
+    expect((await shop.promotions()).at(-1)?.id).toBe(id),
+  );
+}
 
 /** Failures that are not the version's fault. Each scenario follows the advice of the message. */
 export const obstacleScenarios: Scenario[] = [
@@ -83,6 +98,77 @@ export const obstacleScenarios: Scenario[] = [
       });
 
       await shop.expectVerified(promotion, '2.0.0');
+    },
+  },
+  {
+    title: 'does not roll back if a sync window outlasts the timeout',
+    integrations: [],
+    timeout: '40s',
+    policy: { autoRollback: true, rollbackGracePeriod: '1s' },
+    async run(shop) {
+      const { argoCd, name } = shop;
+      await argoCd.createProject(name);
+      await shop.createApplication({ project: name });
+      await shop.release('1.0.0');
+      const window = { kind: 'deny', schedule: '* * * * *', duration: '1h' };
+      await argoCd.patchProject(name, {
+        syncWindows: [{ ...window, applications: ['*'] }],
+      });
+
+      await expectHarmlessTimeout(shop, /Retry when the sync window opens/);
+      expect((await shop.versions()).pods).toEqual(['1.0.0']);
+    },
+  },
+  {
+    title: 'does not roll back if a paused canary outlasts the timeout',
+    integrations: [],
+    // A new kind changes Argo CD's cluster cache.
+    exclusive: true,
+    timeout: '40s',
+    files: { ...CANARY, ...SMOKE_TEST_HOOK },
+    policy: { autoRollback: true, rollbackGracePeriod: '1s' },
+    async run(shop) {
+      await shop.argoCd.plane.defineKind('Rollout', ROLLOUTS).catch(error => {
+        // The other variant of this scenario has defined it.
+        expect(error).toMatchObject({ status: 409 });
+      });
+      await shop.createApplication();
+      await shop.release('1.0.0');
+
+      await expectHarmlessTimeout(shop, /timed out.*paused rollout/);
+    },
+  },
+  {
+    title: "shows a fix that is released while last night's job has failed",
+    integrations: [],
+    files: CRON_JOB,
+    async run(shop) {
+      await shop.createApplication();
+      await shop.release('1.0.0');
+      const status = {
+        lastSuccessfulTime: '2026-01-01T00:00:00Z',
+        lastScheduleTime: new Date().toISOString().replace(/\.\d+/, ''),
+      };
+      await shop.namespace.patch(
+        CRON_JOBS,
+        'report',
+        { status },
+        { subresource: 'status' },
+      );
+      await shop.waitForApplication(
+        ({ health }) => health?.status === 'Degraded',
+      );
+
+      const { freight } = await shop.stepsEnded(await shop.promote('1.0.1'));
+      await shop.waitFor(async () => {
+        const { state } = (await shop.stage()).targets[0];
+        return state?.freight === freight[0] && state.phase === 'Failed';
+      });
+      expect((await shop.versions()).pods).toEqual(['1.0.1']);
+      expect((await shop.stage()).actual).toMatchObject({
+        freight,
+        source: 'running',
+      });
     },
   },
 ];

@@ -34,7 +34,13 @@ export function pipelineDocument(options: {
     { uses: 'git-commit', with: { message: `Deploy ${version}` } },
     { uses: 'git-push' },
     ...(WITH_STEP.includes(integration)
-      ? [{ uses: 'argocd-sync', with: applications }]
+      ? [
+          {
+            uses: 'argocd-sync',
+            with: applications,
+            retry: { timeout: scenario.timeout },
+          },
+        ]
       : []),
   ];
   const update = {
