@@ -69,5 +69,5 @@ it('tells a Kustomization without wait from one that has waited', () => {
     name => replay(name).find(({ phase }) => phase === 'Succeeded')!,
   );
   expect(without.diagnosis?.unchecked).toContain('wait: true');
-  expect(waited.diagnosis?.unchecked).toBeUndefined();
+  expect(waited.diagnosis).toEqual({ announcesChanges: true, checked: true });
 });

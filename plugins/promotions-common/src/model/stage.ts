@@ -73,6 +73,9 @@ export const targetReportFields = {
       announcesChanges: flag.describe(
         'The deployment tool reports each change as `Started` before its success.',
       ),
+      checked: flag.describe(
+        'The deployment tool has reported a health check of the workloads.',
+      ),
       unchecked: text.describe(
         'What a success does not prove, and how to change that.',
       ),

@@ -19,7 +19,9 @@ import {
 } from './__testUtils__/bodies';
 import { readFormat } from './formats';
 
-const WAITED = 'Reconciliation finished in 10.1s, next run in 10m0s';
+const PASSED = 'Health check passed in 40ms';
+const CHANGED = 'Deployment/apps/web configured';
+const SLOW = 'Reconciliation finished in 10.1s, next run in 10m0s';
 const QUICK = 'Reconciliation finished in 84.2ms, next run in 10m0s';
 const unready = (name: string) =>
   `health check failed after 45.01s: timeout waiting for: [Deployment/apps/${name} status: 'InProgress']`;
@@ -55,10 +57,12 @@ describeSqlite('a release that Flux reports with events', databases => {
     await setup.finish('dev');
     const send =
       (body: (options: Record<string, unknown>) => object, defaults: object) =>
-      async (reason: string, message: string, more = {}) => {
+      async (reason: string, message: string, more = {}, delaySeconds = 0) => {
         setup.advanceSeconds(1);
         const severity = reason.endsWith('Failed') ? 'error' : 'info';
-        const timestamp = setup.clock.now.toISOString();
+        const timestamp = new Date(
+          setup.clock.now.getTime() - delaySeconds * 1000,
+        ).toISOString();
         const metadata = { ...ALERT, ...defaults, ...more };
         const read = readFormat(
           'flux',
@@ -128,18 +132,34 @@ describeSqlite('a release that Flux reports with events', databases => {
     expect((await kinds())[0]).toBe('deployFailed');
   });
 
-  it.each([
-    [QUICK, ['verified', 'workloadsUnchecked']],
-    [WAITED, ['verified']],
-  ])(
-    'after "%s" is %j, also at the next interval',
-    async (message, expected) => {
-      const { kustomize, kinds } = await setUp(OLD, NEW);
-      await kustomize('ReconciliationSucceeded', message);
-      await kustomize('ReconciliationSucceeded', QUICK);
-      expect(await kinds()).toEqual(expected);
-    },
-  );
+  // Each event has its message, and the seconds by which it is delayed.
+  it.each<[string, boolean, Array<[string, number?]>]>([
+    ['a slow run without a check', false, [[CHANGED], [SLOW]]],
+    ['a run whose start arrives late', false, [[SLOW], [CHANGED, 11]]],
+    ['a quick run with a check', true, [[CHANGED], [PASSED], [QUICK]]],
+    ['a check that arrives late', true, [[CHANGED], [QUICK], [PASSED, 1.5]]],
+    ['a check that is added later', true, [[CHANGED], [SLOW], [PASSED]]],
+  ])('after %s has checked workloads: %s', async (_, isChecked, events) => {
+    const { kustomize, kinds } = await setUp(OLD, NEW);
+    const send = (message: string, delay?: number) => {
+      const isEnd = [SLOW, QUICK].includes(message);
+      const reason = isEnd ? 'ReconciliationSucceeded' : 'Progressing';
+      return kustomize(reason, message, {}, delay);
+    };
+    const expected = isChecked
+      ? ['verified']
+      : ['verified', 'workloadsUnchecked'];
+    for (const [message, delay] of events) {
+      await send(message, delay);
+    }
+    expect(await kinds()).toEqual(expected);
+
+    // Flux reports no check at an interval, or when it corrects drift.
+    for (const message of [QUICK, CHANGED, SLOW]) {
+      await send(message);
+    }
+    expect(await kinds()).toEqual(expected);
+  });
 
   it('waits for a change if the version is a variable', async () => {
     const { setup, kustomize, kinds, freight } = await setUp(OLD, NEW);
@@ -163,10 +183,10 @@ describeSqlite('a release that Flux reports with events', databases => {
       result: undefined,
     }));
     await kustomize('ReconciliationSucceeded', QUICK);
-    await kustomize('ReconciliationSucceeded', WAITED);
+    await kustomize('ReconciliationSucceeded', SLOW);
     expect(await kinds()).toEqual(['deploying']);
     await kustomize('Progressing', 'Deployment/apps/web configured');
-    await kustomize('ReconciliationSucceeded', WAITED);
+    await kustomize('ReconciliationSucceeded', SLOW);
     expect(await kinds()).toEqual(['verified']);
   });
 

@@ -77,8 +77,8 @@ async function toRepeat(
     mayRepeat(report) &&
     // A release may wait for any report, even of the same commit.
     !versions.isReleasing &&
-    // Such a report keeps the stored diagnosis.
-    (diagnosis?.announcesChanges ||
+    // Such a report keeps the stored diagnosis, unless it reports a health check.
+    ((diagnosis?.announcesChanges && !diagnosis.checked) ||
       isDeepStrictEqual(diagnosis, state.diagnosis)) &&
     (await detector.isRepeat(
       { versions, target, outbound },

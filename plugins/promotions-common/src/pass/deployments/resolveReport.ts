@@ -13,7 +13,7 @@ import {
   TargetState,
 } from '../../model';
 import { formatList } from '../../lib/sentences';
-import { withEarlierChecks } from './earlierChecks';
+import { withEarlierChecks, withLateCheck } from './earlierChecks';
 import {
   freightOfUnknown,
   isPromotedTo,
@@ -100,7 +100,7 @@ function applyReport(
         drift,
         ...(value && { value }),
       }),
-    });
+    }) ?? withLateCheck(before, raw);
   if (resolved.kind === 'freight') {
     const { freight, also } = resolved;
     const hasDrifted = ({ id }: FreightWithStatus) =>

@@ -63,8 +63,9 @@ const VERSION = 'promotions.version';
 const OWN_KEYS = ['revision', 'app-version', 'oci-digest'];
 const CHART_ONLY = `Flux's events name only the chart. Make promotions also write the version to the HelmRelease's annotation event.toolkit.fluxcd.io/${VERSION}, and release a new version.`;
 
-/** Flux polls workloads every five seconds, so a quicker run has waited for none. */
-const WITHOUT_WAIT = /^Reconciliation finished in ([\d.]+ms|[0-4](\.\d+)?s),/;
+/** The two events that end a successful run of a Kustomization. The first needs a health check. */
+const CHECK_PASSED = 'Health check passed';
+const RUN_FINISHED = 'Reconciliation finished';
 
 /** Metadata of a polled failure whose commit only the notification names. */
 export const ORIGIN_UNKNOWN = 'promotions.originUnknown';
@@ -100,12 +101,15 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
       cause.meaning === 'unhealthy' &&
       'promotions.sharedWith' in metadata &&
       !namesOwnResource(listUnready(cause), [place.entityRef ?? '']),
-    announcesChanges: event.message.startsWith('Reconciliation finished'),
     // A Kustomization announces each change, and Helm upgrades only after one.
     changedResources:
       involvedObject.kind === 'HelmRelease'
         ? reason.startsWith('Upgrade')
         : phase === 'Started',
+    announcesChanges: [CHECK_PASSED, RUN_FINISHED].some(it =>
+      event.message.startsWith(it),
+    ),
+    checked: event.message.startsWith(CHECK_PASSED),
     restored: reason === 'RollbackSucceeded',
     retryCommand:
       (phase === 'Failed' || reason === 'RollbackSucceeded') &&
@@ -147,8 +151,8 @@ function describeUnchecked({
 }: z.output<typeof fluxEvent>) {
   return kind === 'HelmRelease'
     ? HELM_CHECKS_ONCE
-    : WITHOUT_WAIT.test(message) &&
-        `Flux reported this version without waiting for a workload. Check that Kustomization ${name} has "wait: true".`;
+    : message.startsWith(RUN_FINISHED) &&
+        `Flux reported no health check for this version. Check that Kustomization ${name} has "wait: true".`;
 }
 
 /** @throws EventRefusedError if the value is not a boolean */
@@ -171,15 +175,12 @@ function phaseOf(
   // An upgrade also fails if a newer change cancels it, or a webhook is down.
   const isInterrupted =
     reason === 'UpgradeFailed' && isUnreachable(readFluxCause(event).message);
-  // This has the reason `Progressing`, but starts nothing. The success follows.
-  const isCheckEnded = event.message.startsWith('Health check passed');
-  if (
-    severity === 'trace' ||
-    isInterrupted ||
-    isCheckEnded ||
-    isDeletion(event)
-  ) {
+  if (severity === 'trace' || isInterrupted || isDeletion(event)) {
     return undefined;
+  }
+  // This has the reason `Progressing`, but the check is the last part of a run.
+  if (event.message.startsWith(CHECK_PASSED)) {
+    return 'Succeeded';
   }
   if (hasTests && BEFORE_TESTS.includes(reason)) {
     return 'Started';
