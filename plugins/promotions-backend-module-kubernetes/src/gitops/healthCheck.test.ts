@@ -8,7 +8,7 @@ import {
   createMockSourceContext,
   createMockStepContext,
 } from '@promotions/backstage-plugin-promotions-node/testUtils';
-import { ready, synced } from '../__testUtils__/controllers';
+import { ready, released, synced } from '../__testUtils__/controllers';
 import { argoCdCondition } from '../argocd/condition';
 import { Cluster, Clusters } from '../cluster';
 import { fluxCondition } from '../flux/condition';
@@ -98,6 +98,21 @@ it('a check that followed the document reads only an object of its stage', async
   const owned = { ...foreign, metadata: { ...metadata, annotations } };
   expect(await probe(argoCdCondition, config, owned)).toMatchObject({
     status: 'True',
+  });
+});
+
+it('marks the commit that it reports for a HelmRelease as assumed', async () => {
+  const config = {
+    kind: 'HelmRelease',
+    revisionFrom: [],
+    promoted: { reportAs: 'a' },
+  };
+  const object = {
+    metadata: { ...metadata, generation: 1 },
+    status: released('0.1.0'),
+  };
+  expect(await probe(fluxCondition, config, object)).toMatchObject({
+    deployment: { revisions: ['a'], diagnosis: { assumed: true } },
   });
 });
 
