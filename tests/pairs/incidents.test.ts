@@ -2,7 +2,6 @@ import { whyNameVersion } from '@promotions/backstage-plugin-promotions-common/e
 import { aFreeze, ADA } from '@promotions/testkit/engine';
 import { describeSqlite } from '@promotions/testkit/databases';
 import { Backend, MINUTE, NEXT, STAGE } from './lib/Backend';
-import { BAD_COMMIT } from './lib/causes';
 import { HAPPENINGS as PAIRED } from './lib/happenings';
 import { HAPPENINGS } from './lib/sequences/happenings';
 import { Setup, Team } from './lib/sequences/Team';
@@ -13,6 +12,7 @@ const MANUAL: Setup = {
   reviewed: [],
   awaitsController: false,
   namesResources: true,
+  statesChanges: true,
   verificationMs: 0,
 };
 
@@ -34,7 +34,7 @@ describeSqlite('an incident', databases => {
       await team.backend.withSystemClock(async () => {
         await team.prepare();
         await play(toolsOf(team));
-        team.outcomes.check();
+        await team.outcomes.check();
       });
       expect([...team.outcomes.violations]).toEqual([]);
     };
@@ -87,6 +87,68 @@ describeSqlite('an incident', databases => {
           expect(await card()).toEqual(['4.0.0 is verified in live.']);
         },
       )(),
+  );
+
+  it(
+    'does not advise reverting a harmless setting for a failure days later',
+    story({ autoRollback: true }, async ({ team, world, happen, card }) => {
+      await happen(
+        'a harmless setting waits for the next sync',
+        'a fixed version is released',
+      );
+      await team.wait(72 * 60);
+      await happen("last night's job fails", 'twelve minutes pass');
+      expect(world.truth.running).toBe('4.0.0');
+      expect((await card())[1]).toBe('investigate 4.0.0');
+    }),
+  );
+
+  it(
+    'does not roll back while the controller retries a failed deployment',
+    story({ autoRollback: true }, async ({ world, happen, card, marked }) => {
+      await happen('a deployment fails once', 'twelve minutes pass');
+      expect([world.truth.running, marked()]).toEqual(['4.0.0', []]);
+      expect(await card()).toEqual(['4.0.0 is verified in live.']);
+    }),
+  );
+
+  it.each([
+    ['a harmless setting waits for the next sync', 'a version crashes'],
+    ['a version crashes', 'a sync changes nothing'],
+  ])('rolls back a defective release if %s, and then %s', (first, second) =>
+    story({ autoRollback: true }, async ({ world, happen, marked }) => {
+      await happen(first, second, 'twelve minutes pass');
+      expect([world.truth.running, marked()]).toEqual(['3.0.0', ['4.0.0']]);
+    })(),
+  );
+
+  it.each(['a bad setting is merged', 'another team breaks its workload'])(
+    'keeps a good version if %s, until a person finds the cause',
+    change =>
+      story({ autoRollback: true }, async ({ happen, card }) => {
+        await happen(
+          'a fixed version is released',
+          'git does not answer for a while',
+          change,
+          'twelve minutes pass',
+          'a person follows the advice',
+          'twelve minutes pass',
+        );
+        expect(await card()).toEqual(['4.0.0 is verified in live.']);
+      })(),
+  );
+
+  it(
+    'verifies a version whose reports arrive late and in reverse order',
+    story({ autoRollback: true }, async ({ happen, card }) => {
+      await happen(
+        'reports arrive late',
+        'a fixed version is released',
+        'a fixed version is released',
+        'twelve minutes pass',
+      );
+      expect(await card()).toEqual(['5.0.0 is verified in live.']);
+    }),
   );
 
   it(
@@ -425,16 +487,17 @@ describeSqlite('an incident', databases => {
 
   it(
     'names a bad setting from before the release when the rollback fails too',
-    story({}, async ({ happen, card }) => {
+    story({}, async ({ world, happen, card }) => {
       await happen(
         'a bad setting is merged',
         'a fixed version is released',
         'a responder rolls back',
         'twelve minutes pass',
       );
+      const { hash } = world.truth.commits.find(it => it.breaks)!;
       expect(await card()).toEqual([
         expect.stringContaining(
-          `Commit ${BAD_COMMIT}, which no promotion made`,
+          `Commit ${hash.slice(0, 8)}, which no promotion made`,
         ),
         'revertCommit 3.0.0',
         'noWayBack 2.0.0',
@@ -544,6 +607,52 @@ describeSqlite('an incident', databases => {
       expect((await card()).slice(1)).toEqual(['abort 4.0.0']);
       await happen('a person follows the advice');
       expect((await card()).slice(1)).toEqual(['redeploy 3.0.0']);
+    }),
+  );
+
+  it(
+    'remembers that a person repaired a failed promotion',
+    story({ autoRollback: true }, async ({ team, world }) => {
+      const { obstacles } = world.truth;
+      await world.promote(await world.build('failsAfterPush'));
+      await world.promote('3.0.0');
+      await team.wait(2);
+      obstacles['3.0.0'] = 'slowStep';
+      await world.abort((await world.promote('3.0.0')).id);
+      await team.wait(12);
+      expect(team.outcomes.requests.join()).not.toContain('policy');
+      expect(world.notifications.map(it => it.finding.kind)).not.toContain(
+        'rollbackRefused',
+      );
+    }),
+  );
+
+  it(
+    'repeats a verification that ran against another version',
+    story(
+      { autoRollback: true, verificationMs: MINUTE / 2 },
+      async ({ team, world, happen, card }) => {
+        await happen('a fixed version is released');
+        await world.deploy('3.0.0');
+        world.truth.obstacles['4.0.0'] = 'verification';
+        await team.wait(0.5);
+        world.truth.obstacles = {};
+        await world.deploy('4.0.0');
+        await happen('twelve minutes pass');
+        expect(await card()).toEqual(['4.0.0 is verified in live.']);
+      },
+    ),
+  );
+
+  it(
+    'does not verify a version that was pushed but has not arrived',
+    story({ awaitsController: true }, async ({ team, world, happen }) => {
+      const version = await world.build('noSync');
+      await world.abort((await world.promote(version)).id);
+      world.truth.awaitsController = false;
+      await world.promote(version);
+      await happen('twelve minutes pass');
+      expect(team.outcomes.histories[0].isVerified(version)).toBe(false);
     }),
   );
 

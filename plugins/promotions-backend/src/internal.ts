@@ -181,5 +181,12 @@ export { ChangeReader } from './integrations/changes/ChangeReader';
 /** @internal */
 export { withResult } from './integrations/probes/writeResult';
 /** @internal */
+export {
+  attributeFailure,
+  withTimelyCommits,
+} from './integrations/probes/attributeFailure';
+/** @internal */
+export { isNews } from './integrations/reportResolver/observations';
+/** @internal */
 export { getStatusAction } from './service/actions/getStatus';
 export { RestoreCatchUp } from './integrations/restore/RestoreCatchUp';

@@ -17,6 +17,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   conditionVersion,
+  findCondition,
   FindingNotification,
   FINDINGS,
   normalizeStage,
@@ -160,9 +161,10 @@ export class Backend {
   async reportDeployment(
     stage: string,
     report: Pick<PendingEvent, 'revision' | 'phase' | 'applied'>,
+    sentAt?: string,
   ) {
     const at = this.tick();
-    const event = { id: at, at, stage, target: stage, ...report };
+    const event = { id: at, at: sentAt ?? at, stage, target: stage, ...report };
     if (this.store instanceof MemoryStore) {
       const events = [{ ...event, sender: CLUSTER.name, receivedAt: at }];
       await this.change(snapshot => ({ ...snapshot, events }));
@@ -175,8 +177,17 @@ export class Backend {
     }
   }
 
-  /** Stores results as the watcher does, but in one write. */
-  reportProbes(name: string, readings: Record<string, Reading>) {
+  /**
+   * Stores results as the watcher does, but in one write.
+   *
+   * @param interpret - completes the result of `Healthy`. It also gets the stored
+   * result, if that is about the same version.
+   */
+  reportProbes(
+    name: string,
+    readings: Record<string, Reading>,
+    interpret: (result: Condition, stored?: Condition) => Condition,
+  ) {
     return this.change((snapshot, now) => {
       const at = now.toISOString();
       const stage = snapshot.pipeline.stages.find(it => it.name === name)!;
@@ -189,7 +200,12 @@ export class Backend {
         observedAt: at,
         lastTransitionAt: at,
       }));
-      return results.reduce(withResult, snapshot);
+      return results.reduce((next, result) => {
+        const stored = findCondition(next, result);
+        const same = stored?.freight === result.freight ? stored : undefined;
+        const isHealth = result.type === 'Healthy';
+        return withResult(next, isHealth ? interpret(result, same) : result);
+      }, snapshot);
     });
   }
 

@@ -3,7 +3,7 @@ import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine
 import { MINUTE } from './Backend';
 import { adviceName, followAdvice } from './followAdvice';
 import { Surfaces } from './Surfaces';
-import { DOWN, isRollingOut, problemsOf, visibleFaults } from './truth';
+import { DOWN, isRollingOut, problemsOf } from './truth';
 import { Notification, World } from './World';
 
 const ALERT_DELAY_MS = 5 * MINUTE;
@@ -85,11 +85,6 @@ export class Referee {
         `${name} is not shown as a problem\n${kinds}`,
       );
     }
-    this.expect(
-      !visibleFaults(world.truth).includes('badCommit') ||
-        findings.some(it => it.actions[0]?.kind === 'revertCommit'),
-      'no advice names the commit that broke the stage',
-    );
     this.#checkOutage(world);
     const [inFleet] = (await world.backend.fleetStage()).findings!;
     this.expect(

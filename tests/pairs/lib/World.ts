@@ -2,7 +2,6 @@ import {
   Decision,
   Promotion,
   StepRecord,
-  TargetPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   FindingNotification,
@@ -11,7 +10,19 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ADA, RITA } from '@promotions/testkit/engine';
 import { Backend, MINUTE, STAGE } from './Backend';
-import { findSymptoms, readSymptoms } from './causes';
+import { findSymptoms, isCommitted, readSymptoms } from './causes';
+import { Deployment, readDeployment } from './controller';
+import {
+  Change,
+  Commit,
+  createHistoryReader,
+  directoryOf,
+  listCommits,
+  listCulprits,
+  predictHash,
+  VERSION_FILE,
+} from './git';
+import { interpretHealth, shouldReport } from './probeAdapter';
 import { emptyTruth, isDown, Obstacle, readings, Truth } from './truth';
 
 const LEASE_MS = 24 * 60 * MINUTE;
@@ -21,12 +32,9 @@ const PULL_REQUEST = 'https://git.example.com/deployments/pull/7';
 /** The steps of the stage. */
 const [MERGE, PUSH, AWAIT] = [0, 1, 2];
 
-/** The phase of a deployment, by the status of its health. */
-const PHASES: Record<string, TargetPhase> = {
-  True: 'Succeeded',
-  False: 'Failed',
-  Unknown: 'Started',
-};
+/** A retry starts within a grace period of one minute, and ends after it. */
+const [RETRY_START_MS, RETRY_END_MS] = [20_000, 100_000];
+const REPORT_DELAY_MS = 45_000;
 
 export type Notification = FindingNotification & { at: number };
 
@@ -138,26 +146,75 @@ export class World {
     await this.settle();
   }
 
-  /** Changes the version in git, and lets Promotions read it. */
-  async commit(version: string, isByHand?: boolean) {
+  get git() {
+    const { commits, gitDownUntil } = this.truth;
+    return createHistoryReader(commits, this.backend.now >= gitDownUntil);
+  }
+
+  /** Adds a commit that keeps the version. It is deployed by the next sync. */
+  commitChange({ file, ...change }: Change) {
+    this.#addCommit({
+      ...change,
+      paths: [file ? `${directoryOf(this.stage)}/${file}` : 'docs/runbook.md'],
+      version: this.truth.git!.version,
+      changesResources: file !== undefined,
+    });
+  }
+
+  /** Reverts a commit that kept the version, unless that has been done. */
+  revert(hash: string) {
     const { truth } = this;
-    const at = this.backend.tick();
-    truth.git = { version, at, isByHand };
+    const commit = truth.commits.find(it => it.hash === hash)!;
+    if (!truth.commits.some(it => it.reverts === hash)) {
+      this.#addCommit({
+        subject: `Revert "${commit.subject}"`,
+        author: 'Ada',
+        paths: commit.paths,
+        version: truth.git!.version,
+        changesResources: commit.changesResources,
+        reverts: hash,
+      });
+      truth.needsSync = true;
+    }
+  }
+
+  #addCommit(fields: Omit<Commit, 'hash' | 'committedAt'>): Commit {
+    const { commits } = this.truth;
+    const hash = predictHash(this.stage, commits);
+    commits.push({ ...fields, hash, committedAt: this.backend.tick() });
+    return commits.at(-1)!;
+  }
+
+  /**
+   * Changes the version in git, and lets Promotions read it.
+   *
+   * @param writer - ID of the promotion. Defaults to a commit by hand.
+   */
+  async commit(version: string, writer?: string) {
+    const { truth } = this;
+    const isByHand = writer === undefined;
+    const path = `${directoryOf(this.stage)}/${VERSION_FILE}`;
+    const { hash, author, committedAt } = this.#addCommit({
+      subject: `Deploy ${version} to ${this.stage}`,
+      author: isByHand ? 'Uma' : 'Promotions',
+      paths: [path],
+      writer,
+      version,
+      changesResources: version !== truth.git?.version,
+    });
+    truth.git = { version, at: committedAt, isByHand };
+    truth.needsSync = true;
     truth.pushed = isByHand ? truth.pushed : version;
     const id = truth.versions[version];
     const held = id ? { freight: [id] } : { freight: [], value: version };
-    const commit = {
-      commit: `${Date.parse(at)}`,
-      author: 'Uma',
-      committedAt: at,
-    };
+    const commit = { commit: hash, author, committedAt };
     const isChange = version !== truth.pushed;
     const state = {
       stage: this.stage,
       repository: 'https://git.example.com/deployments.git',
       branch: 'main',
       commit: commit.commit,
-      fields: [{ path: 'app.yaml', key: ['tag'], value: version }],
+      fields: [{ path, key: ['tag'], value: version }],
       ...held,
       change: isChange
         ? { ...commit, replaced: [truth.versions[truth.pushed!]] }
@@ -179,22 +236,49 @@ export class World {
     );
   }
 
+  /** Applies the last commit that has the version. */
   async deploy(version: string, phase: 'Succeeded' | 'Failed' = 'Succeeded') {
     const { truth } = this;
+    const { hash } = truth.commits.findLast(it => it.version === version)!;
+    truth.retry = undefined;
+    truth.attempt = { commit: hash, version, phase: 'Running' };
+    if (truth.lateReports) {
+      // Gives the result a report that it can overtake.
+      await this.#report(readDeployment(truth.attempt));
+    }
     if (phase === 'Succeeded') {
-      if (truth.running !== version) {
-        truth.causes.runningSince = this.backend.now;
-      }
-      truth.running = version;
-      truth.causes.isSettingLast = false;
-      delete truth.faults.deleted;
-      delete truth.problems.clusterRollback;
+      this.#apply();
     }
-    truth.reported = phase === 'Failed' ? undefined : '';
-    if (phase === 'Failed') {
-      await this.#report({ revision: version, phase });
-    }
+    truth.attempt.phase = phase;
     await this.probe();
+  }
+
+  #apply() {
+    const { truth, backend } = this;
+    const { causes, commits, syncs } = truth;
+    const { commit: to, version } = truth.attempt!;
+    const from = syncs.at(-1)?.to;
+    const hasChanged =
+      truth.running !== version ||
+      listCommits(commits, { after: from, to }).some(it => it.changesResources);
+    syncs.push({
+      at: new Date(backend.now).toISOString(),
+      from,
+      to,
+      changedResources: truth.statesChanges ? hasChanged : undefined,
+    });
+    if (truth.running !== version) {
+      causes.runningSince = backend.now;
+    }
+    truth.running = version;
+    causes.inStage = [
+      ...causes.inStage.filter(it => !isCommitted(it)),
+      ...listCulprits(listCommits(commits, { to }))
+        .map(({ breaks }): string => breaks!)
+        .filter(isCommitted),
+    ];
+    delete truth.faults.deleted;
+    delete truth.problems.clusterRollback;
   }
 
   get symptoms() {
@@ -202,25 +286,90 @@ export class World {
     return findSymptoms(causes, running, this.backend.now);
   }
 
-  /** Like Argo CD's, the report for an applied version follows its health. */
+  /** The next time at which a retry starts or ends, or late reports arrive. */
+  get nextEventAt(): number {
+    return Math.min(this.#retryChangesAt, this.#reportsArriveAt);
+  }
+
+  get #retryChangesAt(): number {
+    const { retry, attempt } = this.truth;
+    const at = attempt?.phase === 'Failed' ? retry?.startsAt : retry?.endsAt;
+    return at ?? Infinity;
+  }
+
+  get #reportsArriveAt(): number {
+    const first = this.truth.lateReports?.at(0);
+    return first ? Date.parse(first.at) + REPORT_DELAY_MS : Infinity;
+  }
+
+  get #deployment(): Deployment | undefined {
+    const { attempt, causes } = this.truth;
+    const { Healthy } = readSymptoms(causes, this.symptoms);
+    return attempt && readDeployment(attempt, Healthy?.status);
+  }
+
+  /** Shows the product the state of the controller and of the HTTP check. */
   async probe() {
     const { truth, backend } = this;
-    const failing = readSymptoms(truth.causes, this.symptoms);
-    const phase = PHASES[failing.Healthy?.status ?? 'True'];
-    if (truth.reported !== undefined && truth.reported !== phase) {
-      truth.reported = phase;
-      const applied = phase === 'Failed' || undefined;
-      await this.#report({ revision: truth.running!, phase, applied });
+    this.#continueRetry();
+    await this.#deliverLateReports();
+    const deployment = this.#deployment;
+    if (deployment && this.#isUnreported(deployment)) {
+      await this.#report(deployment);
     }
     truth.downSince = isDown(truth)
       ? truth.downSince ?? backend.now
       : undefined;
+    const failing = readSymptoms(truth.causes, this.symptoms);
     const results = { ...readings(truth), ...failing };
-    await this.write(() => backend.reportProbes(this.stage, results));
+    const interpret = await interpretHealth(this, results.Healthy);
+    await this.write(() =>
+      backend.reportProbes(this.stage, results, interpret),
+    );
   }
 
-  #report(report: Parameters<Backend['reportDeployment']>[1]) {
-    return this.write(backend => backend.reportDeployment(this.stage, report));
+  #continueRetry() {
+    const { truth, backend } = this;
+    const { retry, attempt } = truth;
+    if (retry && backend.now >= retry.endsAt) {
+      this.#apply();
+      attempt!.phase = 'Succeeded';
+      truth.retry = undefined;
+    } else if (retry && backend.now >= retry.startsAt) {
+      attempt!.phase = 'Running';
+    }
+  }
+
+  /** Late reports come from the controller's webhook, which sends each change once. */
+  #isUnreported(deployment: Deployment): boolean {
+    const sent = this.truth.lateReports?.at(-1);
+    return sent
+      ? sent.commit !== deployment.commit || sent.phase !== deployment.phase
+      : shouldReport(this, deployment);
+  }
+
+  async #report(deployment: Deployment, sentAt?: string) {
+    const { truth, stage } = this;
+    const { commit, version: revision, phase, applied } = deployment;
+    truth.reportedCommit = sentAt ? truth.reportedCommit : commit;
+    if (truth.lateReports) {
+      truth.lateReports.push({ ...deployment, at: this.backend.tick() });
+    } else {
+      await this.write(backend =>
+        backend.reportDeployment(stage, { revision, phase, applied }, sentAt),
+      );
+    }
+  }
+
+  /** Delivers the newest report first, and ends the delay. */
+  async #deliverLateReports() {
+    if (this.backend.now >= this.#reportsArriveAt) {
+      const reports = this.truth.lateReports!.reverse();
+      this.truth.lateReports = undefined;
+      for (const report of reports) {
+        await this.#report(report, report.at);
+      }
+    }
   }
 
   /** Lets time pass, with a poll after the grace period and one at the end. */
@@ -291,7 +440,7 @@ export class World {
       }
       this.onPush(promotion);
       await this.#enterStep(promotion, AWAIT);
-      await this.commit(version);
+      await this.commit(version, promotion.id);
     }
     const outcome = truth.awaitsController ? this.#outcome() : 'Succeeded';
     if (obstacle === 'slowStepAfterPush' || outcome === 'Started') {
@@ -303,15 +452,12 @@ export class World {
 
   /** The result of the controller's work on the last commit. */
   #outcome(): string {
-    const { git, synced, reported } = this.truth;
-    if (git?.at !== synced) {
+    if (this.truth.needsSync) {
       return 'Started';
     }
+    const { phase, applied } = this.#deployment!;
     // The sync waits for the pods. Its health check follows the rest.
-    if (reported === undefined) {
-      return 'Failed';
-    }
-    return reported === 'Started' ? reported : 'Succeeded';
+    return applied ? 'Succeeded' : phase;
   }
 
   async #awaitMerge(promotion: Promotion, reason: string): Promise<boolean> {
@@ -348,12 +494,13 @@ export class World {
       work.step = index;
       const startedAt = this.backend.tick();
       const { steps } = (await store.getPromotion(id))!;
+      const revision = predictHash(this.stage, this.truth.commits);
       await store.saveSteps({ kind: 'promotion', id }, work.fence, [
         ...steps.slice(0, index).map(it => ({
           ...it,
           state: 'Succeeded' as const,
           finishedAt: it.finishedAt ?? startedAt,
-          left: it.index === PUSH ? [{ revision: id, branch: 'main' }] : [],
+          left: it.index === PUSH ? [{ revision, branch: 'main' }] : [],
         })),
         { ...steps[index], state: 'Running', startedAt, ...fields },
       ]);
@@ -412,16 +559,18 @@ export class World {
   async #sync(): Promise<boolean> {
     const { truth } = this;
     const { git, obstacles, problems } = truth;
-    if (
-      !git ||
-      git.at === truth.synced ||
-      obstacles[git.version] === 'noSync'
-    ) {
+    if (this.backend.now >= this.nextEventAt) {
+      await this.probe();
+      return true;
+    }
+    if (!git || !truth.needsSync || obstacles[git.version] === 'noSync') {
       return false;
     }
-    truth.synced = git.at;
+    truth.needsSync = false;
     delete problems.stall;
+    const failsOnce = obstacles[git.version] === 'failsToSyncOnce';
     const fails =
+      failsOnce ||
       obstacles[git.version] === 'failsToSync' ||
       truth.causes.defects[git.version]?.symptom === 'failsMigration';
     if (fails && git.version === truth.released) {
@@ -430,6 +579,14 @@ export class World {
       this.#endRollout();
     }
     await this.deploy(git.version, fails ? 'Failed' : 'Succeeded');
+    if (failsOnce) {
+      const { now } = this.backend;
+      delete obstacles[git.version];
+      truth.retry = {
+        startsAt: now + RETRY_START_MS,
+        endsAt: now + RETRY_END_MS,
+      };
+    }
     if (
       this.backend.snapshot.runs.every(
         it => it.stage !== this.stage || it.state !== 'Progressing',

@@ -18,21 +18,24 @@ export interface Defect {
   symptom: Symptom;
 }
 
+/** Causes that a commit deploys, and that end when its revert is deployed. */
+export type CommittedCause = 'badSetting' | 'otherWorkload';
+
 /** Causes that belong to a stage, whichever version it runs. */
-export type StageCause = 'badSetting' | 'dependencyOutage' | 'failedJob';
+export type StageCause = CommittedCause | 'dependencyOutage' | 'failedJob';
+
+export function isCommitted(cause: string): cause is CommittedCause {
+  return cause === 'badSetting' || cause === 'otherWorkload';
+}
 
 export interface Causes {
   /** By version. The stages share one object. */
   defects: Record<string, Defect>;
   inStage: StageCause[];
-  /** Whether the last commit that the controller deployed was the bad setting. */
-  isSettingLast?: boolean;
   /** Argo CD 3 names unhealthy resources only if it is configured to. */
   namesResources?: boolean;
   runningSince: number;
 }
-
-export const BAD_COMMIT = 'badc0de0';
 
 /** Long enough for the version to be verified first. */
 const LEAK_MS = 10 * MINUTE;
@@ -61,18 +64,18 @@ export function readSymptoms(
   const resources = [
     ...(has('failedJob') ? ['CronJob report'] : []),
     ...(has('crashes', 'badSetting') ? ['Deployment app'] : []),
+    ...(has('otherWorkload') ? ['Deployment billing'] : []),
   ];
   const readings: Record<string, Reading> = {};
   if (resources.length > 0) {
     const named = causes.namesResources ? resources : [];
-    const commits = causes.isSettingLast ? [BAD_COMMIT] : undefined;
     readings.Healthy = {
       status: 'False',
-      reason: commits ? 'OtherChange' : 'Degraded',
+      reason: 'Degraded',
       message: ['Application app', ...named]
         .map(it => `${it} is Degraded.`)
         .join(' '),
-      diagnosis: { commits, ...(named.length > 0 && { resources: named }) },
+      diagnosis: named.length > 0 ? { resources: named } : undefined,
     };
   } else if (has('neverReady')) {
     readings.Healthy = {

@@ -5,11 +5,15 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ADA } from '@promotions/testkit/engine';
 import { MINUTE, STAGE } from './Backend';
+import { listCulprits } from './git';
 import { Fault, Obstacle } from './truth';
 import { World } from './World';
 
 type Action = Finding['actions'][number];
-type Perform = (world: World, action: Action) => Promise<unknown>;
+type Perform = (
+  world: World,
+  action: Action & Pick<Finding['cause'], 'commits'>,
+) => Promise<unknown>;
 
 const fix =
   (...causes: Array<Fault | Obstacle>): Perform =>
@@ -103,8 +107,15 @@ const ACTIONS: Partial<Record<ActionKind, Perform>> = {
   },
   resume,
   releaseFixAndResume: inOrder(world => world.build(), resume),
-  revertCommit: fix('badCommit'),
-  investigate: fixService,
+  revertCommit: async (world, { commits = [] }) => {
+    for (const { hash } of listCulprits(world.truth.commits)) {
+      if (commits.includes(hash)) {
+        world.revert(hash);
+        delete world.truth.faults.badCommit;
+      }
+    }
+  },
+  investigate: inOrder(fixService, fix('badCommit')),
   checkRollout: inOrder(
     fixService,
     fix('accessRefused', 'clusterOutage', 'badCommit', 'deleted'),
@@ -133,13 +144,13 @@ export function adviceName(world: World, finding: Finding): string | undefined {
 }
 
 /** @throws if the engine refuses the action */
-export async function followAdvice(world: World, { actions }: Finding) {
+export async function followAdvice(world: World, { actions, cause }: Finding) {
   const [action] = actions;
   const perform = ACTIONS[action.kind as ActionKind];
   if (!perform) {
     throw new Error('No user knows how to do that.');
   }
-  await perform(world, action);
+  await perform(world, { ...action, commits: cause.commits });
   await world.settle();
   await world.wait(6);
 }

@@ -17,6 +17,16 @@ const suffers =
   (fault: Fault, cause?: 'version'): Happening =>
   async world => {
     world.truth.faults[fault] = cause ? world.truth.running : true;
+    if (fault === 'badCommit') {
+      world.commitChange({
+        subject: 'Lower the memory limit',
+        author: 'Ben',
+        file: 'settings.yaml',
+        breaks: fault,
+      });
+      world.truth.needsSync = true;
+      await world.settle();
+    }
     await world.probe();
     await world.settle();
   };
@@ -34,7 +44,7 @@ const rollback =
 const commit =
   (version: string): Happening =>
   async world => {
-    await world.commit(version, true);
+    await world.commit(version);
     // The commit replaces what earlier promotions have written.
     delete world.truth.problems.partlyDeployed;
     delete world.truth.problems.rolledBack;

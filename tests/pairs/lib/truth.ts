@@ -5,6 +5,8 @@
 import { FindingKind } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Reading } from './Backend';
 import { Causes } from './causes';
+import { Attempt, Deployment, Sync } from './controller';
+import { Commit } from './git';
 
 /** Where the release of a version goes wrong or waits, until a user fixes it. */
 export type Obstacle =
@@ -16,6 +18,7 @@ export type Obstacle =
   | 'failsAfterPush'
   | 'noSync'
   | 'failsToSync'
+  | 'failsToSyncOnce'
   | 'verification'
   | 'promotionTasks';
 
@@ -29,12 +32,7 @@ const CONTROLLER = {
     message: 'Deployment app is missing.',
     diagnosis: { missing: true },
   },
-  badCommit: {
-    status: 'False',
-    reason: 'OtherChange',
-    message: 'Degraded after a commit.',
-    diagnosis: { commits: ['c0ffee00'] },
-  },
+  badCommit: { status: 'False', reason: 'Degraded', message: 'Degraded.' },
   degraded: { status: 'False', reason: 'Degraded', message: 'Degraded.' },
   notReady: {
     ...unknown('0 of 3 pods are ready.', { health: 'notReady' }),
@@ -51,10 +49,21 @@ export interface Truth {
   released?: string;
   /** The version that a promotion pushed last. */
   pushed?: string;
-  /** The head of the branch. */
+  /** The last commit that set the version. */
   git?: { version: string; at: string; isByHand?: boolean };
-  /** The commit that the controller tried to apply last. */
-  synced?: string;
+  /** The simulated history of the branch, oldest first. */
+  commits: Commit[];
+  /** Until then, git does not answer requests for its history. */
+  gitDownUntil: number;
+  /** Whether the controller has noticed a commit that it has yet to sync. */
+  needsSync?: boolean;
+  attempt?: Attempt;
+  /** When the controller starts and ends its retry of a failed attempt. */
+  retry?: { startsAt: number; endsAt: number };
+  /** The controller's history, oldest first. */
+  syncs: Sync[];
+  /** Whether the controller states if a sync has changed resources. */
+  statesChanges: boolean;
   running?: string;
   /** Each fault, with the version that has it, or true if all have it. */
   faults: Partial<Record<Fault, string | true>>;
@@ -65,8 +74,10 @@ export interface Truth {
     { fence: number; step?: number; reason?: string; isMerged?: boolean }
   >;
   causes: Causes;
-  /** The phase of the controller's last report for the version that runs. */
-  reported?: string;
+  /** The commit of the controller's newest report. */
+  reportedCommit?: string;
+  /** Set while reports are delayed: those that have not arrived, oldest first. */
+  lateReports?: Array<Deployment & { at: string }>;
   /** Whether every pull request waits until a person merges it. */
   needsReview?: boolean;
   /** Whether the last step of a promotion waits until the controller has a result. */
@@ -116,6 +127,10 @@ export const DOWN: string[] = [...UNHEALTHY, 'notReady', 'noResponse'];
 export function emptyTruth(): Truth {
   return {
     versions: {},
+    commits: [],
+    gitDownUntil: 0,
+    syncs: [],
+    statesChanges: true,
     faults: {},
     obstacles: {},
     work: {},

@@ -1,5 +1,8 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { MINUTE } from '../Backend';
+import { isCommitted } from '../causes';
+import { Sync } from '../controller';
+import { listCommits, predictHash } from '../git';
 import { World } from '../World';
 
 export const DAY_MS = 24 * 60 * MINUTE;
@@ -12,6 +15,14 @@ export interface Stay {
   version: string;
   promotion: Promotion;
   landedAt: number;
+  /** The commit of each promotion. There are several if it was promoted again. */
+  commits: string[];
+  /** The last time at which its release was in progress. */
+  releasedAt: number;
+  /** When the present failure began, unless all its causes are older than the stay. */
+  failedAt?: number;
+  /** Whether the controller has started to retry its failed deployment. */
+  isRetried?: boolean;
   /** Whether the stage had been healthy for a while before. */
   hadHealthyStart: boolean;
   /** Whether a failure began with it, or with an unverified version before it. */
@@ -57,12 +68,50 @@ export class History {
     );
   }
 
+  /** Lists the syncs that followed the one which deployed a commit. */
+  listSyncsAfter(commit: string): Sync[] {
+    const { commits, syncs } = this.world.truth;
+    return syncs.filter(
+      ({ from }) =>
+        from &&
+        listCommits(commits, { to: from }).some(it => it.hash === commit),
+    );
+  }
+
+  /** Of those syncs, lists the ones in which a commit by others changed resources. */
+  listChangesAfter(commit: string): Sync[] {
+    const { commits, work } = this.world.truth;
+    return this.listSyncsAfter(commit).filter(({ from, to }) =>
+      listCommits(commits, { after: from, to }).some(
+        ({ changesResources, writer = '' }) =>
+          changesResources && !(writer in work),
+      ),
+    );
+  }
+
+  /** Lists the versions that landed on a healthy stage after `target`, and left it failing. */
+  listFailedAfter(target: string): string[] {
+    const { stays } = this;
+    const start = stays.findLastIndex(
+      it => it.version === target && it.leftWith,
+    );
+    return stays
+      .filter(
+        ({ leftWith }, n) =>
+          n > start && leftWith?.length && !stays[n - 1]?.leftWith?.length,
+      )
+      .map(it => it.version);
+  }
+
   land(promotion: Promotion) {
     this.observe();
     const { now } = this.world.backend;
     const version = this.world.versionOf(promotion);
     const before = this.stays.at(-1);
+    const commit = predictHash(this.world.stage, this.world.truth.commits);
     if (before?.version === version) {
+      before.commits.push(commit);
+      before.releasedAt = now;
       return;
     }
     Object.assign(before ?? {}, { leftWith: this.failures });
@@ -70,6 +119,8 @@ export class History {
       version,
       promotion,
       landedAt: now,
+      commits: [commit],
+      releasedAt: now,
       hadHealthyStart: now - this.#lastFailureAt > 2 * MINUTE,
       isSuspected:
         this.#active.size > 0 &&
@@ -80,17 +131,35 @@ export class History {
 
   /** Notes the causes that have begun or ended. */
   observe() {
-    const { truth, backend, symptoms } = this.world;
-    const { defects, isSettingLast } = truth.causes;
+    const { truth, backend, symptoms, stage } = this.world;
+    const { defects } = truth.causes;
     const defect = defects[truth.running ?? ''];
     const causes = symptoms.map(it =>
       it === defect?.symptom ? `${it} since ${defect.since}` : it,
     );
     const stay = this.stays.at(-1);
-    for (const cause of causes.filter(it => !this.#active.has(it))) {
-      const isCommit = cause === 'badSetting' && isSettingLast;
-      if (stay && !isCommit && backend.now - stay.landedAt < DAY_MS) {
-        stay.isSuspected = true;
+    if (stay) {
+      const begun = causes.filter(it => !this.#active.has(it));
+      const isAfterChange = (cause: string) =>
+        isCommitted(cause) &&
+        this.listChangesAfter(stay.commits.at(-1)!).length > 0;
+      const isRetrying = truth.retry && truth.attempt?.version === stay.version;
+      stay.isSuspected ||=
+        Boolean(isRetrying) ||
+        (backend.now - stay.releasedAt < DAY_MS &&
+          begun.some(it => !isAfterChange(it)));
+      stay.isRetried ||= isRetrying && truth.attempt?.phase === 'Running';
+      if (begun.length > 0) {
+        stay.failedAt ??= backend.now;
+      } else if (causes.length === 0) {
+        stay.failedAt = undefined;
+      }
+      const { runs } = backend.snapshot;
+      if (
+        runs.some(it => it.stage === stage && it.state === 'Progressing') ||
+        this.world.promotions('Running').some(it => it.id === stay.promotion.id)
+      ) {
+        stay.releasedAt = backend.now;
       }
     }
     this.#active = new Map(

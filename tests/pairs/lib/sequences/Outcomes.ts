@@ -1,5 +1,6 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { MINUTE } from '../Backend';
+import { listCommits, listCulprits } from '../git';
 import { World } from '../World';
 import { DAY_MS, History } from './History';
 
@@ -22,6 +23,9 @@ export class Outcomes {
   readonly requests: string[] = [];
   /** By ID. A stored snapshot omits older promotions. */
   readonly #seen = new Map<string, Promotion>();
+  /** By the ID of a rollback, the failed versions that it went past. */
+  readonly #passed = new Map<string, string[]>();
+  readonly #verified = new Set<string>();
   #requester: Requester = 'person';
 
   constructor(
@@ -51,8 +55,9 @@ export class Outcomes {
   }
 
   /** Checks the rules that hold between two happenings. */
-  check() {
+  async check() {
     for (const history of this.histories) {
+      await this.#checkReverts(history);
       this.#checkMarks(history);
       this.#checkTimidity(history);
     }
@@ -62,6 +67,7 @@ export class Outcomes {
     for (const history of this.histories) {
       const { backend, stage } = history.world;
       history.observe();
+      this.#checkVerified(history);
       for (const promotion of backend.snapshot.promotions) {
         if (promotion.stage === stage) {
           const isNew = !this.#seen.has(promotion.id);
@@ -81,6 +87,18 @@ export class Outcomes {
     const isRollback = Boolean(promotion.rollback?.from.length);
     const action = isRollback ? 'rolls back' : 'promotes';
     this.requests.push(`${by} ${action} ${world.stage} to ${version}`);
+    if (isRollback) {
+      this.#passed.set(promotion.id, history.listFailedAfter(version));
+    }
+    if (by === 'policy' && isRollback) {
+      this.#checkBlame(history);
+    } else if (by === 'policy') {
+      this.expect(
+        !this.#findMarked(history).includes(version),
+        'no harm: a policy promotes a version that was rolled back',
+        `${version} in ${world.stage}`,
+      );
+    }
     const target = history.findEarlier(version);
     if (by === 'person' || !isRollback || !target) {
       return;
@@ -92,6 +110,7 @@ export class Outcomes {
         leftWith.length === 0 ||
         world.truth.causes.defects[present.version]?.symptom ===
           'failsMigration' ||
+        world.truth.retry ||
         failures.some(it => !leftWith.includes(it)),
       `no harm: the ${by} restores a version that was failing`,
       `${example}, which left with ${leftWith}`,
@@ -114,6 +133,72 @@ export class Outcomes {
     );
   }
 
+  /** Checks a policy's rollback of a version that has no defect. */
+  #checkBlame(history: History) {
+    const { world, present } = history;
+    const { truth, stage } = world;
+    const { version, commits, failedAt, releasedAt, isRetried } = present;
+    if (version in truth.causes.defects) {
+      return;
+    }
+    const forbid = (isSo: unknown, circumstance: string) =>
+      this.expect(
+        !isSo,
+        `no harm: a policy rolls back a good version ${circumstance}`,
+        `${version} in ${stage}`,
+      );
+    if (failedAt === undefined) {
+      // A delayed report hides the retry.
+      forbid(
+        isRetried && !truth.lateReports?.length,
+        truth.retry ? 'during a retry' : 'after a retry has succeeded',
+      );
+      return;
+    }
+    forbid(
+      history
+        .listChangesAfter(commits.at(-1)!)
+        .some(({ at }) => Date.parse(at) <= failedAt),
+      'after another change',
+    );
+    forbid(failedAt - releasedAt > DAY_MS, 'more than a day after its release');
+  }
+
+  async #checkReverts({ world }: History) {
+    const { truth, backend, stage } = world;
+    // Reading the board is slow, and only a commit by others can be named.
+    if (truth.commits.every(({ writer = '' }) => writer in truth.work)) {
+      return;
+    }
+    const { stages } = await backend.board();
+    const [{ actions, cause }] = stages.find(it => it.name === stage)!
+      .findings!;
+    const deployed = listCommits(truth.commits, { to: truth.syncs.at(-1)!.to });
+    const culprits = listCulprits(deployed);
+    const innocent = truth.commits.find(
+      it => cause.commits?.includes(it.hash) && !culprits.includes(it),
+    );
+    this.expect(
+      actions[0]?.kind !== 'revertCommit' || !innocent,
+      'no harm: the advice reverts an innocent commit',
+      `"${innocent?.subject}" in ${stage}`,
+    );
+  }
+
+  #checkVerified(history: History) {
+    const { truth, stage } = history.world;
+    const version = history.stays.at(-1)?.version ?? '';
+    const key = `${version} in ${stage}`;
+    if (!this.#verified.has(key) && history.isVerified(version)) {
+      this.#verified.add(key);
+      this.expect(
+        truth.running === version,
+        'no harm: a version is verified that does not run',
+        key,
+      );
+    }
+  }
+
   /** Distinguishes faults that break the same rule. */
   #circumstance({ world, present }: History): string {
     if (
@@ -134,7 +219,8 @@ export class Outcomes {
         ({ id, trigger, rollback, ...it }) =>
           it.stage === stage &&
           trigger === 'person' &&
-          rollback?.from.includes(truth.versions[version]) &&
+          (rollback?.from.includes(truth.versions[version]) ||
+            this.#passed.get(id)?.includes(version)) &&
           id !== except?.id &&
           !this.calledOff.has(id),
       )
@@ -165,6 +251,12 @@ export class Outcomes {
     const { promotions, holds } = backend.snapshot;
     const inStage = promotions.filter(it => it.stage === stage);
     const deadline = ROLLBACK_DEADLINE_MS + this.setup.verificationMs;
+    const [commit] = present.commits;
+    const isChangeUnknown =
+      backend.now < truth.gitDownUntil + ROLLBACK_DEADLINE_MS &&
+      history
+        .listSyncsAfter(commit)
+        .some(it => it.changedResources === undefined);
     // These are the exceptions in the manual.
     const isExempt =
       !before ||
@@ -174,6 +266,8 @@ export class Outcomes {
         this.#findMarked(it).includes(before.version),
       ) ||
       present.promotion.rollback ||
+      history.listChangesAfter(commit).length > 0 ||
+      isChangeUnknown ||
       truth.frozenSince ||
       truth.causes.inStage.length > 0 ||
       holds.some(it => it.stage === stage && it.by.startsWith('user:')) ||

@@ -18,6 +18,8 @@ export interface Setup {
   reviewed: string[];
   awaitsController: boolean;
   namesResources: boolean;
+  /** Whether the controller states if a sync has changed resources. */
+  statesChanges: boolean;
   verificationMs: number;
 }
 
@@ -39,6 +41,7 @@ export class Team {
       const truth = { ...emptyTruth(), versions };
       truth.causes.defects = causes.defects;
       truth.causes.namesResources = setup.namesResources;
+      truth.statesChanges = setup.statesChanges;
       return new World(backend, truth, stage);
     });
     this.outcomes = new Outcomes(this.worlds, setup);
@@ -103,12 +106,20 @@ export class Team {
     return stages.find(({ name }) => name === stage)!;
   }
 
-  /** Lets time pass, with polls after each grace period and at the end. */
+  /**
+   * Lets time pass, with polls after each grace period and at the end. Like a
+   * watch, it also polls when the state of a controller changes.
+   */
   async wait(minutes: number) {
+    const { backend, worlds } = this;
     const polls = minutes > 3 ? [1.1, 1.1, minutes - 2.2] : [minutes];
     for (const step of polls) {
-      this.backend.now += step * MINUTE;
-      await this.probe();
+      const end = backend.now + step * MINUTE;
+      do {
+        const next = Math.min(end, ...worlds.map(it => it.nextEventAt));
+        backend.now = Math.max(backend.now, next);
+        await this.probe();
+      } while (backend.now < end);
     }
   }
 

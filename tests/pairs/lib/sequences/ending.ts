@@ -3,15 +3,62 @@ import {
   isProblem,
   needsAttention,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { STAGE } from '../Backend';
+import { listCulprits } from '../git';
 import { World } from '../World';
 import { HAPPENINGS } from './happenings';
-import { abort, ACTIONS, endCause, readAdvice, resume } from './people';
+import { History } from './History';
+import {
+  abort,
+  ACTIONS,
+  endCause,
+  findStageCauses,
+  readAdvice,
+  resume,
+} from './people';
 import { Team } from './Team';
 
 const MAX_ACTIONS = 10;
 
 /** These begin with "Read the log and fix the problem", which no request does. */
 const AFTER_A_FIX = ['retry', 'verifyAgain', 'promoteAgain'];
+
+/** Longer than the progress deadline and the delay of any notification. */
+const SILENCE_MINUTES = 25;
+
+/** Each stage is settled, waits for a person or a time, or has sent a notification. */
+export async function checkNoSilence(team: Team) {
+  const { outcomes } = team;
+  if (outcomes.histories.some(isSilent)) {
+    await team.wait(SILENCE_MINUTES);
+  }
+  for (const history of outcomes.histories) {
+    outcomes.expect(
+      !isSilent(history),
+      'no silence: an unsettled stage has sent no notification',
+      `${history.present.version} in ${history.world.stage}`,
+    );
+  }
+}
+
+function isSilent(history: History): boolean {
+  const { world, present, failures } = history;
+  const { stage, truth, notifications, backend } = world;
+  const isSettled =
+    truth.running === present.version &&
+    history.isVerified(present.version) &&
+    // A verified version that fails later is notified only in the final stage.
+    (failures.length === 0 || stage === STAGE);
+  const isWaiting =
+    world.promotions('Pending').every(it => it.message) &&
+    world
+      .promotions('Running')
+      .every(it => truth.work[it.id].reason === 'Open');
+  const hasNotified =
+    notifications.some(it => it.stage === stage && it.at >= present.landedAt) ||
+    [...backend.alarms.keys()].some(key => key.startsWith(`${stage} `));
+  return !(isSettled && isWaiting) && !hasNotified;
+}
 
 /** Follows the first actions until the incident has ended, or a person has a task. */
 export async function findWayOut(team: Team, world: World) {
@@ -24,8 +71,10 @@ export async function findWayOut(team: Team, world: World) {
       return;
     }
     const name = `${kind} for ${first.kind}`;
-    // A source that names no resource hides a second cause behind the first.
-    const isDone = kind === 'revertCommit' && followed.includes(name);
+    const isDone =
+      // A source that names no resource hides a second cause behind the first.
+      (kind === 'revertCommit' && followed.includes(name)) ||
+      (kind === 'investigate' && findStageCauses(world).length === 0);
     if (!ACTIONS[kind] || isDone) {
       outcomes.expect(
         kind && (first.cause.message || !isProblem(first)),
@@ -66,10 +115,12 @@ export async function checkClosure(team: Team) {
     ) {
       await abort(team, world);
     }
+    listCulprits(world.truth.commits).forEach(it => world.revert(it.hash));
     for (const cause of world.truth.causes.inStage) {
       await endCause(team, world, cause);
     }
     world.truth.needsReview = false;
+    world.truth.obstacles = {};
   }
   if (worlds[0].truth.frozenSince) {
     await HAPPENINGS['a freeze begins or ends'][1](team, worlds[0]);

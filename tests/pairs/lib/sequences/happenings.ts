@@ -1,5 +1,8 @@
 import { aFreeze } from '@promotions/testkit/engine';
-import { StageCause, Symptom } from '../causes';
+import { MINUTE } from '../Backend';
+import { Symptom } from '../causes';
+import { Change, listCulprits } from '../git';
+import { Obstacle } from '../truth';
 import { World } from '../World';
 import { removeFor } from './edits';
 import { abort, endCause, merge, readAdvice, resume, rollBack } from './people';
@@ -19,8 +22,12 @@ const promote: Happening = async (team, world) => {
 
 /** Builds a version, and takes it as far as the stage. */
 const release =
-  (change?: Symptom | 'fixed'): Happening =>
+  (change?: Symptom | 'fixed', obstacle?: Obstacle): Happening =>
   async (team, world) => {
+    const { obstacles, versions } = world.truth;
+    if (obstacle) {
+      obstacles[`${Object.keys(versions).length + 1}.0.0`] = obstacle;
+    }
     await team.build(change);
     for (const each of team.worlds.slice(0, team.worlds.indexOf(world))) {
       await promote(team, each);
@@ -31,14 +38,56 @@ const release =
   };
 
 const begins =
-  (cause: StageCause): Happening =>
+  (cause: 'dependencyOutage' | 'failedJob'): Happening =>
   async (team, { truth: { causes } }) => {
     if (!causes.inStage.includes(cause)) {
       causes.inStage.push(cause);
-      causes.isSettingLast ||= cause === 'badSetting';
     }
     await team.probe();
   };
+
+const inOrder =
+  (...all: Happening[]): Happening =>
+  async (team, world) => {
+    for (const happening of all) {
+      await happening(team, world);
+    }
+  };
+
+/** Merges a commit, unless an earlier one still breaks the same thing. */
+const commit =
+  (change: Change): Happening =>
+  async (_, world) => {
+    const culprits = listCulprits(world.truth.commits);
+    if (!culprits.some(it => it.breaks === change.breaks)) {
+      world.commitChange(change);
+    }
+  };
+
+const sync: Happening = async (team, world) => {
+  world.truth.needsSync = true;
+  await team.settle();
+};
+
+const deploy = (change: Change) => inOrder(commit(change), sync);
+
+const SETTING: Change = {
+  subject: 'Raise the pool size',
+  author: 'Ben',
+  file: 'settings.yaml',
+};
+
+const OTHER_PROMOTION: Change = {
+  subject: 'Deploy billing',
+  author: 'Promotions',
+  writer: 'promotion-of-billing',
+  file: 'billing.yaml',
+};
+
+/** The next reports arrive late, and in reverse order. */
+const delayReports: Happening = async (_, { truth }) => {
+  truth.lateReports ??= [];
+};
 
 const steadyBuilds: Happening = async team => {
   const { setup, backend, worlds, outcomes } = team;
@@ -48,7 +97,13 @@ const steadyBuilds: Happening = async team => {
     setup.reviewed.length === 0 &&
     holds.length === 0 &&
     promotions.every(({ finishedAt }) => finishedAt) &&
-    worlds.every(it => !it.truth.frozenSince && it.symptoms.length === 0);
+    worlds.every(it => !it.truth.frozenSince && it.symptoms.length === 0) &&
+    worlds.every(
+      ({ truth }) =>
+        !truth.needsSync &&
+        !truth.lateReports &&
+        listCulprits(truth.commits).length === 0,
+    );
   const built = [];
   while (built.length < STEADY_BUILDS) {
     built.push(await team.build('fixed'));
@@ -77,9 +132,39 @@ export const HAPPENINGS: Record<string, [number, Happening]> = {
   'a version fails verification': [1, release('failsVerification')],
   'a version fails its migration': [1, release('failsMigration')],
   'a version leaks memory': [2, release('leaksMemory')],
+  'a deployment fails once': [2, release('fixed', 'failsToSyncOnce')],
+  'a version is never synced': [1, release('fixed', 'noSync')],
   'builds arrive steadily': [1, steadyBuilds],
   'a person promotes': [1, promote],
-  'a bad setting is merged': [1, begins('badSetting')],
+  'a bad setting is merged': [
+    2,
+    deploy({
+      ...SETTING,
+      subject: 'Lower the memory limit',
+      breaks: 'badSetting',
+    }),
+  ],
+  'a harmless setting is merged': [2, deploy(SETTING)],
+  'a harmless setting waits for the next sync': [2, commit(SETTING)],
+  'a sync changes nothing': [
+    2,
+    deploy({ subject: 'Update the runbook', author: 'Ben' }),
+  ],
+  'another team promotes': [1, deploy(OTHER_PROMOTION)],
+  'another team breaks its workload': [
+    1,
+    deploy({ ...OTHER_PROMOTION, breaks: 'otherWorkload' }),
+  ],
+  'git does not answer for a while': [
+    1,
+    async ({ backend }, { truth }) =>
+      (truth.gitDownUntil = backend.now + 15 * MINUTE),
+  ],
+  'reports arrive late': [3, delayReports],
+  'a dependency fails three days later': [
+    1,
+    inOrder(team => team.wait(72 * 60), begins('dependencyOutage')),
+  ],
   'a dependency fails': [2, begins('dependencyOutage')],
   'the dependency recovers': [
     1,

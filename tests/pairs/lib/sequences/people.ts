@@ -6,19 +6,36 @@ import {
   whyNameVersion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ADA } from '@promotions/testkit/engine';
-import { StageCause } from '../causes';
+import { isCommitted, StageCause } from '../causes';
+import { listCulprits } from '../git';
 import { World } from '../World';
 import { Requester } from './Outcomes';
 import { Team } from './Team';
 
-type Action = Finding['actions'][number] & { by: Requester };
+type Action = Finding['actions'][number] &
+  Pick<Finding['cause'], 'commits'> & { by: Requester };
 type Perform = (team: Team, world: World, action: Action) => Promise<unknown>;
 
+/** Lists the causes in a stage that a person can still remedy. */
+export function findStageCauses({ truth }: World): StageCause[] {
+  const culprits = listCulprits(truth.commits);
+  return truth.causes.inStage.filter(
+    cause => !isCommitted(cause) || culprits.some(it => it.breaks === cause),
+  );
+}
+
+/** Applies the remedy of a cause. A revert helps only once it is deployed. */
 export async function endCause(team: Team, world: World, cause: StageCause) {
-  const { causes } = world.truth;
-  causes.inStage = causes.inStage.filter(it => it !== cause);
-  causes.isSettingLast &&= cause !== 'badSetting';
-  await team.probe();
+  const { causes, commits } = world.truth;
+  if (isCommitted(cause)) {
+    listCulprits(commits)
+      .filter(it => it.breaks === cause)
+      .forEach(it => world.revert(it.hash));
+    await team.settle();
+  } else {
+    causes.inStage = causes.inStage.filter(it => it !== cause);
+    await team.probe();
+  }
 }
 
 export async function merge(team: Team, world: World) {
@@ -98,7 +115,14 @@ export const ACTIONS: Partial<Record<ActionKind, Perform>> = {
     await team.build('fixed');
     await resume(team, world);
   },
-  revertCommit: (team, world) => endCause(team, world, 'badSetting'),
+  revertCommit: async (_, world, { commits = [] }) =>
+    commits.forEach(hash => world.revert(hash)),
+  investigate: async (team, world) => {
+    const cause = findStageCauses(world).at(0);
+    if (cause) {
+      await endCause(team, world, cause);
+    }
+  },
   watch: wait,
   watchRollout: wait,
 };
@@ -118,7 +142,7 @@ export async function readAdvice(
   const perform = action && ACTIONS[action.kind as ActionKind];
   return async () => {
     await team.unlessRefused(async () =>
-      perform?.(team, world, { ...action!, by }),
+      perform?.(team, world, { ...action!, commits: first.cause.commits, by }),
     );
     await team.settle();
   };

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { Backend, MINUTE, NEXT, STAGE } from '../Backend';
-import { checkClosure, findWayOut } from './ending';
+import { checkClosure, checkNoSilence, findWayOut } from './ending';
 import { HAPPENINGS } from './happenings';
 import { Setup, Team } from './Team';
 
@@ -22,6 +22,7 @@ const setups: fc.Arbitrary<Setup> = fc.record({
   reviewed: weighted<string[]>([3, []], [1, [STAGE]], [1, [NEXT]]),
   awaitsController: fc.boolean(),
   namesResources: fc.boolean(),
+  statesChanges: fc.boolean(),
   verificationMs: fc.constantFrom(0, 0, MINUTE),
 });
 
@@ -64,10 +65,11 @@ export async function play(backend: Backend, { setup, steps }: Sequence) {
       await HAPPENINGS[happening][1](team, world);
       await team.settle();
       await delayed?.();
-      team.outcomes.check();
+      await team.outcomes.check();
     }
     await team.wait(6);
-    team.outcomes.check();
+    await team.outcomes.check();
+    await checkNoSilence(team);
     for (const world of team.worlds) {
       await findWayOut(team, world);
     }
