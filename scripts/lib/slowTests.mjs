@@ -45,7 +45,6 @@ export const SLOW_TESTS = [
   'packages/cli/src/proxy',
   'plugins/promotions-backend/src/catalog/requestBudget',
   'plugins/promotions-backend/src/engine/queries/readBack',
-  'plugins/promotions-backend/src/execution/scenarios/badDays/properties',
   'plugins/promotions-backend/src/fleet/delivery/histories',
   'plugins/promotions-backend/src/outbound/environments/gainsOverTime',
   'plugins/promotions-backend-module-git/src/desiredState/restartCost',

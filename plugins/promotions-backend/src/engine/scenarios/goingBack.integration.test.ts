@@ -113,6 +113,19 @@ describeAnyDatabase('rolling back', databases => {
       });
     });
 
+    it('lets a stage that went back too far return to a newer version', async () => {
+      const { setup, team } = await start();
+      await team.release('1.2.0', 'dev');
+      await team.release('1.0.0', 'dev');
+      const soak: Gate = { kind: 'wait', name: 'soak', duration: 3_600_000 };
+      await setup.store.savePipelineDocument(
+        goodDocument({ pipeline: linearPipeline({ dev: [soak] }) }),
+        setup.access.now(),
+      );
+      const { promotion } = await team.request('1.1.0', 'dev');
+      expect(promotion).toMatchObject({ phase: 'Running' });
+    });
+
     it('does not open the stage to other versions', async () => {
       const { team } = await afterEdit();
       await team.release('1.2.0', 'dev', 'staging');
