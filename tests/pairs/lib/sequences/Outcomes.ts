@@ -187,15 +187,16 @@ export class Outcomes {
 
   #checkVerified(history: History) {
     const { truth, stage } = history.world;
-    const version = history.stays.at(-1)?.version ?? '';
-    const key = `${version} in ${stage}`;
-    if (!this.#verified.has(key) && history.isVerified(version)) {
-      this.#verified.add(key);
-      this.expect(
-        truth.running === version,
-        'no harm: a version is verified that does not run',
-        key,
-      );
+    for (const { version } of history.stays) {
+      const key = `${version} in ${stage}`;
+      if (!this.#verified.has(key) && history.isVerified(version)) {
+        this.#verified.add(key);
+        this.expect(
+          truth.running === version,
+          'no harm: a version is verified that does not run',
+          key,
+        );
+      }
     }
   }
 
