@@ -181,11 +181,6 @@ export { ChangeReader } from './integrations/changes/ChangeReader';
 /** @internal */
 export { withResult } from './integrations/probes/writeResult';
 /** @internal */
-export {
-  attributeFailure,
-  withTimelyCommits,
-} from './integrations/probes/attributeFailure';
-/** @internal */
 export { isNews } from './integrations/reportResolver/observations';
 /** @internal */
 export { getStatusAction } from './service/actions/getStatus';

@@ -126,11 +126,11 @@ it('reports each change of the manifests, with the commit before it', async () =
   expect(last.at! > before.at!).toBe(true);
 });
 
-it('reports no change for a failed health check, or its recovery', async () => {
-  const reports = await replay('later-crash');
+it('reports no change when a failed health check passes', async () => {
+  const reports = await replay('slow-pods');
   const failedAt = reports.findIndex(({ status }) => status === 'False');
   const lists = reports
-    .slice(failedAt - 1)
+    .slice(failedAt + 1)
     .flatMap(({ diagnosis }) => JSON.stringify(diagnosis?.changes) ?? []);
   expect(listChanges(lists)).toHaveLength(1);
 });

@@ -17,7 +17,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   conditionVersion,
-  findCondition,
   FindingNotification,
   FINDINGS,
   normalizeStage,
@@ -56,6 +55,9 @@ export class Backend {
   readonly alarms = new Map<string, string>();
   readonly access: PipelineAccess;
   readonly engine: Engine;
+  /** By stage, reads its changes from git. */
+  readonly changeReaders = new Map<string, () => Promise<void>>();
+  #stagesToRead: string[] = [];
 
   private constructor(
     readonly id: string,
@@ -79,6 +81,7 @@ export class Backend {
       now: () => new Date(this.now),
       written: (pipelineId, planned) => {
         this.snapshot = planned.snapshot;
+        this.#stagesToRead = planned.stagesToRead;
         if (store instanceof MemoryStore) {
           store.written(pipelineId, planned);
         }
@@ -114,6 +117,13 @@ export class Backend {
   tick(): string {
     this.now += 1000;
     return new Date(this.now).toISOString();
+  }
+
+  /** Reads the changes that the last write has requested. */
+  async readChanges() {
+    for (const stage of this.#stagesToRead.splice(0)) {
+      await this.changeReaders.get(stage)?.();
+    }
   }
 
   configure(rules: Partial<PipelineAccess['configured']>) {
@@ -177,17 +187,8 @@ export class Backend {
     }
   }
 
-  /**
-   * Stores results as the watcher does, but in one write.
-   *
-   * @param interpret - completes the result of `Healthy`. It also gets the stored
-   * result, if that is about the same version.
-   */
-  reportProbes(
-    name: string,
-    readings: Record<string, Reading>,
-    interpret: (result: Condition, stored?: Condition) => Condition,
-  ) {
+  /** Stores results as the watcher does, but in one write. */
+  reportProbes(name: string, readings: Record<string, Reading>) {
     return this.change((snapshot, now) => {
       const at = now.toISOString();
       const stage = snapshot.pipeline.stages.find(it => it.name === name)!;
@@ -200,12 +201,7 @@ export class Backend {
         observedAt: at,
         lastTransitionAt: at,
       }));
-      return results.reduce((next, result) => {
-        const stored = findCondition(next, result);
-        const same = stored?.freight === result.freight ? stored : undefined;
-        const isHealth = result.type === 'Healthy';
-        return withResult(next, isHealth ? interpret(result, same) : result);
-      }, snapshot);
+      return results.reduce(withResult, snapshot);
     });
   }
 

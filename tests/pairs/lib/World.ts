@@ -22,7 +22,7 @@ import {
   predictHash,
   VERSION_FILE,
 } from './git';
-import { interpretHealth, shouldReport } from './probeAdapter';
+import { readChanges, shouldReport, withHistory } from './probeAdapter';
 import { emptyTruth, isDown, Obstacle, readings, Truth } from './truth';
 
 const LEASE_MS = 24 * 60 * MINUTE;
@@ -57,6 +57,7 @@ export class World {
     readonly truth: Truth = emptyTruth(),
     readonly stage = STAGE,
   ) {
+    backend.changeReaders.set(stage, () => readChanges(this));
     backend.listeners.push(all => {
       const sent = all.map(it => ({ ...it, at: backend.now }));
       this.notifications.push(...sent);
@@ -75,6 +76,7 @@ export class World {
   async write<T>(command: (backend: Backend) => Promise<T>): Promise<T> {
     this.backend.tick();
     const result = await command(this.backend);
+    await this.backend.readChanges();
     this.onWritten();
     if (this.#unreported.length > 0) {
       await this.onNotified(this.#unreported.splice(0));
@@ -322,10 +324,8 @@ export class World {
       : undefined;
     const failing = readSymptoms(truth.causes, this.symptoms);
     const results = { ...readings(truth), ...failing };
-    const interpret = await interpretHealth(this, results.Healthy);
-    await this.write(() =>
-      backend.reportProbes(this.stage, results, interpret),
-    );
+    results.Healthy = withHistory(this, results.Healthy);
+    await this.write(() => backend.reportProbes(this.stage, results));
   }
 
   #continueRetry() {

@@ -5,15 +5,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ADA } from '@promotions/testkit/engine';
 import { MINUTE, STAGE } from './Backend';
-import { listCulprits } from './git';
 import { Fault, Obstacle } from './truth';
 import { World } from './World';
 
 type Action = Finding['actions'][number];
-type Perform = (
-  world: World,
-  action: Action & Pick<Finding['cause'], 'commits'>,
-) => Promise<unknown>;
+type Perform = (world: World, action: Action) => Promise<unknown>;
 
 const fix =
   (...causes: Array<Fault | Obstacle>): Perform =>
@@ -73,7 +69,6 @@ const ACTIONS: Partial<Record<ActionKind, Perform>> = {
   rollBack,
   chooseVersion: rollBack,
   awaitRollback: world => world.wait(6),
-  fixOlderFailure: inOrder(fixService, fix('badCommit', 'deleted')),
   keep: promote,
   restore: promote,
   redeploy: promote,
@@ -107,15 +102,7 @@ const ACTIONS: Partial<Record<ActionKind, Perform>> = {
   },
   resume,
   releaseFixAndResume: inOrder(world => world.build(), resume),
-  revertCommit: async (world, { commits = [] }) => {
-    for (const { hash } of listCulprits(world.truth.commits)) {
-      if (commits.includes(hash)) {
-        world.revert(hash);
-        delete world.truth.faults.badCommit;
-      }
-    }
-  },
-  investigate: inOrder(fixService, fix('badCommit')),
+  investigate: inOrder(fixService, fix('badCommit', 'deleted')),
   checkRollout: inOrder(
     fixService,
     fix('accessRefused', 'clusterOutage', 'badCommit', 'deleted'),
@@ -144,13 +131,13 @@ export function adviceName(world: World, finding: Finding): string | undefined {
 }
 
 /** @throws if the engine refuses the action */
-export async function followAdvice(world: World, { actions, cause }: Finding) {
+export async function followAdvice(world: World, { actions }: Finding) {
   const [action] = actions;
   const perform = ACTIONS[action.kind as ActionKind];
   if (!perform) {
     throw new Error('No user knows how to do that.');
   }
-  await perform(world, { ...action, commits: cause.commits });
+  await perform(world, action);
   await world.settle();
   await world.wait(6);
 }

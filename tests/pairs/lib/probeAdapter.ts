@@ -3,11 +3,11 @@
  * for probes. No other file of these tests calls that code.
  */
 import {
-  attributeFailure,
+  ChangeReader,
   isNews,
-  withTimelyCommits,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { Condition } from '@promotions/backstage-plugin-promotions-common';
+import { MAX_APPLIED_CHANGES } from '@promotions/backstage-plugin-promotions-common/engine';
+import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Reading } from './Backend';
 import { Deployment } from './controller';
 import { directoryOf } from './git';
@@ -25,51 +25,58 @@ export function shouldReport(world: World, deployment: Deployment): boolean {
   return isNews(seen, [seen], stored);
 }
 
-/** Returns the function that turns the controller's health into the stored condition. */
-export async function interpretHealth(world: World, reading: Reading) {
-  const { backend, stage, truth } = world;
-  const sync = truth.syncs.findLast(({ from, to }) => from && from !== to);
-  const lastChange = sync && {
-    from: [{ revision: sync.from! }],
-    to: [{ revision: sync.to }],
-    at: sync.at,
-    unchanged: sync.changedResources === false,
-  };
-  const { reason, message, diagnosis } = await attributeFailure(
-    createMatcher(world),
-    { pipelineId: backend.id, stage },
-    { ...reading, lastChange },
-    undefined,
-  );
-  return (condition: Condition, stored?: Condition): Condition =>
-    withTimelyCommits(
-      { ...condition, reason, message, diagnosis },
-      stored,
-      lastChange?.at,
-    );
+/** Adds the controller's history to its health. */
+export function withHistory(
+  { truth, stage }: World,
+  reading: Reading,
+): Reading {
+  const changes = truth.syncs
+    .filter(({ from, to }) => from !== to)
+    .slice(-MAX_APPLIED_CHANGES)
+    .map(({ from, to, ...sync }) => ({
+      ...sync,
+      from: from ? [from] : [],
+      to: [to],
+      paths: [directoryOf(stage)],
+    }));
+  return { ...reading, diagnosis: { ...reading.diagnosis, changes } };
 }
 
-/** Replaces `RevisionMatcher`, which needs the database and a repository. */
-function createMatcher(world: World): Parameters<typeof attributeFailure>[0] {
+/** Runs the product's reader on the simulated git. */
+export function readChanges(world: World): Promise<void> {
   const { backend, stage, truth } = world;
-  const find = (hash: string) => truth.commits.find(it => it.hash === hash)!;
-  const isPromoted = (hash: string) => (find(hash).writer ?? '') in truth.work;
-  return {
-    isCurrent: async (_, [{ revision }]) =>
-      backend.snapshot.current.some(
-        it =>
-          it.stage === stage &&
-          it.freight === truth.versions[find(revision).version],
-      ),
-    isPromoted: async (_, revisions) => revisions.some(isPromoted),
-    // `search` is `findLaterCommits` or `findEarlierCommits`.
-    findCommits: (search, _, { from, to }) =>
-      search({
-        git: world.git,
-        after: from[0].revision,
-        head: to[0].revision,
-        paths: [directoryOf(stage)],
-        isPromoted,
-      }).catch(() => undefined),
+  const { access, id } = backend;
+  // Other pipelines exist only as the writers of commits.
+  const lookups = {
+    readWriter: async (writer: string) => ({
+      id: writer,
+      pipelineId: writer in truth.work ? id : 'billing',
+      stage,
+    }),
+    getPipeline: async (name: string) => ({ name, entityRef: name }),
   };
+  const store = new Proxy(access.store, {
+    get: (real, name) => Reflect.get(name in lookups ? lookups : real, name),
+  });
+  const heads = new Map([['main', truth.commits.at(-1)!.hash]]);
+  const reader = {
+    signal: new AbortController().signal,
+    query: (_pipeline: unknown, _place: unknown, run: (it: {}) => unknown) =>
+      run({}),
+    files: {
+      branches: async () => ({ heads }),
+      open: (_query: unknown, read: (git: HistoryReader) => unknown) =>
+        read(world.git),
+    },
+  };
+  return new ChangeReader({
+    access: { ...access, store },
+    reader: reader as never,
+    forgeOf: () => undefined,
+    logger: {
+      debug: (message: string) => {
+        throw new Error(message);
+      },
+    } as never,
+  }).read(id, stage);
 }

@@ -227,7 +227,7 @@ describe('an Application', () => {
           },
         ],
       }),
-    ).toEqual({
+    ).toMatchObject({
       status: 'Unknown',
       reason: 'ComparisonError',
       message: expect.stringContaining(': https://git.example.com/a refused'),

@@ -346,7 +346,8 @@ describe('the diagnosis', () => {
     'of an Application with the reason %s',
     async (reason, object, expected) => {
       const report = await probe(argoCdCondition, {}, object);
-      expect([report.reason, report.diagnosis]).toEqual([reason, expected]);
+      const { changes: _changes, ...diagnosis } = report.diagnosis ?? {};
+      expect([report.reason, diagnosis]).toEqual([reason, expected ?? {}]);
     },
   );
 
@@ -363,7 +364,7 @@ describe('the diagnosis', () => {
           status: 'Unknown',
           reason: 'OtherRevision',
           message: expect.stringMatching(`promoted revision.*is ${actual}`),
-          diagnosis: { health },
+          diagnosis: expect.objectContaining({ health }),
         },
       );
     },

@@ -1,8 +1,4 @@
-import {
-  findRollout,
-  listApplyFailures,
-  listOpenReleases,
-} from '../execution/releases';
+import { findRollout, listOpenReleases } from '../execution/releases';
 import { toMillis } from '../lib/time/instant';
 import { FINDINGS, Incident, isProblem, ProblemEnd } from '../model';
 import { targetHealth } from '../model/targetHealth';
@@ -132,7 +128,9 @@ function isPresent(
     // Neither a rollout nor unknown health is a recovery.
     (ends.includes('recovery') &&
       (health.some(it => it.downSince && targetHealth(it) !== 'healthy') ||
-        listApplyFailures(facts).length > 0 ||
+        health.some(
+          ({ diagnosis }) => diagnosis?.notApplied || diagnosis?.sourceError,
+        ) ||
         healthy.some(type => !health.some(it => it.type === type))))
   );
 }

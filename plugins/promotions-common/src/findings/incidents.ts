@@ -64,10 +64,8 @@ export function nextIncidents(options: IncidentOptions) {
     }
     // The alarm names the last change if git answers in time.
     const readUntil =
-      Math.max(
-        finding.since ? toMillis(finding.since) : 0,
-        finding.dueAt ?? 0,
-      ) + MAX_GIT_WAIT_MS;
+      Math.max(toMillis(finding.since ?? at), finding.dueAt ?? 0) +
+      MAX_GIT_WAIT_MS;
     if (
       options.isReadingChanges &&
       FINDINGS[finding.kind].failure &&

@@ -1,6 +1,5 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { MINUTE } from '../Backend';
-import { listCommits, listCulprits } from '../git';
 import { World } from '../World';
 import { DAY_MS, History } from './History';
 
@@ -171,17 +170,14 @@ export class Outcomes {
       return;
     }
     const { stages } = await backend.board();
-    const [{ actions, cause }] = stages.find(it => it.name === stage)!
+    const [{ actions, summary }] = stages.find(it => it.name === stage)!
       .findings!;
-    const deployed = listCommits(truth.commits, { to: truth.syncs.at(-1)!.to });
-    const culprits = listCulprits(deployed);
-    const innocent = truth.commits.find(
-      it => cause.commits?.includes(it.hash) && !culprits.includes(it),
-    );
+    const texts = [summary, ...actions.map(it => it.text)].join();
+    const named = truth.commits.find(it => texts.includes(it.hash.slice(0, 8)));
     this.expect(
-      actions[0]?.kind !== 'revertCommit' || !innocent,
-      'no harm: the advice reverts an innocent commit',
-      `"${innocent?.subject}" in ${stage}`,
+      !named || !/revert/i.test(texts),
+      'no harm: the advice is to revert a commit',
+      `"${named?.subject}" in ${stage}`,
     );
   }
 

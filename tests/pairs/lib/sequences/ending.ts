@@ -72,9 +72,7 @@ export async function findWayOut(team: Team, world: World) {
     }
     const name = `${kind} for ${first.kind}`;
     const isDone =
-      // A source that names no resource hides a second cause behind the first.
-      (kind === 'revertCommit' && followed.includes(name)) ||
-      (kind === 'investigate' && findStageCauses(world).length === 0);
+      kind === 'investigate' && findStageCauses(world).length === 0;
     if (!ACTIONS[kind] || isDone) {
       outcomes.expect(
         kind && (first.cause.message || !isProblem(first)),

@@ -12,8 +12,7 @@ import { World } from '../World';
 import { Requester } from './Outcomes';
 import { Team } from './Team';
 
-type Action = Finding['actions'][number] &
-  Pick<Finding['cause'], 'commits'> & { by: Requester };
+type Action = Finding['actions'][number] & { by: Requester };
 type Perform = (team: Team, world: World, action: Action) => Promise<unknown>;
 
 /** Lists the causes in a stage that a person can still remedy. */
@@ -115,8 +114,6 @@ export const ACTIONS: Partial<Record<ActionKind, Perform>> = {
     await team.build('fixed');
     await resume(team, world);
   },
-  revertCommit: async (_, world, { commits = [] }) =>
-    commits.forEach(hash => world.revert(hash)),
   investigate: async (team, world) => {
     const cause = findStageCauses(world).at(0);
     if (cause) {
@@ -142,7 +139,7 @@ export async function readAdvice(
   const perform = action && ACTIONS[action.kind as ActionKind];
   return async () => {
     await team.unlessRefused(async () =>
-      perform?.(team, world, { ...action!, commits: first.cause.commits, by }),
+      perform?.(team, world, { ...action!, by }),
     );
     await team.settle();
   };

@@ -211,7 +211,11 @@ function findHealthFailure(records: StageRecords, release: Release): Failure[] {
 
 /** While a release deploys, a failure to apply git is that of the release. */
 function findApplyFailure(records: StageRecords, release: Release): Failure[] {
-  const checks = listApplyFailures(records);
+  // Helm reports nothing when a rollback returns to the release that it has restored.
+  const checks = listApplyFailures(records).filter(
+    ({ report }) =>
+      !report || report.receivedAt > (release.run?.startedAt ?? ''),
+  );
   const { since, message } = checks.at(0) ?? {};
   return since && hasPassed(release.run?.deploy ?? 'Pending')
     ? [

@@ -19,6 +19,8 @@ import { findPendingKey } from './queries';
 const MAX_CHANGES = 12;
 const DAY_MS = 24 * 60 * 60_000;
 
+type Entry = StageChange & { after?: string };
+
 const FAILURE_TITLES = {
   promotion: 'Promotion failed',
   deployment: 'Deployment failed',
@@ -37,9 +39,9 @@ export function listChanges(facts: StageFacts, failures: Failure[]) {
       ({ title, target }) => title === it.title && target === it.target,
     );
   return {
-    changes: [...begun.filter(isFirst), ...changes.slice(0, MAX_CHANGES)].sort(
-      newestFirst,
-    ),
+    changes: [...begun.filter(isFirst), ...changes.slice(0, MAX_CHANGES)]
+      .sort(newestFirst)
+      .map(({ after: _after, ...change }: Entry) => change),
     gaps: listGaps(facts, histories, changes.length),
   };
 }
@@ -92,7 +94,7 @@ function listOtherEntries(
   facts: StageFacts,
   failures: Failure[],
   histories: History[],
-): StageChange[] {
+): Entry[] {
   const releases = listReleases(facts).filter(({ landing }) => landing);
   const pendingKey = findPendingKey(facts, failures) ?? '';
   const { commits: pending = [] } =
@@ -111,8 +113,12 @@ function listOtherEntries(
 }
 
 /** A change without a time is the latest that its target has reported. */
-function newestFirst(a: StageChange, b: StageChange): number {
-  return (b.at ?? '9').localeCompare(a.at ?? '9');
+function newestFirst(a: Entry, b: Entry): number {
+  const timeOf = ({ at, after }: Entry) =>
+    at
+      ? Math.max(toMillis(at), after ? toMillis(after) + 1 : 0)
+      : Number.MAX_SAFE_INTEGER;
+  return timeOf(b) - timeOf(a);
 }
 
 function describeRelease(
@@ -136,19 +142,22 @@ function describeRelease(
   };
 }
 
+/** A commit without a time of deployment still came after the change before it. */
 function describeHistory(
   facts: StageFacts,
   { arrivals, target, url }: History,
 ) {
   return arrivals
+    .map((arrival, n) => ({ arrival, after: arrivals[n - 1]?.at }))
     .filter(
-      ({ effect, commits = [] }) =>
+      ({ arrival: { effect, commits = [] } }) =>
         effect !== 'none' && (effect !== 'release' || commits.length > 0),
     )
     .reverse()
-    .flatMap(arrival =>
+    .flatMap(({ arrival, after }) =>
       describeArrival(arrival).map(it => ({
         ...it,
+        ...(after && !arrival.at && { after }),
         ...(it.kind === 'cluster' && {
           url,
           target: facts.targets.length > 1 ? target : undefined,

@@ -279,7 +279,7 @@ describe('automatic rollback', () => {
         type: 'RolledBack',
         status: 'False',
         reason: 'NotPossible',
-        message: 'The pipeline document allows only manual promotion to prod.',
+        message: `The pipeline document allows only manual promotion to prod. ${evidence.message}`,
       }),
     );
     expect(changed(pass(refused.snapshot))).toEqual([]);

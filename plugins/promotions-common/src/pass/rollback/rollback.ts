@@ -265,7 +265,7 @@ function refuse(each: Case, why: string, changes: PassChanges) {
   const { context, stage, policy, incident } = each;
   const { evidence, entries, from } = incident;
   const message = `${evidence.message} Automatic rollback is not possible. ${why}`;
-  if (setStatus(each, 'NotPossible', why, changes)) {
+  if (setStatus(each, 'NotPossible', `${why} ${evidence.message}`, changes)) {
     changes.timeline.push({
       at: context.now.toISOString(),
       kind: 'rollback.refused',
