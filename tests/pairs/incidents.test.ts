@@ -80,8 +80,8 @@ describeSqlite('an incident', databases => {
           expect([world.truth.running, marked()]).toEqual(['4.0.0', []]);
           expect(await card()).toEqual([
             'live is unhealthy: Application app is Degraded. CronJob report is Degraded. CronJob report was already failing before 4.0.0 was released.',
-            'fixOlderFailure 4.0.0',
-            'rollBack 3.0.0',
+            'investigate 4.0.0',
+            'chooseVersion 3.0.0',
           ]);
           await happen('the job succeeds');
           expect(await card()).toEqual(['4.0.0 is verified in live.']);
@@ -208,20 +208,6 @@ describeSqlite('an incident', databases => {
   );
 
   it(
-    'stops advising the revert of a commit once its failure has ended',
-    story({}, async ({ happen, card }) => {
-      await happen(
-        'a dependency fails',
-        'a bad setting is merged',
-        'a fixed version is released',
-        'twelve minutes pass',
-        'a person follows the advice',
-      );
-      expect((await card())[1]).toBe('fixOlderFailure 4.0.0');
-    }),
-  );
-
-  it(
     'rolls back a version that adds a failure to an older one',
     story({ autoRollback: true }, async ({ world, happen, marked }) => {
       await happen(
@@ -306,8 +292,8 @@ describeSqlite('an incident', databases => {
       expect(world.truth.running).toBe('6.0.0');
       expect(await card()).toEqual([
         'live is unhealthy: HTTP 503.',
-        'chooseVersion 4.0.0',
         'investigate 6.0.0',
+        'chooseVersion 4.0.0',
       ]);
     }),
   );
@@ -478,7 +464,7 @@ describeSqlite('an incident', databases => {
         'twelve minutes pass',
       );
       expect(await card()).toEqual([
-        'live is unhealthy: HTTP 503. Rolled back by ada, from 4.0.0, and still failing.',
+        'live is unhealthy: HTTP 503. It is still failing after the rollback from 4.0.0.',
         'investigate 3.0.0',
         'noWayBack 2.0.0',
       ]);
@@ -486,23 +472,48 @@ describeSqlite('an incident', databases => {
   );
 
   it(
-    'names a bad setting from before the release when the rollback fails too',
-    story({}, async ({ world, happen, card }) => {
+    'lists a bad setting from before the release, and keeps the release',
+    story({ autoRollback: true }, async ({ team, world, happen, card }) => {
       await happen(
         'a bad setting is merged',
         'a fixed version is released',
-        'a responder rolls back',
         'twelve minutes pass',
       );
-      const { hash } = world.truth.commits.find(it => it.breaks)!;
-      expect(await card()).toEqual([
-        expect.stringContaining(
-          `Commit ${hash.slice(0, 8)}, which no promotion made`,
-        ),
-        'revertCommit 3.0.0',
-        'noWayBack 2.0.0',
+      const { investigation } = await team.read(world);
+      expect(investigation?.changes.slice(0, 3).map(it => it.title)).toEqual([
+        'Release of 4.0.0',
+        'Check Healthy failed',
+        'Lower the memory limit',
       ]);
+      expect((await card())[1]).toBe('investigate 4.0.0');
     }),
+  );
+
+  it(
+    "does not go past a version that another team's promotion has broken",
+    story({}, async ({ team, world, happen }) => {
+      await happen(
+        'a responder rolls back',
+        'another team breaks its workload',
+        'a version leaks memory',
+      );
+      expect(world.versionOf((await team.read(world)).rollback!)).toBe('2.0.0');
+    }),
+  );
+
+  it(
+    'waits for the retry of a later release, although an earlier one has failed',
+    story(
+      { autoRollback: true, awaitsController: true },
+      async ({ world, happen, marked }) => {
+        await happen(
+          'a deployment fails once',
+          'a deployment fails once',
+          'twelve minutes pass',
+        );
+        expect([world.truth.running, marked()]).toEqual(['5.0.0', []]);
+      },
+    ),
   );
 
   it(

@@ -515,6 +515,11 @@ export class World {
     const { truth } = this;
     const { problems } = truth;
     const { fence, reason } = truth.work[promotion.id];
+    const hasSyncFailed =
+      phase === 'Failed' &&
+      hasPushed &&
+      truth.awaitsController &&
+      this.#outcome() === 'Failed';
     if (reason && reason !== 'Merged') {
       await this.#awaitMerge(promotion, 'Closed');
     }
@@ -551,6 +556,8 @@ export class World {
         phase === 'Failed' ? 'A step failed.' : undefined,
         [],
         hasPushed ? 'Changed' : undefined,
+        [],
+        hasSyncFailed ? { rollout: { state: 'failed' } } : {},
       ),
     );
     return true;

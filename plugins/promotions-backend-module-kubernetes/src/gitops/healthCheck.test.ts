@@ -428,7 +428,12 @@ describe('the diagnosis', () => {
 
   it.each([
     ['Unknown', 'Progressing', 'Unknown', notReady],
-    ['False', 'BuildFailed', 'False', { health: 'unhealthy' }],
+    [
+      'False',
+      'BuildFailed',
+      'False',
+      { health: 'unhealthy', notApplied: true },
+    ],
     ['False', 'DependencyNotReady', 'True', undefined],
   ])(
     'of a Kustomization that is %s, %s',

@@ -104,9 +104,7 @@ function outlastsRelease(finding: Draft, facts: StageFacts): boolean {
     it.arrived.length > 0 || (it.pullRequests.length > 0 && !it.isRollback);
   return (
     nothingElse?.code === 'otherChange' ||
-    (failure?.isOlder === true &&
-      !failure.release.isRollback &&
-      listOpenReleases(facts).every(hasArrived))
+    (failure?.isOlder === true && listOpenReleases(facts).every(hasArrived))
   );
 }
 

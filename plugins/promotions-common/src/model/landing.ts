@@ -59,6 +59,11 @@ export const landingSchema = z.object({
     .describe(
       'Commits by the type of the failing condition. Only 1.3 has recorded them.',
     ),
+  replacesUnready: flag
+    .optional()
+    .describe(
+      'Set if the release that it replaced was failing during its deployment, and nothing pointed elsewhere.',
+    ),
   interrupts: flag
     .optional()
     .describe(

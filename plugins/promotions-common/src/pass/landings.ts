@@ -13,6 +13,8 @@ import {
   trackLanding,
 } from '../execution/releases';
 import { LandedSteps } from '../execution/steps/landing';
+import { followsRelease } from '../findings/assessment/assess';
+import { stageFacts } from '../findings/stageFacts';
 import { own } from '../lib/own';
 import { toMillis } from '../lib/time/instant';
 import { CompleteSnapshot, HealthFailure, Landing, Promotion } from '../model';
@@ -42,7 +44,7 @@ export function withLanding<S extends CompleteSnapshot>(
     return replaceLanding(snapshot, promotion.id, updated);
   }
   const others = snapshot.promotions.filter(({ id }) => id !== promotion.id);
-  const facts = readStageRecords({ ...snapshot, promotions: others }, stage);
+  const facts = stageFacts({ ...snapshot, promotions: others }, stage);
   const replaced = listReleases(facts).find(
     ({ landing, subject }) =>
       landing &&
@@ -59,9 +61,16 @@ export function withLanding<S extends CompleteSnapshot>(
     promotion.trigger === 'policy' &&
     replaced?.state === 'open' &&
     !hasPassed(replaced.run!.verification);
+  const replacesUnready =
+    replaced?.run?.deploy === 'Progressing' &&
+    failing.length > 0 &&
+    listFailures(facts).some(
+      it => it.release === replaced && followsRelease(facts, it),
+    );
   const landing = {
     ...steps,
     failing,
+    ...(replacesUnready && { replacesUnready }),
     ...(interrupts && { interrupts }),
   };
   const leaving = facts.current

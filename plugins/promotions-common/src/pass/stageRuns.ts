@@ -15,7 +15,6 @@ import {
   tasksOf,
   verificationFailedAt,
 } from '../execution/lifecycle';
-import { findAtLanding } from '../execution/releases';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { hasFailedTask } from '../execution/lifecycle/tasks';
 import {
@@ -243,15 +242,15 @@ function supersede(
 /** Fails a deployment that had a failure of its own when its successor landed. */
 function findUnready(
   { promotions }: PipelineSnapshot,
-  { stage, promotionId, deploy, startedAt }: StageRun,
+  { stage, deploy, startedAt }: StageRun,
 ): Partial<StageRun> | undefined {
-  const released = promotions.find(({ id }) => id === promotionId);
-  const failure = promotions
-    .filter(it => it.stage === stage && it !== released && !hasPassed(deploy))
+  const [failure] = promotions
+    .filter(it => it.stage === stage && !hasPassed(deploy))
     .flatMap(({ landing }) =>
-      landing && landing.at >= startedAt ? landing.failing : [],
-    )
-    .find(it => !findAtLanding(released?.landing, it));
+      landing?.replacesUnready && landing.at >= startedAt
+        ? landing.failing
+        : [],
+    );
   return (
     failure && {
       deploy: 'Failed',

@@ -13,7 +13,12 @@ import {
   listHealthFailures,
   PresentFailure,
 } from './healthFailures';
-import { hasOrigin, listReleases, Release } from './releases';
+import {
+  findLatestRelease,
+  hasOrigin,
+  listReleases,
+  Release,
+} from './releases';
 import { StageRecords } from './stageRecords';
 
 /** Something that fails in a stage now. It says nothing about the cause. */
@@ -61,7 +66,9 @@ export function listFailures(records: StageRecords): Failure[] {
   );
   const ofReleases = [
     ...landed.map(it => it.run && findRunFailure(records, it, it.run)),
-    ...landed.map(it => !it.run && findPromotionFailure(records, it)),
+    ...landed
+      .filter(it => !it.run && !isReplaced(records, it))
+      .map(it => findPromotionFailure(records, it)),
   ].flatMap(it => (it ? withChecks(records, it) : []));
   return [
     ...ofReleases,
@@ -88,6 +95,15 @@ export function isApplyFailure({ checks }: Failure): boolean {
 export function hasFailedToApply(records: StageRecords, release: Release) {
   return listReports(records, release).some(
     it => it.phase === 'Failed' && !it.unhealthySince,
+  );
+}
+
+/** Whether a later release of its origin has landed, which gets its chance first. */
+function isReplaced(records: StageRecords, release: Release): boolean {
+  return records.freight.some(
+    ({ id, origin }) =>
+      release.subject.freight.includes(id) &&
+      findLatestRelease(records, origin) !== release,
   );
 }
 

@@ -40,7 +40,12 @@ export function listCases(
   { triggers, gracePeriod = 0 }: AutoRollback,
 ): RollbackCase[] {
   const facts = stageFacts(snapshot, stage);
-  const all = listFailures(facts)
+  const failures = listFailures(facts);
+  // A new attempt gets its chance first.
+  if (failures.some(({ state }) => state === 'retrying')) {
+    return [];
+  }
+  const all = failures
     .filter(({ state }) => state === 'failed')
     .filter(it => it.triggers.some(each => triggers?.includes(each) ?? true))
     .flatMap(failure => {
