@@ -370,6 +370,7 @@ function gallery(page: number, isFrozen: boolean) {
       // The page derives them from the simulated facts.
       actual: undefined,
       findings: undefined,
+      investigation: undefined,
       conditions: prod.conditions
         .filter(({ type }) => type === 'Healthy')
         .map(condition => ({
@@ -479,6 +480,11 @@ export const situationScreens: Screen[] = [
     path: incident(`${TAB}?stage=notHealthyYet&view=conditions`),
     mockApi: gallery(1, false),
     ready: `${DIALOG} >> text=Last reported`,
+  },
+  {
+    name: 'situations what changed',
+    path: incident(`${TAB}?stage=prod&view=now`),
+    ready: `${DIALOG} >> text=Is a rollback justified?`,
   },
   {
     name: 'situations help',

@@ -72,6 +72,16 @@ export function shortTime(at: string, language: string): string {
   }).format(new Date(at));
 }
 
+/** Formats a time of day in the user's time zone, with the date unless it is today. */
+export function clockTime(at: string, now: Date, language: string): string {
+  const date = new Date(at);
+  const isToday = date.toDateString() === now.toDateString();
+  return new Intl.DateTimeFormat(
+    language,
+    isToday ? CLOCK : { day: 'numeric', month: 'short', ...CLOCK },
+  ).format(date);
+}
+
 /**
  * Formats a duration in its largest units, two by default: `1 min 5 sec`,
  * `2 days`.

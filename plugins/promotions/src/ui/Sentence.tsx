@@ -2,6 +2,7 @@ import { Fragment } from 'react';
 import { messageParts } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useKnownUsers } from '../data/knownUsers';
 import { useDisplayName } from '../data/useDisplayName';
+import { ClockTime } from './ClockTime';
 import { ExactTime } from './ExactTime';
 import styles from './common.module.css';
 
@@ -34,15 +35,20 @@ export function useWithUserNames(): (message: string) => string {
 }
 
 /** Renders a backend message, with code spans, local times and display names. */
-export function Sentence(props: { text: string }) {
+export function Sentence(props: {
+  text: string;
+  /** Omits the year, the time zone and today's date from times. */
+  hasShortTimes?: boolean;
+}) {
   const withNames = useWithUserNames();
+  const Instant = props.hasShortTimes ? ClockTime : ExactTime;
   return (
     <>
       {messageParts(withNames(props.text)).map(({ kind, value }, index) => (
         <Fragment key={index}>
           {kind === 'text' && value}
           {kind === 'code' && <code className={styles.code}>{value}</code>}
-          {kind === 'instant' && <ExactTime at={value} />}
+          {kind === 'instant' && <Instant at={value} />}
         </Fragment>
       ))}
     </>

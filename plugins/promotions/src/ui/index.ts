@@ -4,6 +4,7 @@ export * from './Actor';
 export * from './Actors';
 export * from './AutomationPausedAlert';
 export * from './CardSection';
+export * from './ClockTime';
 export * from './CommitHash';
 export * from './ConfirmButton';
 export * from './Countdown';

@@ -7,6 +7,7 @@ import {
   StepDefinition,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  investigate,
   PipelineSnapshot,
   stageFacts,
   stageFindings,
@@ -17,12 +18,15 @@ import { makeStep } from './promotion';
 const PUSH = { id: 'push', uses: 'git-push', with: {} } as StepDefinition;
 
 /**
- * Adds findings as the backend does, from the records that the board stands for.
- * A stage that has findings keeps them.
+ * Adds findings and the investigation as the backend does, from the records that
+ * the board stands for. A stage that has findings stays as it is.
  */
 export function withFindings(board: Board): Board {
   const source = withDefaultFacts(toRecords(board));
   const stages = board.stages.map((stage, index) => {
+    if (stage.findings) {
+      return stage;
+    }
     const { rollback, noWayBack, suggestion, autoPromotion, links } = stage;
     const facts = {
       ...stageFacts(source, source.pipeline.stages[index]),
@@ -33,10 +37,9 @@ export function withFindings(board: Board): Board {
       isAutomatic: autoPromotion.enabled,
       links,
     };
-    return {
-      ...stage,
-      findings: stage.findings ?? stageFindings(facts, new Date(board.at)),
-    };
+    const findings = stageFindings(facts, new Date(board.at));
+    const { investigation = investigate(facts, findings) } = stage;
+    return { ...stage, findings, ...(investigation && { investigation }) };
   });
   return { ...board, stages };
 }

@@ -27,7 +27,7 @@ import { RequirementProgress, RequirementTitle } from './RequirementLabels';
 import cardStyles from './StageCard.module.css';
 import styles from './RequirementChecklist.module.css';
 
-const ICONS = {
+export const REQUIREMENT_ICONS = {
   Met: CheckIcon,
   Waiting: ScheduleIcon,
   Unmet: BlockIcon,
@@ -56,7 +56,7 @@ export function RequirementItem(props: RequirementItemProps) {
     me && kind === 'approval'
       ? approvableMembers({ stage, decision, id, me }).map(it => it.freight)
       : [];
-  const Icon = ICONS[requirement.status];
+  const Icon = REQUIREMENT_ICONS[requirement.status];
   // An approval step can have instructions for its approvers.
   const stepMessage = requirement.approval && requirement.details?.message;
   return (

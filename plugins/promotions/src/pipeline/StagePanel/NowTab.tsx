@@ -6,10 +6,12 @@ import { ConditionList } from '../StageGraph/ConditionList';
 import type { StageCardProps } from '../StageGraph/props';
 import { CardActions } from '../StageGraph/CardActions';
 import { AutomationLines } from './AutomationLines';
+import { ChangeTimeline } from './ChangeTimeline';
 import { Conditions } from './Conditions';
 import { Configuration } from './Configuration';
 import { FreezeLines } from './FreezeLines';
 import { QueueLines } from './QueueLines';
+import { RollbackAnswers } from './RollbackAnswers';
 import { TargetList } from './TargetList';
 import { VersionFacts } from './VersionFacts';
 import { FindingList } from './FindingList';
@@ -49,6 +51,12 @@ export function NowTab(
         <RunLogLink {...part} />
         <StageLinks stage={stage} />
       </div>
+      {stage.investigation && (
+        <>
+          <ChangeTimeline {...stage.investigation} />
+          <RollbackAnswers answers={stage.investigation.answers} />
+        </>
+      )}
       {checks.length > 0 && (
         <Section title={t('panel.checksOf', { freight })} level="h3">
           <ConditionList
