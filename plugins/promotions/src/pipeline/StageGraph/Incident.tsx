@@ -1,7 +1,7 @@
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge } from '../../ui';
 import { useShortList } from '../../ui/useShortList';
+import { listCardFindings } from '../board/cardFindings';
 import { furtherFindings } from '../board/incident';
 import { CardOffer } from '../board/nextOffer';
 import { stageChecks } from '../board/stageChecks';
@@ -9,13 +9,14 @@ import { Age } from './ConditionList';
 import { useCardLabel, useLabelWithVersion } from './Findings';
 import { IncidentButton } from './IncidentButton';
 import { IncidentSentence, needsTitle } from './IncidentSentence';
+import { Message } from './Message';
 import { NextVersion } from './NextVersion';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
 
 /**
- * The lower half of a card during an incident: the status, one sentence and one
- * button. The panel has the evidence and the other actions.
+ * The lower half of a card during an incident: the status, one sentence, the last
+ * change and one button. The panel has the evidence and the other actions.
  */
 export function Incident(props: CardPartProps & { offer: CardOffer }) {
   const t = useTexts();
@@ -23,7 +24,9 @@ export function Incident(props: CardPartProps & { offer: CardOffer }) {
   const labelOf = useCardLabel(props);
   const labelWithVersion = useLabelWithVersion(props);
   const { stage, selected } = props;
-  const [lead] = findingsOf(stage);
+  const findings = listCardFindings(stage);
+  const [lead] = findings;
+  const lastChange = findings.find(it => it.lastChange)?.lastChange;
   const further = furtherFindings(stage);
   const targets = stageChecks(stage).flatMap(it =>
     it.finding === lead && it.kind === 'condition' && it.share
@@ -46,6 +49,7 @@ export function Incident(props: CardPartProps & { offer: CardOffer }) {
         </span>
       </div>
       <IncidentSentence {...props} finding={lead} targets={targets} />
+      {lastChange && <Message text={lastChange} hasShortTimes />}
       {further.length > 0 && (
         <ul className={styles.checks} aria-label={t('stageCard.findings')}>
           {further.map((finding, index) => (

@@ -7,6 +7,7 @@ export function Message(props: {
   text: string;
   tone?: Tone;
   isAdvice?: boolean;
+  hasShortTimes?: boolean;
 }) {
   const { text, tone, isAdvice } = props;
   const withNames = useWithUserNames();
@@ -17,7 +18,7 @@ export function Message(props: {
       data-tone={tone}
       data-advice={isAdvice}
     >
-      <Sentence text={text} />
+      <Sentence text={text} hasShortTimes={props.hasShortTimes} />
     </p>
   );
 }

@@ -65,7 +65,17 @@ const unhealthy = lost({ status: 'False', message: 'HTTP 503' });
 const personsCommit = lost({
   status: 'False',
   message: 'HTTP 503',
-  diagnosis: { commits: ['4e1c0aa7'.padEnd(40, '0')] },
+  diagnosis: {
+    changes: [
+      {
+        at: ago(11),
+        from: [],
+        to: ['4e1c0aa7'.padEnd(40, '0')],
+        sameVersion: true,
+        changedResources: true,
+      },
+    ],
+  },
 });
 const deleted = lost({
   status: 'False',
@@ -144,11 +154,12 @@ describe('the card of a verified stage', () => {
 
   it("names a person's commit, and offers to investigate", async () => {
     const prod = await card(apiWith(personsCommit));
-    expect(prod).toHaveTextContent('The cause may be commit 4e1c0aa7');
+    expect(prod).toHaveTextContent('Last change: sync of 4e1c0aa7');
     expect(primaryIn(prod)).toEqual(['Investigate']);
     await userEvent.click(within(prod).getByText('Investigate'));
     const panel = within(await screen.findByRole('dialog'));
-    expect(panel.getByText(/^Revert commit 4e1c0aa7/)).toBeVisible();
+    expect(panel.getByText('Sync of 4e1c0aa7')).toBeVisible();
+    expect(panel.getByText(/^Another change reached prod/)).toBeVisible();
     expect(panel.getByRole('button', { name: ROLL_BACK })).toBeVisible();
   });
 
@@ -213,7 +224,7 @@ describe('the card, the overview card and the promotion page', () => {
       "a person's commit",
       personsCommit,
       'prod is unhealthy: HTTP 503.',
-      'Revert commit 4e1c0aa7',
+      'Check what changed in prod',
       null,
     ],
     [

@@ -53,10 +53,10 @@ describe('the card of an incident', () => {
     ],
   };
 
-  it('has one sentence and one button, and the next version in its menu', async () => {
+  it('has one sentence, the last change and one button, and the next version in its menu', async () => {
     const prod = await card(unhealthy);
     expect(prod.getByTestId('incident')).toHaveTextContent(
-      /^Unhealthyon us for 15 minHTTP 503\.Roll back to 6.5.0InvestigateHelp$/,
+      /^Unhealthyon us for 15 minHTTP 503\.Last change: release of 6.5.1.*Roll back to 6.5.0InvestigateHelp$/,
     );
     await userEvent.click(prod.getByLabelText('Actions for prod'));
     await userEvent.click(
@@ -67,6 +67,60 @@ describe('the card of an incident', () => {
       await dialog.findByRole('heading', { name: 'Promote 6.6.0 to prod' }),
     ).toBeInTheDocument();
   });
+
+  const primaryOf = (scope: Awaited<ReturnType<typeof card>>) =>
+    textsOf(
+      scope
+        .getAllByRole('button')
+        .filter(it => it.dataset.variant === 'primary'),
+    );
+
+  it('leads with Investigate if the failure began long after the release', async () => {
+    const since = ago(13 * 24 * 60);
+    const prod = await card({
+      ...unhealthy,
+      current: [
+        {
+          stage: 'prod',
+          origin: 'app',
+          freight: 'id-of-quiet-heron',
+          promotionId: 'old',
+          since,
+        },
+      ],
+      run: makeRun('prod', 'quiet-heron', {
+        startedAt: since,
+        finishedAt: since,
+      }),
+      lastPromotion: undefined,
+    });
+    expect(prod.getByText('No change for 12 days.')).toBeVisible();
+    expect(primaryOf(prod)).toEqual(['Investigate']);
+    await userEvent.click(prod.getByText('Investigate'));
+    const panel = within(await screen.findByRole('dialog'));
+    expect(panel.getByText('Roll back to 6.5.0')).toBeVisible();
+    expect(primaryOf(panel)).toEqual([]);
+  });
+
+  it.each([
+    ['verification', 'Verify again'],
+    ['promotionTasks', 'Rerun tasks'],
+  ] as const)(
+    'leads with Roll back if %s failed, and has %s in the panel',
+    async (phase, label) => {
+      const prod = await card({
+        run: makeRun('prod', 'quiet-heron', {
+          state: 'Failed',
+          [phase]: 'Failed',
+        }),
+        rerunnable: [phase],
+      });
+      expect(primaryOf(prod)).toEqual(['Roll back to 6.5.0']);
+      await userEvent.click(prod.getByText('Investigate'));
+      const panel = within(await screen.findByRole('dialog'));
+      expect(panel.getByText(label)).toBeVisible();
+    },
+  );
 
   it('names further findings, whose causes are in the panel', async () => {
     const prod = await card({
@@ -110,6 +164,14 @@ describe('the card after an automatic rollback', () => {
       phase: 'Succeeded',
       trigger: 'policy',
       rollbackOf: 'id-of-loud-magpie',
+      rollback: {
+        from: ['id-of-loud-magpie'],
+        evidence: {
+          cause: 'verification',
+          since: ago(6),
+          message: 'HTTP 500.',
+        },
+      },
       reason:
         '6.4.9 failed in prod. The verification task Smoke test failed. HTTP 500.',
     }),
@@ -126,8 +188,18 @@ describe('the card after an automatic rollback', () => {
       /agoHealthy$/,
     );
     expect(prod.getByTestId('incident')).toHaveTextContent(
-      /^Rolled back automatically from 6.4.9[^.]*The verification task Smoke test failed\.Promote 6.6.0InvestigateHelp$/,
+      /^Rolled back automatically from 6.4.9[^.]*Its verification failed\.Promote 6.6.0InvestigateHelp$/,
     );
+  });
+
+  it('shows only the running one of two rollbacks', async () => {
+    const promotion = makePromotion('prod', 'brave-otter', {
+      rollback: { from: ['id-of-quiet-heron'] },
+    });
+    await card({ ...rolledBack, promotion });
+    const prod = screen.getByTestId('stage-prod');
+    expect(prod).toHaveTextContent('Rolling back');
+    expect(prod).not.toHaveTextContent('Rolled back');
   });
 
   it.each([

@@ -7,6 +7,7 @@ import {
 import { guardedBoard } from '../../__testUtils__/boards';
 import {
   ago,
+  makeCondition,
   makeDecision,
   makePromotion,
   makeRun,
@@ -41,6 +42,15 @@ const deploying = (problem: typeof UNHEALTHY | typeof STALLED) => ({
     deploy: 'Progressing',
     verification: 'Pending',
     problem,
+  }),
+  ...(problem === UNHEALTHY && {
+    conditions: [
+      makeCondition('prod', 'Healthy', {
+        status: 'False',
+        message: problem.message,
+        lastTransitionAt: problem.since,
+      }),
+    ],
   }),
   rollback: makeDecision('prod', 'brave-otter'),
 });

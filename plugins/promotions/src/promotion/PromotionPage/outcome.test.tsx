@@ -187,7 +187,7 @@ describe('release outcome', () => {
       'failed verification',
       { rerunnable: ['verification'] },
       'Verification failed in staging',
-      ['Verify again', 'Roll back to 6.5.0'],
+      ['Roll back to 6.5.0', 'Verify again'],
     ],
     [
       'failed verification of an unhealthy version',
