@@ -71,7 +71,13 @@ export const STAGES: Case[] = [
     stage: CHECKED,
     given: shop => releaseHealthy(shop, '1.0.0'),
     when: shop => shop.reportHealth('False', 'HTTP 503'),
-    sends: [toOwners('stage-unhealthy', 'prod is unhealthy.', 'HTTP 503')],
+    sends: [
+      toOwners(
+        'stage-unhealthy',
+        'prod is unhealthy.',
+        'HTTP 503. Last change: release of 1.0.0 by ada',
+      ),
+    ],
   },
   {
     name: 'a final stage stays unhealthy',

@@ -77,6 +77,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
         .map(it =>
           it.cause.message === finding.cause.message ? it.title : it.summary,
         ),
+      finding.lastChange,
       action,
       ...links.map(it => `${it.title}${parenthetical(it.target)}: ${it.url}`),
     ],
@@ -168,6 +169,7 @@ function ofEarlierVersion(subject: Subject) {
       cause: { message: entry.message, origin: undefined, by: undefined },
       needs,
       actions: [],
+      lastChange: undefined,
       links: undefined,
     },
     to: undefined,

@@ -104,7 +104,9 @@ describeEachDatabase('trouble in a stage', databases => {
         recipients: { entityRef: OWNERS },
         payload: {
           title: 'podinfo: dev is unhealthy.',
-          description: 'HTTP 503. Roll back dev to 1.0.0.',
+          description: expect.stringMatching(
+            /^HTTP 503\. Last change: release of 2\.0\.0 by ada, \w+ at .+ UTC\. Roll back dev to 1\.0\.0\.$/,
+          ),
         },
       },
     ]);
@@ -196,7 +198,8 @@ describeAnyDatabase('trouble in a stage', databases => {
         recipients: { entityRef: OWNERS },
         payload: {
           title: 'podinfo: dev is not ready.',
-          description: 'Progressing. Roll back dev to 1.0.0.',
+          description:
+            'Progressing. Last change: release of 2.0.0 by ada, released at 2026-01-10 12:00 UTC. Roll back dev to 1.0.0.',
           severity: 'high',
         },
       },
