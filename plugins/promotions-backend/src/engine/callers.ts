@@ -16,6 +16,8 @@ export interface Actor {
 export interface Viewer extends Actor {
   /** Stages whose names must not appear in any message. Defaults to none. */
   hidden?: ReadonlySet<string>;
+  /** Whether the caller may see a stage of any pipeline. Defaults to all. */
+  seesStage?(pipelineId: string, stage: string): Promise<boolean>;
 }
 
 /**

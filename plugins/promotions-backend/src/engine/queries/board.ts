@@ -25,6 +25,7 @@ import { Contacts } from '../administration/rules';
 import { BoardPermissions, Viewer } from '../callers';
 import { withApprovals } from './freightApprovals';
 import { DiscoveryNotes, readDiscoveryNotes } from './discoveryNotes';
+import { hideWriters } from './hideWriters';
 import { namedFreight } from './namedFreight';
 
 /** @throws NotFoundError */
@@ -42,8 +43,16 @@ export async function readBoard(
     const discovery = await readDiscoveryNotes(store, snapshot);
     return runInSlices(
       buildBoard({
-        // The text of a note can change while the snapshot stays cached.
-        snapshot: { ...snapshot, originNotes: discovery.originNotes ?? [] },
+        snapshot: {
+          ...snapshot,
+          // The text of a note can change while the snapshot stays cached.
+          originNotes: discovery.originNotes ?? [],
+          changeReadings: await hideWriters(
+            store,
+            snapshot.changeReadings,
+            viewer,
+          ),
+        },
         freight: await readBoardFreight(store, snapshot, { limit, cursor }),
         discovery,
         asks: await readAsks(store, snapshot, now()),

@@ -32,6 +32,8 @@ export type VisibilityStore = PipelineNameStore &
  * class.
  */
 export class VisiblePipeline {
+  readonly #others = new Map<string, Promise<VisiblePipeline | undefined>>();
+
   private constructor(
     private readonly store: VisibilityStore,
     private readonly caller: Caller,
@@ -180,6 +182,18 @@ export class VisiblePipeline {
     return new Set(names.filter(name => !this.view.sees(name)));
   }
 
+  /** Whether the caller may see a stage of this or another pipeline. */
+  async seesStage(pipelineId: string, stage: string): Promise<boolean> {
+    if (pipelineId === this.id) {
+      return this.view.sees(stage);
+    }
+    const other =
+      this.#others.get(pipelineId) ??
+      VisiblePipeline.find(this.store, this.caller, pipelineId);
+    this.#others.set(pipelineId, other);
+    return (await other)?.view.sees(stage) ?? false;
+  }
+
   /** Depends only on the caller's permissions, so it reveals no hidden stage. */
   #permissionHint(): string {
     return this.view.everything
@@ -189,18 +203,8 @@ export class VisiblePipeline {
 
   async #hiddenExternalStages(response: unknown): Promise<Set<string>> {
     const named = await runInSlices(externalStagesIn(response));
-    const others = new Map<string, Promise<VisiblePipeline | undefined>>();
     const visible = await Promise.all(
-      [...named.values()].map(async ({ pipelineId, stage }) => {
-        if (pipelineId === this.id) {
-          return this.view.sees(stage);
-        }
-        const openOther =
-          others.get(pipelineId) ??
-          VisiblePipeline.find(this.store, this.caller, pipelineId);
-        others.set(pipelineId, openOther);
-        return (await openOther)?.view.sees(stage) ?? false;
-      }),
+      [...named.values()].map(it => this.seesStage(it.pipelineId, it.stage)),
     );
     return new Set([...named.keys()].filter((_, index) => !visible[index]));
   }

@@ -66,7 +66,11 @@ export function pipelineHandlers({
         pipeline.id,
         { freightLimit, freightCursor },
         await caller.permissionsIn(pipeline.summary, pipeline.allStages),
-        { ...caller.actor, hidden: await pipeline.hiddenNames() },
+        {
+          ...caller.actor,
+          hidden: await pipeline.hiddenNames(),
+          seesStage: (id, stage) => pipeline.seesStage(id, stage),
+        },
       );
       return (await pipeline.narrowing(boardDecisions(board))).board(board);
     },
