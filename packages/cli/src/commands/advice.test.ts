@@ -38,7 +38,7 @@ beforeAll(async () => {
 afterAll(() => cli.backend.stop());
 
 describe('following the advice', () => {
-  it('promotes the current version again to recreate what was deleted', async () => {
+  it('lists what changed, and promotes again to recreate what was deleted', async () => {
     await cli.run('create-version shop --artifact app=1.0.0');
     await cli.run('promote shop dev 1.0.0 --wait');
     await cli.edit(
@@ -49,6 +49,20 @@ describe('following the advice', () => {
     await until(async () =>
       (await cli.run('why shop dev')).stdout.includes('again to recreate'),
     );
+    const { stdout } = await cli.run('why shop dev');
+    expect(stdout).toMatch(
+      /What changed in dev, newest first:\n.* UTC {2}! Check Healthy failed\n/,
+    );
+    expect(stdout).toMatch(/ UTC {2}Release of 1\.0\.0 by /);
+    expect(stdout).toContain('  Note: No deployment tool reports');
+    expect(stdout).toMatch(
+      /A rollback is not justified:\n[^]* {2}A resource was deleted\./,
+    );
+    const json = JSON.parse((await cli.run('why shop dev --json')).stdout);
+    expect(json.stages[0].investigation.changes).toMatchObject([
+      { kind: 'failure' },
+      { kind: 'release' },
+    ]);
     await cli.run('promote shop dev 1.0.0');
 
     expect(await cli.promotions('shop', 'dev')).toHaveLength(2);

@@ -11,6 +11,7 @@ import {
 import { Io } from '../io';
 import { readStage, StageView } from '../release/readStage';
 import { findingText, isNoteworthy, optionsOf } from './findingText';
+import { formatInvestigation } from './investigationText';
 import { boardFreight, CommonOptions, findStage, runSession } from './session';
 
 export function run(
@@ -27,6 +28,7 @@ export function run(
         ...explanation,
         ...namedFacts({ freight: boardFreight(board) }, stage),
         findings: findingsOf(stage),
+        investigation: stage.investigation,
         decision,
       }),
     );
@@ -83,5 +85,8 @@ function format({
     summary,
     ...others.map(it => `  Also: ${it.summary}`),
     ...(next ? [`  Next: ${next}`] : []),
+    ...(stage.investigation
+      ? formatInvestigation(stage.name, stage.investigation)
+      : []),
   ].join('\n');
 }

@@ -72,6 +72,7 @@ export class BoardView {
       ...(stage && {
         explanation: this.explain(stage, decision),
         findings: stage.findings,
+        investigation: stage.investigation,
         permissions: stage.permissions,
       }),
     };

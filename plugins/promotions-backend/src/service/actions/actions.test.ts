@@ -68,10 +68,11 @@ describeSqlite('actions', databases => {
     expect(stages[0].next.summary).toContain('All automation is paused.');
   });
 
-  async function withReleases() {
+  async function withReleases(stage: { healthy?: string[] } = {}) {
     const api = await createTestApi(await databases.create(), {
       pipeline: singleStagePipeline({
         stage: {
+          ...stage,
           promotion: { steps: [{ uses: 'compose-output', with: { a: 'b' } }] },
         },
       }),
@@ -91,6 +92,29 @@ describeSqlite('actions', databases => {
     const dev = async () => (await act('get-status', { pipeline })).stages[0];
     return { api, act, place, release, dev };
   }
+
+  it('list what changed in a failing stage', async () => {
+    const { api, act, place, dev } = await withReleases({
+      healthy: ['Healthy'],
+    });
+    await api.engine.reportCondition(
+      api.id,
+      'dev',
+      'Healthy',
+      { status: 'False', message: 'HTTP 503' },
+      { ref: ADA, kind: 'person' },
+    );
+
+    const { findings, investigation } = await dev();
+
+    expect(findings[0].lastChange).toMatch(/^Last change: release of 1.3.0/);
+    expect(investigation.changes.slice(0, 2)).toMatchObject([
+      { kind: 'failure', detail: 'HTTP 503' },
+      { kind: 'release', title: 'Release of 1.3.0', by: ADA },
+    ]);
+    const { items } = await act('explain-decision', { ...place, limit: 1 });
+    expect(items[0].investigation).toEqual(investigation);
+  });
 
   it('go back only once without a version', async () => {
     const { act, place, release, dev } = await withReleases();

@@ -18,6 +18,7 @@ import {
   ActionsZod,
   explanationSchema,
   findingsSchema,
+  investigationSchema,
   permissionsSchema,
   pipelineName,
 } from './schemas';
@@ -28,7 +29,7 @@ export const getStatusAction = defineAction({
   name: 'get-status',
   title: 'Get the status of a pipeline',
   description:
-    'Start here. Returns each stage of a pipeline with its versions, health and promotions, why the next version is not there yet (the root cause, followed upstream), what to do about it, and what you may do.',
+    'Start here. Returns each stage of a pipeline with its versions, health and promotions, why the next version is not there yet (the root cause, followed upstream), what to do about it, and what you may do. For a failing stage, investigation lists what changed and whether a rollback is justified.',
   attributes: { readOnly: true, destructive: false, idempotent: true },
   schema: {
     input: z => z.object({ pipeline: pipelineName(z) }),
@@ -142,6 +143,7 @@ function stageSchema(z: ActionsZod) {
     summary: z.string().describe('The state and its cause, in one sentence'),
     action: text.describe('What to do about the state, if anything'),
     findings: findingsSchema(z),
+    investigation: investigationSchema(z),
     next: explanationSchema(z).describe(
       'Explains the next version for the stage, or the current one if there is no newer one',
     ),

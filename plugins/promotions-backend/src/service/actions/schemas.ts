@@ -50,6 +50,10 @@ export function findingsSchema(z: ActionsZod) {
         tone: z.string().describe('danger and warning are problems'),
         summary: z.string(),
         since: z.string().optional(),
+        lastChange: z
+          .string()
+          .optional()
+          .describe('For a failure, the last change or its age'),
         needs: z.string().describe('Who must act, or nobody'),
         actions: z
           .array(z.object({ kind: z.string(), text: z.string() }))
@@ -58,6 +62,48 @@ export function findingsSchema(z: ActionsZod) {
     )
     .optional()
     .describe('Everything that is true of the stage, most urgent first');
+}
+
+export function investigationSchema(z: ActionsZod) {
+  const text = z.string().optional();
+  return z
+    .object({
+      changes: z
+        .array(
+          z.object({
+            kind: z
+              .string()
+              .describe(
+                'Such as failure, release, rollback, commit, cluster, or promotion for that of another pipeline or stage',
+              ),
+            at: text,
+            event: z.string().describe('What happened at that time'),
+            title: z.string(),
+            detail: text,
+            by: text,
+            target: text,
+            url: text,
+            commit: text,
+            promotionId: text,
+            entityRef: text.describe('The entity of another pipeline'),
+          }),
+        )
+        .describe(
+          'The failures and the changes around them, newest first. A change is not necessarily the cause',
+        ),
+      gaps: z.array(z.string()).describe('Why the list may be incomplete'),
+      answers: z
+        .array(
+          z.object({
+            question: z.string(),
+            status: z.enum(['Met', 'Unmet', 'Waiting']),
+            message: z.string(),
+          }),
+        )
+        .describe('A rollback is justified only if all are met'),
+    })
+    .optional()
+    .describe('What changed. Present while the stage fails');
 }
 
 export function explanationSchema(z: ActionsZod) {
@@ -159,6 +205,7 @@ export function decisionSchema(z: ActionsZod) {
       .optional()
       .describe('Why the version is or is not released in the stage'),
     findings: findingsSchema(z),
+    investigation: investigationSchema(z),
     permissions: permissionsSchema(z).optional(),
     freight: z.string().describe('Version ID'),
     at: z.string().describe('Time of the decision'),
