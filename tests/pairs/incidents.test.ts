@@ -502,6 +502,22 @@ describeSqlite('an incident', databases => {
   );
 
   it(
+    'keeps a version that a retry has deployed when a commit breaks it',
+    story(
+      { autoRollback: true, awaitsController: true },
+      async ({ world, happen }) => {
+        await happen(
+          'a deployment fails once',
+          'twelve minutes pass',
+          'a bad setting is merged',
+          'twelve minutes pass',
+        );
+        expect(world.truth.git?.version).toBe('4.0.0');
+      },
+    ),
+  );
+
+  it(
     'waits for the retry of a later release, although an earlier one has failed',
     story(
       { autoRollback: true, awaitsController: true },

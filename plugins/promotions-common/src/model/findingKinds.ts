@@ -168,7 +168,6 @@ export const FINDINGS = {
     group: 'doubt',
     needs: 'nobody',
     notification: null,
-    failure: null,
     state: null,
   },
   rollbackDue: {

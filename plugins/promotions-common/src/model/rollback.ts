@@ -17,6 +17,9 @@ export const rollbackEvidenceFields = {
   ),
   since: timestamp.describe('When the failure began.'),
   message: text,
+  detail: text
+    .optional()
+    .describe('The message of the failed run or promotion.'),
   promotionId: text.optional().describe('The promotion that failed.'),
   runId: text.optional().describe('The stage run of the failing version.'),
   condition: conditionSchema

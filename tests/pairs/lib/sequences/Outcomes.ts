@@ -188,7 +188,9 @@ export class Outcomes {
       if (!this.#verified.has(key) && history.isVerified(version)) {
         this.#verified.add(key);
         this.expect(
-          truth.running === version,
+          // A task that has started can end while the next promotion waits for its pods.
+          truth.running === version ||
+            history.world.promotions('Running').length > 0,
           'no harm: a version is verified that does not run',
           key,
         );

@@ -112,7 +112,10 @@ export class Team {
    */
   async wait(minutes: number) {
     const { backend, worlds } = this;
-    const polls = minutes > 3 ? [1.1, 1.1, minutes - 2.2] : [minutes];
+    // A verification can end with the second poll, and its grace period with the third.
+    const first = [1.1, 1.1, 1.1].slice(0, minutes > 60 ? 3 : 2);
+    const polls =
+      minutes > 3 ? [...first, minutes - 1.1 * first.length] : [minutes];
     for (const step of polls) {
       const end = backend.now + step * MINUTE;
       do {

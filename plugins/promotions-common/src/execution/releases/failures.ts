@@ -189,14 +189,16 @@ function findPromotionFailure(
     return { ...deployment, state: 'blocked' };
   }
   // A deployment tool can try again after the step has given up.
-  const later = reports.some(hasFailed)
-    ? []
-    : reports.filter(it => it.receivedAt > since);
-  if (later.length > 0 && later.every(it => it.phase === 'Succeeded')) {
+  const later = reports.filter(it => it.receivedAt > since);
+  const hasDeployed = ({ phase, freight, running }: TargetReport) =>
+    phase === 'Succeeded' || running === freight;
+  if (later.length > 0 && reports.every(hasDeployed)) {
     return undefined;
   }
   const isRetrying =
-    later.length > 0 && (!rollout || hasRolloutFailed(rollout));
+    later.length > 0 &&
+    !reports.some(hasFailed) &&
+    (!rollout || hasRolloutFailed(rollout));
   return { ...deployment, state: isRetrying ? 'retrying' : 'failed' };
 }
 

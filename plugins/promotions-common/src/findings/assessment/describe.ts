@@ -51,10 +51,15 @@ export function describeDoubt(facts: StageFacts, doubt: Doubt): string {
       ])} was failing when it was replaced${parenthetical(doubt.message)}.`;
     case 'otherVersion':
       return `The version of ${name} was changed without a promotion.`;
-    case 'otherChange':
-      return `Another change reached ${name} after the release: ${nameChange(
-        describeArrival(doubt.change)[0],
-      )}.`;
+    case 'otherChange': {
+      const [change] = describeArrival(doubt.change);
+      // A policy stores this sentence for users who may not see that promotion.
+      const what =
+        change.kind === 'promotion'
+          ? 'a promotion of another pipeline or stage'
+          : nameChange(change);
+      return `Another change reached ${name} after the release: ${what}.`;
+    }
     case 'changesUnknown':
       return `${name} has reported another deployment since the release, and ${
         changeReading?.error ? 'git cannot be read to see' : 'it is not known'

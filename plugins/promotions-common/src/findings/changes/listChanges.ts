@@ -69,7 +69,8 @@ export function nameChange({ kind, title, by, event, at }: StageChange) {
   const name =
     kind === 'commit' ? `'${title}'` : title[0].toLowerCase() + title.slice(1);
   const author = by ? ` by ${personName(by)}` : '';
-  return `${name}${author}${at ? `, ${event} at ${instantName(at)}` : ''}`;
+  const verb = event === 'released' ? '' : `, ${event}`;
+  return `${name}${author}${at ? `${verb} at ${instantName(at)}` : ''}`;
 }
 
 /** Describes an arrival by its commits, newest first, or else as a change in the cluster. */

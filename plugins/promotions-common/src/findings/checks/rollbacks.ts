@@ -1,6 +1,6 @@
 import { hasPassed, MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import { newestStartedFirst } from '../../execution/releases';
-import { withCause } from '../../lib/sentences';
+import { splitSentences, withCause } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
 import { RollbackEvidence } from '../../model';
 import { isPresentRollback } from '../../model/conditionTypes';
@@ -31,6 +31,7 @@ export const checkRolledBack: Check = facts => {
   if (
     !last ||
     !isRollbackPromotion(last) ||
+    isRollbackPromotion(facts.promotion) ||
     !currentIds(facts).some(id => last.freight.includes(id)) ||
     runs.some(
       run => last.freight.includes(run.freight) && !hasPassed(run.deploy),
@@ -57,20 +58,12 @@ export const checkRolledBack: Check = facts => {
   ];
 };
 
-const PAST_FAILURES = {
-  promotion: 'Its promotion failed',
-  deployment: 'Its deployment failed',
-  verification: 'Its verification failed',
-  tasks: 'A promotion task failed',
-  health: 'It was unhealthy',
-};
-
 /** Omits the version and the stage, which the card already names. */
 function describeEvidence(evidence: RollbackEvidence | undefined) {
-  return (
-    evidence &&
-    withCause(PAST_FAILURES[evidence.cause], evidence.condition?.message)
-  );
+  const { cause, condition, detail = '' } = evidence ?? {};
+  return cause === 'health'
+    ? withCause('It was unhealthy', condition?.message)
+    : splitSentences(detail).at(0);
 }
 
 /** Reports that a rollback was called off, and nothing speaks against its version any more. */

@@ -64,13 +64,15 @@ export function listCases(
   return ofRuns.length > 0 ? ofRuns : all.slice(0, 1);
 }
 
-/** A rollback also undoes the promotions that have stopped partway since. */
+/** A rollback also undoes the promotions that have failed partway since. */
 export function findReplaced(facts: StageFacts, { release }: Failure) {
   const isAbout = ({ subject }: Release, { origin }: CurrentFreight) =>
     hasOrigin(facts, subject.freight, origin);
   const entries = facts.current.filter(entry => isAbout(release, entry));
   const partway = listReleases(facts)
     .filter(it => it.state === 'interrupted' && !it.run)
+    // One that was aborted and then replaced has not failed.
+    .filter((it, n) => n === 0 || it.promotion?.phase !== 'Aborted')
     .flatMap(({ subject }) => subject.freight)
     .filter(id =>
       entries.some(
@@ -88,16 +90,17 @@ function describeFailure(
   const { run, promotion, subject, landing } = release;
   const name = setNameIn(facts, subject.freight);
   const since = latest([began, landing?.furtherSince]);
+  const common = { cause, since, ...(message && { detail: message }) };
   if (!run) {
     const text = `The promotion of ${name} failed after it had changed ${facts.name}. ${message}`;
-    return { cause, since, message: text.trim(), promotionId: promotion?.id };
+    return { ...common, message: text.trim(), promotionId: promotion?.id };
   }
   const verb = cause === 'deployment' ? 'failed to deploy to' : 'failed in';
   const text =
     run.state === 'Failed'
       ? `${name} ${verb} ${facts.name}. ${message}`.trim()
       : `${name} is unhealthy in ${facts.name}: ${sentence(message)}`;
-  return { cause, since, message: text, runId: run.id };
+  return { ...common, message: text, runId: run.id };
 }
 
 /**

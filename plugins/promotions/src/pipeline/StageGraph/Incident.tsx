@@ -1,7 +1,7 @@
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge } from '../../ui';
 import { useShortList } from '../../ui/useShortList';
-import { listCardFindings } from '../board/cardFindings';
 import { furtherFindings } from '../board/incident';
 import { CardOffer } from '../board/nextOffer';
 import { stageChecks } from '../board/stageChecks';
@@ -24,7 +24,7 @@ export function Incident(props: CardPartProps & { offer: CardOffer }) {
   const labelOf = useCardLabel(props);
   const labelWithVersion = useLabelWithVersion(props);
   const { stage, selected } = props;
-  const findings = listCardFindings(stage);
+  const findings = findingsOf(stage);
   const [lead] = findings;
   const lastChange = findings.find(it => it.lastChange)?.lastChange;
   const further = furtherFindings(stage);

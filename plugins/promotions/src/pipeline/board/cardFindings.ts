@@ -8,17 +8,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { hasKind, promotionOf } from '../../model/findings';
 
-/** Lists the findings that a card shows. A running rollback hides the previous one. */
-export function listCardFindings(stage: BoardStage): KnownFinding[] {
-  const all = findingsOf(stage);
-  return all.some(it => it.kind === 'rollingBack')
-    ? all.filter(it => it.kind !== 'rolledBack')
-    : all;
-}
-
 /** Distributes the findings of a stage over the parts of its card. */
 export function cardFindings(stage: BoardStage) {
-  const all = listCardFindings(stage);
+  const all = findingsOf(stage);
   const [first] = all;
   const promotion = all.find(it => promotionOf(stage, it));
   const lead = first === promotion || isAtRest(first) ? undefined : first;

@@ -1,16 +1,16 @@
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
+  findingsOf,
   isAtRest,
   KnownFinding,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { listCardFindings } from './cardFindings';
 
 /**
  * Whether a problem needs a person, or a health check already fails. A problem
  * of an origin does not count, because the stage can still take its versions.
  */
 export function hasIncident(stage: BoardStage): boolean {
-  return listCardFindings(stage).some(
+  return findingsOf(stage).some(
     ({ kind, tone, detailOf, cause }) =>
       !detailOf &&
       cause.origin === undefined &&
@@ -25,7 +25,7 @@ export function furtherFindings(stage: BoardStage): KnownFinding[] {
     !detailOf ||
     kind === 'paused' ||
     (kind === 'rollingBack' && detailOf !== 'rollbackStalled');
-  return listCardFindings(stage)
+  return findingsOf(stage)
     .slice(1)
     .filter(it => !isAtRest(it) && isNews(it));
 }
