@@ -137,7 +137,6 @@ nav:
           - reference/conditions.md
           - reference/stage-runs.md
           - reference/release-problems.md
-          - reference/failures.md
           - reference/rollbacks.md
           - reference/desired-state.md
       - Other systems:

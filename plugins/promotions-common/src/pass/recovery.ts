@@ -1,14 +1,15 @@
+import { findProblemEnd } from '../findings/alarms';
 import { Draft } from '../findings/Draft';
 import { stageFacts } from '../findings/stageFacts';
 import { draftFindings } from '../findings/stageFindings';
 import { compareInstants } from '../lib/time/instant';
 import { CompleteSnapshot, Promotion, RequestStatus } from '../model';
-import { FINDINGS, isInGroup } from '../model/findingKinds';
+import { isInGroup } from '../model/findingKinds';
 import { isRollbackPromotion, rolledBackBy } from '../rules/rollbackMarks';
 
 /** Whether the problem can end by itself. */
-function isTransient({ kind }: Draft): boolean {
-  return FINDINGS[kind].endsWith === 'recovery' || kind === 'stalled';
+function isTransient(finding: Draft): boolean {
+  return findProblemEnd(finding) === 'recovery' || finding.kind === 'stalled';
 }
 
 /** Neither a failure nor unknown health is a recovery. */

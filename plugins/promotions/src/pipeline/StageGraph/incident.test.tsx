@@ -170,6 +170,7 @@ describe('the card after an automatic rollback', () => {
           cause: 'verification',
           since: ago(6),
           message: 'HTTP 500.',
+          detail: 'The verification task Smoke test failed. HTTP 500.',
         },
       },
       reason:
@@ -188,7 +189,7 @@ describe('the card after an automatic rollback', () => {
       /agoHealthy$/,
     );
     expect(prod.getByTestId('incident')).toHaveTextContent(
-      /^Rolled back automatically from 6.4.9[^.]*Its verification failed\.Promote 6.6.0InvestigateHelp$/,
+      /^Rolled back automatically from 6.4.9[^.]*The verification task Smoke test failed\.Promote 6.6.0InvestigateHelp$/,
     );
   });
 
