@@ -246,13 +246,15 @@ describeSqlite('the documented cluster setup', databases => {
       state.now,
     );
     const statuses: number[] = [];
+    const verified: boolean[] = [];
     for (const event of events) {
-      expect(await isVerified()).toBe(false);
       statuses.push(await post(forwardedByFlux(objects, event)!));
+      verified.push(await isVerified());
     }
 
     expect(statuses).toEqual([202, 202, 202]);
-    expect(await isVerified()).toBe(true);
+    // The second event says that the health check has passed.
+    expect(verified).toEqual([false, true, true]);
     expect(await target()).toMatchObject({
       phase: 'Succeeded',
       revision: `main@sha1:${COMMIT}`,

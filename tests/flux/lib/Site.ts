@@ -88,10 +88,15 @@ export class Site {
   }
 
   /** Edits the version in git by hand. */
-  async commitVersion(version: string): Promise<void> {
-    const { path, key } = this.layout.field;
+  commitVersion(version: string): Promise<void> {
+    return this.commitValue(this.layout.field.key, version);
+  }
+
+  /** Sets a dotted key in the file that has the version. */
+  async commitValue(key: string, value: string): Promise<void> {
+    const { path } = this.layout.field;
     const file = parseDocument(await this.remote.file(path, 'main'));
-    file.setIn(key.split('.'), version);
+    file.setIn(key.split('.'), value);
     await this.commit({ [path]: file.toJS() });
   }
 

@@ -1,5 +1,5 @@
 import { createDeployment } from '../lib/Manifest';
-import { Scenario } from '../lib/Scenario';
+import { GRACE_SECONDS, Scenario } from '../lib/Scenario';
 import { expectFor, waitFor } from '../lib/waitFor';
 import { promoteCrashing } from './rollbacks';
 
@@ -125,8 +125,13 @@ export const failureScenarios: Scenario[] = [
     },
   },
   {
-    title: 'does not blame a verified version for a later change',
-    cases: [['overlay', 'events']],
+    title: 'keeps a verified version after a later change, and names that',
+    cases: [
+      ['overlay', 'step'],
+      ['overlay', 'condition'],
+      ['overlay', 'events'],
+    ],
+    autoRollback: true,
     async run(shop) {
       const { site } = shop;
       await shop.release('1.0.1', '1.1.0');
@@ -135,39 +140,44 @@ export const failureScenarios: Scenario[] = [
         createDeployment('sidecar', 'registry.test/sidecar:9.0.0'),
       );
 
-      const { actions } = await shop.waitForFinding(
-        /^unhealthy: .*sidecar.*no promotion made/,
+      await waitFor(async () =>
+        expect(
+          await shop.waitForFinding(/^unhealthy: .*sidecar/),
+        ).toMatchObject({
+          lastChange: expect.stringMatching(/^Last change: '/),
+          actions: [{ kind: 'investigate' }, { kind: 'rollBack' }],
+        }),
       );
-      expect(actions[0].kind).toBe('investigate');
+      await expectFor(GRACE_SECONDS + 7, async () =>
+        expect((await shop.readBoard()).rolledBack).toEqual([]),
+      );
     },
   },
   {
-    title: 'does not suspect an earlier fix after a futile rollback',
-    cases: [['overlay', 'step']],
+    title: 'reports a bad Helm value, and does not roll the next version back',
+    cases: [
+      ['values', 'step'],
+      ['values', 'condition'],
+      ['values', 'events'],
+    ],
+    autoRollback: true,
     async run(shop) {
       const { site } = shop;
-      const commitSidecar = (tag: string) =>
-        site.commitNeighbor(
-          createDeployment('sidecar', `registry.test/sidecar:${tag}`),
-        );
       await shop.release('1.0.1', '1.1.0');
-      site.setUnready('9.0.0');
-      await commitSidecar('8.0.0');
-      await waitFor(async () =>
-        expect(await site.flux.get(site.layout.deployer)).toHaveProperty(
-          'status.lastAppliedRevision',
-          `main@sha1:${await site.remote.served('rev-parse', 'main')}`,
-        ),
-      );
-      await commitSidecar('9.0.0');
-      const { cause } = await shop.waitForFinding(/deployed after this/);
+      site.setUnready('1.1.0-bad', '1.2.0-bad');
+      await site.commitValue('spec.values.flavor', '-bad');
+      await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
 
-      await shop.rollBack();
-      await shop.waitForFinding(/still failing/);
-      await expectFor(20, async () => {
-        const { findings } = await shop.readBoard();
-        expect(findings[0].cause.commits).toEqual(cause.commits);
-      });
+      await waitFor(async () =>
+        expect((await shop.readBoard()).findings[0]).toMatchObject({
+          kind: 'notApplied',
+          needs: 'owners',
+          lastChange: expect.stringMatching(/^Last change: '/),
+        }),
+      );
+      await shop.promote('1.2.0');
+      await shop.waitForFinding(/^rollbackRefused: .*1.1.0 was failing/);
+      await shop.expectUndecided('1.2.0');
     },
   },
 ];

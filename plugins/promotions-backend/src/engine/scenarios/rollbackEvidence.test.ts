@@ -71,9 +71,20 @@ describeAnyDatabase('the evidence for an automatic rollback', databases => {
     });
   });
 
-  it('resets the grace period whenever health flaps', async () => {
+  it('counts from the first failure if health is unknown in between', async () => {
+    const { dev } = await start();
+    await dev.health('dev', 'False');
+    await dev.wait(45);
+    await dev.health('dev', 'Unknown');
+    await dev.wait(60);
+    expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0']);
+    await dev.health('dev', 'False');
+    expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0', '1.0.0']);
+  });
+
+  it('resets the grace period whenever the stage recovers', async () => {
     const { setup, dev } = await start();
-    for (const recovery of ['True', 'Unknown', 'True']) {
+    for (const recovery of ['True', 'True']) {
       await dev.health('dev', 'False');
       await dev.wait(45);
       await dev.health('dev', recovery);

@@ -14,6 +14,7 @@ describeAnyDatabase(
     async function start() {
       const setup = await createTestEngine(databases, {
         policies: [aPolicy('safe', { autoRollback: true })],
+        releases: { progressDeadline: 15 * 60_000, healthGracePeriod: 60_000 },
         pipeline: singleStagePipeline({
           stage: {
             targets: [{ name: 'eu' }, { name: 'us' }],
@@ -63,7 +64,7 @@ describeAnyDatabase(
       expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0']);
     });
 
-    it('refuses to roll back a version that arrives and is never healthy', async () => {
+    it('gives a version that has not been healthy yet until its progress deadline', async () => {
       const { setup, dev, report, health } = await start();
       await dev.request('3.0.0', 'dev');
       await setup.finish('dev');
@@ -71,7 +72,8 @@ describeAnyDatabase(
       await health('eu', 'False');
       await dev.wait(240);
       expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0', '3.0.0']);
-      expect(await setup.timelineEntries('rollback.refused')).toHaveLength(1);
+      await dev.wait(15 * 60);
+      expect((await dev.history('dev')).at(-1)).toBe('2.0.0');
     });
 
     it('gives a late target the whole grace period for the new version', async () => {

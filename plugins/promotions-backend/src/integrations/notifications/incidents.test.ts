@@ -105,7 +105,7 @@ describeEachDatabase('trouble in a stage', databases => {
         payload: {
           title: 'podinfo: dev is unhealthy.',
           description: expect.stringMatching(
-            /^HTTP 503\. Last change: release of 2\.0\.0 by ada, \w+ at .+ UTC\. Roll back dev to 1\.0\.0\.$/,
+            /^HTTP 503\. Last change: release of 2\.0\.0 by ada at .+ UTC\. Roll back dev to 1\.0\.0\.$/,
           ),
         },
       },
@@ -199,7 +199,7 @@ describeAnyDatabase('trouble in a stage', databases => {
         payload: {
           title: 'podinfo: dev is not ready.',
           description:
-            'Progressing. Last change: release of 2.0.0 by ada, released at 2026-01-10 12:00 UTC. Roll back dev to 1.0.0.',
+            'Progressing. Last change: release of 2.0.0 by ada at 2026-01-10 12:00 UTC. Roll back dev to 1.0.0.',
           severity: 'high',
         },
       },

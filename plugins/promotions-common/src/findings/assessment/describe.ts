@@ -2,6 +2,7 @@ import { Failure, listFailures } from '../../execution/releases';
 import { formatList, parenthetical, sentence } from '../../lib/sentences';
 import { FINDINGS, Investigation, QUESTIONS } from '../../model';
 import { memberDecisions } from '../../rules/decision';
+import { driftCause } from '../../rules/desired';
 import { rolledBackBy } from '../../rules/rollbackMarks';
 import { runningOn } from '../../execution/lifecycle';
 import { setNameIn } from '../../versions';
@@ -50,7 +51,9 @@ export function describeDoubt(facts: StageFacts, doubt: Doubt): string {
         doubt.freight,
       ])} was failing when it was replaced${parenthetical(doubt.message)}.`;
     case 'otherVersion':
-      return `The version of ${name} was changed without a promotion.`;
+      return `The version of ${name} was changed without a promotion${parenthetical(
+        driftCause(facts, id => setNameIn(facts, [id])),
+      )}.`;
     case 'otherChange': {
       const [change] = describeArrival(doubt.change);
       // A policy stores this sentence for users who may not see that promotion.
