@@ -216,15 +216,18 @@ describeAnyDatabase('the evidence for an automatic rollback', databases => {
       },
     );
 
-    it('does not blame it for an outage hours later, if it made no known change', async () => {
+    it('blames no version for an outage, if it is unknown whether it changed the stage', async () => {
       const { dev } = await start();
       await dev.request('3.0.0', 'dev');
       await dev.interrupt('dev', 'Failed', 'Unknown');
       await dev.wait(3 * 3600);
       await dev.health('dev', 'False');
       await dev.wait(60);
-      expect((await dev.history('dev')).at(-1)).toBe('1.0.0');
-      expect((await dev.status('3.0.0')).rolledBackFrom).toBeUndefined();
+      expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0', '3.0.0']);
+      expect(findingsOf(await dev.board('dev'))[0].actions).toMatchObject([
+        { kind: 'investigate' },
+        { kind: 'rollBack', freight: [await dev.freight('2.0.0')] },
+      ]);
     });
 
     it('is what a manual rollback undoes, too', async () => {

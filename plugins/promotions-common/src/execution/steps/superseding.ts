@@ -1,4 +1,4 @@
-import { SYNC_STEPS } from '../../document/controllerSteps';
+import { FLUX_STEP, SYNC_STEPS } from '../../document/controllerSteps';
 import { compareFreight } from '../../versions';
 import { Freight, PipelineSnapshot, Promotion } from '../../model';
 import { compareInstants, compareText } from '../../lib/time/instant';
@@ -90,7 +90,7 @@ export function findSuperseders(
     steps.every(
       ({ uses, output }) =>
         WATCHING_STEPS.includes(uses) ||
-        (uses === 'flux-reconcile' && output?.rollout),
+        (uses === FLUX_STEP && output?.rollout),
     )
     ? ['rollback', 'user']
     : ['rollback'];
