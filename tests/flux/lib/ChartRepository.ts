@@ -42,7 +42,7 @@ export class ChartRepository {
       'values.yaml': { image: { tag: version } },
       'templates/web.yaml': createDeployment(
         'web',
-        `${image}:{{.Values.image.tag}}{{.Values.flavor}}`,
+        `${image}:{{.Values.flavor}}{{.Values.image.tag}}`,
       ),
     });
     this.#archives.set(file, archive);

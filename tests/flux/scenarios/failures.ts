@@ -164,8 +164,8 @@ export const failureScenarios: Scenario[] = [
     async run(shop) {
       const { site } = shop;
       await shop.release('1.0.1', '1.1.0');
-      site.setUnready('1.1.0-bad', '1.2.0-bad');
-      await site.commitValue('spec.values.flavor', '-bad');
+      site.setUnready('bad-1.1.0', 'bad-1.2.0');
+      await site.commitValue('spec.values.flavor', 'bad-');
       await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
 
       await waitFor(async () =>

@@ -17,7 +17,7 @@ import {
   isRefreshing,
   revisionsOf,
 } from './application';
-import { AppliedSync, lastApplied, listChanges } from './syncHistory';
+import { AppliedSync, lastApplied, listSyncs } from './syncHistory';
 import { WindowSubject } from './syncWindows';
 
 /** The part of an Application that the watch caches. */
@@ -60,7 +60,7 @@ export function applicationState(application: Application): ApplicationState {
   const { status } = application;
   const applied = lastApplied(application);
   const results = status?.operationState?.syncResult?.resources ?? [];
-  const changes = listChanges(application);
+  const changes = listSyncs(application);
   return {
     ...state,
     diagnosis: pickSet({

@@ -29,27 +29,30 @@ export function lastApplied({ status = {} }: Application) {
 }
 
 /** Lists the last syncs of other revisions or parameters, oldest first. */
-export function listChanges({ status = {} }: Application): AppliedChange[] {
+export function listSyncs({ status = {} }: Application): AppliedChange[] {
   const { history = [], operationState: state } = status;
   // The history omits a sync that is running, has failed, or was partial.
-  const last = hasApplied(state) && {
-    ...state?.syncResult,
-    deployStartedAt: state?.startedAt,
-    initiatedBy: state?.operation?.initiatedBy,
-  };
+  const isInHistory = history.at(-1)?.deployStartedAt === state?.startedAt;
+  const last = !isInHistory &&
+    hasApplied(state) && {
+      ...state?.syncResult,
+      deployStartedAt: state?.startedAt,
+      initiatedBy: state?.operation?.initiatedBy,
+    };
   const syncs = [...history, ...(last ? [last] : [])].map(sync => ({
     ...sync,
     summary: summaryOf(sync, status),
   }));
+  const contents = syncs.map(it => [revisionsOf(it), sourcesOf(it)]);
   return syncs
-    .filter((it, n) => !isDeepStrictEqual(it.summary, syncs[n - 1]?.summary))
+    .filter((_, n) => !isDeepStrictEqual(contents[n], contents[n - 1]))
     .map((sync, n, all) => {
       const { summary, deployStartedAt: at, initiatedBy = {} } = sync;
       const promotionId = promotionOfInitiator(initiatedBy.username);
       // Only the last operation has results. Argo CD syncs automatically only if resources differ.
       const changedResources =
         state && at === state.startedAt
-          ? hasChanged(state, history.at(-1)?.deployStartedAt === at)
+          ? hasChanged(state, isInHistory)
           : initiatedBy.automated || undefined;
       const paths = sourcesOf(sync).flatMap(({ path }) => path ?? []);
       return {

@@ -259,10 +259,10 @@ describe('a Degraded Application', () => {
     ]);
   });
 
-  it('reports an automated sync of other parameters as a change of resources', async () => {
-    const history = ['1', '2'].map(targetRevision => ({
+  it('reports an automated sync of other inline values as a change of resources', async () => {
+    const history = ['pool: 1', 'pool: 2'].map(values => ({
       revision: 'a',
-      source: { targetRevision },
+      source: { helm: { values } },
       initiatedBy: { automated: true },
     }));
     const { diagnosis } = await degraded({

@@ -15,7 +15,7 @@ import {
   Store,
   StoredSnapshot,
 } from '../database/Store';
-import { stagesWithVersionChanges } from '../database/conditions/watchRevision';
+import { listStagesToProbe } from '../database/conditions/watchRevision';
 import { Telemetry } from '../lib/telemetry/Telemetry';
 import {
   administrationGates,
@@ -308,7 +308,7 @@ export async function changePipeline<T>(
         lookups: pass.questions,
         stagesToRead: pass.stagesToRead ?? [],
         snapshot: after,
-        stagesToProbe: stagesWithVersionChanges(changes),
+        stagesToProbe: listStagesToProbe(changes),
         started: startedPromotions(changes).map(change => change.after),
         refreshing,
       });

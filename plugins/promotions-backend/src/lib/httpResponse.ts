@@ -3,6 +3,7 @@ import {
   evaluateExpression,
   ExpressionError,
   ExpressionScope,
+  findMissingField,
   parseExactJson,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { OutboundResponse } from '@promotions/backstage-plugin-promotions-node';
@@ -86,8 +87,8 @@ export function evaluateOnResponse(
   try {
     return evaluateExpression(expression, context);
   } catch (error) {
-    const { message } = error as Error;
-    const field = /^Field '(\w+)' not found/.exec(message)?.[1];
+    const { message, cause } = error as Error;
+    const field = findMissingField(cause)?.match(/^\w+$/)?.[0];
     const path =
       field && expression.match(`\\bresponse[\\w.[\\]]*?\\.${field}\\b`)?.[0];
     throw path

@@ -310,6 +310,12 @@ function evaluationError(error: Error & { exprId?: bigint }, names: Names) {
   return new ExpressionError(explain(error, names), { cause: error });
 }
 
+/** Returns the field that an error of the CEL library reports as missing. */
+export function findMissingField(error: unknown): string | undefined {
+  const { message = '' } = (error ?? {}) as Partial<Error>;
+  return /^field not found: (.*)$/s.exec(message)?.[1];
+}
+
 function explain(error: Error & { exprId?: bigint }, names: Names): string {
   if (error.message === 'unresolved attribute') {
     for (const [name, id] of names.variables) {
@@ -318,9 +324,9 @@ function explain(error: Error & { exprId?: bigint }, names: Names): string {
       }
     }
   }
-  const missing = /^field not found: (.*)$/s.exec(error.message);
-  if (missing) {
-    return `Field '${missing[1]}' not found.`;
+  const missing = findMissingField(error);
+  if (missing !== undefined) {
+    return `Field '${missing}' not found.`;
   }
   const unbound = /^unbound function: (.*)$/s.exec(error.message);
   if (unbound) {

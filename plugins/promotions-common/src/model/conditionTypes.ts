@@ -10,6 +10,13 @@ export function isRollback({ type }: Pick<Condition, 'type'>): boolean {
   return type === 'RolledBack' || type.startsWith('RolledBack:');
 }
 
+/** Whether a condition says that a policy waits before it rolls back. */
+export function isInGracePeriod(
+  condition: Pick<Condition, 'type' | 'reason'>,
+): boolean {
+  return isRollback(condition) && condition.reason === 'GracePeriod';
+}
+
 /** Whether a condition reports a rollback that is still in effect. */
 export function isPresentRollback(
   condition: Pick<Condition, 'type' | 'reason'>,

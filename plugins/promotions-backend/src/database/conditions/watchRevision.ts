@@ -1,3 +1,4 @@
+import { isInGracePeriod } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
 import { PipelineChanges } from '../types';
@@ -23,7 +24,7 @@ export async function readWatchRevisions(
  * The stages whose current versions, target states or versions in git change,
  * or in which a release starts or ends.
  */
-export function stagesWithVersionChanges({
+function stagesWithVersionChanges({
   stays = [],
   targets = [],
   desiredStates = [],
@@ -41,6 +42,16 @@ export function stagesWithVersionChanges({
     ...runs.filter(({ before, after }) => before?.state !== after?.state),
   ].flatMap(({ before, after }) => (after ?? before)?.stage ?? []);
   return [...new Set(stages)];
+}
+
+/** Also lists a stage whose grace period starts, because a policy needs fresh results. */
+export function listStagesToProbe(changes: PipelineChanges): string[] {
+  const waiting = (changes.conditions ?? []).flatMap(({ before, after }) =>
+    after && isInGracePeriod(after) && after.reason !== before?.reason
+      ? after.stage
+      : [],
+  );
+  return [...new Set([...stagesWithVersionChanges(changes), ...waiting])];
 }
 
 /** Whether the changes invalidate the cached input of probes. */

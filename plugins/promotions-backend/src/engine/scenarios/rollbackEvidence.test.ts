@@ -1,6 +1,7 @@
 import {
   findingsOf,
   stageState,
+  withConditions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
@@ -12,6 +13,7 @@ import {
   TestEngineOptions,
 } from '@promotions/testkit/engine';
 import { releaseActions } from '../__testUtils__/releaseActions';
+import { changePipeline } from '../changePipeline';
 
 const windows = [
   { from: '2026-01-10T12:01:00.000Z', to: '2026-01-10T13:00:00.000Z' },
@@ -58,6 +60,35 @@ describeAnyDatabase('the evidence for an automatic rollback', databases => {
         condition: { type: 'Healthy', status: 'False' },
       },
     });
+  });
+
+  it('waits for a poll of the controller, which it requests', async () => {
+    const { setup, dev } = await start();
+    const changes = [{ from: [], to: [], sameVersion: false }];
+    const poll = () =>
+      changePipeline(setup.access, setup.id, (snapshot, now) => ({
+        result: undefined,
+        next: withConditions(snapshot, [
+          {
+            stage: 'dev',
+            type: 'Applied',
+            status: 'True',
+            source: 'probe:flux',
+            diagnosis: { changes },
+            observedAt: now.toISOString(),
+            lastTransitionAt: now.toISOString(),
+          },
+        ]),
+      }));
+    await poll();
+    const written = jest.spyOn(setup.access, 'written');
+
+    await dev.health('dev', 'False');
+    expect(written.mock.lastCall?.[1].stagesToProbe).toEqual(['dev']);
+    await dev.wait(120);
+    expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0']);
+    await poll();
+    expect(await dev.history('dev')).toEqual(['1.0.0', '2.0.0', '1.0.0']);
   });
 
   it('is only reported if the release is days old', async () => {

@@ -12,6 +12,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
 import { posix } from 'node:path';
+import pLimit from 'p-limit';
 import {
   changePipeline,
   EngineSnapshot,
@@ -31,12 +32,16 @@ interface Options {
 
 const MAX_SUBJECT_LENGTH = 200;
 
+/** An outage of a cluster makes many stages fail at once. */
+const MAX_CONCURRENT_READS = 4;
+
 /**
  * Finds the commits and promotions behind the changes of a failing stage, and
  * stores them. A pass requests this, so that no write has to wait for git.
  */
 export class ChangeReader {
   readonly #running = new Map<string, Promise<void>>();
+  readonly #limit = pLimit(MAX_CONCURRENT_READS);
 
   constructor(private readonly options: Options) {}
 
@@ -45,7 +50,7 @@ export class ChangeReader {
     const key = JSON.stringify([pipelineId, stage]);
     const running =
       this.#running.get(key) ??
-      this.#readAll(pipelineId, stage)
+      this.#limit(() => this.#readAll(pipelineId, stage))
         .catch(error => {
           // A later pass requests it again.
           this.options.logger.debug(

@@ -51,14 +51,8 @@ export async function listCommits(
     (after || committedAt > request.after!) &&
     (named ||
       Date.parse(committedAt) <= Date.parse(request.at ?? '') + CLOCK_SKEW_MS);
-  const commits = log.filter(isWithin);
-  // Manifests can include files from anywhere. If the range has one commit, that is the change.
-  const others =
-    commits.length === 0 && request.changedResources && after
-      ? (await git.log({ after, to, limit: 2 })).filter(isWithin)
-      : [];
   return {
-    commits: others.length === 1 ? others : commits,
+    commits: log.filter(isWithin),
     isComplete: after !== undefined && log.length < MAX_COMMITS,
   };
 }

@@ -7,7 +7,7 @@ import {
   conditionVersion,
   conditionWhileEmpty,
   findCondition,
-  isRollback,
+  isInGracePeriod,
   PendingEvent,
   withConditions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -187,20 +187,15 @@ function isWorthWriting(
 
 /**
  * A run in progress needs every observation. So does a rollback in its grace
- * period, which waits for one that confirms the failure.
+ * period, which waits for those that confirm the failure and list the changes.
  */
 function isAwaited(
   { runs, conditions }: Snapshot,
-  { stage, status }: Condition,
+  { stage, status, diagnosis }: Condition,
 ): boolean {
   return (
     runs.some(run => run.stage === stage && run.state === 'Progressing') ||
-    (status === 'False' &&
-      conditions.some(
-        other =>
-          other.stage === stage &&
-          isRollback(other) &&
-          other.reason === 'GracePeriod',
-      ))
+    ((status === 'False' || diagnosis?.changes !== undefined) &&
+      conditions.some(other => other.stage === stage && isInGracePeriod(other)))
   );
 }

@@ -60,12 +60,15 @@ export function trackChanges(
       ? to[0] !== from[0]
       : changedResources && last?.phase === 'Succeeded';
   const change = { at, from, to, sameVersion: true };
-  return last && isNew
-    ? append(known, {
-        ...change,
-        ...(changedResources !== undefined && { changedResources }),
-      })
-    : known;
+  if (!last || !isNew) {
+    return known;
+  }
+  // Without revisions, the time of the version's own report bounds the commits.
+  const arrival = { at: last.at, from: [], to: [], sameVersion: false };
+  return append(known.length + to.length > 0 ? known : [arrival], {
+    ...change,
+    ...(changedResources !== undefined && { changedResources }),
+  });
 }
 
 /**

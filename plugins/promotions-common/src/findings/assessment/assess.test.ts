@@ -81,6 +81,7 @@ const later = (changes: Sync): Sync => ({ at: at(50), ...changes });
 const read = (...commits: Array<typeof SETTING>) => ({
   read: { commits, isComplete: true },
 });
+const deployed = { ...run({ finishedAt: at(12) }), targets: [target({})] };
 const BAD_SETTING = later({ changedResources: true, ...read(SETTING) });
 
 /** Each row has a situation, and the questions that it answers with no. */
@@ -246,12 +247,12 @@ const CASES: Array<[string, StageFacts, string[]]> = [
   [
     'git has not answered yet',
     afterSyncs([OWN_SYNC, later({})]),
-    ['nothingElse: changesUnknown'],
+    ['nothingElse: changesUnread'],
   ],
   [
     'git cannot be read',
     afterSyncs([OWN_SYNC, later({})], {}, 'Timed out.'),
-    ['nothingElse: changesUnknown'],
+    ['nothingElse: changesUnread'],
   ],
   [
     'git cannot be read, but the controller has changed resources',
@@ -278,6 +279,33 @@ const CASES: Array<[string, StageFacts, string[]]> = [
   [
     'the release needed no sync, and a commit followed it',
     afterSyncs([BAD_SETTING]),
+    ['nothingElse: otherChange'],
+  ],
+  [
+    'the release took two upgrades',
+    afterSyncs(
+      [
+        OWN_SYNC,
+        { at: at(11), from: [], to: [], changedResources: true, ...read() },
+      ],
+      deployed,
+    ),
+    [],
+  ],
+  [
+    'the values changed in the cluster after the release was deployed',
+    afterSyncs(
+      [
+        OWN_SYNC,
+        later({ from: [], to: [], changedResources: true, ...read() }),
+      ],
+      deployed,
+    ),
+    ['nothingElse: otherChange'],
+  ],
+  [
+    'the only upgrade that Helm still lists came after the release was deployed',
+    afterSyncs([later({ changedResources: true, read: {} })], deployed),
     ['nothingElse: otherChange'],
   ],
   [

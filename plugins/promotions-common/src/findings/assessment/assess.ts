@@ -27,7 +27,7 @@ export type Doubt =
   | { code: 'wayBackFailing'; freight: string; message?: string }
   | { code: 'otherVersion'; at: string }
   | { code: 'otherChange'; change: Arrival }
-  | { code: 'changesUnknown' }
+  | { code: 'changesUnread' | 'changesUnknown' }
   | { code: 'otherWorkload' | 'deleted' | 'readOnlyTask' }
   | { code: 'notReached'; target: string }
   | { code: 'refused' };
@@ -196,6 +196,9 @@ function checkOtherChanges(
   );
   if (change) {
     return { code: 'otherChange', change };
+  }
+  if (arrivals.some(it => it.isUnread)) {
+    return { code: 'changesUnread' };
   }
   return arrivals.length > 0 || isTruncated
     ? { code: 'changesUnknown' }

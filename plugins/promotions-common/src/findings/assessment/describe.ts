@@ -63,10 +63,12 @@ export function describeDoubt(facts: StageFacts, doubt: Doubt): string {
           : nameChange(change);
       return `Another change reached ${name} after the release: ${what}.`;
     }
+    case 'changesUnread':
+      return `${name} has reported another deployment since the release. Git ${
+        changeReading?.error ? 'cannot be read' : 'is being read'
+      } to see whether that changed anything.`;
     case 'changesUnknown':
-      return `${name} has reported another deployment since the release, and ${
-        changeReading?.error ? 'git cannot be read to see' : 'it is not known'
-      } whether that changed anything.`;
+      return `${name} has reported other deployments since the release, and it is not known whether they changed anything.`;
     case 'otherWorkload':
       return 'The health check attributes the failure to another workload or change.';
     case 'deleted':
@@ -113,7 +115,7 @@ export function investigate(
   const asked = QUESTIONS.filter(it => rollback || it !== 'possible');
   const answers = asked.map(question => {
     const doubt = assessment[question];
-    const isOpen = ['retrying', 'changesUnknown'].includes(doubt?.code ?? '');
+    const isOpen = ['retrying', 'changesUnread'].includes(doubt?.code ?? '');
     const status = isOpen ? ('Waiting' as const) : ('Unmet' as const);
     return doubt
       ? { question, status, message: describeDoubt(facts, doubt) }

@@ -66,7 +66,7 @@ export function listChangesBefore(facts: StageFacts, failure: Failure) {
       isInOrder(findEarliestTime(it), since),
     );
     return before
-      .slice(before.findLastIndex(({ effect }) => effect === 'release') + 1)
+      .slice(before.findLastIndex(isRelease) + 1)
       .filter(it => isOlder || isInOrder(release.landing?.at, it.at))
       .filter(({ effect }) => effect !== 'none');
   });
@@ -98,19 +98,54 @@ function classify(
     const known = { ...change, ...details };
     return { ...known, key, isUnread, effect: findEffect(facts, known) };
   });
-  const landedAt = findLatestRelease(facts)?.landing?.at;
-  const recent = arrivals.filter(it => isInOrder(landedAt, it.at));
-  if (!landedAt || recent.some(({ effect }) => effect === 'release')) {
+  const { landing, run } = findLatestRelease(facts) ?? {};
+  if (!landing) {
     return { arrivals, isTruncated: false };
   }
-  // Unless git or the target says otherwise, the first change since the landing
-  // is the one that brought the release.
-  const isTruncated = recent.length >= MAX_APPLIED_CHANGES;
+  const recent = arrivals.filter(it => isInOrder(landing.at, it.at));
+  const isFull = recent.length >= MAX_APPLIED_CHANGES;
+  // A stage without targets is deployed before its controller has synced.
+  const deployedAt =
+    facts.targets.length > 0
+      ? run?.verifyingSince ?? run?.finishedAt
+      : undefined;
   const [first] = recent;
-  if (first && !isTruncated && !first.isComplete && !first.sameVersion) {
-    first.effect = 'release';
+  if (first && !isFull && !recent.some(isRelease)) {
+    adopt(first, deployedAt);
   }
+  // A release can take several upgrades, such as one of the chart and one of its values.
+  recent.forEach((it, n) => {
+    const repeats = it.to.every(revision => it.from.includes(revision));
+    if (isRelease(recent[n - 1]) && repeats && !it.by && !it.isUnread) {
+      adopt(it, run?.verifyingSince ?? run?.finishedAt);
+    }
+  });
+  const isTruncated =
+    !recent.some(isRelease) &&
+    first !== undefined &&
+    first === arrivals[0] &&
+    (isFull || !first.sameVersion);
   return { arrivals, isTruncated };
+}
+
+function isRelease(arrival: Arrival | undefined): boolean {
+  return arrival?.effect === 'release';
+}
+
+/**
+ * Counts a change as part of the release, if it came while that was being
+ * deployed, and neither git nor the target says that it was something else.
+ */
+function adopt(arrival: Arrival, deployedAt: string | undefined) {
+  const { at, sameVersion, writer, commits = [] } = arrival;
+  if (
+    isInOrder(at, deployedAt) &&
+    !sameVersion &&
+    !writer &&
+    commits.length === 0
+  ) {
+    arrival.effect = 'release';
+  }
 }
 
 /** The statement of the deployment tool decides. Without one, the commits do. */

@@ -76,13 +76,16 @@ function markSkipped<S extends CompleteSnapshot>(
 ): S {
   const { stage, freight } = promotion;
   const restored = snapshot.freight.filter(({ id }) => freight.includes(id));
+  const wasHealthy = restored.every(
+    ({ status }) => !own(status.verifiedIn, stage)?.leftWith?.length,
+  );
   const skipped = snapshot.freight.filter(
     it =>
       !own(it.status.rolledBackFrom ?? {}, stage) &&
       restored.some(
         other => other.origin === it.origin && compareFreight(it, other) < 0,
       ) &&
-      hasLeftFailing(snapshot, stage, it),
+      hasLeftFailing(snapshot, stage, it, wasHealthy),
   );
   return withMark(
     snapshot,
@@ -92,15 +95,19 @@ function markSkipped<S extends CompleteSnapshot>(
   );
 }
 
-/** Whether a version failed to deploy, or a check failed within a day of its verification. */
+/** Whether a version failed to deploy to a healthy stage, or a check failed within a day of its verification. */
 function hasLeftFailing(
   snapshot: CompleteSnapshot,
   stage: string,
   { id, status }: FreightWithStatus,
+  wasHealthy: boolean,
 ): boolean {
   const verified = own(status.verifiedIn, stage);
   if (!verified) {
-    return snapshotIndex(snapshot).newestRun(stage, id)?.deploy === 'Failed';
+    return (
+      wasHealthy &&
+      snapshotIndex(snapshot).newestRun(stage, id)?.deploy === 'Failed'
+    );
   }
   const { verifiedAt, leftWith = [] } = verified;
   return leftWith.some(

@@ -169,8 +169,19 @@ function planCase(each: Case, changes: PassChanges) {
   const back = chooseRollbackTarget(context, stage, incident, actor);
   const { message } = incident.evidence;
   if ('waitsFor' in back) {
-    const text = `The policy waits. ${back.waitsFor}`;
-    setStatus(each, 'GracePeriod', text, changes);
+    // A refusal stands until git has answered, so that it is notified only once.
+    const isRefused = incident.entries.some(
+      it =>
+        rollbackStatus(context.snapshot, stage, it)?.reason === 'NotPossible',
+    );
+    if (!isRefused) {
+      setStatus(
+        each,
+        'GracePeriod',
+        `The policy waits. ${back.waitsFor}`,
+        changes,
+      );
+    }
   } else if ('why' in back) {
     if (isDue) {
       refuse(each, back.why, changes);
@@ -190,9 +201,20 @@ function dueAt({ incident }: Pick<Case, 'incident'>): number {
   return toMillis(incident.evidence.since) + incident.gracePeriod;
 }
 
+/**
+ * Whether the check has failed again after the grace period, and the controller
+ * has reported since the failure began. Until it has, another change may be
+ * missing: Flux lists one only when its health check has ended.
+ */
 function isConfirmed(each: Case): boolean {
-  const { condition } = each.incident.evidence;
-  return condition === undefined || isObservedSince(condition, dueAt(each));
+  const { evidence, facts, failure } = each.incident;
+  return (
+    evidence.condition === undefined ||
+    (isObservedSince(evidence.condition, dueAt(each)) &&
+      facts.conditions
+        .filter(it => it.diagnosis?.changes)
+        .every(it => isObservedSince(it, toMillis(failure.since))))
+  );
 }
 
 function rollBack(

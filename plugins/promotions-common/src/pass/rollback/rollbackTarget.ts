@@ -86,9 +86,7 @@ export function chooseRollbackTarget(
   const doubt = findDoubt({ ...assessment, possible: undefined });
   if (doubt || !members || !decision) {
     const text = describeDoubt(facts, doubt ?? { code: 'noWayBack' });
-    return doubt?.code === 'changesUnknown'
-      ? { waitsFor: text }
-      : { why: text };
+    return doubt?.code === 'changesUnread' ? { waitsFor: text } : { why: text };
   }
   const index = snapshotIndex(snapshot);
   const adopted = incident.entries

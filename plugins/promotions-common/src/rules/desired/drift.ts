@@ -85,7 +85,7 @@ export function driftedTargets(
  * An image that was set in the cluster and fails is never reported as deployed,
  * so only the target's health names it.
  */
-export function failingEdit(
+function failingEdit(
   {
     promotion,
     lastAttempt,

@@ -240,7 +240,7 @@ it('says in one clause why automation is paused', async () => {
   );
 });
 
-it('shows the cause of an incident once in the panel', async () => {
+it('does not repeat the cause of an incident in the conditions', async () => {
   const message = 'The check returned 503 (Service Unavailable).';
   const progress = `Unhealthy (${message.slice(
     0,
@@ -265,7 +265,8 @@ it('shows the cause of an incident once in the panel', async () => {
   const panel = await screen.findByRole('dialog');
   await userEvent.click(within(panel).getByText('Conditions'));
   await within(panel).findByText('In progress');
-  expect(panel.textContent!.match(/503/g)).toHaveLength(1);
+  // Once in the summary, and once in the list of changes.
+  expect(panel.textContent!.match(/503/g)).toHaveLength(2);
   expect(
     within(panel).getByRole('list', { name: 'Targets' }),
   ).toHaveTextContent('has the version');
