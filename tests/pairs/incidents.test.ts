@@ -169,6 +169,20 @@ describeSqlite('an incident', databases => {
   );
 
   it(
+    'does not mark a skipped version that arrived in a failing stage',
+    story({}, async ({ team, world, happen, marked }) => {
+      await happen(
+        'a dependency fails',
+        'twelve minutes pass',
+        'a version fails its migration',
+        'another version is released',
+      );
+      await team.request(world, '3.0.0', 'person', { rollback: true });
+      expect(marked()).toEqual(['5.0.0']);
+    }),
+  );
+
+  it(
     'reports a recovery while the pull request of a rollback is open',
     story(
       { autoRollback: true, reviewed: [STAGE] },

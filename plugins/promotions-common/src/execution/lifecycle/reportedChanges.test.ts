@@ -98,7 +98,7 @@ it.each<[string, Report[], string[]]>([
       ['1.0.0', 'v1'],
       ['1.0.0', 'v1', { ...CHANGED, phase: 'Failed' }],
     ],
-    ['.. true'],
+    ['.. release', '.. true'],
   ],
 ])('tracks %s', (_, reports, expected) => {
   expect(summarize(play(...reports))).toEqual(expected);

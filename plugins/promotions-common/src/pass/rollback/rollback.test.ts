@@ -8,6 +8,7 @@ import {
 } from '../../__testUtils__/builders';
 import {
   ApprovalGate,
+  Condition,
   FreightWithStatus,
   PipelineSnapshot,
   RollbackTrigger,
@@ -451,23 +452,35 @@ describe('automatic rollback', () => {
     expect(countAfter({ ...again, unhealthySince: minutesAgo(6) })).toBe(1);
   });
 
-  it('waits, and says why, while it is unknown whether a later sync has changed anything', () => {
+  describe('after a sync that may have changed nothing', () => {
     const changes = [
       { at: minutesAgo(30), from: [], to: ['ours'] },
       { at: minutesAgo(20), from: ['ours'], to: ['later'] },
     ];
-    const condition = { ...unhealthy, lastTransitionAt: minutesAgo(10) };
-    const waiting = pass(
-      prod({ conditions: [{ ...condition, diagnosis: { changes } }] }),
-    );
-    expect(kinds(waiting)).toEqual([]);
-    expect(waiting.snapshot.conditions).toContainEqual(
-      expect.objectContaining({
-        type: 'RolledBack',
-        status: 'Unknown',
-        message: expect.stringMatching(/^The policy waits. prod has reported/),
-      }),
-    );
+    const afterSync = (later: object = {}, earlier: Condition[] = []) => {
+      const [first, second] = changes;
+      const diagnosis = { changes: [first, { ...second, ...later }] };
+      const lastTransitionAt = minutesAgo(10);
+      const conditions = [{ ...unhealthy, lastTransitionAt, diagnosis }];
+      const result = pass(prod({ conditions: [...conditions, ...earlier] }));
+      const status = result.snapshot.conditions.find(
+        ({ type }) => type === 'RolledBack',
+      )!;
+      return { events: kinds(result), status };
+    };
+    const unread = { promotionId: 'unread' };
+
+    it('waits, and says why, until that has been read', () => {
+      const { events, status } = afterSync(unread);
+      expect(events).toEqual([]);
+      expect(status.message).toMatch(/^The policy waits. prod has reported/);
+    });
+
+    it('refuses if nothing can tell, and does not wait again', () => {
+      const { events, status } = afterSync();
+      expect(events).toEqual(['rollback.refused']);
+      expect(afterSync(unread, [status])).toEqual({ events: [], status });
+    });
   });
 
   it('handles each stage separately', () => {
