@@ -203,3 +203,19 @@ describe('a HelmRelease that runs chart 1.0.0', () => {
     ).toBe('transient');
   });
 });
+
+it('lists a commit whose failed check is not in the history yet', () => {
+  const [from, to] = ['a', 'b'].map(it => it.repeat(40));
+  const { changes } = readFluxStatus('Kustomization', {
+    conditions: [notReady('HealthCheckFailed')],
+    lastAttemptedRevision: `main@sha1:${to}`,
+    history: [
+      {
+        digest: 'sha256:1',
+        lastReconciledStatus: 'ReconciliationSucceeded',
+        metadata: { revision: `main@sha1:${from}` },
+      },
+    ],
+  })!;
+  expect(changes?.at(-1)).toEqual({ from: [from], to: [to] });
+});

@@ -22,7 +22,7 @@ export function readFluxStatus(
   return kind === 'Kustomization'
     ? {
         ...readKustomization(cause, data),
-        changes: listKustomizationChanges(data),
+        changes: listKustomizationChanges(cause, data),
       }
     : { ...readHelmRelease(cause, data), changes: listHelmChanges(data) };
 }

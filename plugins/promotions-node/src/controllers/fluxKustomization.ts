@@ -88,13 +88,16 @@ function listChecks({ history }: Status): Release[] {
  * with that content. For the present content, that moves with every commit to
  * the branch, so it is omitted.
  */
-export function listKustomizationChanges(status: Status): AppliedChange[] {
+export function listKustomizationChanges(
+  cause: FluxCause,
+  status: Status,
+): AppliedChange[] {
   const checks = listChecks(status).reverse();
   const starts = checks.filter((it, n) => it.digest !== checks[n - 1]?.digest);
   const commitIn = (it?: Release) =>
     [commitOf(it?.metadata?.revision ?? '') ?? []].flat();
   const before = (it?: Release) => it && checks[checks.indexOf(it) - 1];
-  return starts.map((entry, n) => {
+  const recorded = starts.map((entry, n) => {
     const previous = before(entry);
     // An entry is written when its check ends, and reused if the content returns.
     const [, at] = [
@@ -108,6 +111,12 @@ export function listKustomizationChanges(status: Status): AppliedChange[] {
       changedResources: true,
     };
   });
+  // Flux reports a failed check a moment before it adds that to its history.
+  const [from] = commitIn(checks.at(-1));
+  const to = commitOf(status.lastAttemptedRevision);
+  return cause.meaning === 'unhealthy' && from && to && from !== to
+    ? [...recorded, { from: [from], to: [to] }]
+    : recorded;
 }
 
 /** @param unhealthy - the revision that failed the last health check */

@@ -218,6 +218,15 @@ describeSqlite('the diagnosis of a condition', databases => {
     ]);
   });
 
+  it('adds the changes of a provisional result to the stored failure', async () => {
+    const { after } = await reporting();
+    const diagnosis = { changes: [{ from: ['ours'], to: ['later'] }] };
+    await after(0, { status: 'False', message: 'Not ready.' });
+    expect(
+      await after(1, { status: 'False', provisional: true, diagnosis }),
+    ).toMatchObject({ message: 'Not ready.', diagnosis });
+  });
+
   it('stays unhealthy since the first failure, until it is healthy', async () => {
     const { after } = await reporting();
     const { unhealthySince, observedAt } = await after(0, { status: 'False' });

@@ -125,10 +125,15 @@ export async function probeOnce(
     const { status, observedAt, expiresAt } = condition;
     await write(stored => {
       if (status === 'False') {
-        // The stored result has the details of the failure.
-        return stored?.status === status
-          ? { ...stored, observedAt, expiresAt }
-          : condition;
+        if (stored?.status !== status) {
+          return condition;
+        }
+        // The stored result has the details of the failure, but not later changes.
+        const { changes } = condition.diagnosis ?? {};
+        const diagnosis = changes
+          ? { ...stored.diagnosis, changes }
+          : stored.diagnosis;
+        return { ...stored, diagnosis, observedAt, expiresAt };
       }
       return (stored?.expiresAt ?? '') > observedAt ? undefined : condition;
     });
