@@ -169,6 +169,25 @@ describeSqlite('an incident', databases => {
   );
 
   it(
+    'keeps a version that arrives after a bad setting has broken the last release',
+    story(
+      { autoRollback: true, awaitsController: true, verificationMs: MINUTE },
+      async ({ happen, marked, card }) => {
+        await happen(
+          'a fixed version is released',
+          'a bad setting is merged',
+          'twelve minutes pass',
+          'a fixed version is released',
+          'twelve minutes pass',
+          'twelve minutes pass',
+        );
+        expect(marked()).toEqual([]);
+        expect((await card())[1]).toBe('investigate 5.0.0');
+      },
+    ),
+  );
+
+  it(
     'does not mark a skipped version that arrived in a failing stage',
     story({}, async ({ team, world, happen, marked }) => {
       await happen(

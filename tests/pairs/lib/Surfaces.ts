@@ -59,5 +59,6 @@ export class Surfaces {
 /** The first line of `why`, with its last line if that has the only action. */
 function firstAdvice(why: string, { actions }: Finding): string {
   const [first, ...rest] = why.trim().split('\n');
-  return first.includes(actions[0].text) ? first : `${first} ${rest.at(-1)}`;
+  const next = rest.find(line => line.startsWith('  Next: '));
+  return first.includes(actions[0].text) ? first : `${first} ${next}`;
 }

@@ -54,9 +54,9 @@ describe('following the advice', () => {
       /What changed in dev, newest first:\n.* UTC {2}! Check Healthy failed\n/,
     );
     expect(stdout).toMatch(/ UTC {2}Release of 1\.0\.0 by /);
-    expect(stdout).toContain('  Note: No deployment tool reports');
+    expect(stdout).toContain('  Note: No history of deployments');
     expect(stdout).toMatch(
-      /A rollback is not justified:\n[^]* {2}A resource was deleted\./,
+      /Reasons against a rollback:\n[^]* {2}A resource was deleted\./,
     );
     const json = JSON.parse((await cli.run('why shop dev --json')).stdout);
     expect(json.stages[0].investigation.changes).toMatchObject([

@@ -7,14 +7,14 @@ import {
 
 const TIME_WIDTH = '2026-01-12 14:01 UTC'.length;
 
-/** Lists what changed, and why a rollback is not justified. */
+/** Lists what changed, and what speaks against a rollback. */
 export function formatInvestigation(
   stage: string,
   { changes, gaps, answers }: Investigation,
 ): string[] {
   const open = answers.filter(it => it.status !== 'Met');
   const verdict = open.some(it => it.status === 'Unmet')
-    ? 'A rollback is not justified:'
+    ? 'Reasons against a rollback:'
     : 'It is not yet known whether a rollback is justified:';
   return [
     '',

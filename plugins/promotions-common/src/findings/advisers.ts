@@ -47,7 +47,10 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
     'retry',
   ],
   refusedRollback: (finding, facts) =>
-    afterFailure(finding, facts, 'investigate').filter(it => it !== 'rollBack'),
+    (assessFinding(finding, facts)?.failure.cause === 'promotion'
+      ? afterPartialPromotion(finding, facts)
+      : afterFailure(finding, facts, 'investigate')
+    ).filter(it => it !== 'rollBack'),
   stall: (finding, facts) => [
     checkOf(finding, facts),
     'abort',

@@ -123,7 +123,7 @@ export const ACTIONS = {
   watch: 'Wait a few minutes. This is normal while pods are replaced or added.',
   watchRollout:
     'Wait for the rollout. If this lasts, find the cause in the logs of {{stage}}.',
-  wait: 'Wait until {{stage}} has finished.',
+  wait: 'Wait until the release in {{stage}} has finished.',
   waitForWindow:
     'Wait until the sync window opens. The release then continues.',
   waitForMergeBlock:

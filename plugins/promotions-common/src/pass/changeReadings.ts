@@ -17,7 +17,7 @@ export function planChangeReading(facts: StageFacts, now: Date) {
   const { changeReading: stored } = facts;
   const failures = listFailures(facts);
   if (!needsInvestigation(facts, failures, now)) {
-    return { isDue: false };
+    return { reading: failures.length > 0 ? stored : undefined, isDue: false };
   }
   const isUnread = listChangeQueries(facts, failures).some(
     ({ key }) => !Object.hasOwn(stored?.details ?? {}, key),

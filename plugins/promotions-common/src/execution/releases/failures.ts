@@ -69,12 +69,21 @@ export function listFailures(records: StageRecords): Failure[] {
     ...landed
       .filter(it => !it.run && !isReplaced(records, it))
       .map(it => findPromotionFailure(records, it)),
-  ].flatMap(it => (it ? withChecks(records, it) : []));
+  ]
+    .flatMap(it => (it ? withChecks(records, it) : []))
+    // A version that arrives in a failing stage has not failed to deploy.
+    .filter(it => !it.isOlder || it.release.run?.state !== 'Progressing');
   return [
     ...ofReleases,
     ...findHealthFailure(records, checked ?? latest),
     ...findApplyFailure(records, latest),
   ];
+}
+
+/** When the stage began to fail. An older failure began before its release. */
+export function findStart({ since, checks, isOlder }: Failure): string {
+  const older = isOlder ? checks.map(it => it.unhealthySince ?? it.since) : [];
+  return [since, ...older].sort()[0];
 }
 
 /** A run that a user aborted is not a failure. */

@@ -282,6 +282,22 @@ const CASES: Array<[string, StageFacts, string[]]> = [
     ['nothingElse: otherChange'],
   ],
   [
+    'a setting had made pods unready when the release landed',
+    afterSyncs(
+      [{ ...BAD_SETTING, at: at(7), ...read(aCommit('Raise', 7)) }, OWN_SYNC],
+      failsAt(13, { downSince: at(8), unhealthySince: at(13) }),
+    ),
+    ['nothingElse: otherChange'],
+  ],
+  [
+    'the pods of the release before were starting when it landed',
+    afterSyncs(
+      [{ ...OWN_SYNC, at: at(7) }, OWN_SYNC],
+      failsAt(13, { downSince: at(8), unhealthySince: at(13) }),
+    ),
+    [],
+  ],
+  [
     'the release took two upgrades',
     afterSyncs(
       [

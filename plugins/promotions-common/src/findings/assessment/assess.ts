@@ -6,6 +6,7 @@ import {
 } from '../../execution/lifecycle';
 import {
   Failure,
+  findStart,
   hasFailedToApply,
   isSameFailure,
   listHealthFailures,
@@ -81,9 +82,11 @@ export function followsRelease(facts: StageFacts, failure: Failure): boolean {
 /** 1. Has a release landed, at most a day before the failure began? */
 function checkRelease(
   { name }: StageFacts,
-  { release, since, checks, isOlder }: Failure,
+  failure: Failure,
   wayBack: FreightWithStatus[],
 ): Doubt | undefined {
+  const { release, checks, isOlder } = failure;
+  const since = findStart(failure);
   const { isRollback, landing, run, promotion, subject } = release;
   if (isRollback) {
     return { code: 'rollback' };

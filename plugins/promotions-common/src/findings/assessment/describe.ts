@@ -61,7 +61,7 @@ export function describeDoubt(facts: StageFacts, doubt: Doubt): string {
         change.kind === 'promotion'
           ? 'a promotion of another pipeline or stage'
           : nameChange(change);
-      return `Another change reached ${name} after the release: ${what}.`;
+      return `Another change reached ${name} before the failure: ${what}.`;
     }
     case 'changesUnread':
       return `${name} has reported another deployment since the release. Git ${
@@ -101,7 +101,7 @@ export function investigate(
   );
   const whenMet = {
     recentRelease: failure.isOlder
-      ? `The failure began before ${version} was released.`
+      ? `The failure began soon after a release before ${version}.`
       : `${version} was released less than a day before the failure.`,
     presentFailure:
       failure.state === 'notReady'

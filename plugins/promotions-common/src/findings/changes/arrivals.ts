@@ -1,5 +1,9 @@
 import { listReportedChanges } from '../../execution/lifecycle';
-import { Failure, findLatestRelease } from '../../execution/releases';
+import {
+  Failure,
+  findLatestRelease,
+  findStart,
+} from '../../execution/releases';
 import { own } from '../../lib/own';
 import { toMillis } from '../../lib/time/instant';
 import { AppliedChange, ChangeDetails, MAX_APPLIED_CHANGES } from '../../model';
@@ -53,23 +57,31 @@ export function usesGit({ desired }: StageFacts): boolean {
 
 /**
  * Lists the changes that reached the failing targets after a release and before
- * the failure, and that may have changed resources.
+ * the failure, and that may have changed resources. If a check had stopped passing
+ * before the release landed, the changes before that count too: pods can be
+ * unready for minutes before their controller calls it a failure.
  */
 export function listChangesBefore(facts: StageFacts, failure: Failure) {
-  const { checks, since, isOlder, release } = failure;
+  const { checks, release } = failure;
+  const landedAt = release.landing?.at;
   const isAffected = ({ target }: History) =>
     checks.length === 0 ||
     checks.some(it => !it.target || !target || it.target === target);
   const histories = listHistories(facts).filter(isAffected);
-  const arrivals = histories.flatMap(history => {
-    const before = history.arrivals.filter(it =>
-      isInOrder(findEarliestTime(it), since),
-    );
-    return before
-      .slice(before.findLastIndex(isRelease) + 1)
-      .filter(it => isOlder || isInOrder(release.landing?.at, it.at))
-      .filter(({ effect }) => effect !== 'none');
-  });
+  const earlier = checks
+    .map(it => it.since)
+    .filter(it => !isInOrder(landedAt, it));
+  const arrivals = [...earlier, findStart(failure)].flatMap(until =>
+    histories.flatMap(history => {
+      const before = history.arrivals.filter(it =>
+        isInOrder(findEarliestTime(it), until),
+      );
+      return before
+        .slice(before.findLastIndex(isRelease) + 1)
+        .filter(it => !isInOrder(landedAt, until) || isInOrder(landedAt, it.at))
+        .filter(({ effect }) => effect !== 'none');
+    }),
+  );
   return { arrivals, isTruncated: histories.some(it => it.isTruncated) };
 }
 

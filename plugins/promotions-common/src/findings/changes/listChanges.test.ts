@@ -80,6 +80,44 @@ it('says how long nothing had changed, and names no commit', () => {
   expect(shown.summary).toBe('prod is unhealthy: HTTP 503.');
 });
 
+it('names a commit that was deployed with the last release', () => {
+  expect(show(afterSyncs([WITH_SETTING])).lastChange).toMatch(
+    /^Last change: release of 2.0.0 .*, with 'Log more' by Ben\.$/,
+  );
+});
+
+it('shows a commit between starting pods and the failure of their check', () => {
+  const check = health({
+    ...UNHEALTHY,
+    type: 'ArgoCD.shop-prod.0d7f40',
+    downSince: at(57),
+    unhealthySince: at(60),
+  });
+  const { changes } = show(afterSyncs([OWN_SYNC, LATER], check));
+  expect(changes!.map(it => it.title)).toEqual([
+    'Check Healthy failed',
+    SETTING.subject,
+    'Check Healthy stopped passing',
+    'Release of 2.0.0',
+  ]);
+});
+
+it('does not list the version of a failed promotion as a change in the cluster', () => {
+  const report = { freight: 'v3', receivedAt: at(50), phase: 'Succeeded' };
+  const facts = afterSyncs([OWN_SYNC], {
+    targets: [{ name: 'eu', state: { ...report, expected: 'v2' } }],
+    lastInterrupted: {
+      id: 'p3',
+      phase: 'Failed',
+      freight: ['v3'],
+      desiredState: 'Changed',
+      createdAt: at(40),
+      landing: { at: at(41), failing: [] },
+    },
+  });
+  expect(show(facts).changes!.map(it => it.kind)).not.toContain('cluster');
+});
+
 it('answers the five questions', () => {
   expect(show(afterSyncs([OWN_SYNC, LATER])).answers).toEqual(
     [
@@ -93,7 +131,7 @@ it('answers the five questions', () => {
       [
         'nothingElse',
         'Unmet',
-        "Another change reached prod after the release: 'Raise the pool size' by Ben, deployed at 2026-01-01 00:59 UTC.",
+        "Another change reached prod before the failure: 'Raise the pool size' by Ben, deployed at 2026-01-01 00:59 UTC.",
       ],
       ['possible', 'Met', 'prod can be rolled back to 1.0.0.'],
     ].map(([question, status, message]) => ({ question, status, message })),
@@ -107,7 +145,7 @@ it.each<[string, StageFacts, RegExp]>([
     afterSyncs([{ at: at(10) }], { desired: [] }),
     /no git repository/,
   ],
-  ['git is being read', afterSyncs([{ at: at(10) }]), /being read/],
+  ['git is being read', afterSyncs([{ at: at(10) }]), /not been read/],
   [
     'git is down',
     afterSyncs([{ at: at(10) }], {}, 'Timed out.'),

@@ -1,3 +1,4 @@
+import { conditionName } from '../../document/controllerChecks';
 import { MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import {
   APPLIED,
@@ -13,11 +14,19 @@ import { ChangeCommit, ChangeWriter, StageChange } from '../../model';
 import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { commitOf, setNameIn } from '../../versions';
 import { StageFacts } from '../stageFacts';
-import { Arrival, History, listHistories, usesGit } from './arrivals';
+import {
+  Arrival,
+  CLOCK_SKEW_MS,
+  History,
+  listHistories,
+  usesGit,
+} from './arrivals';
 import { findPendingKey } from './queries';
 
 const MAX_CHANGES = 12;
 const DAY_MS = 24 * 60 * 60_000;
+
+const WITH_RELEASE = 'Deployed together with a release.';
 
 type Entry = StageChange & { after?: string };
 
@@ -52,13 +61,18 @@ export function describeLastChange(
   failures: Failure[],
   { since }: Failure,
 ): string | undefined {
-  const [last] = listOtherEntries(facts, failures, listHistories(facts));
+  const entries = listOtherEntries(facts, failures, listHistories(facts));
+  const [last] = entries;
   if (!last) {
     return undefined;
   }
   const quietMs = toMillis(since) - toMillis(last.at ?? since);
   if (quietMs <= MAX_RELEASE_AGE_MS) {
-    return `Last change: ${nameChange(last)}.`;
+    const other = entries.find(
+      it => it !== last && it.at === last.at && it.detail === WITH_RELEASE,
+    );
+    const also = other && `, with ${nameChange({ ...other, at: undefined })}`;
+    return `Last change: ${nameChange(last)}${also ?? ''}.`;
   }
   const days = Math.floor(quietMs / DAY_MS);
   return `No change for ${days} ${days > 1 ? 'days' : 'day'}.`;
@@ -104,7 +118,7 @@ function listOtherEntries(
     ...releases.map(it => describeRelease(facts, it, histories)),
     ...histories.flatMap(it => describeHistory(facts, it)),
     ...pending.map(it => describeCommit(it, undefined)).reverse(),
-    ...describeOtherVersions(facts),
+    ...describeOtherVersions(facts, releases),
   ];
   const keyOf = ({ promotionId, commit, title, at }: StageChange) =>
     promotionId ?? commit ?? `${title} ${at}`;
@@ -165,7 +179,7 @@ function describeHistory(
         }),
         ...(arrival.effect === 'release' &&
           it.kind !== 'release' && {
-            detail: 'Deployed together with a release.',
+            detail: WITH_RELEASE,
           }),
       })),
     );
@@ -205,14 +219,20 @@ function describeWriter(writer: ChangeWriter) {
 }
 
 /** Describes the versions that were set without a promotion, in git or in the cluster. */
-function describeOtherVersions(facts: StageFacts): StageChange[] {
+function describeOtherVersions(
+  facts: StageFacts,
+  releases: Release[],
+): StageChange[] {
   const { change, freight = [], value } = outsideChangeIn(facts) ?? {};
   if (change) {
     const { commit, author: by, committedAt: at } = change;
     const title = `Set the version to ${value ?? setNameIn(facts, freight)}`;
     return [{ kind: 'commit', at, event: 'committed', title, by, commit }];
   }
+  // A promotion that has failed partway can have brought the version.
+  const partway = releases.flatMap(it => (it.run ? [] : it.subject.freight));
   return driftedTargets(facts)
+    .filter(({ report }) => !partway.includes(report.freight ?? ''))
     .filter(({ report }) => !report.freight || report.expected)
     .map(({ name, report }) => ({
       kind: 'cluster',
@@ -239,22 +259,35 @@ function describeFailure(facts: StageFacts, failure: Failure): StageChange[] {
       ? []
       : [{ ...entry, at: since, title, detail: message, promotionId }];
   }
-  return checks.map(({ type, target, condition, report, ...check }) => ({
-    ...entry,
-    // Only a target's report says since when git cannot be applied.
-    at: type === APPLIED && condition ? undefined : check.since,
-    title: nameCheck(type, check.unhealthySince !== undefined),
-    detail: check.message,
-    target: facts.targets.length > 1 ? target : undefined,
-    url: condition?.url ?? report?.url,
-  }));
-}
-
-function nameCheck(type: string, isUnhealthy: boolean): string {
-  if (type === APPLIED) {
-    return 'Git cannot be applied';
-  }
-  return `Check ${type} ${isUnhealthy ? 'failed' : 'does not pass'}`;
+  return checks.flatMap(check => {
+    const { type, target, condition, report, unhealthySince } = check;
+    const common = {
+      ...entry,
+      detail: check.message,
+      target: facts.targets.length > 1 ? target : undefined,
+      url: condition?.url ?? report?.url,
+    };
+    if (type === APPLIED) {
+      // Only a target's report says since when git cannot be applied.
+      const at = condition ? undefined : check.since;
+      return { ...common, at, title: 'Git cannot be applied' };
+    }
+    const name = `Check ${conditionName(type)}`;
+    const waiting = {
+      ...common,
+      at: check.since,
+      title: `${name} stopped passing`,
+    };
+    if (!unhealthySince) {
+      return waiting;
+    }
+    // The assessment counts from the failure, and not from pods that were starting.
+    const failed = { ...common, at: unhealthySince, title: `${name} failed` };
+    const waited = toMillis(unhealthySince) - toMillis(check.since);
+    return waited > CLOCK_SKEW_MS
+      ? [failed, { ...waiting, detail: undefined, url: undefined }]
+      : failed;
+  });
 }
 
 function listGaps(facts: StageFacts, histories: History[], count: number) {
@@ -263,12 +296,14 @@ function listGaps(facts: StageFacts, histories: History[], count: number) {
   const error = changeReading?.error;
   return [
     arrivals.length === 0 &&
-      `No deployment tool reports the changes of ${name}, so only its releases are listed.`,
+      `No history of deployments is available for ${name}, so only its releases are listed.`,
     arrivals.length > 0 &&
       !usesGit(facts) &&
       `Promotions reads no git repository for ${name}, so commits are missing.`,
     error && `Commits may be missing, because git cannot be read. ${error}`,
-    !error && arrivals.some(it => it.isUnread) && 'Commits are being read.',
+    !error &&
+      arrivals.some(it => it.isUnread) &&
+      'Commits have not been read yet.',
     (count > MAX_CHANGES || histories.some(it => it.isTruncated)) &&
       'Older changes are omitted.',
   ].filter(it => typeof it === 'string');

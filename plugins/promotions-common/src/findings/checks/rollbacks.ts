@@ -9,8 +9,8 @@ import { aboutPromotion, Check, currentIds, draft } from '../Draft';
 import { objectionIn } from '../stageFacts';
 
 /** Reports an automatic rollback that waits for its grace period, or is not possible. */
-export const checkAutoRollback: Check = ({ conditions }) => {
-  const all = conditions.filter(
+export const checkAutoRollback: Check = facts => {
+  const all = facts.conditions.filter(
     it => isPresentRollback(it) && it.status !== 'True',
   );
   // Each member of a set has a condition with the same message.
@@ -21,6 +21,8 @@ export const checkAutoRollback: Check = ({ conditions }) => {
       freight: members.flatMap(({ freight }) => freight ?? []),
       since: observedAt,
       cause: { message },
+      // Its advice can be to retry the promotion that has failed.
+      ...(status === 'False' && { promotionId: facts.lastInterrupted?.id }),
     });
   });
 };
