@@ -143,9 +143,12 @@ export class History {
       const isAfterChange = (cause: string) =>
         isCommitted(cause) &&
         this.listChangesAfter(stay.commits.at(-1)!).length > 0;
-      const isRetrying = truth.retry && truth.attempt?.version === stay.version;
+      const attempt =
+        truth.attempt?.version === stay.version ? truth.attempt : undefined;
+      const isRetrying = truth.retry && attempt !== undefined;
       stay.isSuspected ||=
         Boolean(isRetrying) ||
+        attempt?.phase === 'Failed' ||
         (backend.now - stay.releasedAt < DAY_MS &&
           begun.some(it => !isAfterChange(it)));
       stay.isRetried ||= isRetrying && truth.attempt?.phase === 'Running';
