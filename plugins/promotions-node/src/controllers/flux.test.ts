@@ -219,3 +219,18 @@ it('lists a commit whose failed check is not in the history yet', () => {
   })!;
   expect(changes?.at(-1)).toEqual({ from: [from], to: [to] });
 });
+
+it('lists a Helm upgrade with the same chart and values, but not its retry', () => {
+  const history = ['deployed', 'failed', 'failed'].map((status, n) => ({
+    status,
+    version: n + 1,
+    lastDeployed: `2026-01-10T12:0${n}:00.000Z`,
+  }));
+  const { changes } = readFluxStatus('HelmRelease', {
+    conditions: [notReady('UpgradeFailed')],
+    history,
+  })!;
+  expect(changes?.map(it => it.at)).toEqual(
+    history.slice(0, 2).map(it => it.lastDeployed),
+  );
+});

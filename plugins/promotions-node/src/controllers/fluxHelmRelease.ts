@@ -67,14 +67,20 @@ export function readHelmRelease(cause: FluxCause, status: Status): FluxReading {
   };
 }
 
-/** Lists the upgrades with another chart or other values, unless Helm has undone the last. */
+/**
+ * Lists the upgrades without their retries, unless Helm has undone the last. One
+ * with the same chart and values counts too, because a post-renderer can differ.
+ */
 export function listHelmChanges(status: Status): AppliedChange[] {
   const ready = status.conditions.find(({ type }) => type === 'Ready');
   const history = [...status.history].sort((a, b) => a.version - b.version);
-  const contentOf = (it?: Release) => `${it?.chartVersion} ${it?.configDigest}`;
+  const isRetry = (it: Release, before?: Release) =>
+    before?.status === 'failed' &&
+    before.chartVersion === it.chartVersion &&
+    before.configDigest === it.configDigest;
   return history
     .filter(it => it.lastDeployed && ready?.reason !== 'RollbackSucceeded')
-    .filter((it, n, all) => contentOf(it) !== contentOf(all[n - 1]))
+    .filter((it, n, all) => !isRetry(it, all[n - 1]))
     .map(it => ({
       at: new Date(it.lastDeployed).toISOString(),
       from: [],
