@@ -154,6 +154,27 @@ export const failureScenarios: Scenario[] = [
     },
   },
   {
+    title:
+      'keeps a version whose release reveals that another workload is down',
+    cases: [
+      ['overlay', 'step'],
+      ['overlay', 'condition'],
+    ],
+    autoRollback: true,
+    async run(shop) {
+      const { site } = shop;
+      await site.commitNeighbor(
+        createDeployment('redis', 'registry.test/redis:9.0.0'),
+      );
+      await shop.release('1.0.1', '1.1.0');
+      site.setUnready('9.0.0');
+
+      await shop.promote('1.2.0');
+      await shop.waitForFinding(/^rollbackRefused: .*another workload/);
+      expect((await shop.readBoard()).rolledBack).toEqual([]);
+    },
+  },
+  {
     title: 'reports a bad Helm value, and does not roll the next version back',
     cases: [
       ['values', 'step'],

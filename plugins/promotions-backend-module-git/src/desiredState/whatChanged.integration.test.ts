@@ -21,6 +21,8 @@ const PIPELINES = [
   'shared',
   'outage',
   'unapplied',
+  'neighbor',
+  'own',
 ];
 
 /** The simulated health check of each pipeline. */
@@ -172,6 +174,33 @@ describe('what changed before a failure, in a real repository', () => {
     await fail('together');
     expect((await rollback(pipeline)).lastPromotion?.phase).toBe('Succeeded');
   });
+
+  it.each([
+    ['neighbor', 'redis', 'rollbackRefused'],
+    ['own', 'web', 'rolledBack'],
+  ])(
+    'finds the images of a failing workload in git: %s',
+    async (name, failing, expected) => {
+      const workload = (it: string, image: string) =>
+        `{ kind: Deployment, metadata: { name: ${it} }, spec: { containers: [{ image: '${image}' }] } }\n`;
+      await remote.commit('Add the manifests', {
+        [`${name}/kustomization.yaml`]: `{ resources: [../${name}-base], images: [{ name: app, newName: acme/shop }] }\n`,
+        [`${name}-base/kustomization.yaml`]: 'resources: [all.yaml]\n',
+        [`${name}-base/all.yaml`]: [
+          workload('web', 'app'),
+          workload('redis', 'redis:7.2'),
+        ].join('---\n'),
+      });
+      const pipeline = await start(name);
+      const resources = [`Deployment ${failing}`];
+      await fail(name, { ...UNHEALTHY, diagnosis: { resources } });
+
+      const { lastPromotion } = await (expected === 'rolledBack'
+        ? rollback(pipeline)
+        : refusal(pipeline));
+      expect(lastPromotion?.trigger === 'policy').toBe(failing === 'web');
+    },
+  );
 
   it("names another pipeline's promotion to the same Application", async () => {
     const pipeline = await start('shared');

@@ -81,6 +81,7 @@ export function afterFailure(
   }
   const isElsewhere =
     failure.isOlder ||
+    betterWayBack?.code === 'wayBackFailing' ||
     recentRelease?.code === 'rollback' ||
     (nothingElse && nothingElse.code !== 'readOnlyTask');
   return [

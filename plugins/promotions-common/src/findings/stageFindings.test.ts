@@ -854,7 +854,7 @@ describe('advice follows the cause', () => {
     const [{ actions }] = findings(because({ shared: true }));
     expect(actions.map(({ text }) => text)).toEqual([
       'Check what changed in prod, and its logs. Then fix the cause, or release a fixed version.',
-      'Roll back prod to 1.0.0. That may not help. The health check attributes the failure to another workload or change.',
+      'Roll back prod to 1.0.0. That may not help. The failure is that of another workload or change.',
     ]);
   });
 

@@ -53,6 +53,8 @@ export interface ChangeDetails {
   commits?: ChangeCommit[];
   /** Whether `commits` is certain to be all of them. */
   isComplete?: boolean;
+  /** The workloads in git that use no image of the release, such as `Deployment redis`. */
+  otherWorkloads?: string[];
 }
 
 /**

@@ -22,6 +22,7 @@ import {
 import { StageReader } from '../../execution/desiredState/StageReader';
 import { messageOf } from '../../lib/messageOf';
 import { listCommits } from './listCommits';
+import { listOtherWorkloads } from './manifests';
 
 interface Options {
   access: PipelineAccess;
@@ -143,10 +144,25 @@ export class ChangeReader {
     const published = (snapshot.left ?? []).filter(it => it.stage === stage);
     const findPublisher = (commit: string) =>
       published.find(it => outsideLikeness(it.revision, commit) > 0);
-    const read = async (git: HistoryReader, head: string) => {
+    const directories = fields.map(({ path }) => posix.dirname(path));
+    const read = async (
+      git: HistoryReader,
+      head: string,
+    ): Promise<ChangeDetails | undefined> => {
+      const { images } = request;
+      if (images) {
+        return {
+          otherWorkloads: await listOtherWorkloads(
+            git,
+            head,
+            directories,
+            images,
+          ),
+        };
+      }
       const found = await listCommits(git, request, {
         head,
-        directories: fields.map(({ path }) => posix.dirname(path)),
+        directories,
         isRelease: commit => findPublisher(commit) !== undefined,
       });
       const commits = [];

@@ -1,19 +1,14 @@
 import {
   ChangeQuery,
   CLOCK_SKEW_MS,
-  isRecord,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   HistoryReader,
   LoggedCommit,
 } from '@promotions/backstage-plugin-promotions-node/engine';
-import { posix } from 'node:path';
-import { parse } from 'yaml';
+import { readKustomizations } from './manifests';
 
 const MAX_COMMITS = 10;
-const MAX_DIRECTORIES = 20;
-
-const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml'];
 
 /** The branch that a stage writes to. */
 interface Branch {
@@ -40,7 +35,7 @@ export async function listCommits(
   }
   const to = named ?? head;
   const deployed = [...directories, ...(request.paths ?? [])];
-  const paths = await withIncluded(git, to, deployed);
+  const { paths } = await readKustomizations(git, to, deployed);
   const log = await git.log({ after, to, paths, limit: MAX_COMMITS });
   if (request.isPending) {
     const start = log.findLastIndex(it => isRelease(it.commit)) + 1;
@@ -68,40 +63,4 @@ async function findOnBranch(git: HistoryReader, head: string, all: string[]) {
     }
   }
   return undefined;
-}
-
-/** Adds the bases and components that the kustomizations of the directories include. */
-async function withIncluded(
-  git: HistoryReader,
-  commit: string,
-  directories: string[],
-): Promise<string[]> {
-  const all = new Set(directories.map(it => posix.join(it, '.')));
-  for (const directory of all) {
-    const names = KUSTOMIZATIONS.map(name => posix.join(directory, name));
-    const [files] = await git.read([commit], names);
-    [...files.values()]
-      .flatMap(({ text }) => listIncluded(text))
-      .map(path => posix.join(directory, path))
-      .filter(path => !path.startsWith('..'))
-      .slice(0, Math.max(0, MAX_DIRECTORIES - all.size))
-      .forEach(path => all.add(path));
-  }
-  return [...all];
-}
-
-/** A file that does not parse includes nothing. The deployment tool reports that. */
-function listIncluded(text: string): string[] {
-  try {
-    const parsed: unknown = parse(text);
-    const { resources, bases, components } = isRecord(parsed)
-      ? parsed
-      : ({} as Record<string, unknown>);
-    return [resources, bases, components]
-      .flat()
-      .filter((it): it is string => typeof it === 'string')
-      .filter(it => it.startsWith('..'));
-  } catch {
-    return [];
-  }
 }

@@ -277,6 +277,14 @@ const CASES: Array<[string, StageFacts, string[]]> = [
     ['nothingElse: otherChange'],
   ],
   [
+    'the controller applied an earlier commit after its own check had failed',
+    (facts => ({
+      ...facts,
+      conditions: facts.conditions.map(it => ({ ...it, type: 'Healthy' })),
+    }))(afterSyncs([OWN_SYNC, { ...BAD_SETTING, at: at(65) }])),
+    [],
+  ],
+  [
     'the release needed no sync, and a commit followed it',
     afterSyncs([BAD_SETTING]),
     ['nothingElse: otherChange'],

@@ -14,10 +14,16 @@ import {
 } from '../../execution/releases';
 import { own } from '../../lib/own';
 import { toMillis } from '../../lib/time/instant';
-import { Decision, FreightWithStatus, QUESTIONS } from '../../model';
+import {
+  ChangeReading,
+  Decision,
+  FreightWithStatus,
+  QUESTIONS,
+} from '../../model';
 import { memberDecisions } from '../../rules/decision';
 import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { Arrival, listChangesBefore } from '../changes/arrivals';
+import { listWorkloadQueries } from '../changes/queries';
 import { StageFacts } from '../stageFacts';
 
 /** A reason against going back. */
@@ -28,7 +34,7 @@ export type Doubt =
   | { code: 'wayBackFailing'; freight: string; message?: string }
   | { code: 'otherVersion'; at: string }
   | { code: 'otherChange'; change: Arrival }
-  | { code: 'changesUnread' | 'changesUnknown' }
+  | { code: 'changesUnread' | 'changesUnknown' | 'manifestsUnread' }
   | { code: 'otherWorkload' | 'deleted' | 'readOnlyTask' }
   | { code: 'notReached'; target: string }
   | { code: 'refused' };
@@ -66,6 +72,13 @@ export function assessRollback(
 /** Returns the reason of the first question that is answered with no. */
 export function findDoubt(assessment: Assessment): Doubt | undefined {
   return QUESTIONS.map(question => assessment[question]).find(Boolean);
+}
+
+/** Whether the answer only waits for the controller or for git. */
+export function isPending(doubt: Doubt | undefined): boolean {
+  return ['retrying', 'changesUnread', 'manifestsUnread'].includes(
+    doubt?.code ?? '',
+  );
 }
 
 /** Whether the failure began with its release, and nothing else may explain it. */
@@ -166,7 +179,7 @@ function checkOtherCauses(
   }
   return (
     checkOtherChanges(facts, failure) ??
-    (isOfOtherWorkload(failure) ? { code: 'otherWorkload' } : undefined) ??
+    checkWorkloads(facts, failure) ??
     (cause === 'health' ? checkReached(facts, failure) : undefined)
   );
 }
@@ -208,11 +221,30 @@ function checkOtherChanges(
     : undefined;
 }
 
-/** Whether the sources say that nothing but other workloads or autoscalers fail. */
-export function isOfOtherWorkload({
-  checks,
-}: Pick<Failure, 'checks'>): boolean {
-  const isOther = ({ condition, report }: PresentFailure) =>
+function checkWorkloads(
+  facts: StageFacts,
+  failure: Failure,
+): Doubt | undefined {
+  const { changeReading: reading } = facts;
+  if (isOfOtherWorkload(failure, reading)) {
+    return { code: 'otherWorkload' };
+  }
+  const isUnread = listWorkloadQueries(facts, failure).some(
+    ({ key }) => !own(reading?.details ?? {}, key),
+  );
+  return isUnread && !reading?.error ? { code: 'manifestsUnread' } : undefined;
+}
+
+/** Whether the sources, or the manifests, say that nothing but other workloads or autoscalers fail. */
+export function isOfOtherWorkload(
+  { checks }: Pick<Failure, 'checks'>,
+  reading?: ChangeReading,
+): boolean {
+  const others = Object.values(reading?.details ?? {}).flatMap(
+    it => it.otherWorkloads ?? [],
+  );
+  const isOther = ({ condition, report, resource = '' }: PresentFailure) =>
+    others.includes(resource) ||
     condition?.reason === OTHER_CHANGE ||
     condition?.diagnosis?.commits ||
     (condition ?? report)?.diagnosis?.shared;

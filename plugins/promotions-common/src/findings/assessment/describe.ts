@@ -13,7 +13,7 @@ import {
 } from '../changes/listChanges';
 import { Draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
-import { assessRollback, Doubt } from './assess';
+import { assessRollback, isPending, Doubt } from './assess';
 
 /** Returns the failure that a finding reports. */
 export function findFailureOf(
@@ -64,13 +64,15 @@ export function describeDoubt(facts: StageFacts, doubt: Doubt): string {
       return `Another change reached ${name} before the failure: ${what}.`;
     }
     case 'changesUnread':
-      return `${name} has reported another deployment since the release. Git ${
-        changeReading?.error ? 'cannot be read' : 'is being read'
-      } to see whether that changed anything.`;
+      return `${name} has reported another deployment since the release, and its commits ${
+        changeReading?.error ? 'cannot be read' : 'have not been read yet'
+      }.`;
     case 'changesUnknown':
       return `${name} has reported other deployments since the release, and it is not known whether they changed anything.`;
+    case 'manifestsUnread':
+      return 'It is not known yet whether the failing workload runs the version.';
     case 'otherWorkload':
-      return 'The health check attributes the failure to another workload or change.';
+      return 'The failure is that of another workload or change.';
     case 'deleted':
       return 'A resource was deleted.';
     case 'readOnlyTask':
@@ -115,8 +117,7 @@ export function investigate(
   const asked = QUESTIONS.filter(it => rollback || it !== 'possible');
   const answers = asked.map(question => {
     const doubt = assessment[question];
-    const isOpen = ['retrying', 'changesUnread'].includes(doubt?.code ?? '');
-    const status = isOpen ? ('Waiting' as const) : ('Unmet' as const);
+    const status = isPending(doubt) ? ('Waiting' as const) : ('Unmet' as const);
     return doubt
       ? { question, status, message: describeDoubt(facts, doubt) }
       : { question, status: 'Met' as const, message: whenMet[question] };

@@ -27,6 +27,8 @@ export interface Arrival extends AppliedChange, ChangeDetails {
 
 /** The changes that one health check or target reports, oldest first. */
 export interface History {
+  /** The type of the check. Absent for the reports of a target. */
+  type?: string;
   target?: string;
   url?: string;
   arrivals: Arrival[];
@@ -36,8 +38,11 @@ export interface History {
 
 /** Returns the histories of a stage. That of a health check says more than a target's reports. */
 export function listHistories(facts: StageFacts): History[] {
-  const ofChecks = facts.conditions.flatMap(({ target, url, diagnosis }) =>
-    diagnosis?.changes ? { target, url, changes: diagnosis.changes } : [],
+  const ofChecks = facts.conditions.flatMap(
+    ({ type, target, url, diagnosis }) =>
+      diagnosis?.changes
+        ? { type, target, url, changes: diagnosis.changes }
+        : [],
   );
   const ofTargets = facts.targets.flatMap(({ name: target, state }) =>
     state && !ofChecks.some(it => (it.target ?? target) === target)
@@ -73,8 +78,15 @@ export function listChangesBefore(facts: StageFacts, failure: Failure) {
     .filter(it => !isInOrder(landedAt, it));
   const arrivals = [...earlier, findStart(failure)].flatMap(until =>
     histories.flatMap(history => {
+      // A controller has recorded a change by the time that it reports its failure.
+      const isOwnFailure = checks.some(
+        ({ type, unhealthySince }) =>
+          type === history.type &&
+          unhealthySince !== undefined &&
+          isInOrder(unhealthySince, until),
+      );
       const before = history.arrivals.filter(it =>
-        isInOrder(findEarliestTime(it), until),
+        isInOrder(isOwnFailure ? it.at : findEarliestTime(it), until),
       );
       return before
         .slice(before.findLastIndex(isRelease) + 1)

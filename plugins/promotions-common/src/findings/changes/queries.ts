@@ -19,6 +19,8 @@ export interface ChangeQuery extends AppliedChange {
   after?: string;
   /** Requests the commits since the last release that git has, applied or not. */
   isPending?: boolean;
+  /** Requests the workloads that use none of these images, instead of commits. */
+  images?: string[];
 }
 
 /** Pods are not ready in every rollout, which is no reason to read git. */
@@ -45,9 +47,35 @@ export function listChangeQueries(
       .filter(it => usesGit(facts) || it.promotionId),
   );
   const key = findPendingKey(facts, failures);
-  return key
-    ? [...applied, { key, from: [], to: [], isPending: true }]
-    : applied;
+  return [
+    ...applied,
+    ...(key ? [{ key, from: [], to: [], isPending: true }] : []),
+    ...failures.flatMap(it => listWorkloadQueries(facts, it)),
+  ];
+}
+
+/** Flux names a workload that fails, but not its images. */
+export function listWorkloadQueries(
+  facts: StageFacts,
+  { release, checks }: Failure,
+): ChangeQuery[] {
+  const { freight } = release.subject;
+  const artifacts = facts.freight
+    .filter(({ id }) => freight.includes(id))
+    .flatMap(it => it.artifacts);
+  const images = artifacts.flatMap(it =>
+    it.kind === 'image' ? it.repository : [],
+  );
+  // A chart or a commit can change any workload.
+  const isOnlyImages = images.length > 0 && images.length === artifacts.length;
+  return checks
+    .filter(
+      it => it.resource && it.unhealthySince && isOnlyImages && usesGit(facts),
+    )
+    .map(({ target }) => {
+      const key = JSON.stringify([target, freight]);
+      return { key, target, from: [], to: [], images };
+    });
 }
 
 /** The key of the commits that the deployment tool cannot apply, if there are any. */

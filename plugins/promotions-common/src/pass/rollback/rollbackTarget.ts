@@ -24,7 +24,11 @@ import {
   Promotion,
   Stage,
 } from '../../model';
-import { assessRollback, findDoubt } from '../../findings/assessment/assess';
+import {
+  assessRollback,
+  findDoubt,
+  isPending,
+} from '../../findings/assessment/assess';
 import { describeDoubt } from '../../findings/assessment/describe';
 import { compareInstants, toMillis } from '../../lib/time/instant';
 import { PassContext } from '../context';
@@ -86,7 +90,7 @@ export function chooseRollbackTarget(
   const doubt = findDoubt({ ...assessment, possible: undefined });
   if (doubt || !members || !decision) {
     const text = describeDoubt(facts, doubt ?? { code: 'noWayBack' });
-    return doubt?.code === 'changesUnread' ? { waitsFor: text } : { why: text };
+    return isPending(doubt) ? { waitsFor: text } : { why: text };
   }
   const index = snapshotIndex(snapshot);
   const adopted = incident.entries
