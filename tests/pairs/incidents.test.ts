@@ -188,6 +188,22 @@ describeSqlite('an incident', databases => {
   );
 
   it(
+    'does not lead back into an outage after an abort',
+    story({ awaitsController: true }, async ({ team, world, happen }) => {
+      await happen(
+        'a dependency fails three days later',
+        'a version is never synced',
+        'a person aborts',
+      );
+      const { findings = [] } = await team.read(world);
+      expect(findings.map(it => [it.kind, it.actions[0].kind])).toEqual([
+        ['unhealthy', 'investigate'],
+        ['abortedPartway', 'investigate'],
+      ]);
+    }),
+  );
+
+  it(
     'does not mark a skipped version that arrived in a failing stage',
     story({}, async ({ team, world, happen, marked }) => {
       await happen(

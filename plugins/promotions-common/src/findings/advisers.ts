@@ -1,5 +1,6 @@
 import {
   findBlocker,
+  listFailures,
   listReleases,
   MIN_ALERT_DELAY_MS,
 } from '../execution/releases';
@@ -41,6 +42,12 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
   ],
   tasks: afterFailedTasks,
   partway: afterPartialPromotion,
+  // Undoing the promotion does not end a failure that was there before it.
+  aborted: (_, facts) => [
+    listFailures(facts).some(it => it.isOlder) && 'investigate',
+    'rollBack',
+    'retry',
+  ],
   failedRollback: (finding, facts) => [
     findReadError(facts) !== undefined && 'fixSource',
     assessFinding(finding, facts)?.failure.state !== 'blocked' && 'rollBack',

@@ -182,7 +182,7 @@ export const FINDINGS = {
     label: 'Aborted',
     sentence: '{{freight}} may be partly deployed to {{stage}}',
     tone: 'warning',
-    actions: ['rollBack', 'retry'],
+    actions: 'aborted',
     state: null,
     status: null,
   },
