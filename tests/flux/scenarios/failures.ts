@@ -199,6 +199,10 @@ export const failureScenarios: Scenario[] = [
       await shop.promote('1.2.0');
       await shop.waitForFinding(/^rollbackRefused: .*1.1.0 was failing/);
       await shop.expectUndecided('1.2.0');
+      await waitFor(async () => {
+        const { investigation } = (await shop.readBoard()).stage;
+        expect(investigation?.changes.map(it => it.kind)).toContain('commit');
+      });
     },
   },
 ];

@@ -144,7 +144,7 @@ export const ROLLBACKS: Case[] = [
         isResolved: true,
       },
       {
-        ...rolledBack(OWNERS, 'prod could not be rolled back from 2.0.0.'),
+        ...rolledBack(OWNERS, 'prod was not rolled back from 2.0.0.'),
         link: 'stage',
         isResolved: true,
       },
@@ -171,7 +171,7 @@ export const ROLLBACKS: Case[] = [
     sends: [
       FAILED,
       {
-        ...rolledBack(OWNERS, 'prod could not be rolled back from 2.0.0.'),
+        ...rolledBack(OWNERS, 'prod was not rolled back from 2.0.0.'),
         link: 'stage',
       },
     ],

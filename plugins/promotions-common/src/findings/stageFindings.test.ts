@@ -263,7 +263,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   rollbackRefused: [
     autoRollback('False', 'No earlier version.'),
-    'prod could not be rolled back from 2.0.0: No earlier version.',
+    'prod was not rolled back from 2.0.0: No earlier version.',
     'investigate v2',
   ],
   rollbackDue: [

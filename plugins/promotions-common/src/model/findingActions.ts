@@ -71,7 +71,8 @@ export const ACTIONS = {
     'Check what changed in {{stage}}, and its logs. Then fix the cause, or release a fixed version.',
   releaseFixOrRepeat:
     'Release a fixed version, or promote {{freight}} to {{stage}} again.',
-  releaseFixAndResume: 'Release a fixed version.{{next}}',
+  releaseFixAndResume:
+    'Release a fixed version, or the same one if the cause was elsewhere.{{next}}',
   fixHealthCheck:
     'Check the health source of {{stage}}, and that Promotions can read it.',
   checkWorkloads:

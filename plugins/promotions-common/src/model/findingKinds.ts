@@ -120,7 +120,7 @@ export const FINDINGS = {
   rollbackRefused: {
     ...FAILED,
     label: 'Not rolled back',
-    sentence: '{{stage}} could not be rolled back from {{freight}}',
+    sentence: '{{stage}} was not rolled back from {{freight}}',
     actions: 'refusedRollback',
     notification: 'rolled-back',
   },

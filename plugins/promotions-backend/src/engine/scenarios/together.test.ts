@@ -263,8 +263,8 @@ describeAnyDatabase('a set of freight', databases => {
         'The promotion of app 2 and chart 2 to dev succeeded.',
         'app 1 and chart 1 failed to deploy to dev.',
         'app 3 and chart 3 failed to deploy to dev.',
-        'dev could not be rolled back from app 1 and chart 1.',
-        'dev could not be rolled back from app 3 and chart 3.',
+        'dev was not rolled back from app 1 and chart 1.',
+        'dev was not rolled back from app 3 and chart 3.',
         'dev was not rolled back to app 2 and chart 2.',
       ]);
     } finally {

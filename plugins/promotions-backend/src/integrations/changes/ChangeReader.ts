@@ -163,7 +163,12 @@ export class ChangeReader {
       const found = await listCommits(git, request, {
         head,
         directories,
-        isRelease: commit => findPublisher(commit) !== undefined,
+        isRelease: commit => {
+          const publisher = findPublisher(commit);
+          return (
+            publisher !== undefined && publisher.promotionId !== request.failed
+          );
+        },
       });
       const commits = [];
       for (const { commit, subject, author, committedAt } of found?.commits ??

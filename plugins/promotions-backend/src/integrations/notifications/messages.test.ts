@@ -164,7 +164,7 @@ describe('the owners', () => {
       'rollback.refused',
       {},
       'rolled-back',
-      'prod could not be rolled back from v1.4.2.',
+      'prod was not rolled back from v1.4.2.',
     ],
     ['stage.drifted', {}, 'drift', 'prod has drifted from v1.4.2.'],
     ['stage.unhealthy', {}, 'stage-unhealthy', 'prod is unhealthy.'],

@@ -298,6 +298,17 @@ const CASES: Array<[string, StageFacts, string[]]> = [
     ['nothingElse: otherChange'],
   ],
   [
+    'a setting failed its check after the release had landed, and before it arrived',
+    afterSyncs(
+      [
+        { ...BAD_SETTING, at: at(42), ...read(aCommit('Raise', 40)) },
+        { ...OWN_SYNC, at: at(44), read: { writer: RELEASE_COMMIT.writer } },
+      ],
+      { ...failsAt(42), ...interrupted({ rollout: { state: 'failed' } }) },
+    ),
+    ['nothingElse: otherChange'],
+  ],
+  [
     'the pods of the release before were starting when it landed',
     afterSyncs(
       [{ ...OWN_SYNC, at: at(7) }, OWN_SYNC],

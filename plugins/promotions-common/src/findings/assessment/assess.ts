@@ -207,7 +207,7 @@ function checkOtherChanges(
 ): Doubt | undefined {
   const { arrivals, isTruncated } = listChangesBefore(facts, failure);
   // Git may still show that an unread change was the release itself.
-  const change = arrivals.findLast(
+  const change = arrivals.find(
     it => it.effect === 'other' && (!it.isUnread || facts.changeReading?.error),
   );
   if (change) {

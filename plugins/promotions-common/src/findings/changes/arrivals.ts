@@ -1,9 +1,5 @@
 import { listReportedChanges } from '../../execution/lifecycle';
-import {
-  Failure,
-  findLatestRelease,
-  findStart,
-} from '../../execution/releases';
+import { Failure, findLatestRelease } from '../../execution/releases';
 import { own } from '../../lib/own';
 import { toMillis } from '../../lib/time/instant';
 import { AppliedChange, ChangeDetails, MAX_APPLIED_CHANGES } from '../../model';
@@ -61,10 +57,10 @@ export function usesGit({ desired }: StageFacts): boolean {
 }
 
 /**
- * Lists the changes that reached the failing targets after a release and before
- * the failure, and that may have changed resources. If a check had stopped passing
- * before the release landed, the changes before that count too: pods can be
- * unready for minutes before their controller calls it a failure.
+ * Lists the changes that reached the failing targets between a release and the
+ * failure, and that may have changed resources. It looks back from the time at
+ * which each check stopped passing, because that can be before the latest release
+ * arrived. The change that is closest to the first sign of trouble comes first.
  */
 export function listChangesBefore(facts: StageFacts, failure: Failure) {
   const { checks, release } = failure;
@@ -73,10 +69,8 @@ export function listChangesBefore(facts: StageFacts, failure: Failure) {
     checks.length === 0 ||
     checks.some(it => !it.target || !target || it.target === target);
   const histories = listHistories(facts).filter(isAffected);
-  const earlier = checks
-    .map(it => it.since)
-    .filter(it => !isInOrder(landedAt, it));
-  const arrivals = [...earlier, findStart(failure)].flatMap(until =>
+  const times = checks.flatMap(it => [it.since, it.unhealthySince ?? it.since]);
+  const arrivals = [...times, failure.since].sort().flatMap(until =>
     histories.flatMap(history => {
       // A controller has recorded a change by the time that it reports its failure.
       const isOwnFailure = checks.some(
@@ -91,7 +85,8 @@ export function listChangesBefore(facts: StageFacts, failure: Failure) {
       return before
         .slice(before.findLastIndex(isRelease) + 1)
         .filter(it => !isInOrder(landedAt, until) || isInOrder(landedAt, it.at))
-        .filter(({ effect }) => effect !== 'none');
+        .filter(({ effect }) => effect !== 'none')
+        .reverse();
     }),
   );
   return { arrivals, isTruncated: histories.some(it => it.isTruncated) };

@@ -139,7 +139,11 @@ it('answers the five questions', () => {
 });
 
 it.each<[string, StageFacts, RegExp]>([
-  ['nothing reports changes', prod(health(UNHEALTHY)), /only its releases/],
+  [
+    'nothing reports changes',
+    prod(health(UNHEALTHY)),
+    /No history of deployments/,
+  ],
   [
     'the stage has no git',
     afterSyncs([{ at: at(10) }], { desired: [] }),

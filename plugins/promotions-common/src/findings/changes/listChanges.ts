@@ -296,7 +296,7 @@ function listGaps(facts: StageFacts, histories: History[], count: number) {
   const error = changeReading?.error;
   return [
     arrivals.length === 0 &&
-      `No history of deployments is available for ${name}, so only its releases are listed.`,
+      `No history of deployments is available for ${name}, so changes may be missing.`,
     arrivals.length > 0 &&
       !usesGit(facts) &&
       `Promotions reads no git repository for ${name}, so commits are missing.`,

@@ -1,4 +1,5 @@
 import {
+  APPLIED,
   Failure,
   findAlertDelay,
   isApplyFailure,
@@ -19,6 +20,8 @@ export interface ChangeQuery extends AppliedChange {
   after?: string;
   /** Requests the commits since the last release that git has, applied or not. */
   isPending?: boolean;
+  /** The promotion that does not count as that release, because it has failed too. */
+  failed?: string;
   /** Requests the workloads that use none of these images, instead of commits. */
   images?: string[];
 }
@@ -47,9 +50,10 @@ export function listChangeQueries(
       .filter(it => usesGit(facts) || it.promotionId),
   );
   const key = findPendingKey(facts, failures);
+  const failed = failures.find(followsApplyFailure)?.release.promotion?.id;
   return [
     ...applied,
-    ...(key ? [{ key, from: [], to: [], isPending: true }] : []),
+    ...(key ? [{ key, from: [], to: [], isPending: true, failed }] : []),
     ...failures.flatMap(it => listWorkloadQueries(facts, it)),
   ];
 }
@@ -80,8 +84,18 @@ export function listWorkloadQueries(
 
 /** The key of the commits that the deployment tool cannot apply, if there are any. */
 export function findPendingKey(facts: StageFacts, failures: Failure[]) {
-  const blocked = failures.find(isApplyFailure);
+  const blocked = failures.find(
+    it => isApplyFailure(it) || followsApplyFailure(it),
+  );
   return blocked && usesGit(facts)
     ? JSON.stringify([blocked.message, facts.desired.map(it => it.commit)])
     : undefined;
+}
+
+/** Whether a release has failed to deploy after git could not be applied before it. */
+function followsApplyFailure({ release, triggers }: Failure): boolean {
+  return (
+    triggers.includes('deployment') &&
+    release.landing!.failing.some(({ type }) => type === APPLIED)
+  );
 }

@@ -192,7 +192,13 @@ function planCase(each: Case, changes: PassChanges) {
     rollBack(each, back, changes);
   } else {
     const grace = formatDuration(incident.gracePeriod);
-    const text = `${message} ${stage.name} will be rolled back if this lasts for ${grace}.`;
+    const text = `${message} ${
+      stage.name
+    } will be rolled back if this lasts for ${grace}${
+      incident.gracePeriod > (policy.gracePeriod ?? 0)
+        ? ', its progress deadline'
+        : ''
+    }.`;
     setStatus(each, 'GracePeriod', text, changes);
   }
 }

@@ -204,8 +204,14 @@ describe('the card after an automatic rollback', () => {
   });
 
   it.each([
-    [false, 'Release a fixed version.'],
-    [true, 'Release a fixed version. Then resume automation in prod.'],
+    [
+      false,
+      'Release a fixed version, or the same one if the cause was elsewhere.',
+    ],
+    [
+      true,
+      'Release a fixed version, or the same one if the cause was elsewhere. Then resume automation in prod.',
+    ],
   ])(
     'advises to resume only with automatic promotion: %s',
     async (enabled, advice) => {
