@@ -130,7 +130,9 @@ export const obstacleScenarios: Scenario[] = [
     async run(shop) {
       await shop.argoCd.plane.defineKind('Rollout', ROLLOUTS).catch(error => {
         // The other variant of this scenario has defined it.
-        expect(error).toMatchObject({ status: 409 });
+        if (error.status !== 409) {
+          throw error;
+        }
       });
       await shop.createApplication();
       await shop.release('1.0.0');

@@ -127,7 +127,7 @@ describe('What changed', () => {
   });
 });
 
-describe(QUESTION, () => {
+describe('the answers about a rollback', () => {
   it('is collapsed if all answers are met', async () => {
     const panel = await openFailing();
     expect(panel.getByText(QUESTION).parentElement).toHaveTextContent(/Yes$/);
