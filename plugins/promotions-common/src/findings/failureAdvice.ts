@@ -81,7 +81,7 @@ export function afterFailure(
   }
   const isElsewhere =
     failure.isOlder ||
-    betterWayBack?.code === 'wayBackFailing' ||
+    (betterWayBack?.code === 'wayBackFailing' && failure.checks.length > 0) ||
     recentRelease?.code === 'rollback' ||
     (nothingElse && nothingElse.code !== 'readOnlyTask');
   return [
