@@ -13,7 +13,12 @@ const KEY = ['pipeline_id', ...conditions.keyColumns];
 const TIME_COLUMNS = ['observed_at', 'expires_at'];
 
 /** Columns that follow from earlier observations. */
-const HISTORY_COLUMNS = ['last_transition_at', 'healthy_until', 'down_since'];
+const HISTORY_COLUMNS = [
+  'last_transition_at',
+  'healthy_until',
+  'down_since',
+  'unhealthy_since',
+];
 
 /**
  * Columns that hold the content of a condition. No decision depends on the
