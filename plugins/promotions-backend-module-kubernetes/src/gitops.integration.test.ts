@@ -191,6 +191,7 @@ describe('argocd-sync', () => {
     expect(await run()).toEqual({
       status: 'Failed',
       message: `shop was not synced: ${message}`,
+      output: { revisions: [] },
       left: [],
       terminal: true,
     });

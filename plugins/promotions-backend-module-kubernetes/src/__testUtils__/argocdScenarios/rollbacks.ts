@@ -86,7 +86,7 @@ export const rollbackScenarios: Scenario[] = [
         ).find(entry => /roll(ing )?back/i.test(entry.message ?? '')),
       );
       expect(kind).toBe('rollback.refused');
-      expect(message).toContain("after the release: 'Deploy cart 9' by");
+      expect(message).toContain("before the failure: 'Deploy cart 9' by");
       expect(message).toContain(
         shop.argoCd.persistsHealth
           ? 'Deployment cart is Degraded'

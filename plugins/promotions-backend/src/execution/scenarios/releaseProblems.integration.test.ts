@@ -136,7 +136,8 @@ describeAnyDatabase('a release in progress', databases => {
         {
           entityRef: [OWNERS, ADA.ref],
           title: 'podinfo: dev is unhealthy.',
-          description: 'HTTP 503. Roll back dev to 1.0.0.',
+          description:
+            'HTTP 503. Last change: release of 2.0.0 by ada at 2026-01-10 12:00 UTC. Roll back dev to 1.0.0.',
           link: expect.stringContaining(promotion.id),
           severity: 'high',
         },
@@ -198,8 +199,9 @@ describeAnyDatabase('a release in progress', databases => {
       });
       await finish('dev');
       await pass(MINUTE);
+      // The failure began before the steps had changed anything.
       expect(await card()).toMatchObject({
-        actions: ['rollBack', 'investigate'],
+        actions: ['investigate', 'rollBack'],
       });
       expect(await notifications()).toHaveLength(1);
     });
