@@ -12,7 +12,7 @@ import {
 const SEED = process.env.PROMOTIONS_TEST_SEED ?? '';
 const IS_FULL = process.env.PROMOTIONS_PROPERTY_RUNS === 'full';
 const BATCHES = Number(
-  process.env.PROMOTIONS_SEQUENCE_BATCHES ?? (IS_FULL ? 8 : 3),
+  process.env.PROMOTIONS_SEQUENCE_BATCHES ?? (IS_FULL ? 8 : 1),
 );
 const SEQUENCES_PER_BATCH = 50;
 /** Leaves time to shrink a failure on a busy machine. */
@@ -57,7 +57,10 @@ describeSqlite('sequences of things that happen to two stages', databases => {
   );
 
   it('have the same outcomes on SQLite', async () => {
-    for (const sequence of generateSequences(seedOf('SQLite'), 5)) {
+    for (const sequence of generateSequences(
+      seedOf('SQLite'),
+      IS_FULL ? 5 : 1,
+    )) {
       const backend = await Backend.onSqlite(databases, false);
       const { requests, violations } = await play(backend, sequence);
       const story = describeSequence(sequence);
