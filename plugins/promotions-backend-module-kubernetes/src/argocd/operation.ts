@@ -55,7 +55,7 @@ export const attemptSchema = z.object({
 
 export type Attempt = z.output<typeof attemptSchema>;
 
-export type Progress =
+export type SyncProgress =
   | { status: 'Succeeded'; revisions: string[] }
   | { status: 'Failed'; message: string; isUntouched?: boolean }
   | {
@@ -68,6 +68,15 @@ export type Progress =
       isRollingOut?: boolean;
     };
 
+/** One poll of an Application by the step. */
+interface SyncPoll {
+  application: Application;
+  context: SyncContext;
+  /** Without `pendingSince`, so that a result keeps that time only by adding it. */
+  attempt: Attempt;
+  pendingSince: number;
+}
+
 /**
  * Decides the next action for syncing an Application once. If the revision
  * matters: refresh, inspect the comparison, then sync those revisions.
@@ -76,144 +85,173 @@ export async function nextAction(
   application: Application,
   context: SyncContext,
   last: Attempt | undefined,
-): Promise<Progress> {
-  const { metadata, operation, status = {} } = application;
-  const state = status.operationState;
-  const { pendingSince = Date.now(), ...attempt }: Attempt = last ?? {
-    refreshes: 0,
-    previousSync: operation ? undefined : state?.finishedAt,
-  };
-  const running = (subject: string, detail?: string) => ({
-    status: 'Running' as const,
-    message: `Waiting for ${subject}. ${controllerText(detail)}`.trim(),
-    attempt,
-  });
-  const pending = (subject: string) => ({
-    ...running(subject),
-    attempt: { ...attempt, pendingSince },
-    ...(Date.now() - pendingSince >= REMINDER_INTERVAL_MS && {
-      patch: { metadata: { annotations: reminder() } },
-    }),
-  });
-  const syncing = `Argo CD to sync ${metadata.name}`;
-  const backOff = (cause?: string) =>
-    Date.now() - pendingSince < OUTAGE_RETRY_MS
-      ? { ...running(syncing, cause), attempt: { ...attempt, pendingSince } }
-      : undefined;
-  const { sources } = context.config;
-  const ended =
-    isOwn(state?.operation, context) && !isRunning(state) ? state : undefined;
-  // Another sync may have followed before this step polled again.
-  const done = status.history?.find(entry => isOwn(entry, context));
-  const wasUpdated =
-    ended ||
-    done ||
-    isOwn(operation, context) ||
-    (attempt.refreshes > 0 && needsInspection(application, context));
-  const reset = sources && wasUpdated && findReset(application, sources);
+): Promise<SyncProgress> {
+  const poll = startPoll(application, context, last);
+  const reset = findUndoneUpdate(poll);
   if (reset) {
     return failed(reset);
   }
+  const ended = findOwnEndedSync(poll);
   if (ended && !hasFailedByOutage(ended)) {
     return outcomeOf(ended, application, context);
   }
-  if (done) {
-    return { status: 'Succeeded', revisions: revisionsOf(done) };
+  // `operationState` has only the latest sync. If another one followed before this
+  // poll, the history shows that the step's own sync succeeded.
+  const succeeded = findOwnHistoryEntry(poll);
+  if (succeeded) {
+    return { status: 'Succeeded', revisions: revisionsOf(succeeded) };
   }
-  if (operation) {
-    const subject = isOwn(operation, context)
-      ? syncing
-      : `another operation on ${metadata.name} to finish`;
-    const patch =
-      !isOwn(operation, context) &&
-      (await isSyncingReplaced(application, context)) &&
-      termination(application);
-    if (patch && hasRunningHook(application)) {
-      return running(
-        `a hook of the replaced version on ${metadata.name} to finish`,
-        'To stop the hook, terminate the sync in Argo CD.',
-      );
-    }
-    if (patch) {
-      return { ...running('the sync of the replaced version to stop'), patch };
-    }
-    if (!isRunning(state)) {
-      return pending(subject);
-    }
-    const isRetrying = RETRYING.test(state?.message ?? '');
-    const isDown =
-      isRetrying && hasFailedByOutage({ ...state, phase: 'Failed' });
-    if (isOwn(operation, context) && isRetrying) {
-      const message = controllerText(syncFailure(application, state?.message));
-      return { status: 'Running', message, attempt, isRollingOut: !isDown };
-    }
-    const { reason } = argoCdState(argoCdFacts(application));
-    const waitingFor = expectedWaitOf(reason);
-    const progress =
-      waitingFor === 'window'
-        ? running(`the sync window of ${metadata.name} to open`)
-        : running(
-            waitingFor
-              ? `the paused rollout of ${metadata.name} to be resumed`
-              : subject,
-            state?.message,
-          );
-    const isRollingOut =
-      !waitingFor &&
-      !isDown &&
-      (isOwn(operation, context) ||
-        (await isSyncingPromoted(application, context)));
-    return { ...progress, waitingFor, isRollingOut };
+  if (application.operation) {
+    return isOwn(application.operation, context)
+      ? awaitOwnSync(poll)
+      : awaitOtherOperation(poll);
   }
-  const postponed = ended && backOff(ended.message);
-  if (postponed) {
-    return postponed;
+  if (ended && isBackingOff(poll)) {
+    return backOff(poll, ended.message);
   }
   const pin = await describePin(application, context);
   if (pin) {
-    return { status: 'Running', message: pin, attempt };
+    return { status: 'Running', message: pin, attempt: poll.attempt };
   }
-  const spec = sources && updatedSpec(application, sources);
   if (!needsInspection(application, context)) {
     return {
-      ...running(syncing),
-      patch: { spec, ...syncRequest(application, context) },
+      ...awaitSync(poll),
+      patch: { spec: specPatch(poll), ...syncRequest(application, context) },
     };
   }
-  const comparing = `Argo CD to refresh ${metadata.name}`;
-  const refresh = {
-    ...running(comparing),
-    attempt: { ...attempt, refreshes: attempt.refreshes + 1 },
-    patch: { spec, metadata: { annotations: refreshRequest(application) } },
-  };
-  // A refresh that began earlier may not see the promoted commit.
+  // Let a running refresh end first. It may have begun before the promotion's push.
   if (isRefreshing(application)) {
-    return pending(comparing);
+    return awaitPickup(poll, refreshSubject(application));
   }
-  if (attempt.refreshes === 0) {
-    return refresh;
+  return poll.attempt.refreshes === 0
+    ? requestRefresh(poll)
+    : syncIfReady(poll);
+}
+
+function startPoll(
+  application: Application,
+  context: SyncContext,
+  last: Attempt | undefined,
+): SyncPoll {
+  const { operation, status } = application;
+  const { pendingSince = Date.now(), ...attempt }: Attempt = last ?? {
+    refreshes: 0,
+    previousSync: operation ? undefined : status?.operationState?.finishedAt,
+  };
+  return { application, context, attempt, pendingSince };
+}
+
+function findOwnEndedSync({ application, context }: SyncPoll) {
+  const state = application.status?.operationState;
+  return isOwn(state?.operation, context) && !isRunning(state)
+    ? state
+    : undefined;
+}
+
+function findOwnHistoryEntry({ application, context }: SyncPoll) {
+  return application.status?.history?.find(entry => isOwn(entry, context));
+}
+
+/**
+ * Returns a message if the step has changed the Application's sources and they
+ * have been changed back, for example by an ApplicationSet.
+ */
+function findUndoneUpdate(poll: SyncPoll): string | undefined {
+  const { application, context, attempt } = poll;
+  const { sources } = context.config;
+  // The step sends the update together with its first refresh or sync.
+  const hasSentUpdate =
+    findOwnEndedSync(poll) ||
+    findOwnHistoryEntry(poll) ||
+    isOwn(application.operation, context) ||
+    (attempt.refreshes > 0 && needsInspection(application, context));
+  return sources && hasSentUpdate ? findReset(application, sources) : undefined;
+}
+
+function awaitOwnSync(poll: SyncPoll): SyncProgress {
+  const { application, attempt } = poll;
+  const state = application.status?.operationState;
+  if (!isRunning(state)) {
+    return awaitPickup(poll, syncSubject(application));
   }
+  if (isRetrying(state)) {
+    const message = controllerText(syncFailure(application, state?.message));
+    const isRollingOut = !isRetryingAfterOutage(state);
+    return { status: 'Running', message, attempt, isRollingOut };
+  }
+  const wait = describeOperation(poll, syncSubject(application));
+  return { ...wait, isRollingOut: !wait.waitingFor };
+}
+
+async function awaitOtherOperation(poll: SyncPoll): Promise<SyncProgress> {
+  const { application, context } = poll;
+  const { name } = application.metadata;
+  // A sync of the version that this promotion replaces may never end, so stop it.
+  const patch =
+    (await isSyncingReplaced(application, context)) && termination(application);
+  if (patch && hasRunningHook(application)) {
+    // Terminating the sync would kill the hook, which may be a migration.
+    return waitFor(
+      poll,
+      `a hook of the replaced version on ${name} to finish`,
+      'To stop the hook, terminate the sync in Argo CD.',
+    );
+  }
+  if (patch) {
+    const subject = 'the sync of the replaced version to stop';
+    return { ...waitFor(poll, subject), patch };
+  }
+  const subject = `another operation on ${name} to finish`;
+  const state = application.status?.operationState;
+  if (!isRunning(state)) {
+    return awaitPickup(poll, subject);
+  }
+  const wait = describeOperation(poll, subject);
+  // An automated sync may already be deploying the promoted commit.
+  const isRollingOut =
+    !wait.waitingFor &&
+    !isRetryingAfterOutage(state) &&
+    (await isSyncingPromoted(application, context));
+  return { ...wait, isRollingOut };
+}
+
+/** Says what a running operation waits for. */
+function describeOperation(poll: SyncPoll, subject: string) {
+  const { metadata, status } = poll.application;
+  const { reason } = argoCdState(argoCdFacts(poll.application));
+  const waitingFor = expectedWaitOf(reason);
+  if (waitingFor === 'window') {
+    const window = `the sync window of ${metadata.name} to open`;
+    return { ...waitFor(poll, window), waitingFor };
+  }
+  const awaited = waitingFor
+    ? `the paused rollout of ${metadata.name} to be resumed`
+    : subject;
+  const detail = status?.operationState?.message;
+  return { ...waitFor(poll, awaited, detail), waitingFor };
+}
+
+/** Inspects the refreshed comparison, and requests the sync if it has the promoted change. */
+async function syncIfReady(poll: SyncPoll): Promise<SyncProgress> {
+  const { application, context, attempt } = poll;
   const blocker = await inspect(application, context);
   if (blocker?.action === 'wait') {
     const { message, waitingFor } = blocker;
-    return { ...running(syncing, message), waitingFor };
+    return { ...awaitSync(poll, message), waitingFor };
   }
   if (blocker?.action === 'retry') {
-    // Argo CD caches repeated errors for an hour.
-    const type = blocker.message.includes('(cached)') ? 'hard' : 'normal';
-    return (
-      backOff(blocker.message) ?? {
-        ...running(syncing, blocker.message),
-        patch: { metadata: { annotations: refreshRequest(application, type) } },
-      }
-    );
+    return retryComparison(poll, blocker.message);
+  }
+  if (blocker?.action === 'refresh' && attempt.refreshes < MAX_REFRESHES) {
+    return requestRefresh(poll);
   }
   if (blocker) {
-    return blocker.action === 'refresh' && attempt.refreshes < MAX_REFRESHES
-      ? refresh
-      : notSynced(application, blocker.message, !ended);
+    const isUntouched = !findOwnEndedSync(poll);
+    return notSynced(application, blocker.message, isUntouched);
   }
-  // The refresh also starts the automated sync. Repeating it would rerun hooks.
+  // With automated sync, the refresh has started a sync as well. If that was the
+  // one that the step would request, use its result. A second one would rerun hooks.
+  const state = application.status?.operationState;
   if (
     state &&
     state.finishedAt !== attempt.previousSync &&
@@ -223,9 +261,84 @@ export async function nextAction(
     return outcomeOf(state, application, context);
   }
   return {
-    ...running(syncing),
-    patch: syncRequest(application, context, status.sync),
+    ...awaitSync(poll),
+    patch: syncRequest(application, context, application.status?.sync),
   };
+}
+
+function retryComparison(poll: SyncPoll, error: string): SyncProgress {
+  if (isBackingOff(poll)) {
+    return backOff(poll, error);
+  }
+  // Argo CD caches a repeated error for an hour. Only a hard refresh bypasses that.
+  const type = error.includes('(cached)') ? 'hard' : 'normal';
+  const annotations = refreshRequest(poll.application, type);
+  return { ...awaitSync(poll, error), patch: { metadata: { annotations } } };
+}
+
+function requestRefresh(poll: SyncPoll): SyncProgress {
+  const { application, attempt } = poll;
+  return {
+    ...waitFor(poll, refreshSubject(application)),
+    attempt: { ...attempt, refreshes: attempt.refreshes + 1 },
+    patch: {
+      spec: specPatch(poll),
+      metadata: { annotations: refreshRequest(application) },
+    },
+  };
+}
+
+function specPatch({ application, context: { config } }: SyncPoll) {
+  return config.sources && updatedSpec(application, config.sources);
+}
+
+function syncSubject({ metadata }: Application): string {
+  return `Argo CD to sync ${metadata.name}`;
+}
+
+function refreshSubject({ metadata }: Application): string {
+  return `Argo CD to refresh ${metadata.name}`;
+}
+
+function waitFor({ attempt }: SyncPoll, subject: string, detail?: string) {
+  return {
+    status: 'Running' as const,
+    message: `Waiting for ${subject}. ${controllerText(detail)}`.trim(),
+    attempt,
+  };
+}
+
+function awaitSync(poll: SyncPoll, detail?: string) {
+  return waitFor(poll, syncSubject(poll.application), detail);
+}
+
+/** Waits for Argo CD to begin with a request, and reminds it if that takes long. */
+function awaitPickup(poll: SyncPoll, subject: string): SyncProgress {
+  const { attempt, pendingSince } = poll;
+  return {
+    ...waitFor(poll, subject),
+    attempt: { ...attempt, pendingSince },
+    ...(Date.now() - pendingSince >= REMINDER_INTERVAL_MS && {
+      patch: { metadata: { annotations: reminder() } },
+    }),
+  };
+}
+
+function isBackingOff({ pendingSince }: SyncPoll): boolean {
+  return Date.now() - pendingSince < OUTAGE_RETRY_MS;
+}
+
+function backOff(poll: SyncPoll, cause: string | undefined): SyncProgress {
+  const { attempt, pendingSince } = poll;
+  return { ...awaitSync(poll, cause), attempt: { ...attempt, pendingSince } };
+}
+
+function isRetrying(state: OperationState | undefined): boolean {
+  return RETRYING.test(state?.message ?? '');
+}
+
+function isRetryingAfterOutage(state: OperationState | undefined): boolean {
+  return isRetrying(state) && hasFailedByOutage({ ...state, phase: 'Failed' });
 }
 
 /** Returns the patch that cancels the step's own sync, if there is one. */
@@ -303,7 +416,7 @@ function outcomeOf(
   { phase, message, operation, syncResult }: OperationState,
   application: Application,
   context: SyncContext,
-): Progress {
+): SyncProgress {
   const { name } = application.metadata;
   if (phase !== 'Succeeded') {
     return message?.startsWith('ComparisonError') &&
@@ -333,7 +446,7 @@ function notSynced(
   { metadata }: Application,
   reason: string,
   isUntouched = true,
-): Progress {
+): SyncProgress {
   return {
     ...failed(`${metadata.name} was not synced: ${reason}`),
     isUntouched,

@@ -28,7 +28,12 @@ import {
 } from './application';
 import { SyncContext } from './context';
 import { buildHealthChecks, updateRevision } from './healthCheck';
-import { attemptSchema, cancellation, nextAction, Progress } from './operation';
+import {
+  attemptSchema,
+  cancellation,
+  nextAction,
+  SyncProgress,
+} from './operation';
 import { REMINDER_INTERVAL_MS } from './reminder';
 import { WATCHED_APPLICATIONS } from './state';
 import { assertMatches, findMismatch, Selection } from './selection';
@@ -46,13 +51,13 @@ export const syncOutput = z.object({
     .describe(
       'Set while a hook runs, so that no other promotion replaces this one',
     ),
-  /** Progress of each Application while the step runs. */
+  /** SyncProgress of each Application while the step runs. */
   attempts: z.record(z.string(), attemptSchema).optional(),
 });
 
 type Result = StepResult<z.output<typeof syncOutput>>;
 
-type Waiting = Extract<Progress, { status: 'Running' }>;
+type Waiting = Extract<SyncProgress, { status: 'Running' }>;
 
 const POLL_MS = 2_000;
 const MAX_CONFLICTS = 5;
@@ -105,7 +110,8 @@ export async function stopSync(
   { isSuperseded }: EngineWithdrawal,
 ) {
   const stop = async (application: Application) => {
-    // The hook may have started since the poll that allowed the supersession.
+    // A newer promotion may replace this one only while no hook runs, because
+    // terminating the sync kills the hook. One may have started since that check.
     if (isSuperseded && hasRunningHook(application)) {
       return {};
     }
@@ -160,7 +166,7 @@ async function syncAll(
       });
     }
   };
-  // Nothing changes unless every match may be changed.
+  // Authorize all matching Applications first, so that a refusal leaves none changed.
   for (const application of applications) {
     await assertAllowed(application);
   }
@@ -222,7 +228,8 @@ async function syncAll(
     return {
       status: 'Running',
       message: waiting.map(({ message }) => message).join(' '),
-      // One Application that is stuck must not hide behind the others.
+      // An expected wait, such as for a sync window, suspends the progress deadline.
+      // Report one only if every Application has one, because another may be stuck.
       waitingFor: waits.every(Boolean) ? waits[0] : undefined,
       output: {
         revisions: [],
@@ -252,7 +259,8 @@ async function syncAll(
 /** Returns when to poll an Application that does not change in the meantime. */
 function findWatchedDelay({ attempt: { pendingSince }, patch }: Waiting) {
   if (pendingSince === undefined) {
-    // The next poll starts to time a request that Argo CD does not answer.
+    // After a patch, poll soon: that poll starts the timer for a reminder, in case
+    // Argo CD does not react.
     return patch ? POLL_MS : WATCHED_POLL_MS;
   }
   const untilReminder = pendingSince + REMINDER_INTERVAL_MS - Date.now();

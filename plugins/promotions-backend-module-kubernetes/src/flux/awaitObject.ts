@@ -9,86 +9,168 @@ import { Link } from './chain';
 import { hasPushed, listVersionFields, ReconcileContext } from './context';
 import { hasExternalValues, isStalled } from './objects';
 import { isSetByOwner } from './owner';
-import { Progress } from './progress';
+import { ReconcileProgress } from './progress';
 import { PromotedCheck } from './promoted';
 import { request, retry } from './requests';
 
 /**
+ * How the promoted version reaches the object:
+ *
+ * - `source`: a Kustomization applies it from its own source.
+ * - `spec`: another Kustomization applies it to this object's `spec`.
+ * - `values`: it is in a ConfigMap or Secret that the object reads. Nothing in the
+ *   object shows whether Flux has read the new values.
+ */
+type VersionRoute = 'source' | 'spec' | 'values';
+
+/** One poll of the object that deploys the version. */
+interface ObjectPoll {
+  link: Link;
+  context: ReconcileContext;
+  progress: ReconcileProgress;
+  route: VersionRoute;
+  /** Whether the status is checked against the promoted revision. */
+  checksRevision: boolean;
+  /** Whether Flux has attempted the object's present `spec` and artifact. */
+  isCurrent: boolean;
+}
+
+/**
  * Waits for Flux's result for the promoted change. Flux starts by itself for a
  * new artifact or `spec`. A request during that run would repeat it, including
- * its timeout, or cancel it, so only an idle object gets one, unless a
- * rollback replaces the values of that run.
+ * its timeout, or cancel it. So the step sends a request only to an idle object.
  */
 export async function awaitObject(
   link: Link,
   inputs: { findMissing?: PromotedCheck; source?: Link },
   context: ReconcileContext,
-  progress: Progress,
+  progress: ReconcileProgress,
 ): Promise<Blocker> {
-  const { object, label } = link;
-  const { kind } = context.config;
   const suspension = findSuspension(link);
   if (suspension) {
     return { ...suspension, awaitsObject: true };
   }
-  const isIndirect = kind === 'HelmRelease' || isSetByOwner(object, context);
-  const readsValues =
-    isIndirect && hasExternalValues(object) && !isInline(context);
-  const isCurrent = hasAttempted(object, inputs.source?.object);
-  const isBusy = isReconciling(object);
-  const found = await findDeploymentBlocker(kind, link, inputs, context);
-  const isFinal = !found || found.isApplied || isStalled(object);
-  // Any Kustomization can apply a ConfigMap, and the stage may be unable to read the parent.
-  const isUnconfirmed =
-    readsValues ||
-    (isIndirect && kind === 'Kustomization' && !progress.ownerCommit);
-  const result =
-    (isFinal && isUnconfirmed && (await findIgnoredEdit(link, context))) ||
-    found;
-  progress.hasRun ||= isBusy && isCurrent;
-
-  // A status that has a new commit cannot be from before the promotion.
-  const isChange = hasPushed(context) && !context.promotion?.retryOf;
-  const isDirect = isChange && !isIndirect && inputs.findMissing;
-  const isNew = isDirect || (isChange && progress.ownerCommit && isCurrent);
-  // The previous values were ready, so a failure is that of the new ones.
-  const isNewFailure = isChange && progress.wasReady && result?.rollout;
-  if (isBusy) {
-    if ((isDirect || isNewFailure) && result?.isApplied) {
-      // With frequent commits, Flux is never idle after a failure.
-      return result;
-    }
-    if (
-      readsValues &&
-      kind === 'Kustomization' &&
-      context.promotion?.rollback
-    ) {
-      // This run checks the values that the rollback replaces.
-      await request(link, context, progress);
-    }
-    return {
-      ...describeActivity(link),
-      awaitsObject: true,
-      rollout: progress.hasRun ? 'running' : 'pending',
-    };
+  const poll: ObjectPoll = {
+    link,
+    context,
+    progress,
+    route: findRoute(link, context),
+    checksRevision: inputs.findMissing !== undefined,
+    isCurrent: hasAttempted(link.object, inputs.source?.object),
+  };
+  const result = await withIgnoredEdit(
+    poll,
+    await findDeploymentBlocker(context.config.kind, link, inputs, context),
+  );
+  if (isReconciling(link.object)) {
+    return awaitRun(poll, result);
   }
-  const isOwnResult = readsValues
-    ? isNewFailure
-    : (isNew || progress.hasRun) && (!result || result.rollout);
-  const isRequested = progress.requested === label;
-  if (!isOwnResult || (isRequested && !progress.hasRun)) {
-    // Flux needs a moment to notice a new artifact.
-    const { resourceVersion } = object.metadata;
-    const hasSettled = isRequested || progress.idleAt === resourceVersion;
-    progress.idleAt = resourceVersion;
-    if (!hasSettled || (await request(link, context, progress))) {
-      return { action: 'wait', message: '' };
-    }
+  if (needsFreshRun(poll, result) && (await awaitsFreshRun(poll))) {
+    return { action: 'wait', message: '' };
   }
   if (result?.action === 'retry') {
     await retry(link, context, progress);
   }
   return result;
+}
+
+function findRoute({ object }: Link, context: ReconcileContext): VersionRoute {
+  if (context.config.kind !== 'HelmRelease' && !isSetByOwner(object, context)) {
+    return 'source';
+  }
+  return hasExternalValues(object) && !isInline(context) ? 'values' : 'spec';
+}
+
+/**
+ * Replaces a final result if the object's manifests have not changed. This
+ * matters where no revision proves that the edit has reached the object: for
+ * values, and if the stage may not read the Kustomization that applies it.
+ */
+async function withIgnoredEdit(
+  { link, context, progress, route }: ObjectPoll,
+  result: Blocker,
+): Promise<Blocker> {
+  const isFinal = !result || result.isApplied || isStalled(link.object);
+  const isOwnerUnknown =
+    context.config.kind === 'Kustomization' && !progress.ownerCommit;
+  const isUnproven = route === 'values' || (route === 'spec' && isOwnerUnknown);
+  return isFinal && isUnproven
+    ? (await findIgnoredEdit(link, context)) ?? result
+    : result;
+}
+
+/** Returns the step's state while Flux is working on the object. */
+async function awaitRun(poll: ObjectPoll, result: Blocker): Promise<Blocker> {
+  const { link, context, progress, route } = poll;
+  progress.hasRun ||= poll.isCurrent;
+  // Report a failure without waiting for Flux to become idle. In a repository with
+  // frequent commits, each failed run is followed by the next one at once.
+  if (
+    result?.isApplied &&
+    (hasNewRevision(poll) || hasFailedSinceStart(poll, result))
+  ) {
+    return result;
+  }
+  // This run waits for the workloads of the values that the rollback replaces, so
+  // cancelling it is right.
+  if (
+    route === 'values' &&
+    context.config.kind === 'Kustomization' &&
+    context.promotion?.rollback
+  ) {
+    await request(link, context, progress);
+  }
+  return {
+    ...describeActivity(link),
+    awaitsObject: true,
+    rollout: progress.hasRun ? 'running' : 'pending',
+  };
+}
+
+/** Whether the status of the idle object could be from before the promotion. */
+function needsFreshRun(poll: ObjectPoll, result: Blocker): boolean {
+  const { link, context, progress, route, isCurrent } = poll;
+  if (progress.requested === link.label && !progress.hasRun) {
+    return true;
+  }
+  if (route === 'values') {
+    return !hasFailedSinceStart(poll, result);
+  }
+  if (result && !result.rollout) {
+    return true;
+  }
+  const hasNewSpec = isNewCommit(context) && progress.ownerCommit && isCurrent;
+  return !(hasNewRevision(poll) || hasNewSpec || progress.hasRun);
+}
+
+/**
+ * Requests a run, and returns whether it is still outstanding. Flux needs a moment
+ * to notice a new artifact, so the object must be idle in two polls first.
+ */
+async function awaitsFreshRun({ link, context, progress }: ObjectPoll) {
+  const { resourceVersion } = link.object.metadata;
+  const hasSettled =
+    progress.requested === link.label || progress.idleAt === resourceVersion;
+  progress.idleAt = resourceVersion;
+  return !hasSettled || (await request(link, context, progress)) !== undefined;
+}
+
+/** Whether the promotion pushed a commit that Flux cannot have seen before. A retry did not. */
+function isNewCommit(context: ReconcileContext): boolean {
+  return hasPushed(context) && !context.promotion?.retryOf;
+}
+
+/** Whether the result is checked against a new commit, so that it cannot be an earlier one. */
+function hasNewRevision({ context, route, checksRevision }: ObjectPoll) {
+  return route === 'source' && checksRevision && isNewCommit(context);
+}
+
+/** Whether the object was ready when the step started, so that its failure is a new one. */
+function hasFailedSinceStart(
+  { context, progress }: ObjectPoll,
+  result: Blocker,
+) {
+  return Boolean(isNewCommit(context) && progress.wasReady && result?.rollout);
 }
 
 function isInline(context: ReconcileContext): boolean {

@@ -12,7 +12,7 @@ import {
 import { ignoreTerminal, Link, readOwner, readSources } from './chain';
 import { ChainContext, listVersionFields, ReconcileContext } from './context';
 import { FluxObject, hasExternalValues, hasVariables } from './objects';
-import { Progress } from './progress';
+import { ReconcileProgress } from './progress';
 import {
   PromotedCheck,
   repositoryCheckOf,
@@ -43,7 +43,7 @@ export async function awaitOwner(
   clusters: Clusters,
   context: ReconcileContext,
   edited: Link,
-  progress: Progress,
+  progress: ReconcileProgress,
 ): Promise<BlockedLink | undefined> {
   if (context.config.revision !== undefined || !context.left?.length) {
     return undefined;

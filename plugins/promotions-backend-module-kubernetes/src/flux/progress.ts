@@ -21,4 +21,4 @@ export const progressSchema = z.object({
   blockedBy: z.string().optional(),
 });
 
-export type Progress = z.output<typeof progressSchema>;
+export type ReconcileProgress = z.output<typeof progressSchema>;

@@ -15,7 +15,7 @@ import { findChartBlocker } from './gitChart';
 import { currentCondition, isStalled } from './objects';
 import { awaitOwner, isSetByOwner } from './owner';
 import { preflight } from './preflight';
-import { Progress, progressSchema } from './progress';
+import { ReconcileProgress, progressSchema } from './progress';
 import { objectCheckOf, sourceCheckOf } from './promoted';
 import { reconcileInOrder } from './requests';
 import { fluxState, watchedFlux } from './state';
@@ -23,7 +23,7 @@ import { fluxState, watchedFlux } from './state';
 const POLL_MS = 2_000;
 const BLOCKED_POLL_MS = 10_000;
 
-type Result = StepResult<Progress>;
+type Result = StepResult<ReconcileProgress>;
 
 export function fluxReconcile(clusters: Clusters, watches?: Watches) {
   return createStepRunner({
@@ -37,7 +37,7 @@ export function fluxReconcile(clusters: Clusters, watches?: Watches) {
     preflight: context => preflight(clusters, context).catch(describeRefusal),
     run(context) {
       const last = progressSchema.parse(context.lastOutput ?? {});
-      return retryWhileUnavailable<Progress>(
+      return retryWhileUnavailable<ReconcileProgress>(
         context,
         () => reconcile(clusters, watches, context),
         { ...last, rollout: last.blockedBy ? 'blocked' : 'pending' },
@@ -143,7 +143,7 @@ function succeed(
   { object, label }: Link,
   inObject: boolean,
   context: ReconcileContext,
-  { reconciled, ownerCommit: inOwner }: Progress,
+  { reconciled, ownerCommit: inOwner }: ReconcileProgress,
 ) {
   const { kind, revision, healthCheck } = context.config;
   const check = healthCheckOf(object, { inObject, inOwner }, context);
@@ -169,7 +169,7 @@ function succeed(
 
 function resultOf(
   { link, action, message, rollout, pollMs = POLL_MS }: BlockedLink,
-  progress: Progress,
+  progress: ReconcileProgress,
 ): Result {
   if (action === 'fail') {
     const output = { reconciled: progress.reconciled, rollout };
