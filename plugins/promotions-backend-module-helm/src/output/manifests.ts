@@ -49,6 +49,10 @@ export async function splitResources(manifests: string): Promise<Resource[]> {
   return resources;
 }
 
+/**
+ * Uses js-yaml, because one custom resource definition can have megabytes, and the
+ * `yaml` library would block the event loop several times as long.
+ */
 function identityOf(document: string): z.output<typeof identity> {
   try {
     return identity.parse(

@@ -11,7 +11,9 @@ const cache = new Map<string, { compiled: RE2JS; cost: number }>();
 let cachedCost = 0;
 
 /**
- * Compiles an RE2 pattern, or returns it from a cache.
+ * Compiles an RE2 pattern, or returns it from a cache. It uses `@bufbuild/re2`
+ * because the CEL library depends on it, so that `matches()` in an expression and
+ * a gate's pattern behave alike. It cannot extract groups, so tag patterns use re2js.
  *
  * @throws Error if the pattern is not valid
  */

@@ -42,7 +42,11 @@ export async function chartVersions<T>(
   return versions;
 }
 
-/** Uses js-yaml, which is several times faster than yaml on large indexes. */
+/**
+ * Uses js-yaml, because an index can have 32 MB and parsing blocks the event loop.
+ * The `yaml` library, which edits need because it keeps comments and positions, is
+ * several times slower.
+ */
 function parseYaml(text: string): unknown {
   try {
     const value = load(text, { schema: CORE_SCHEMA, json: true });

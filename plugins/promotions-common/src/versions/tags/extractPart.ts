@@ -6,7 +6,10 @@ const CACHE_SIZE = 200;
 /** A reference to a group in `extract`. */
 export const GROUP_REFERENCE = /\$(\d+|[A-Za-z_]\w*)/g;
 
-/** The RE2 build of expressions and gates can only test, not extract groups. */
+/**
+ * Tag patterns use re2js, because `extract` needs the text of a group. The RE2 library
+ * in `lib/patterns.ts` can only test whether a pattern matches.
+ */
 export const compileTagPattern = memoize(CACHE_SIZE, regex =>
   RE2JS.compile(regex),
 );
