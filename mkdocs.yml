@@ -182,3 +182,4 @@ nav:
           - contributing/decisions/0019-repeated-reports.md
           - contributing/decisions/0020-findings.md
           - contributing/decisions/0021-evidence.md
+          - contributing/decisions/0022-kubernetes-client.md
