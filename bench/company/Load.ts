@@ -10,7 +10,7 @@ import { forEachLimited, within } from './wait';
 /** The backend is quiet once it has shown no activity for this long. */
 const QUIET_MS = 3_000;
 
-export interface Release {
+export interface PublishedVersion {
   component: string;
   version: number;
 }
@@ -22,7 +22,7 @@ function imageTagOf(freight?: Freight): string | undefined {
 
 /** The images that CI pushes and the reports of Argo CD, and their results. */
 export class Load {
-  readonly releases: Release[] = [];
+  readonly releases: PublishedVersion[] = [];
 
   private constructor(
     private readonly company: Company,
@@ -50,7 +50,7 @@ export class Load {
   }
 
   /** Pushes the next image, and sends the registry's webhook. */
-  async pushImage(): Promise<Release> {
+  async pushImage(): Promise<PublishedVersion> {
     const { company, components, releases } = this;
     const component = components[releases.length % components.length];
     const version = VERSIONS + Math.floor(releases.length / components.length);
@@ -62,7 +62,10 @@ export class Load {
   }
 
   /** Pushes images on schedule, however slow the backend is. */
-  async pushImages(everySeconds: number, seconds: number): Promise<Release[]> {
+  async pushImages(
+    everySeconds: number,
+    seconds: number,
+  ): Promise<PublishedVersion[]> {
     const count = Math.ceil(seconds / everySeconds);
     const pushes = Array.from({ length: count }, async (_, n) => {
       await sleep(n * everySeconds * 1000);
@@ -73,7 +76,10 @@ export class Load {
   }
 
   /** Returns the releases that the stage does not have in git yet. */
-  pending(stage: 'dev' | 'staging', releases = this.releases): Release[] {
+  pending(
+    stage: 'dev' | 'staging',
+    releases = this.releases,
+  ): PublishedVersion[] {
     return releases.filter(
       ({ component, version }) =>
         !this.company.branch.reachedAt(component, stage, version),
@@ -84,7 +90,7 @@ export class Load {
    * Returns the seconds from the creation of each version to its commit in dev,
    * or Infinity if there is no commit yet.
    */
-  async secondsToDev(releases: Release[]): Promise<number[]> {
+  async secondsToDev(releases: PublishedVersion[]): Promise<number[]> {
     const seconds: number[] = [];
     for (const release of releases) {
       const { component, version } = release;
@@ -197,7 +203,7 @@ export class Load {
     };
   }
 
-  async #findVersion({ component, version }: Release) {
+  async #findVersion({ component, version }: PublishedVersion) {
     const { client, pipelines } = this.company;
     const { items } = await client.listFreight(pipelines.get(component)!, {
       limit: 100,

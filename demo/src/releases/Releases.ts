@@ -1,5 +1,5 @@
 import { deployed } from '../components';
-import { Release, release } from './release';
+import { DemoRelease, release } from './release';
 
 /** Periodically pushes a new version, cycling through the components. */
 export class Releases {
@@ -11,7 +11,7 @@ export class Releases {
       gitUrl: string;
       /** Interval in milliseconds; 0 disables releases. */
       every: number;
-      onRelease: (released: Release) => void;
+      onRelease: (released: DemoRelease) => void;
       onError: (error: Error) => void;
     },
   ) {}

@@ -5,7 +5,7 @@ import { commitAndPush, DEVELOPERS } from '../shared/commit';
 import { CHANGES } from './changes';
 import { pushImage } from './image';
 
-export interface Release {
+export interface DemoRelease {
   component: string;
   version: string;
   commit: string;
@@ -21,7 +21,7 @@ export interface Release {
 export async function release(
   gitUrl: string,
   { name, isRecipe }: DemoComponent,
-): Promise<Release> {
+): Promise<DemoRelease> {
   const result = { version: '', subject: '' };
   const commit = await commitAndPush(
     `${gitUrl}/git/${name}.git`,

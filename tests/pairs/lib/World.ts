@@ -13,7 +13,7 @@ import { Backend, MINUTE, STAGE } from './Backend';
 import { findSymptoms, isCommitted, readSymptoms } from './causes';
 import { Deployment, readDeployment } from './controller';
 import {
-  Change,
+  SettingsCommit,
   Commit,
   createHistoryReader,
   directoryOf,
@@ -154,7 +154,7 @@ export class World {
   }
 
   /** Adds a commit that keeps the version. It is deployed by the next sync. */
-  commitChange({ file, ...change }: Change) {
+  commitChange({ file, ...change }: SettingsCommit) {
     this.#addCommit({
       ...change,
       paths: [file ? `${directoryOf(this.stage)}/${file}` : 'docs/runbook.md'],
@@ -549,16 +549,11 @@ export class World {
       this.#endRelease();
     }
     await this.write(({ engine }) =>
-      engine.finishPromotion(
-        promotion,
-        fence,
-        phase,
-        phase === 'Failed' ? 'A step failed.' : undefined,
-        [],
-        hasPushed ? 'Changed' : undefined,
-        [],
-        hasSyncFailed ? { rollout: { state: 'failed' } } : {},
-      ),
+      engine.finishPromotion(promotion, fence, phase, {
+        message: phase === 'Failed' ? 'A step failed.' : undefined,
+        desiredState: hasPushed ? 'Changed' : undefined,
+        rollout: hasSyncFailed ? { state: 'failed' } : undefined,
+      }),
     );
     return true;
   }

@@ -24,7 +24,7 @@ export interface Commit {
 }
 
 /** A commit that keeps the version. Its file is relative to `directoryOf`. */
-export type Change = Pick<
+export type SettingsCommit = Pick<
   Commit,
   'subject' | 'author' | 'writer' | 'breaks' | 'reverts'
 > & {

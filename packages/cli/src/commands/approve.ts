@@ -9,7 +9,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
-import { readStage, StageView } from '../release/readStage';
+import { readStage, VersionInStage } from '../release/readStage';
 import { findingText } from './findingText';
 import {
   boardFreight,
@@ -59,7 +59,7 @@ export function run(
   });
 }
 
-function warnOfClosedPullRequest({ progress }: Session, view: StageView) {
+function warnOfClosedPullRequest({ progress }: Session, view: VersionInStage) {
   const { board, stage, freight, decision } = view;
   const records = { ...stage, freight: [freight, ...boardFreight(board)] };
   const request = stage.queue.find(it => it.freight.includes(freight.id));
@@ -76,7 +76,7 @@ function warnOfClosedPullRequest({ progress }: Session, view: StageView) {
 }
 
 /** Returns the only open approval, or else the only approval. */
-function onlyGate({ stage, freight, decision }: StageView): string {
+function onlyGate({ stage, freight, decision }: VersionInStage): string {
   const approvals = [decision, ...(stage.asks ?? []).flatMap(memberDecisions)]
     .filter(member => member.freight === freight.id)
     .flatMap(member => member.requirements)

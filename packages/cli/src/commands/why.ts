@@ -9,7 +9,7 @@ import {
   omitRepeats,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
-import { readStage, StageView } from '../release/readStage';
+import { readStage, VersionInStage } from '../release/readStage';
 import { findingText, isNoteworthy, optionsOf } from './findingText';
 import { formatInvestigation } from './investigationText';
 import { boardFreight, CommonOptions, findStage, runSession } from './session';
@@ -57,8 +57,8 @@ function format({
   stage,
   explanation: { summary, action, causes },
   decision,
-}: Pick<StageView, 'stage' | 'explanation'> &
-  Partial<Pick<StageView, 'decision'>>): string {
+}: Pick<VersionInStage, 'stage' | 'explanation'> &
+  Partial<Pick<VersionInStage, 'decision'>>): string {
   const findings = findingsOf(stage);
   const findingOf = (cause?: ExplainedCause) =>
     findings.find(

@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 /** The app is not laid out as expected, so editing it would be a guess. */
 export class UnknownAppError extends Error {}
 
-export interface Change {
+export interface AppFileEdit {
   file: string;
   /** Undefined for a new file. */
   before?: Buffer;
@@ -70,7 +70,7 @@ export class App {
     );
   }
 
-  changes(): Change[] {
+  changes(): AppFileEdit[] {
     return [...this.#written]
       .map(([file, after]) => ({ file, before: this.#stored(file), after }))
       .filter(({ before, after }) => !before?.equals(after));

@@ -1,5 +1,5 @@
 import { App, UnknownAppError } from './App';
-import { BACKEND, CLI, PackedPackage, Release } from './packages';
+import { BACKEND, CLI, PackedPackage, PackageSet } from './packages';
 
 export const VENDOR = 'vendor/promotions';
 
@@ -27,7 +27,7 @@ export function checkApp(app: App): void {
 }
 
 /** Copies the files into the app, and makes Yarn use them for their packages. */
-export function vendorPackages(app: App, { packages }: Release): void {
+export function vendorPackages(app: App, { packages }: PackageSet): void {
   for (const { file, content } of packages) {
     app.write(`${VENDOR}/${file}`, content);
   }
@@ -42,7 +42,7 @@ export function vendorPackages(app: App, { packages }: Release): void {
 /** Adds the packages, and updates those of the release that were added before. */
 export function addDependencies(
   app: App,
-  { packages, frontend }: Release,
+  { packages, frontend }: PackageSet,
   backendPackages: PackedPackage[],
 ): void {
   const add = (file: string, added: PackedPackage[]) => {
@@ -58,7 +58,7 @@ export function addDependencies(
 }
 
 /** Makes `yarn promotions` available in the app. */
-export function addCommandLine(app: App, { packages }: Release): void {
+export function addCommandLine(app: App, { packages }: PackageSet): void {
   const cli = packages.find(({ name }) => name === CLI);
   const { resolutions = {} } = app.parse('package.json', JSON.parse);
   // Without a resolution of its own, Yarn would search the public registry.

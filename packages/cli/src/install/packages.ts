@@ -21,7 +21,7 @@ export interface PackedPackage {
   backstage?: { role?: string; pluginId?: string; pluginPackage?: string };
 }
 
-export interface Release {
+export interface PackageSet {
   /** The packages that an app can depend on. */
   packages: PackedPackage[];
   frontend: PackedPackage;
@@ -32,7 +32,7 @@ export interface Release {
 }
 
 /** @throws CliError unless the folder has the packed files */
-export function readRelease(folder: string): Release {
+export function readRelease(folder: string): PackageSet {
   const packages = (existsSync(join(folder, '/')) ? readdirSync(folder) : [])
     .filter(file => /^(backstage-plugin-.*|cli)\.tgz$/.test(file))
     .sort()
@@ -61,7 +61,7 @@ export function readRelease(folder: string): Release {
 
 /** @param names - defaults to all modules that extend Promotions itself */
 export function selectModules(
-  { modules, git }: Release,
+  { modules, git }: PackageSet,
   names?: string[],
 ): PackedPackage[] {
   const available = [...modules.keys()];

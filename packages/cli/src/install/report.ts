@@ -1,10 +1,10 @@
-import { Change } from './App';
+import { AppFileEdit } from './App';
 import { POLICY_MODULE } from './backend';
 import { VENDOR } from './manifests';
 import { BACKEND, FRONTEND, PackedPackage } from './packages';
 
 /** Lists each file with its added and removed lines. */
-export function describeChanges(changes: Change[]): string[] {
+export function describeChanges(changes: AppFileEdit[]): string[] {
   const edited = changes.filter(({ file }) => !file.startsWith(VENDOR));
   const copied = changes.length - edited.length;
   const linesOf = (content?: Buffer) =>

@@ -5,18 +5,20 @@ import {
   PromotionDetails,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  classifyPromotion,
   displayVersion,
   ExplainedCause,
   hasDrift,
   needsOverride,
   objectionsInStatus,
+  PromotionClass,
+  PromotionGoal,
   StageExplanation,
-  versionToOverwrite,
   warningsToForce,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { boardFreight, findStage } from '../commands/session';
 import { CliError } from '../exitCodes';
-import { explanationText, StageView } from './readStage';
+import { explanationText, VersionInStage } from './readStage';
 
 /** Unmet, these change only if a user reverses a decision or edits the pipeline. */
 const FINAL_KINDS = ['origin', 'rejected', 'approval'];
@@ -34,14 +36,17 @@ const WORST_FIRST: StageExplanation['status'][] = [
 ];
 
 /** Returns the member of a set that is furthest from being released. */
-export function leastReleased(views: StageView[]): StageView {
-  const rank = (view: StageView) =>
+export function leastReleased(views: VersionInStage[]): VersionInStage {
+  const rank = (view: VersionInStage) =>
     WORST_FIRST.indexOf(view.explanation.status);
   return views.reduce((a, b) => (rank(b) < rank(a) ? b : a));
 }
 
 /** Whether the stage verified the version, and did not roll it back. */
-export function hasPassed({ freight, stage }: StageView): boolean {
+export function wasVerifiedInStage({
+  freight,
+  stage,
+}: VersionInStage): boolean {
   const { name } = stage;
   return (
     Object.hasOwn(freight.status.verifiedIn, name) &&
@@ -56,7 +61,7 @@ export function hasPassed({ freight, stage }: StageView): boolean {
  * an outside change repairs drift, which does not.
  */
 export function blockingWarnings(
-  { stage, freight, decision }: StageView,
+  { stage, freight, decision }: VersionInStage,
   isRollback: boolean,
 ) {
   const isRestore =
@@ -69,7 +74,7 @@ export function blockingWarnings(
 
 /** Explains why the version cannot be promoted now. */
 export function refusal(
-  { explanation }: StageView,
+  { explanation }: VersionInStage,
   decision: Decision,
   message: string,
   isRollback: boolean,
@@ -88,21 +93,28 @@ export function refusal(
   return new CliError('refused', text + hint, { decision, explanation });
 }
 
+/** Applies the backend's rule to a promotion of the viewed versions to a stage. */
+export function classifyInView(
+  stage: BoardStage,
+  views: VersionInStage[],
+  goal: PromotionGoal,
+): PromotionClass {
+  const members = views.map(({ freight }) => freight);
+  const known = boardFreight(views[0].board);
+  const freightById = new Map(known.map(item => [item.id, item]));
+  return classifyPromotion(stage, members, goal, freightById);
+}
+
 /** Returns an error if the stage has or is receiving a newer version. */
 export function supersededIn(
-  { board, freight }: StageView,
+  view: VersionInStage,
   stage: BoardStage,
 ): CliError | undefined {
-  const { name, promotion } = stage;
-  const byId = new Map(boardFreight(board).map(item => [item.id, item]));
-  const present = versionToOverwrite(stage, freight, byId);
-  const ids = [present?.id, ...(promotion?.freight ?? [])];
-  const newer = [...byId.values()].find(
-    other =>
-      ids.includes(other.id) &&
-      other.origin === freight.origin &&
-      compareFreight(other, freight) < 0,
-  );
+  const { name } = stage;
+  const { freight } = view;
+  const [newer] = classifyInView(stage, [view], {
+    kind: 'forwardOnly',
+  }).newer.sort(compareFreight);
   const version = displayVersion(freight);
   return (
     newer &&
@@ -114,7 +126,7 @@ export function supersededIn(
 }
 
 /** Returns an error if the version is rejected, or the stage does not take it. */
-export function finalRefusal(view: StageView): CliError | undefined {
+export function finalRefusal(view: VersionInStage): CliError | undefined {
   const { freight, stage, decision } = view;
   const unmet = decision.requirements.find(
     ({ kind, status }) => status === 'Unmet' && FINAL_KINDS.includes(kind),
@@ -132,7 +144,7 @@ export function finalRefusal(view: StageView): CliError | undefined {
  * @param patient - whether to wait for users to promote it upstream
  */
 export function upstreamDeadEnd(
-  view: StageView,
+  view: VersionInStage,
   patient: boolean,
 ): CliError | undefined {
   const errors = view.explanation.causes
@@ -142,7 +154,7 @@ export function upstreamDeadEnd(
 }
 
 function deadEnd(
-  view: StageView,
+  view: VersionInStage,
   cause: ExplainedCause,
   patient: boolean,
 ): CliError | undefined {

@@ -11,7 +11,7 @@ import {
 import { boardFreight, findStage, Session } from '../commands/session';
 
 /** The situation of one version in one stage. */
-export interface StageView {
+export interface VersionInStage {
   board: Board;
   stage: BoardStage;
   freight: FreightWithStatus;
@@ -23,7 +23,7 @@ export async function readStage(
   { client, pipeline }: Session,
   name: string,
   version: string,
-): Promise<StageView> {
+): Promise<VersionInStage> {
   // In this order, a decision never waits for something that the board shows
   // as finished.
   const board = await client.getBoard(pipeline);

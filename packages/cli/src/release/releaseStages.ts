@@ -1,10 +1,11 @@
 import { Session, versionSummary } from '../commands/session';
-import { ReleaseOptions, StageRelease } from './StageRelease';
+import { ReleaseOptions } from './ReleaseOptions';
+import { StageRelease } from './StageRelease';
 
-export type Target = Pick<ReleaseOptions, 'stage' | 'mode'>;
+export type StageToRelease = Pick<ReleaseOptions, 'stage' | 'mode'>;
 
 /** Parses comma-separated stages to promote to. */
-export function promotionTargets(stages: string): Target[] {
+export function promotionTargets(stages: string): StageToRelease[] {
   return stages
     .split(',')
     .map(name => ({ stage: name.trim(), mode: 'promote' }));
@@ -13,8 +14,8 @@ export function promotionTargets(stages: string): Target[] {
 /** Releases to one stage after another, and returns the last message. */
 export async function releaseStages(
   session: Session,
-  targets: Target[],
-  options: Omit<ReleaseOptions, keyof Target>,
+  targets: StageToRelease[],
+  options: Omit<ReleaseOptions, keyof StageToRelease>,
 ): Promise<string> {
   const stages: StageRelease['summary'][] = [];
   Object.assign(session.result, versionSummary(options.members[0]), { stages });

@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { boardFreight, Session, versionArgument } from '../commands/session';
 import { CliError } from '../exitCodes';
-import { StageView } from './readStage';
+import { VersionInStage } from './readStage';
 
 /**
  * Says which versions a request marks, and what that stops in other stages.
@@ -15,7 +15,7 @@ import { StageView } from './readStage';
  */
 export async function announceSideEffects(
   { client, pipeline, progress }: Session,
-  { board, freight }: StageView,
+  { board, freight }: VersionInStage,
   body: CreatePromotionRequest,
 ): Promise<void> {
   const { effect } = await client.createPromotion(pipeline, {

@@ -11,18 +11,18 @@ const ENCRYPTION_FILTER = /crypt/;
 /** Maximum number of files listed in a message. */
 const MAX_LISTED_FILES = 5;
 
-export interface Change {
+export interface ChangedFile {
   path: string;
   /** The new file mode; zeros for a deletion. */
   mode: string;
 }
 
 /** Whether the file was added or modified. */
-export const isWritten = ({ mode }: Change) => !/^0+$/.test(mode);
+export const isWritten = ({ mode }: ChangedFile) => !/^0+$/.test(mode);
 
 /** The uncommitted changes of a clone. */
 export interface Changes {
-  files: Change[];
+  files: ChangedFile[];
   /** Whether there are untracked files, which `git commit --all` would skip. */
   hasNew: boolean;
   /** Files and directories excluded by .gitignore. */
@@ -66,7 +66,7 @@ export async function findChanges(
 /** @throws TerminalError if a change must not be committed or would be lost */
 export async function checkChanges(
   repository: WorkRepository,
-  changes: Change[],
+  changes: ChangedFile[],
 ): Promise<void> {
   const inner = changes.find(({ mode }) => mode === SUBMODULE);
   if (inner) {
@@ -107,7 +107,7 @@ async function checkSubmodules(repository: WorkRepository): Promise<void> {
  */
 async function checkFilters(
   repository: WorkRepository,
-  changes: Change[],
+  changes: ChangedFile[],
 ): Promise<void> {
   if (!(await hasAttributes(repository.directory, changes))) {
     return;
@@ -131,7 +131,7 @@ async function checkFilters(
 /** Whether any parent directory of the files has a .gitattributes. */
 async function hasAttributes(
   directory: string,
-  changes: Change[],
+  changes: ChangedFile[],
 ): Promise<boolean> {
   const folders = new Set(['.']);
   for (const { path } of changes) {

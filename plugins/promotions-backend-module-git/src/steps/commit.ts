@@ -9,7 +9,7 @@ import { committedFiles } from '../git/changedFiles';
 import { signCommit } from '../git/commitObject';
 import { Committer, CommitterFor, identityEnvironment } from '../git/identity';
 import {
-  Change,
+  ChangedFile,
   checkChanges,
   isWritten,
   findChanges,
@@ -102,7 +102,7 @@ async function commit(
   repository: WorkRepository,
   context: StepContext<Config>,
   committer: Committer,
-  files: Change[],
+  files: ChangedFile[],
 ) {
   const { message = defaultSubject(context), author } = context.config;
   const owner = stepOwner(context);

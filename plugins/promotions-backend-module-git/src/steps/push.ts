@@ -98,7 +98,8 @@ export function createGitPushRunner(
     files: () => ({}),
     schema: { config, output },
     defaults: OUTAGE_DEFAULTS,
-    // A refusal is ignored, because a push needs no access to the forge's API.
+    // The setup check asks the forge's API whether commits must be signed. A push does
+    // not need that API, so the check passes if access to it is refused.
     preflight: context =>
       describeUnsignedPush(forges, committerFor, context).then(
         warning => ({ warning }),

@@ -41,7 +41,7 @@ export type { EngineSnapshot } from './administration/rules';
  * Follow-up work planned by a write. Work that is due now was already queued by
  * the write itself.
  */
-export interface Planned extends Pick<Pass, 'wakeAt'> {
+export interface FollowUpWork extends Pick<Pass, 'wakeAt'> {
   /** The checks to run now. */
   checks: Pass['asks'];
   /** The commits to look up in repositories. */
@@ -75,7 +75,7 @@ export interface PipelineAccess extends RulesAccess {
   /** Maximum number of conditions reported per stage. Defaults to 200. */
   conditionsPerStage?: number;
   /** Called after every write. */
-  written(pipelineId: string, planned: Planned): void;
+  written(pipelineId: string, planned: FollowUpWork): void;
   /** Returns the cached results of the pipeline's commit lookups. */
   readings?(pipelineId: string): PipelineSnapshot['readings'];
   refresher?: InputRefresher;
@@ -335,7 +335,8 @@ function refreshForStarts(
   { before, changes, now }: Awaited<ReturnType<typeof planChange>>,
 ) {
   const ids = startedPromotions(changes).flatMap(({ after }) => after.freight);
-  // Freight that was created just before the refresh cannot be outdated.
+  // Reread the registries in case a tag has been moved or deleted. That is not needed
+  // for freight that was found there a moment ago.
   const registries = before.freight.some(
     ({ id, createdAt }) =>
       ids.includes(id) &&

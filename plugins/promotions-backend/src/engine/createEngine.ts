@@ -71,7 +71,7 @@ export function createEngine(access: PipelineAccess, hooks: EngineHooks) {
       (call as Function).bind(undefined, access),
     ]),
   ) as Bound<Calls>;
-  /** A retry must not continue after a change that nobody has noticed yet. */
+  /** Polls git first. A retry reuses earlier steps only if the stage has not changed since. */
   const observeStageOf = async (promotionId: string) => {
     const { promotion } = (await access.store.getPromotion(promotionId)) ?? {};
     if (promotion && isRetryable(promotion)) {
@@ -82,7 +82,10 @@ export function createEngine(access: PipelineAccess, hooks: EngineHooks) {
   return {
     ...calls,
 
-    /** A dry run is where a user is warned, so it checks git for a change. */
+    /**
+     * A dry run first polls git, so that it can warn of a commit that was made
+     * outside Promotions and that the promotion would overwrite.
+     */
     async createPromotion(
       ...args: Parameters<Bound<Calls>['createPromotion']>
     ) {

@@ -16,7 +16,7 @@ import { withRetriesRechecked, withRetryRefused } from './retryPlans';
 import { startedWork } from './startedWork';
 
 /** The outcome of a `decide` function. */
-export interface Change<T> {
+export interface PipelineEdit<T> {
   /** The desired snapshot. Defaults to no change. */
   next?: EngineSnapshot;
   /** Returned to the caller. */
@@ -28,7 +28,7 @@ export interface Change<T> {
 export type Decide<T> = (
   snapshot: EngineSnapshot,
   now: Date,
-) => Change<T> | Promise<Change<T>>;
+) => PipelineEdit<T> | Promise<PipelineEdit<T>>;
 
 /** Computes a change and its consequences, without writing them. */
 export async function planChange<T>(

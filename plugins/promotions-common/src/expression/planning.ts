@@ -24,19 +24,21 @@ interface Evaluation {
 let running: Evaluation = { meter: new Meter(0), functions: {} };
 
 /** An expression that is ready to be evaluated. */
-export interface Planned {
+export interface PlannedExpression {
   run: (bindings: Record<string, CelValue>) => CelResult;
   names: Names;
 }
 
 /** Size of the LRU cache of plans. */
 const MAX_CACHED_PLANS = 500;
-const plans = new LRUCache<string, Planned>({ max: MAX_CACHED_PLANS });
+const plans = new LRUCache<string, PlannedExpression>({
+  max: MAX_CACHED_PLANS,
+});
 const environments = new Map<string, ReturnType<typeof celEnv>>();
 
 /** Evaluates a planned expression with the given functions and meter. */
 export function runPlanned(
-  planned: Planned,
+  planned: PlannedExpression,
   variables: Record<string, CelValue>,
   evaluation: Evaluation,
 ): CelResult {
@@ -58,7 +60,7 @@ export function runPlanned(
 export function planExpression(
   expression: string,
   functions: Functions,
-): Planned {
+): PlannedExpression {
   const signatures = Object.entries(functions)
     .map(([name, func]) => `${name}/${func.length}`)
     .sort()
@@ -74,7 +76,10 @@ export function planExpression(
   });
 }
 
-function makePlan(expression: string, env: ReturnType<typeof celEnv>): Planned {
+function makePlan(
+  expression: string,
+  env: ReturnType<typeof celEnv>,
+): PlannedExpression {
   const { root, names } = parseUncached(expression);
   addMeter(root);
   try {

@@ -53,7 +53,8 @@ import { stagesAwaitingSetup, watchedDecisions } from './watched';
 const PLANNERS = [
   planExpiry,
   planTargets,
-  // Before earlier tasks time out, and before new ones are stored.
+  // While automation is paused, this aborts tasks. It runs before `planStageRuns`, so
+  // that running tasks do not time out, and after it, for the tasks that it has added.
   planPausedTasks,
   planOutsideChanges,
   planStageRuns,
@@ -127,8 +128,8 @@ export function planPass<S extends PipelineSnapshot>(options: {
       snapshot = applyToSnapshot(snapshot, planned);
     }
   };
-  // Each round, freight advances at least one stage, and an unchanged target is
-  // credited with one member of a set.
+  // The limit guards against planners that never settle. A round moves freight at
+  // least one stage, or reports one member of a set as deployed, so it is high enough.
   const { stages, origins } = snapshot.pipeline;
   const rounds = stages.length + Math.max(1, origins.length) + 1;
   const settle = () => {
@@ -146,7 +147,8 @@ export function planPass<S extends PipelineSnapshot>(options: {
       }
     }
   };
-  // An event would replace a failure whose commit has only now been read.
+  // A target may have reported a failure for a commit that has only now been matched
+  // to a version. Act on that first, because a newer event would overwrite it.
   if (snapshot.events.length > 0 && resolvesFailure(context())) {
     settle();
   }
@@ -170,7 +172,8 @@ export function planPass<S extends PipelineSnapshot>(options: {
   const blocks = planMergeBlocks(snapshot, now);
   const problems = planProblems(blocks.snapshot, { runs, watched }, now);
   const assessed = withRequestStates(problems.snapshot, now);
-  // The planners saw the earlier state of a rollback that was or is now inactive.
+  // Request states are updated after the planners have run. If a requested rollback
+  // has just become active or inactive, they need another pass.
   const isReassessed = assessed.promotions.some((after, n) => {
     const before = problems.snapshot.promotions[n];
     return (
@@ -179,7 +182,8 @@ export function planPass<S extends PipelineSnapshot>(options: {
       !(isLiveRequest(before) && isLiveRequest(after))
     );
   });
-  // A new problem lets another promotion replace the release.
+  // Problems are also found after the planners. A pending promotion may replace a
+  // release that has a problem, so a new one needs another pass.
   const hasNewProblem = (['runs', 'promotions'] as const).some(list =>
     assessed[list].some((it, n) => it.problem && !snapshot[list][n].problem),
   );

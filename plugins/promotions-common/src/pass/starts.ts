@@ -150,7 +150,8 @@ function supersede(
   const isHotfix = snapshot.freight.some(
     it => newer.freight.includes(it.id) && isAlternative(snapshot.pipeline, it),
   );
-  // Unlike a later release, a hotfix does not contain what it has passed.
+  // A later release contains the version that it supersedes. A hotfix is built from
+  // another branch and does not, so the message says how to get that version back.
   const wayOn = isHotfix
     ? ` Promote ${before} again if it has the same fix, or else a later version that does.`
     : '';

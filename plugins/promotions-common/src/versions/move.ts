@@ -8,34 +8,38 @@ import { compareFreight } from './compare';
 import { isReturn } from './isReturn';
 
 /** The fields of a `BoardStage` that determine a move. */
-interface MovingStage {
+export interface MovingStage {
   name: string;
   current: Array<Pick<CurrentFreight, 'origin' | 'freight' | 'promotionId'>>;
   desired?: DesiredState[];
+  /** IDs of freight that the stage ran without verifying it. */
   unverified?: string[];
 }
 
-/**
- * Returns how promoting the freight moves a stage. A `return` is a rollback, and
- * `down` is any other step to older freight.
- */
-export function moveOf(
+/** Returns the stage's current freight of the same origin. */
+export function promotedVersion<Item extends Freight>(
+  { current }: MovingStage,
+  { origin }: Freight,
+  freightById: ReadonlyMap<string, Item>,
+): Item | undefined {
+  return current
+    .map(({ freight }) => freightById.get(freight))
+    .find(it => it?.origin === origin);
+}
+
+/** Whether replacing a version with the freight returns the stage to one that it ran. */
+export function isReturnFrom(
   stage: MovingStage,
-  id: string,
-  freightById: ReadonlyMap<string, FreightWithStatus>,
-): 'forward' | 'return' | 'down' {
-  const freight = freightById.get(id);
-  const current = freight && versionToOverwrite(stage, freight, freightById);
-  if (!current) {
-    return 'forward';
-  }
+  freight: FreightWithStatus,
+  replaced: Freight | undefined,
+): boolean {
   const entry = stage.current.find(({ origin }) => origin === freight.origin);
   const stay = { ...entry, stage: stage.name };
-  const hasRun = stage.unverified?.includes(id);
-  if (isReturn({ freight, current, stay, hasRun })) {
-    return 'return';
-  }
-  return compareFreight(freight, current) > 0 ? 'down' : 'forward';
+  const hasRun = stage.unverified?.includes(freight.id);
+  return (
+    replaced !== undefined &&
+    isReturn({ freight, current: replaced, stay, hasRun })
+  );
 }
 
 /**
@@ -45,13 +49,15 @@ export function moveOf(
  * runs. Undefined for the promoted version itself, which only repairs drift.
  */
 export function versionToOverwrite<Item extends Freight>(
-  { name, current, desired = [] }: MovingStage,
-  { id, origin, status }: Freight & Partial<FreightWithStatus>,
+  stage: MovingStage,
+  item: Freight & Partial<FreightWithStatus>,
   freightById: ReadonlyMap<string, Item>,
 ): Item | undefined {
+  const { name, desired = [] } = stage;
+  const { id, origin, status } = item;
   const find = (ids: string[]) =>
     ids.map(each => freightById.get(each)).find(it => it?.origin === origin);
-  const promoted = find(current.map(({ freight }) => freight));
+  const promoted = promotedVersion(stage, item, freightById);
   // A first promotion that failed after its push left its version only in git.
   const isUnfinished =
     !promoted && Object.hasOwn(status?.baselineOf ?? {}, name);

@@ -12,7 +12,7 @@ import {
   fluxAliases,
   FluxReading,
   present,
-  Release,
+  HelmHistoryEntry,
   Status,
 } from './fluxStatus';
 
@@ -75,7 +75,7 @@ function findHealthFailure(cause: FluxCause, status: Status) {
 }
 
 /** Lists the attempts that applied their manifests, newest first. */
-function listChecks({ history }: Status): Release[] {
+function listChecks({ history }: Status): HelmHistoryEntry[] {
   return history.filter(it =>
     ['HealthCheckFailed', 'ReconciliationSucceeded'].includes(
       it.lastReconciledStatus,
@@ -94,9 +94,10 @@ export function listKustomizationChanges(
 ): AppliedChange[] {
   const checks = listChecks(status).reverse();
   const starts = checks.filter((it, n) => it.digest !== checks[n - 1]?.digest);
-  const commitIn = (it?: Release) =>
+  const commitIn = (it?: HelmHistoryEntry) =>
     [commitOf(it?.metadata?.revision ?? '') ?? []].flat();
-  const before = (it?: Release) => it && checks[checks.indexOf(it) - 1];
+  const before = (it?: HelmHistoryEntry) =>
+    it && checks[checks.indexOf(it) - 1];
   const recorded = starts.map((entry, n) => {
     const previous = before(entry);
     // An entry is written when its check ends, and reused if the content returns.

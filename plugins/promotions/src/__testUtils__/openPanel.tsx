@@ -1,7 +1,7 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { Stages } from './Stages';
-import { StageView } from '../pipeline/StagePanel';
+import { StagePanelView } from '../pipeline/StagePanel';
 import { FakePromotionsApi } from './FakePromotionsApi';
 import { renderOnEntity } from './render';
 
@@ -9,7 +9,7 @@ import { renderOnEntity } from './render';
 export async function openPanel(
   api: FakePromotionsApi,
   stage: string,
-  options: { view?: string; section?: StageView; freight?: string } = {},
+  options: { view?: string; section?: StagePanelView; freight?: string } = {},
   page = <Stages />,
 ) {
   const { view, section = 'why', freight } = options;

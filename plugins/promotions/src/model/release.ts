@@ -17,7 +17,7 @@ import { rolledBackBy } from './rollback';
 import { Tone } from './tones';
 
 /** A promotion together with the outcome of its stage run. */
-export interface Release {
+export interface PromotionWithOutcome {
   promotion: Promotion;
   outcome: ReleaseOutcome;
   /** When the whole release ended. Undefined while it is in progress. */
@@ -78,7 +78,10 @@ export function releaseLabel(status: ReleaseStatus, isRollback?: boolean) {
 export { isInProgress };
 
 /** Derives the outcome if the backend is too old to return it. */
-export function releaseOf(promotion: Promotion, run?: StageRun): Release {
+export function releaseOf(
+  promotion: Promotion,
+  run?: StageRun,
+): PromotionWithOutcome {
   const outcome = promotion.outcome ?? releaseOutcome({ promotion, run });
   const { finishedAt } = promotion;
   const end =
@@ -96,7 +99,7 @@ export function releaseOf(promotion: Promotion, run?: StageRun): Release {
  * Returns when a release shipped or ended, or else when it started or was
  * requested. A request can wait for days.
  */
-export function releaseTime({ promotion }: Release): string {
+export function releaseTime({ promotion }: PromotionWithOutcome): string {
   return promotion.finishedAt ?? promotion.startedAt ?? promotion.createdAt;
 }
 
@@ -106,11 +109,12 @@ export function releaseTime({ promotion }: Release): string {
  * requested before the loaded pages.
  */
 export function inShippingOrder(
-  loaded: { items: Release[]; more: boolean },
+  loaded: { items: PromotionWithOutcome[]; more: boolean },
   stages: Pick<BoardStage, 'promotion' | 'lastPromotion' | 'run'>[],
-): Release[] {
+): PromotionWithOutcome[] {
   const { items, more } = loaded;
-  const timeOf = (release: Release) => Date.parse(releaseTime(release));
+  const timeOf = (release: PromotionWithOutcome) =>
+    Date.parse(releaseTime(release));
   const oldest = more ? items.at(-1)?.promotion.createdAt : undefined;
   const late = stages
     .flatMap(({ promotion, lastPromotion, run }) =>
@@ -148,8 +152,8 @@ export function reportsOf(
  * @param releases - newest first
  */
 export function rolledBackFrom(
-  { promotion }: Release,
-  releases: readonly Release[],
+  { promotion }: PromotionWithOutcome,
+  releases: readonly PromotionWithOutcome[],
   freightById: ReadonlyMap<string, Freight>,
 ): string | undefined {
   const recorded = rolledBackBy(promotion);
@@ -159,7 +163,7 @@ export function rolledBackFrom(
   // The backend also recognizes returns that were not recorded as rollbacks.
   const freight = freightById.get(promotion.freight[0]);
   const origin = freight?.origin;
-  const ofOrigin = ({ promotion: other }: Release) =>
+  const ofOrigin = ({ promotion: other }: PromotionWithOutcome) =>
     other.freight.find(id => freightById.get(id)?.origin === origin);
   const before = releases
     .slice(releases.findIndex(other => other.promotion === promotion) + 1)

@@ -1,23 +1,24 @@
 import {
   BoardStage,
   compareFreight,
-  Freight,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  classifyPromotion,
   findEffect,
   hasReturned,
   isLiveRequest,
   isRollbackPromotion,
-  moveOf,
   objectionsInStatus,
+  PromotionClass,
+  promotedVersion,
+  toGoal,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOlder } from './artifactChanges';
 import { isDecisionFor } from './freightSets';
 
 export {
   isRollbackPromotion,
-  moveOf,
   rolledBackBy,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
@@ -81,7 +82,7 @@ export function skippedVersion(
       ) {
         return false;
       }
-      const running = currentOf(stage, freight, freightById);
+      const running = promotedVersion(stage, freight, freightById);
       return running
         ? isOlder(running, freight)
         : requests.some(({ origin }) => origin === freight.origin);
@@ -89,32 +90,12 @@ export function skippedVersion(
     .sort(compareFreight)[0];
 }
 
-/**
- * Returns the `rollback` field of a request to promote the freight. It is
- * undefined for a step down and for a set that moves in both directions: the
- * backend then marks only the members that return.
- */
-export function rollbackIntent(
+/** Applies the backend's rule to a promotion that the user has not called a rollback. */
+export function classifyOnBoard(
   stage: BoardStage,
   ids: string[],
   freightById: ReadonlyMap<string, FreightWithStatus>,
-): boolean | undefined {
-  const moves = ids
-    .filter(id => !stage.current.some(({ freight }) => freight === id))
-    .filter(id => freightById.has(id))
-    .map(id => moveOf(stage, id, freightById));
-  if (moves.every(move => move === 'forward')) {
-    return false;
-  }
-  return moves.every(move => move === 'return') || undefined;
-}
-
-/** Returns the stage's current freight of the same origin. */
-export function currentOf(
-  stage: BoardStage,
-  { origin }: Freight,
-  freightById: ReadonlyMap<string, FreightWithStatus>,
-): FreightWithStatus | undefined {
-  const entry = stage.current.find(current => current.origin === origin);
-  return entry && freightById.get(entry.freight);
+): PromotionClass {
+  const members = ids.flatMap(id => freightById.get(id) ?? []);
+  return classifyPromotion(stage, members, toGoal({}), freightById);
 }

@@ -1,7 +1,7 @@
 import { aFreeze } from '@promotions/testkit/engine';
 import { MINUTE } from '../Backend';
 import { Symptom } from '../causes';
-import { Change, listCulprits } from '../git';
+import { SettingsCommit, listCulprits } from '../git';
 import { Obstacle } from '../truth';
 import { World } from '../World';
 import { removeFor } from './edits';
@@ -56,7 +56,7 @@ const inOrder =
 
 /** Merges a commit, unless an earlier one still breaks the same thing. */
 const commit =
-  (change: Change): Happening =>
+  (change: SettingsCommit): Happening =>
   async (_, world) => {
     const culprits = listCulprits(world.truth.commits);
     if (!culprits.some(it => it.breaks === change.breaks)) {
@@ -69,15 +69,15 @@ const sync: Happening = async (team, world) => {
   await team.settle();
 };
 
-const deploy = (change: Change) => inOrder(commit(change), sync);
+const deploy = (change: SettingsCommit) => inOrder(commit(change), sync);
 
-const SETTING: Change = {
+const SETTING: SettingsCommit = {
   subject: 'Raise the pool size',
   author: 'Ben',
   file: 'settings.yaml',
 };
 
-const OTHER_PROMOTION: Change = {
+const OTHER_PROMOTION: SettingsCommit = {
   subject: 'Deploy billing',
   author: 'Promotions',
   writer: 'promotion-of-billing',

@@ -13,7 +13,7 @@ import { Io } from '../../io';
 import { findControllers } from '../controllers';
 import { joinPath, listAt, Manifest, Manifests, textAt } from '../Manifests';
 import { Checkout } from '../model';
-import { Release, Target } from './targets';
+import { HelmInputs, RenderTarget } from './targets';
 
 const TIMEOUT_MS = 60_000;
 
@@ -35,7 +35,7 @@ export class Renderer {
   ) {}
 
   /** @param objects - names of HelmReleases and Applications whose charts to render too */
-  async render(target: Target, objects: string[]): Promise<Rendering> {
+  async render(target: RenderTarget, objects: string[]): Promise<Rendering> {
     const { path, release, isOverlay } = target;
     const documents: Manifest[] = [];
     const omitted: string[] = [];
@@ -88,7 +88,7 @@ export class Renderer {
     return this.#run('kustomize', ['build', root], folder);
   }
 
-  async #helm(release: Release, omitted: string[]) {
+  async #helm(release: HelmInputs, omitted: string[]) {
     const { folders, valueFiles, values = [], parameters = [] } = release;
     const { workDir } = this.folders;
     const source = folders.find(it => this.#chartAt(it));

@@ -6,18 +6,18 @@ import { Checkout, Draft, PipelineStage, Place, Stage } from '../model';
 import { likelyCharts } from '../versionFields';
 
 /** The inputs of `helm template`. */
-export type Release = Pick<Controller, 'folders' | 'valueFiles'> &
+export type HelmInputs = Pick<Controller, 'folders' | 'valueFiles'> &
   Partial<Controller>;
 
 /** Something to render: an overlay, a Helm release or a plain file. */
-export interface Target {
+export interface RenderTarget {
   path: string;
   /** The files in which a promotion could change it. */
   inputs: string[];
   /** Whether it must change. The targets of other environments must not. */
   isOwn?: boolean;
   isOverlay?: boolean;
-  release?: Release;
+  release?: HelmInputs;
 }
 
 /** Returns what shows the effect of a stage's edit. */
@@ -26,7 +26,11 @@ export function targetsOf(stage: Stage, checkout: Checkout) {
   return groupBy(targets, it => `${it.path} ${it.inputs}`).map(([it]) => it);
 }
 
-function innermost(field: Place, stage: Stage, checkout: Checkout): Target[] {
+function innermost(
+  field: Place,
+  stage: Stage,
+  checkout: Checkout,
+): RenderTarget[] {
   const { file, manifest, chart } = field;
   const readers = checkout.overlays.filter(
     it =>
@@ -61,7 +65,10 @@ function innermost(field: Place, stage: Stage, checkout: Checkout): Target[] {
  * no other one. They can override its version, or pass it on to another
  * environment.
  */
-export function outerTargets(stage: PipelineStage, draft: Draft): Target[] {
+export function outerTargets(
+  stage: PipelineStage,
+  draft: Draft,
+): RenderTarget[] {
   const { overlays } = draft.checkout;
   const rankOf = (path: string) => environmentOf(path, draft.component)?.rank;
   const rank = rankOf(stage.fields[0].path);

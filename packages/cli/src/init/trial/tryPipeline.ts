@@ -28,7 +28,7 @@ import { nameIn } from '../Manifests';
 import { Checkout, Draft, PipelineStage } from '../model';
 import { caveats } from './caveats';
 import { Renderer } from './Renderer';
-import { outerTargets, Target, targetsOf } from './targets';
+import { outerTargets, RenderTarget, targetsOf } from './targets';
 import { disproven, judge, notChecked, TRIAL, Verdict } from './verdict';
 
 export interface StageCheck extends Verdict {
@@ -93,7 +93,7 @@ async function tryStage(
   const realOf = (file: string) =>
     existsSync(join(workDir, file)) ? realpathSync(join(workDir, file)) : file;
   const edited = files.map(realOf);
-  const targets: Target[] = [
+  const targets: RenderTarget[] = [
     ...targetsOf(stage, checkout).map(it => ({ ...it, isOwn: true })),
     ...outerTargets(stage, trial),
     ...stages

@@ -4,7 +4,7 @@ import { imageValues, lastSegment } from '../imageValues';
 import { nameIn } from '../Manifests';
 import { Draft, Stage } from '../model';
 import { Rendering } from './Renderer';
-import { Target } from './targets';
+import { RenderTarget } from './targets';
 
 export const TRIAL = {
   tag: '999.0.0-trial',
@@ -56,7 +56,7 @@ export const notChecked = (reason: string): Verdict => ({
 
 /** Compares the renderings of a target. Only the stage's own image may change. */
 export function judge(
-  { path, ...target }: Target,
+  { path, ...target }: RenderTarget,
   before: Rendering,
   after: Rendering,
   { fields }: Stage,

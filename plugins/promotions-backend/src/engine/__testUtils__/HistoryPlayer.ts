@@ -96,9 +96,7 @@ export class HistoryPlayer {
         running,
         lease!.fence,
         hasFailed ? 'Failed' : 'Succeeded',
-        undefined,
-        [],
-        outcome === 'interrupted' ? 'Changed' : undefined,
+        { desiredState: outcome === 'interrupted' ? 'Changed' : undefined },
       ),
     );
     for (const id of hasFailed || outcome === 'unreported'

@@ -63,14 +63,10 @@ export function releaseActions(setup: TestEngine) {
       const work = { kind: 'promotion', id: running.id } as const;
       const lease = await store.claimWork(work, 'w', setup.access.now(), 9_000);
       const why = 'The migration failed.';
-      await engine.finishPromotion(
-        running,
-        lease!.fence,
-        phase,
-        why,
-        [],
+      await engine.finishPromotion(running, lease!.fence, phase, {
+        message: why,
         desiredState,
-      );
+      });
     },
 
     async wait(seconds: number) {

@@ -11,6 +11,12 @@ import {
   versionIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
+/** What the caller believes the stage to have. */
+type Preconditions = Pick<
+  CreatePromotionRequest,
+  'stage' | 'seen' | 'replaces'
+>;
+
 /** Whether one of the IDs or aliases refers to the freight. */
 function isAmong(
   { freight }: CompleteSnapshot,
@@ -28,7 +34,7 @@ function isAmong(
 export function fulfillingPromotionId(
   snapshot: CompleteSnapshot,
   members: Freight[],
-  { stage, seen }: CreatePromotionRequest,
+  { stage, seen }: Preconditions,
 ): string | undefined {
   const currentEntries = snapshot.current.filter(
     it => it.stage === stage && members.some(({ id }) => id === it.freight),
@@ -88,7 +94,7 @@ export function assertStageUnchanged(
   snapshot: CompleteSnapshot,
   named: Freight,
   members: Freight[],
-  { stage, seen, replaces }: CreatePromotionRequest,
+  { stage, seen, replaces }: Preconditions,
 ): void {
   const ids = members.map(({ id }) => id);
   /** `null` in `expected` allows the stage to be empty. */

@@ -44,14 +44,10 @@ describeAnyDatabase('promoting the current version again', databases => {
         setup.access.now(),
         9_000,
       );
-      await setup.engine.finishPromotion(
-        promotion,
-        lease!.fence,
-        'Succeeded',
-        undefined,
-        checks,
-        change,
-      );
+      await setup.engine.finishPromotion(promotion, lease!.fence, 'Succeeded', {
+        healthChecks: checks,
+        desiredState: change,
+      });
       return promotion;
     };
     const promote = async (...args: Parameters<typeof finish>) => {

@@ -75,16 +75,9 @@ async function end(
     clock.now,
     20_000,
   );
-  await engine.finishPromotion(
-    lease!.promotion!,
-    lease!.fence,
-    phase,
-    undefined,
-    [],
-    undefined,
-    [],
-    { rollout },
-  );
+  await engine.finishPromotion(lease!.promotion!, lease!.fence, phase, {
+    rollout,
+  });
 }
 
 const phaseOf = async ({ store }: TestEngine, promotionId: string) =>

@@ -1,7 +1,7 @@
 import { HistoryReader } from '@promotions/backstage-plugin-promotions-node/engine';
 import { distinctFields } from './fieldValues';
 import type { KnownPlace } from './PlaceReader';
-import { Change, recordWrite, WrittenValues } from './recordWrite';
+import { PushedRange, recordWrite, WrittenValues } from './recordWrite';
 import { withCurrentOrigins, Write } from './writes';
 
 /**
@@ -60,7 +60,7 @@ function withEarlier(
 async function readWrite(
   { commit: head, unchanged }: Write,
   reader: HistoryReader,
-  change: Omit<Change, 'reader' | 'base' | 'head'>,
+  change: Omit<PushedRange, 'reader' | 'base' | 'head'>,
 ): Promise<WrittenValues | undefined> {
   if (!head || !(await reader.has(head))) {
     return undefined;

@@ -12,7 +12,7 @@ const PLACEHOLDER = /(^|:)(\D+|v?0\.0\.0)$/;
 /** Matches `image` and `web.image.tag`, but no record such as `lastTag`. */
 const WORKLOAD_IMAGE = /(^|\.)images?(\.|$)/;
 
-export interface Change {
+export interface MentionDiff {
   before: Mention[];
   after: Mention[];
   /** Those of deleted files, which may have been renamed. */
@@ -127,7 +127,7 @@ function isMainTag({ label, names }: Mention): boolean {
 
 /** Finds a reference that a change sets to a version that is not approved. */
 export function findOtherVersion(
-  { before, after, deleted = [], isRollback }: Change,
+  { before, after, deleted = [], isRollback }: MentionDiff,
   versions: Versions,
 ): Mention | undefined {
   const [added, removed] = [without(after, before), without(before, after)];

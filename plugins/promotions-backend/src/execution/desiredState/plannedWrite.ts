@@ -6,7 +6,7 @@ import { selectorOf } from '../steps/files/listItems';
 import { isImageEntry, nodeAt, textOf } from './fieldKeys';
 import { declaredPushes } from './declaredPushes';
 import { MovedItemError } from './namedFields';
-import { Change, recordWrite } from './recordWrite';
+import { PushedRange, recordWrite } from './recordWrite';
 
 export type Declaration = ReturnType<typeof declarationOf>;
 
@@ -55,7 +55,7 @@ export async function readWrite(
     target,
     staleOrigins = [],
     ...known
-  }: Pick<Change, 'declared' | 'previous'> & {
+  }: Pick<PushedRange, 'declared' | 'previous'> & {
     target?: string;
     staleOrigins?: string[];
   },

@@ -29,7 +29,7 @@ const MAX_FIELDS = 100;
 
 export type WrittenValues = Pick<PushRecord, 'versions' | 'fields'>;
 
-export interface Change {
+export interface PushedRange {
   reader: CommitReader;
   base: string;
   head: string;
@@ -50,7 +50,7 @@ export interface Change {
  * @throws TerminalError if a file with a known field cannot be parsed
  */
 export async function recordWrite(
-  change: Change,
+  change: PushedRange,
 ): Promise<WrittenValues & { before: VersionField[]; refusal?: string }> {
   const { reader, base, head, members, declared, previous } = change;
   const known = previous?.fields ?? [];

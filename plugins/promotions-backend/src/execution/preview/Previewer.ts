@@ -4,7 +4,10 @@ import {
   PreviewRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  classifyRequest,
   decideTogether,
+  toGoal,
+  toRollback,
   endStep,
   continuesOnError,
   hasEnded,
@@ -21,7 +24,6 @@ import {
   EngineSnapshot,
   querySnapshot,
 } from '../../engine/changePipeline';
-import { rollbackIntent } from '../../engine/commands/promotions/rollbackIntent';
 import {
   assertActive,
   assertHasSteps,
@@ -102,6 +104,7 @@ export class Previewer {
     assertHasSteps(stage);
     assertActive(snapshot);
     const { ref } = actor;
+    const goal = toGoal({});
     const { promotion, ...planned } = newPromotion({
       id: ulid(now.getTime()),
       pipelineId,
@@ -112,7 +115,10 @@ export class Previewer {
       decision: decideTogether({ snapshot, stage, members, now, actor: ref }),
       trigger: actor.kind,
       requestedBy: ref,
-      rollback: rollbackIntent(snapshot, members, request),
+      rollback: toRollback(
+        classifyRequest(snapshot, stage, members, goal),
+        goal,
+      ),
       now,
     });
     const startedAt = now.toISOString();

@@ -12,7 +12,8 @@ import { messageOf } from '../../lib/messageOf';
 import { createStepContext, renderConfig } from '../stepContext/context';
 import { parseRevisions } from '../stepContext/reports';
 import { haltOf, throwIfLost } from '../halt';
-import { EndPhase, WorkHost, WorkSession } from '../session/session';
+import { WorkHost, WorkSession } from '../session/session';
+import { EndPhase } from '../../engine/commands/promotions/endedEntry';
 
 /** Retry limits: attempts per step, delay between them, and total timeout. */
 const MAX_ATTEMPTS = 3;

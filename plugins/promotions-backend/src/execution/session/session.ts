@@ -7,7 +7,6 @@ import {
   ConditionWatch,
   Measurements,
   Promotion,
-  PromotionPhase,
   StepChanges,
   StepRecord,
   TraceContext,
@@ -44,8 +43,7 @@ import { Mask } from '../secrets/Mask';
 import { StepWriter } from './StepWriter';
 import { Work } from '../../engine/work/work';
 import { WorkDirs } from './WorkDirs';
-
-export type EndPhase = Exclude<PromotionPhase, 'Pending' | 'Running'>;
+import { EndPhase } from '../../engine/commands/promotions/endedEntry';
 
 /**
  * The environment in which work runs. Any error that it throws ends the session,

@@ -4,7 +4,7 @@ import { editFormat } from './formats/editFormat';
 import { FormatName, readFormat } from './formats/formats';
 import { mergeFiles, YamlFile } from './yaml-merge/mergeYaml';
 import { readDocuments, readVariables } from './yaml-parse/readYaml';
-import { applyChanges, Change } from './yaml-update/applyChanges';
+import { applyChanges, KeyEdit } from './yaml-update/applyChanges';
 import { DocumentSelector } from './yaml-update/documentSelector';
 
 /** Parsing a longer text would stall the event loop, so a worker does it. */
@@ -49,7 +49,7 @@ async function run<Name extends keyof Functions>(
  */
 export function editYaml(
   text: string,
-  changes: Change[],
+  changes: KeyEdit[],
   options: { document?: DocumentSelector; signal?: AbortSignal } = {},
 ): Promise<string> {
   const { document: selector, signal } = options;

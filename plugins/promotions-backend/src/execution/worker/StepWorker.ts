@@ -72,7 +72,8 @@ export class StepWorker {
   #idle: Array<() => void> = [];
 
   constructor(private readonly options: StepWorkerOptions) {
-    // Expires before the work of a dead replica is taken over.
+    // Half of the work's lease, so that these leases have expired when another replica
+    // takes over the work of one that has died.
     const leaseMs = (options.leaseMs ?? LEASE_MS) / 2;
     this.#resourceLeases = new ResourceLeases({ ...options, leaseMs });
   }
@@ -166,7 +167,8 @@ export class StepWorker {
     }
     const { work, renewer, log, host } = this.#createHost(lease, activeRun);
     if (work.predatesPause && work.task) {
-      // The session aborts its whole run, which then does not count as a failure.
+      // This task started before automation was paused. Run a pass first, which aborts
+      // the task's whole stage run, so that the abort does not count as a failure.
       await this.options.engine.reconcile(work.pipelineId);
       return undefined;
     }

@@ -1,6 +1,6 @@
 import { isUnfinished } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store, TaskLease } from '../../database/Store';
-import { withdrawalOf } from './finish';
+import { describeWithdrawal } from './finish';
 import { createSession, WorkHost } from '../session/session';
 import { stepsToWithdraw, withdraw } from '../pullRequests/withdraw';
 import { Work } from '../../engine/work/work';
@@ -52,7 +52,7 @@ export async function withdrawAbortedTask(
     await withdraw(
       session,
       open,
-      withdrawalOf({ ...session, abortRequestedBy: undefined }),
+      describeWithdrawal({ ...session, abortRequestedBy: undefined }),
     );
   }
 }

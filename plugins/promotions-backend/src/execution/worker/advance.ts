@@ -1,4 +1,4 @@
-import { nextAction } from '@promotions/backstage-plugin-promotions-common/engine';
+import { nextStepAction } from '@promotions/backstage-plugin-promotions-common/engine';
 import { applyAbort, prepareAbortSteps } from './abort';
 import { awaitRules } from './awaitRules';
 import { finish, SessionResult } from './finish';
@@ -62,7 +62,7 @@ async function runSteps(
       await applyAbort(session);
     }
     const now = host.now();
-    const next = nextAction(session.steps, now, last);
+    const next = nextStepAction(session.steps, now, last);
     if (!next) {
       return undefined;
     }

@@ -20,7 +20,8 @@ import {
 import { EngineWithdrawal } from '@promotions/backstage-plugin-promotions-node/engine';
 import { messageOf } from '../../lib/messageOf';
 import { haltOf } from '../halt';
-import { EndPhase, WorkSession, WorkEnd } from '../session/session';
+import { WorkSession, WorkEnd } from '../session/session';
+import { EndPhase } from '../../engine/commands/promotions/endedEntry';
 import { recordMeasurement } from './repeat';
 import { closeUnreplacedRequests } from '../pullRequests/staleRequests';
 import {
@@ -69,7 +70,8 @@ export async function finish(session: WorkSession): Promise<SessionResult> {
   } as const;
   if (stepsToWithdraw(session, phase).length > 0) {
     if (haltOf(host.halt) && !session.abortRequestedBy) {
-      // The next session loads who requested the abort.
+      // The abort arrived during this session, which therefore does not know who
+      // requested it. End the work in the next session, which reads that.
       return retryNow;
     }
     await withdrawOpenEffects(session, phase);
@@ -126,7 +128,7 @@ export async function withdrawOpenEffects(
   phase: EndPhase,
 ) {
   const open = stepsToWithdraw(session, phase);
-  await withdraw(session, open, withdrawalOf(session));
+  await withdraw(session, open, describeWithdrawal(session));
   for (const { index } of open.filter(step => !session.steps.includes(step))) {
     await session.host.saveSteps([session.steps[index]]);
   }
@@ -154,7 +156,7 @@ async function recycleFiles({ host, steps, workDirs }: WorkSession) {
  * The reason that is posted externally. Omits failure details, which may
  * contain secrets.
  */
-export function withdrawalOf(session: WorkSession): EngineWithdrawal {
+export function describeWithdrawal(session: WorkSession): EngineWithdrawal {
   const { host, promotion } = session;
   const successor = supersededBy(session);
   const page = successor ?? promotion?.id;

@@ -361,16 +361,14 @@ async function finish(
 ): Promise<void> {
   if (lease.kind === 'promotion') {
     const { promotion, fence } = lease;
-    await engine.finishPromotion(
-      promotion,
-      fence,
-      phase,
+    await engine.finishPromotion(promotion, fence, phase, {
       message,
+      cause,
       healthChecks,
       desiredState,
       written,
-      { cause, rollout },
-    );
+      rollout,
+    });
   } else {
     await engine.finishTask(
       lease,

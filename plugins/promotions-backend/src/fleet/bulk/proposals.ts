@@ -24,7 +24,7 @@ import {
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { inFlightConflict } from '../../engine/commands/preconditions';
-import { openPromotion } from '../../engine/commands/promotions/existingPromotion';
+import { findOpenPromotion } from '../../engine/commands/promotions/existingPromotion';
 
 /** A bulk row before permissions are checked. */
 export type Proposal = Omit<BulkRow, 'pipeline'>;
@@ -176,7 +176,7 @@ export function promotion(context: StageContext, decision: Decision): Proposal {
   );
   return {
     ...change(context, decision),
-    ...(openPromotion(context.snapshot, decision)
+    ...(findOpenPromotion(context.snapshot, decision)
       ? nothing(context, 'A promotion is already pending or running.')
       : { offer: message ? 'refused' : OFFERS[decision.verdict], message }),
   };

@@ -260,14 +260,9 @@ describeEachDatabase('matrix rows', databases => {
     });
     const work = { kind: 'promotion', id: running.id } as const;
     const lease = await api.store.claimWork(work, 'w', api.state.now, 9_000);
-    await api.engine.finishPromotion(
-      running,
-      lease!.fence,
-      'Aborted',
-      undefined,
-      [],
-      'Changed',
-    );
+    await api.engine.finishPromotion(running, lease!.fence, 'Aborted', {
+      desiredState: 'Changed',
+    });
     expect(await api.names('state=abortedPartway')).toHaveLength(1);
   });
 

@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { Planned } from '../../engine/changePipeline';
+import { FollowUpWork } from '../../engine/changePipeline';
 import { Comparer } from './Comparer';
 import { ChangesAccess } from './freightChanges';
 import { promotionChanges } from './promotionChanges';
@@ -14,7 +14,7 @@ export async function recordSourceChanges(
     comparer: Pick<Comparer, 'compareInBackground'>;
     logger: LoggerService;
   },
-  { snapshot, started }: Planned,
+  { snapshot, started }: FollowUpWork,
 ): Promise<void> {
   const { access, forgeOf, comparer, logger } = parts;
   const hasCommit = (id: string) =>

@@ -16,7 +16,7 @@ import { EnvironmentNames, ReachedBy } from '../../outbound';
 import { Store, WatchedSnapshot } from '../../database/Store';
 import {
   selectStageVersions,
-  StageVersions,
+  ReportedVersions,
 } from '../reportResolver/RepeatDetector';
 import { Requester } from '../sources/querySource';
 import { StageWatch } from '../../database/conditions/stageWatches';
@@ -29,7 +29,7 @@ export interface ProbeInput {
   isTemplate: boolean;
   /** ID of the version that the result is about. */
   version: string | undefined;
-  versions: StageVersions;
+  versions: ReportedVersions;
   /** Whether any stage has work, which may wait for an observation of this one. */
   hasWork: boolean;
   /** The revision that this input was read at. */
@@ -40,7 +40,7 @@ type PipelineWatch = StageWatch & { pipelineId: string };
 
 interface CachedStage {
   stage: Pick<Stage, 'name' | 'description' | 'labels' | 'targets' | 'freight'>;
-  versions: StageVersions;
+  versions: ReportedVersions;
   stepWatches: ConditionWatch[];
 }
 

@@ -23,7 +23,7 @@ import { matchImagesExactly } from './runningImages';
 const MAX_WAIT_MS = 5_000;
 
 /** The stored versions and target states of one stage. */
-export interface StageVersions
+export interface ReportedVersions
   extends Pick<
     WatchedSnapshot,
     'current' | 'targets' | 'desiredStates' | 'freight'
@@ -35,7 +35,7 @@ export interface StageVersions
 export function selectStageVersions(
   snapshot: WatchedSnapshot,
   stage: string,
-): StageVersions {
+): ReportedVersions {
   const isOfStage = (item: { stage: string }) => item.stage === stage;
   const current = snapshot.current.filter(isOfStage);
   const targets = snapshot.targets.filter(isOfStage);
@@ -52,7 +52,7 @@ export function selectStageVersions(
 
 /** A target, and the access to its repository. */
 export interface ComparedTarget {
-  versions: StageVersions;
+  versions: ReportedVersions;
   target: string;
   outbound(): Outbound;
 }
@@ -186,7 +186,7 @@ function isFinal({ phase, freight, value, expected }: TargetReport): boolean {
 }
 
 /** Whether no commit can matter to the stage while its images stay the same. */
-export function isProvenByImages(versions: StageVersions): boolean {
+export function isProvenByImages(versions: ReportedVersions): boolean {
   return (
     !versions.isReleasing &&
     versions.targets.every(
@@ -198,14 +198,14 @@ export function isProvenByImages(versions: StageVersions): boolean {
 }
 
 function listRunning(
-  { freight }: StageVersions,
+  { freight }: ReportedVersions,
   stored: TargetReport[],
 ): Freight[] {
   return freight.filter(({ id }) => stored.some(it => it.freight === id));
 }
 
 function hasOnlyImages(
-  versions: StageVersions,
+  versions: ReportedVersions,
   stored: TargetReport[],
 ): boolean {
   const running = listRunning(versions, stored);

@@ -9,7 +9,10 @@ import {
 import { BranchHistory, LostWrite, short } from './readBranch';
 
 /** A release that the database lacks. Its freight may not exist yet. */
-export type Release = Pick<LostWrite, 'freight' | 'artifacts' | 'replaced'> & {
+export type ReleaseInGit = Pick<
+  LostWrite,
+  'freight' | 'artifacts' | 'replaced'
+> & {
   committedAt?: string;
   commits: Array<Omit<WritePlace, 'stage'> & { commit: string }>;
 };
@@ -17,7 +20,7 @@ export type Release = Pick<LostWrite, 'freight' | 'artifacts' | 'replaced'> & {
 /** What the database lacks about one stage. */
 export interface StageGap {
   /** By origin, oldest first. */
-  releases: Map<string, Release[]>;
+  releases: Map<string, ReleaseInGit[]>;
   unsettled: string[];
   /** Whether a commit by hand has followed the releases. */
   hasOutsideChange?: boolean;
@@ -67,7 +70,7 @@ function fromGit(
   origin: string,
   current: string | undefined,
   branches: BranchHistory[],
-): Release[] | string {
+): ReleaseInGit[] | string {
   const trails = branches
     .filter(it => it.origins.includes(origin))
     .map(({ place: { stage: _, ...place }, writes }) => ({
@@ -101,7 +104,7 @@ function fromTargets(
   stage: Stage,
   origin: string,
   current: string | undefined,
-): Release[] | string {
+): ReleaseInGit[] | string {
   const originOf = (id?: string) =>
     snapshot.freight.find(it => it.id === id)?.origin ?? origin;
   const reports = snapshot.targets

@@ -2,9 +2,9 @@ import { defineAction } from './defineAction';
 import { freightName, pipelineName, stageName } from './schemas';
 import {
   submitFields,
-  submitPromotion,
+  promoteForAction,
   submittedSchema,
-} from './submitPromotion';
+} from './promoteForAction';
 
 export const promoteAction = defineAction({
   name: 'promote',
@@ -36,5 +36,5 @@ export const promoteAction = defineAction({
       }),
     output: submittedSchema,
   },
-  run: (input, api) => submitPromotion(api, input),
+  run: (input, api) => promoteForAction(api, input),
 });

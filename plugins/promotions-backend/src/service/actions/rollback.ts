@@ -7,9 +7,9 @@ import { defineAction } from './defineAction';
 import { freightName, pipelineName, stageName } from './schemas';
 import {
   submitFields,
-  submitPromotion,
+  promoteForAction,
   submittedSchema,
-} from './submitPromotion';
+} from './promoteForAction';
 
 export const rollbackAction = defineAction({
   name: 'rollback',
@@ -42,7 +42,7 @@ export const rollbackAction = defineAction({
       version === undefined
         ? await defaultTarget(api, input)
         : { freight: version, note: undefined };
-    const result = await submitPromotion(api, {
+    const result = await promoteForAction(api, {
       ...input,
       ...target,
       rollback: true,

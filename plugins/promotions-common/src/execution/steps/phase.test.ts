@@ -2,7 +2,7 @@ import { PromotionPhase, StepDefinition, StepState } from '../../model';
 import {
   hasFailedStep,
   nextStep,
-  nextAction,
+  nextStepAction,
   promotionPhase,
   StepOutcome,
   targetPhases,
@@ -132,14 +132,14 @@ describe('a promotion with forEachTarget', () => {
   });
 });
 
-describe('nextAction', () => {
+describe('nextStepAction', () => {
   const now = new Date('2026-01-10T12:00:00.000Z');
   const at = (seconds: number) =>
     new Date(now.getTime() + seconds * 1000).toISOString();
 
   /** `eu:Running+5` waits for five seconds. With `!`, it waits for a merge. */
   const turn = (text: string, last?: number) =>
-    nextAction(
+    nextStepAction(
       text.split(' ').map(word => {
         const [, target, state, wait] = /^(\w*):(\w+)([+-]\d+)?/.exec(word)!;
         return {

@@ -64,7 +64,7 @@ export type NextAction = { index: number } | { wakeAt: string };
  * @param last - The step that ran last. Its target goes first, then the later
  * ones, so that no target starves.
  */
-export function nextAction(
+export function nextStepAction(
   steps: ReadonlyArray<
     Pick<StepRecord, 'uses' | 'state' | 'target' | 'wakeAt'>
   >,

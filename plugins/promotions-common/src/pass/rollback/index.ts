@@ -1,3 +1,4 @@
+export * from './classifyRequest';
 export * from './rollback';
 export { findUnfinished } from './findWayBack';
 export { suggestRollback } from './suggestRollback';

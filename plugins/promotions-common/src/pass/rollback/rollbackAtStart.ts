@@ -2,8 +2,9 @@ import { PipelineSnapshot, Promotion, Rollback } from '../../model';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 
 /**
- * Corrects a user's rollback by the result of the promotion that was running at
- * the request. Its version is rolled back only if it may have reached the stage.
+ * Updates what a user's rollback replaces when it starts. Another promotion may
+ * have been running when the rollback was requested. That promotion's version
+ * counts as rolled back only if it has since become current, or changed git.
  */
 export function rollbackAtStart(
   snapshot: PipelineSnapshot,

@@ -22,7 +22,7 @@ import {
   Rows,
   Section,
 } from '../../ui';
-import { AllowedBy, Change, Status } from './cells';
+import { AllowedBy, ChangeCell, Status } from './cells';
 import { csvRows } from './csvRows';
 import { detailsOf } from './details';
 import { Filters } from './Filters';
@@ -102,7 +102,7 @@ function Entries({ entries }: { entries: ChangeLogEntry[] }) {
       columns={[
         {
           heading: t('changeLog.column.change'),
-          cell: entry => <Change entry={entry} />,
+          cell: entry => <ChangeCell entry={entry} />,
         },
         {
           heading: t('changeLog.column.at'),

@@ -12,7 +12,7 @@ interface Props {
 }
 
 /** Names are not linked, because the component or the stage may be gone. */
-export function Change({ entry }: Props) {
+export function ChangeCell({ entry }: Props) {
   const t = useTexts();
   const entityName = useEntityName();
   const { kind, entityRef, name = '', stage = '', pipelineName = '' } = entry;

@@ -7,7 +7,7 @@ import { timeOfDay } from './days';
 import { freightSubject } from '../../model/freightSubject';
 import {
   isInProgress,
-  Release,
+  PromotionWithOutcome,
   releaseTime,
   releaseLabel,
   releaseStatus,
@@ -31,7 +31,7 @@ import styles from './History.module.css';
 
 /** Shows the freight, stage, outcome, actor and time of a release. */
 export function ReleaseEntry(props: {
-  release: Release;
+  release: PromotionWithOutcome;
   /** ID of the freight that was rolled back. */
   from: string | undefined;
   /** Whether the list contains releases of multiple stages. */

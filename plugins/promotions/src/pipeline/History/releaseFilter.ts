@@ -3,7 +3,7 @@ import {
   ReleaseState,
 } from '@promotions/backstage-plugin-promotions-common';
 import { matchesFreight } from '../FreightStrip/freightSearch';
-import { isInProgress, Release } from '../../model/release';
+import { isInProgress, PromotionWithOutcome } from '../../model/release';
 
 /** Outcomes that releases can be filtered by. */
 export const OUTCOMES = [
@@ -22,7 +22,7 @@ export interface ReleaseFilter {
 }
 
 export function matchesRelease(
-  { promotion, outcome }: Release,
+  { promotion, outcome }: PromotionWithOutcome,
   filter: ReleaseFilter,
   freightById: ReadonlyMap<string, Freight>,
 ): boolean {

@@ -6,7 +6,7 @@ import {
   apiLimits,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
-import { Release, releaseOf } from '../../model/release';
+import { PromotionWithOutcome, releaseOf } from '../../model/release';
 import { Pages, usePages } from '../../data/usePages';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
 
@@ -20,7 +20,7 @@ export function useReleases(
     /** Loads larger pages, because matches may be far down the list. */
     searching: boolean;
   },
-): Pages<Release> {
+): Pages<PromotionWithOutcome> {
   const api = useApi(promotionsApiRef);
   const { stage, searching } = options;
   const runs = useRef<Promise<Page<StageRun>>>();

@@ -3,11 +3,11 @@ import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { useTabState } from '../../navigation/useTabState';
 import { useTexts } from '../../texts/useTexts';
 import { Sentence } from '../../ui';
-import type { StageView } from '../StagePanel';
+import type { StagePanelView } from '../StagePanel';
 import styles from './RootCauses.module.css';
 
 /** The tab of the panel that explains each kind of cause. */
-const VIEWS: Record<RootCause['kind'], StageView> = {
+const VIEWS: Record<RootCause['kind'], StagePanelView> = {
   unhealthy: 'conditions',
   failed: 'now',
   rolledBack: 'history',

@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { memberIds, membersWithWarnings } from '../../model/freightSets';
-import { moveOf } from '../../model/rollback';
+import { classifyOnBoard } from '../../model/rollback';
 import { NextOffer } from '../board/nextOffer';
 import { awaitedBy } from './rootCauses';
 import { ActionButton } from '../../promotion/FindingActions';
@@ -36,7 +36,7 @@ export function NextVersion(
   const isReady = decision.verdict === 'Eligible';
   const { stages } = props.board;
   const { freightById } = props.live;
-  const isOlder = moveOf(stage, decision.freight, freightById) !== 'forward';
+  const isOlder = classifyOnBoard(stage, ids, freightById).newer.length > 0;
   const label = selected ? 'stageCard.selected' : 'stageCard.next';
   const hasOtherAction =
     !selected && adviceOf(findingsOf(stage)[0]) !== undefined;

@@ -3,7 +3,7 @@ import {
   BoardStage,
 } from '@promotions/backstage-plugin-promotions-common';
 import { PromotionDraft } from '../../promotion/PromoteDialog';
-import { StageView } from '../StagePanel';
+import { StagePanelView } from '../StagePanel';
 import { LiveBoard } from '../board/useBoard';
 import { StageDecisions } from '../board/useDecisions';
 import { CurrentUser } from '../../model/approvals';
@@ -18,7 +18,7 @@ export interface StageGraphProps {
   /** Opens the dialog of an action. */
   onDraft(draft: PromotionDraft): void;
   /** Opens the panel, optionally with the history of a condition type. */
-  onOpen(stage: string, view: StageView, condition?: string): void;
+  onOpen(stage: string, view: StagePanelView, condition?: string): void;
   /** Called after an action that may have changed the board. */
   onChanged(): void;
 }

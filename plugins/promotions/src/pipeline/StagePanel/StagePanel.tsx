@@ -44,7 +44,7 @@ const TAB_BY_VIEW = {
   help: 'help',
 } as const;
 
-export type StageView = keyof typeof TAB_BY_VIEW;
+export type StagePanelView = keyof typeof TAB_BY_VIEW;
 
 export interface StagePanelProps {
   board: Board;
@@ -59,7 +59,7 @@ export interface StagePanelProps {
   /** Called after an action that may have changed the decision. */
   onChanged(): void;
   onDraft(draft: PromotionDraft): void;
-  onView(view: StageView, condition?: string): void;
+  onView(view: StagePanelView, condition?: string): void;
   onClose(): void;
 }
 
@@ -128,7 +128,7 @@ function PanelBody(
       <Tabs
         className={styles.tabs}
         selectedKey={tab}
-        onSelectionChange={key => props.onView(key as StageView)}
+        onSelectionChange={key => props.onView(key as StagePanelView)}
       >
         <TabList>
           {TABS.map(name => (

@@ -1,1 +1,1 @@
-export { StagePanel, type StageView } from './StagePanel';
+export { StagePanel, type StagePanelView } from './StagePanel';

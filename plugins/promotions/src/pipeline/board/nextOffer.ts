@@ -7,15 +7,18 @@ import {
   findingsOf,
   released,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { moveOf } from '../../model/rollback';
+import { memberIds } from '../../model/freightSets';
+import { classifyOnBoard } from '../../model/rollback';
 import { promoteState } from './promoteState';
 import { hasIncident } from './incident';
 import { buttonActions, hasKind } from '../../model/findings';
 
-const MOVES = {
+const BUTTONS = {
   forward: 'promote',
-  return: 'rollback',
-  down: 'downgrade',
+  keepRevert: 'promote',
+  downgrade: 'downgrade',
+  rollback: 'rollback',
+  partialRollback: 'rollback',
 } as const;
 
 /** The version that a card offers to promote. */
@@ -68,7 +71,7 @@ export function nextOffer(options: {
   }
   const ifEligible = stage.failures?.some(it => it.freight === decision.freight)
     ? 'again'
-    : MOVES[moveOf(stage, decision.freight, freightById)];
+    : BUTTONS[classifyOnBoard(stage, memberIds(decision), freightById).kind];
   const otherwise = kind === 'requestable' ? 'request' : undefined;
   const action = kind === 'eligible' ? ifEligible : otherwise;
   const isRunning = current?.freight === decision.freight;

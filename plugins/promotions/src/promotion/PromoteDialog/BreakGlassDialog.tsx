@@ -1,19 +1,13 @@
 import { FormEvent, useId, useState } from 'react';
 import { Alert, Button, TextAreaField } from '@backstage/ui';
 import {
-  Promotion,
-  Requirement,
-} from '@promotions/backstage-plugin-promotions-common';
-import {
   displayVersion,
   isOpen,
   memberDecisions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { useBreakGlass } from './useBreakGlass';
+import { BreakGlass, useBreakGlass } from './useBreakGlass';
 import { useTexts } from '../../texts/useTexts';
-import { jointRequirements } from '../../model/freightSets';
-import { overrideOptions, scopeOfRequest } from '../../model/overrides';
-import { moveOf, rollbackIntent } from '../../model/rollback';
+import { scopeOfRequest } from '../../model/overrides';
 import {
   ActionError,
   Dialog,
@@ -23,214 +17,268 @@ import {
   useVersion,
 } from '../../ui';
 import { DecisionWarnings, SupersededPromotion } from '../Decision';
+import {
+  BreakGlassState,
+  defaultOverrides,
+  findPurpose,
+  OverridePurpose,
+  toBreakGlassState,
+} from './breakGlassState';
 import { Companions } from './Companions';
+import { describeDraft, DraftMove, rollsBack } from './draftMove';
 import { Expiry, expiryAt, ExpiryField } from './ExpiryField';
 import { GateChoice } from './GateChoice';
 import { NonOverridableRequirements } from './NonOverridableRequirements';
 import { FreightChanges } from './FreightChanges';
-import { DraftDialogProps } from './props';
+import { DraftDialogProps, draftFreightIds } from './props';
 import styles from './PromoteDialog.module.css';
 
-/**
- * Preselects approvals only if nothing else blocks, because approvers may still
- * approve.
- */
-function defaultOverrides(choices: Requirement[]): string[] {
-  const open = choices.filter(isOpen);
-  const others = open.filter(({ kind }) => kind !== 'approval');
-  return (others.length > 0 ? others : open).map(({ id }) => id);
+/** The user's input. */
+interface OverrideForm {
+  /** IDs of the selected gates. Undefined until the first decision has arrived. */
+  chosen?: ReadonlySet<string>;
+  reason: string;
+  expiry: Expiry;
+  /** Whether it was submitted with a field missing. */
+  isIncomplete?: boolean;
+}
+
+/** What the parts of the dialog show. */
+interface BreakGlassView {
+  draft: DraftDialogProps;
+  purpose: OverridePurpose;
+  move: DraftMove;
+  state: BreakGlassState;
+  breakGlass: BreakGlass;
 }
 
 /**
  * Overrides gates and freezes for freight, or a set of freight, in one stage.
  */
-export function BreakGlassDialog(props: DraftDialogProps) {
+export function BreakGlassDialog(draft: DraftDialogProps) {
   const t = useTexts();
-  const version = useVersion();
   const formId = useId();
-  const { pipelineId, stage, freight, onClose } = props;
-  const ids = [freight.id, ...(props.with ?? [])];
-  const isSame = (it: Promotion) => ids.every(id => it.freight.includes(id));
-  const running =
-    stage.promotion && isSame(stage.promotion) ? stage.promotion : undefined;
-  const blockers = running?.progress?.mergeBlockers;
-  // Freight passes through a control flow stage automatically.
-  const promote = stage.permissions.promote && !stage.controlFlow && !blockers;
-  const waiting = blockers ? running : stage.queue.find(isSame);
-  const request = promote ? undefined : waiting;
-  const needsExpiry = !promote && !request;
-  const [chosen, setChosen] = useState<ReadonlySet<string>>();
-  const [reason, setReason] = useState(props.reason ?? '');
-  const [expiry, setExpiry] = useState<Expiry>({ hours: 1 });
-  const [missing, setMissing] = useState(false);
+  const { pipelineId, stage, freight } = draft;
+  const purpose = findPurpose(stage, draftFreightIds(draft));
+  const move = describeDraft(draft);
+  const [form, setForm] = useState<OverrideForm>({
+    reason: draft.reason ?? '',
+    expiry: { hours: 1 },
+  });
+  const update = (fields: Partial<OverrideForm>) =>
+    setForm(previous => ({ ...previous, ...fields }));
   const breakGlass = useBreakGlass({
     pipelineId,
     stage: stage.name,
     freight: freight.id,
-    with: props.with,
-    mayPromote: promote,
-    chosen,
+    with: draft.with,
+    mayPromote: purpose.kind === 'promote',
+    chosen: form.chosen,
     suggestion: stage.suggestion,
-    seen: props.seen,
-    rollback: props.isRollback || rollbackIntent(stage, ids, props.freightById),
-    isDeclined: waiting?.request?.declined !== undefined,
-    onDone: props.onDone,
+    seen: draft.seen,
+    rollback: move.fields.rollback,
+    isDeclined: purpose.promotion?.request?.declined !== undefined,
+    onDone: draft.onDone,
   });
-  const { decision, gates, preview, busy } = breakGlass;
-  const overridable = decision && overrideOptions(decision, blockers);
-  const possible =
-    overridable &&
-    overridable.availability.length === 0 &&
-    overridable.choices.length > 0;
-  if (overridable && !chosen) {
-    // Preselect once, from the first decision the user sees. Requirements that
-    // were not evaluated may turn out to be met.
-    setChosen(new Set(defaultOverrides(overridable.choices)));
+  const { decision, preview, gates } = breakGlass;
+  const state = toBreakGlassState(purpose, decision, preview);
+  if (state.kind !== 'loading' && !form.chosen) {
+    // Preselect only once, so that polling does not change the user's selection.
+    update({ chosen: new Set(defaultOverrides(state.choices)) });
   }
-  const unmet = (preview ? jointRequirements(preview.decision) : []).filter(
-    ({ status }) => status === 'Unmet',
-  );
-  const refusal = preview?.effect?.kind === 'refuse' && preview.effect.message;
-  const isRollback =
-    props.isRollback ||
-    moveOf(stage, freight.id, props.freightById) === 'return';
-  const startText = isRollback
-    ? 'dialog.passAndRollBack'
-    : 'dialog.passAndPromote';
-  const promoteText =
-    preview?.decision.verdict === 'Waiting'
-      ? 'dialog.passAndRequest'
-      : startText;
-  // A user who may not promote gets no dry run.
-  const releasesRequest =
-    request &&
-    !blockers &&
-    overridable?.choices.every(it => !isOpen(it) || gates.includes(it.id));
+  const view = { draft, purpose, move, state, breakGlass };
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const expiresAt = needsExpiry ? expiryAt(expiry, new Date()) : undefined;
-    if (gates.length === 0 || (needsExpiry && !expiresAt)) {
-      setMissing(true);
-      return;
+    const scope = findScope(purpose, form.expiry);
+    if (gates.length === 0 || scope === 'invalid') {
+      update({ isIncomplete: true });
+    } else {
+      breakGlass.submit({ reason: form.reason.trim(), scope });
     }
-    const scope = expiresAt
-      ? { expiresAt }
-      : request && scopeOfRequest(request);
-    breakGlass.submit({ reason: reason.trim(), scope });
   };
 
   return (
     <Dialog
       title={t(
-        props.isRollback ? 'dialog.rollbackTitle' : 'dialog.breakGlassTitle',
-        {
-          freight: displayVersion(freight),
-          stage: stage.name,
-        },
+        draft.isRollback ? 'dialog.rollbackTitle' : 'dialog.breakGlassTitle',
+        { freight: displayVersion(freight), stage: stage.name },
       )}
       width={680}
-      busy={busy}
-      onClose={onClose}
-      closeLabel={t(possible ? 'dialog.cancel' : 'dialog.close')}
-      actions={
-        possible && (
-          <Button
-            type="submit"
-            form={formId}
-            destructive
-            isPending={busy}
-            isDisabled={
-              breakGlass.isPreviewing || Boolean(refusal) || unmet.length > 0
-            }
-          >
-            {t(promote || releasesRequest ? promoteText : 'dialog.passOnly')}
-          </Button>
-        )
-      }
+      busy={breakGlass.busy}
+      onClose={draft.onClose}
+      closeLabel={t(
+        state.kind === 'choosing' ? 'dialog.cancel' : 'dialog.close',
+      )}
+      actions={<OverrideButton {...view} formId={formId} />}
     >
       <form id={formId} className={styles.body} onSubmit={submit}>
-        <Alert status="warning" icon title={t('dialog.breakGlassWarning')} />
-        {decision && (
-          <DecisionWarnings
-            decisions={memberDecisions(decision)}
-            nameOf={id => version(props.freightById.get(id), id)}
-          />
-        )}
-        <SupersededPromotion
-          stage={stage}
-          freight={ids}
-          freightById={props.freightById}
-          request={waiting}
-        />
-        <FreightChanges {...props} isRollback={isRollback} />
-        <Companions {...props} />
-        {!decision && !breakGlass.loadError && <Loading heights={[24, 24]} />}
-        {breakGlass.loadError && <Problem error={breakGlass.loadError} />}
-        {breakGlass.stillBlocked && (
-          <Alert
-            role="alert"
-            status="warning"
-            icon
-            title={t('dialog.changedTitle')}
-            description={t('dialog.changed')}
-          />
-        )}
-        {overridable && overridable.availability.length > 0 && (
-          <NonOverridableRequirements availability={overridable.availability} />
-        )}
-        {overridable?.choices.length === 0 && (
-          <p className={styles.hint}>{t('dialog.nothingToPass')}</p>
-        )}
-        {possible && (
-          <>
-            <GateChoice
-              choices={overridable.choices}
-              chosen={gates}
-              missing={missing && gates.length === 0}
-              unmet={unmet}
-              onChange={selected => setChosen(new Set(selected))}
-            />
-            <TextAreaField
-              label={t('dialog.reason')}
-              description={t('dialog.overrideReasonHelp')}
-              rows={2}
-              isRequired
-              validate={value =>
-                value.trim() ? null : t('dialog.reasonNeeded')
-              }
-              value={reason}
-              onChange={setReason}
-              isDisabled={busy}
-            />
-            {needsExpiry && (
-              <>
-                <ExpiryField
-                  value={expiry}
-                  onChange={setExpiry}
-                  isInvalid={missing && !expiryAt(expiry, new Date())}
-                />
-                <p className={styles.hint}>
-                  {t(
-                    stage.controlFlow
-                      ? 'dialog.passesOnHelp'
-                      : 'dialog.passOnlyHelp',
-                  )}
-                </p>
-              </>
-            )}
-          </>
-        )}
-        {refusal && unmet.length === 0 && (
-          <Alert
-            role="alert"
-            status="warning"
-            icon
-            title={<Sentence text={refusal} />}
-          />
-        )}
+        <OverrideSummary {...view} />
+        <OverrideFields {...view} form={form} update={update} />
         <ActionError error={breakGlass.error} title={t('panel.failed')} />
       </form>
     </Dialog>
+  );
+}
+
+/** Returns how long the override lasts, unless it is part of a promotion. */
+function findScope(purpose: OverridePurpose, expiry: Expiry) {
+  switch (purpose.kind) {
+    case 'promote':
+      return undefined;
+    case 'allowLater': {
+      const expiresAt = expiryAt(expiry, new Date());
+      return expiresAt ? { expiresAt } : 'invalid';
+    }
+    default:
+      return scopeOfRequest(purpose.promotion);
+  }
+}
+
+function OverrideButton(props: BreakGlassView & { formId: string }) {
+  const t = useTexts();
+  const { state, purpose, move, breakGlass } = props;
+  if (state.kind !== 'choosing') {
+    return null;
+  }
+  const { gates, preview, busy, isPreviewing } = breakGlass;
+  const chooseLabel = () => {
+    if (preview?.decision.verdict === 'Waiting') {
+      return 'dialog.passAndRequest';
+    }
+    // A user who may not promote gets no dry run. The request starts if every
+    // open gate is selected.
+    const starts =
+      purpose.kind === 'promote' ||
+      (purpose.kind === 'unblockRequest' &&
+        state.choices.every(it => !isOpen(it) || gates.includes(it.id)));
+    if (!starts) {
+      return 'dialog.passOnly';
+    }
+    return rollsBack(move) ? 'dialog.passAndRollBack' : 'dialog.passAndPromote';
+  };
+  return (
+    <Button
+      type="submit"
+      form={props.formId}
+      destructive
+      isPending={busy}
+      isDisabled={
+        isPreviewing || state.refusal !== undefined || state.unmet.length > 0
+      }
+    >
+      {t(chooseLabel())}
+    </Button>
+  );
+}
+
+/** Shows the warnings, and what the promotion would change. */
+function OverrideSummary({ draft, purpose, move, breakGlass }: BreakGlassView) {
+  const t = useTexts();
+  const version = useVersion();
+  const { stage, freightById } = draft;
+  return (
+    <>
+      <Alert status="warning" icon title={t('dialog.breakGlassWarning')} />
+      {breakGlass.decision && (
+        <DecisionWarnings
+          decisions={memberDecisions(breakGlass.decision)}
+          nameOf={id => version(freightById.get(id), id)}
+        />
+      )}
+      <SupersededPromotion
+        stage={stage}
+        freight={draftFreightIds(draft)}
+        freightById={freightById}
+        request={purpose.promotion}
+      />
+      <FreightChanges {...draft} isRollback={rollsBack(move)} />
+      <Companions {...draft} />
+      {breakGlass.stillBlocked && (
+        <Alert
+          role="alert"
+          status="warning"
+          icon
+          title={t('dialog.changedTitle')}
+          description={t('dialog.changed')}
+        />
+      )}
+    </>
+  );
+}
+
+function OverrideFields(
+  props: BreakGlassView & {
+    form: OverrideForm;
+    update(fields: Partial<OverrideForm>): void;
+  },
+) {
+  const t = useTexts();
+  const { draft, purpose, state, breakGlass, form, update } = props;
+  const { gates, loadError, busy } = breakGlass;
+  if (state.kind === 'loading') {
+    return loadError ? (
+      <Problem error={loadError} />
+    ) : (
+      <Loading heights={[24, 24]} />
+    );
+  }
+  if (state.kind === 'impossible') {
+    return (
+      <>
+        {state.availability.length > 0 && (
+          <NonOverridableRequirements availability={state.availability} />
+        )}
+        {state.choices.length === 0 && (
+          <p className={styles.hint}>{t('dialog.nothingToPass')}</p>
+        )}
+      </>
+    );
+  }
+  const { isIncomplete = false, expiry } = form;
+  return (
+    <>
+      <GateChoice
+        choices={state.choices}
+        chosen={gates}
+        missing={isIncomplete && gates.length === 0}
+        unmet={state.unmet}
+        onChange={selected => update({ chosen: new Set(selected) })}
+      />
+      <TextAreaField
+        label={t('dialog.reason')}
+        description={t('dialog.overrideReasonHelp')}
+        rows={2}
+        isRequired
+        validate={value => (value.trim() ? null : t('dialog.reasonNeeded'))}
+        value={form.reason}
+        onChange={reason => update({ reason })}
+        isDisabled={busy}
+      />
+      {purpose.kind === 'allowLater' && (
+        <>
+          <ExpiryField
+            value={expiry}
+            onChange={changed => update({ expiry: changed })}
+            isInvalid={isIncomplete && !expiryAt(expiry, new Date())}
+          />
+          <p className={styles.hint}>
+            {t(
+              draft.stage.controlFlow
+                ? 'dialog.passesOnHelp'
+                : 'dialog.passOnlyHelp',
+            )}
+          </p>
+        </>
+      )}
+      {state.refusal && state.unmet.length === 0 && (
+        <Alert
+          role="alert"
+          status="warning"
+          icon
+          title={<Sentence text={state.refusal} />}
+        />
+      )}
+    </>
   );
 }

@@ -3,32 +3,30 @@ import {
   Decision,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { Promote } from './usePromote';
 import { useTexts } from '../../texts/useTexts';
 import { withOpenRequirements } from '../../model/freightSets';
 import { isListed } from '../Decision/checklist';
 import { Fold, Sentence } from '../../ui';
 import { MemberRequirements, Verdict } from '../Decision';
+import { PromoteDialogState } from './promoteDialogState';
 import { WaitingRequirements } from './WaitingRequirements';
 import shared from '../../ui/shared.module.css';
 import styles from './PromoteDialog.module.css';
 
-/** Shows what blocks a promotion, or a summary if nothing does. */
-export function DecisionPart(props: {
-  promote: Pick<Promote, 'offer' | 'effect' | 'overriders' | 'changed'>;
-  decision: Decision;
+interface DecisionPartProps {
+  state: Exclude<PromoteDialogState, { kind: 'loading' }>;
+  /** Whether the last submission was refused because the decision changed. */
+  changed: boolean;
   knownFreight: readonly Freight[];
-}) {
+}
+
+/** Shows what blocks a promotion, or a summary if nothing does. */
+export function DecisionPart(props: DecisionPartProps) {
   const t = useTexts();
-  const { decision } = props;
-  const { offer, effect, overriders, changed } = props.promote;
-  const isBlocked =
-    offer === 'refused' &&
-    effect?.kind !== 'none' &&
-    decision.verdict === 'Blocked';
+  const isBlocked = props.state.kind === 'blocked';
   return (
     <section aria-label={t('dialog.decision')} className={shared.tightStack}>
-      {(isBlocked || changed) && (
+      {(isBlocked || props.changed) && (
         <Alert
           role="alert"
           status="warning"
@@ -38,47 +36,76 @@ export function DecisionPart(props: {
           )}
         />
       )}
-      {effect && !isBlocked && offer !== 'request' && (
-        <Alert
-          role="status"
-          status={effect.kind === 'refuse' ? 'warning' : 'info'}
-          icon
-          title={<Sentence text={effect.message} />}
+      <StateDetails {...props} />
+    </section>
+  );
+}
+
+function StateDetails({ state, knownFreight }: DecisionPartProps) {
+  const { decision } = state;
+  switch (state.kind) {
+    case 'ready':
+      return (
+        <>
+          {state.message && <EffectAlert status="info" text={state.message} />}
+          <MetRequirements decision={decision} knownFreight={knownFreight} />
+        </>
+      );
+    case 'request':
+      return (
+        <WaitingRequirements
+          decision={decision}
+          overriders={state.overriders}
         />
-      )}
-      {offer === 'request' && (
-        <WaitingRequirements decision={decision} overriders={overriders} />
-      )}
-      {isBlocked && (
+      );
+    case 'blocked':
+      return (
         <MemberRequirements
-          knownFreight={props.knownFreight}
+          knownFreight={knownFreight}
           decision={withOpenRequirements(decision)}
         />
-      )}
-      {offer === 'go' && (
-        <Fold
-          title={t('dialog.decision')}
-          note={
-            <>
-              <Verdict verdict={decision.verdict} />
-              {decision.requirements.every(
-                ({ status }) => status === 'Met',
-              ) && (
-                <span className={styles.hint}>
-                  {t('dialog.requirementsMet', {
-                    count: decision.requirements.filter(isListed).length,
-                  })}
-                </span>
-              )}
-            </>
-          }
-        >
-          <MemberRequirements
-            knownFreight={props.knownFreight}
-            decision={decision}
-          />
-        </Fold>
-      )}
-    </section>
+      );
+    case 'refused':
+      return <EffectAlert status="warning" text={state.message} />;
+    default:
+      return <EffectAlert status="info" text={state.message} />;
+  }
+}
+
+function EffectAlert(props: { status: 'info' | 'warning'; text: string }) {
+  return (
+    <Alert
+      role="status"
+      status={props.status}
+      icon
+      title={<Sentence text={props.text} />}
+    />
+  );
+}
+
+function MetRequirements(props: {
+  decision: Decision;
+  knownFreight: readonly Freight[];
+}) {
+  const t = useTexts();
+  const { verdict, requirements } = props.decision;
+  return (
+    <Fold
+      title={t('dialog.decision')}
+      note={
+        <>
+          <Verdict verdict={verdict} />
+          {requirements.every(({ status }) => status === 'Met') && (
+            <span className={styles.hint}>
+              {t('dialog.requirementsMet', {
+                count: requirements.filter(isListed).length,
+              })}
+            </span>
+          )}
+        </>
+      }
+    >
+      <MemberRequirements {...props} />
+    </Fold>
   );
 }

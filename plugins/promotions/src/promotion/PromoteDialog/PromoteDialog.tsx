@@ -1,28 +1,29 @@
-import { Alert, Button, Checkbox, TextAreaField } from '@backstage/ui';
+import { Button, TextAreaField } from '@backstage/ui';
 import { ReactNode, useState } from 'react';
 import {
   isLiveRequest,
   memberDecisions,
-  outsideChangeIn,
   replacedVersion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { usePromote } from './usePromote';
+import { Promote, usePromote } from './usePromote';
 import { useTexts } from '../../texts/useTexts';
-import { isOlder } from '../../model/artifactChanges';
-import { needsApproval } from '../../model/approvals';
 import { needsConfirmation } from '../../model/freightSets';
 import { canBreakGlass } from '../../model/overrides';
-import { moveOf, rollbackIntent } from '../../model/rollback';
 import { ActionError, Dialog, Hint, Loading, useVersion } from '../../ui';
 import { DecisionWarnings, SupersededPromotion } from '../Decision';
 import { Companions } from './Companions';
 import { DecisionPart } from './DecisionPart';
-import { EarlierVersions } from './EarlierVersions';
+import { describeDraft, DraftMove, MoveChoice, rollsBack } from './draftMove';
+import { MoveOptions, OlderVersionNotice } from './MoveOptions';
+import {
+  chooseVerb,
+  hasNothingToSubmit,
+  PromoteDialogState,
+} from './promoteDialogState';
 import { SideEffects } from './SideEffects';
 import { StepsPreview } from './StepsPreview';
 import { FreightChanges } from './FreightChanges';
-import { DraftDialogProps } from './props';
-import { buttonActions } from '../../model/findings';
+import { DraftDialogProps, draftFreightIds } from './props';
 import styles from './PromoteDialog.module.css';
 
 export interface PromoteDialogProps extends DraftDialogProps {
@@ -41,17 +42,13 @@ export interface PromoteDialogProps extends DraftDialogProps {
   onBreakGlass(reason: string): void;
 }
 
-/** Previews a promotion and asks for confirmation. */
+/** Previews a promotion with a dry run, and asks for confirmation. */
 export function PromoteDialog(props: PromoteDialogProps) {
   const t = useTexts();
-  const version = useVersion();
-  const { pipelineId, stage, freight, onClose } = props;
-  const knownFreight = [...props.freightById.values()];
-  const replaced = replacedVersion(stage.actual, freight, knownFreight);
+  const { pipelineId, stage, freight } = props;
   const [reason, setReason] = useState(props.reason ?? '');
-  const [isChosenRollback, setChosenRollback] = useState(false);
-  const [onlyDeploys, setOnlyDeploys] = useState(false);
-  const ids = [freight.id, ...(props.with ?? [])];
+  const [choice, setChoice] = useState<MoveChoice>();
+  const move = describeDraft(props, choice);
   const promote = usePromote({
     pipelineId,
     stage: stage.name,
@@ -59,65 +56,22 @@ export function PromoteDialog(props: PromoteDialogProps) {
     with: props.with,
     seen: props.seen,
     revision: stage.current.map(entry => entry.freight).join(),
-    rollback:
-      props.isRollback ||
-      isChosenRollback ||
-      rollbackIntent(stage, ids, props.freightById),
-    mark: onlyDeploys ? false : undefined,
+    ...move.fields,
     onDone: props.onDone,
   });
-  const { offer, decision, steps, busy } = promote;
-  const refused = offer === 'refused';
-  const request = offer === 'request';
-  const move = moveOf(stage, freight.id, props.freightById);
-  const keep = outsideChangeIn(stage)?.freight.includes(freight.id) ?? false;
-  const goesBack = !keep && (props.isRollback || move === 'return');
-  const rollback = (goesBack && !onlyDeploys) || (!keep && isChosenRollback);
-  const names = {
-    freight: [
-      version(freight, freight.id, [replaced]),
-      ...(props.with ?? []).map(id => version(props.freightById.get(id), id)),
-    ].join(', '),
-    stage: stage.name,
-  };
-  const breakGlass =
-    stage.permissions.override &&
-    !onlyDeploys &&
-    decision &&
-    canBreakGlass(decision);
-  const verb = verbOf({
-    requestRollback: request && rollback,
-    requestOverride: promote.overriders !== undefined,
-    requestApproval: request && !!decision && needsApproval(decision),
-    request,
-    rollback,
-    keep,
-    restore: buttonActions(stage).some(
-      it => it.kind === 'restore' && it.freight.includes(freight.id),
-    ),
-  });
-  const requested = stage.queue
-    .filter(isLiveRequest)
-    .flatMap(it => it.freight)
-    .filter(id => !ids.includes(id))
-    .flatMap(id => props.freightById.get(id) ?? [])
-    .filter(({ origin }) => origin === freight.origin);
-  const hasWarnings = decision && needsConfirmation(decision);
-  // Only the decision shows whether this promotes or requests.
-  const title =
-    !decision && verb === 'promote'
-      ? t('inbox.heading', names)
-      : t(`dialog.${verb}Title`, names);
+  const { state, busy } = promote;
+  const title = useTitle(props, state, move);
+  const hasForm = !hasNothingToSubmit(state);
 
   return (
     <Dialog
-      title={props.component ? `${props.component}: ${title}` : title}
+      title={title}
       width={680}
       busy={busy}
-      onClose={onClose}
-      closeLabel={t(refused ? 'dialog.close' : 'dialog.cancel')}
+      onClose={props.onClose}
+      closeLabel={t(hasForm ? 'dialog.cancel' : 'dialog.close')}
       aside={
-        breakGlass && (
+        offersBreakGlass(props, state, move) && (
           <Button
             variant="tertiary"
             isDisabled={busy}
@@ -128,101 +82,35 @@ export function PromoteDialog(props: PromoteDialogProps) {
         )
       }
       actions={
-        refused
-          ? props.blockedAction
-          : decision && (
-              <Button isPending={busy} onPress={() => promote.submit(reason)}>
-                {t(hasWarnings ? `dialog.anyway.${verb}` : `dialog.${verb}`)}
-              </Button>
-            )
+        hasForm ? (
+          <SubmitButton promote={promote} move={move} reason={reason} />
+        ) : (
+          props.blockedAction
+        )
       }
     >
       <div className={styles.body}>
-        {replaced && isOlder(freight, replaced) && !rollback && !keep && (
-          <Alert
-            status="warning"
-            icon
-            title={t('dialog.olderNotice', {
-              stage: stage.name,
-              current: version(replaced, replaced.id, [freight]),
-            })}
-          />
-        )}
-        {move === 'down' && !refused && !keep && !props.isRollback && (
-          <Checkbox
-            isSelected={isChosenRollback}
-            isDisabled={busy}
-            onChange={setChosenRollback}
-          >
-            {t('dialog.asRollback')}
-          </Checkbox>
-        )}
-        {goesBack && !props.with?.length && (
-          <EarlierVersions {...props} busy={busy} />
-        )}
-        {goesBack && (
-          <Checkbox
-            isSelected={onlyDeploys}
-            isDisabled={busy}
-            onChange={setOnlyDeploys}
-          >
-            {t('dialog.onlyDeploy')}
-          </Checkbox>
-        )}
-        {onlyDeploys && (
-          <Hint>{t('dialog.marksNothing', { stage: stage.name })}</Hint>
-        )}
-        <SideEffects {...props} effect={promote.effect} />
-        {decision && (
-          <DecisionWarnings
-            decisions={memberDecisions(decision)}
-            nameOf={id => version(props.freightById.get(id), id)}
-          />
-        )}
-        {!refused && (
-          <SupersededPromotion
-            stage={stage}
-            freight={ids}
-            freightById={props.freightById}
-          />
-        )}
-        <FreightChanges {...props} isRollback={rollback} />
-        <Companions {...props} busy={busy} />
-        {!decision && !promote.error && <Loading heights={[24, 24]} />}
-        {!refused && !props.isRollback && steps && (
-          <StepsPreview
-            key={props.with?.join()}
-            with={props.with}
-            pipelineId={pipelineId}
-            stage={stage.name}
-            freight={freight.id}
-            steps={steps}
-          />
-        )}
-        {decision && (
-          <DecisionPart
-            promote={promote}
-            decision={decision}
-            knownFreight={knownFreight}
-          />
-        )}
-        {!refused && requested.length > 0 && (
-          <Hint>
-            {t('dialog.otherRequests', {
-              stage: stage.name,
-              freight: requested.map(it => version(it, it.id)).join(', '),
-            })}
-          </Hint>
-        )}
-        {!refused && (
-          <TextAreaField
-            label={t('dialog.reason')}
-            description={t('dialog.reasonHelp')}
-            rows={2}
-            value={reason}
-            onChange={setReason}
-            isDisabled={busy}
-          />
+        <OlderVersionNotice {...props} move={move} />
+        <MoveOptions
+          {...props}
+          move={move}
+          state={state}
+          busy={busy}
+          onChoice={setChoice}
+        />
+        <PromotionPreview {...props} promote={promote} move={move} />
+        {hasForm && (
+          <>
+            <OtherRequests {...props} />
+            <TextAreaField
+              label={t('dialog.reason')}
+              description={t('dialog.reasonHelp')}
+              rows={2}
+              value={reason}
+              onChange={setReason}
+              isDisabled={busy}
+            />
+          </>
         )}
         <ActionError error={promote.error} title={t('dialog.failedTitle')} />
       </div>
@@ -230,17 +118,135 @@ export function PromoteDialog(props: PromoteDialogProps) {
   );
 }
 
-/** In order of precedence. */
-const VERBS = [
-  'requestRollback',
-  'requestOverride',
-  'requestApproval',
-  'request',
-  'rollback',
-  'keep',
-  'restore',
-] as const;
+function useTitle(
+  {
+    stage,
+    freight,
+    freightById,
+    component,
+    with: others = [],
+  }: PromoteDialogProps,
+  state: PromoteDialogState,
+  move: DraftMove,
+): string {
+  const t = useTexts();
+  const version = useVersion();
+  const known = [...freightById.values()];
+  const replaced = replacedVersion(stage.actual, freight, known);
+  const names = {
+    freight: [
+      version(freight, freight.id, [replaced]),
+      ...others.map(id => version(freightById.get(id), id)),
+    ].join(', '),
+    stage: stage.name,
+  };
+  const verb = chooseVerb(state, move);
+  // Until the backend answers, "Promote" could be wrong: it may become a request.
+  const title =
+    state.kind === 'loading' && verb === 'promote'
+      ? t('inbox.heading', names)
+      : t(`dialog.${verb}Title`, names);
+  return component ? `${component}: ${title}` : title;
+}
 
-function verbOf(is: Record<(typeof VERBS)[number], boolean>) {
-  return VERBS.find(verb => is[verb]) ?? 'promote';
+/** The break-glass dialog has no checkbox to only deploy, so it would lose that choice. */
+function offersBreakGlass(
+  { stage }: PromoteDialogProps,
+  state: PromoteDialogState,
+  move: DraftMove,
+): boolean {
+  return (
+    stage.permissions.override &&
+    move.kind !== 'onlyDeploy' &&
+    state.kind !== 'loading' &&
+    canBreakGlass(state.decision)
+  );
+}
+
+function SubmitButton(props: {
+  promote: Promote;
+  move: DraftMove;
+  reason: string;
+}) {
+  const t = useTexts();
+  const { state, busy, submit } = props.promote;
+  if (state.kind === 'loading') {
+    return null;
+  }
+  const verb = chooseVerb(state, props.move);
+  const hasWarnings = needsConfirmation(state.decision);
+  return (
+    <Button isPending={busy} onPress={() => submit(props.reason)}>
+      {t(hasWarnings ? `dialog.anyway.${verb}` : `dialog.${verb}`)}
+    </Button>
+  );
+}
+
+/** Shows what the promotion would do, and the backend's decision. */
+function PromotionPreview(
+  props: PromoteDialogProps & { promote: Promote; move: DraftMove },
+) {
+  const version = useVersion();
+  const { pipelineId, stage, freight, freightById } = props;
+  const { state, answer, changed, busy, error } = props.promote;
+  const wouldRun = !hasNothingToSubmit(state);
+  return (
+    <>
+      <SideEffects {...props} effect={answer.effect} />
+      {state.kind !== 'loading' && (
+        <DecisionWarnings
+          decisions={memberDecisions(state.decision)}
+          nameOf={id => version(freightById.get(id), id)}
+        />
+      )}
+      {wouldRun && (
+        <SupersededPromotion
+          stage={stage}
+          freight={draftFreightIds(props)}
+          freightById={freightById}
+        />
+      )}
+      <FreightChanges {...props} isRollback={rollsBack(props.move)} />
+      <Companions {...props} busy={busy} />
+      {state.kind === 'loading' && !error && <Loading heights={[24, 24]} />}
+      {wouldRun && !props.isRollback && answer.steps && (
+        <StepsPreview
+          key={props.with?.join()}
+          with={props.with}
+          pipelineId={pipelineId}
+          stage={stage.name}
+          freight={freight.id}
+          steps={answer.steps}
+        />
+      )}
+      {state.kind !== 'loading' && (
+        <DecisionPart
+          state={state}
+          changed={changed}
+          knownFreight={[...freightById.values()]}
+        />
+      )}
+    </>
+  );
+}
+
+/** Names the other versions of the origin that are requested for the stage. */
+function OtherRequests(props: DraftDialogProps) {
+  const t = useTexts();
+  const version = useVersion();
+  const { stage, freight, freightById } = props;
+  const requested = stage.queue
+    .filter(isLiveRequest)
+    .flatMap(it => it.freight)
+    .filter(id => !draftFreightIds(props).includes(id))
+    .flatMap(id => freightById.get(id) ?? [])
+    .filter(({ origin }) => origin === freight.origin);
+  return requested.length > 0 ? (
+    <Hint>
+      {t('dialog.otherRequests', {
+        stage: stage.name,
+        freight: requested.map(it => version(it, it.id)).join(', '),
+      })}
+    </Hint>
+  ) : null;
 }

@@ -10,6 +10,7 @@ export interface DraftDialogProps {
   pipelineId: string;
   stage: BoardStage;
   freight: Freight;
+  /** Set if the user chose Roll back. Otherwise, the versions decide. */
   isRollback?: boolean;
   /** Initial value of the reason field. */
   reason?: string;
@@ -21,4 +22,9 @@ export interface DraftDialogProps {
   onClose(): void;
   /** `response` is undefined if gates were overridden without promoting. */
   onDone(response: CreatePromotionResponse | undefined): void;
+}
+
+/** Returns the IDs of all freight that the dialog promotes. */
+export function draftFreightIds(draft: DraftDialogProps): string[] {
+  return [draft.freight.id, ...(draft.with ?? [])];
 }

@@ -83,8 +83,8 @@ export function useBreakGlass(options: {
       }
       const { suggestion } = options;
       const ids = [freight, ...(others ?? [])];
-      // Members queried individually are evaluated as a set only once they are
-      // queued as one.
+      // The backend evaluates single versions as a set only once that set is
+      // requested. Until then, the board's suggestion has the decision for the set.
       return suggestion?.with && isDecisionFor(suggestion, ids)
         ? suggestion
         : fetchJointDecision(api, pipelineId, { stage, freight: ids });
@@ -94,8 +94,9 @@ export function useBreakGlass(options: {
       JSON.stringify({ ...a, at: '' }) === JSON.stringify({ ...b, at: '' }),
   });
   const { data, refresh } = polled;
-  // Polling must not accept an edit for the user, so the first plan is pinned.
-  // After a conflict the user knows of the edit, and the latest one is sent.
+  // Send the plan that the user saw first, so that the request fails if the
+  // pipeline is edited while the dialog is open. That conflict informs the user of
+  // the edit, so the next attempt sends the latest plan.
   const [firstPlan, setFirstPlan] = useState<string>();
   const [hadConflict, setHadConflict] = useState(false);
   const latestPlan = data && jointPlan(data);
@@ -103,7 +104,8 @@ export function useBreakGlass(options: {
     setFirstPlan(latestPlan);
   }
   const plan = hadConflict ? latestPlan : firstPlan;
-  // Likewise, only a user who knows of a decline requests the override again.
+  // Likewise, the request must fail if another user declines the override while
+  // the dialog is open. So only a decline from before it opened counts as known.
   const [isRenewal] = useState(options.isDeclined);
 
   const gates = (data ? overrideOptions(data).choices : [])

@@ -4,7 +4,6 @@ import { useApi } from '@backstage/core-plugin-api';
 import {
   CreatePromotionRequest,
   CreatePromotionResponse,
-  Decision,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
@@ -12,41 +11,21 @@ import { asPreviewed, forceFor } from '../../model/freightSets';
 import { isRefusal } from '../../data/errorKind';
 import { newIdempotencyKey } from '../../data/idempotencyKey';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
+import {
+  DryRunAnswer,
+  PromoteDialogState,
+  toDialogState,
+} from './promoteDialogState';
 
 export interface Promote {
-  /** The latest decision from the backend. */
-  decision?: Decision;
-  /** What submitting would do. A backend before 1.2 does not report it. */
-  effect?: CreatePromotionResponse['effect'];
-  /** The steps that would run. Undefined until the dry run returns. */
-  steps?: CreatePromotionResponse['steps'];
-  /**
-   * `go`: is eligible. `request`: is queued until eligible. `refused`: is
-   * blocked, or would change nothing. Undefined while loading.
-   */
-  offer?: 'go' | 'request' | 'refused';
-  /** Present if the request asks for an override: who is notified. */
-  overriders?: string[];
+  state: PromoteDialogState;
+  /** The latest answer. Its `steps` stay while the next one is loading. */
+  answer: DryRunAnswer;
   /** Whether the submission was refused because the decision changed. */
   changed: boolean;
   error?: Error;
   busy: boolean;
   submit(reason: string): Promise<void>;
-}
-
-type Preview = Pick<Promote, 'decision' | 'effect' | 'steps' | 'overriders'>;
-
-const OFFERS = {
-  Eligible: 'go',
-  Waiting: 'request',
-  Blocked: 'refused',
-} as const;
-
-function offerOf({ decision, effect, overriders }: Preview): Promote['offer'] {
-  if (effect?.kind === 'refuse' || effect?.kind === 'none') {
-    return 'refused';
-  }
-  return decision && (overriders ? 'request' : OFFERS[decision.verdict]);
 }
 
 /** Previews the request with the flags that submitting it would add. */
@@ -83,7 +62,7 @@ export function usePromote(options: {
   seen: string[];
   /** The dry run is repeated when this changes. */
   revision?: string;
-  rollback: boolean | undefined;
+  rollback?: boolean;
   /** False only deploys an older version. */
   mark?: false;
   onDone(response: CreatePromotionResponse): void;
@@ -93,13 +72,14 @@ export function usePromote(options: {
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
-  const [preview, setPreview] = useState<Preview>({});
+  const [preview, setPreview] = useState<DryRunAnswer>({});
   const [refusals, setRefusals] = useState(0);
   const [changed, setChanged] = useState(false);
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
-  const offer = offerOf(preview);
-  // The caller's arrays are new in each render.
+  const state = toDialogState(preview);
+  // The caller's arrays are new in each render, so compare them as text. Otherwise
+  // every render would repeat the dry run.
   const key = JSON.stringify({
     stage,
     freight,
@@ -150,13 +130,14 @@ export function usePromote(options: {
           { idempotencyKey },
         ),
       );
-      const action = offer === 'request' ? 'request' : 'promote';
+      const action = state.kind === 'request' ? 'request' : 'promote';
       track(rollback && mark !== false ? 'roll-back' : action, {
         pipelineId,
         stage,
       });
     } catch (e) {
       if (isRefusal(e)) {
+        // Repeat the dry run. A backend before 1.2 says no more than its refusal.
         if (effect) {
           setRefusals(refusals + 1);
         } else {
@@ -170,5 +151,5 @@ export function usePromote(options: {
     }
   };
 
-  return { ...preview, offer, changed, error, busy, submit };
+  return { state, answer: preview, changed, error, busy, submit };
 }

@@ -22,7 +22,7 @@ import {
   EngineSnapshot,
   PipelineAccess,
 } from '../../changePipeline';
-import { Change } from '../../planChange';
+import { PipelineEdit } from '../../planChange';
 import { Actor } from '../../callers';
 import {
   assertActive,
@@ -39,7 +39,7 @@ import {
 import {
   assertNotDeclined,
   findPending,
-  openPromotion,
+  findOpenPromotion,
 } from '../promotions/existingPromotion';
 import { gateName } from './gateName';
 
@@ -79,7 +79,7 @@ export async function overrideGates(
 function assertPending(snapshot: EngineSnapshot, request: OverrideRequest) {
   const { stage, promotionId } = request;
   const freight = [request.freight, ...(request.with ?? [])];
-  const open = openPromotion(snapshot, { stage, freight });
+  const open = findOpenPromotion(snapshot, { stage, freight });
   const isMergeBlocked =
     open?.id === promotionId && open?.progress?.mergeBlockers;
   if (!promotionId || isMergeBlocked) {
@@ -109,7 +109,7 @@ interface OverrideOptions {
 export function withGatesOverridden(
   snapshot: EngineSnapshot,
   options: OverrideOptions,
-): Change<Override[]> {
+): PipelineEdit<Override[]> {
   const stage = findPermittedStage(
     snapshot,
     options.request.stage,
@@ -117,7 +117,7 @@ export function withGatesOverridden(
   );
   const members = findMembers(snapshot, stage, options.request);
   const together = members.length > 1 ? members.map(({ id }) => id) : undefined;
-  return members.reduce<Change<Override[]>>(
+  return members.reduce<PipelineEdit<Override[]>>(
     ({ next, result }, freight) => {
       const own = overrideMember(
         next ?? snapshot,
@@ -134,7 +134,7 @@ function overrideMember(
   snapshot: EngineSnapshot,
   member: { stage: Stage; freight: FreightWithStatus; together?: string[] },
   options: OverrideOptions,
-): Change<Override[]> {
+): PipelineEdit<Override[]> {
   const { stage, freight, together } = member;
   const { request, actor, now, maxDurationMs, field = 'gates' } = options;
   const { promotionId } = request;

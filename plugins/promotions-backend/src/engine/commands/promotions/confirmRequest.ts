@@ -5,7 +5,7 @@ import { Actor } from '../../callers';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { assertActive, findPermittedStage } from '../../lookup';
 import { findPending } from './existingPromotion';
-import { renewRequest } from './renewRequest';
+import { confirmPending } from './renewRequest';
 
 /**
  * Confirms a rollback whose stage has recovered. Unlike a repeated request, it
@@ -27,7 +27,7 @@ export function confirmRequest(
       throw new ConflictError(`There is no recovery to confirm. ${message}`);
     }
     return {
-      next: renewRequest(snapshot, promotion, { actor, now, request: {} }).next,
+      next: confirmPending(snapshot, promotion, actor, now),
       result: promotion,
       complete: after => after.promotions.find(it => it.id === id) ?? promotion,
     };

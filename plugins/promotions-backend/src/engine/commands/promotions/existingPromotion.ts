@@ -10,39 +10,57 @@ import {
   promotionNoun,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess } from '../../changePipeline';
+import { fulfillingPromotionId } from '../preconditions';
+import { ResolvedSubmission } from './submission';
 
 interface PromotionTarget {
   stage: string;
   /** A freight ID, or the IDs of a set. */
   freight: string | string[];
-  /** For a retry, the ID of the failed promotion. */
-  retryOf?: string;
 }
 
 /**
- * Returns the promotion created by an earlier request with the same key.
+ * Returns the promotion that has already answered the request: the one with the
+ * same idempotency key, the one that has delivered the freight since the caller
+ * read the stage, or an earlier retry of the same promotion.
  *
- * @throws ConflictError if that request was for a different promotion
+ * @throws ConflictError if the key was used for a different promotion
  */
-export async function promotionOfKey(
-  { store }: PipelineAccess,
-  { pipelineId }: PipelineSnapshot,
-  target: PromotionTarget,
-  idempotencyKey: string | undefined,
+export async function findRepeated(
+  submission: ResolvedSubmission,
 ): Promise<Promotion | undefined> {
-  const sameKey =
-    idempotencyKey === undefined
-      ? undefined
-      : await store.findPromotionByIdempotencyKey(pipelineId, idempotencyKey);
+  const { access, before, members, intent } = submission;
+  const retryOf =
+    intent.goal.kind === 'retry' ? intent.goal.failed.id : undefined;
+  const fulfilledBy = fulfillingPromotionId(before, members, intent);
+  return (
+    (await findByKey(submission, retryOf)) ??
+    (await promotionOfId(access, fulfilledBy)) ??
+    (retryOf ? await access.store.findRetry(retryOf) : undefined)
+  );
+}
+
+async function findByKey(
+  submission: ResolvedSubmission,
+  retryOf: string | undefined,
+): Promise<Promotion | undefined> {
+  const { access, before, idempotencyKey } = submission;
+  if (idempotencyKey === undefined) {
+    return undefined;
+  }
+  const found = await access.store.findPromotionByIdempotencyKey(
+    before.pipelineId,
+    idempotencyKey,
+  );
   if (
-    sameKey &&
-    (!matchesTarget(sameKey, target) || sameKey.retryOf !== target.retryOf)
+    found &&
+    (!matchesTarget(found, toTarget(submission)) || found.retryOf !== retryOf)
   ) {
     throw new ConflictError(
       'The idempotency key was used for another promotion of this pipeline.',
     );
   }
-  return sameKey;
+  return found;
 }
 
 /** Reads from the store, because a snapshot may omit ended promotions. */
@@ -53,14 +71,13 @@ export async function promotionOfId(
   return id ? (await store.getPromotion(id))?.promotion : undefined;
 }
 
-/** Returns the matching promotion that has not ended, if any. */
-export function openPromotion(
+/** Returns the pending or running promotion that includes all this freight. */
+export function findOpenPromotion(
   { promotions }: PipelineSnapshot,
   target: PromotionTarget,
 ): Promotion | undefined {
   return promotions.find(
-    promotion =>
-      matchesTarget(promotion, target) && !hasPromotionEnded(promotion),
+    it => matchesTarget(it, target) && !hasPromotionEnded(it),
   );
 }
 
@@ -100,6 +117,10 @@ function matchesTarget(
     promotion.stage === stage &&
     [freight].flat().every(id => promotion.freight.includes(id))
   );
+}
+
+export function toTarget({ stage, members }: ResolvedSubmission) {
+  return { stage: stage.name, freight: members.map(({ id }) => id) };
 }
 
 /**

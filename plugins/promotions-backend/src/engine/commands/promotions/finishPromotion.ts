@@ -25,14 +25,22 @@ import { ofPromotion } from '../../work/work';
 import { checksAfter } from '../../healthChecks';
 import { endedEntry, EndPhase } from './endedEntry';
 
+/** What the steps of a promotion have reported. */
+export interface StepsReport
+  extends Pick<Promotion, 'message' | 'cause'>,
+    Pick<Landing, 'rollout'> {
+  /** Conditions to watch after success, while the freight is in the stage. */
+  healthChecks?: ConditionWatch[];
+  /** Whether the steps changed the stage. Absent if they did not. */
+  desiredState?: Promotion['desiredState'];
+  /** The desired states that the steps have just pushed. */
+  written?: StoredDesiredState[];
+}
+
 /**
  * Ends a promotion on behalf of its lease owner. If the steps succeeded, the
  * freight becomes current in the stage.
  *
- * @param healthChecks - conditions to watch after success, while the freight is
- * in the stage
- * @param desiredState - whether the steps changed the stage; absent if not
- * @param written - the desired states that the steps have just pushed
  * @throws LeaseLostError if the worker has lost its lease
  */
 export async function finishPromotion(
@@ -40,13 +48,10 @@ export async function finishPromotion(
   promotion: Promotion,
   fence: number,
   phase: EndPhase,
-  reason?: string,
-  healthChecks: ConditionWatch[] = [],
-  desiredState?: Promotion['desiredState'],
-  written: StoredDesiredState[] = [],
-  { cause, rollout }: Pick<Promotion, 'cause'> & Pick<Landing, 'rollout'> = {},
+  report: StepsReport = {},
 ): Promise<void> {
   const { id, pipelineId } = promotion;
+  const { healthChecks = [], desiredState, written = [] } = report;
   const stored =
     phase === 'Succeeded' && promotion.environment !== undefined
       ? await access.store.getPromotion(id)
@@ -57,24 +62,13 @@ export async function finishPromotion(
 
   const finish = (snapshot: EngineSnapshot, now: Date) => {
     const at = now.toISOString();
-    // Use the current record: an abort may have been requested while the steps
-    // ran.
+    // The worker's copy is from before the steps ran, and a user may have
+    // requested an abort since.
     const latest = snapshot.promotions.find(p => p.id === id);
-    // Only the engine knows why it stopped the promotion.
-    const isStopped =
-      phase === 'Aborted' && latest?.abortRequestedBy === ENGINE_ACTOR;
-    const message = isStopped ? latest.message : reason;
-    // Steps that only watch a deployment report no change, but have released.
-    // If they fail, only a step that may have written something has.
-    const watched =
-      phase === 'Succeeded' || (rollout && desiredState)
-        ? { state: 'landed' as const, at: latest?.startedAt ?? at }
-        : undefined;
-    const landing = latest?.landing ?? watched;
-    const landed =
-      latest && landing
-        ? withLanding(snapshot, latest, { ...landing, rollout })
-        : snapshot;
+    const { message, cause } = explainEnd(latest, phase, report);
+    const landed = latest
+      ? recordLanding(snapshot, latest, phase, report, at)
+      : snapshot;
     const pushed = withWrittenStates(landed, id, written);
     const repeated =
       phase === 'Succeeded'
@@ -95,8 +89,9 @@ export async function finishPromotion(
         finishedAt: at,
         desiredState: phase === 'Succeeded' ? undefined : desiredState,
         unchanged: repeated?.unchanged || undefined,
-        cause: isStopped ? undefined : cause,
-        // It may have succeeded before it could be superseded.
+        cause,
+        // Clear a message such as "Superseded", which the engine set when it
+        // requested an abort that came too late.
         message: message ?? (latest?.message ? '' : undefined),
       },
     ]);
@@ -121,6 +116,42 @@ export async function finishPromotion(
   await changePipeline(access, pipelineId, finish, {
     holder: { ref: { kind: 'promotion', id }, fence },
   });
+}
+
+/**
+ * If the engine stopped the promotion, for example because a rollback replaces
+ * it, the steps only know that they were aborted. The engine's message stays.
+ */
+function explainEnd(
+  latest: Promotion | undefined,
+  phase: EndPhase,
+  report: StepsReport,
+): Pick<Promotion, 'message' | 'cause'> {
+  return phase === 'Aborted' && latest?.abortRequestedBy === ENGINE_ACTOR
+    ? { message: latest.message }
+    : report;
+}
+
+/**
+ * Records that the version has reached the stage's desired state. A push has
+ * recorded that already. Steps that only start or watch a deployment have not, so
+ * they land when they succeed, or when they fail after starting a rollout.
+ */
+function recordLanding(
+  snapshot: EngineSnapshot,
+  promotion: Promotion,
+  phase: EndPhase,
+  { rollout, desiredState }: StepsReport,
+  at: string,
+): EngineSnapshot {
+  if (promotion.landing) {
+    return withLanding(snapshot, promotion, { ...promotion.landing, rollout });
+  }
+  if (phase === 'Succeeded' || (rollout && desiredState)) {
+    const landing = { state: 'landed' as const, at: promotion.startedAt ?? at };
+    return withLanding(snapshot, promotion, { ...landing, rollout });
+  }
+  return snapshot;
 }
 
 /**

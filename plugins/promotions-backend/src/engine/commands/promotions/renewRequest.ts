@@ -1,7 +1,4 @@
-import {
-  CreatePromotionRequest,
-  Promotion,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
   assessRequest,
@@ -12,96 +9,153 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Actor } from '../../callers';
 import { EngineSnapshot } from '../../changePipeline';
+import { PromotionIntent } from './intent';
 
-/**
- * Makes the actor the requester of a pending promotion, if that lets it proceed:
- * it was declined or is outdated by a recovery, the actor asks to override a
- * rejection, or its approval cannot be met only because of who requested it.
- * A requester who was declined or rejected must withdraw first, so that a script
- * that runs again cannot undo the decision.
- *
- * @param options - `request` has the flags of the actor's request
- * @returns the snapshot, and whether the request was confirmed, not only taken over
- */
+/** What a second request does to a promotion that is still open. */
+type Renewal = { next: EngineSnapshot } & (
+  | { kind: 'unchanged' }
+  /** It could not start as it was, and now waits again as the caller's request. */
+  | { kind: 'confirmed' }
+  /** The caller becomes the requester, so that the first requester may approve it. */
+  | { kind: 'takenOver' }
+  | { kind: 'refused'; message: string }
+);
+
+type Assessed = ReturnType<typeof assessRequest>;
+
+/** Makes the caller the requester of a pending promotion, if that lets it proceed. */
 export function renewRequest(
   snapshot: EngineSnapshot,
   promotion: Promotion,
-  options: {
-    actor: Actor;
-    now: Date;
-    request: Pick<
-      CreatePromotionRequest,
-      'request' | 'requestOverride' | 'rollback' | 'override'
-    >;
-  },
-): { next: EngineSnapshot; isConfirmation?: boolean; refusal?: string } {
-  const { actor, now, request: flags } = options;
-  const { id, phase, stage, freight, requestedBy } = promotion;
-  if (phase !== 'Pending') {
-    return { next: snapshot };
+  options: { intent: PromotionIntent; actor: Actor; now: Date },
+): Renewal {
+  const { intent, actor, now } = options;
+  if (promotion.phase !== 'Pending') {
+    return { kind: 'unchanged', next: snapshot };
   }
-  const at = now.toISOString();
-  const before = assessRequest(snapshot, promotion, now);
-  const { state, outdatedBy, hadProblem, recoveredAt } = before.request;
-  const takenOver = {
-    ...promotion,
-    requestedBy: actor.ref,
-    trigger: actor.kind,
+  const present = assessRequest(snapshot, promotion, now);
+  const renewed = asNewRequest(promotion, present, actor, now);
+  const ifRenewed = assessRequest(replace(snapshot, renewed), renewed, now);
+  const refused: Renewal = {
+    kind: 'refused',
+    next: snapshot,
+    message: `${present.message} Withdraw the request, and make it again.`,
   };
-  const renewed: Promotion = {
-    ...takenOver,
+
+  // The override was declined, possibly after this caller opened the dialog.
+  if (intent.ifBlocked.kind === 'override' && promotion.request?.declined) {
+    return refused;
+  }
+  if (isConfirmation(intent, promotion, present, ifRenewed)) {
+    // A script that merely runs again must not undo a decline or a rejection.
+    const repeatsOwnRequest =
+      actor.ref === promotion.requestedBy &&
+      present.request.state !== 'outdated' &&
+      !('gates' in intent.ifBlocked);
+    return repeatsOwnRequest
+      ? refused
+      : {
+          kind: 'confirmed',
+          next: confirmPending(snapshot, promotion, actor, now),
+        };
+  }
+  // Requesters cannot approve their own request, so one from the only approver is stuck.
+  if (
+    intent.ifWaiting === 'queue' &&
+    lacksApprovers(present) &&
+    !lacksApprovers(ifRenewed)
+  ) {
+    const takenOver = withRequester(promotion, actor);
+    const next = record(snapshot, promotion, takenOver, 'Took over', now);
+    return { kind: 'takenOver', next };
+  }
+  return { kind: 'unchanged', next: snapshot };
+}
+
+/** Restarts the wait of a pending promotion, with the actor as its requester. */
+export function confirmPending(
+  snapshot: EngineSnapshot,
+  promotion: Promotion,
+  actor: Actor,
+  now: Date,
+): EngineSnapshot {
+  const present = assessRequest(snapshot, promotion, now);
+  const renewed = asNewRequest(promotion, present, actor, now);
+  return record(snapshot, promotion, renewed, 'Confirmed', now);
+}
+
+/** Whether the promotion cannot start as it is, and the request says that it is still wanted. */
+function isConfirmation(
+  { goal, ifBlocked }: PromotionIntent,
+  promotion: Promotion,
+  { request: present }: Assessed,
+  { request: ifRenewed }: Assessed,
+): boolean {
+  if (goal.kind === 'forwardOnly' && isRollbackPromotion(promotion)) {
+    return false;
+  }
+  if (present.state === 'declined' || present.outdatedBy === 'recovery') {
+    return true;
+  }
+  // An approver has rejected it, and the caller asks to override that approval.
+  return (
+    present.state === 'rejected' &&
+    ifRenewed.state === 'needsOverride' &&
+    ['requestOverride', 'overrideDespiteDecline'].includes(ifBlocked.kind)
+  );
+}
+
+function lacksApprovers({ decision }: Assessed): boolean {
+  return (decision ? memberDecisions(decision) : [])
+    .flatMap(({ requirements }) => requirements)
+    .some(it => isOpen(it) && it.approval?.unattainable);
+}
+
+function withRequester(promotion: Promotion, actor: Actor): Promotion {
+  return { ...promotion, requestedBy: actor.ref, trigger: actor.kind };
+}
+
+function asNewRequest(
+  promotion: Promotion,
+  { request: { hadProblem, recoveredAt } }: Assessed,
+  actor: Actor,
+  now: Date,
+): Promotion {
+  const at = now.toISOString();
+  return {
+    ...withRequester(promotion, actor),
     request: {
       state: 'waiting',
       since: at,
       renewedAt: at,
+      // The caller has seen the recovery, so it must not outdate the request again.
       hadProblem: recoveredAt ? undefined : hadProblem,
     },
   };
-  const withPromotion = (changed: Promotion) => ({
-    ...snapshot,
-    promotions: snapshot.promotions.map(it => (it.id === id ? changed : it)),
-  });
-  const after = assessRequest(withPromotion(renewed), renewed, now);
-  const isUnattainable = ({ decision }: typeof before) =>
-    (decision ? memberDecisions(decision) : [])
-      .flatMap(({ requirements }) => requirements)
-      .some(it => isOpen(it) && it.approval?.unattainable);
-  const isTakeOver =
-    flags.request && isUnattainable(before) && !isUnattainable(after);
-  // A caller that rules out a rollback does not confirm one.
-  const mayConfirm =
-    flags.rollback !== false || !isRollbackPromotion(promotion);
-  const isConfirmation =
-    mayConfirm &&
-    (state === 'declined' ||
-      outdatedBy === 'recovery' ||
-      (flags.requestOverride &&
-        state === 'rejected' &&
-        after.request.state === 'needsOverride'));
-  // An overrider may not know of the decline, unless it requests the override again.
-  const isRefused = flags.override
-    ? promotion.request?.declined && !flags.requestOverride
-    : isConfirmation && state !== 'outdated' && actor.ref === requestedBy;
-  if (isRefused) {
-    const refusal = `${before.message} Withdraw the request, and make it again.`;
-    return { next: snapshot, refusal };
-  }
-  if (!isTakeOver && !isConfirmation) {
-    return { next: snapshot };
-  }
-  const verb = isConfirmation ? 'Confirmed' : 'Took over';
-  const next = appendTimeline(
-    withPromotion(isConfirmation ? renewed : takenOver),
-    {
-      at,
-      kind: 'promotion.confirmed',
-      actor: actor.ref,
-      stage,
-      freight: freight[0],
-      promotionId: id,
-      message: `${verb} the ${promotionName(snapshot, promotion)}.`,
-      data: { previousRequester: requestedBy },
-    },
+}
+
+function replace(snapshot: EngineSnapshot, changed: Promotion): EngineSnapshot {
+  const promotions = snapshot.promotions.map(it =>
+    it.id === changed.id ? changed : it,
   );
-  return { next, isConfirmation };
+  return { ...snapshot, promotions };
+}
+
+function record(
+  snapshot: EngineSnapshot,
+  previous: Promotion,
+  changed: Promotion,
+  verb: 'Confirmed' | 'Took over',
+  now: Date,
+): EngineSnapshot {
+  return appendTimeline(replace(snapshot, changed), {
+    at: now.toISOString(),
+    kind: 'promotion.confirmed',
+    actor: changed.requestedBy,
+    stage: previous.stage,
+    freight: previous.freight[0],
+    promotionId: previous.id,
+    message: `${verb} the ${promotionName(snapshot, previous)}.`,
+    data: { previousRequester: previous.requestedBy },
+  });
 }

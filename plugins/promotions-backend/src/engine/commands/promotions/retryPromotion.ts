@@ -1,16 +1,16 @@
 import { ConflictError, InputError, NotFoundError } from '@backstage/errors';
 import {
-  CreatePromotionRequest,
   CreatePromotionResponse,
-  Promotion,
   PromotionRefusedError,
   RetryPreview,
   RetryPromotionRequest,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Actor } from '../../callers';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
-import { decidePromotion, submitPromotion } from './createPromotion';
+import { submitPromotion } from './createPromotion';
+import { decidePromotion } from './decidePromotion';
 import { promotionOfId } from './existingPromotion';
+import { toRetryIntent } from './intent';
 
 /**
  * Requests a new promotion of the same freight, which reuses the steps that are
@@ -28,12 +28,11 @@ export async function retryPromotion(
   callerKey?: string,
 ): Promise<CreatePromotionResponse> {
   const failed = await findPromotion(access, promotionId);
-  const request = requestFor(failed, options);
+  const intent = toRetryIntent(failed, options);
   return submitPromotion(access, failed.pipelineId, {
-    request,
+    intent,
     actor,
     callerKey,
-    failed,
   });
 }
 
@@ -44,7 +43,7 @@ export async function previewRetry(
   actor: Actor,
 ): Promise<Omit<RetryPreview, 'permitted'>> {
   const failed = await findPromotion(access, promotionId);
-  const request = requestFor(failed, {
+  const intent = toRetryIntent(failed, {
     request: true,
     requestOverride: true,
     force: true,
@@ -54,11 +53,11 @@ export async function previewRetry(
       access,
       failed.pipelineId,
       (snapshot, now) =>
-        decidePromotion(access, snapshot, { request, actor, failed }, now),
+        decidePromotion(access, snapshot, { intent, actor }, now),
       { freight: failed.freight, dryRun: true },
     );
     const { outcome, promotion, decision, effect, overriders } = result;
-    // The message of the effect can name a hidden stage.
+    // Omit the message of the effect, which can name a stage that the caller may not view.
     return outcome === 'existing'
       ? { existing: promotion?.id }
       : {
@@ -84,20 +83,4 @@ async function findPromotion(access: PipelineAccess, id: string) {
     throw new NotFoundError(`Promotion ${id} not found.`);
   }
   return promotion;
-}
-
-function requestFor(
-  { stage, freight: [freight, ...others], reason, trigger }: Promotion,
-  options: RetryPromotionRequest,
-): CreatePromotionRequest {
-  // An override needs its own reason, and that of a policy is not the caller's.
-  const inherited =
-    options.override || trigger === 'policy' ? undefined : reason;
-  return {
-    ...options,
-    stage,
-    freight,
-    ...(others.length > 0 && { with: others }),
-    reason: options.reason ?? inherited,
-  };
 }

@@ -8,7 +8,7 @@ import { setValue } from './setValue';
 import { detectStyle } from './write';
 
 /** An edit of one key. */
-export interface Change {
+export interface KeyEdit {
   key: KeySegment[];
   /** If omitted, the key is removed. */
   value?: Value;
@@ -18,7 +18,7 @@ export interface Change {
 
 interface Edit {
   text: string;
-  changes: Change[];
+  changes: KeyEdit[];
   selector?: DocumentSelector;
 }
 

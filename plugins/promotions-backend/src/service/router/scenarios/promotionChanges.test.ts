@@ -45,13 +45,7 @@ describeEachDatabase('the changes of a promotion', databases => {
       await store.saveStepChanges(id, fence, changes);
       await store.saveSteps(work, fence, [{ ...steps[0], state: 'Succeeded' }]);
       const stored = await store.getPromotion(id);
-      await engine.finishPromotion(
-        stored!.promotion,
-        fence,
-        'Succeeded',
-        undefined,
-        [],
-      );
+      await engine.finishPromotion(stored!.promotion, fence, 'Succeeded');
       state.now = new Date(state.now.getTime() + 1000);
       return fence;
     };

@@ -87,7 +87,7 @@ export function submittedSchema(z: ActionsZod) {
 }
 
 /** Creates a promotion like its route, and describes the result. */
-export async function submitPromotion(
+export async function promoteForAction(
   api: Invocation,
   input: { pipeline: string; idempotencyKey?: string; [key: string]: unknown },
 ) {

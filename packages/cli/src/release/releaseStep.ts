@@ -1,0 +1,309 @@
+import {
+  BoardStage,
+  Promotion,
+  StageRun,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  driftedTargets,
+  failedPhase,
+  findingsOf,
+  isLiveRequest,
+  isOpen,
+  needsOverride,
+  outsideChangeIn,
+  setName,
+  toGoal,
+  whyNotJoin,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { CliError } from '../exitCodes';
+import {
+  blockingWarnings,
+  classifyInView,
+  finalRefusal,
+  wasVerifiedInStage,
+  refusal,
+  supersededIn,
+  upstreamDeadEnd,
+} from './prospects';
+import { explanationText, VersionInStage } from './readStage';
+import { goalFields, ReleaseOptions } from './ReleaseOptions';
+
+/** What the command has read from the backend. */
+export interface ReleaseSituation {
+  options: ReleaseOptions;
+  /** The situation of each member. */
+  views: VersionInStage[];
+  /** That of the member which is furthest from being released. */
+  view: VersionInStage;
+  /** ID of a promotion of the version that is still in progress. */
+  inProgress?: string;
+  /** Whether the version had failed before the command, which then tries it once more. */
+  mayRetry: boolean;
+}
+
+/** What the command does next. */
+export type ReleaseStep =
+  /** Reports on a promotion that is in progress. */
+  | { kind: 'follow'; promotionId: string }
+  /** Sends the request although a promotion is open, to renew that one or to learn why it cannot join. */
+  | { kind: 'resubmit' }
+  | { kind: 'create' }
+  /** Repeats failed tasks, which another promotion of the version would not do. */
+  | { kind: 'rerun'; run: StageRun; phase: 'verification' | 'promotionTasks' }
+  /** Reads the stage again later. */
+  | { kind: 'wait'; text: string }
+  /** The stage runs the version, and has verified it. */
+  | { kind: 'released'; text: string; promotionId?: string }
+  /** The stage has verified the version, and has moved on to a newer one. */
+  | { kind: 'passed'; text: string }
+  | { kind: 'fail'; error: CliError; promotionId?: string };
+
+export function chooseReleaseStep(situation: ReleaseSituation): ReleaseStep {
+  const { options, view, inProgress, mayRetry } = situation;
+  if (inProgress) {
+    return chooseForOpenPromotion(situation, inProgress);
+  }
+  const settled = needsPromotion(situation) ? undefined : readSettled(view);
+  if (settled) {
+    return settled;
+  }
+  if (isPassedStage(situation)) {
+    const text = `${setName(options.members)} has passed ${view.stage.name}.`;
+    return { kind: 'passed', text };
+  }
+  const error = findObstacle(situation);
+  if (error) {
+    return { kind: 'fail', error };
+  }
+  const run = mayRetry && isForwardOnly(options) && findFailedRun(situation);
+  const phase = run && failedPhase(run);
+  if (run && phase && phase !== 'deploy') {
+    return { kind: 'rerun', run, phase };
+  }
+  if (options.mode === 'observe' || awaitsUpstream(situation)) {
+    return { kind: 'wait', text: view.explanation.summary };
+  }
+  return { kind: 'create' };
+}
+
+function chooseForOpenPromotion(
+  situation: ReleaseSituation,
+  promotionId: string,
+): ReleaseStep {
+  const { options, view } = situation;
+  const { stage, decision, explanation } = view;
+  const pending = stage.queue.find(({ id }) => id === promotionId);
+  const open = [stage.promotion, pending].find(it => it?.id === promotionId);
+  if (open && cannotJoin(situation, open)) {
+    return { kind: 'resubmit' };
+  }
+  if (pending && mayRenew(situation, pending)) {
+    return { kind: 'resubmit' };
+  }
+  const isWaiting =
+    pending && decision.verdict !== 'Eligible' && !isObsolete(stage, pending);
+  if (isWaiting && !options.wait && !options.request) {
+    const isRollback = options.mode === 'rollback';
+    const error = refusal(view, decision, explanation.summary, isRollback);
+    return { kind: 'fail', error, promotionId };
+  }
+  return { kind: 'follow', promotionId };
+}
+
+function cannotJoin({ options, views }: ReleaseSituation, open: Promotion) {
+  const goal = toGoal(goalFields(options));
+  const requested = classifyInView(views[0].stage, views, goal);
+  return whyNotJoin(open, goal, requested) !== undefined;
+}
+
+/** Whether repeating the request could confirm the pending promotion, or take it over. */
+function mayRenew({ options, view }: ReleaseSituation, pending: Promotion) {
+  if (options.mode === 'observe') {
+    return false;
+  }
+  const isStuck = !isLiveRequest(pending);
+  const wantsIt = options.request || isObsolete(view.stage, pending);
+  return Boolean(options.plan || (isStuck && wantsIt));
+}
+
+function isObsolete({ obsolete = [] }: BoardStage, { id }: Promotion) {
+  return obsolete.includes(id);
+}
+
+/** Whether the stage lacks the version, needs a repair, or is to deploy it again. */
+function needsPromotion(situation: ReleaseSituation): boolean {
+  const { options, view } = situation;
+  const { mode, force, members } = options;
+  if (mode === 'observe') {
+    return false;
+  }
+  const isCurrent = members.every(({ id }) =>
+    view.stage.current.some(entry => entry.freight === id),
+  );
+  return !isCurrent || (mode === 'promote' && force) || needsRepair(situation);
+}
+
+/** Whether the version is current, but git or the cluster does not reflect that. */
+function needsRepair(situation: ReleaseSituation): boolean {
+  const { options, view } = situation;
+  const outside = outsideChangeIn(view.stage);
+  const isReplacedInGit =
+    outside && options.members.some(({ id }) => !outside.freight.includes(id));
+  const repairs = ['redeploy', 'restore', 'removeOverride', 'verifyAdopted'];
+  return Boolean(
+    findFailedRun(situation) ||
+      isAdvised(options, view.stage, repairs) ||
+      driftedTargets(view.stage).length > 0 ||
+      outside?.change.ineffective ||
+      isReplacedInGit ||
+      undoesLaterPromotion(options, view.stage),
+  );
+}
+
+/** Returns the step for a version that is in the stage. */
+function readSettled(view: VersionInStage): ReleaseStep | undefined {
+  const { stage, freight, explanation } = view;
+  const text = explanation.summary;
+  switch (explanation.status) {
+    case 'Unhealthy':
+    case 'Drifted':
+      return { kind: 'fail', error: toFailure(view) };
+    case 'InProgress':
+      return { kind: 'wait', text };
+    case 'Released': {
+      const entry = stage.current.find(it => it.freight === freight.id);
+      return { kind: 'released', text, promotionId: entry?.promotionId };
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** A newer version is no obstacle in a stage that the version only has to get through. */
+function isPassedStage(situation: ReleaseSituation): boolean {
+  const { options, views } = situation;
+  return (
+    (options.isIntermediate || options.mode === 'observe') &&
+    findSuperseded(situation) !== undefined &&
+    views.every(wasVerifiedInStage)
+  );
+}
+
+/** Returns the reason why neither waiting nor a request would release the version. */
+function findObstacle(situation: ReleaseSituation): CliError | undefined {
+  const { options, views, view, mayRetry } = situation;
+  if (view.explanation.status === 'Failed' && !mayRetry) {
+    return toFailure(view);
+  }
+  const deadEnd = () =>
+    options.wait && needsUpstream(view)
+      ? upstreamDeadEnd(view, options.mode === 'observe')
+      : undefined;
+  return (
+    findSuperseded(situation) ??
+    findFinalRefusal(options, views) ??
+    deadEnd() ??
+    findUnforcedWarning(situation)
+  );
+}
+
+function findSuperseded({ options, views, view }: ReleaseSituation) {
+  return isForwardOnly(options)
+    ? views.map(it => supersededIn(it, view.stage)).find(Boolean)
+    : undefined;
+}
+
+/** Automatic promotion skips a version with such a warning, so a script does too. */
+function findUnforcedWarning({ options, views, view }: ReleaseSituation) {
+  const isRollback = options.mode === 'rollback';
+  const [warning] = views.flatMap(it => blockingWarnings(it, isRollback));
+  if (!warning || options.force) {
+    return undefined;
+  }
+  const hint = isRollback
+    ? 'To roll back to it anyway, use rollback --force.'
+    : 'To release it anyway, use promote --force.';
+  const { decision } = view;
+  return new CliError('refused', `${warning.message} ${hint}`, { decision });
+}
+
+/**
+ * Whether the version is still on its way through an upstream stage. The command
+ * makes no request yet, because that would stay pending if the version failed there.
+ */
+function awaitsUpstream({ options, view }: ReleaseSituation): boolean {
+  const { explanation, stage } = view;
+  return (
+    options.wait === true &&
+    needsUpstream(view) &&
+    explanation.causes.some(it => it.stage !== stage.name)
+  );
+}
+
+function needsUpstream({ decision }: VersionInStage): boolean {
+  return decision.requirements.some(it => it.kind === 'upstream' && isOpen(it));
+}
+
+function isForwardOnly(options: ReleaseOptions): boolean {
+  return toGoal(goalFields(options)).kind === 'forwardOnly';
+}
+
+/** The board has only the stage's newest run, which can be of another origin. */
+function findFailedRun({ options, view }: ReleaseSituation) {
+  const { run } = view.stage;
+  const isOwn = options.members.some(({ id }) => id === run?.freight);
+  return isOwn && run?.state === 'Failed' ? run : undefined;
+}
+
+function toFailure({ explanation }: VersionInStage): CliError {
+  return new CliError('failed', explanationText(explanation), { explanation });
+}
+
+/** Returns a refusal that no override which the command requests would lift. */
+export function findFinalRefusal(
+  options: ReleaseOptions,
+  views: VersionInStage[],
+) {
+  return views
+    .filter(view => !requestsOverride(options, view))
+    .map(finalRefusal)
+    .find(Boolean);
+}
+
+/** Whether a rollback or an advised repair with `--request` is blocked until it gets an override. */
+export function requestsOverride(
+  options: ReleaseOptions,
+  { decision, stage }: VersionInStage,
+): boolean {
+  const isBlocked = decision.verdict === 'Blocked' && needsOverride(decision);
+  const isRepair =
+    options.mode === 'rollback' ||
+    isAdvised(options, stage, ['redeploy', 'restore', 'keep']);
+  return isRepair && options.request === true && isBlocked;
+}
+
+/** Whether the stage's findings advise one of these actions for the version. */
+export function isAdvised(
+  { members }: ReleaseOptions,
+  stage: BoardStage,
+  kinds: string[],
+): boolean {
+  return findingsOf(stage)
+    .flatMap(({ actions }) => actions)
+    .some(
+      ({ kind, freight }) =>
+        kinds.includes(kind) && members.some(({ id }) => freight.includes(id)),
+    );
+}
+
+/**
+ * Whether a rollback returns to the current version from a later promotion, such
+ * as one that failed after its push.
+ */
+export function undoesLaterPromotion(
+  { mode, members }: ReleaseOptions,
+  { promotion, lastPromotion }: BoardStage,
+): boolean {
+  const latest = promotion ?? lastPromotion;
+  return mode === 'rollback' && !latest?.freight.includes(members[0].id);
+}

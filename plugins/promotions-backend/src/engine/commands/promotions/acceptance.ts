@@ -1,0 +1,85 @@
+import {
+  CreatePromotionResponse,
+  Decision,
+  FreightWithStatus,
+  PromotionRefusedError,
+  Rollback,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  displayVersion,
+  mayNotEnter,
+  memberDecisions,
+  memberName,
+  needsOverride,
+  warningsToForce,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { PromotionIntent } from './intent';
+import { ResolvedSubmission } from './submission';
+
+/** Throws if the request is refused after all, given its response after the pass. */
+export type CheckAfterPass = (response: CreatePromotionResponse) => void;
+
+/**
+ * Decides whether the verdict is good enough for a request.
+ *
+ * @returns a check to run after the pass, if the answer depends on the pass
+ * @throws PromotionRefusedError
+ */
+export function acceptOrRefuse(
+  { intent: { ifWaiting, ifBlocked }, members }: ResolvedSubmission,
+  decision: Decision,
+): CheckAfterPass | undefined {
+  if (decision.verdict === 'Eligible') {
+    return undefined;
+  }
+  if (decision.verdict === 'Waiting' && ifWaiting === 'queue') {
+    return undefined;
+  }
+  const refusal = toRefusal(members, decision);
+  if (!needsOverride(decision)) {
+    throw refusal;
+  }
+  // Only a rollback, a retry or a restore may request an override. The pass
+  // decides whether this promotion is one, and then sets `overriders`.
+  return ({ overriders }) => {
+    if (!overriders || ifBlocked.kind !== 'requestOverride') {
+      throw refusal;
+    }
+  };
+}
+
+/**
+ * A rollback to a version that its registry or repository no longer has would
+ * probably fail, so the caller must accept that risk.
+ *
+ * @throws PromotionRefusedError
+ */
+export function assertWithdrawalAccepted(
+  { goal }: PromotionIntent,
+  rollback: Rollback | undefined,
+  decision: Decision,
+): void {
+  const [warning] = warningsToForce(decision, 'rollBack');
+  if (!warning || goal.kind === 'forwardOnly' || goal.acceptsWithdrawn) {
+    return;
+  }
+  const marksVersion = Boolean(rollback?.from.length);
+  const onlyDeploys =
+    goal.kind === 'promoteOrReturn' && !goal.marksReplaced && rollback;
+  if (goal.kind === 'rollBack' || marksVersion || onlyDeploys) {
+    throw new PromotionRefusedError(
+      `The version was removed at source. ${warning.message} To roll back to it anyway, set force to true.`,
+      decision,
+    );
+  }
+}
+
+function toRefusal(members: FreightWithStatus[], decision: Decision) {
+  const nameOf = members.length > 1 ? memberName : displayVersion;
+  const reasons = members.flatMap(member =>
+    memberDecisions(decision)
+      .filter(own => own.freight === member.id && own.verdict !== 'Eligible')
+      .map(own => mayNotEnter(nameOf(member), own)),
+  );
+  return new PromotionRefusedError(reasons.join(' '), decision);
+}

@@ -1,0 +1,101 @@
+import {
+  CreatePromotionResponse,
+  Promotion,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  decideTogether,
+  isRetryable,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
+import { assertHasSteps, findMembers, findPermittedStage } from '../../lookup';
+import { PipelineEdit } from '../../planChange';
+import { addPromotion } from './addPromotion';
+import { findOpenPromotion, findRepeated, toTarget } from './existingPromotion';
+import { joinPromotion } from './joinPromotion';
+import { respond } from './respond';
+import { assertRetryable } from './retries';
+import { ResolvedSubmission, Submission } from './submission';
+
+type RequestCase =
+  /** The request has been made before, or has been fulfilled since the caller read the stage. */
+  | { kind: 'repetition'; promotion: Promotion }
+  /** A promotion of the same freight to the same stage is pending or running. */
+  | { kind: 'join'; promotion: Promotion }
+  | { kind: 'new' };
+
+/** Computes the change that a request causes, without storing it. */
+export async function decidePromotion(
+  access: PipelineAccess,
+  before: EngineSnapshot,
+  submitted: Submission,
+  now: Date,
+): Promise<PipelineEdit<CreatePromotionResponse>> {
+  const submission = resolve(access, before, submitted, now);
+  const found = await findCase(submission);
+  assertRetryAllowed(submission, found);
+  switch (found.kind) {
+    case 'repetition':
+      return repeatPromotion(submission, found.promotion);
+    case 'join':
+      return joinPromotion(submission, found.promotion);
+    default:
+      return addPromotion(submission);
+  }
+}
+
+/** @throws InputError for an unknown stage or freight */
+function resolve(
+  access: PipelineAccess,
+  before: EngineSnapshot,
+  { intent, actor, callerKey }: Submission,
+  now: Date,
+): ResolvedSubmission {
+  const stage = findPermittedStage(before, intent.stage, actor);
+  const members = findMembers(before, stage, intent);
+  assertHasSteps(stage);
+  // Scope the key to the caller, so that callers cannot collide.
+  const idempotencyKey =
+    callerKey && !intent.dryRun ? `${actor.ref} ${callerKey}` : undefined;
+  return { access, before, now, intent, actor, stage, members, idempotencyKey };
+}
+
+async function findCase(submission: ResolvedSubmission): Promise<RequestCase> {
+  const repeated = await findRepeated(submission);
+  if (repeated) {
+    return { kind: 'repetition', promotion: repeated };
+  }
+  const open = findOpenPromotion(submission.before, toTarget(submission));
+  return open ? { kind: 'join', promotion: open } : { kind: 'new' };
+}
+
+/**
+ * Only a promotion that has failed can be retried. That another version has
+ * superseded it matters only if the retry would create a promotion.
+ *
+ * @throws ConflictError
+ */
+function assertRetryAllowed(
+  { before, intent: { goal } }: ResolvedSubmission,
+  { kind }: RequestCase,
+): void {
+  if (goal.kind === 'retry' && (kind === 'new' || !isRetryable(goal.failed))) {
+    assertRetryable(before, goal.failed);
+  }
+}
+
+/** Returns the earlier promotion. Nothing changes, so no override is created twice. */
+function repeatPromotion(submission: ResolvedSubmission, earlier: Promotion) {
+  const { before, stage, members, actor, now } = submission;
+  const decision = decideTogether({
+    snapshot: before,
+    stage,
+    members,
+    now,
+    actor: actor.ref,
+  });
+  return respond(submission, decision, () => ({
+    outcome: 'existing',
+    promotion: earlier,
+    next: before,
+  }));
+}

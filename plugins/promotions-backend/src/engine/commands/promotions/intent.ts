@@ -1,0 +1,94 @@
+import {
+  CreatePromotionRequest,
+  Promotion,
+  RetryPromotionRequest,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  PromotionGoal,
+  toGoal,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+
+/** Repeats a failed promotion. It is a rollback only if that one was. */
+export interface RetryGoal {
+  kind: 'retry';
+  failed: Promotion;
+  /** Whether a rollback proceeds although the version was removed at its source. */
+  acceptsWithdrawn: boolean;
+}
+
+/** What to do about gates and freezes that only an override can pass. */
+export type IfBlocked =
+  | { kind: 'refuse' }
+  /** Leaves the promotion pending, and notifies the users who may override. */
+  | { kind: 'requestOverride' }
+  /** Overrides the gates, but fails if that override was requested and declined. */
+  | { kind: 'override'; gates: string[] }
+  /** Overrides the gates for a caller who knows of the decline. */
+  | { kind: 'overrideDespiteDecline'; gates: string[] };
+
+type Flag =
+  | 'rollback'
+  | 'mark'
+  | 'force'
+  | 'request'
+  | 'requestOverride'
+  | 'override';
+
+/** A request for a promotion, with named cases in place of the API's flags. */
+export interface PromotionIntent extends Omit<CreatePromotionRequest, Flag> {
+  goal: PromotionGoal | RetryGoal;
+  /** What to do if the version has to wait, such as for an approval or a window. */
+  ifWaiting: 'refuse' | 'queue';
+  ifBlocked: IfBlocked;
+}
+
+/** Converts a request of the API. No code after this reads its flags. */
+export function toIntent({
+  rollback,
+  mark,
+  force,
+  request,
+  requestOverride,
+  override,
+  ...fields
+}: CreatePromotionRequest): PromotionIntent {
+  return {
+    ...fields,
+    goal: toGoal({ rollback, mark, force }),
+    ifWaiting: request ? 'queue' : 'refuse',
+    ifBlocked: toIfBlocked({ requestOverride, override }),
+  };
+}
+
+/** Converts a request to retry, which takes its stage and freight from the failed promotion. */
+export function toRetryIntent(
+  failed: Promotion,
+  request: RetryPromotionRequest,
+): PromotionIntent {
+  const [freight, ...others] = failed.freight;
+  // An override needs a reason of its own. The reason of an automatic promotion
+  // was written by a policy, so it must not appear as the caller's.
+  const inherited =
+    request.override || failed.trigger === 'policy' ? undefined : failed.reason;
+  return {
+    ...toIntent({
+      ...request,
+      stage: failed.stage,
+      freight,
+      with: others.length > 0 ? others : undefined,
+      reason: request.reason ?? inherited,
+    }),
+    goal: { kind: 'retry', failed, acceptsWithdrawn: request.force === true },
+  };
+}
+
+function toIfBlocked({
+  requestOverride,
+  override: gates,
+}: Pick<CreatePromotionRequest, 'requestOverride' | 'override'>): IfBlocked {
+  if (gates) {
+    const kind = requestOverride ? 'overrideDespiteDecline' : 'override';
+    return { kind, gates };
+  }
+  return { kind: requestOverride ? 'requestOverride' : 'refuse' };
+}

@@ -1,0 +1,45 @@
+import { yieldsTo } from '../../execution/steps';
+import { FreightWithStatus, PipelineSnapshot, Stage } from '../../model';
+import { returnsTo } from '../../rules/decision';
+import { desiredStateViews } from '../../rules/desired';
+import {
+  classifyPromotion,
+  PromotionClass,
+  PromotionGoal,
+  ReplaceableVersions,
+} from '../../versions';
+import { findUnfinished } from './findWayBack';
+
+/** Applies {@link classifyPromotion} to a stage of a snapshot. */
+export function classifyRequest(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  members: FreightWithStatus[],
+  goal: PromotionGoal,
+): PromotionClass {
+  const { name } = stage;
+  const desired = desiredStateViews(snapshot, stage);
+  const promotion = snapshot.promotions.find(
+    it => it.stage === name && it.phase === 'Running',
+  );
+  const [failedAfterLanding] = findUnfinished(snapshot, stage);
+  // After the database was restored from a backup, git can have the commit of a
+  // promotion that the database does not know.
+  const lost = (desired ?? []).filter(it => it.change?.claimedPromotion);
+  const versions: ReplaceableVersions = {
+    name,
+    current: snapshot.current.filter(entry => entry.stage === name),
+    desired,
+    unverified: members
+      .filter(member => returnsTo(snapshot, name, member))
+      .map(({ id }) => id),
+    promotion,
+    proposed:
+      promotion && yieldsTo(snapshot, promotion, ...members)
+        ? promotion.freight
+        : [],
+    unfinished: [failedAfterLanding, ...lost].flatMap(it => it?.freight ?? []),
+  };
+  const freightById = new Map(snapshot.freight.map(it => [it.id, it]));
+  return classifyPromotion(versions, members, goal, freightById);
+}

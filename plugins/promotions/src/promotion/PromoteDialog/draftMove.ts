@@ -1,0 +1,91 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import {
+  outsideChangeIn,
+  PromotionClass,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { buttonActions } from '../../model/findings';
+import { classifyOnBoard } from '../../model/rollback';
+import { DraftDialogProps, draftFreightIds } from './props';
+
+/** How a dialog presents the promotion, and the request fields that say the same. */
+export interface DraftMove {
+  /**
+   * - `restore`: undoes an outside change. `keep`: accepts one.
+   * - `downgrade`: goes to an older version that the stage has not run.
+   * - `chosenRollback`: a downgrade that the user has made a rollback.
+   * - `onlyDeploy`: a rollback that marks nothing, at the user's choice.
+   */
+  kind:
+    | 'promote'
+    | 'restore'
+    | 'keep'
+    | 'downgrade'
+    | 'chosenRollback'
+    | 'rollback'
+    | 'onlyDeploy';
+  fields: { rollback?: boolean; mark?: false };
+  /** The newer versions that it replaces. */
+  newer: Freight[];
+}
+
+/** The checkbox that the user has selected. */
+export type MoveChoice = 'chosenRollback' | 'onlyDeploy';
+
+/**
+ * The `rollback` field for each class. It holds the backend to what the dialog
+ * shows: `false` fails if a newer version has arrived in the meantime. Where
+ * neither value is right for every member, the backend decides for each.
+ */
+const ROLLBACK_FIELD: Record<PromotionClass['kind'], boolean | undefined> = {
+  forward: false,
+  keepRevert: false,
+  rollback: true,
+  partialRollback: undefined,
+  downgrade: undefined,
+};
+
+/** Describes a draft. A choice counts only while the dialog offers it. */
+export function describeDraft(
+  draft: DraftDialogProps,
+  choice?: MoveChoice,
+): DraftMove {
+  const { stage, freightById } = draft;
+  const ids = draftFreightIds(draft);
+  const { kind: found, newer } = classifyOnBoard(stage, ids, freightById);
+  const kind = nameMove(draft, found);
+  const rollback = draft.isRollback || ROLLBACK_FIELD[found];
+  if (kind === 'rollback' && choice === 'onlyDeploy') {
+    return { kind: choice, fields: { rollback, mark: false }, newer };
+  }
+  if (kind === 'downgrade' && choice === 'chosenRollback') {
+    return { kind: choice, fields: { rollback: true }, newer };
+  }
+  return { kind, fields: { rollback }, newer };
+}
+
+/** Whether the promotion marks the versions that it replaces as rolled back. */
+export function rollsBack({ kind }: DraftMove): boolean {
+  return kind === 'rollback' || kind === 'chosenRollback';
+}
+
+function nameMove(
+  { stage, freight, isRollback }: DraftDialogProps,
+  found: PromotionClass['kind'],
+): DraftMove['kind'] {
+  if (found === 'partialRollback') {
+    return 'rollback';
+  }
+  if (outsideChangeIn(stage)?.freight.includes(freight.id)) {
+    return 'keep';
+  }
+  if (isRollback || found === 'rollback') {
+    return 'rollback';
+  }
+  if (found === 'downgrade') {
+    return 'downgrade';
+  }
+  const isRestore = buttonActions(stage).some(
+    it => it.kind === 'restore' && it.freight.includes(freight.id),
+  );
+  return isRestore ? 'restore' : 'promote';
+}
