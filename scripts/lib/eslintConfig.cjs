@@ -11,6 +11,23 @@ const LITERAL_SPREAD = {
 };
 
 /**
+ * The code that turns a request into a promotion and waits for the controller.
+ * Every change of behavior passes through it, so it must stay easy to read.
+ */
+const MAIN_PATH = {
+  files: [
+    'src/promotion/PromoteDialog/*',
+    'src/release/*',
+    'src/engine/commands/promotions/*',
+    'src/versions/classifyPromotion.ts',
+    'src/argocd/operation.ts',
+    'src/flux/awaitObject.ts',
+  ],
+  excludedFiles: ['*.test.*'],
+  rules: { complexity: ['error', 15] },
+};
+
+/**
  * Adds the project's restricted syntax to each of Backstage's lists. The
  * factory's `restrictedSyntax` option would not do: frontend roles ignore it.
  */
@@ -32,7 +49,8 @@ function withProjectRules(config) {
 
 /** Returns Backstage's ESLint configuration for a package, plus our rules. */
 function packageConfig(packageDir, extraConfig) {
-  return withProjectRules(backstageConfig(packageDir, extraConfig));
+  const config = withProjectRules(backstageConfig(packageDir, extraConfig));
+  return { ...config, overrides: [...config.overrides, MAIN_PATH] };
 }
 
 module.exports = { packageConfig, withProjectRules };
