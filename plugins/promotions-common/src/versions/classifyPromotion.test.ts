@@ -172,8 +172,7 @@ describe('joining an open promotion', () => {
   ])('with %j, if that marks %j: %s', (fields, from, conflict) => {
     const open = { stage: 'prod', rollback: from && { from } };
     const requested = classify('app1', {}, fields);
-    expect(whyNotJoin(open, toGoal(fields), requested)).toEqual(
-      conflict && expect.stringContaining(conflict),
-    );
+    const answer = whyNotJoin(open, toGoal(fields), requested) ?? 'joins';
+    expect(answer).toContain(conflict ?? 'joins');
   });
 });

@@ -17,21 +17,61 @@ import { Fold, FreightName, RelativeTime, useVersion } from '../../ui';
 import shared from '../../ui/shared.module.css';
 import styles from './PromoteDialog.module.css';
 
-/** Compares what a stage runs with the freight, and lists the commits. */
-export function FreightChanges(props: {
+interface FreightChangesProps {
   title?: string;
   pipelineId: string;
   stage: BoardStage;
   freight: Freight & Partial<Pick<FreightWithStatus, 'status'>>;
   freightById: ReadonlyMap<string, Freight>;
   isRollback?: boolean;
-}) {
+}
+
+/** Compares what a stage runs with the freight, and lists the commits. */
+export function FreightChanges(props: FreightChangesProps) {
+  const t = useTexts();
+  const { pipelineId, stage, freight, freightById } = props;
+  const knownFreight = [...freightById.values()];
+  const replaced = replacedVersion(stage.actual, freight, knownFreight);
+  const changes = useChanges(pipelineId, {
+    stage: stage.name,
+    freight: freight.id,
+  });
+  const title =
+    props.title ??
+    t(isOlder(freight, replaced) ? 'ships.titleBack' : 'dialog.changes');
+  const hasCommits = changes.data?.repositories.some(
+    ({ commits }) => commits.length > 0,
+  );
+  const table = <StageChangesTable {...props} knownFreight={knownFreight} />;
+  return (
+    <section aria-label={title} className={shared.tightStack}>
+      <VersionExchange {...props} title={title} replaced={replaced} />
+      <Commits changes={changes} />
+      {changes.isSupported ? (
+        <Fold
+          title={t('ships.exact')}
+          // The summary above covers only one artifact.
+          open={
+            !changes.loading &&
+            !hasCommits &&
+            artifactChanges(replaced, freight).length > 1
+          }
+        >
+          {table}
+        </Fold>
+      ) : (
+        table
+      )}
+    </section>
+  );
+}
+
+/** Names the versions that leave the stage, and the one that arrives. */
+function VersionExchange(props: FreightChangesProps & { replaced?: Freight }) {
   const t = useTexts();
   const version = useVersion();
-  const { pipelineId, stage, freight, freightById } = props;
+  const { stage, freight, freightById, replaced, title } = props;
   const { actual } = stage;
-  const knownFreight = [...freightById.values()];
-  const replaced = replacedVersion(actual, freight, knownFreight);
   const othersIn = (ids: string[] = []) =>
     ids
       .flatMap(id => freightById.get(id) ?? [])
@@ -55,17 +95,6 @@ export function FreightChanges(props: {
   const named = (item: Freight) => (
     <FreightName key={item.id} freight={item} name={nameOf(item)} />
   );
-  const changes = useChanges(pipelineId, {
-    stage: stage.name,
-    freight: freight.id,
-  });
-  const title =
-    props.title ??
-    t(isOlder(freight, replaced) ? 'ships.titleBack' : 'dialog.changes');
-  const hasCommits = changes.data?.repositories.some(
-    ({ commits }) => commits.length > 0,
-  );
-  const table = <StageChangesTable {...props} knownFreight={knownFreight} />;
   const leaves = (
     <>
       {leaving.map(named)}
@@ -84,53 +113,33 @@ export function FreightChanges(props: {
     </>
   );
   const verifiedAt = freight.status?.verifiedIn[stage.name]?.verifiedAt;
-  return (
-    <section aria-label={title} className={shared.tightStack}>
-      {props.isRollback && takenOut ? (
-        <>
-          <dl className={styles.exchange}>
-            <dt>{t('dialog.leaves')}</dt>
-            <dd>{isThere ? named(takenOut) : leaves}</dd>
-            <dt>{t('dialog.returns')}</dt>
-            <dd>
-              {arrives}
-              {verifiedAt && !isThere && (
-                <span className={styles.hint}>
-                  {t('dialog.lastVerified')} <RelativeTime at={verifiedAt} />
-                </span>
-              )}
-            </dd>
-          </dl>
-          <p className={styles.hint}>
-            {t('dialog.rollbackEffect', { freight: nameOf(takenOut) })}
-          </p>
-        </>
-      ) : (
-        <>
-          <h3 className={styles.title}>{title}</h3>
-          <p className={styles.fromTo}>
-            {leaves}
-            {!isThere && <span aria-hidden>→</span>}
-            {arrives}
-          </p>
-        </>
-      )}
-      <Commits changes={changes} />
-      {changes.isSupported ? (
-        <Fold
-          title={t('ships.exact')}
-          // The summary above covers only one artifact.
-          open={
-            !changes.loading &&
-            !hasCommits &&
-            artifactChanges(replaced, freight).length > 1
-          }
-        >
-          {table}
-        </Fold>
-      ) : (
-        table
-      )}
-    </section>
+  return props.isRollback && takenOut ? (
+    <>
+      <dl className={styles.exchange}>
+        <dt>{t('dialog.leaves')}</dt>
+        <dd>{isThere ? named(takenOut) : leaves}</dd>
+        <dt>{t('dialog.returns')}</dt>
+        <dd>
+          {arrives}
+          {verifiedAt && !isThere && (
+            <span className={styles.hint}>
+              {t('dialog.lastVerified')} <RelativeTime at={verifiedAt} />
+            </span>
+          )}
+        </dd>
+      </dl>
+      <p className={styles.hint}>
+        {t('dialog.rollbackEffect', { freight: nameOf(takenOut) })}
+      </p>
+    </>
+  ) : (
+    <>
+      <h3 className={styles.title}>{title}</h3>
+      <p className={styles.fromTo}>
+        {leaves}
+        {!isThere && <span aria-hidden>→</span>}
+        {arrives}
+      </p>
+    </>
   );
 }
