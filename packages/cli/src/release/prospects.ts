@@ -11,8 +11,6 @@ import {
   hasDrift,
   needsOverride,
   objectionsInStatus,
-  PromotionClass,
-  PromotionGoal,
   StageExplanation,
   warningsToForce,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -93,28 +91,20 @@ export function refusal(
   return new CliError('refused', text + hint, { decision, explanation });
 }
 
-/** Applies the backend's rule to a promotion of the viewed versions to a stage. */
-export function classifyInView(
-  stage: BoardStage,
-  views: VersionInStage[],
-  goal: PromotionGoal,
-): PromotionClass {
-  const members = views.map(({ freight }) => freight);
-  const known = boardFreight(views[0].board);
-  const freightById = new Map(known.map(item => [item.id, item]));
-  return classifyPromotion(stage, members, goal, freightById);
-}
-
 /** Returns an error if the stage has or is receiving a newer version. */
 export function supersededIn(
-  view: VersionInStage,
+  { board, freight }: VersionInStage,
   stage: BoardStage,
 ): CliError | undefined {
   const { name } = stage;
-  const { freight } = view;
-  const [newer] = classifyInView(stage, [view], {
-    kind: 'forwardOnly',
-  }).newer.sort(compareFreight);
+  const byId = new Map(boardFreight(board).map(item => [item.id, item]));
+  const found = classifyPromotion(
+    stage,
+    [freight],
+    { kind: 'forwardOnly' },
+    byId,
+  );
+  const [newer] = found.newer.sort(compareFreight);
   const version = displayVersion(freight);
   return (
     newer &&

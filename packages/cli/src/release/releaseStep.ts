@@ -4,6 +4,7 @@ import {
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  differsInMarks,
   driftedTargets,
   failedPhase,
   findingsOf,
@@ -13,12 +14,10 @@ import {
   outsideChangeIn,
   setName,
   toGoal,
-  whyNotJoin,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import {
   blockingWarnings,
-  classifyInView,
   finalRefusal,
   wasVerifiedInStage,
   refusal,
@@ -45,7 +44,7 @@ export interface ReleaseSituation {
 export type ReleaseStep =
   /** Reports on a promotion that is in progress. */
   | { kind: 'follow'; promotionId: string }
-  /** Sends the request although a promotion is open, to renew that one or to learn why it cannot join. */
+  /** Sends the request although a promotion is open, so that the backend renews or joins that one, or says why not. */
   | { kind: 'resubmit' }
   | { kind: 'create' }
   /** Repeats failed tasks, which another promotion of the version would not do. */
@@ -94,7 +93,7 @@ function chooseForOpenPromotion(
   const { stage, decision, explanation } = view;
   const pending = stage.queue.find(({ id }) => id === promotionId);
   const open = [stage.promotion, pending].find(it => it?.id === promotionId);
-  if (open && cannotJoin(situation, open)) {
+  if (open && differsInMarks(open, toGoal(goalFields(options)))) {
     return { kind: 'resubmit' };
   }
   if (pending && mayRenew(situation, pending)) {
@@ -108,12 +107,6 @@ function chooseForOpenPromotion(
     return { kind: 'fail', error, promotionId };
   }
   return { kind: 'follow', promotionId };
-}
-
-function cannotJoin({ options, views }: ReleaseSituation, open: Promotion) {
-  const goal = toGoal(goalFields(options));
-  const requested = classifyInView(views[0].stage, views, goal);
-  return whyNotJoin(open, goal, requested) !== undefined;
 }
 
 /** Whether repeating the request could confirm the pending promotion, or take it over. */

@@ -8,7 +8,10 @@ import {
   versionToOverwrite,
 } from './move';
 
-/** The versions that a stage has or is receiving. A `BoardStage` is one. */
+/**
+ * The versions that a stage has or is receiving. A `BoardStage` has all fields
+ * except `proposed` and `unfinished`, which affect only a rollback's `from`.
+ */
 export interface ReplaceableVersions extends MovingStage {
   /** The running promotion. */
   promotion?: Pick<Promotion, 'freight'>;
@@ -24,9 +27,9 @@ export interface PromotionClass {
    * - `forward`: it replaces no newer version.
    * - `downgrade`: it replaces a newer version, but the stage does not return
    *   to one that it ran, so this is not a rollback.
-   * - `rollback`: it rolls back every version that it replaces.
-   * - `partialRollback`: it rolls back only some of them, such as one member of
-   *   a set, or only the version that is still arriving.
+   * - `rollback`: the stage goes back, with every member that changes.
+   * - `partialRollback`: only some members of a set go back, or the stage keeps
+   *   its version and only the one that is arriving is rolled back.
    * - `keepRevert`: an outside commit has already returned the stage to this
    *   version, and the promotion records that.
    */
@@ -89,28 +92,40 @@ export function toRollback(
 }
 
 /**
- * Returns why a request cannot join an open promotion of the same freight: only
- * one of the two would mark the newer version as rolled back.
+ * Whether a request asks for marks and an open rollback to the same freight makes
+ * none, or the other way round.
+ */
+export function differsInMarks(
+  { rollback }: Pick<Promotion, 'rollback'>,
+  goal: PromotionGoal,
+): boolean {
+  if (!rollback) {
+    return false;
+  }
+  const isMarking = rollback.from.length > 0;
+  return rulesOutMarks(goal)
+    ? isMarking
+    : goal.kind === 'rollBack' && !isMarking;
+}
+
+/**
+ * Returns why a request cannot join an open promotion of the same freight.
  *
  * @param requested - the class of the request, as if it were a new promotion
  */
 export function whyNotJoin(
-  { stage, rollback }: Pick<Promotion, 'stage' | 'rollback'>,
+  open: Pick<Promotion, 'stage' | 'rollback'>,
   goal: PromotionGoal,
   requested: PromotionClass,
 ): string | undefined {
-  if (!rollback) {
+  if (!differsInMarks(open, goal)) {
     return undefined;
   }
-  const isMarking = rollback.from.length > 0;
   if (rulesOutMarks(goal)) {
-    return isMarking
-      ? `A rollback of ${stage} to this version is in progress, and marks the newer one. Abort it first.`
-      : undefined;
+    return `A rollback of ${open.stage} to this version is in progress, and marks the newer one. Abort it first.`;
   }
-  const wouldMark = goal.kind === 'rollBack' && requested.from.length > 0;
-  return wouldMark && !isMarking
-    ? `This version is already being deployed to ${stage}, without marking the newer one. Reject the newer version, or abort that promotion and roll back.`
+  return requested.from.length > 0
+    ? `This version is already being deployed to ${open.stage}, without marking the newer one. Reject the newer version, or abort that promotion and roll back.`
     : undefined;
 }
 

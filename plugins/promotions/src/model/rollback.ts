@@ -6,7 +6,9 @@ import {
 import {
   classifyPromotion,
   findEffect,
+  findingsOf,
   hasReturned,
+  isInGroup,
   isLiveRequest,
   isRollbackPromotion,
   objectionsInStatus,
@@ -90,12 +92,26 @@ export function skippedVersion(
     .sort(compareFreight)[0];
 }
 
-/** Applies the backend's rule to a promotion that the user has not called a rollback. */
+/**
+ * Applies the backend's rule for rollbacks to a stage of the board.
+ *
+ * @param rollback - that field of the request
+ */
 export function classifyOnBoard(
   stage: BoardStage,
   ids: string[],
   freightById: ReadonlyMap<string, FreightWithStatus>,
+  rollback?: boolean,
 ): PromotionClass {
   const members = ids.flatMap(id => freightById.get(id) ?? []);
-  return classifyPromotion(stage, members, toGoal({}), freightById);
+  const unfinished = findingsOf(stage)
+    .filter(it => isInGroup(it, 'partway') && it.kind !== 'rollbackFailed')
+    .flatMap(it => it.freight);
+  const goal = toGoal({ rollback });
+  return classifyPromotion(
+    { ...stage, unfinished },
+    members,
+    goal,
+    freightById,
+  );
 }

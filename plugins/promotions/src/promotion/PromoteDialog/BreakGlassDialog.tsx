@@ -137,7 +137,7 @@ function findScope(purpose: OverridePurpose, expiry: Expiry) {
 
 function OverrideButton(props: BreakGlassView & { formId: string }) {
   const t = useTexts();
-  const { state, purpose, move, breakGlass } = props;
+  const { draft, state, purpose, move, breakGlass } = props;
   if (state.kind !== 'choosing') {
     return null;
   }
@@ -155,7 +155,9 @@ function OverrideButton(props: BreakGlassView & { formId: string }) {
     if (!starts) {
       return 'dialog.passOnly';
     }
-    return rollsBack(move) ? 'dialog.passAndRollBack' : 'dialog.passAndPromote';
+    return draft.isRollback || rollsBack(move)
+      ? 'dialog.passAndRollBack'
+      : 'dialog.passAndPromote';
   };
   return (
     <Button
@@ -192,7 +194,7 @@ function OverrideSummary({ draft, purpose, move, breakGlass }: BreakGlassView) {
         freightById={freightById}
         request={purpose.promotion}
       />
-      <FreightChanges {...draft} isRollback={rollsBack(move)} />
+      <FreightChanges {...draft} marked={move.marked} />
       <Companions {...draft} />
       {breakGlass.stillBlocked && (
         <Alert

@@ -3,11 +3,7 @@ import {
   Freight,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  findingsOf,
-  isInGroup,
-  replacedVersion,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { replacedVersion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useChanges } from '../Changes/useChanges';
 import { useTexts } from '../../texts/useTexts';
 import { artifactChanges, isOlder } from '../../model/artifactChanges';
@@ -23,7 +19,8 @@ interface FreightChangesProps {
   stage: BoardStage;
   freight: Freight & Partial<Pick<FreightWithStatus, 'status'>>;
   freightById: ReadonlyMap<string, Freight>;
-  isRollback?: boolean;
+  /** IDs of the versions that the promotion marks as rolled back. */
+  marked?: string[];
 }
 
 /** Compares what a stage runs with the freight, and lists the commits. */
@@ -79,13 +76,9 @@ function VersionExchange(props: FreightChangesProps & { replaced?: Freight }) {
   const leaving = othersIn(actual?.freight);
   const value = !replaced || actual?.targets ? actual?.value : undefined;
   const isThere = replaced?.id === freight.id && !value;
-  // A rollback also takes out a version that never reached the targets.
-  const takenOut = othersIn([
-    ...stage.current.map(entry => entry.freight),
-    ...findingsOf(stage)
-      .filter(it => isInGroup(it, 'partway') && it.kind !== 'rollbackFailed')
-      .flatMap(it => it.freight),
-  ]).at(0);
+  // It may include a version that never reached the targets.
+  const marked = othersIn(props.marked);
+  const takenOut = marked.at(0);
   const nameOf = (item: Freight) =>
     version(
       item,
@@ -113,7 +106,7 @@ function VersionExchange(props: FreightChangesProps & { replaced?: Freight }) {
     </>
   );
   const verifiedAt = freight.status?.verifiedIn[stage.name]?.verifiedAt;
-  return props.isRollback && takenOut ? (
+  return takenOut ? (
     <>
       <dl className={styles.exchange}>
         <dt>{t('dialog.leaves')}</dt>
@@ -129,7 +122,7 @@ function VersionExchange(props: FreightChangesProps & { replaced?: Freight }) {
         </dd>
       </dl>
       <p className={styles.hint}>
-        {t('dialog.rollbackEffect', { freight: nameOf(takenOut) })}
+        {t('dialog.rollbackEffect', { freight: marked.map(nameOf).join(', ') })}
       </p>
     </>
   ) : (

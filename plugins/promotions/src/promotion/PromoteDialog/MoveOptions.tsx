@@ -56,8 +56,9 @@ export function MoveOptions(props: MoveOptionsProps) {
     </Checkbox>
   );
   switch (move.kind) {
-    case 'downgrade':
     case 'chosenRollback':
+      return checkbox('chosenRollback', t('dialog.asRollback'));
+    case 'downgrade':
       return hasNothingToSubmit(props.state)
         ? null
         : checkbox('chosenRollback', t('dialog.asRollback'));

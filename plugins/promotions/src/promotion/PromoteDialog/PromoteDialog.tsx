@@ -57,6 +57,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
     seen: props.seen,
     revision: stage.current.map(entry => entry.freight).join(),
     ...move.fields,
+    isRollback: rollsBack(move),
     onDone: props.onDone,
   });
   const { state, busy } = promote;
@@ -206,7 +207,10 @@ function PromotionPreview(
           freightById={freightById}
         />
       )}
-      <FreightChanges {...props} isRollback={rollsBack(props.move)} />
+      <FreightChanges
+        {...props}
+        marked={rollsBack(props.move) ? props.move.marked : []}
+      />
       <Companions {...props} busy={busy} />
       {state.kind === 'loading' && !error && <Loading heights={[24, 24]} />}
       {wouldRun && !props.isRollback && answer.steps && (

@@ -11,7 +11,7 @@ import { DraftDialogProps, draftFreightIds } from './props';
 export interface DraftMove {
   /**
    * - `restore`: undoes an outside change. `keep`: accepts one.
-   * - `downgrade`: goes to an older version that the stage has not run.
+   * - `downgrade`: replaces a newer version, present or arriving, without a rollback.
    * - `chosenRollback`: a downgrade that the user has made a rollback.
    * - `onlyDeploy`: a rollback that marks nothing, at the user's choice.
    */
@@ -26,6 +26,8 @@ export interface DraftMove {
   fields: { rollback?: boolean; mark?: false };
   /** The newer versions that it replaces. */
   newer: Freight[];
+  /** IDs of the versions that it marks as rolled back. */
+  marked: string[];
 }
 
 /** The checkbox that the user has selected. */
@@ -44,7 +46,7 @@ const ROLLBACK_FIELD: Record<PromotionClass['kind'], boolean | undefined> = {
   downgrade: undefined,
 };
 
-/** Describes a draft. A choice counts only while the dialog offers it. */
+/** Describes a draft. A choice that does not fit the present versions is ignored. */
 export function describeDraft(
   draft: DraftDialogProps,
   choice?: MoveChoice,
@@ -55,15 +57,22 @@ export function describeDraft(
   const kind = nameMove(draft, found);
   const rollback = draft.isRollback || ROLLBACK_FIELD[found];
   if (kind === 'rollback' && choice === 'onlyDeploy') {
-    return { kind: choice, fields: { rollback, mark: false }, newer };
+    return {
+      kind: choice,
+      fields: { rollback, mark: false },
+      newer,
+      marked: [],
+    };
   }
-  if (kind === 'downgrade' && choice === 'chosenRollback') {
-    return { kind: choice, fields: { rollback: true }, newer };
-  }
-  return { kind, fields: { rollback }, newer };
+  const move =
+    kind === 'downgrade' && choice === 'chosenRollback'
+      ? { kind: choice, fields: { rollback: true } }
+      : { kind, fields: { rollback } };
+  const sent = classifyOnBoard(stage, ids, freightById, move.fields.rollback);
+  return { ...move, newer, marked: sent.from };
 }
 
-/** Whether the promotion marks the versions that it replaces as rolled back. */
+/** Whether the dialog calls the promotion a rollback. */
 export function rollsBack({ kind }: DraftMove): boolean {
   return kind === 'rollback' || kind === 'chosenRollback';
 }

@@ -21,7 +21,7 @@ export type PromoteDialogState =
   | { kind: 'blocked'; decision: Decision }
   /** The backend refuses it for another reason, such as a changed stage. */
   | { kind: 'refused'; decision: Decision; message: string }
-  /** The same promotion is already pending or running. */
+  /** Submitting would change nothing, usually because the same promotion is open. */
   | { kind: 'existing'; decision: Decision; message: string };
 
 export function toDialogState({

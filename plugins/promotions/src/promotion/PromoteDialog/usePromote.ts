@@ -65,6 +65,8 @@ export function usePromote(options: {
   rollback?: boolean;
   /** False only deploys an older version. */
   mark?: false;
+  /** Whether the dialog calls it a rollback. */
+  isRollback: boolean;
   onDone(response: CreatePromotionResponse): void;
 }): Promote {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
@@ -131,7 +133,7 @@ export function usePromote(options: {
         ),
       );
       const action = state.kind === 'request' ? 'request' : 'promote';
-      track(rollback && mark !== false ? 'roll-back' : action, {
+      track(options.isRollback ? 'roll-back' : action, {
         pipelineId,
         stage,
       });
