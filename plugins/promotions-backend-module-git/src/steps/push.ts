@@ -81,8 +81,8 @@ const output = z.object({
 const MAX_REJECTIONS_WITHOUT_CHANGE = 10;
 
 /**
- * `git-push`: pushes the commits of a clone to a branch, one step at a time. If
- * the cloned branch has moved, the commits are rebased, unless the files that
+ * `git-push`: pushes the commits of a clone to a branch. Pushes to one branch take
+ * turns. If the cloned branch has moved, the commits are rebased, unless the files that
  * the steps used have changed: then the steps are rerun from the clone. For any
  * other branch, the commits are rebased, or replace its files.
  */
@@ -147,7 +147,8 @@ async function pushWithRetries(push: Push, queue: PushQueue) {
     attempts < maxAttempts &&
     (await repository.hasOnlyRecordedCommits());
   if (canBatch) {
-    // In a batch, the commits change the same paths.
+    // Check the permission to write these paths now. A batch puts the commits on
+    // top of other promotions' commits, which does not change their paths.
     const tip = await repository.head();
     const remote = repository.base;
     await assertMayPush(access, repository, { ref: branch, remote, tip });

@@ -72,7 +72,7 @@ export type SyncProgress =
 interface SyncPoll {
   application: Application;
   context: SyncContext;
-  /** Without `pendingSince`, so that a result keeps that time only by adding it. */
+  /** The stored state without `pendingSince`, so that a result resets that timer by default. */
   attempt: Attempt;
   pendingSince: number;
 }

@@ -51,7 +51,7 @@ export const syncOutput = z.object({
     .describe(
       'Set while a hook runs, so that no other promotion replaces this one',
     ),
-  /** SyncProgress of each Application while the step runs. */
+  /** Progress of each Application while the step runs. */
   attempts: z.record(z.string(), attemptSchema).optional(),
 });
 

@@ -38,7 +38,8 @@ interface ObjectPoll {
 /**
  * Waits for Flux's result for the promoted change. Flux starts by itself for a
  * new artifact or `spec`. A request during that run would repeat it, including
- * its timeout, or cancel it. So the step sends a request only to an idle object.
+ * its timeout, or cancel it. So the step sends a request only to an idle object,
+ * unless a rollback replaces the values that the run is checking.
  */
 export async function awaitObject(
   link: Link,
@@ -65,8 +66,9 @@ export async function awaitObject(
   if (isReconciling(link.object)) {
     return awaitRun(poll, result);
   }
-  if (needsFreshRun(poll, result) && (await awaitsFreshRun(poll))) {
-    return { action: 'wait', message: '' };
+  const wait = needsFreshRun(poll, result) && (await requestFreshRun(poll));
+  if (wait) {
+    return wait;
   }
   if (result?.action === 'retry') {
     await retry(link, context, progress);
@@ -144,15 +146,21 @@ function needsFreshRun(poll: ObjectPoll, result: Blocker): boolean {
 }
 
 /**
- * Requests a run, and returns whether it is still outstanding. Flux needs a moment
+ * Requests a run, and waits until Flux has handled it. Flux needs a moment
  * to notice a new artifact, so the object must be idle in two polls first.
  */
-async function awaitsFreshRun({ link, context, progress }: ObjectPoll) {
+async function requestFreshRun({
+  link,
+  context,
+  progress,
+}: ObjectPoll): Promise<Blocker> {
   const { resourceVersion } = link.object.metadata;
   const hasSettled =
     progress.requested === link.label || progress.idleAt === resourceVersion;
   progress.idleAt = resourceVersion;
-  return !hasSettled || (await request(link, context, progress)) !== undefined;
+  return hasSettled
+    ? request(link, context, progress)
+    : { action: 'wait', message: '' };
 }
 
 /** Whether the promotion pushed a commit that Flux cannot have seen before. A retry did not. */
@@ -165,7 +173,10 @@ function hasNewRevision({ context, route, checksRevision }: ObjectPoll) {
   return route === 'source' && checksRevision && isNewCommit(context);
 }
 
-/** Whether the object was ready when the step started, so that its failure is a new one. */
+/**
+ * Whether a rollout of a new commit has failed. The object was ready when the step
+ * started, so the failure cannot be an earlier one.
+ */
 function hasFailedSinceStart(
   { context, progress }: ObjectPoll,
   result: Blocker,

@@ -266,8 +266,8 @@ export async function changePipeline<T>(
       waking = { wakeAt: [end, waking.wakeAt ?? end].sort()[0] };
     }
     const { wakeAt, restsUntil } = waking;
-    // Write even if nothing changed, so that a worker learns that it lost its
-    // lease.
+    // Skip the write if nothing changed. A worker's edit is written all the same,
+    // because only the write tells it that it has lost its lease.
     const isUnchanged =
       Object.keys(changes).length === 0 && !(holder && isEdited);
     if (

@@ -59,7 +59,7 @@ import { linksOf } from './links';
 import { nameInStage } from './namesInStage';
 import { StageFacts } from './stageFacts';
 
-/** The checks of what a stage runs. If they find nothing, it is at rest. */
+/** The checks of the version in a stage. If they find nothing, that version needs no attention. */
 const VERSION_CHECKS: Check[] = [checkHealth, checkRuns, checkGit, checkDrift];
 
 const OTHER_CHECKS: Check[] = [

@@ -214,7 +214,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
   };
 }
 
-/** Whether a request or a policy may be waiting for a release to end. */
+/** Whether a promotion is pending, or a policy has replaced a release that was still being verified. */
 function hasSuccessor({ promotions }: PipelineSnapshot): boolean {
   return promotions.some(
     it => it.phase === 'Pending' || it.landing?.interrupts,

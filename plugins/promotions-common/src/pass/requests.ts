@@ -70,7 +70,8 @@ export function assessRequest(
   // Confirming a rejected request would not help.
   const { message, ...verdict } =
     suspended && decided.state !== 'rejected' ? suspended : decided;
-  // A request of an earlier version has no state, and may have had this one for long.
+  // A request that an older backend stored has no state. It may have been in this
+  // state for days, so date it from its rejection or its creation, and not from now.
   const since =
     stored?.state === verdict.state
       ? stored.since
@@ -154,7 +155,8 @@ function fromDecision(
   const { request: stored, createdAt, message = '' } = promotion;
   const open = openIn(decision);
   const approvals = open.filter(({ kind }) => kind === 'approval');
-  // Without the approvers, no rejection counts. An outage must not undo one.
+  // While the catalog is down, the approvers are unknown, so the decision ignores
+  // their rejections. Keep the stored state, or an outage would revive the request.
   if (snapshot.people.unavailable && approvals.length > 0 && stored) {
     const { state, requirements } = stored;
     if (['rejected', 'unattainable', 'needsOverride'].includes(state)) {
@@ -219,16 +221,19 @@ function lastRejectionAt(open: Requirement[]): string | undefined {
     .at(-1);
 }
 
-/** A new version, or one that a policy promotes, can wait for a freeze to end. */
+/**
+ * Whether a blocked promotion asks for an override. Only a user's repair does. Any
+ * other promotion is not urgent, and waits for the freeze to end.
+ */
 function asksForOverride(snapshot: CompleteSnapshot, promotion: Promotion) {
-  return !isAutomaticPromotion(promotion) && isRecovery(snapshot, promotion);
+  return !isAutomaticPromotion(promotion) && isRepair(snapshot, promotion);
 }
 
 /**
  * Whether a promotion repairs its stage: it is a rollback or a retry, or it
  * repeats a version that was promoted to the stage or is in its desired state.
  */
-function isRecovery(snapshot: CompleteSnapshot, promotion: Promotion): boolean {
+function isRepair(snapshot: CompleteSnapshot, promotion: Promotion): boolean {
   const { stage: name, freight, rollback, rollbackOf, retryOf } = promotion;
   const isInStage = (id: string) =>
     snapshot.current.some(it => it.stage === name && it.freight === id) ||

@@ -177,7 +177,8 @@ function startRun(
   set = [entry],
 ): StageRun {
   const { pipeline, promotions, runs } = context.snapshot;
-  // A version that a redeployment has restored starts a new stay.
+  // If this run replaces one that was still redeploying the version, it continues
+  // that redeployment.
   const { redeployment } =
     runs.find(
       run =>
@@ -239,7 +240,10 @@ function supersede(
   }
 }
 
-/** Fails a deployment that had a failure of its own when its successor landed. */
+/**
+ * Returns the result for a run that was already failing to deploy when the next
+ * version landed. It ends as failed, and not merely as replaced.
+ */
 function findUnready(
   { promotions }: PipelineSnapshot,
   { stage, deploy, startedAt }: StageRun,

@@ -1,7 +1,7 @@
 import { AppliedChange } from '@promotions/backstage-plugin-promotions-common/engine';
 import { FluxCause, isUnready } from './fluxCause';
 import { isUnreachable } from './outage';
-import { FluxReading, present, HelmHistoryEntry, Status } from './fluxStatus';
+import { FluxReading, present, FluxHistoryEntry, Status } from './fluxStatus';
 
 export function readHelmRelease(cause: FluxCause, status: Status): FluxReading {
   const { lastAttemptedRevision: attempted } = status;
@@ -74,7 +74,7 @@ export function readHelmRelease(cause: FluxCause, status: Status): FluxReading {
 export function listHelmChanges(status: Status): AppliedChange[] {
   const ready = status.conditions.find(({ type }) => type === 'Ready');
   const history = [...status.history].sort((a, b) => a.version - b.version);
-  const isRetry = (it: HelmHistoryEntry, before?: HelmHistoryEntry) =>
+  const isRetry = (it: FluxHistoryEntry, before?: FluxHistoryEntry) =>
     before?.status === 'failed' &&
     before.chartVersion === it.chartVersion &&
     before.configDigest === it.configDigest;
@@ -93,7 +93,7 @@ function revisionsOf({
   chartVersion,
   appVersion,
   ociDigest,
-}: Partial<HelmHistoryEntry>) {
+}: Partial<FluxHistoryEntry>) {
   return present({
     revision: chartVersion,
     'app-version': appVersion,

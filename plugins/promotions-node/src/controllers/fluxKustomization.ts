@@ -12,7 +12,7 @@ import {
   fluxAliases,
   FluxReading,
   present,
-  HelmHistoryEntry,
+  FluxHistoryEntry,
   Status,
 } from './fluxStatus';
 
@@ -75,7 +75,7 @@ function findHealthFailure(cause: FluxCause, status: Status) {
 }
 
 /** Lists the attempts that applied their manifests, newest first. */
-function listChecks({ history }: Status): HelmHistoryEntry[] {
+function listChecks({ history }: Status): FluxHistoryEntry[] {
   return history.filter(it =>
     ['HealthCheckFailed', 'ReconciliationSucceeded'].includes(
       it.lastReconciledStatus,
@@ -94,9 +94,9 @@ export function listKustomizationChanges(
 ): AppliedChange[] {
   const checks = listChecks(status).reverse();
   const starts = checks.filter((it, n) => it.digest !== checks[n - 1]?.digest);
-  const commitIn = (it?: HelmHistoryEntry) =>
+  const commitIn = (it?: FluxHistoryEntry) =>
     [commitOf(it?.metadata?.revision ?? '') ?? []].flat();
-  const before = (it?: HelmHistoryEntry) =>
+  const before = (it?: FluxHistoryEntry) =>
     it && checks[checks.indexOf(it) - 1];
   const recorded = starts.map((entry, n) => {
     const previous = before(entry);

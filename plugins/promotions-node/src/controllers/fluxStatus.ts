@@ -46,7 +46,7 @@ export const fluxStatus = z
 
 export type Status = z.output<typeof fluxStatus>;
 
-export type HelmHistoryEntry = z.output<typeof release>;
+export type FluxHistoryEntry = z.output<typeof release>;
 
 /**
  * The interpreted status of a Kustomization or HelmRelease. The cause is that of

@@ -26,7 +26,10 @@ import { createRevisionMatcher, RevisionMatcher } from './RevisionMatcher';
 const MAX_RESPONSE_WAIT_MS = 5_000;
 /** Maximum number of pipelines whose snapshots are in use at a time. */
 const MAX_CONCURRENT_PIPELINES = 50;
-/** Under load, every report looks abandoned. Most are resolved before their turn. */
+/**
+ * Maximum number of concurrent retries of stored reports. It is low, because under
+ * load most of them are only late, and are resolved while their retry is queued.
+ */
 const MAX_CONCURRENT_RETRIES = 10;
 
 const NO_MATCH: EventOutcome = {
@@ -204,7 +207,8 @@ export class ReportResolver {
     if (repeats.length === due.length) {
       return [];
     }
-    // An earlier failure goes first if its commit has been read by now.
+    // Include stored failures that are not due yet. Their commit may have been read
+    // by now, and they must be applied before a later report replaces them.
     const reports = stored.filter(it =>
       due.includes(it) ? !repeats.includes(it) : it.event.phase === 'Failed',
     );

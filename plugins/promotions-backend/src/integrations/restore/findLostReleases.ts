@@ -9,7 +9,7 @@ import {
 import { BranchHistory, LostWrite, short } from './readBranch';
 
 /** A release that the database lacks. Its freight may not exist yet. */
-export type ReleaseInGit = Pick<
+export type UnrecordedRelease = Pick<
   LostWrite,
   'freight' | 'artifacts' | 'replaced'
 > & {
@@ -20,7 +20,7 @@ export type ReleaseInGit = Pick<
 /** What the database lacks about one stage. */
 export interface StageGap {
   /** By origin, oldest first. */
-  releases: Map<string, ReleaseInGit[]>;
+  releases: Map<string, UnrecordedRelease[]>;
   unsettled: string[];
   /** Whether a commit by hand has followed the releases. */
   hasOutsideChange?: boolean;
@@ -70,7 +70,7 @@ function fromGit(
   origin: string,
   current: string | undefined,
   branches: BranchHistory[],
-): ReleaseInGit[] | string {
+): UnrecordedRelease[] | string {
   const trails = branches
     .filter(it => it.origins.includes(origin))
     .map(({ place: { stage: _, ...place }, writes }) => ({
@@ -104,7 +104,7 @@ function fromTargets(
   stage: Stage,
   origin: string,
   current: string | undefined,
-): ReleaseInGit[] | string {
+): UnrecordedRelease[] | string {
   const originOf = (id?: string) =>
     snapshot.freight.find(it => it.id === id)?.origin ?? origin;
   const reports = snapshot.targets

@@ -19,7 +19,7 @@ import { EngineSnapshot, PipelineAccess } from '../../engine/changePipeline';
 import { withUnlistedFreight } from '../../engine/commands/freight/createFreight';
 import { hold, resume } from '../../engine/commands/holds/holds';
 import { currentWatches } from '../probes/healthChecks';
-import { ReleaseInGit, StageGap } from './findLostReleases';
+import { UnrecordedRelease, StageGap } from './findLostReleases';
 import { listUnusedApprovals } from './listUnusedApprovals';
 import { NamedVersion } from './readBranch';
 
@@ -35,7 +35,7 @@ interface Context {
 interface Trail extends Pick<StageGap, 'hasOutsideChange'> {
   stage: Stage;
   origin: string;
-  found: ReleaseInGit[];
+  found: UnrecordedRelease[];
 }
 
 /** Computes the snapshot after catching up, and describes how it differs. */
@@ -181,7 +181,7 @@ function withPause(
 function findOutdatedTargets(
   snapshot: EngineSnapshot,
   stage: Stage,
-  { freight, committedAt = '' }: ReleaseInGit,
+  { freight, committedAt = '' }: UnrecordedRelease,
 ): string[] {
   const watches = currentWatches(snapshot).filter(
     it => it.stage === stage.name,

@@ -54,7 +54,7 @@ export function nextStep(
 }
 
 /** The next action: run the step at `index`, or sleep until `wakeAt`. */
-export type NextAction = { index: number } | { wakeAt: string };
+export type StepAction = { index: number } | { wakeAt: string };
 
 /**
  * Selects the next step to run. Targets run one after another, each with its
@@ -70,7 +70,7 @@ export function nextStepAction(
   >,
   now: Date,
   last?: number,
-): NextAction | undefined {
+): StepAction | undefined {
   const all = openSteps(steps);
   const isLater = (index: number) => index >= (last ?? 0);
   const open = [

@@ -64,7 +64,8 @@ function supersedingFreight(
     ...snapshot.current.filter(
       entry =>
         entry.stage === stage &&
-        // A step down was meant to replace what the stage had at the request.
+        // A downgrade was meant to replace the newer version that the stage had when
+        // it was requested. Only a version that arrived later supersedes it.
         (from.length > 0 || compareInstants(entry.since, createdAt) >= 0),
     ),
     ...snapshot.promotions

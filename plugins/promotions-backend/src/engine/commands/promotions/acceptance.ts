@@ -39,8 +39,8 @@ export function acceptOrRefuse(
   if (!needsOverride(decision)) {
     throw refusal;
   }
-  // Only a rollback, a retry or a restore may request an override. The pass
-  // decides whether this promotion is one, and then sets `overriders`.
+  // Only a promotion that repairs its stage, such as a rollback, may request an
+  // override. The pass decides that (`isRepair`), and `overriders` is then set.
   return ({ overriders }) => {
     if (!overriders || ifBlocked.kind !== 'requestOverride') {
       throw refusal;
@@ -60,18 +60,29 @@ export function assertWithdrawalAccepted(
   decision: Decision,
 ): void {
   const [warning] = warningsToForce(decision, 'rollBack');
-  if (!warning || goal.kind === 'forwardOnly' || goal.acceptsWithdrawn) {
-    return;
-  }
-  const marksVersion = Boolean(rollback?.from.length);
-  const onlyDeploys =
-    goal.kind === 'promoteOrReturn' && !goal.marksReplaced && rollback;
-  if (goal.kind === 'rollBack' || marksVersion || onlyDeploys) {
+  if (warning && goesBackUnconfirmed(goal, rollback)) {
     throw new PromotionRefusedError(
       `The version was removed at source. ${warning.message} To roll back to it anyway, set force to true.`,
       decision,
     );
   }
+}
+
+function goesBackUnconfirmed(
+  goal: PromotionIntent['goal'],
+  rollback: Rollback | undefined,
+): boolean {
+  if (goal.kind === 'forwardOnly' || goal.acceptsWithdrawn) {
+    return false;
+  }
+  if (goal.kind === 'rollBack') {
+    return true;
+  }
+  if (goal.kind === 'promoteOrReturn' && !goal.marksReplaced) {
+    return rollback !== undefined;
+  }
+  // A rollback without `from` keeps a revert, or retries a request that was confirmed.
+  return rollback !== undefined && rollback.from.length > 0;
 }
 
 function toRefusal(members: FreightWithStatus[], decision: Decision) {

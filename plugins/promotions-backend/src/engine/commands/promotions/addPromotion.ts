@@ -27,8 +27,8 @@ import { asRetry, rollbackOfRetry } from './retries';
 import { ResolvedSubmission } from './submission';
 
 /**
- * Adds a pending promotion. The pass that follows in the same transaction starts
- * it if it is eligible and no other promotion runs in the stage.
+ * Adds a pending promotion. A pass starts it, usually the one that follows in
+ * the same transaction.
  */
 export function addPromotion(submission: ResolvedSubmission) {
   const { access, stage, members, intent, actor, now } = submission;
@@ -77,7 +77,8 @@ export function addPromotion(submission: ResolvedSubmission) {
       ]),
       describeCreation(submission, promotion, decision),
     );
-    // Going back pauses automatic promotion, which would otherwise undo it.
+    // If a user promotes another version than automatic promotion would, pause that,
+    // or it would replace the version. Promoting its choice resumes it.
     const next = members.reduce(
       (held, member) => holdAfter(held, stage, member, promotion, actor, now),
       added,

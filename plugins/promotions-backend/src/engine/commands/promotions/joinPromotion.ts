@@ -38,8 +38,8 @@ export function joinPromotion(submission: ResolvedSubmission, open: Promotion) {
     if (open.phase !== 'Pending') {
       return { outcome: 'existing', promotion: open, next: before };
     }
-    // Joining alone is never refused, even if the promotion is blocked. An
-    // override or a confirmation must achieve what a new request would have to.
+    // The verdict does not refuse a plain join, even if it is Blocked. With an
+    // override or a confirmation, it must be good enough for a new request.
     const isNewAttempt = overridden !== before || renewal.kind === 'confirmed';
     const { plan } = intent;
     return {

@@ -24,8 +24,8 @@ export function assertRetryable(
 }
 
 /**
- * A retry is a rollback only if the failed promotion was one. It has no
- * evidence, because its requester decided on it, not a policy.
+ * A retry is a rollback only if the failed promotion was one. It does not copy
+ * `evidence`, the facts on which a policy acted, because a user requests the retry.
  */
 export function rollbackOfRetry(failed: Promotion): Rollback | undefined {
   const from = rolledBackBy(failed);
