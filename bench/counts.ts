@@ -27,7 +27,12 @@ const START_SECONDS = 75;
  * polls of a registry, and three renewals of a condition.
  */
 const IDLE_SECONDS = 600;
-/** Periodic work comes in bursts, which would distort the count of one short release. */
+/**
+ * Periodic work comes in bursts, and one can fall into the few seconds of a commit.
+ * It can only add to a count, so the lowest count of several commits is used.
+ */
+const COMMITS = 3;
+/** Those bursts would also distort the count of one short release. */
 const RELEASES = 4;
 /** Includes each registry's poll once, so that subtracting the idle work removes it. */
 const WAIT_SECONDS = 120;
@@ -84,10 +89,15 @@ async function countSituations(company: Company) {
     mapCounts(
       key => (used[key] - (idle[key] / idle.seconds) * used.seconds) / repeats,
     );
-  const commit = await count(async () => {
-    await company.branch.commitUnrelatedChange();
-    await settle();
-  });
+  const commits: Counts[] = [];
+  for (let n = 0; n < COMMITS; n++) {
+    commits.push(
+      await count(async () => {
+        await company.branch.commitUnrelatedChange();
+        await settle();
+      }),
+    );
+  }
   const release = async () => {
     await load.pushImage();
     await settle();
@@ -108,7 +118,7 @@ async function countSituations(company: Company) {
   return {
     start: mapCounts(key => start[key]),
     idleMinute: mapCounts(key => (idle[key] / idle.seconds) * 60),
-    commit,
+    commit: mapCounts(key => Math.min(...commits.map(it => it[key]))),
     // A release promotes to dev and staging.
     promotion: aboveIdle(promotions, 2 * RELEASES),
     waitingMinute: aboveIdle(waiting, WAIT_SECONDS / 60),
@@ -120,7 +130,7 @@ type Situations = Awaited<ReturnType<typeof countSituations>>;
 const TITLES: Record<keyof Situations, string> = {
   start: `The first ${START_SECONDS} seconds after a start`,
   idleMinute: 'An idle minute',
-  commit: 'An unrelated commit, with background work',
+  commit: 'An unrelated commit',
   promotion: 'One promotion, above idle',
   waitingMinute: 'A minute of waiting for Argo CD, above idle',
 };

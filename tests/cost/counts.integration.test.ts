@@ -32,7 +32,6 @@ it('stores no report, and reads no snapshot, for an unrelated commit', () => {
   for (const { commit } of [small, large]) {
     expect(commit).toMatchObject({ reportsStored: 0, snapshots: 0 });
   }
-  // Periodic work can coincide with the commit.
   expect(perAddedTarget(it => it.commit.rowsWritten)).toBeLessThan(1);
 });
 
