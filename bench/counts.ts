@@ -1,6 +1,6 @@
 /*
  * Counts the statements, rows, snapshots and cluster requests of a small company
- * (see `company.ts`) in five situations. Counts do not depend on the machine.
+ * (see `company.ts`) in five situations. Counts hardly depend on the machine.
  *
  *   yarn bench counts [--components 15] [--json]
  *
@@ -130,7 +130,7 @@ type Situations = Awaited<ReturnType<typeof countSituations>>;
 const TITLES: Record<keyof Situations, string> = {
   start: `The first ${START_SECONDS} seconds after a start`,
   idleMinute: 'An idle minute',
-  commit: 'An unrelated commit',
+  commit: 'An unrelated commit, with background work',
   promotion: 'One promotion, above idle',
   waitingMinute: 'A minute of waiting for Argo CD, above idle',
 };
