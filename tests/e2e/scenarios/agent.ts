@@ -38,7 +38,7 @@ export const agent: Scenario = {
       // Until the grace period has passed, the rollout may still fix the stage.
       expectMatch(
         action,
-        /^Wait until staging-b has finished|^Roll back staging-b|^Check what changed in staging-b|find the cause in the logs of staging-b/,
+        /^Wait until the release in staging-b has finished|^Roll back staging-b|^Check what changed in staging-b|find the cause in the logs of staging-b/,
       );
 
       const request = { pipeline, stage: 'prod', freight: version };
