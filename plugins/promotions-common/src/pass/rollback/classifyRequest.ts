@@ -22,7 +22,9 @@ export function classifyRequest(
   const promotion = snapshot.promotions.find(
     it => it.stage === name && it.phase === 'Running',
   );
-  const [failedAfterLanding] = findUnfinished(snapshot, stage);
+  // Only a requested rollback replaces it, so other requests skip this search.
+  const [failedAfterLanding] =
+    goal.kind === 'rollBack' ? findUnfinished(snapshot, stage) : [];
   // After the database was restored from a backup, git can have the commit of a
   // promotion that the database does not know.
   const lost = (desired ?? []).filter(it => it.change?.claimedPromotion);
