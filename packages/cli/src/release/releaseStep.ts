@@ -27,7 +27,7 @@ import {
 import { explanationText, VersionInStage } from './readStage';
 import { goalFields, ReleaseOptions } from './ReleaseOptions';
 
-/** What the command has read from the backend. */
+/** The command's options, and the state of the stage as the backend returned it. */
 export interface ReleaseSituation {
   options: ReleaseOptions;
   /** The situation of each member. */
@@ -40,7 +40,7 @@ export interface ReleaseSituation {
   mayRetry: boolean;
 }
 
-/** What the command does next. */
+/** The next step of the command. */
 export type ReleaseStep =
   /** Reports on a promotion that is in progress. */
   | { kind: 'follow'; promotionId: string }

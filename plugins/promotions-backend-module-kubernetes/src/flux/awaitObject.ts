@@ -14,7 +14,7 @@ import { PromotedCheck } from './promoted';
 import { request, retry } from './requests';
 
 /**
- * How the promoted version reaches the object:
+ * The route by which the promoted version reaches the object:
  *
  * - `source`: a Kustomization applies it from its own source.
  * - `spec`: another Kustomization applies it to this object's `spec`.

@@ -21,7 +21,7 @@ export interface ReplaceableVersions extends MovingStage {
   unfinished?: string[];
 }
 
-/** What a promotion does to the versions of its stage. */
+/** The effect of a promotion on the versions of its stage. */
 export interface PromotionClass {
   /**
    * - `forward`: it replaces no newer version.
@@ -40,7 +40,7 @@ export interface PromotionClass {
   from: string[];
 }
 
-/** What promoting one member of a set replaces in its origin. */
+/** The effect of one member of a set on the versions of its origin. */
 interface MemberMove {
   /** Whether the member is the promoted version already. */
   isPromoted: boolean;
@@ -163,7 +163,8 @@ function describeMove(
     const newer = all.filter(isNewer);
     return { ...move, newer, rolledBack: newer };
   }
-  // A request for the version that the stage has undoes the one that is arriving.
+  // A request for the version that the stage has undoes the one that is arriving. If
+  // prod runs 3.0.0 and 4.0.0 is being promoted, a request for 3.0.0 rolls 4.0.0 back.
   const newer = othersOf([inGit?.id, ...arriving]).filter(isNewer);
   return { ...move, newer, rolledBack: isPromoted || isInGit ? newer : [] };
 }

@@ -1,4 +1,4 @@
-/** How a request wants a rollback to be made, if it turns out to be one. */
+/** The options that apply if a promotion is a rollback. */
 export interface RollbackTerms {
   /** Whether the versions that it replaces are marked as rolled back. */
   marksReplaced: boolean;
@@ -6,7 +6,7 @@ export interface RollbackTerms {
   acceptsWithdrawn: boolean;
 }
 
-/** What a request wants to happen to the versions that the stage has. */
+/** The requested treatment of the versions that the stage has. */
 export type PromotionGoal =
   /** Fails rather than replace a newer version. */
   | { kind: 'forwardOnly' }

@@ -11,7 +11,7 @@ import {
   versionIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** What the caller believes the stage to have. */
+/** The versions that the caller expects in the stage. */
 type Preconditions = Pick<
   CreatePromotionRequest,
   'stage' | 'seen' | 'replaces'

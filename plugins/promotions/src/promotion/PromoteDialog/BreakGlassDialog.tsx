@@ -43,7 +43,7 @@ interface OverrideForm {
   isIncomplete?: boolean;
 }
 
-/** What the parts of the dialog show. */
+/** The props that the parts of the dialog share. */
 interface BreakGlassView {
   draft: DraftDialogProps;
   purpose: OverridePurpose;

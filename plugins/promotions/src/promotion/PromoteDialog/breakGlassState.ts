@@ -9,7 +9,7 @@ import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
 import { jointRequirements } from '../../model/freightSets';
 import { overrideOptions } from '../../model/overrides';
 
-/** What the override is for. `promotion` is the open promotion of the same freight. */
+/** The purpose of the override. `promotion` is the open promotion of the same freight. */
 export type OverridePurpose =
   /** The user may promote, so one request overrides and promotes. */
   | { kind: 'promote'; promotion?: Promotion }
@@ -36,7 +36,7 @@ export function findPurpose(stage: BoardStage, ids: string[]): OverridePurpose {
     : { kind: 'allowLater' };
 }
 
-/** What the break-glass dialog shows. */
+/** The state of the break-glass dialog. */
 export type BreakGlassState =
   | { kind: 'loading' }
   /** No override helps: the version is not available to the stage, or no gate is open. */

@@ -7,7 +7,7 @@ import { buttonActions } from '../../model/findings';
 import { classifyOnBoard } from '../../model/rollback';
 import { DraftDialogProps, draftFreightIds } from './props';
 
-/** How a dialog presents the promotion, and the request fields that say the same. */
+/** The kind of promotion that a dialog presents, and the matching request fields. */
 export interface DraftMove {
   /**
    * - `restore`: undoes an outside change. `keep`: accepts one.

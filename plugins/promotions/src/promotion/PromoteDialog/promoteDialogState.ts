@@ -10,7 +10,7 @@ export type DryRunAnswer = Partial<
   Pick<CreatePromotionResponse, 'decision' | 'effect' | 'steps' | 'overriders'>
 >;
 
-/** What the promote dialog shows. */
+/** The state of the promote dialog. */
 export type PromoteDialogState =
   | { kind: 'loading' }
   /** Submitting starts the promotion, or queues it behind the running one. */

@@ -25,7 +25,7 @@ import { ofPromotion } from '../../work/work';
 import { checksAfter } from '../../healthChecks';
 import { endedEntry, EndPhase } from './endedEntry';
 
-/** What the steps of a promotion have reported. */
+/** The results of a promotion's steps. */
 export interface StepsReport
   extends Pick<Promotion, 'message' | 'cause'>,
     Pick<Landing, 'rollout'> {

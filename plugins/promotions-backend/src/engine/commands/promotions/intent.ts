@@ -16,7 +16,7 @@ export interface RetryGoal {
   acceptsWithdrawn: boolean;
 }
 
-/** What to do about gates and freezes that only an override can pass. */
+/** The handling of gates and freezes that only an override can pass. */
 export type IfBlocked =
   | { kind: 'refuse' }
   /** Leaves the promotion pending, and notifies the users who may override. */
@@ -37,7 +37,7 @@ type Flag =
 /** A request for a promotion, with named cases in place of the API's flags. */
 export interface PromotionIntent extends Omit<CreatePromotionRequest, Flag> {
   goal: PromotionGoal | RetryGoal;
-  /** What to do if the version has to wait, such as for an approval or a window. */
+  /** The handling of a version that has to wait, such as for an approval or a window. */
   ifWaiting: 'refuse' | 'queue';
   ifBlocked: IfBlocked;
 }

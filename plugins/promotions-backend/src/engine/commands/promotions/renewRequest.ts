@@ -11,7 +11,7 @@ import { Actor } from '../../callers';
 import { EngineSnapshot } from '../../changePipeline';
 import { PromotionIntent } from './intent';
 
-/** What a second request does to a promotion that is still open. */
+/** The effect of a second request on a promotion that is still open. */
 type Renewal = { next: EngineSnapshot } & (
   | { kind: 'unchanged' }
   /** It could not start as it was, and now waits again as the caller's request. */

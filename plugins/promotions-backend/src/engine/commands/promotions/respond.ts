@@ -18,7 +18,7 @@ import { PipelineEdit } from '../../planChange';
 import { CheckAfterPass } from './acceptance';
 import { ResolvedSubmission } from './submission';
 
-/** What a request has done to the snapshot. */
+/** The result of applying a request to the snapshot, before the pass. */
 interface AppliedRequest {
   outcome: 'created' | 'existing';
   promotion: Promotion;
