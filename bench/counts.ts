@@ -1,6 +1,6 @@
 /*
- * Counts the statements, rows, snapshots and cluster requests of a small company
- * (see `company.ts`) in five situations. Counts hardly depend on the machine.
+ * Counts the statements, rows, snapshots, cluster requests and git processes of a
+ * small company (see `company.ts`) in six situations. Counts hardly depend on the machine.
  *
  *   yarn bench counts [--components 15] [--json]
  *
@@ -46,6 +46,7 @@ const COLUMNS = {
   reportsStored: 'reports',
   clusterRequests: 'cluster requests',
   accessChecks: 'access checks',
+  gitProcesses: 'git processes',
 };
 
 type Counts = Record<keyof typeof COLUMNS | 'seconds', number>;
@@ -66,6 +67,7 @@ function mapCounts(value: (key: keyof Counts) => number): Counts {
 async function countSituations(company: Company) {
   const read = async () => ({
     ...(await company.backend.call('counts')),
+    gitProcesses: company.gitProcesses.count,
     seconds: process.uptime(),
   });
   const count = async (work: () => Promise<unknown>) => {
@@ -109,6 +111,7 @@ async function countSituations(company: Company) {
       await release();
     }
   });
+  const poll = await count(() => company.pollRepository());
   load.argoCd.targets.forEach(({ name }) => load.argoCd.stalled.add(name));
   await load.pushImage();
   await within(TIMEOUT_SECONDS, () => load.pending('dev').length === 0);
@@ -121,6 +124,7 @@ async function countSituations(company: Company) {
     commit: mapCounts(key => Math.min(...commits.map(it => it[key]))),
     // A release promotes to dev and staging.
     promotion: aboveIdle(promotions, 2 * RELEASES),
+    poll,
     waitingMinute: aboveIdle(waiting, WAIT_SECONDS / 60),
   };
 }
@@ -132,6 +136,7 @@ const TITLES: Record<keyof Situations, string> = {
   idleMinute: 'An idle minute',
   commit: 'An unrelated commit, with background work',
   promotion: 'One promotion, above idle',
+  poll: 'The git poll after those promotions',
   waitingMinute: 'A minute of waiting for Argo CD, above idle',
 };
 

@@ -63,6 +63,12 @@ it('promotes with a bounded number of statements and snapshots', () => {
   }
 });
 
+it('polls git after promotions with a few processes for the branch', () => {
+  for (const { poll } of [small, large]) {
+    expect(poll.gitProcesses).toBeLessThanOrEqual(12);
+  }
+});
+
 it('waits for Argo CD without polling it', () => {
   for (const { waitingMinute } of [small, large]) {
     expect(waitingMinute.statements).toBeLessThan(200);

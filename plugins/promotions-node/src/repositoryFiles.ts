@@ -84,7 +84,8 @@ export interface RepositoryFiles {
   ): Promise<T>;
   /**
    * Returns a reader for commits that many callers read. `has`, and `read` of
-   * one hash, start git once for all of them. Other calls cost more than in `open`.
+   * one hash, start git once for all of them. `contains` and `log` start none for
+   * commits that a log of the whole branch has listed. Other calls cost more than in `open`.
    * Cached reads check no access, so `head` must come from `branches`.
    */
   sharedReader(query: BranchQuery): HistoryReader;

@@ -103,4 +103,30 @@ describe('the cost of the desired state', () => {
       expect(calls.take().length).toBeLessThanOrEqual(10);
     },
   );
+
+  it('is a few processes for the poll after promotions in all pipelines', async () => {
+    await running.poll();
+    for (const name of PIPELINES) {
+      const pipeline = running.pipeline(name);
+      await pipeline.promote('dev', await pipeline.release('4.0.0'));
+    }
+    calls.take();
+    expect((await costOfPoll()).processes).toBeLessThanOrEqual(9);
+    expect(await costOfPoll()).toEqual({ requests: 1, processes: 1 });
+  });
+
+  it("finds a user's commits between those of promotions, despite copied trailers", async () => {
+    const mail = running.pipeline('mail');
+    const { id } = await mail.promote('dev', await mail.release('5.0.0'));
+    const message = `dev\n\nPromotion: ${id}\nPromotion-Step: ${id}/commit`;
+    const commits = [
+      await remote.commit(message, { 'mail/dev.yaml': values('0.1.0') }),
+      await remote.commit('Revert', { 'mail/dev.yaml': values('5.0.0') }),
+    ];
+    await mail.promote('dev', await mail.release('6.0.0'));
+    await running.poll();
+    expect(await mail.outsideChanges()).toMatchObject(
+      commits.map(commit => ({ data: { commit } })),
+    );
+  });
 });

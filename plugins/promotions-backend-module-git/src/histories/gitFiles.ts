@@ -24,6 +24,7 @@ import { COMMIT_FORMAT, parseCommits } from '../sources/commits';
 import { RepositoryCache } from '../sources/RepositoryCache';
 import { listOpenRequests, readClaimedWriters } from './claims';
 import { FileIndex } from './FileIndex';
+import { LogEntry, LogIndex, LogRange, withoutParent } from './LogIndex';
 
 /** Number of commits in the first fetch of a branch. Later fetches add to them. */
 const DEPTH = 200;
@@ -59,6 +60,13 @@ export function createGitFiles(
       }
       return read({
         ...historyReader(access, branch, call),
+        async log(range) {
+          const entries = await readLog(range, call);
+          if (range.to === head && !range.after && !range.paths?.length) {
+            new LogIndex(branchKey(query)).add(entries);
+          }
+          return entries.map(withoutParent);
+        },
         claimedWriters: commit =>
           readClaimedWriters(forges, query, commit, call),
       });
@@ -89,7 +97,7 @@ export function createGitFiles(
       return listing.result;
     },
     open(query, read) {
-      const index = new FileIndex(`${query.repository} ${query.branch}`);
+      const index = new FileIndex(branchKey(query));
       return openCopy(query, reader =>
         read({
           ...reader,
@@ -103,7 +111,8 @@ export function createGitFiles(
     },
     sharedReader(query) {
       const { outbound, repository, branch, signal } = query;
-      const index = new FileIndex(`${query.repository} ${query.branch}`);
+      const index = new FileIndex(branchKey(query));
+      const logIndex = new LogIndex(branchKey(query));
       const open = <T>(read: (reader: HistoryReader) => Promise<T>) =>
         openCopy(query, read);
       const load = async (commit: string, paths: string[]) => {
@@ -127,15 +136,23 @@ export function createGitFiles(
           commits.length === 1 && HASH.test(commits[0])
             ? [(await filesAt(commits[0], paths)) ?? new Map()]
             : open(reader => reader.read(commits, paths)),
-        contains: (...args) => open(reader => reader.contains(...args)),
+        contains: async (commit, ancestor) =>
+          commit === ancestor ||
+          logIndex.between(ancestor, commit) !== undefined ||
+          open(reader => reader.contains(commit, ancestor)),
         changedPaths: (...args) => open(reader => reader.changedPaths(...args)),
-        log: range => open(reader => reader.log(range)),
+        log: async range =>
+          logIndex.find(range) ?? open(reader => reader.log(range)),
         deepen: (...args) => open(reader => reader.deepen(...args)),
         claimedWriters: commit => open(reader => reader.claimedWriters(commit)),
       };
     },
     openRequests: query => listOpenRequests(forges, query),
   };
+}
+
+function branchKey({ repository, branch }: BranchQuery): string {
+  return `${repository} ${branch}`;
 }
 
 async function fetchBranch(access: Access, branch: string, call: GitCall) {
@@ -170,7 +187,7 @@ function historyReader(
   access: Access,
   branch: string,
   call: GitCall,
-): Omit<HistoryReader, 'claimedWriters'> {
+): Omit<HistoryReader, 'claimedWriters' | 'log'> {
   // Git exits with 128 if the shallow copy lacks one of the commits.
   const lenient = { ...call, answers: [1, 128] };
   return {
@@ -193,44 +210,49 @@ function historyReader(
         await fetchRefs(access, { specs, options: [`--deepen=${more}`] }, call);
       }
     },
-    async log({ after, to, paths = [], limit }) {
-      if (after === to) {
-        return [];
-      }
-      const { stdout } = await git(
-        [
-          'log',
-          '-z',
-          '--first-parent',
-          '-m',
-          '--reverse',
-          // The oldest commit of a shallow copy seems to add every file.
-          '--min-parents=1',
-          '--name-only',
-          '--no-renames',
-          COMMIT_FORMAT.replace('=', '=%x1e'),
-          `--max-count=${limit}`,
-          to,
-          ...(after ? [`^${after}`] : []),
-          '--',
-          ...paths.map(path => `:(literal)${path}`),
-        ],
-        call,
-      );
-      return stdout
-        .split('\x1e')
-        .slice(1)
-        .map(record => {
-          const [header, ...names] = record.split(/\0\n?/);
-          const [{ subject, rest, ...commit }] = parseCommits(header);
-          const changeRequest = changeRequestIn(subject, undefined);
-          return {
-            ...commit,
-            subject,
-            changeRequest,
-            paths: names.filter(Boolean),
-          };
-        });
-    },
   };
+}
+
+async function readLog(
+  { after, to, paths = [], limit }: LogRange,
+  call: GitCall,
+): Promise<LogEntry[]> {
+  if (after === to) {
+    return [];
+  }
+  const { stdout } = await git(
+    [
+      'log',
+      '-z',
+      '--first-parent',
+      '-m',
+      '--reverse',
+      // The oldest commit of a shallow copy seems to add every file.
+      '--min-parents=1',
+      '--name-only',
+      '--no-renames',
+      COMMIT_FORMAT.replace('=', '=%x1e%P%x00'),
+      `--max-count=${limit}`,
+      to,
+      ...(after ? [`^${after}`] : []),
+      '--',
+      ...paths.map(path => `:(literal)${path}`),
+    ],
+    call,
+  );
+  return stdout
+    .split('\x1e')
+    .slice(1)
+    .map(record => {
+      const [parents, header, ...names] = record.split(/\0\n?/);
+      const [{ subject, rest, ...commit }] = parseCommits(header);
+      const changeRequest = changeRequestIn(subject, undefined);
+      return {
+        ...commit,
+        subject,
+        changeRequest,
+        parent: parents.split(' ')[0],
+        paths: names.filter(Boolean),
+      };
+    });
 }

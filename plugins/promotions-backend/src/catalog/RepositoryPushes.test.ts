@@ -2,6 +2,7 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { DefaultEventsService } from '@backstage/plugin-events-node';
 import { setImmediate } from 'node:timers/promises';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
+import { until } from '@promotions/testkit/engine';
 import {
   closeAll,
   component,
@@ -156,6 +157,19 @@ describe('RepositoryPushes', () => {
     expect(read).toHaveLength(3);
   });
 
+  it('acknowledges an event before its reads have ended', async () => {
+    const { subject, read } = pushes({
+      entities: () => ['component:default/shop'],
+      read: () => new Promise(() => {}),
+    });
+    const events = mockServices.events();
+    await subject.listen(events, PUSH_TOPICS);
+    const eventPayload = { url: 'https://github.com/team/shop' };
+    await events.publish({ topic: 'promotions.push', eventPayload });
+    await setImmediate();
+    expect(read).toHaveLength(1);
+  });
+
   it('logs a failed read and handles the next push', async () => {
     const { push, read, logger } = pushes({
       entities: () => ['component:default/shop'],
@@ -206,6 +220,7 @@ describeAnyDatabase('document sync after a push', databases => {
       eventPayload: { repository: { html_url: web.url('/team/shop') } },
     });
 
+    await until(async () => (await list()).some(it => it.name === 'new-shop'));
     expect((await list()).map(({ name }) => name).sort()).toEqual([
       'new-shop',
       'shopping',

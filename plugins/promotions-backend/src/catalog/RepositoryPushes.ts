@@ -66,7 +66,15 @@ export class RepositoryPushes {
       await events.subscribe({
         id: 'promotions-pushes',
         topics,
-        onEvent: params => this.onEvent(params),
+        // The forge's webhook request waits for this function, and would time out.
+        onEvent: async params => {
+          this.onEvent(params).catch(error =>
+            this.options.logger.warn(
+              'Failed to process a push event; the next poll will detect the change',
+              error,
+            ),
+          );
+        },
       });
     }
   }

@@ -68,7 +68,7 @@ export class DesiredStateObserver {
    * be read makes them unknown.
    *
    * @param options - `scopes` defaults to all stages. Without `fresh`, recent branch
-   * heads are enough as long as they show nothing new. `abandoned` is a promotion
+   * heads and shared reads are enough as long as they show no outside change. `abandoned` is a promotion
    * that is about to end without having changed its stage, and `finished` one
    * whose steps have all ended.
    * @returns false if concurrent changes prevented it
@@ -94,7 +94,7 @@ export class DesiredStateObserver {
       const found = await this.#observeAll(
         abandoned ? withoutPromotion(records, abandoned) : records,
         scopes,
-        { fresh, finished },
+        { fresh, isShared: !fresh, finished },
       );
       this.reader.signal.throwIfAborted();
       // A push that started meanwhile would look like an outside change.
@@ -124,6 +124,7 @@ export class DesiredStateObserver {
     const found = await this.#observeAll(records, undefined, {
       fresh: false,
       isShared: true,
+      skipsHistory: true,
     });
     const atStoredCommit = ({ state }: Observation) => {
       const { commit, searchedCommit } =
@@ -254,7 +255,10 @@ export class DesiredStateObserver {
   async #observeAll(
     records: Records,
     scopes: Scope[] | undefined,
-    { fresh, ...options }: Pick<Source, 'fresh' | 'isShared' | 'finished'>,
+    {
+      fresh,
+      ...options
+    }: Pick<Source, 'fresh' | 'isShared' | 'skipsHistory' | 'finished'>,
   ): Promise<Observation[]> {
     const found: Array<Observation | undefined> = [];
     const listed = new Set<string>();
@@ -296,9 +300,8 @@ export class DesiredStateObserver {
       const observation = await observePlace({
         reader,
         head,
-        // Only a recheck shares its reads, and it does not search the history.
         stored:
-          stored && source.isShared
+          stored && source.skipsHistory
             ? { ...stored, searchedCommit: head }
             : stored,
         finished: source.finished,

@@ -49,6 +49,8 @@ export interface Source extends Records {
   fresh: boolean;
   /** Whether other pipelines read the same commits. */
   isShared?: boolean;
+  /** Whether only the head is read, without a search for outside commits. */
+  skipsHistory?: boolean;
   /** ID of a running promotion whose steps have all ended. */
   finished?: string;
 }

@@ -8,6 +8,7 @@ import {
   VersionField,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LoggedCommit } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isDeepStrictEqual } from 'node:util';
 import { hasValue, pathsOf, withValues } from './fieldValues';
 import { PlaceReader, Reading, RecordedWrite } from './PlaceReader';
 import { Write } from './writes';
@@ -19,6 +20,8 @@ export interface Observation {
   state: StoredDesiredState;
   /** The outside commits that are new, oldest first. */
   commits: OutsideCommit[];
+  /** Whether the versions are new, and the head has them from the latest recorded commit. */
+  isOwnUpdate?: boolean;
 }
 
 type Effect = Pick<OutsideChange, 'replaced' | 'ineffective'>;
@@ -101,7 +104,12 @@ export async function observePlace(
     searchedPromotion: (expected ?? reader.known.writes.find(it => it.commit))
       ?.promotionId,
   };
-  return { state, commits };
+  const isOwnUpdate =
+    write?.commit !== undefined &&
+    write === reader.writes[0] &&
+    !isDeepStrictEqual(freight, stored?.freight) &&
+    (await reader.git.contains(head, write.commit));
+  return { state, commits, isOwnUpdate };
 }
 
 /**
@@ -244,6 +252,14 @@ async function newOutsideCommits(context: Context): Promise<OutsideCommit[]> {
   const commits: OutsideCommit[] = [];
   const range = { after, to: head, paths: pathsOf(fields), limit: MAX_COMMITS };
   for (const { paths, ...commit } of await git.log(range)) {
+    // The hash that a promotion recorded identifies its commit without a read.
+    const recorded = [...unseen, ...others].find(
+      it => it.commit === commit.commit && !it.unchanged,
+    );
+    if (recorded) {
+      unseen.delete(recorded);
+      continue;
+    }
     const changed = await changedFields(reader, { paths, ...commit });
     const isAuthor = ({ commit: hash, values }: Write) =>
       hash === commit.commit ||

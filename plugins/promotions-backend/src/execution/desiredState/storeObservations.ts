@@ -24,10 +24,10 @@ export function isInScope(scopes: Scope[] | undefined, place: Scope): boolean {
   );
 }
 
-/** Whether an observation contradicts what is stored. */
+/** Whether an observation contradicts the stored state and the recorded writes. */
 export function isNews(
   snapshot: PipelineSnapshot,
-  { state, commits }: Observation,
+  { state, commits, isOwnUpdate }: Observation,
 ): boolean {
   const stored = findDesiredState(snapshot, state);
   return (
@@ -35,6 +35,7 @@ export function isNews(
     state.change?.commit !== stored?.change?.commit ||
     (stored !== undefined &&
       state.error === undefined &&
+      !isOwnUpdate &&
       !isDeepStrictEqual(stored.freight, state.freight))
   );
 }

@@ -146,8 +146,9 @@ export class DesiredStatePoller {
               )
             : [],
         );
-        if (isShared(onBranch) && heads.has(branch)) {
-          // One process loads the files for all rechecks and reports of this commit.
+        const isAffected = unaffected.size < behind.length;
+        if ((isAffected || isShared(onBranch)) && heads.has(branch)) {
+          // One process loads the files for all observations and reports of this commit.
           const paths = pathsOf(onBranch.flatMap(({ fields }) => fields));
           await files.sharedReader(branchQuery).read([head], paths);
         }
