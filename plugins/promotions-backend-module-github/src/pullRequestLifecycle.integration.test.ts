@@ -116,6 +116,32 @@ describe('the lifecycle of a pull request', () => {
   );
 
   it.concurrent(
+    "keeps its branch with a reviewer's commit, and the next ones link to it",
+    withScenario(async s => {
+      const branches = async () =>
+        (await s.repo.git('branch', '--format=%(refname:short)'))
+          .split('\n')
+          .filter(name => name !== 'main');
+      await s.open(s.strategy());
+      await s.promote('2.0.0');
+      await until(() => s.condition());
+      const [branch] = await branches();
+      const commit = await s.repo.commit({ 'notes.md': 'Mine\n' }, { branch });
+      await s.promote('3.0.0');
+      await until(async () => s.repo.pulls[1]);
+      await s.promote('4.0.0');
+      await until(async () => s.repo.pulls[2]);
+      expect(await s.repo.head(branch)).toBe(commit);
+      expect(await branches()).toHaveLength(2);
+      for (const { body } of s.repo.pulls.slice(1)) {
+        expect(body?.match(/^Branch .*\]/gm)).toEqual([
+          `Branch \`${branch}\` of [#1]`,
+        ]);
+      }
+    }),
+  );
+
+  it.concurrent(
     'does not block the automatic promotion of a newer version',
     withScenario(async s => {
       await s.open(s.strategy(), AUTOMATIC);

@@ -223,6 +223,78 @@ describe('git-wait-for-pr', () => {
 describe('the source branch', () => {
   const wait = (parts = {}) => run('git-wait-for-pr', { number: 1 }, parts);
 
+  /** The context after the steps have committed and pushed the branch's head. */
+  async function pushed(outputs = {}) {
+    const commit = await repo.head('change');
+    return {
+      state: { commit: { commit, changed: true }, ...outputs },
+      left: [
+        { revision: commit, repository: github.cloneUrl, branch: 'change' },
+      ],
+    };
+  }
+  const push = () => repo.commit({ 'b.txt': 'b\n' }, { branch: 'change' });
+  /** Replaces the head, and keeps its message. */
+  async function rewrite(tree: string, ...parents: string[]) {
+    const message = await repo.git('log', '-1', '--format=%B', 'change');
+    const options = parents.flatMap(parent => ['-p', parent]);
+    const commit = await repo.git(
+      'commit-tree',
+      tree,
+      ...options,
+      '-m',
+      message,
+    );
+    await repo.git('update-ref', 'refs/heads/change', commit);
+  }
+  async function mergeTarget(files = {}) {
+    await repo.commit({ 'c.txt': 'c\n' });
+    const merged = { 'c.txt': 'c\n', ...files };
+    await repo.commit(merged, { branch: 'result', from: 'change' });
+    await rewrite('result^{tree}', 'change', 'main');
+  }
+
+  it.each([
+    ['kept', "a user's commit", push],
+    [
+      'kept',
+      'an amend',
+      () => push().then(() => rewrite('change^{tree}', 'main')),
+    ],
+    ['kept', 'an edited update', () => mergeTarget({ 'b.txt': 'b\n' })],
+    ['deleted', 'an update with the target branch', () => mergeTarget()],
+  ])('is %s on closing after %s', async (result, _, change) => {
+    await open({ deleteBranch: true }, await pushed());
+    await change();
+    await repo.close(1);
+    await wait();
+    expect((await repo.head('change')) ? 'kept' : 'deleted').toBe(result);
+  });
+
+  it('is kept on closing if the steps have cloned it', async () => {
+    const clone = { commit: 'a'.repeat(40), branch: 'change', path: '.' };
+    await open({ deleteBranch: true }, await pushed({ clone }));
+    await repo.close(1);
+    await wait();
+    expect(await repo.head('change')).toBeDefined();
+  });
+
+  it("is kept if a user's commit has emptied it", async () => {
+    const parts = await pushed();
+    await repo.commit({ 'a.txt': 'a: 1\n' }, { branch: 'change' });
+    const result = await open({ deleteBranch: true }, { ...parts, left: [] });
+    expect(result.status).toBe('Skipped');
+    expect(await repo.head('change')).toBeDefined();
+  });
+
+  it("is deleted once a user's commit is merged", async () => {
+    await open({ deleteBranch: true }, await pushed());
+    await push();
+    await repo.merge(1, 'squash');
+    await wait();
+    expect(await repo.head('change')).toBeUndefined();
+  });
+
   it('is kept by default, if its name does not contain the promotion', async () => {
     await open();
     await repo.merge(1);
@@ -231,7 +303,7 @@ describe('the source branch', () => {
   });
 
   it('is deleted on request, unless it has moved or an environment owns it', async () => {
-    await open({ deleteBranch: true });
+    await open({ deleteBranch: true }, await pushed());
     await repo.close(1);
     await wait(granted({ refusal: () => 'It belongs to prod.' }));
     await repo.commit({ 'b.txt': 'b\n' }, { branch: 'change' });

@@ -62,6 +62,13 @@ export interface StepContext<TConfig> {
    */
   earlierOutput?(): Promise<Record<string, unknown> | undefined>;
   /**
+   * Returns this step's outputs from the stage's recent promotions of any
+   * freight, newest first. The list ends with the first that succeeded.
+   *
+   * @internal
+   */
+  previousOutputs?(): Promise<Array<Record<string, unknown>>>;
+  /**
    * Returns the pushes of the stage that concern this step's target, if the
    * document names their destination.
    *

@@ -181,6 +181,19 @@ export function pathsOfMerge(
   });
 }
 
+/** Whether `head` has commits that the target branch lacks. */
+export function hasCommitsToMerge(
+  access: Access,
+  request: { targetBranch: string; head: string },
+  signal: AbortSignal,
+): Promise<boolean> {
+  return inScratchRepository(signal, async call => {
+    const options = ['--filter=blob:none'];
+    const bases = await fetchMerge(access, request, options, call);
+    return !bases.includes(request.head);
+  });
+}
+
 /** Returns all best common ancestors of two commits. */
 export async function mergeBases(
   a: string,

@@ -20,7 +20,9 @@ import {
   assertMergesApprovedVersion,
 } from '../git/changedPaths';
 import { defaultSubject, generatedBranch } from './defaults';
+import { findRequestsWithWork } from './keptBranches';
 import { NOTICE_LENGTH, updateMark } from './mergeBlock';
+import { findOwnCommit } from './ownCommits';
 import {
   conditionOf,
   ERROR_THRESHOLD,
@@ -50,6 +52,7 @@ import {
   commitList,
   describeEffect,
   defaultBody,
+  keptBranchNotice,
   shorten,
   withdrawalComment,
 } from './pullRequestText';
@@ -203,7 +206,8 @@ async function skip(
 ) {
   const { sourceBranch, targetBranch } = context.config;
   if (head && shouldDeleteBranch(context)) {
-    await deleteBranch(call.repository, { sourceBranch, head }, context);
+    const branch = { sourceBranch, targetBranch, head, body: '' };
+    await deleteBranch(call.repository, branch, context);
   }
   return {
     status: 'Skipped' as const,
@@ -348,9 +352,10 @@ async function closeSuperseded(
 }
 
 async function newRequest(
-  { provider: { maxBodyLength = Infinity } }: Forge,
+  forge: Forge,
   context: StepContext<Config>,
 ): Promise<NewPullRequest> {
+  const { maxBodyLength = Infinity } = forge.provider;
   const { sourceBranch, targetBranch, body } = context.config;
   const title =
     context.config.title ??
@@ -359,12 +364,22 @@ async function newRequest(
       MAX_TITLE_LENGTH,
     );
   const { listCommits = body === undefined } = context.config;
-  const marked = { sourceBranch, deleteBranch: shouldDeleteBranch(context) };
+  const marked = {
+    sourceBranch,
+    deleteBranch: shouldDeleteBranch(context),
+    commit: findOwnCommit(sourceBranch, context),
+  };
   const maxLength = Math.min(
     MAX_BODY_LENGTH,
     maxBodyLength - NOTICE_LENGTH - withMarkers('', context, marked).length,
   );
-  const text = shorten(body ?? defaultBody(context), maxLength);
+  const kept = await findRequestsWithWork(forge, context);
+  const notices = shorten(
+    kept.map(keptBranchNotice).join(''),
+    Math.floor(maxLength / 2),
+  );
+  const text =
+    shorten(body ?? defaultBody(context), maxLength - notices.length) + notices;
   const shipped = (listCommits && (await context.shippedChanges?.())) || [];
   const commits = commitList(
     shipped.flatMap(({ repositories }) => repositories),

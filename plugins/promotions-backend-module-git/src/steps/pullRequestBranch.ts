@@ -8,6 +8,12 @@ import { Access } from '../git/environment';
 import { git, GitError } from '../git/Git';
 import { translateErrors } from '../git/remote';
 import { inScratchRepository } from '../git/scratchRepository';
+import {
+  hasForeignWork,
+  listCommitOutputs,
+  OwnCommitContext,
+  SourceBranch,
+} from './ownCommits';
 import { deletesBranch } from './pullRequestMarkers';
 
 /** A ULID. */
@@ -48,15 +54,14 @@ export function replaceableCommits(
 ): string[] {
   return isSingleUse(branch, context) &&
     branchRefusal(access, branch) === undefined
-    ? Object.values(context.state).flatMap(output =>
-        output?.changed === true && typeof output.commit === 'string'
-          ? [output.commit]
-          : [],
+    ? listCommitOutputs(context.state).flatMap(({ changed, commit }) =>
+        changed === true ? [commit] : [],
       )
     : [];
 }
 
-type CleanupContext = Pick<StepContext<unknown>, 'logger' | 'signal'> &
+type CleanupContext = OwnCommitContext &
+  Pick<StepContext<unknown>, 'logger'> &
   Partial<Pick<StepContext<unknown>, 'beforeEffect'>>;
 
 /** Deletes the branch of an ended pull request that is marked for deletion. */
@@ -71,19 +76,33 @@ export async function cleanUpBranch(
 }
 
 /**
- * Deletes a branch unless it has moved past `head`. A failure is only logged,
- * because it does not change the result of the promotion.
+ * Deletes a branch unless it has moved past `head`, or has a user's unmerged
+ * work. A failure is only logged, because it does not change the result of the
+ * promotion.
  */
 export async function deleteBranch(
   access: Access,
-  { sourceBranch, head }: Pick<PullRequest, 'sourceBranch' | 'head'>,
-  { logger, signal, beforeEffect }: CleanupContext,
+  branch: SourceBranch & Partial<Pick<PullRequest, 'state'>>,
+  context: CleanupContext,
 ): Promise<void> {
+  const { sourceBranch, head, state } = branch;
+  const { logger, signal, beforeEffect } = context;
   const warn = (reason: string) =>
     logger.warn(`Branch "${sourceBranch}" was not deleted. ${reason}`);
   const refusal = branchRefusal(access, sourceBranch);
   if (refusal !== undefined) {
     warn(refusal);
+    return;
+  }
+  const reasonToKeep =
+    state !== 'merged' &&
+    (await hasForeignWork(access, branch, context).then(
+      found => found && 'It has commits that the promotion did not create.',
+      error => `Failed to read its commits. ${error.message}`,
+    ));
+  signal.throwIfAborted();
+  if (reasonToKeep) {
+    warn(reasonToKeep);
     return;
   }
   await beforeEffect?.();

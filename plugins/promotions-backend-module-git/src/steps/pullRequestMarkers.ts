@@ -59,16 +59,23 @@ export function deletesBranch({
   return body.includes(deletionMarker(sourceBranch));
 }
 
+/** Returns the commit up to which the source branch had only a promotion's work. */
+export function findMarkedCommit(body: string): string | undefined {
+  return /^<!-- Promotion-Commit: ([0-9a-f]{40,64}) -->/m.exec(body)?.[1];
+}
+
 export function withMarkers(
   text: string,
   context: MarkerContext,
   {
     sourceBranch,
     deleteBranch,
-  }: { sourceBranch: string; deleteBranch: boolean },
+    commit,
+  }: { sourceBranch: string; deleteBranch: boolean; commit?: string },
 ): string {
   const markers = [
     ...(deleteBranch ? [deletionMarker(sourceBranch)] : []),
+    ...(commit ? [`<!-- Promotion-Commit: ${commit} -->`] : []),
     stepMarker(context),
     destinationMarker(context, sourceBranch),
   ];

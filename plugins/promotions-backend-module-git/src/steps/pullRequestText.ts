@@ -8,6 +8,7 @@ import {
   isRollbackPromotion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
+  PullRequest,
   StepContext,
   Withdrawal,
 } from '@promotions/backstage-plugin-promotions-node';
@@ -46,6 +47,20 @@ export function defaultBody(context: StepContext<unknown>): string {
         ]
       : []),
   ].join('\n\n');
+}
+
+/** The paragraph that links to an earlier pull request with a user's work. */
+export function keptBranchNotice({
+  number,
+  url,
+  sourceBranch,
+}: PullRequest): string {
+  // A backtick would end the code span.
+  const name = sourceBranch.replaceAll('`', "'");
+  return `\n\nBranch \`${name}\` of ${link(
+    `#${number}`,
+    url,
+  )} was kept, because it has commits that Promotions did not create. This pull request does not include them.`;
 }
 
 /** Cuts a text to a number of UTF-16 code units, without splitting a character. */

@@ -79,6 +79,7 @@ export interface WorkHost {
   /** Explains why the stage takes no work. Absent for a rollback and a preview. */
   whyUndeclared?(): Promise<string | undefined>;
   earlierOutput?(step: StepRecord): Promise<StepRecord['output']>;
+  previousOutputs?(step: StepRecord): Promise<Array<Record<string, unknown>>>;
   /**
    * Returns the secrets that are currently granted to the pipeline's entity.
    */

@@ -287,6 +287,7 @@ export function createStepContext(
     earlierRevisions: async () =>
       earlierRevisions(await written(), session.promotion, step.target),
     earlierOutput: async () => host.earlierOutput?.(step),
+    previousOutputs: async () => (await host.previousOutputs?.(step)) ?? [],
     declaredPushes: () =>
       pushesForTarget(
         declaredPushes(

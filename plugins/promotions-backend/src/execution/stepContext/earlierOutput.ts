@@ -4,12 +4,15 @@ import { Store } from '../../database/Store';
 import { Work } from '../../engine/work/work';
 
 const MAX_PROMOTIONS = 200;
+const MAX_PREVIOUS_PROMOTIONS = 10;
+
+type OutputStore = Pick<Store, 'getPromotion' | 'listPromotions'>;
 
 /** See `StepContext.earlierOutput`. */
 export async function findEarlierOutput(
-  store: Pick<Store, 'getPromotion' | 'listPromotions'>,
+  store: OutputStore,
   { pipelineId, plan, freight }: Work,
-  { id, uses }: StepRecord,
+  step: StepRecord,
 ): Promise<StepRecord['output']> {
   const { items } = await store.listPromotions({
     pipelineId,
@@ -20,7 +23,39 @@ export async function findEarlierOutput(
   const earlier = items.find(promotion =>
     freight.every(member => promotion.freight.includes(member)),
   );
-  const stored = earlier && (await store.getPromotion(earlier.id));
+  return earlier && readOutput(store, earlier.id, step);
+}
+
+/** See `StepContext.previousOutputs`. */
+export async function listPreviousOutputs(
+  store: OutputStore,
+  { pipelineId, plan, ref }: Work,
+  step: StepRecord,
+): Promise<Array<Record<string, unknown>>> {
+  const { items } = await store.listPromotions({
+    pipelineId,
+    stage: plan.stage.name,
+    limit: MAX_PREVIOUS_PROMOTIONS,
+  });
+  const outputs = [];
+  for (const { id, phase } of items.filter(it => it.id !== ref.id)) {
+    const output = await readOutput(store, id, step);
+    if (output) {
+      outputs.push(output);
+      if (phase === 'Succeeded') {
+        break;
+      }
+    }
+  }
+  return outputs;
+}
+
+async function readOutput(
+  store: OutputStore,
+  promotionId: string,
+  { id, uses }: StepRecord,
+): Promise<StepRecord['output']> {
+  const stored = await store.getPromotion(promotionId);
   const step = stored?.steps.find(it => it.id === id && it.uses === uses);
   return step && withoutSealedOutput(step).output;
 }

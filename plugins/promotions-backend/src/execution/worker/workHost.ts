@@ -26,7 +26,10 @@ import { VersionCheckError } from '../desiredState/VersionCheck';
 import { secretNames } from '../stepContext/secrets';
 import { writeUntilStored } from './writeUntilStored';
 import { LeaseRenewer } from '../leases/LeaseRenewer';
-import { findEarlierOutput } from '../stepContext/earlierOutput';
+import {
+  findEarlierOutput,
+  listPreviousOutputs,
+} from '../stepContext/earlierOutput';
 import { LogSink } from '../logs/LogSink';
 import { WorkEnd, WorkHost, WorkLimits } from '../session/session';
 import {
@@ -245,6 +248,8 @@ export function workHost(
         store.readPromotedRevisions(id).catch(endSession),
       earlierOutput: step =>
         findEarlierOutput(store, work, step).catch(endSession),
+      previousOutputs: step =>
+        listPreviousOutputs(store, work, step).catch(endSession),
       committedFiles: {
         read: async () =>
           (await store.readPromotionChanges(work.ref.id)).committed,
