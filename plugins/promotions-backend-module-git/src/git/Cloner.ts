@@ -17,6 +17,8 @@ interface ClonerOptions {
   location: { workDir: string; path: string };
   state: Omit<NewState, 'format'>;
   size: Parameters<typeof withSizeLimit>[0] & { signal: AbortSignal };
+  /** See `CloneOptions.branchKey`. */
+  branchKey?: string;
   depth?: number;
   /** The previously cloned commit, when the clone is being recreated. */
   before?: string;
@@ -42,13 +44,20 @@ export class Cloner {
     branch: string | undefined,
     createRoot?: (clone: WorkRepository, branch: string) => Promise<string>,
   ): Promise<FetchResult> {
-    const { access, depth, before, spares } = this.options;
+    const { access, branchKey, depth, before, spares } = this.options;
     const ref = branch ? `refs/heads/${branch}` : 'HEAD';
     return this.#clone<FetchResult>(ref, async (repository, call) => {
       const fetchOnly = spares?.has(repository);
       const createBranch =
         createRoot && ((name: string) => createRoot(repository, name));
-      const request = { branch, depth, before, fetchOnly, createBranch };
+      const request = {
+        branch,
+        branchKey,
+        depth,
+        before,
+        fetchOnly,
+        createBranch,
+      };
       const found = await fetchClone(repository, access, {
         ...request,
         ...call,

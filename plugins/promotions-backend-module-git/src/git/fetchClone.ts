@@ -3,6 +3,7 @@ import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import { join } from 'node:path';
 import { Access } from './environment';
 import { GitError } from './Git';
+import { describeMissingBranch } from './missingBranch';
 import { CLONED, nameBranch, writeRef } from './refs';
 import { defaultBranch, fetchDefaultBranch, fetchRefs } from './remote';
 import { WorkRepository } from './WorkRepository';
@@ -10,6 +11,8 @@ import { WorkRepository } from './WorkRepository';
 export interface CloneOptions {
   /** Defaults to the repository's default branch. */
   branch?: string;
+  /** The key of the document that selects the branch, for messages. */
+  branchKey?: string;
   depth?: number;
   /** The previously cloned commit, when the clone is being recreated. */
   before?: string;
@@ -91,9 +94,11 @@ export async function fetchClone(
   }
   if (!head) {
     throw new TerminalError(
-      `${repositoryName(access.url)} has no branch "${
-        request.branch
-      }". Set \`create: true\` or use another branch.`,
+      await describeMissingBranch(
+        access,
+        { branch: request.branch, key: request.branchKey },
+        signal,
+      ),
     );
   }
   return {

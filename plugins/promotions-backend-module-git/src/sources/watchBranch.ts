@@ -1,4 +1,3 @@
-import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
 import { groupLeftOut } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Discovery } from '@promotions/backstage-plugin-promotions-node';
 import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -6,6 +5,7 @@ import { z } from 'zod';
 import { selectCommits, skippedNotes } from '../filters/selectCommits';
 import { checkBranch } from '../git/arguments';
 import { Access } from '../git/environment';
+import { describeMissingBranch } from '../git/missingBranch';
 import { defaultBranch, listingSignal, listRemote } from '../git/remote';
 import { commonAncestor, countCommits } from './commits';
 import { artifactBase, GitContext, skippedNote, readCursor } from './config';
@@ -50,9 +50,7 @@ export async function watchBranch(
   const remote = (await listRemote(access, [ref], call)).get(ref);
   if (!remote) {
     throw new Error(
-      `${repositoryName(
-        access.url,
-      )} has no branch "${branch}". Create it or use another branch.`,
+      await describeMissingBranch(access, { branch }, call.signal),
     );
   }
   if (remote === cursor?.commit) {

@@ -62,9 +62,21 @@ describe('git-clone', () => {
     ).rejects.toThrow('Directory "." is not empty');
   });
 
+  it("names the render strategy's key for a missing source branch", async () => {
+    await expect(
+      runStep(
+        'git-clone',
+        { url: remote.url, branch: 'next' },
+        { workDir: remote.workDir(), alias: 'clone-source' },
+      ),
+    ).rejects.toThrow('Set `source.branch: main`');
+  });
+
   it('reports a missing branch or repository', async () => {
     await expect(clone(undefined, { branch: 'next' })).rejects.toMatchObject({
-      message: expect.stringContaining('has no branch "next"'),
+      message: expect.stringContaining(
+        'has no branch "next". Its default branch is "main". Set `branch: main`, or create the branch.',
+      ),
       terminal: true,
     });
     const url = remote.url.replace('deploy', 'nothing');

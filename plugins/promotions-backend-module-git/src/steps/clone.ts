@@ -139,8 +139,10 @@ export const createGitCloneRunner = (
       }
       context.logger.info(`Cloning ${access.url}`);
       await mkdir(workDir, { recursive: true });
+      const isSource = context.alias.split('@')[0] === CLONE_SOURCE;
       const cloner = new Cloner({
         access,
+        branchKey: isSource ? 'source.branch' : 'branch',
         location: { workDir, path },
         state: { key, url, rebuilt: replay },
         size: {
@@ -163,7 +165,7 @@ export const createGitCloneRunner = (
         !isDetached &&
         context.promotion?.rollback !== undefined &&
         !context.task &&
-        (fromFreight || context.alias.split('@')[0] === CLONE_SOURCE) &&
+        (fromFreight || isSource) &&
         !isPushed(context, path);
       const restored = isRestoring && (await cloneEarlier(context, cloner));
       const { branch, commit, created } =

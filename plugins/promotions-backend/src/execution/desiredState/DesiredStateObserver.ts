@@ -1,7 +1,4 @@
-import {
-  Freight,
-  repositoryName,
-} from '@promotions/backstage-plugin-promotions-common';
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   desiredStatesOf,
   FieldReading,
@@ -334,15 +331,11 @@ export class DesiredStateObserver {
           return { observation: unknown(messageOf(error)) };
         }),
       );
-      const { repository, branch, declared } = destination;
+      const { declared } = destination;
       const wasKnown = desiredStatesOf(snapshot, stage.name).length > 0;
       return result || (declared.length === 0 && !wasKnown)
         ? result?.observation
-        : unknown(
-            `${repositoryName(repository)} has no ${
-              branch ? `branch ${branch}` : 'default branch'
-            }.`,
-          );
+        : unknown(await this.reader.describeMissingBranch(source));
     } catch (error) {
       const downAt = hostFailureOf(error) && this.options.access.now();
       return unknownState(source, messageOf(error), downAt);

@@ -1,4 +1,7 @@
-import { Stage } from '@promotions/backstage-plugin-promotions-common';
+import {
+  repositoryName,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   FieldReading,
   findDesiredState,
@@ -138,6 +141,24 @@ export class StageReader {
   /** Whether no step has written since the records were read. */
   async areUnchanged({ snapshot, steps }: Records): Promise<boolean> {
     return isDeepStrictEqual(await this.#steps(snapshot), steps);
+  }
+
+  /** Explains why `read` returned undefined, from the listing that it used. */
+  async describeMissingBranch({
+    snapshot,
+    stage,
+    destination: { repository, branch },
+  }: Source): Promise<string> {
+    const { defaultBranch } = await this.query(
+      snapshot,
+      { stage: stage.name, repository },
+      query => this.files!.branches({ ...query, fresh: false }),
+    );
+    const missing = branch ? `branch ${branch}` : 'default branch';
+    const hint = defaultBranch
+      ? ` Its default branch is ${defaultBranch}.`
+      : '';
+    return `${repositoryName(repository)} has no ${missing}.${hint}`;
   }
 
   /** Returns undefined if the branch does not exist. */
