@@ -10,8 +10,10 @@ const PIPELINES = ['shop', 'billing', 'search', 'mail'];
 const STAGES = ['dev', 'staging', 'prod'];
 
 /** The version in git after the promotions below. */
-const tagOf = (name: string, stage: string) =>
-  name === 'shop' && stage === 'dev' ? '3.0.0' : '1.0.0';
+function tagOf(name: string, stage: string) {
+  const promoted = name === 'shop' ? '3.0.0' : '1.1.0';
+  return stage === 'dev' ? promoted : '1.0.0';
+}
 
 describe('the cost of the desired state', () => {
   let remote: BareRemote;
@@ -64,6 +66,16 @@ describe('the cost of the desired state', () => {
     expect(await costOfPoll()).toEqual(idle);
   });
 
+  it('is a few processes for the poll after promotions in all pipelines', async () => {
+    for (const name of PIPELINES) {
+      const pipeline = running.pipeline(name);
+      await pipeline.promote('dev', await pipeline.release('1.1.0'));
+    }
+    calls.take();
+    expect((await costOfPoll()).processes).toBeLessThanOrEqual(9);
+    expect(await costOfPoll()).toEqual({ requests: 1, processes: 1 });
+  });
+
   it('is one local process per promotion', async () => {
     const shop = running.pipeline('shop');
     await shop.promote('dev', await shop.release('2.0.0'));
@@ -103,17 +115,6 @@ describe('the cost of the desired state', () => {
       expect(calls.take().length).toBeLessThanOrEqual(10);
     },
   );
-
-  it('is a few processes for the poll after promotions in all pipelines', async () => {
-    await running.poll();
-    for (const name of PIPELINES) {
-      const pipeline = running.pipeline(name);
-      await pipeline.promote('dev', await pipeline.release('4.0.0'));
-    }
-    calls.take();
-    expect((await costOfPoll()).processes).toBeLessThanOrEqual(9);
-    expect(await costOfPoll()).toEqual({ requests: 1, processes: 1 });
-  });
 
   it("finds a user's commits between those of promotions, despite copied trailers", async () => {
     const mail = running.pipeline('mail');

@@ -20,8 +20,8 @@ export interface Observation {
   state: StoredDesiredState;
   /** The outside commits that are new, oldest first. */
   commits: OutsideCommit[];
-  /** Whether the versions are new, and the head has them from the latest recorded commit. */
-  isOwnUpdate?: boolean;
+  /** See `hasUnexplainedVersions`. */
+  isUnexplained?: boolean;
 }
 
 type Effect = Pick<OutsideChange, 'replaced' | 'ineffective'>;
@@ -56,6 +56,7 @@ export async function observePlace(
   }
   const { fields, freight, value, write } = reading;
   const commits = await newOutsideCommits(context);
+  const isUnexplained = await hasUnexplainedVersions(context, reading);
   const isKnown =
     commits.length === 0 &&
     stored?.change &&
@@ -65,7 +66,7 @@ export async function observePlace(
     const { searchedPromotion, change } = stored;
     const read = { commit: head, searchedCommit: head, fields, freight, value };
     const state = { ...reader.known.place, ...read, change, searchedPromotion };
-    return { state, commits };
+    return { state, commits, isUnexplained };
   }
   const arrived = write && reader.pending.includes(write) ? write : undefined;
   const expected = arrived ?? reader.expected;
@@ -104,12 +105,32 @@ export async function observePlace(
     searchedPromotion: (expected ?? reader.known.writes.find(it => it.commit))
       ?.promotionId,
   };
-  const isOwnUpdate =
-    write?.commit !== undefined &&
+  return { state, commits, isUnexplained };
+}
+
+/**
+ * Whether the versions differ from the stored ones, and no record explains it.
+ * The latest write does if the head contains its commit. So does a new version
+ * that matches unchanged values, such as the baseline of a first promotion.
+ */
+async function hasUnexplainedVersions(
+  { reader, head, stored }: Context,
+  { fields, freight, write }: Reading,
+): Promise<boolean> {
+  if (!stored || isDeepStrictEqual(stored.freight, freight)) {
+    return false;
+  }
+  if (!write) {
+    return (
+      fields.length !== stored.fields.length ||
+      !fields.every(field => hasValue(stored.fields, field))
+    );
+  }
+  return !(
     write === reader.writes[0] &&
-    !isDeepStrictEqual(freight, stored?.freight) &&
-    (await reader.git.contains(head, write.commit));
-  return { state, commits, isOwnUpdate };
+    write.commit &&
+    (await reader.git.contains(head, write.commit))
+  );
 }
 
 /**

@@ -27,16 +27,13 @@ export function isInScope(scopes: Scope[] | undefined, place: Scope): boolean {
 /** Whether an observation contradicts the stored state and the recorded writes. */
 export function isNews(
   snapshot: PipelineSnapshot,
-  { state, commits, isOwnUpdate }: Observation,
+  { state, commits, isUnexplained = false }: Observation,
 ): boolean {
   const stored = findDesiredState(snapshot, state);
   return (
     commits.length > 0 ||
     state.change?.commit !== stored?.change?.commit ||
-    (stored !== undefined &&
-      state.error === undefined &&
-      !isOwnUpdate &&
-      !isDeepStrictEqual(stored.freight, state.freight))
+    isUnexplained
   );
 }
 
