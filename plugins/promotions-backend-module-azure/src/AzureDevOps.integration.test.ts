@@ -102,9 +102,10 @@ describe('Azure DevOps', () => {
   });
 
   it('attributes a squashed commit to the promotion', async () => {
-    await merge({ method: 'squash' });
+    const trailers = 'Promotion: p1\nPromotion-Step: p1/commit';
+    await merge({ method: 'squash', readTrailers: async () => trailers });
     expect(await forge.git('log', '-1', '--format=%B', 'main')).toBe(
-      `Merged PR 1: Two\n\n${MARKERS}`,
+      `Merged PR 1: Two\n\n${MARKERS}\n\n${trailers}`,
     );
   });
 

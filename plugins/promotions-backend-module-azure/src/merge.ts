@@ -15,7 +15,7 @@ import { AzurePull, pullPath, readPull, toPullRequest } from './pulls';
 /** Completes a pull request unless its branch policies block it. */
 export async function merge(
   api: AzureApi,
-  { number, head, method, bypass }: MergeRequest,
+  { number, head, method, bypass, readTrailers }: MergeRequest,
 ): Promise<MergeAnswer> {
   const details = await readPull(api, number);
   const pull = toPullRequest(api, details);
@@ -50,7 +50,11 @@ export async function merge(
       lastMergeSourceCommit: { commitId: head },
       completionOptions: {
         mergeStrategy,
-        mergeCommitMessage: commitMessage(pull, mergeStrategy),
+        mergeCommitMessage: await commitMessage(
+          pull,
+          mergeStrategy,
+          readTrailers,
+        ),
         deleteSourceBranch: false,
         bypassPolicy: bypassed.length > 0,
         ...(bypassed.length > 0 && { bypassReason: 'Promotion with `bypass`' }),
@@ -120,10 +124,19 @@ function checkPolicies(
   );
 }
 
-/** A squash drops the trailers, so the markers attribute it to the promotion. */
-function commitMessage({ number, title, body }: PullRequest, strategy: string) {
-  const markers = strategy === 'squash' ? splitMarkers(body).markers : '';
-  return `Merged PR ${number}: ${title}\n\n${markers}`.trim();
+/** A squash replaces the commits, so its message repeats the markers and trailers. */
+async function commitMessage(
+  { number, title, body }: PullRequest,
+  strategy: string,
+  readTrailers: MergeRequest['readTrailers'],
+) {
+  const attribution =
+    strategy === 'squash'
+      ? [splitMarkers(body).markers, await readTrailers?.()]
+      : [];
+  return [`Merged PR ${number}: ${title}`, ...attribution]
+    .filter(Boolean)
+    .join('\n\n');
 }
 
 function explain(

@@ -319,8 +319,14 @@ describe('merging under the rules of Gitea', () => {
     await allowOnly('allow_squash_merge');
     expect(await provider.mergeMethods(call)).toEqual(['squash']);
     expect(await merge()).toMatchObject({ methodRefused: true });
-    expect(await merge({ method: 'squash' })).toMatchObject({
+    const readTrailers = async () => 'Promotion: p1';
+    expect(await merge({ method: 'squash', readTrailers })).toMatchObject({
       state: 'merged',
+    });
+    expect(await repository.api('GET /branches/main')).toMatchObject({
+      commit: {
+        message: expect.stringMatching(/^Two \(#1\)\n\nPromotion: p1\n/),
+      },
     });
   });
 

@@ -50,11 +50,18 @@ export async function merge(
   if (isBehind && style === 'fast-forward-only') {
     return behind(pull);
   }
+  // Gitea appends this to its default subject.
+  const trailers = style === 'squash' && (await request.readTrailers?.());
   const send = (force: boolean) =>
     api.send({
       method: 'POST',
       path: `/pulls/${number}/merge`,
-      body: { Do: style, head_commit_id: head, force_merge: force },
+      body: {
+        Do: style,
+        head_commit_id: head,
+        force_merge: force,
+        ...(trailers && { MergeMessageField: trailers }),
+      },
       timeoutMs: WRITE_TIMEOUT_MS,
     });
   let response = await send(false);

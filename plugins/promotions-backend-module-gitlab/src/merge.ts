@@ -38,7 +38,7 @@ export async function readRequest(
  */
 export async function merge(
   api: ForgeApi,
-  { number, head, method, bypass, queued }: MergeRequest,
+  { number, head, method, bypass, queued, readTrailers }: MergeRequest,
 ): Promise<MergeAnswer> {
   const path = `/merge_requests/${number}`;
   const request = await readRequest(api, number);
@@ -83,10 +83,20 @@ export async function merge(
   if (byTrain) {
     return addToTrain(api, request, { sha: head, squash });
   }
+  // The default message is only the title. A project's own template stays in
+  // effect, because a push rule may require its format.
+  const trailers =
+    squash && !project.squash_commit_template && (await readTrailers?.());
   const response = await api.send({
     method: 'PUT',
     path: `${path}/merge`,
-    body: { sha: head, squash },
+    body: {
+      sha: head,
+      squash,
+      ...(trailers && {
+        squash_commit_message: `${request.title}\n\n${trailers}`,
+      }),
+    },
   });
   const errorText = api.told(response);
   // The token was just accepted, so 401 means no merge permission. The next

@@ -7,6 +7,7 @@ import {
   RunningBackend,
   startBackend,
 } from '@promotions/testkit/backend';
+import { git } from '@promotions/testkit/forges';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -126,6 +127,14 @@ describe('a backend with GitLab', () => {
     pipeline.status = 'success';
     await until(async () => (await second()).phase, 'Succeeded');
     expect(await gitlab.file('prod/values.yaml')).toContain('tag: 3.0.0');
+    const { id } = await second();
+    expect(
+      await git(gitlab.bare, 'log', '-1', '--format=%(trailers)', 'main'),
+    ).toMatch(
+      new RegExp(
+        `^Promotion: ${id}\nPromotion-Step: ${id}/.+\nPromotion-Freight: .+\nPromotion-Written-By: .+\\s*$`,
+      ),
+    );
     for (const { source_branch: branch } of requests.all) {
       expect(await gitlab.head(branch)).toBeUndefined();
     }

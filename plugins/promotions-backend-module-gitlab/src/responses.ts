@@ -51,6 +51,7 @@ export const requestSchema = z.object({
 export const projectSchema = z.object({
   merge_method: z.string().optional(),
   squash_option: z.string().optional(),
+  squash_commit_template: z.string().nullish(),
   only_allow_merge_if_pipeline_succeeds: z.boolean().nullish(),
   merge_pipelines_enabled: z.boolean().nullish(),
   merge_trains_enabled: z.boolean().nullish(),

@@ -74,6 +74,13 @@ export interface MergeRequest {
   queued?: boolean;
   /** If false, the attempt must not change the source branch. */
   updateBranch?: boolean;
+  /**
+   * Returns the trailers of the promotion's commits, one per line, which the
+   * message of a squash should end with. Fetches from the repository.
+   *
+   * @internal
+   */
+  readTrailers?(): Promise<string>;
 }
 
 /** @public */

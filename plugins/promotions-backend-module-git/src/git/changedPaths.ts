@@ -5,12 +5,14 @@ import {
 import {
   Cache,
   PushContext,
+  ResultCache,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { commitReader } from './commitReader';
 import { Access } from './environment';
 import { git, GitCall, gitOutput } from './Git';
-import { fetchRefs } from './remote';
+import { fetchRefs, isHashMismatchError } from './remote';
 import { inScratchRepository, ScratchCall } from './scratchRepository';
+import { readTrailers } from './trailers';
 import { WorkRepository } from './WorkRepository';
 
 const TARGET = 'refs/promotions/target';
@@ -20,6 +22,8 @@ const NAMES = ['--name-only', '--no-renames', '--ignore-submodules=none', '-z'];
 
 /** Cache of the files changed by recently checked pull requests. */
 const mergePathsCache = new Cache<string[]>();
+/** Trailers by head, because a forge may refuse a merge at many polls. */
+const mergeTrailers = new ResultCache<string>();
 /** Heads whose versions a step has checked, since it polls repeatedly. */
 const checkedHeads = new Cache<true>();
 
@@ -192,6 +196,28 @@ export function hasCommitsToMerge(
     const bases = await fetchMerge(access, request, options, call);
     return !bases.includes(request.head);
   });
+}
+
+/** Reads the trailers of the promotions' commits that a merge would add. */
+export function readMergeTrailers(
+  access: Access,
+  request: { targetBranch: string; head: string },
+  signal: AbortSignal,
+): Promise<string> {
+  const read = async (call: ScratchCall) => {
+    await fetchMerge(access, request, ['--filter=tree:0'], call);
+    return readTrailers([HEAD, `^${TARGET}`], call);
+  };
+  const key = `${access.url} ${request.targetBranch} ${request.head}`;
+  return mergeTrailers.get(key, () =>
+    inScratchRepository(signal, read).catch(error => {
+      // A scratch repository cannot fetch SHA-256, which must not block the merge.
+      if (isHashMismatchError(error)) {
+        return '';
+      }
+      throw error;
+    }),
+  );
 }
 
 /** Returns all best common ancestors of two commits. */

@@ -2,7 +2,7 @@ import {
   StepContext,
   StepOwner,
 } from '@promotions/backstage-plugin-promotions-node';
-import { gitOutput } from './Git';
+import { GitCall, gitOutput } from './Git';
 
 /**
  * Trailers that identify the promotion or task, and the step, that created a
@@ -14,6 +14,9 @@ const FREIGHT = 'Promotion-Freight';
 /** Name the pipeline of a commit that follows `git-clear`, or of any other. */
 const RENDERER = 'Promotion-Rendered-By';
 const WRITER = 'Promotion-Written-By';
+
+/** Keeps a squash's message within the 4,000 characters of Azure DevOps. */
+const MAX_SQUASHED_COMMITS = 10;
 
 // A squash can indent the original message.
 const WRITER_LINE = new RegExp(
@@ -80,6 +83,26 @@ export function parseWriter(message: string): Writer | undefined {
   const inSubject = DEFAULT_SUBJECT.exec(message)?.slice(1).filter(Boolean);
   const [, trailer, name, id, stage = inSubject?.join('/')] = line;
   return { name, id, stage, isRendering: trailer === RENDERER };
+}
+
+/** Returns the distinct trailers that `withTrailers` added to commits, newest first. */
+export async function readTrailers(
+  revisions: string[],
+  call: GitCall,
+): Promise<string> {
+  const keys = [...Object.values(OWNER), STEP, FREIGHT, RENDERER, WRITER];
+  const output = await gitOutput(
+    [
+      'log',
+      `--grep=^${STEP}: `,
+      `--max-count=${MAX_SQUASHED_COMMITS}`,
+      `--format=%(trailers:${keys.map(key => `key=${key}`).join(',')},unfold)`,
+      ...revisions,
+      '--',
+    ],
+    call,
+  );
+  return [...new Set(output.split('\n').filter(Boolean))].join('\n');
 }
 
 /** Returns the idempotency key from a message that `withTrailers` created. */

@@ -14,6 +14,7 @@ import { Forge, Forges } from '../forges/Forges';
 import {
   assertMayMerge,
   assertMergesApprovedVersion,
+  readMergeTrailers,
 } from '../git/changedPaths';
 import { onlyAddsTarget } from '../git/updatedHead';
 import { leaseBranch, waitingForBranch } from '../push/branchLease';
@@ -220,12 +221,23 @@ async function merge(
   const mayUpdate =
     context.config.updateBranch !== false &&
     branchRefusal(call.repository, sourceBranch) === undefined;
+  const readTrailers = async () => {
+    const trailers = await readMergeTrailers(
+      call.repository,
+      request,
+      call.signal,
+    );
+    // The worker may have lost its lease during the fetch.
+    await context.beforeEffect();
+    return trailers;
+  };
   const attempt = async (using: MergeMethod) => {
     await context.beforeEffect();
     const outcome = await provider.merge(call, {
       number,
       method: using,
       head,
+      readTrailers,
       ...(bypass && { bypass }),
       ...(!mayUpdate && { updateBranch: false }),
       ...(context.lastOutput?.queued === true && { queued: true }),

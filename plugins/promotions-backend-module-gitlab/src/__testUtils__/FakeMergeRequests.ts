@@ -36,7 +36,10 @@ const updateSchema = z
     reviewer_ids: z.array(z.number()),
   })
   .partial();
-const mergeSchema = z.strictObject({ sha: z.string(), squash: z.boolean() });
+const trainSchema = z.strictObject({ sha: z.string(), squash: z.boolean() });
+const mergeSchema = trainSchema.extend({
+  squash_commit_message: z.string().optional(),
+});
 const filterSchema = listQuery
   .extend({ ...branches, state: z.enum(['opened', 'all']) })
   .partial({ source_branch: true });
@@ -117,7 +120,7 @@ export class FakeMergeRequests {
         ? ok({ status: 'fresh' })
         : refuse(404, '404 Merge Train Merge Request Not Found'),
     'POST /merge_trains/merge_requests/:id': (params, id) => {
-      const { sha, squash } = mergeSchema.parse(params);
+      const { sha, squash } = trainSchema.parse(params);
       const request = this.all[+id - 1];
       if (sha !== request.sha) {
         return refuse(409, 'SHA does not match HEAD of source branch');
@@ -165,7 +168,7 @@ export class FakeMergeRequests {
     await git(bare, 'branch', '--move', '--force', 'rebasing', source);
   }
 
-  async merge(request: Stored): Promise<void> {
+  async merge(request: Stored, squashMessage = request.title): Promise<void> {
     const { bare } = this.gitlab;
     const { sha, target_branch: base, title } = request;
     request.state = 'locked';
@@ -178,7 +181,7 @@ export class FakeMergeRequests {
         '-p',
         parent,
         '-m',
-        title,
+        squashMessage,
       );
     }
     const head = request.squash_commit_sha ?? sha;
@@ -235,7 +238,11 @@ export class FakeMergeRequests {
 
   async #accept(
     request: Stored,
-    { sha, squash }: z.infer<typeof mergeSchema>,
+    {
+      sha,
+      squash,
+      squash_commit_message: message,
+    }: z.infer<typeof mergeSchema>,
   ): Promise<ForgeResponse> {
     if (!this.mayMerge) {
       return refuse(401, '401 Unauthorized');
@@ -257,7 +264,7 @@ export class FakeMergeRequests {
     if (this.overrides.merge_error) {
       return refuse(422, 'Branch cannot be merged');
     }
-    await this.merge(request);
+    await this.merge(request, message);
     return ok(await this.#details(request));
   }
 
