@@ -32,6 +32,11 @@ const WAITING = [GIT_STEP.waitForMerge, ...MERGING];
  */
 export class ForgeWebhooks {
   readonly #throttle: KeyedThrottle;
+  readonly #logFailure = (error: Error) =>
+    this.options.logger.warn(
+      'Failed to process a forge webhook; the next poll will detect the change',
+      error,
+    );
 
   constructor(
     private readonly options: {
@@ -44,12 +49,7 @@ export class ForgeWebhooks {
       logger: LoggerService;
     },
   ) {
-    this.#throttle = new KeyedThrottle(COOLDOWN_MS, error =>
-      options.logger.warn(
-        'Failed to process a forge webhook; the next poll will detect the change',
-        error,
-      ),
-    );
+    this.#throttle = new KeyedThrottle(COOLDOWN_MS, this.#logFailure);
   }
 
   /** Subscribes once, because Backstage polls and logs for each subscription. */
@@ -63,7 +63,10 @@ export class ForgeWebhooks {
           for (const reader of readers) {
             const event =
               reader.topics.includes(params.topic) && reader.read(params);
-            await (event && this.handle(event));
+            if (event) {
+              // Not awaited, because the forge's request waits for this function.
+              this.handle(event).catch(this.#logFailure);
+            }
           }
         },
       });
