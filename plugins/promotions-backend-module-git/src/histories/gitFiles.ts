@@ -113,8 +113,16 @@ export function createGitFiles(
       const { outbound, repository, branch, signal } = query;
       const index = new FileIndex(branchKey(query));
       const logIndex = new LogIndex(branchKey(query));
+      // `has` may answer from memory, although the copy was evicted since.
+      const confirmed = new Set<string>();
       const open = <T>(read: (reader: HistoryReader) => Promise<T>) =>
-        openCopy(query, read);
+        openCopy(query, async reader => {
+          for (const commit of confirmed) {
+            await reader.has(commit);
+          }
+          confirmed.clear();
+          return read(reader);
+        });
       const load = async (commit: string, paths: string[]) => {
         const access = await resolveAccess(outbound, repository);
         return cache.open(access, { detail: 'files', signal }, call =>
@@ -131,7 +139,13 @@ export function createGitFiles(
         return find() ?? cache.folder.withLock(index.key, findOrLoad, signal);
       };
       return {
-        has: async commit => (await filesAt(commit, [])) !== undefined,
+        async has(commit) {
+          const exists = (await filesAt(commit, [])) !== undefined;
+          if (exists) {
+            confirmed.add(commit);
+          }
+          return exists;
+        },
         read: async (commits, paths) =>
           commits.length === 1 && HASH.test(commits[0])
             ? [(await filesAt(commits[0], paths)) ?? new Map()]
