@@ -1,14 +1,10 @@
 import { BackstageCredentials } from '@backstage/backend-plugin-api';
-import { JsonObject } from '@backstage/types';
 import { Operation } from '@promotions/backstage-plugin-promotions-common/engine';
 import { parseAs } from '../../lib/http/parse';
 import { Caller } from '../../permissions/Caller';
 import { Input } from '../router/openResource';
 import { OperationResponse, OperationRunner } from '../router/OperationRunner';
 import { RouterStore } from '../router/store';
-
-/** As in the REST API: these fields may be large or contain secrets. */
-const UNAUDITED_FIELDS = ['artifacts', 'metadata', 'document'];
 
 /** Calls REST operations for one invocation of an action. */
 export class Invocation {
@@ -29,16 +25,12 @@ export class Invocation {
     const query = parseAs(operation.query, input.query ?? {});
     const body = operation.body && parseAs(operation.body, input.body);
     const headers = parseAs(operation.headers, input.headers ?? {});
-    const fields = Object.entries({ ...params, ...(body as object) }).filter(
-      ([name]) => !UNAUDITED_FIELDS.includes(name),
-    );
-    const meta = {
-      ...(Object.fromEntries(fields) as JsonObject),
-      // There is no HTTP request from which the auditor could derive the actor.
-      actor: this.caller.actor.ref,
-      via: 'action',
-    };
+    // There is no HTTP request from which the auditor could derive the actor.
+    const meta = { actor: this.caller.actor.ref, via: 'action' };
     const parsed = { params, query, body, headers } as Input<O>;
-    return this.runner.run(operation, this.caller, parsed, { meta });
+    return this.runner.run(operation, this.caller, parsed, {
+      sent: input,
+      meta,
+    });
   }
 }

@@ -6,6 +6,7 @@ import { JsonObject } from '@backstage/types';
 import { Operation } from '@promotions/backstage-plugin-promotions-common/engine';
 import { audited } from '../../lib/audit';
 import { Caller } from '../../permissions/Caller';
+import { buildAuditMeta, SentRequest } from './auditMeta';
 import { authorize } from './authorize';
 import { Created, Handlers, HandlerSources, Result } from './handlers';
 import { Input } from './openResource';
@@ -57,7 +58,7 @@ export class OperationRunner {
     operation: O,
     caller: Caller,
     input: Input<O>,
-    audit: AuditDetails,
+    { sent, request, meta }: AuditDetails & { sent: SentRequest },
   ): Promise<OperationResponse<O>> {
     const handler = this.#handlers[operation.id as keyof Handlers]!;
     const work = async () => {
@@ -68,12 +69,16 @@ export class OperationRunner {
         ? { status: 201, body: result.body }
         : { status, body: result };
     };
-    return this.audited(operation, audit, work, response => {
+    const { requested, accepted } = buildAuditMeta(operation, sent);
+    const details = { request, meta: { ...requested, ...meta } };
+    return this.audited(operation, details, work, response => {
       const created = createdId(response);
       const { resolvedPipelineId: pipelineId } = caller;
-      return created || pipelineId
-        ? { ...(created && { created }), ...(pipelineId && { pipelineId }) }
-        : undefined;
+      return {
+        ...accepted,
+        ...(created && { created }),
+        ...(pipelineId && { pipelineId }),
+      };
     });
   }
 

@@ -260,6 +260,46 @@ describeAnyDatabase('administration routes', databases => {
     ]);
   });
 
+  it('audit enough to repeat a rule, but not the configuration of a check', async () => {
+    const { call, state } = await setUp();
+    const environments = ['production'];
+    const check = {
+      uses: 'http',
+      with: { url: 'https://change.example.com/?token=s3cret' },
+    };
+    const wait = { name: 'pause', wait: '1h' };
+    const sentFreeze = { ...freeze, title: 'Holidays', environments };
+    const sentPolicy = { ...policy, description: 'Careful.', environments };
+
+    await call('post', '/environments').send({ name: 'production' });
+    await call('post', '/freezes').send(sentFreeze);
+    await call('post', '/policies').send({
+      ...sentPolicy,
+      gates: [wait, { name: 'calendar', check }],
+    });
+    await call('post', '/policies').send({
+      ...policy,
+      gates: [{ name: 'misspelled', chek: check }],
+    });
+
+    expect(state.audited.slice(1)).toMatchObject([
+      { outcome: 'succeeded', meta: sentFreeze },
+      {
+        outcome: 'succeeded',
+        meta: {
+          ...sentPolicy,
+          gates: ['pause', 'calendar'],
+          gateDefinitions: [
+            wait,
+            { name: 'calendar', check: { uses: 'http', with: 'hidden' } },
+          ],
+        },
+      },
+      { outcome: 'InputError' },
+    ]);
+    expect(JSON.stringify(state.audited)).not.toContain('s3cret');
+  });
+
   it('audit the scope of a rule and its ID', async () => {
     const { call, state } = await setUp();
 
@@ -276,11 +316,13 @@ describeAnyDatabase('administration routes', databases => {
         outcome: 'succeeded',
         meta: {
           name: 'careful',
+          description: policy.description,
           entities: { kind: 'Component' },
           stages: ['prod'],
           labels: { risk: 'high' },
           autoPromotion: false,
           gates: ['four-eyes'],
+          gateDefinitions: policy.gates,
           created: made[0],
         },
       },
