@@ -1,4 +1,3 @@
-import { mockServices } from '@backstage/backend-test-utils';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { networkFetch } from '@promotions/backstage-plugin-promotions-node/engine';
 import {
@@ -177,7 +176,7 @@ describe('behind a proxy', () => {
     const post = (url: string) =>
       new ChatChannel(
         { name: 'ops', url, entities: () => true, kinds: [], format: 'slack' },
-        { appUrl: '', timeoutMs: 5000, logger: mockServices.logger.mock() },
+        { appUrl: '', timeoutMs: 5000 },
       ).send({ recipients: { type: 'broadcast' }, payload: { title: 'Hi' } });
     await post('https://api.corp.test/hook');
     expect(server.recorded).toMatchObject([

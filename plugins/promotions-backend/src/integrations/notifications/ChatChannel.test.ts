@@ -1,4 +1,3 @@
-import { mockServices } from '@backstage/backend-test-utils';
 import { ConfigReader } from '@backstage/config';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { readConfig } from '../../service/config/readConfig';
@@ -19,35 +18,34 @@ async function chatResponding(
   timeoutMs = 30_000,
 ) {
   server = await TestServer.start(() => answer);
-  const logger = mockServices.logger.mock();
   const channel = new ChatChannel(read(`${server.url}/s3cret`), {
     appUrl: '',
     timeoutMs,
-    logger,
   });
   const send = () =>
     channel.send({
       recipients: { type: 'broadcast' },
       payload: { title: 'Hello', link: '/' },
     });
-  return { send, logger, asked: server.recorded };
+  return { send, asked: server.recorded };
 }
 
 describe('ChatChannel', () => {
   it.each<[string, TestResponse]>([
     ['410 channel_is_archived', { status: 410, body: 'channel_is_archived' }],
+    ['403', { status: 403 }],
     ['404', { status: 404, body: '<p>Cannot POST /s3cret</p>' }],
     ['302', { status: 302, headers: { location: '/login' } }],
   ])(
-    'does not retry after %s, and does not log the URL',
+    'fails after %s without revealing the URL, and tries the next message',
     async (detail, answer) => {
-      const { send, logger } = await chatResponding(answer);
-      await send();
-      expect(logger.error.mock.calls).toEqual([
-        [
-          `The chat ops returned ${detail}. The message was dropped. Check its url and format in promotions.chat.`,
-        ],
-      ]);
+      const { send, asked } = await chatResponding(answer);
+      const error = new Error(
+        `The chat ops returned ${detail}. Check its url and format in promotions.chat.`,
+      );
+      await expect(send()).rejects.toThrow(error);
+      await expect(send()).rejects.toThrow(error);
+      expect(asked).toHaveLength(2);
     },
   );
 

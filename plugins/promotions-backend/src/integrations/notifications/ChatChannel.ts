@@ -1,4 +1,3 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -34,11 +33,7 @@ export class ChatChannel implements Audience {
 
   constructor(
     private readonly config: ChatChannelConfig,
-    private readonly options: {
-      appUrl: string;
-      timeoutMs: number;
-      logger: LoggerService;
-    },
+    private readonly options: { appUrl: string; timeoutMs: number },
   ) {
     this.id = `chat ${config.name}`;
     this.kinds = config.kinds;
@@ -77,9 +72,9 @@ export class ChatChannel implements Audience {
       this.#pause(1000 * Number(headers.get('retry-after')) || 0);
       throw new Error(message);
     }
-    this.options.logger.error(
-      `${message} The message was dropped. Check its url and format in promotions.chat.`,
-    );
+    // Retried too, so that the outbox reports the failure in health, and delivers
+    // the message once the webhook is fixed. No pause: other messages may be valid.
+    throw new Error(`${message} Check its url and format in promotions.chat.`);
   }
 
   #bodyOf(payload: NotificationSendOptions['payload']): object {

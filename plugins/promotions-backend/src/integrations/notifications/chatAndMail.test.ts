@@ -70,7 +70,7 @@ beforeAll(async () => {
     const isDown = path === '/unsteady' && posts('unsteady').length === 1;
     return path === '/shop.yaml'
       ? { body: DOCUMENT }
-      : { status: isDown ? 503 : 200 };
+      : { status: isDown ? 404 : 200 };
   });
   const { port } = smtp.server.address() as AddressInfo;
   backend = await startBackend({

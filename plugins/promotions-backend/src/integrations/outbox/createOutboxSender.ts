@@ -71,7 +71,7 @@ export function createAudiences({
       send: message => backstage.send(message),
     },
     ...config.chat.map(
-      channel => new ChatChannel(channel, { appUrl, timeoutMs, logger }),
+      channel => new ChatChannel(channel, { appUrl, timeoutMs }),
     ),
   ];
 }
