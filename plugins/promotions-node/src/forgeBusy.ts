@@ -4,6 +4,8 @@ const MIN_DELAY_MS = 1_000;
 const MAX_DELAY_MS = 60 * 60 * 1000;
 /** Used if the forge does not specify a delay. */
 const DEFAULT_DELAY_MS = 60_000;
+/** September 2001 as a Unix time, and 31 years as a duration. */
+const MIN_UNIX_TIME = 1_000_000_000;
 
 /**
  * Creates the error for a rate-limited request, with the delay from the
@@ -40,9 +42,14 @@ function waitOf(
   }
   const limit = (name: string) =>
     headers[`x-ratelimit-${name}`] ?? headers[`ratelimit-${name}`];
-  if (limit('remaining') === '0') {
-    const reset = Number(limit('reset')) * 1000;
-    return Number.isNaN(reset) ? DEFAULT_DELAY_MS : reset - now.getTime();
+  const reset = Number.parseFloat(limit('reset'));
+  // Bitbucket Cloud sends the seconds until the reset, and can reject a request
+  // while `remaining` is above 0.
+  if (reset < MIN_UNIX_TIME) {
+    return reset * 1000;
   }
-  return undefined;
+  // GitHub and GitLab send a Unix time. If requests remain, another limit was
+  // hit. If the time has passed, the clocks differ.
+  const wait = reset * 1000 - now.getTime();
+  return limit('remaining') === '0' && wait > 0 ? wait : undefined;
 }
