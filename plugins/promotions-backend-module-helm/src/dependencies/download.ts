@@ -147,7 +147,7 @@ async function fromRegistry(
         (await listTags(session, api)).map(tag => tag.replaceAll('_', '+')),
         range,
       );
-  const response = await session.find(
+  const response = await session.findOrConfirmMissing(
     `${api}/manifests/${version.replaceAll('+', '_')}`,
     { headers: { accept: 'application/vnd.oci.image.manifest.v1+json' } },
   );

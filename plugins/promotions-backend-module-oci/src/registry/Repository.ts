@@ -77,6 +77,22 @@ export class Repository {
     return digestOfTag(this.session, this.address.api, reference);
   }
 
+  /**
+   * Like `digestOf`, but returns undefined only if the registry states that the
+   * tag does not exist. That requires a `GET`, because `HEAD` has no error code.
+   */
+  async resolveTag(tag: string): Promise<string | undefined> {
+    const digest = await this.digestOf(tag);
+    if (digest) {
+      return digest;
+    }
+    const response = await this.session.findOrConfirmMissing(
+      `${this.address.api}/manifests/${tag}`,
+      { headers: MANIFEST_HEADERS },
+    );
+    return response && sha256Digest(response.body);
+  }
+
   /** @param reference - a tag or digest */
   async manifest(reference: string): Promise<Manifest | undefined> {
     const response = await this.session.find(

@@ -15,7 +15,7 @@ export function tagLookup(registries: Registries): TagLookup {
         throw new TerminalError('Its name is invalid.');
       }
       const { repository } = await openRepository(registries, address, context);
-      const digest = await repository.digestOf(tag);
+      const digest = await repository.resolveTag(tag);
       if (!digest || digest === image.digest) {
         return digest ? { digest } : undefined;
       }

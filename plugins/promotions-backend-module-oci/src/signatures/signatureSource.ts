@@ -118,7 +118,7 @@ async function findProblem(
     const opened = await openRepository(registries, address, context);
     // Charts are installed by version, so their tag is resolved every time.
     const digest =
-      reference.digest ?? (await opened.repository.digestOf(reference.tag!));
+      reference.digest ?? (await opened.repository.resolveTag(reference.tag!));
     return digest
       ? new SignatureCheck({ ...opened, digest, signer, config }).findProblem()
       : 'was not found in the registry';

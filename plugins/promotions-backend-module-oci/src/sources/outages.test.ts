@@ -9,7 +9,11 @@ import { outboundTo } from '@promotions/testkit/engine';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { createImageSource } from './imageSource';
 
-type Respond = (path: string, url: string) => TestResponse | undefined;
+type Respond = (
+  path: string,
+  url: string,
+  isAuthorized: boolean,
+) => TestResponse | undefined;
 
 const challenge = (url: string) => ({
   status: 401,
@@ -19,6 +23,19 @@ const signIn =
   (response: TestResponse): Respond =>
   (path, url) =>
     path.startsWith('/token') ? response : challenge(url);
+
+const TOKEN = { body: '{"token":"t"}' };
+
+/** A token service whose response depends on whether a repository is requested. */
+const byScope =
+  (scoped: TestResponse, login: TestResponse): Respond =>
+  (path, url, isAuthorized) => {
+    if (path.startsWith('/token')) {
+      return path.includes('scope=') ? scoped : login;
+    }
+    const headers = { 'www-authenticate': 'Basic realm="harbor"' };
+    return isAuthorized ? { status: 401, headers } : challenge(url);
+  };
 
 it.each<[string, boolean, Respond, boolean?]>([
   ['returns 503', true, () => ({ status: 503 })],
@@ -31,6 +48,28 @@ it.each<[string, boolean, Respond, boolean?]>([
     false,
     signIn({ body: '{"token":"t"}' }),
   ],
+  ['denies one project, as Harbor does', false, byScope(TOKEN, TOKEN)],
+  [
+    'treats expired credentials as anonymous, as Harbor does',
+    true,
+    byScope(TOKEN, { status: 401 }),
+  ],
+  [
+    'returns 403 for expired credentials, as GHCR does',
+    true,
+    signIn({ status: 403 }),
+  ],
+  [
+    'repeats its challenge for expired credentials, as Quay does',
+    true,
+    (_, url) => challenge(url),
+  ],
+  [
+    'refuses a token for one repository',
+    false,
+    byScope({ status: 403 }, TOKEN),
+  ],
+  ['refuses an anonymous token', false, signIn({ status: 403 }), false],
   [
     'needs credentials that the grant lacks',
     false,
@@ -41,8 +80,8 @@ it.each<[string, boolean, Respond, boolean?]>([
   ['returns 404', false, () => ({ status: 404 })],
 ])('a registry that %s is an outage: %s', async (...row) => {
   const [, isOutage, respond, hasCredentials = true] = row;
-  const server: TestServer = await TestServer.start(({ path }) =>
-    respond(path, server.url),
+  const server: TestServer = await TestServer.start(({ path, headers }) =>
+    respond(path, server.url, 'authorization' in headers),
   );
   const { fetch } = outboundTo(server.host);
   const outbound: Outbound = {
@@ -55,20 +94,21 @@ it.each<[string, boolean, Respond, boolean?]>([
   };
   const source = createImageSource(new Registries(async () => undefined));
   const config = source.schema.parse({ repository: `${server.url}/acme/shop` });
-  const error = await source
-    .discover({
-      config,
-      outbound,
-      signal: new AbortController().signal,
-      pipeline: { id: 'a', name: 'a', entityRef: 'component:default/a' },
-      entity: {},
-      logger: mockServices.logger.mock(),
-    })
-    .catch(thrown => thrown);
+  const poll = () =>
+    source
+      .discover({
+        config,
+        outbound,
+        signal: new AbortController().signal,
+        pipeline: { id: 'a', name: 'a', entityRef: 'component:default/a' },
+        entity: {},
+        logger: mockServices.logger.mock(),
+      })
+      .catch(error => diagnoseFailure(source, hostFailureOf(error), config));
+  // The second poll uses the cached challenge and token.
+  const results = [await poll(), await poll()];
   const expected = isOutage ? { outage: `Registry ${server.host}` } : undefined;
   await server.stop();
   expect(server.recorded).not.toEqual([]);
-  expect(diagnoseFailure(source, hostFailureOf(error), config)).toEqual(
-    expected,
-  );
+  expect(results).toEqual([expected, expected]);
 });

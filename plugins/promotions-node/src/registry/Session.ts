@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { addressOf } from './address';
 import {
   unexpectedResponse,
+  isRefusal,
   lifetimeOf,
   retryDelayOf,
   readJson,
@@ -34,6 +35,17 @@ const tokenResponseSchema = z.object({
   token: z.string().nullish(),
   access_token: z.string().nullish(),
   expires_in: z.number().positive().optional().catch(undefined),
+});
+
+/** Harbor uses `NOT_FOUND`. The other codes are from the distribution specification. */
+const missingSchema = z.object({
+  errors: z
+    .array(
+      z.object({
+        code: z.enum(['MANIFEST_UNKNOWN', 'NAME_UNKNOWN', 'NOT_FOUND']),
+      }),
+    )
+    .min(1),
 });
 
 const MAX_BYTES = 4 * 1024 * 1024;
@@ -73,6 +85,24 @@ export class Session {
     return this.found(await this.send(url, request));
   }
 
+  /**
+   * Like `find`, for callers that report a resource as missing.
+   *
+   * @returns undefined only if the registry states that it does not exist
+   */
+  async findOrConfirmMissing(
+    url: string,
+    request: Pick<OutboundRequest, 'headers'>,
+  ): Promise<OutboundResponse | undefined> {
+    const response = await this.send(url, request);
+    if (response.status !== 404) {
+      return this.#accepted(response);
+    }
+    // A proxy without a route to the registry returns 404 too.
+    readJson(response, missingSchema, 'a manifest or an error code');
+    return undefined;
+  }
+
   /** Interprets a response like `find`. */
   found(response: OutboundResponse): OutboundResponse | undefined {
     return UNAVAILABLE_STATUSES.includes(response.status)
@@ -80,7 +110,11 @@ export class Session {
       : this.#accepted(response);
   }
 
-  /** Sends an authenticated request, and returns a response of any status. */
+  /**
+   * Sends an authenticated request, and returns a response of any status.
+   *
+   * @throws HostError if the token service rejects the credentials
+   */
   async send(url: string, request: OutboundRequest): Promise<OutboundResponse> {
     const { basic, repository } = this.options;
     // An upload location on another host is authorized by its URL.
@@ -112,6 +146,7 @@ export class Session {
         response = await this.#send(url, request, basic);
       }
     }
+    await this.#assertValidLogin(response);
     return response;
   }
 
@@ -150,9 +185,7 @@ export class Session {
     if (ifRejected && [400, 405].includes(response.status)) {
       return ifRejected;
     }
-    if (!this.found(response)) {
-      throw statusError({ status: 404, headers: {} });
-    }
+    this.#accepted(response);
     if (cached && response.status === 304) {
       return cached.value;
     }
@@ -204,6 +237,9 @@ export class Session {
         "The registry's token service does not use https, so credentials are not sent to it. Ask the registry's administrator to correct its external URL.",
       );
     }
+    const login = new URL(service);
+    login.searchParams.delete('scope');
+    this.cache.set(`login ${repository}`, login.href);
     if (this.options.push) {
       service.searchParams.delete('scope');
       this.#pushScopes().forEach(it =>
@@ -212,8 +248,20 @@ export class Session {
     } else if (!service.searchParams.has('scope')) {
       service.searchParams.set('scope', `repository:${pathname.slice(1)}:pull`);
     }
-    const response = this.#accepted(await this.#send(service.href, {}, basic));
-    const body = readJson(response, tokenResponseSchema, 'a token');
+    const response = await this.#send(service.href, {}, basic);
+    if (response.status === 404) {
+      // This says nothing about the repository.
+      throw unexpectedResponse(response, 'a token');
+    }
+    if (basic && response.status === 401) {
+      throw statusError(401, this.#credentials(), true);
+    }
+    await this.#assertValidLogin(response);
+    const body = readJson(
+      this.#accepted(response),
+      tokenResponseSchema,
+      'a token',
+    );
     const token = body.token || body.access_token;
     if (!token) {
       throw unexpectedResponse(response, 'a token');
@@ -240,13 +288,39 @@ export class Session {
       : [];
   }
 
-  #accepted(response: OutboundResponse): OutboundResponse {
-    const { basic, isCloudIdentity } = this.options;
-    if (response.status !== 200 && response.status !== 304) {
-      const credentials = isCloudIdentity ? 'cloud' : 'grant';
-      throw statusError(response, basic ? credentials : undefined);
+  /**
+   * After a refusal, requests a token without a scope, as `docker login` does.
+   * The refusal alone is ambiguous: Harbor returns the same 401 for a forbidden
+   * project and for expired credentials, and GHCR returns 403 for the latter.
+   */
+  async #assertValidLogin({ status }: OutboundResponse): Promise<void> {
+    const { basic } = this.options;
+    const url = basic && isRefusal(status) && this.#loginUrl();
+    if (url && isRefusal((await this.#send(url, {}, basic)).status)) {
+      throw statusError(status, this.#credentials(), true);
     }
-    return response;
+  }
+
+  /** The token service without a scope, if the registry has named one. */
+  #loginUrl(): string | undefined {
+    return this.cache.get<string>(`login ${this.options.repository}`);
+  }
+
+  #credentials(): 'grant' | 'cloud' | undefined {
+    const { basic, isCloudIdentity } = this.options;
+    const source = isCloudIdentity ? 'cloud' : 'grant';
+    return basic ? source : undefined;
+  }
+
+  #accepted(response: OutboundResponse): OutboundResponse {
+    const { status } = response;
+    if (status === 200 || status === 304) {
+      return response;
+    }
+    const credentials = this.#credentials();
+    // Without a token service, every request is a login.
+    const isLogin = credentials !== undefined && !this.#loginUrl();
+    throw statusError(status, credentials, isLogin && status === 401);
   }
 
   async #send(

@@ -36,27 +36,37 @@ export function unexpectedResponse(
   );
 }
 
-/** Converts an HTTP error status to an actionable error. */
+export const isRefusal = (status: number) => status === 401 || status === 403;
+
+/**
+ * Converts an HTTP error status to an actionable error.
+ *
+ * @param isLoginRejected - whether the credentials are invalid for the whole registry
+ */
 export function statusError(
-  { status, headers }: Pick<OutboundResponse, 'status' | 'headers'>,
+  status: number,
   credentials?: 'grant' | 'cloud',
+  isLoginRejected = false,
 ): Error {
-  // A token that does not cover one repository is answered with a new challenge.
-  const isLogin = !tokenService(headers['www-authenticate']);
   return new HostError(
     describeStatus(status, credentials),
-    hostFailureOfStatus(status, credentials !== undefined && isLogin),
+    isLoginRejected
+      ? 'credentialsRejected'
+      : hostFailureOfStatus(status, false),
   );
 }
 
 function describeStatus(status: number, credentials?: 'grant' | 'cloud') {
-  if (status === 401 || status === 403) {
+  if (isRefusal(status)) {
     if (credentials === 'cloud') {
       return `The registry rejected the backend's cloud identity (${status}). Check the repository name, and ask an administrator whether the identity has pull access.`;
     }
     return credentials
       ? `The registry rejected the credentials (${status}). Check the repository name, and ask an administrator whether the grant's \`credentials\` are valid and have pull access.`
       : `The registry requires credentials (${status}). Check the repository name, or ask an administrator to add \`credentials\` to its grant.`;
+  }
+  if (status === 412) {
+    return "A policy of the registry blocks the request (412). Check the artifact's scan results and signatures there.";
   }
   return status === 404
     ? 'Repository not found in the registry (404). Check its name, or push the first version.'

@@ -17,7 +17,8 @@ export interface TaggedImage {
 /** Implemented by the freight source `image`. */
 export interface TagLookup {
   /**
-   * @returns undefined if the registry has no such tag
+   * @returns undefined only if the registry states that it has no such tag
+   * @throws Error if the registry cannot be read, or refuses the request
    * @throws TerminalError if the repository is invalid or not granted
    */
   lookUpTag(

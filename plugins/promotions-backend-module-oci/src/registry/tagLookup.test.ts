@@ -1,0 +1,59 @@
+import { Registries } from '@promotions/backstage-plugin-promotions-node/engine';
+import { outboundTo } from '@promotions/testkit/engine';
+import { TestResponse, TestServer } from '@promotions/testkit/net';
+import { tagLookup } from './tagLookup';
+
+async function lookUp(respond: (path: string, url: string) => TestResponse) {
+  const server: TestServer = await TestServer.start(({ path }) =>
+    respond(path, server.url),
+  );
+  const { fetch } = outboundTo(server.host);
+  return tagLookup(new Registries(async () => undefined))
+    .lookUpTag(
+      { repository: `${server.host}/acme/shop`, tag: '1.0.0', digest: '' },
+      {
+        signal: new AbortController().signal,
+        outbound: {
+          repository: async url =>
+            url.startsWith(server.url) ? { url } : Promise.reject(new Error()),
+          fetch: (url, { registry: _, ...request }) => fetch(url, request),
+        },
+      },
+    )
+    .finally(() => server.stop());
+}
+
+const failure = (status: number, code: string): TestResponse => ({
+  status,
+  body: JSON.stringify({ errors: [{ code }] }),
+});
+
+it.each(['MANIFEST_UNKNOWN', 'NAME_UNKNOWN', 'NOT_FOUND'])(
+  'reports a tag as missing after %s',
+  async code => {
+    expect(await lookUp(() => failure(404, code))).toBeUndefined();
+  },
+);
+
+it.each<[string, TestResponse, string]>([
+  ['requires credentials', failure(401, 'UNAUTHORIZED'), '(401)'],
+  ['denies access', failure(403, 'DENIED'), '(403)'],
+  ['blocks the image', failure(412, 'PROJECTPOLICYVIOLATION'), 'policy'],
+  ['is down', { status: 503 }, 'HTTP 503'],
+  ['has no route', { status: 404, body: '404 page not found' }, 'proxy'],
+])('fails if the registry %s', async (_, response, message) => {
+  await expect(lookUp(() => response)).rejects.toThrow(message);
+});
+
+it('does not blame the repository for a missing token service', async () => {
+  await expect(
+    lookUp((path, url) =>
+      path.startsWith('/token')
+        ? { status: 404 }
+        : {
+            status: 401,
+            headers: { 'www-authenticate': `Bearer realm="${url}/token"` },
+          },
+    ),
+  ).rejects.toThrow('Expected a token');
+});
