@@ -46,13 +46,9 @@ it('writes at most one row per target in an idle minute', () => {
   );
 });
 
-it('checks its access to the cluster on a timer, and not for each target', () => {
-  // The timer may fire once more in one of the runs.
-  expect(
-    Math.abs(large.start.accessChecks - small.start.accessChecks),
-  ).toBeLessThanOrEqual(1);
-  for (const { idleMinute } of [small, large]) {
-    expect(Math.round(idleMinute.accessChecks)).toBeLessThanOrEqual(2);
+it('does not repeat a forbidden cluster-wide list', () => {
+  for (const { start, idleMinute } of [small, large]) {
+    expect([start.accessChecks, idleMinute.accessChecks]).toEqual([0, 0]);
   }
 });
 

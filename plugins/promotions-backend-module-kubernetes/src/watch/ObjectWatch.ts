@@ -14,6 +14,10 @@ const MAX_CONNECT_WAIT_MS = 5_000;
 const IDLE_TIMEOUT_MS = 60 * 60_000;
 const MIN_BACKOFF_MS = 500;
 const MAX_BACKOFF_MS = 30_000;
+/** Long, because roles rarely change, and the cluster audits each denied request. */
+const FORBIDDEN_RETRY_MS = 5 * 60_000;
+/** With a role that is bound per namespace, the denial is expected and harmless. */
+const FALLBACK_RETRY_MS = 60 * 60_000;
 
 /**
  * Lists the objects of one resource type, and keeps them up to date over a single
@@ -107,17 +111,22 @@ export class ObjectWatch<T> {
         await this.#follow();
       } catch (error) {
         this.#onError(error);
-        await this.#pause(
-          backoffDelay(this.#failures++, {
-            initialMs: MIN_BACKOFF_MS,
-            maxMs: MAX_BACKOFF_MS,
-          }),
-        );
+        await this.#pause(this.#retryDelay(this.#failures++));
       }
     }
     this.#state = 'idle';
     this.isForbidden = false;
     this.index.keepOnly([]);
+  }
+
+  #retryDelay(failures: number): number {
+    if (this.isForbidden) {
+      return this.options.hasFallback ? FALLBACK_RETRY_MS : FORBIDDEN_RETRY_MS;
+    }
+    return backoffDelay(failures, {
+      initialMs: MIN_BACKOFF_MS,
+      maxMs: MAX_BACKOFF_MS,
+    });
   }
 
   /** Lists the objects, and watches them until the next list is due. */

@@ -85,6 +85,21 @@ it('classifies a refused connection as an outage', async () => {
   expect(await probe()).toBe('Cluster main');
 });
 
+it('does not repeat forbidden lists, and reads the object once it may', async () => {
+  const changed = async () => {};
+  const lists = () =>
+    server.recorded.filter(({ path }) => /\/applications(\?|$)/.test(path));
+  fault = () => failing(403);
+  expect(await probe(changed)).toBe('error');
+  // Longer than the first delay after any other error.
+  await sleep(1_000);
+  fault = undefined;
+
+  expect(await probe(changed)).toBe('True');
+  // One for the cluster, and one for the namespace.
+  expect(lists()).toHaveLength(2);
+});
+
 it.each([
   ['rejects the token', () => failing(401)],
   ['hangs', () => undefined],
