@@ -20,13 +20,16 @@ const PLACEHOLDER =
 /**
  * Returns the Applications that an ApplicationSet generates from lists and git
  * directories. Those of other generators keep their placeholders.
+ *
+ * @param generators - some of the ApplicationSet's generators
  */
 export function generatedApplications(
   { value }: Manifest,
+  generators: unknown[],
   manifests: Manifests,
 ): Fields[] {
   const template = JSON.stringify(valueAt(value, 'spec', 'template') ?? {});
-  return listAt(value, 'spec', 'generators')
+  return generators
     .flatMap(generator => generate(generator, manifests))
     .map(parameters => {
       const application: Fields = JSON.parse(
@@ -44,6 +47,17 @@ export function generatedApplications(
       };
       return { ...application, metadata };
     });
+}
+
+/** Whether a generator yields its Applications only while a pull request is open. */
+export function isPerPullRequest(generator: unknown): boolean {
+  // In a merge, the other generators only add parameters to the first.
+  const [base] = listAt(generator, 'merge', 'generators');
+  return (
+    valueAt(generator, 'pullRequest') !== undefined ||
+    listAt(generator, 'matrix', 'generators').some(isPerPullRequest) ||
+    (base !== undefined && isPerPullRequest(base))
+  );
 }
 
 function generate(generator: unknown, manifests: Manifests): Parameters[] {

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { CliError } from '../exitCodes';
 import { readInputs } from '../generate/readInputs';
 import { Io } from '../io';
-import { findControllers } from './controllers';
+import { findControllers, findPreviews } from './controllers';
 import { joinPath, Manifests } from './Manifests';
 import { Checkout } from './model';
 import { findOverlays } from './overlays';
@@ -79,6 +79,7 @@ export async function readCheckout(
       ...it,
       revision: it.revision && qualifyTag(it.revision, refs?.split('\n') ?? []),
     })),
+    previews: findPreviews(manifests, httpUrl),
     overlays: findOverlays(manifests),
   };
 }

@@ -1,6 +1,6 @@
 import { isSameRepository } from '@promotions/backstage-plugin-promotions-common/engine';
 import { posix } from 'node:path';
-import { generatedApplications } from './applicationSets';
+import { generatedApplications, isPerPullRequest } from './applicationSets';
 import {
   Fields,
   joinPath,
@@ -21,6 +21,8 @@ export interface Controller {
   manifest: Manifest;
   /** Folders with manifests or a chart. */
   folders: string[];
+  /** The names of an Application's charts from Helm repositories. */
+  remoteCharts?: string[];
   /** Helm values files. Later ones take precedence. */
   valueFiles: string[];
   /** Helm values in the object itself, as maps or YAML texts. */
@@ -53,23 +55,46 @@ function common(
   };
 }
 
+function toApplication(
+  manifest: Manifest,
+  value: Fields,
+  url: string,
+): Controller {
+  return {
+    ...common('Application', manifest, value),
+    ...applicationPaths(value, url),
+  };
+}
+
+function findGenerated(
+  manifests: Manifests,
+  url: string,
+  accepts: (generator: unknown) => boolean,
+): Controller[] {
+  return manifests.ofKind('ApplicationSet', 'argoproj.io').flatMap(set => {
+    const generators = listAt(set.value, 'spec', 'generators').filter(accepts);
+    return generatedApplications(set, generators, manifests).map(it =>
+      toApplication(set, it, url),
+    );
+  });
+}
+
+/** Finds the Applications that are generated for each pull request. */
+export function findPreviews(manifests: Manifests, url: string): Controller[] {
+  const previews = findGenerated(manifests, url, isPerPullRequest);
+  return withoutUnrelatedPaths(previews, manifests, url);
+}
+
+/** Finds the objects that deploy lasting environments, which excludes previews. */
 export function findControllers(
   manifests: Manifests,
   url: string,
 ): Controller[] {
-  const application = (manifest: Manifest, value = manifest.value) => ({
-    ...common('Application', manifest, value),
-    ...applicationPaths(value, url),
-  });
   const controllers: Controller[] = [
     ...manifests
       .ofKind('Application', 'argoproj.io')
-      .map(it => application(it)),
-    ...manifests
-      .ofKind('ApplicationSet', 'argoproj.io')
-      .flatMap(set =>
-        generatedApplications(set, manifests).map(it => application(set, it)),
-      ),
+      .map(it => toApplication(it, it.value, url)),
+    ...findGenerated(manifests, url, it => !isPerPullRequest(it)),
     ...manifests.ofKind('Kustomization', 'fluxcd.io').map(manifest => ({
       ...common('Kustomization', manifest),
       ...fluxSource(manifest, manifests, url),
@@ -86,6 +111,15 @@ export function findControllers(
       };
     }),
   ];
+  return withoutUnrelatedPaths(controllers, manifests, url);
+}
+
+/** Removes the paths that belong to another repository. */
+function withoutUnrelatedPaths(
+  controllers: Controller[],
+  manifests: Manifests,
+  url: string,
+): Controller[] {
   // Another URL can be a former name, unless objects here use the present one too.
   const isUrlInUse = manifests.all.some(({ value }) =>
     [
@@ -171,6 +205,7 @@ function applicationPaths(application: Fields, url: string) {
   const option = (key: string) => textAt(inGit[0], 'directory', key);
   return {
     folders,
+    remoteCharts: sources.flatMap(it => textAt(it, 'chart') ?? []),
     // With `include`, it is usually the parent of other Applications.
     isRecursive: option('recurse') === 'true' && !option('include'),
     overrides: ['', `-${nameIn(application)}`].flatMap(suffix =>

@@ -6,6 +6,7 @@ import { overlayAt } from './overlays';
 import { VersionField } from './VersionField';
 
 const VARIABLE = /\{\{.*?\}\}|\$\{.*?\}/gs;
+const PULL_REQUEST_NUMBER = /\{\{-?\s*\.?number\s*-?\}\}/g;
 
 /** The precedence of a field among a controller's own inputs, or -1. */
 export function layerOf(controller: Controller, field: VersionField): number {
@@ -78,4 +79,28 @@ export function mayBeDeployed(field: VersionField, checkout: Checkout) {
       valueFiles: fitting([field.file], it.valueFiles),
     }))
     .some(it => deploys(it, field, checkout));
+}
+
+/**
+ * Whether only Applications for pull requests deploy a field. The bases of their
+ * overlays do not count, because a preview can extend a stage.
+ */
+export function isPreview(field: VersionField, checkout: Checkout): boolean {
+  const { previews, controllers } = checkout;
+  const paths = [field.file, posix.dirname(field.file)];
+  // Other variables, such as the branch, would also match the paths of stages.
+  const isInstance = (template: string, path: string) =>
+    (path.match(/\d+/g) ?? ['0']).some(
+      number => template.replace(PULL_REQUEST_NUMBER, number) === path,
+    );
+  const isOwnInput = (preview: Controller) =>
+    layerOf(preview, field) >= 0 ||
+    [...preview.folders, ...preview.valueFiles].some(template =>
+      paths.some(path => isInstance(template, path)),
+    );
+  return (
+    previews.some(isOwnInput) &&
+    !controllers.some(it => deploys(it, field, checkout)) &&
+    !mayBeDeployed(field, checkout)
+  );
 }

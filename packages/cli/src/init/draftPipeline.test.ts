@@ -13,7 +13,7 @@ import {
   textsOf,
   URL,
 } from './__testUtils__/repositories';
-import { findControllers } from './controllers';
+import { findControllers, findPreviews } from './controllers';
 import { draftPipeline } from './draftPipeline';
 import { Manifests } from './Manifests';
 import { Checkout, Request } from './model';
@@ -41,6 +41,7 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
       files: Object.keys(files),
       manifests,
       controllers: findControllers(manifests, URL),
+      previews: findPreviews(manifests, URL),
       overlays: findOverlays(manifests),
     },
     component: 'shop',

@@ -2,13 +2,18 @@ import { fullImageName } from '@promotions/backstage-plugin-promotions-common/en
 import { posix } from 'node:path';
 import {
   environmentOf,
+  mentions,
   withoutEnvironment,
 } from '../generate/environmentNames';
 import { groupBy } from '../generate/lists';
 import { gitIn } from './checkout';
-import { Checkout, Draft, Place, Stage } from './model';
+import { isPreview } from './deployers';
+import { imageValues } from './imageValues';
+import { matchesPath } from './Manifests';
+import { Checkout, Draft, Place, Request, Stage } from './model';
 import { overlayAt } from './overlays';
 import { outerTargets } from './trial/targets';
+import { findChartsByPath } from './versionFields';
 
 /** A path that has the component's image or chart, but is not a stage. */
 export interface LeftOut {
@@ -52,6 +57,60 @@ export function otherPlaces(all: Place[], stages: Stage[], checkout: Checkout) {
   return all.filter(it => !covered.has(it.file));
 }
 
+/** Whether a place names no image, and is deployed with a chart that no stage uses. */
+function isOtherChart({ repository, controllers }: Place, stages: Stage[]) {
+  const own = stages.flatMap(it => it.controllers);
+  const charts = own.flatMap(it => it.remoteCharts ?? []);
+  return (
+    !repository &&
+    own.length > 0 &&
+    controllers.every(
+      ({ remoteCharts = [] }) =>
+        remoteCharts.length > 0 &&
+        !remoteCharts.some(it => charts.includes(it)),
+    )
+  );
+}
+
+/**
+ * Whether there is evidence that a place sets the component's version. A key such
+ * as `image.tag` is none, because the values of most charts have it.
+ */
+export function setsArtifact(
+  place: Place,
+  stages: Stage[],
+  { component, checkout }: Request,
+) {
+  const { file, key, manifest, repository, controllers } = place;
+  if (!manifest || manifest.value.kind || place.chart) {
+    return true;
+  }
+  if (controllers.length > 0) {
+    return !isOtherChart(place, stages);
+  }
+  const namesImage = imageValues(manifest.value).some(
+    it => it.repository && `${it.key}` === `${key}`,
+  );
+  const inheritsImage = repository && findChartsByPath(file, checkout)[0];
+  const isBesideStage = stages
+    .flatMap(it => it.fields)
+    .flatMap(it => siblingPatterns(it.file, component))
+    .some(glob => matchesPath(glob, file));
+  return Boolean(
+    namesImage ||
+      inheritsImage ||
+      isBesideStage ||
+      mentions(key.join('.'), component),
+  );
+}
+
+/** The paths at which other environments would have a stage's file. */
+function siblingPatterns(file: string, component: string): string[] {
+  const { parent = posix.join(file, '../..'), rest = [posix.basename(file)] } =
+    environmentOf(file, component) ?? {};
+  return [posix.join(file, '../*'), posix.join(parent, '*', ...rest)];
+}
+
 /** Lists the other places, and the files that only their text or name points to. */
 export async function findLeftOut(places: Place[], draft: Draft) {
   const { component, checkout, artifact, stages } = draft;
@@ -61,11 +120,15 @@ export async function findLeftOut(places: Place[], draft: Draft) {
     .flatMap(it => outerTargets(it, draft))
     .filter(it => it.isOwn);
   const others = otherPlaces(places, stages, checkout)
+    .filter(it => setsArtifact(it, stages, draft))
     .filter(
       it => !it.isInherited || !tried.some(({ path }) => path === it.path),
     )
     .map(place => {
       const { path, isInherited, tag, digest } = place;
+      if (isPreview(place, checkout)) {
+        return { path, reason: 'is deployed only for pull requests' };
+      }
       const inputs = isInherited ? inputsOf(place, checkout) : [];
       const base = stages.find(it => inputs.includes(it.fields[0].file));
       const reason = base
@@ -84,7 +147,7 @@ export async function findLeftOut(places: Place[], draft: Draft) {
     ...places.flatMap(it => [it.file, ...inputsOf(it, checkout)]),
     ...manifests.ofKind('ImageRepository', 'fluxcd.io').map(it => it.file),
   ]);
-  const mentions = (found ?? '')
+  const mentioning = (found ?? '')
     .split('\0')
     .filter(file => file && !known.has(file))
     .map(path => ({ path, reason: 'mentions the image' }));
@@ -97,6 +160,6 @@ export async function findLeftOut(places: Place[], draft: Draft) {
       path,
       reason: "is like a stage's file, but has no readable version",
     }));
-  const all: LeftOut[] = [...others, ...mentions, ...unread];
+  const all: LeftOut[] = [...others, ...mentioning, ...unread];
   return groupBy(all, it => it.path).map(([first]) => first);
 }

@@ -17,6 +17,8 @@ export interface Checkout {
   files: string[];
   manifests: Manifests;
   controllers: Controller[];
+  /** The Applications for pull requests, which are not among `controllers`. */
+  previews: Controller[];
   overlays: Overlay[];
 }
 

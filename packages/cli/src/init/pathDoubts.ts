@@ -9,7 +9,7 @@ import {
 import { groupBy, unique } from '../generate/lists';
 import { branchOf } from './branches';
 import { mayBeDeployed } from './deployers';
-import { inputsOf, otherPlaces } from './leftOut';
+import { inputsOf, otherPlaces, setsArtifact } from './leftOut';
 import { isInside } from './Manifests';
 import { Place, Request, Stage } from './model';
 import { overlayAt } from './overlays';
@@ -146,13 +146,13 @@ function servesOneEnvironment({ component, checkout }: Request) {
 }
 
 /** The paths in no stage that a controller deploys, and those that look like stages. */
-export function missingPaths(
-  places: Place[],
-  stages: Stage[],
-  request: Request,
-) {
+export function missingPaths(all: Place[], stages: Stage[], request: Request) {
   const { component, checkout } = request;
   const written = stages.flatMap(({ fields }) => fields.map(it => it.file));
+  // While production is missing, even a path without evidence may be it.
+  const places = all.filter(
+    it => !hasProduction(stages) || setsArtifact(it, stages, request),
+  );
   const others = otherPlaces(places, stages, checkout);
   // An overlay that only includes a stage gets its version from that stage,
   // unless it adds containers with the image.

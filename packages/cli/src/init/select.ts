@@ -4,7 +4,7 @@ import { mentions } from '../generate/environmentNames';
 import { unique } from '../generate/lists';
 import { deferDoubts, findAnswers, findDoubts } from './answers';
 import { chooseArtifact } from './chooseArtifact';
-import { deploys } from './deployers';
+import { deploys, isPreview } from './deployers';
 import { findStages, withoutFixtures } from './findStages';
 import { IMAGE_PLACEHOLDER, lastSegment } from './imageValues';
 import { isInside } from './Manifests';
@@ -54,8 +54,11 @@ function suggestName(name: string, all: Place[]) {
 export function select(request: Request) {
   const { component, image, named, checkout } = request;
   const everywhere = findPlaces(request);
+  const isEligible = (place: Place) =>
+    named.some(it => isInside(place.file, it.path)) ||
+    !isPreview(place, checkout);
   const all = everywhere.filter(
-    it => it.namedBy ?? isInside(it.path, checkout.folder),
+    it => it.namedBy ?? (isInside(it.path, checkout.folder) && isEligible(it)),
   );
   const { choices, isCertain, isOnlyImage } = chooseArtifact(all, request);
   const suggestion = suggestName(lastSegment(image ?? component), all);

@@ -155,23 +155,32 @@ function defaultValues(file: string, checkout: Checkout): unknown[] {
     .map(it => ({ [posix.basename(it)]: chartValues([it], [], checkout) }));
 }
 
+function listCharts({ manifests }: Checkout) {
+  return manifests.files
+    .filter(path => posix.basename(path) === 'Chart.yaml')
+    .map(path => posix.dirname(path));
+}
+
+/** Finds the charts whose folders contain a file, or whose names are in its path. */
+export function findChartsByPath(file: string, checkout: Checkout) {
+  const charts = listCharts(checkout);
+  const beside = charts.filter(chart => chart === posix.dirname(file));
+  return beside.length > 0
+    ? beside
+    : charts.filter(
+        chart =>
+          file.startsWith(`${chart}/`) ||
+          file.split(/[/.]/).includes(posix.basename(chart)),
+      );
+}
+
 /** The charts that a values file can be for, if no controller names one. */
-export function likelyCharts(file: string, { manifests }: Checkout) {
+export function likelyCharts(file: string, checkout: Checkout) {
   if (!/values/i.test(file)) {
     return [];
   }
-  const charts = manifests.files
-    .filter(path => posix.basename(path) === 'Chart.yaml')
-    .map(path => posix.dirname(path));
-  const tiers = [
-    charts.filter(chart => chart === posix.dirname(file)),
-    charts.filter(
-      chart =>
-        file.startsWith(`${chart}/`) ||
-        file.split(/[/.]/).includes(posix.basename(chart)),
-    ),
-  ];
-  return tiers.find(tier => tier.length > 0) ?? charts;
+  const charts = findChartsByPath(file, checkout);
+  return charts.length > 0 ? charts : listCharts(checkout);
 }
 
 function chartValues(charts: string[], files: string[], checkout: Checkout) {
