@@ -96,11 +96,12 @@ it('gets its digest from the subscription if the tag was missing, and keeps its 
   const { id, artifacts } = await create('v1.4.2');
   expect(artifacts[0]).not.toHaveProperty('digest');
   expect(JSON.stringify(await fixture.call(`${path}/timeline`))).toContain(
-    'v1.4.2 has no digest.',
+    'v1.4.2 does not exist.',
   );
   const digest = await push('v1.4.2');
   const { board } = await poll(view => view.board.freight[0].artifacts[1]);
   expect(board.freight).toMatchObject([{ id, artifacts: [{ digest }, {}] }]);
+  expect(board.freight[0]).not.toHaveProperty('missing');
   const { items } = await fixture.call(`/fleet/versions?search=${digest}`);
   expect(JSON.stringify(items)).toContain(id);
 });
@@ -223,9 +224,6 @@ it('lists the tags that exist, and makes the same version from one as discovery'
     }),
   );
   expect(await create(older)).toMatchObject({ artifacts: older });
-  await expect(
-    fixture.call(`${path}/retractions`, { freight: 'v1.1.0' }),
-  ).rejects.toThrow('was not created by hand');
 });
 
 it('warns of a tag that the registry lacks', async () => {
@@ -241,7 +239,7 @@ it('warns of a tag that the registry lacks', async () => {
   });
 
   expect(warnings).toEqual([
-    expect.stringContaining('The registry has no image with that tag'),
+    expect.stringContaining('mistyped:v31.2.0 does not exist'),
     expect.stringContaining('skips numbers'),
     expect.stringContaining('has a digest for app'),
     expect.stringContaining('has the commit app'),

@@ -10,6 +10,9 @@ import { connect, ServerOptions } from '../server/connect';
 
 type Options = ServerOptions & { apply?: string; json?: boolean };
 
+const LOST_RECORDS =
+  'Warning: git has no record of rejections, freezes, paused automation or withdrawn approvals. Repeat those made since the backup before anybody promotes.';
+
 /** Prints where git or the targets are ahead of the database, and optionally records that. */
 export async function run(_: string[], options: Options, io: Io) {
   const client = connect(options, io);
@@ -42,7 +45,7 @@ export async function run(_: string[], options: Options, io: Io) {
     const title = `Not applied to ${failures.length} of ${due.length} pipelines:`;
     throw new CliError('failed', [title, ...failures].join('\n  '), details);
   }
-  const message = summarize(due.length, id, options);
+  const message = `${summarize(due.length, id, options)}\n${LOST_RECORDS}`;
   if (options.json) {
     printJson(io.stdout, { outcome: 'ok', message, ...details });
   } else {

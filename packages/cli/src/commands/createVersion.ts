@@ -1,4 +1,8 @@
-import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  describeMissingArtifacts,
+  displayVersion,
+  listMissingArtifacts,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
 import { promotionTargets, releaseStages } from '../release/releaseStages';
 import {
@@ -36,7 +40,13 @@ export async function run(
     }
     const freight = await client.createFreight(pipeline, request);
     Object.assign(result, versionSummary(freight));
-    const message = `Version ${displayVersion(freight)} is available.`;
+    const missing = listMissingArtifacts(freight);
+    const message =
+      missing.length > 0
+        ? `Version ${displayVersion(
+            freight,
+          )} is created. ${describeMissingArtifacts(missing)}`
+        : `Version ${displayVersion(freight)} is available.`;
     if (targets.length === 0) {
       return message;
     }

@@ -58,7 +58,10 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .argument('<stage>', 'stage, or comma-separated stages with --wait')
     .argument('<version>', VERSION)
     .option('--with <version>', 'promote this version in the same set', collect)
-    .option('--force', 'allow a current, older, rolled-back or removed version')
+    .option(
+      '--force',
+      'allow a current, older, rolled-back, removed or missing version',
+    )
     .option(...NO_MARK)
     .option('--plan <digest>', 'confirm the changed plan of a waiting request')
     .action(lazy(() => import('./promote')));

@@ -43,7 +43,8 @@ export type Need = (
   /** An environment to declare, instead of those inferred from the stages. */
   | { type: 'environment'; name: string; owns: object }
   /** A policy that requires an approval in an environment, for every pipeline. */
-  | { type: 'approval'; name: string; environment: string; from: string[] }
+  /** A policy with requirements for every pipeline in an environment. */
+  | { type: 'requirements'; name: string; environment: string; gates: object[] }
   /** An instruction that configuration cannot express. Becomes a comment. */
   | { type: 'note'; text: string }
 ) & {

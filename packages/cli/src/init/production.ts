@@ -44,6 +44,13 @@ export function addProduction(draft: Draft): void {
     },
   });
   addApproval(draft);
+  // An approval or a pull request can be days older than a failure in an earlier stage.
+  needs.add({
+    type: 'requirements',
+    name: `${app.environment}-upstream`,
+    environment: app.environment,
+    gates: [{ name: 'upstream-failures', noUpstreamFailure: true }],
+  });
 }
 
 /** The policy applies to every pipeline, including those with wider grants. */
@@ -62,7 +69,8 @@ function addApproval(draft: Draft): void {
     );
   } else {
     const from = approvers ?? managers;
-    needs.add({ type: 'approval', name, environment, from });
+    const gates = [{ name: 'approval', approval: { from } }];
+    needs.add({ type: 'requirements', name, environment, gates });
     const who = from.join(' or ');
     const hint = approvers ? '' : ' To change that, set --approvers.';
     guesses.add(

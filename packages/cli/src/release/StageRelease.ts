@@ -5,7 +5,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   entityName,
+  isArtifactWait,
   isOpen,
+  listCautions,
   isReleaseInProgress,
   promotionNoun,
   setName,
@@ -125,12 +127,25 @@ export class StageRelease {
 
   async #readSituation(): Promise<ReleaseSituation> {
     const options = this.#options;
-    const views = await this.#read();
+    const views = await this.#allowMissing(await this.#read());
     const view = leastReleased(views);
     this.#mayRetry ??=
       view.explanation.status === 'Failed' && options.mode !== 'observe';
     const inProgress = await this.#existingPromotion(view);
     return { options, views, view, inProgress, mayRetry: this.#mayRetry };
+  }
+
+  /** With `--force`, ends the wait for missing artifacts. Returns the situation after that. */
+  async #allowMissing(views: VersionInStage[]): Promise<VersionInStage[]> {
+    const { client, pipeline, progress } = this.#session;
+    const waits = (this.#options.force ? views : []).flatMap(({ decision }) =>
+      decision.requirements.filter(isArtifactWait).map(() => decision.freight),
+    );
+    for (const id of waits) {
+      await client.updateFreight(pipeline, id, { allowMissing: true });
+      progress.note('Warning: promoting without the missing artifacts.');
+    }
+    return waits.length > 0 ? this.#read() : views;
   }
 
   /** Finds a promotion of the version that is still in progress. */
@@ -188,7 +203,7 @@ export class StageRelease {
     const { client, pipeline, progress } = this.#session;
     const { mode } = this.#options;
     const { view, views } = situation;
-    const warnings = views.flatMap(it => it.decision.warnings ?? []);
+    const warnings = views.flatMap(it => listCautions(it.decision));
     warnings.forEach(({ message }) => progress.note(`Warning: ${message}`));
     const body = toRequest(situation);
     try {

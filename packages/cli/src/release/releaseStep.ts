@@ -147,6 +147,7 @@ function needsRepair(situation: ReleaseSituation): boolean {
     findFailedRun(situation) ||
       isAdvised(options, view.stage, repairs) ||
       driftedTargets(view.stage).length > 0 ||
+      view.explanation.status === 'Drifted' ||
       outside?.change.ineffective ||
       isReplacedInGit ||
       undoesLaterPromotion(options, view.stage),

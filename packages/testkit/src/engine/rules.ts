@@ -60,6 +60,7 @@ export function createRules(
       overrides: { maxDurationMs: 7 * DAY },
     },
     people: {
+      findUnknown: async () => [],
       directoryFor: async () => ({
         owners: [],
         members: {},

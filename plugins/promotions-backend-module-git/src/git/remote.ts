@@ -208,9 +208,14 @@ export async function fetchDefaultBranch(
  */
 export function isUnknownCommitError(error: unknown): boolean {
   return (
-    error instanceof GitError &&
-    /not our ref|unadvertised object/.test(error.stderr)
+    isUnadvertisedError(error) ||
+    (error instanceof GitError && /not our ref/.test(error.stderr))
   );
+}
+
+/** Whether the server refused to send a commit by its hash. */
+export function isUnadvertisedError(error: unknown): boolean {
+  return error instanceof GitError && /unadvertised object/.test(error.stderr);
 }
 
 /** Returns undefined if the remote does not have the commit. */

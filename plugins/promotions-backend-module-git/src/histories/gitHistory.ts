@@ -10,7 +10,13 @@ import {
 import { Forges } from '../forges/Forges';
 import { Access } from '../git/environment';
 import { GitCall, gitOutput } from '../git/Git';
-import { fetchRefs, ignoreUnknownCommit, resolveAccess } from '../git/remote';
+import {
+  fetchRefs,
+  ignoreUnknownCommit,
+  isUnadvertisedError,
+  isUnknownCommitError,
+  resolveAccess,
+} from '../git/remote';
 import { COMMIT_FORMAT, parseCommits } from '../sources/commits';
 import { RepositoryCache } from '../sources/RepositoryCache';
 import { compareCommits } from './compareCommits';
@@ -58,7 +64,13 @@ export function createGitHistory(
           return { subject, author, at: committedAt };
         },
       );
-      return ignoreUnknownCommit(found);
+      return found.catch(error => {
+        // A server that sends only advertised commits does not say whether it has this one.
+        if (isUnknownCommitError(error) && !isUnadvertisedError(error)) {
+          return undefined;
+        }
+        throw error;
+      });
     },
     async compare(query) {
       const {

@@ -3,6 +3,7 @@ import {
   Registries,
   TagLookup,
 } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isDigest } from './manifests';
 import { openRepository } from './openRepository';
 import { readReference } from './reference';
 
@@ -24,6 +25,15 @@ export function tagLookup(registries: Registries): TagLookup {
       const listed = manifest?.content.manifests ?? [];
       const listsExpected = listed.some(it => it.digest === image.digest);
       return { digest, listsExpected };
+    },
+    async hasManifest({ repository: name, reference }, context) {
+      const separator = isDigest(reference) ? '@' : ':';
+      const { address } = readReference(name + separator + reference) ?? {};
+      if (!address) {
+        throw new TerminalError('Its name is invalid.');
+      }
+      const { repository } = await openRepository(registries, address, context);
+      return (await repository.resolveTag(reference)) !== undefined;
     },
   };
 }

@@ -8,7 +8,7 @@ import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { resultWithin, withTimeoutMessage } from '../lib/timeout';
 import type { CatalogPeopleOptions } from './people';
 
-/** A user or group that exists in the catalog. */
+/** A user, group or component that exists in the catalog. */
 export interface CachedPerson {
   /** Direct members and child groups of a group. */
   members: string[];
@@ -33,7 +33,7 @@ const FIELDS = ['kind', 'metadata.name', 'metadata.namespace', 'relations'];
 const CHILD_RELATIONS = [RELATION_HAS_MEMBER, RELATION_PARENT_OF];
 
 /**
- * Caches users and groups from the catalog. While the catalog is unavailable,
+ * Caches the entities that gates refer to. While the catalog is unavailable,
  * stale entries are served for some minutes and callers wait only briefly for
  * retries, so that work that needs no group data is not held up.
  */
@@ -124,7 +124,7 @@ export class PeopleCache {
     } catch (error) {
       this.#failedAt = now().getTime();
       logger.warn(
-        'Failed to read the members of approver groups from the catalog',
+        'Failed to read approvers or dependencies from the catalog',
         error as Error,
       );
     }

@@ -62,7 +62,7 @@ export class CatalogPeople implements People {
       return {
         owners,
         members: await this.#membersOf(refs.filter(isGroup)),
-        unknownUsers: await this.#unknownOf(named.filter(isUser)),
+        unknownUsers: await this.findUnknown(named.filter(isUser)),
       };
     } catch (error) {
       if (!(error instanceof ServiceUnavailableError)) {
@@ -72,9 +72,9 @@ export class CatalogPeople implements People {
     }
   }
 
-  async #unknownOf(users: string[]): Promise<string[]> {
-    const found = await this.#cache.lookUp(users);
-    return users.filter(user => !found.get(user));
+  async findUnknown(entityRefs: string[]): Promise<string[]> {
+    const found = await this.#cache.lookUp(entityRefs);
+    return entityRefs.filter(ref => !found.get(ref));
   }
 
   /**

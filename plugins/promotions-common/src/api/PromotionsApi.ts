@@ -102,7 +102,7 @@ export interface PromotionsApi {
   checkFreight?(
     id: string,
     request: CreateFreightRequest,
-  ): Promise<{ warnings: string[] }>;
+  ): Promise<{ warnings: string[]; hasMissing?: boolean; existing?: Freight }>;
   /** Optional for implementations. */
   retractFreight?(
     id: string,

@@ -9,11 +9,12 @@ import { ActionKind, FindingKind } from '../model';
 import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { stallOf } from '../model/problem';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
+import { isArtifactWait } from '../rules/availability';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { runsInFinalStage } from './checks/heldBack';
 import { findReadError } from './checks/sources';
-import { hasRecovered } from './checks/waits';
+import { findMissingRules, hasRecovered } from './checks/waits';
 import { Draft } from './Draft';
 import {
   afterFailedTasks,
@@ -75,7 +76,10 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
     needs === 'nobody'
       ? ['waitForMergeBlock', 'overrideMergeBlock']
       : ['restoreStage', 'abort'],
-  wait: ({ needs }) => [needs === 'nobody' ? 'wait' : 'waitForPerson'],
+  wait: ({ needs }, facts) =>
+    findMissingRules(facts)
+      ? ['restoreStage', 'abort']
+      : [needs === 'nobody' ? 'wait' : 'waitForPerson'],
   // Another user's request can make the approval attainable.
   override: (finding, facts) => [
     'override',
@@ -132,6 +136,10 @@ function afterDrift(
   { since = '', freight }: Draft,
   facts: StageFacts,
 ): Candidates {
+  // No target runs anything else, but some have never received the version.
+  if (driftedTargets(facts).length === 0) {
+    return ['promote', 'checkTargets'];
+  }
   // After a rollback in the cluster, the next sync would bring the version back.
   const isRolledBack =
     objectionIn(facts, freight)?.kind === 'rolledBackHere' ||
@@ -171,6 +179,9 @@ export function forRequirement(
   );
   if (isSetupProblem(requirement)) {
     return 'fixSetup';
+  }
+  if (isArtifactWait(requirement)) {
+    return 'pushArtifact';
   }
   if (kind === 'rejected') {
     return 'withdrawRejection';

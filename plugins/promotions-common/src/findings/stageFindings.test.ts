@@ -155,7 +155,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     {
       requests: [{ origin: 'app', sources: { direct: true } }],
       freight: [
-        ['v2', '2.0.0', 2],
+        ['v2', '11.0.0', 2],
         ['v3', '1.5.0', 1],
       ].map(([id, version, rank]) => ({
         id,
@@ -167,7 +167,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
         status: { currentlyIn: {}, verifiedIn: {}, rejections: [] },
       })),
     },
-    '2.0.0 blocks later versions in prod: 1.5.0 is newer, but has a lower number. ada created 2.0.0 by hand.',
+    '11.0.0 blocks later versions in prod: 1.5.0 was built later, but has a lower number.',
     'retract v2',
   ],
   outage: [
@@ -680,7 +680,8 @@ describe('health', () => {
   });
 
   it('is not green if no workload confirms the version', () => {
-    const targets = [{ state: { imageMatch: 'unconfirmed' } }];
+    const report = { phase: 'Succeeded', freight: 'v2' };
+    const targets = [{ state: { ...report, imageMatch: 'unconfirmed' } }];
     expect(findings({ targets })).toMatchObject([
       { kind: 'verified', tone: 'neutral' },
     ]);
@@ -739,6 +740,36 @@ describe('health', () => {
 });
 
 describe('a lower version that was created later', () => {
+  it.each([
+    ['a typo in a leading number', ['11.0.0', '1.2.0'], true],
+    [
+      'a typo in the last number, after two builds',
+      ['1.1.11', '1.1.3', '1.1.2'],
+      true,
+    ],
+    [
+      'a wrong major version, after two builds',
+      ['2.0.0', '1.9.2', '1.9.1'],
+      true,
+    ],
+    ['one hotfix of the previous release', ['2.0.0', '1.9.1'], false],
+    ['builds that finish out of order', ['1050', '1045'], false],
+  ])(
+    'from an origin is judged by its numbers: %s',
+    (_, versions, isBlocked) => {
+      const facts = CASES.heldBack[0] as { freight: object[] };
+      const freight = versions.map((version, n) => ({
+        ...facts.freight[0],
+        id: `v${n + 2}`,
+        artifacts: [{ kind: 'generic', name: 'app', version }],
+        createdBy: 'origin:app',
+        createdAt: `2026-01-0${n === 0 ? 1 : 9 - n}T00:00:00.000Z`,
+        madeAt: `2026-01-0${9 - n}T00:00:00.000Z`,
+      }));
+      expect(kinds({ ...facts, freight }).includes('heldBack')).toBe(isBlocked);
+    },
+  );
+
   it.each([
     ['git had it, and no origin lists it', { createdBy: 'promotions' }],
     [

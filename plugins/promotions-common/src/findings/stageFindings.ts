@@ -27,7 +27,7 @@ import {
 } from './checks/automation';
 import { checkHealth, checkUncheckedWorkloads } from './checks/health';
 import { checkHeldBack } from './checks/heldBack';
-import { checkDrift, checkGit } from './checks/outsideChanges';
+import { checkDrift, checkGit, checkUnreached } from './checks/outsideChanges';
 import {
   checkEndedPromotions,
   checkNotStopped,
@@ -60,7 +60,13 @@ import { nameInStage } from './namesInStage';
 import { StageFacts } from './stageFacts';
 
 /** The checks of the version in a stage. If they find nothing, that version needs no attention. */
-const VERSION_CHECKS: Check[] = [checkHealth, checkRuns, checkGit, checkDrift];
+const VERSION_CHECKS: Check[] = [
+  checkHealth,
+  checkRuns,
+  checkGit,
+  checkDrift,
+  checkUnreached,
+];
 
 const OTHER_CHECKS: Check[] = [
   checkRunningPromotion,

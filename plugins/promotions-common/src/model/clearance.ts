@@ -200,6 +200,11 @@ export interface DependencyState {
    * or because the stage was renamed, removed or archived after a promotion.
    */
   missing?: 'NoDocument' | 'Removed';
+  /**
+   * Set for a component that the catalog does not have, or cannot be queried
+   * for. It has no pipeline, so `pipelineId` is empty.
+   */
+  inCatalog?: 'no' | 'unknown';
   /** Whether a promotion into the stage is running. */
   running: boolean;
   /** The most recent finished promotion, if any. */

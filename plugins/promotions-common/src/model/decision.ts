@@ -205,6 +205,22 @@ export const memberDecisionFields = {
     .describe(
       'Reasons for caution that do not change the verdict. Policies do not promote freight that has any.',
     ),
+  notes: z
+    .array(
+      z.object({
+        kind: z.enum([
+          'missingArtifact',
+          'predatesRollback',
+          'unhealthyUpstream',
+        ]),
+        stage: text.optional().describe('The other stage that it is about.'),
+        message: text,
+      }),
+    )
+    .optional()
+    .describe(
+      'Facts to consider before promoting. Unlike `warnings`, they stop neither a policy nor a script.',
+    ),
   overwrites: text
     .optional()
     .describe(

@@ -88,7 +88,7 @@ export const ACTIONS = {
   publish: 'Publish artifacts that meet the criteria, or create a version.',
   fixSetup: 'Fix the setup. It is checked again within a minute.',
   resumeAll:
-    'Promote manually, or ask an administrator to run `promotions catch-up` and remove `promotions.pauseAutomation`.',
+    'A restored database may lack rejections and freezes, so check for those before you promote manually. An administrator must repeat them, run `promotions catch-up` and remove `promotions.pauseAutomation`.',
   checkRequirement:
     'Check that requirement. The request starts once it is met.',
   checkTargets:
@@ -97,6 +97,8 @@ export const ACTIONS = {
   checkRollout: 'Check the rollout and the health checks of {{stage}}.',
   checkWorker: "Ask an administrator to check the backend's log and queue.",
   checkStep: 'Check its log, and the system that it calls.',
+  pushArtifact:
+    'Push the missing artifact. To release {{freight}} without it, select Allow anyway on the Promotions tab, or use promote --force.',
   createVersion: 'Create a version, or wait until one is discovered.',
   promoteAnyway:
     'Release another version. To promote {{freight}} anyway, use the Promotions tab or --force.',

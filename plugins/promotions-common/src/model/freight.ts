@@ -189,12 +189,24 @@ export const freightFields = {
     .describe(
       'Present while the source of one of its artifacts no longer offers it, or it is retracted. Withdrawn freight is not suggested, and policies do not promote it.',
     ),
+  missing: z
+    .object({
+      since: timestamp,
+      artifacts: z.array(z.object({ kind: text, name: text })),
+      allowedBy: text
+        .optional()
+        .describe('Set if this caller allowed promotions all the same.'),
+    })
+    .optional()
+    .describe(
+      'Present while a registry or repository reports that these artifacts do not exist. Promotions wait for them.',
+    ),
 };
 
 /**
  * An immutable set of artifact versions from one origin. Only the alias,
- * metadata, labels, `qualifier` and `withdrawn` can change after creation. A
- * registry can add the digest and the source commit of an image.
+ * metadata, labels, `qualifier`, `withdrawn` and `missing` can change after
+ * creation. A registry can add the digest and the source commit of an image.
  *
  * @public
  */

@@ -198,6 +198,8 @@ export interface PipelineSnapshot {
   >;
   /** Names of the registered steps that are `passive`. */
   passiveSteps?: string[];
+  /** Names of the stages whose steps may create artifacts. Set only if any is missing. */
+  buildingStages?: string[];
   /**
    * By stage name, why a promotion's steps would fail. A problem that does not
    * block is a warning. With `isUnchecked`, the steps succeed, but prove nothing

@@ -24,3 +24,4 @@ export * from './tasks';
 export * from './wake';
 export * from './stageRename';
 export { followOrigins } from './state/origins';
+export * from './artifactLookups';

@@ -1,9 +1,9 @@
 import { findAwaitedPullRequests } from '../execution/steps/pullRequests';
 import { CompleteSnapshot } from '../model';
-import { mergeBlockers } from '../rules/decision';
+import { mergeBlockers, whyRulesAreMissing } from '../rules/decision';
 
 /**
- * Records what blocks the merge of each promotion that waits for one, so that
+ * Records what blocks the merge of each promotion that waits for one, or its next write, so that
  * findings show it and a change wakes the waiting step.
  */
 export function planMergeBlocks<S extends CompleteSnapshot>(
@@ -18,9 +18,12 @@ export function planMergeBlocks<S extends CompleteSnapshot>(
     }
     const isWaiting =
       findAwaitedPullRequests(snapshot.conditions, promotion).length > 0;
-    const { blockers = [], nextChangeAt = null } = isWaiting
-      ? mergeBlockers(snapshot, promotion, now)
-      : {};
+    // Missing rules also stop a push, unlike a freeze that began after the start.
+    const isStopped =
+      promotion.landing?.state !== 'landed' &&
+      whyRulesAreMissing(snapshot, promotion) !== undefined;
+    const { blockers = [], nextChangeAt = null } =
+      isWaiting || isStopped ? mergeBlockers(snapshot, promotion, now) : {};
     recheckAt.push(...(nextChangeAt ? [nextChangeAt] : []));
     if (
       JSON.stringify(blockers) === JSON.stringify(progress?.mergeBlockers ?? [])

@@ -1,7 +1,9 @@
-import { runningOn } from '../execution/lifecycle/targetReports';
+import {
+  runningOn,
+  targetStatesOf,
+} from '../execution/lifecycle/targetReports';
 import { currentSets } from '../versions/sets';
 import { hasPassed, isRunOf, isRunOver, rerunOf } from '../execution/lifecycle';
-import { lostTargets } from '../execution/lifecycle/deploy';
 import {
   CurrentFreight,
   ENGINE_ACTOR,
@@ -15,7 +17,7 @@ import { endUnfinished } from './tasks';
 /**
  * Applies a successful promotion to the freight that was already current. An
  * earlier run proves nothing about it if its steps changed something, or if the
- * targets have since deployed something else. That run then restarts at the
+ * required targets do not run it. That run then restarts at the
  * deploy phase.
  *
  * @param snapshot - The state before any other member enters the stage.
@@ -42,10 +44,12 @@ export function withRedeployment<S extends PipelineSnapshot>(
     sets.flat().some(it => it.freight === id && !it.adoptedFrom),
   );
   const isRedeployed = isRepeat && steps.change !== undefined;
-  // A deployment that has only started, or has failed, is no repair.
+  // A deployment that has only started, or has failed, is no repair. A target that
+  // was added since the run has not reported at all.
   const isLost = ({ freight, origin }: CurrentFreight) =>
-    lostTargets(stage, targets, state => runningOn(state, origin) === freight)
-      .length > 0;
+    targetStatesOf(stage, targets).filter(
+      state => runningOn(state, origin) === freight,
+    ).length < Math.min(stage.requiredTargets, stage.targets.length);
   const entries = sets
     .filter(set =>
       set.some(

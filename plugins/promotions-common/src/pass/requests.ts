@@ -13,9 +13,10 @@ import {
   memberDecisions,
   requirementsToOverride,
 } from '../rules/decision';
+import { isArtifactWait } from '../rules/availability';
 import { localRequirementMessage } from '../rules/decision/redactedMessage';
 import { approvalObstacle } from '../rules/gates/approval/obstacle';
-import { isAfterRequest } from '../rules/objections';
+import { isAfterRequest, listCautions } from '../rules/objections';
 import { PlanToRun, planToRun } from '../rules/releasePlan/pending';
 import { isAutomaticPromotion } from '../rules/releasePlan/requests';
 import { promotionNoun } from '../rules/rollbackMarks';
@@ -192,12 +193,25 @@ function fromDecision(
     const state = 'needsOverride';
     return { state, requirements: overrides, message: explain(cause) };
   }
-  const deadEnd = open.find(it => it.kind === 'origin' || approvalObstacle(it));
+  const deadEnd = open.find(
+    it => (it.kind === 'origin' && !isArtifactWait(it)) || approvalObstacle(it),
+  );
   if (deadEnd) {
     return { ...unattainable(explain(deadEnd)), requirements: [deadEnd.id] };
   }
   const state = approvals.length > 0 ? 'needsApproval' : 'waiting';
-  return { state, message: explain(open.at(0)) };
+  return { state, message: explain(open.at(0)) + warnOfUpstream(decision) };
+}
+
+/** Every reader of the stage sees the message, so it names no other stage. */
+function warnOfUpstream(decision: Decision): string {
+  const kinds = listCautions(decision).map(({ kind }) => kind);
+  if (kinds.includes('failedUpstream')) {
+    return ' Warning: the version has since failed in an earlier stage.';
+  }
+  return kinds.includes('unhealthyUpstream')
+    ? ' Warning: an earlier stage is unhealthy with the version.'
+    : '';
 }
 
 function unattainable(message: string): Verdict {

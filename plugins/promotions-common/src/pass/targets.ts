@@ -13,6 +13,7 @@ import {
 } from './deployments/resolveRevision';
 import { resolveReport } from './deployments/resolveReport';
 import { awaitsRetry } from './deployments/unresolved';
+import { hasPassed, isRunOf } from '../execution/lifecycle';
 import { reportAbout, withReport } from '../execution/lifecycle/targetReports';
 import { commitOf, versionIn } from '../versions';
 import { ENGINE_ACTOR, PipelineSnapshot, TargetState } from '../model';
@@ -169,9 +170,16 @@ function unchangedArrival(
   { snapshot, now }: PassContext,
   { stage, target, known }: Place,
 ): TargetUpdate | undefined {
-  for (const { freight, origin, promotionId, since } of snapshot.current.filter(
-    entry => entry.stage === stage.name,
-  )) {
+  // The promotion says nothing about a target that was added after its deployment.
+  const deploying = snapshot.current.filter(
+    entry =>
+      entry.stage === stage.name &&
+      (known ||
+        !snapshot.runs.some(
+          run => isRunOf(run, entry) && hasPassed(run.deploy),
+        )),
+  );
+  for (const { freight, origin, promotionId, since } of deploying) {
     const hasReported =
       known &&
       (reportAbout(known, freight) ||

@@ -277,7 +277,7 @@ describe('an approval by a user who is no longer an approver', () => {
   it('is polled, in case the user rejoins the group', () => {
     const gone = snapshot({ members: {} }, 'user:default/rita');
     const { wakeAt } = pass(gone);
-    expect(wakeAt).toBe(minutesAgo(-5));
+    expect(wakeAt! <= minutesAgo(-5)).toBe(true);
     const back = {
       ...gone,
       people: {
@@ -288,15 +288,5 @@ describe('an approval by a user who is no longer an approver', () => {
     expect(pass(back).changes.promotionsUpdated).toMatchObject([
       { phase: 'Running' },
     ]);
-  });
-
-  it('is not polled if it is ignored for another reason', () => {
-    const requester = gated([teamGate], pending('f1')).promotions[0]
-      ?.requestedBy;
-    const own = snapshot(
-      { members: { [team]: ['user:default/uma', requester] } },
-      requester,
-    );
-    expect(pass(own).wakeAt).toBeNull();
   });
 });

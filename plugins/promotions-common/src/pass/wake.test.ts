@@ -166,20 +166,15 @@ describe('a pipeline that waits for approval wakes', () => {
     );
   });
 
-  it('in five minutes if a non-approver has approved', () => {
-    const inAWhile = later(5 * MINUTE).toISOString();
-    const members = { [TEAM]: [ADA] };
-    expect(wakeAtFor(release, { members }, [decisionBy(RITA)])).toBe(inAWhile);
-    expect(
-      wakeAtFor(release, { members }, [decisionBy(ADA), decisionBy(RITA)]),
-    ).toBe(inAWhile);
-  });
-
-  it("not for a non-approver's rejection or a self-approval", () => {
-    const members = { [TEAM]: [ADA] };
-    expect(
-      wakeAtFor(release, { members }, [decisionBy(RITA, 'reject')]),
-    ).toBeNull();
-    expect(wakeAtFor(release, { members }, [decisionBy(ADA)])).toBeNull();
+  it.each([
+    ['nobody has decided', []],
+    ['a non-approver has approved', [decisionBy(RITA)]],
+  ])('within five minutes, because groups change, if %s', (_, approvals) => {
+    const wakeAt = wakeAtFor(
+      release,
+      { members: { [TEAM]: [ADA] } },
+      approvals,
+    );
+    expect(Date.parse(wakeAt!)).toBeLessThan(later(5 * MINUTE).getTime());
   });
 });

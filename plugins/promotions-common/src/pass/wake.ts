@@ -1,12 +1,14 @@
-import { isApprover, resolveApprovers } from '../rules/decision';
+import { stepApprovals } from '../rules/decision';
+import { isAbsentComponent } from '../rules/gates/dependency';
 import {
   isUnfinished,
   reportDeadline,
   tasksOf,
   verificationEndsAt,
 } from '../execution/lifecycle';
-import { isControlFlow, Requirement, Stage } from '../model';
-import { compareInstants } from '../lib/time/instant';
+import { isControlFlow } from '../model';
+import { compareInstants, toInstant } from '../lib/time/instant';
+import { scheduleArtifactLookups } from './artifactLookups';
 import { checkDueTimes } from './dueChecks';
 import { PassContext } from './context';
 import { hasNewFailure } from './deployments/unresolved';
@@ -15,10 +17,10 @@ import { gracePeriodEnds } from './rollback';
 import { historyLookups } from './targets';
 import { stagesAwaitingSetup, Watched } from './watched';
 
-/** Retry interval while group membership cannot be resolved. */
-const PEOPLE_RETRY_MS = 30_000;
-/** Interval for checking whether an ignored approver has become eligible. */
-const MEMBERSHIP_POLL_MS = 5 * 60_000;
+/** Retry interval while the catalog is unavailable, or lacks a dependency. */
+const CATALOG_RETRY_MS = 30_000;
+/** Poll interval for approvers. With the cache of groups, a change is noticed within five minutes. */
+const MEMBERSHIP_POLL_MS = 4 * 60_000;
 /** Retry interval for commit lookups. */
 const HISTORY_RETRY_MS = 60_000;
 /** Poll interval while a failure is new. It may be settled without an event. */
@@ -47,7 +49,7 @@ export interface Waking {
  * Returns the earliest time at which a pass could have work without an external
  * trigger: a watched decision changes, a condition expires, a check is due,
  * approvers need resolving again, a verification times out, a grace period
- * ends, or a commit lookup is retried.
+ * ends, or a commit or a missing artifact is looked up again.
  *
  * @param deadlines - further times at which a pass is due
  */
@@ -72,7 +74,10 @@ export function nextWake(
     ...instants,
     ...deadlines,
     ...checkDueTimes(context, watched),
-    ...peopleInstants(context, watched),
+    ...catalogInstants(context, watched),
+    ...scheduleArtifactLookups(context.snapshot, context.now).map(
+      it => it.nextAt,
+    ),
     ...timeouts(context),
     ...reportDeadlines(context),
     ...gracePeriodEnds(context),
@@ -140,49 +145,35 @@ function timeouts({ snapshot }: PassContext): string[] {
 }
 
 /**
- * Polls, because no event signals that the catalog is available again or that a
- * user has joined an approver group.
+ * Polls while an approval or a dependency is open, because no event signals
+ * that the catalog is available again, or that a group or component has changed.
  */
-function peopleInstants(
-  context: PassContext,
+function catalogInstants(
+  { snapshot, now }: PassContext,
   watched: readonly Watched[],
 ): string[] {
-  const { people } = context.snapshot;
-  const after = (ms: number) => [
-    new Date(context.now.getTime() + ms).toISOString(),
-  ];
-  if (people.unavailable !== undefined) {
-    const waits = watched.some(({ decision }) =>
-      decision.requirements.some(
-        requirement =>
-          isOpen(requirement) && (requirement.approval?.from.length ?? 0) > 0,
-      ),
+  const { people, dependencies, pipelineId } = snapshot;
+  const awaitsApprovers =
+    watched.some(({ decision }) =>
+      decision.requirements.some(it => isOpen(it) && it.approval?.from.length),
+    ) || stepApprovals(snapshot).some(({ gate }) => gate.from.length > 0);
+  const awaitsComponent =
+    dependencies.some(isAbsentComponent) &&
+    watched.some(({ decision }) =>
+      decision.requirements.some(it => isOpen(it) && it.kind === 'dependency'),
     );
-    return waits ? after(PEOPLE_RETRY_MS) : [];
+  if (!awaitsApprovers && !awaitsComponent) {
+    return [];
   }
-  const mayCount = watched.some(({ stage, decision }) =>
-    decision.requirements.some(
-      requirement =>
-        isOpen(requirement) &&
-        hasIneligibleApprovals(context, stage, requirement),
-    ),
-  );
-  return mayCount ? after(MEMBERSHIP_POLL_MS) : [];
-}
-
-/** Whether a user who is currently not an approver has approved. */
-function hasIneligibleApprovals(
-  { snapshot }: PassContext,
-  stage: Stage,
-  { id, approval }: Requirement,
-): boolean {
-  if (!approval?.ignored.length) {
-    return false;
+  if (people.unavailable !== undefined || awaitsComponent) {
+    return [toInstant(now.getTime() + CATALOG_RETRY_MS)];
   }
-  const gate = gateOf(snapshot, stage, 'approval', id);
-  const approvers = gate && resolveApprovers(gate.from, snapshot.people);
-  return approval.ignored.some(
-    ({ by, decision }) =>
-      decision === 'approve' && approvers && !isApprover(approvers, by),
+  // Every pass until then computes the same time, and so has nothing to write.
+  // The offset spreads the pipelines over the interval.
+  const offsetMs = [...pipelineId].reduce(
+    (sum, it) => (sum * 31 + it.charCodeAt(0)) % MEMBERSHIP_POLL_MS,
+    0,
   );
+  const elapsedMs = (now.getTime() + offsetMs) % MEMBERSHIP_POLL_MS;
+  return [toInstant(now.getTime() - elapsedMs + MEMBERSHIP_POLL_MS)];
 }

@@ -1,4 +1,5 @@
 import { assessAvailability } from '../rules/availability/assess';
+import { isArtifactWait } from '../rules/availability/missingArtifacts';
 import { suggestFreight } from '../rules/candidate';
 import { findHold, whyNotAutomatic } from '../rules/candidate/automation';
 import { whyManualOnly } from '../rules/candidate/automation';
@@ -195,7 +196,10 @@ function watchMoving(
       break;
     }
     if (next) {
-      remaining = all || decision.verdict === 'Blocked' ? remaining - 1 : 0;
+      const mayNeverEnter =
+        decision.verdict === 'Blocked' ||
+        decision.requirements.some(isArtifactWait);
+      remaining = all || mayNeverEnter ? remaining - 1 : 0;
     }
   }
   if (moving && !all) {

@@ -6,11 +6,6 @@ import { finalStages } from './finalStages';
 /** Before every build time that counts. */
 const RETRACTED_MADE_AT = '1971-01-01T00:00:00.000Z';
 
-/** Whether a user created the freight, as opposed to CI or its origin. */
-export function isMadeByHand({ createdBy }: Pick<Freight, 'createdBy'>) {
-  return createdBy.startsWith('user:');
-}
-
 /** Explains why the freight cannot be retracted. Undefined if it can. */
 export function whyNotRetractable(
   snapshot: Pick<PipelineSnapshot, 'pipeline' | 'promotions' | 'desiredStates'>,
@@ -18,9 +13,6 @@ export function whyNotRetractable(
 ): string | undefined {
   const { id, status } = freight;
   const version = displayVersion(freight);
-  if (!isMadeByHand(freight)) {
-    return `${version} was not created by hand. Remove it at its source, or reject it.`;
-  }
   const isInFinalStage = finalStages(snapshot.pipeline).some(
     stage =>
       Object.hasOwn(status.currentlyIn, stage) ||

@@ -1,6 +1,10 @@
 import { Artifact, Freight } from '../model';
 import { displayVersion } from './name';
-import { versionNumbers, versionsByArtifact } from './versionChange';
+import {
+  versionNumbers,
+  versionsByArtifact,
+  versionText,
+} from './versionChange';
 
 /** Describes how artifacts differ from the origin's newest freight in ways that are rarely meant. */
 export function findMistakes(artifacts: Artifact[], newest: Freight): string[] {
@@ -17,7 +21,7 @@ export function findMistakes(artifacts: Artifact[], newest: Freight): string[] {
       ? `${name} has a digest for ${own.name}, and this version has none. A step that reads it will fail.`
       : [];
   });
-  return skipsNumbers(artifacts, newest)
+  return findNumberGap(artifacts, newest)
     ? [
         `This skips numbers after ${name}, the newest version. If it is a typo, it blocks every later version with a lower number.`,
         ...missing,
@@ -29,14 +33,28 @@ function hasDigest(artifact: Artifact): boolean {
   return artifact.kind === 'image' && artifact.digest !== undefined;
 }
 
-/** Whether the first number that differs is more than one higher. */
-export function skipsNumbers(artifacts: Artifact[], newest: Freight): boolean {
-  const before = versionsByArtifact(newest);
-  return [...versionsByArtifact({ artifacts })].some(([key, version]) => {
-    const earlier = before.get(key);
-    const from = earlier?.line === version.line ? versionNumbers(earlier) : [];
-    const to = versionNumbers(version);
+/**
+ * Says where a version skips numbers after an earlier one: in its `last` number,
+ * as 1.2.5 does after 1.2.3 and build 1050 after 1045, or in a `leading` one.
+ */
+export function findNumberGap(
+  artifacts: Artifact[],
+  earlier: Freight,
+): 'leading' | 'last' | undefined {
+  const before = versionsByArtifact(earlier);
+  const gaps = artifacts.flatMap(artifact => {
+    const [[key, version] = []] = versionsByArtifact({ artifacts: [artifact] });
+    const old = key === undefined ? undefined : before.get(key);
+    if (!old || old.line !== version?.line) {
+      return [];
+    }
+    const [from, to] = [old, version].map(versionNumbers);
     const n = from.findIndex((it, index) => it !== to[index]);
-    return n >= 0 && Number(to[n]) > Number(from[n]) + 1;
+    if (n < 0 || Number(to[n]) <= Number(from[n]) + 1) {
+      return [];
+    }
+    const count = versionText(artifact)?.split('.').length ?? 1;
+    return n < Math.min(count, to.length) - 1 ? 'leading' : 'last';
   });
+  return (['leading', 'last'] as const).find(it => gaps.includes(it));
 }

@@ -25,4 +25,13 @@ export interface TagLookup {
     image: TaggedImage,
     context: { outbound: Outbound; signal: AbortSignal },
   ): Promise<TagTarget | undefined>;
+  /**
+   * Whether the registry has an image or chart with a tag or digest.
+   *
+   * @throws any error if the registry does not say
+   */
+  hasManifest(
+    manifest: { repository: string; reference: string },
+    context: { outbound: Outbound; signal: AbortSignal },
+  ): Promise<boolean>;
 }

@@ -30,10 +30,10 @@ export function memberIds(decision: Decision): string[] {
   return memberDecisions(decision).map(({ freight }) => freight);
 }
 
-/** Returns the IDs of the members whose decision has warnings. */
+/** Returns the IDs of the members whose decision has warnings or notes. */
 export function membersWithWarnings(decision: Decision): string[] {
   return memberDecisions(decision)
-    .filter(({ warnings }) => warnings?.length)
+    .filter(({ warnings, notes }) => warnings?.length || notes?.length)
     .map(({ freight }) => freight);
 }
 

@@ -115,6 +115,11 @@ export const boardTexts = {
     excludedMore: '{{versions}} and {{number}} more',
     withdrawn: 'Removed at source',
     retracted: 'Retracted',
+    missing: 'Not found',
+    allowMissing: 'Allow anyway',
+    allowMissingOf:
+      'Allow {{freight}} in all stages without its missing artifacts',
+    allowMissingFailed: 'Could not allow the version',
     retract: 'Retract',
     retractOf: 'Retract {{freight}}',
     retractHelp:
@@ -279,6 +284,7 @@ export const boardTexts = {
     setBy: 'Set by {{author}} in',
     replacedBy: '{{author}} replaced {{from}} with {{to}} in',
     setupWarning: 'This promotion may fail',
+    notes: 'Check {{freight}} before you promote it',
     overwrites: 'This overwrites a change made outside Promotions',
   },
   arrival: {

@@ -7,6 +7,7 @@ export const changesTexts = {
     back_one: 'Reverts {{count}} commit',
     back_other: 'Reverts {{count}} commits',
     same: 'No new commits',
+    rolledBack: 'Was rolled back, and returns',
     of: '{{commits}} in {{artifact}}',
     compare: 'Compare',
     compareOf: 'Compare {{artifact}}',

@@ -112,6 +112,10 @@ export const pageTexts = {
     notListed: 'The origin cannot be read. {{cause}}',
     warningTitle: 'Check this version',
     createAnyway: 'Create anyway',
+    missingHint:
+      'If you create it anyway, stages may take it without that artifact.',
+    existsTitle: 'Nothing to create',
+    showExisting: 'Show version',
     kind: 'Kind',
     image: 'Container image',
     generic: 'Other artifact',

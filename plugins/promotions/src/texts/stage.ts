@@ -35,6 +35,7 @@ export const stageTexts = {
     noUpstreamFailure: 'No upstream failures',
     unmet: {
       origin: 'Origin not accepted',
+      artifact: 'Artifact not found',
       rejected: 'Rejected',
       upstream: 'Not verified upstream',
       soak: 'Needs soak time',

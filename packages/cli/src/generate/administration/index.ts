@@ -60,12 +60,10 @@ export function administratorsFile(
         ...settings,
       });
     }
-    for (const approval of needs.ofType('approval')) {
-      policies.push({
-        name: approval.name,
-        environments: [approval.environment],
-        gates: [{ name: 'approval', approval: { from: approval.from } }],
-      });
+    for (const { name: policy, environment, gates } of needs.ofType(
+      'requirements',
+    )) {
+      policies.push({ name: policy, environments: [environment], gates });
     }
     for (const secret of needs.ofType('secret')) {
       const variable = `PROMOTIONS_${secret.name.toUpperCase()}`;

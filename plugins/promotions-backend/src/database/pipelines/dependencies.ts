@@ -52,7 +52,7 @@ export async function readDependencies(
   entity: Record<string, unknown>,
   gates: DependencyGate[],
 ): Promise<DependencyState[]> {
-  const dependencies = dependenciesOf(entity, gates);
+  const dependencies = listDependencies(entity, gates);
   if (dependencies.length === 0) {
     return [];
   }
@@ -90,7 +90,7 @@ export async function readMissingDependencies(
   gates: DependencyGate[],
   found: DependencyState[],
 ): Promise<DependencyState[]> {
-  const dependencies = dependenciesOf(entity, gates);
+  const dependencies = listDependencies(entity, gates);
   const states: DependencyState[] = [];
   for (const stage of unique(dependencies.map(item => item.stage))) {
     const wanted = dependencies.filter(item => item.stage === stage);
@@ -144,7 +144,7 @@ async function readRenamed(tx: Knex, entityRefs: string[], stage: string) {
 }
 
 /** Returns the distinct combinations of relation, entity and stage. */
-function dependenciesOf(
+export function listDependencies(
   entity: Record<string, unknown>,
   gates: DependencyGate[],
 ) {

@@ -19,5 +19,6 @@ export const freight = new Table<Freight>({
     createdBy: text('created_by'),
     colorIndex: number('color_index'),
     withdrawn: json('withdrawn'),
+    missing: json('missing'),
   },
 });

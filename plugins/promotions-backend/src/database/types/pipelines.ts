@@ -28,6 +28,7 @@ export type StoredSnapshot = Omit<
   | 'people'
   | 'overrideContacts'
   | 'passiveSteps'
+  | 'buildingStages'
   | 'pausedSince'
   | 'releaseDefaults'
   | 'setupProblems'

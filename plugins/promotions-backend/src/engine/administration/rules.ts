@@ -8,6 +8,7 @@ import {
 import {
   CompleteSnapshot,
   isFreezeOver,
+  mayBuildArtifacts,
   ParseGatesOptions,
   PeopleDirectory,
   PipelineSnapshot,
@@ -27,6 +28,7 @@ import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { StoredSnapshot } from '../../database/Store';
 import { SnapshotOptions } from '../../database/snapshots/snapshot';
 import { Registry } from '../registry';
+import { EntityLookup, withAbsentDependencies } from './absentDependencies';
 
 /** Selects how much of a pipeline is read. */
 export type ReadOptions = Omit<
@@ -71,7 +73,7 @@ export interface Contacts {
 }
 
 /** Resolves entity owners and group members. */
-export interface People {
+export interface People extends EntityLookup {
   /**
    * Resolves the users and groups that the gates name. Only called if there are
    * approval gates. Does not throw if the catalog is unavailable, so that other
@@ -163,6 +165,12 @@ export async function withRules(
     passiveSteps: [...(registry?.steps.values() ?? [])]
       .filter(step => step.passive)
       .map(step => step.uses),
+    ...(stored.freight.some(({ missing }) => missing) && {
+      buildingStages: stored.pipeline.stages
+        .filter(it => mayBuildArtifacts(it, uses => registry?.steps.get(uses)))
+        .map(({ name }) => name),
+    }),
+    dependencies: await withAbsentDependencies(people, stored, gates),
     pausedSince: configured.pausedSince,
     setupProblems: {},
     releaseDefaults: configured.releases,

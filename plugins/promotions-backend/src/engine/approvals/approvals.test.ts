@@ -624,6 +624,7 @@ describeSqlite('while the catalog is unavailable', databases => {
     await vote(setup, freight, RITA);
     const { people } = setup.access;
     setup.access.people = {
+      ...people,
       directoryFor: async (...args) => {
         const directory = await people.directoryFor(...args);
         setup.advanceSeconds(20);

@@ -26,6 +26,7 @@ export async function migrateSnapshot(
   const offline: PipelineAccess = {
     ...access,
     people: {
+      findUnknown: async () => [],
       directoryFor: async () => ({ owners: [], members: {}, unknownUsers: [] }),
     },
   };

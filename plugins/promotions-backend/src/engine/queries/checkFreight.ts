@@ -1,27 +1,60 @@
-import { findMistakes } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
+import {
+  compareFreight,
+  declaredOrigin,
+  describeMissingArtifacts,
+  displayVersion,
+  findMistakes,
+  isUnlisted,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Actor } from '../callers';
 import { PipelineAccess, readSnapshot } from '../changePipeline';
 import {
-  findOrigin,
+  findOrBuildFreight,
   FreightDraft,
-  nameArtifacts,
 } from '../commands/freight/createFreight';
 
-/** Number of an origin's newest freight among which one without a withdrawal is sought. */
-const MAX_COMPARED = 10;
+interface FreightCheck {
+  warnings: string[];
+  hasMissing?: true;
+  existing?: Freight;
+}
 
-/** Returns the warnings about freight that is not created yet. */
+/**
+ * Says what speaks against creating freight.
+ *
+ * @throws the errors that its creation would
+ */
 export async function checkFreight(
   access: PipelineAccess,
   pipelineId: string,
   draft: FreightDraft,
-): Promise<string[]> {
-  const snapshot = await readSnapshot(access, pipelineId, { partial: true });
-  const origin = findOrigin(snapshot, draft.origin);
-  const query = { origin, limit: MAX_COMPARED };
-  const { items } = await access.store.listFreight(pipelineId, query);
-  const newest = items.find(it => !it.withdrawn);
-  return [
-    ...(draft.notes ?? []),
-    ...(newest ? findMistakes(nameArtifacts(draft.artifacts), newest) : []),
-  ];
+  actor: Actor,
+): Promise<FreightCheck> {
+  const snapshot = await readSnapshot(access, pipelineId, { partial: false });
+  const { freight, created } = await findOrBuildFreight(
+    access,
+    snapshot,
+    draft,
+    { createdAt: access.now().toISOString(), createdBy: actor.ref },
+  );
+  // Creating a retracted version restores it, and creating a baseline lists it.
+  if (!created && !freight.withdrawn?.retractedBy && !isUnlisted(freight)) {
+    const name = `${displayVersion(freight)} (${freight.alias})`;
+    return { warnings: [`${name} already exists.`], existing: freight };
+  }
+  const [newest] = snapshot.freight
+    .filter(it => declaredOrigin(it) === declaredOrigin(freight))
+    .filter(it => !it.withdrawn && !it.missing)
+    .sort(compareFreight);
+  const { missing = [] } = draft.lookups ?? {};
+  const hasMissing = missing.length > 0;
+  return {
+    warnings: [
+      ...(hasMissing ? [describeMissingArtifacts(missing)] : []),
+      ...(draft.notes ?? []),
+      ...(newest ? findMistakes(freight.artifacts, newest) : []),
+    ],
+    ...(hasMissing && { hasMissing }),
+  };
 }

@@ -13,6 +13,7 @@ import {
   PlannedPush,
   PlannedUpdate,
 } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isDeepStrictEqual } from 'node:util';
 import { Store } from '../../database/Store';
 import { WritingStep } from '../../database/promotions/versionFields';
 import { Work } from '../../engine/work/work';
@@ -28,6 +29,7 @@ import {
   markUnwritten,
   readWrite,
 } from './plannedWrite';
+import { assertNoRebuiltTag } from './rebuiltTags';
 import { VersionCheck } from './VersionCheck';
 import { coversStage, withCurrentOrigins, Write, writesTo } from './writes';
 
@@ -105,6 +107,13 @@ export class PushGuard {
       return;
     }
 
+    // If the last write was of these versions, this is a retry of it.
+    const isNew = !isDeepStrictEqual(written.versions, previous?.versions);
+    if (push.base === push.head && declared.isOnlyPush && isNew) {
+      const values = written.fields.flatMap(({ value }) => value ?? []);
+      await this.#assertNoRebuiltTag(session, { index, values });
+    }
+
     const differing = written.before.filter(
       it => !hasValue(previous?.fields ?? [], it),
     );
@@ -134,6 +143,21 @@ export class PushGuard {
     update: PlannedUpdate,
   ) {
     await this.#versionCheck(session, index)?.checkUpdate(update);
+    // A step that has an output is polling for the update that it has made.
+    const isFirstAttempt = !session.task && !session.steps[index].output;
+    if (isFirstAttempt && isDeepStrictEqual(update.before, update.after)) {
+      const values = [JSON.stringify(update.after)];
+      await this.#assertNoRebuiltTag(session, { index, values });
+    }
+  }
+
+  #assertNoRebuiltTag(
+    session: WorkSession,
+    write: Parameters<typeof assertNoRebuiltTag>[1],
+  ) {
+    return assertNoRebuiltTag(session, write, tags =>
+      this.observer.freightFor(session.pipelineId, tags),
+    );
   }
 
   /** @throws VersionCheckError */

@@ -76,8 +76,12 @@ export interface WorkHost {
   mergeBlockers?: PushContext['mergeBlockers'];
   /** Absent in previews. */
   wake?: WakeContext['wake'];
-  /** Explains why the stage takes no work. Absent for a rollback and a preview. */
-  whyUndeclared?(): Promise<string | undefined>;
+  /**
+   * Explains why the stage takes no work. Absent for a rollback and a preview.
+   *
+   * @param staysInEnvironment - whether the stage must still be in the environment of the plan
+   */
+  whyUndeclared?(staysInEnvironment: boolean): Promise<string | undefined>;
   earlierOutput?(step: StepRecord): Promise<StepRecord['output']>;
   previousOutputs?(step: StepRecord): Promise<Array<Record<string, unknown>>>;
   /**

@@ -10,8 +10,8 @@ import { save, WorkSession } from '../session/session';
 const POLL_MS = 15_000;
 
 /**
- * Keeps a step from changing anything while its stage or pipeline is missing.
- * The pass that ends the work may be late, and a renamed pipeline returns.
+ * Keeps a step from changing anything while its stage or pipeline is missing, or
+ * its stage has left the environment that the steps write to. The pass that ends the work may be late, and a renamed pipeline returns.
  *
  * @returns whether the step must wait
  */
@@ -25,11 +25,11 @@ export async function awaitRules(
   const isChecked =
     host.mergeBlockers && STEPS_THAT_WAIT_FOR_MERGE.includes(step.uses);
   // A running step may finish applying what a promotion has published.
-  const isApplying =
-    step.state === 'Running' &&
+  const followsWrite =
     step.uses !== GIT_STEP.push &&
     !session.task &&
     steps.some(({ left }) => left?.length);
+  const isApplying = followsWrite && step.state === 'Running';
   if (
     abortRequestedBy ||
     isChecked ||
@@ -38,8 +38,9 @@ export async function awaitRules(
   ) {
     return false;
   }
-  const message = await host.whyUndeclared?.();
-  if (message || step.message === PIPELINE_ARCHIVED) {
+  const message = await host.whyUndeclared?.(!session.task && !followsWrite);
+  const wasWaiting = step.state === 'Pending' && step.message !== undefined;
+  if (message || wasWaiting || step.message === PIPELINE_ARCHIVED) {
     const wakeAt =
       message && new Date(host.now().getTime() + POLL_MS).toISOString();
     await save(session, { ...step, message, wakeAt });

@@ -6,7 +6,7 @@ import {
   TraceContext,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  describeRemoval,
+  whyRulesAreMissing,
   isPublished,
   isRollbackPromotion,
   PromotionFacts,
@@ -16,7 +16,13 @@ import {
 import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Outbounds } from '../../outbound';
 import { ownWrites } from '../../database/changeLog/writes';
-import { Store, WorkLease, WorkRef } from '../../database/Store';
+import { Environments } from '../../outbound/environments/Environments';
+import {
+  DeclaredPipeline,
+  Store,
+  WorkLease,
+  WorkRef,
+} from '../../database/Store';
 import { Engine } from '../../engine/createEngine';
 import { Registry } from '../../engine/registry';
 import { readFacts, withPinnedInputs } from '../../engine/work/facts';
@@ -76,6 +82,8 @@ export interface WorkDependencies {
   /** Returns the granted addresses, for validating health checks. */
   reachFor(entity: Record<string, unknown>): DocumentReach;
   secretsFor: Outbounds['secretsFor'];
+  /** Optional. Without it, a stage cannot leave its environment. */
+  environments?(): Promise<Environments>;
   /** Optional. Without it, the desired state of stages stays unknown. */
   guard?: PushGuard;
   lookUpTag?: WorkHost['lookUpTag'];
@@ -134,12 +142,30 @@ export function workHost(
     }
     throw error;
   };
-  const whyUndeclared = async () => {
+  const whyUndeclared = async (staysInEnvironment: boolean) => {
     const [stored = {}] = await writeUntilStored(
       () => store.readDeclared([work.pipelineId]),
       retryOptions,
     );
-    const cause = describeRemoval(stored, work.plan.stage.name);
+    const { name: stage, environment } = work.plan.stage;
+    const known =
+      staysInEnvironment && environment !== undefined
+        ? await dependencies.environments?.()
+        : undefined;
+    const { pipeline: declared }: Partial<DeclaredPipeline> = stored;
+    const pipeline =
+      declared &&
+      known?.assign(
+        declared,
+        (current ?? (await readFacts(store, work))).pipeline,
+      ).pipeline;
+    const cause = whyRulesAreMissing(
+      { ...stored, ...(pipeline && { pipeline }) },
+      {
+        stage,
+        environment: known && (known.find(environment)?.name ?? environment),
+      },
+    );
     if (cause) {
       // An earlier pass may have let the previous step finish.
       await engine.reconcile(work.pipelineId);

@@ -6,7 +6,9 @@ import {
 import {
   actualVersionIn,
   declaredOrigin,
+  findRolledBackBetween,
   replacedVersion,
+  snapshotIndex,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PipelineAccess, readSnapshot } from '../../engine/changePipeline';
 import { findFreight, findStage } from '../../engine/lookup';
@@ -57,7 +59,42 @@ export async function freightChanges(
   const actual = actualVersionIn(snapshot, stage);
   const before = replacedVersion(actual, after, snapshot.freight);
   const fromValue = actual?.value;
-  return changesBetween(dependencies, snapshot, { before, fromValue, after });
+  const rolledBack = findRolledBackBetween(
+    snapshotIndex(snapshot),
+    stage,
+    after,
+  );
+  const [changes, removed] = await Promise.all([
+    changesBetween(dependencies, snapshot, { before, fromValue, after }),
+    rolledBack &&
+      changesBetween(dependencies, snapshot, {
+        before,
+        after: rolledBack.from,
+      }),
+  ]);
+  return removed ? withRolledBackCommits(changes, removed) : changes;
+}
+
+/** Marks the commits that a promotion brings back after a rollback has removed them. */
+function withRolledBackCommits(
+  changes: FreightChanges,
+  removed: FreightChanges,
+): FreightChanges {
+  const hashes = new Set(
+    removed.repositories
+      .filter(({ direction }) => direction !== 'back')
+      .flatMap(({ commits }) => commits.map(({ commit }) => commit)),
+  );
+  return {
+    ...changes,
+    repositories: changes.repositories.map(artifact => ({
+      ...artifact,
+      commits: artifact.commits.map(it =>
+        hashes.has(it.commit) ? { ...it, rolledBack: true } : it,
+      ),
+    })),
+    ...(removed.unfinished && { unfinished: true }),
+  };
 }
 
 /**

@@ -16,7 +16,6 @@ import {
   readAddress,
   TaggedImage,
 } from '@promotions/backstage-plugin-promotions-node/engine';
-import { readSnapshot } from '../../engine/changePipeline';
 import {
   FreightDraft,
   TagMismatch,
@@ -33,11 +32,6 @@ import {
 
 type ImageInput = Extract<ArtifactInput, { kind: 'image' }>;
 
-export type ImageResolver = (
-  pipelineId: string,
-  request: CreateFreightRequest,
-) => Promise<FreightDraft>;
-
 /**
  * Looks up the tags of a request in granted registries, so that its images are
  * those that a subscription would find. A failure is only noted, so that
@@ -45,28 +39,12 @@ export type ImageResolver = (
  */
 export async function resolveImages(
   context: DiscoveryContext,
-  pipelineId: string,
+  snapshot: DiscoveringPipeline,
+  origin: Origin | undefined,
   request: CreateFreightRequest,
 ): Promise<FreightDraft> {
-  if (
-    !context.source('image') ||
-    !request.artifacts.some(({ kind }) => kind === 'image')
-  ) {
-    return request;
-  }
-  const snapshot = await readSnapshot(context.access, pipelineId, {
-    partial: true,
-  });
-  const { origins } = snapshot.pipeline;
-  const origin = origins.find(
-    ({ name }) => name === (request.origin ?? origins[0].name),
-  );
+  const { artifacts } = request;
   const notes: string[] = [];
-  const artifacts = request.artifacts.map(item =>
-    item.kind === 'image'
-      ? { ...item, name: item.name ?? subscriptionOf(origin, item)?.name }
-      : item,
-  );
   const mismatches = Promise.all(
     request.artifacts.filter(hasTagAndDigest).map(image =>
       findMismatch(context, snapshot, origin, image).catch(error => {
@@ -158,7 +136,7 @@ async function findMismatch(
 }
 
 /** Returns the configuration with which the origin subscribes to the image. */
-function subscriptionOf(origin: Origin | undefined, image: ImageInput) {
+export function subscriptionOf(origin: Origin | undefined, image: ImageInput) {
   const nameOf = (text: unknown) => fullImageName(withoutScheme(String(text)));
   return origin?.subscriptions.find(
     ({ uses, config }) =>
@@ -167,7 +145,7 @@ function subscriptionOf(origin: Origin | undefined, image: ImageInput) {
   )?.config as { repository: string; name?: string; tag?: string } | undefined;
 }
 
-/** @returns undefined if the registry is not granted */
+/** @returns undefined if the registry is not granted, or has no such tag */
 async function resolveImage(
   context: DiscoveryContext,
   snapshot: DiscoveringPipeline,
@@ -205,23 +183,22 @@ async function resolveImage(
     ));
   const followed = { repository, select: 'digest', tag };
   const found = selected ?? withOnlyDigest(image, await find(followed));
-  return {
-    ...found,
-    name: image.name ?? found.name,
-    createdAt: image.createdAt ?? found.createdAt,
-    order: image.order ?? found.order,
-  };
+  return (
+    found && {
+      ...found,
+      name: image.name ?? found.name,
+      createdAt: image.createdAt ?? found.createdAt,
+      order: image.order ?? found.order,
+    }
+  );
 }
 
 /** Without a subscription, the request decides how the image is ordered. */
 function withOnlyDigest(
   image: ImageInput,
   found: DiscoveredArtifact | undefined,
-): DiscoveredArtifact {
-  if (found?.kind !== 'image') {
-    throw new Error(
-      'The registry has no image with that tag. Push it, and create the version again.',
-    );
-  }
-  return { ...image, name: found.name, digest: found.digest };
+): DiscoveredArtifact | undefined {
+  return found?.kind === 'image'
+    ? { ...image, name: found.name, digest: found.digest }
+    : undefined;
 }

@@ -81,6 +81,7 @@ export async function discoverOnce(
       sets.map(artifacts => ({
         origin: origin.name,
         artifacts,
+        lookups: { found: artifacts, missing: [] },
         // The commits of a git subscription are versions of their own.
         confirmed: artifacts.filter(
           item => item.kind !== 'commit' || !(item.branch ?? item.tag),

@@ -1,5 +1,9 @@
 import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  describeMissingArtifacts,
+  listMissingArtifacts,
+  operations,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { defineAction } from './defineAction';
 import { ActionsZod, pipelineName } from './schemas';
 
@@ -31,6 +35,10 @@ export const createFreightAction = defineAction({
     output: z =>
       z.object({
         created: z.boolean().describe('False if the version already existed'),
+        warning: z
+          .string()
+          .optional()
+          .describe('Names the artifacts that its promotions wait for'),
         freight: z.object({
           id: z.string(),
           version: z.string(),
@@ -48,7 +56,12 @@ export const createFreightAction = defineAction({
     });
     const created = status === 201;
     const version = freightVersion(freight);
-    return { created, freight: { ...freight, version } };
+    const missing = listMissingArtifacts(freight);
+    return {
+      created,
+      ...(missing.length > 0 && { warning: describeMissingArtifacts(missing) }),
+      freight: { ...freight, version },
+    };
   },
 });
 

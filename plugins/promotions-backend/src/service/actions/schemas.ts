@@ -254,6 +254,10 @@ export function decisionSchema(z: ActionsZod) {
       )
       .optional()
       .describe('Warnings to show to the user before promoting'),
+    notes: z
+      .array(z.object({ kind: z.string(), message: z.string() }))
+      .optional()
+      .describe('Facts to show to the user before promoting'),
     overwrites: optionalText().describe(
       'A change made outside Promotions that the promotion overwrites. Show it to the user before promoting',
     ),

@@ -10,7 +10,7 @@ import { Previewer } from '../../execution/preview/Previewer';
 import { Fleet } from '../../fleet/scope';
 import { ChangesAccess } from '../../integrations/comparison/freightChanges';
 import { listArtifacts } from '../../integrations/discovery/listArtifacts';
-import { ImageResolver } from '../../integrations/discovery/resolveImages';
+import { ArtifactResolver } from '../../integrations/discovery/resolveArtifacts';
 import { RestoreCatchUp } from '../../integrations/restore/RestoreCatchUp';
 import { DocumentValidator } from '../validation/DocumentValidator';
 import { GrantAudit } from '../validation/GrantAudit';
@@ -31,7 +31,7 @@ export interface HandlerSources {
   refresher?: InputRefresher;
   catchUp: RestoreCatchUp;
   /** Adds digests to the images of new freight. */
-  resolver?: ImageResolver;
+  resolver?: ArtifactResolver;
   listOriginArtifacts?(
     pipelineId: string,
     origin: string,

@@ -222,6 +222,7 @@ export async function createCore(
     health,
     catalogMonitor,
     integrations,
+    environmentsWithRetry: environmentCache.currentWithRetry,
     outbounds,
     reporter,
     reports,

@@ -37,6 +37,7 @@ export function createEngineListener(
       for (const stage of planned.stagesToRead) {
         void parts.changeReader.read(pipelineId, stage);
       }
+      void parts.missingArtifacts.poll(planned.snapshot);
       outbox.wake();
       void recordSourceChanges(parts, planned);
     },

@@ -1,8 +1,9 @@
 import { listArtifacts } from '../../integrations/discovery/listArtifacts';
+import { MissingArtifactPoller } from '../../integrations/discovery/MissingArtifactPoller';
 import {
-  ImageResolver,
-  resolveImages,
-} from '../../integrations/discovery/resolveImages';
+  ArtifactResolver,
+  resolveArtifacts,
+} from '../../integrations/discovery/resolveArtifacts';
 import { DiscoveryContext } from '../../integrations/discovery/subscriptions';
 import { DesiredStatePoller } from '../../integrations/desiredState/DesiredStatePoller';
 import { createForges } from '../../integrations/forges/createForges';
@@ -83,12 +84,13 @@ export function createWatching(parts: Core) {
       desiredStates.forget(id);
     },
   });
-  const resolver: ImageResolver = (id, request) =>
-    resolveImages(discovery, id, request);
+  const resolver: ArtifactResolver = (id, request) =>
+    resolveArtifacts(discovery, id, request);
   const listOriginArtifacts = (id: string, origin: string) =>
     listArtifacts(discovery, id, origin);
   return {
     resolver,
+    missingArtifacts: new MissingArtifactPoller(discovery),
     listOriginArtifacts,
     receiver,
     watcher,

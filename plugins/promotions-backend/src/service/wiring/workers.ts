@@ -39,6 +39,7 @@ export function createWorkers(parts: Core) {
         image,
       ),
     reachFor: outbounds.reachFor,
+    environments: parts.environmentsWithRetry,
     shippedChanges: async id => (await promotionChanges(parts, id)).source,
     traced: (work, step, run) => telemetry.attempt(work, step, run),
     changed: pipelineId => announce(services.signals, logger, pipelineId),

@@ -42,7 +42,16 @@ export const originArtifactsSchema = z.object({
   ),
 });
 
-export const freightCheckSchema = z.object({ warnings: z.array(z.string()) });
+export const freightCheckSchema = z.object({
+  warnings: z.array(z.string()),
+  hasMissing: z
+    .boolean()
+    .optional()
+    .describe('Set if an artifact does not exist. See `allowMissing`.'),
+  existing: freightSchema
+    .optional()
+    .describe('The freight that already has these artifacts.'),
+});
 
 export const retractFreightSchema = z.strictObject({
   freight: freightRef,
@@ -127,7 +136,7 @@ export const freightOperations = {
     body: retractFreightSchema,
     success: { 204: 'The freight is retracted.' },
     refusals: {
-      409: 'No user created the freight, or a final stage runs it.',
+      409: 'A final stage runs the freight.',
     },
   }),
   getFreight: operation({
@@ -145,7 +154,8 @@ export const freightOperations = {
     method: 'patch',
     path: '/pipelines/{id}/freight/{freight}',
     tag,
-    summary: 'Update the alias, metadata or labels of freight',
+    summary:
+      'Update the alias, metadata or labels of freight, or allow missing artifacts',
     description: 'New metadata and labels replace all previous ones.',
     permission: freightCreatePermission,
     params: freightParams,

@@ -23,6 +23,10 @@ export const changedCommitFields = {
   changeRequest: changeRequest
     .optional()
     .describe('The pull or merge request that introduced the commit.'),
+  rolledBack: z
+    .boolean()
+    .optional()
+    .describe('Set if a rollback took the commit out of the stage.'),
 };
 
 /**

@@ -99,6 +99,13 @@ const artifact: Schema<ArtifactInput> = artifactInputSchema.refine(
   { message: 'needs a tag or a digest' },
 );
 
+const allowMissing = z
+  .literal(true)
+  .optional()
+  .describe(
+    'Lets every stage take the freight without waiting for its `missing` artifacts.',
+  );
+
 /** @public */
 export const createFreightFields = {
   origin: name.optional(),
@@ -106,6 +113,7 @@ export const createFreightFields = {
   artifacts: z.array(artifact).min(1).max(apiLimits.artifacts),
   metadata: metadata.optional(),
   labels: labels.optional(),
+  allowMissing,
 };
 
 /** @public */
@@ -120,6 +128,7 @@ export const updateFreightFields = {
   alias: name.optional(),
   metadata: metadata.optional(),
   labels: labels.optional(),
+  allowMissing,
 };
 
 /** @public */
@@ -129,7 +138,7 @@ export type UpdateFreightRequest = Fields<typeof updateFreightFields>;
 export const updateFreightSchema: Schema<UpdateFreightRequest> = z
   .strictObject(updateFreightFields)
   .refine(value => Object.values(value).some(field => field !== undefined), {
-    message: 'must include an alias, metadata or labels',
+    message: 'must include an alias, metadata, labels or allowMissing',
   });
 
 /** @public */

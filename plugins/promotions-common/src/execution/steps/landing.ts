@@ -1,3 +1,4 @@
+import { SYNC_STEPS } from '../../document/controllerSteps';
 import { GIT_STEP } from '../../document/gitSteps';
 import { Landing, Promotion, StepDefinition, StepRecord } from '../../model';
 import { rolloutState } from '../../model/landing';
@@ -153,4 +154,24 @@ export function isHarmless(
       written === 'nothing' ||
       written === 'files',
   );
+}
+
+/**
+ * Whether a stage may create an artifact before it deploys it: a step such as a
+ * workflow, a Job or a git tag precedes its first push or sync. Without either,
+ * its last step with an effect is the deployment. Copies are not counted,
+ * because their destinations are known.
+ */
+export function mayBuildArtifacts(
+  { promotion: { steps } }: { promotion: { steps: Definitions } },
+  runnerOf: EffectsOf,
+): boolean {
+  const effects = steps.filter(
+    ({ uses, with: config }) =>
+      uses === GIT_STEP.tag ||
+      (!isHarmless(runnerOf(uses), config) &&
+        runnerOf(uses)?.writes?.(config) !== 'artifacts'),
+  );
+  const deploying = [GIT_STEP.push, ...SYNC_STEPS];
+  return effects.length > 1 && !deploying.includes(effects[0].uses);
 }

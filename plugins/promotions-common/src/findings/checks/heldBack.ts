@@ -1,10 +1,10 @@
 import { compareInstants } from '../../lib/time/instant';
-import { personName } from '../../lib/sentences';
 import { FreightWithStatus } from '../../model';
-import { isMadeByHand } from '../../rules/retraction';
-import { compareFreight, displayVersion, mainOrigins } from '../../versions';
-import { freightMadeAt } from '../../versions/compare';
-import { skipsNumbers } from '../../versions/findMistakes';
+import { listMissingArtifacts } from '../../rules/availability';
+import { newestByOrigin } from '../../rules/lookup/lists';
+import { displayVersion, mainOrigins } from '../../versions';
+import { freightMadeAt, latestTime } from '../../versions/compare';
+import { findNumberGap } from '../../versions/findMistakes';
 import { isUnlisted } from '../../versions/isUnlisted';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
@@ -12,53 +12,75 @@ import { StageFacts } from '../stageFacts';
 /** Number of an origin's highest versions that are compared. Every snapshot has them. */
 const MAX_COMPARED = 3;
 
-/** Reports a version that a user created, and that outranks one that was built later. */
+/** Reports a version whose number outranks the builds that follow it. */
 export const checkHeldBack: Check = facts =>
   mainOrigins(facts.requests).flatMap(origin => {
     const [highest, ...lower] = listHighest(facts, origin);
-    const held = lower.find(it => isBuiltAfter(it, highest));
-    if (!held || !isMadeByHand(highest)) {
+    const later = lower.filter(it => isBuiltAfter(it, highest) && !it.via);
+    const [held] = later;
+    if (!held || !isBlocking(facts, { highest, next: lower[0], later })) {
       return [];
     }
-    const { currentlyIn, verifiedIn, rolledBackFrom = {} } = highest.status;
-    const isReleased = Object.keys({ ...currentlyIn, ...verifiedIn }).some(
-      stage =>
-        facts.finalStages?.includes(stage) &&
-        !Object.hasOwn(rolledBackFrom, stage),
-    );
     const isAffected =
       currentIds(facts).includes(highest.id) ||
       facts.requests.some(it => it.origin === origin && it.sources.direct);
     const hasPassed =
       Object.hasOwn(held.status.verifiedIn, facts.name) ||
       currentIds(facts).includes(held.id);
-    // A release is meant to outrank a later hotfix, unless its number looks mistyped.
-    const isMeant = isReleased && !skipsNumbers(highest.artifacts, held);
-    return isAffected && !isMeant && !hasPassed && !held.via
+    return isAffected && !hasPassed
       ? draft('heldBack', {
           freight: [highest.id],
           since: held.createdAt,
           cause: {
             message: `${displayVersion(
               held,
-            )} is newer, but has a lower number. ${personName(
-              highest.createdBy,
-            )} created ${displayVersion(highest)} by hand.`,
+            )} was built later, but has a lower number.`,
           },
         })
       : [];
   });
 
 /**
- * Whether a version was built after the other was created. Its own creation
- * time does not say so, because Promotions can learn of an old version late. For
- * example, the first promotion of 1.1.0 records the 1.0.0 that it replaced in git.
+ * Whether the builds have carried on below the highest number. One lower build can
+ * have a good reason: hotfix 1.4.1 follows 1.5.0, or build 1045 finishes after
+ * 1050. It is enough only if the highest skips whole releases, as 11.0.0 does after
+ * 1.2.0. Hotfixes can follow a release in production in any number.
+ *
+ * @param versions - `next` has the second highest number
+ */
+function isBlocking(
+  facts: StageFacts,
+  versions: {
+    highest: FreightWithStatus;
+    next: FreightWithStatus;
+    later: FreightWithStatus[];
+  },
+): boolean {
+  const { highest, next, later } = versions;
+  const gap = findNumberGap(highest.artifacts, next);
+  const { currentlyIn, verifiedIn, rolledBackFrom = {} } = highest.status;
+  const isReleased = Object.keys({ ...currentlyIn, ...verifiedIn }).some(
+    stage =>
+      facts.finalStages?.includes(stage) &&
+      !Object.hasOwn(rolledBackFrom, stage),
+  );
+  return (
+    gap === 'leading' || (later.length > 1 && (gap === 'last' || !isReleased))
+  );
+}
+
+/**
+ * Whether a version was built after the other. Its creation time alone does not
+ * say so, because Promotions can learn of an old version late. For example, the
+ * first promotion of 1.1.0 records the 1.0.0 that it replaced in git.
  */
 function isBuiltAfter(freight: FreightWithStatus, other: FreightWithStatus) {
   if (isUnlisted(freight) || freight.status.baselineOf) {
     return false;
   }
-  return compareInstants(freightMadeAt(freight), other.createdAt) > 0;
+  const hasBuildTime = latestTime(freight.artifacts) !== undefined;
+  const since = hasBuildTime ? freightMadeAt(other) : other.createdAt;
+  return compareInstants(freightMadeAt(freight), since) > 0;
 }
 
 /** Whether a final stage runs the version of a finding, which prevents its retraction. */
@@ -71,21 +93,17 @@ export function runsInFinalStage({ freight }: Draft, facts: StageFacts) {
   );
 }
 
-/** A version with an objection is in the way only where it is current. */
+/** A version that no policy promotes is in the way only where it is current. */
 function listHighest(facts: StageFacts, origin: string): FreightWithStatus[] {
-  const all = facts.freight.filter(
-    (it): it is FreightWithStatus => it.origin === origin && 'status' in it,
-  );
-  // Most pipelines have no such version, and need no sorting.
-  if (!all.some(isMadeByHand)) {
-    return [];
-  }
-  return all
-    .sort(compareFreight)
+  const all = newestByOrigin(facts.freight as FreightWithStatus[]).get(origin);
+  return (all ?? [])
     .slice(0, MAX_COMPARED)
+    .filter(it => 'status' in it)
     .filter(
-      ({ id, withdrawn, status }) =>
-        (!withdrawn && status.rejections.length === 0) ||
-        (currentIds(facts).includes(id) && !withdrawn?.retractedBy),
+      it =>
+        (!it.withdrawn &&
+          it.status.rejections.length === 0 &&
+          listMissingArtifacts(it).length === 0) ||
+        (currentIds(facts).includes(it.id) && !it.withdrawn?.retractedBy),
     );
 }

@@ -4,7 +4,8 @@ import {
   outsideChangeIn,
   outsideChangeMessage,
 } from '../../rules/desired';
-import { findRollout } from '../../execution/releases';
+import { findRollout, listReleases } from '../../execution/releases';
+import { formatList } from '../../lib/sentences';
 import { targetHealth } from '../../model/targetHealth';
 import { Check, currentIds, draft } from '../Draft';
 import { nameInStage } from '../namesInStage';
@@ -79,6 +80,37 @@ export const checkDrift: Check = facts => {
       needs: isSettled ? 'owners' : 'nobody',
     }),
   ];
+};
+
+/**
+ * Reports a finished release that too few of the stage's targets have, because a
+ * target was added or more of them are required now. The release stays verified.
+ */
+export const checkUnreached: Check = facts => {
+  const { targets, requiredTargets = Infinity } = facts;
+  const required = Math.min(requiredTargets, targets.length);
+  const releases = listReleases(facts).filter(it => it.state !== 'pending');
+  // A later release, or drift, explains what the targets run instead.
+  if (
+    releases.some(it => it.state !== 'succeeded') ||
+    driftedTargets(facts).length > 0
+  ) {
+    return [];
+  }
+  return releases
+    .filter(({ arrived }) => arrived.length < required)
+    .slice(0, 1)
+    .map(({ subject, arrived }) => {
+      const names = targets
+        .map(({ name }) => name)
+        .filter(name => !arrived.includes(name));
+      const verb = names.length === 1 ? 'has' : 'have';
+      return draft('drifted', {
+        freight: subject.freight,
+        cause: { message: `${formatList(names)} ${verb} not reported it` },
+        needs: 'nobody',
+      });
+    });
 };
 
 /** Whether git has the version, and the running promotion makes it the promoted one. */

@@ -68,9 +68,7 @@ export const checkPullRequests: Check = facts =>
           ...release.subject,
           since: facts.promotion?.progress?.at,
           cause: { url: open[0].url, message: block },
-          ...(facts.promotion?.progress?.mergeBlockers?.some(
-            it => it.gate === MISSING_RULES,
-          ) && { needs: 'requester' }),
+          ...(findMissingRules(facts) && { needs: 'requester' }),
         })
       : [];
     const conflict = open.find(({ reason }) => reason === 'Conflict');
@@ -100,6 +98,13 @@ export const checkPullRequests: Check = facts =>
     });
     return [wait, blocked].flat();
   });
+
+/** Returns the reason why the running promotion may write nothing more, if its stage has left its rules. */
+export function findMissingRules({ promotion }: StageFacts) {
+  return promotion?.progress?.mergeBlockers?.find(
+    it => it.gate === MISSING_RULES,
+  );
+}
 
 /** Whether git and the targets have a new version whose pull request is still open. */
 export function isOvertaken(
@@ -159,8 +164,11 @@ function waitsOf(
   if (awaitsParent(facts)) {
     return [{ message: AWAITS_PARENT }];
   }
+  const blocker = findMissingRules(facts);
   if (!run) {
-    return waitingSteps;
+    return blocker
+      ? [{ waitingFor: 'person', message: blocker.message }]
+      : waitingSteps;
   }
   const wait =
     !promotion &&

@@ -14,6 +14,7 @@ import {
   StageRun,
 } from '../../model';
 import { stallOf } from '../../model/problem';
+import { isArtifactWait } from '../../rules/availability';
 import { isOpen } from '../gates';
 import { Watched } from '../watched';
 import { findLongestGrace, isObservedSince } from './gracePeriod';
@@ -120,7 +121,7 @@ function findObstacle(
     .filter(it => it.stage.name === name && freight.includes(it.freight.id))
     .flatMap(({ decision }) => decision.requirements.filter(isOpen));
   return open.every(
-    ({ kind, until }) => EXTERNAL_KINDS.includes(kind) && !until,
+    it => (EXTERNAL_KINDS.includes(it.kind) || isArtifactWait(it)) && !it.until,
   )
     ? open.at(0)
     : undefined;

@@ -49,6 +49,7 @@ export function changeFreight<S extends PipelineSnapshot>(
       | 'madeAt'
       | 'createdBy'
       | 'withdrawn'
+      | 'missing'
     >
   >,
 ): S {

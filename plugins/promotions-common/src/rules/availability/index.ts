@@ -1,2 +1,3 @@
 export * from './evaluateAvailability';
 export * from './strategy';
+export * from './missingArtifacts';

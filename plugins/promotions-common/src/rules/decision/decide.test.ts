@@ -419,6 +419,6 @@ describe('many decisions', () => {
       },
     });
     decideAll(snapshot);
-    expect(reads).toEqual({ freight: 3, conditions: 1 });
+    expect(reads).toEqual({ freight: 4, conditions: 1 });
   });
 });

@@ -8,6 +8,7 @@ import { toInstant } from '../../lib/time/instant';
 import { requesterOf } from './approvals';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { hideStages } from './hideStages';
+import { listNotes } from './notes';
 import { eligibleAt, nextChange, verdictOf } from './instants';
 import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
 import { overwrittenChange } from '../desired/outsideChanges';
@@ -80,6 +81,7 @@ export function createDecider(
     const verdict = verdictOf(requirements);
     const overwrites = overwrittenChange(snapshot, stage, freight);
     const warnings = toWarnings(objectionsTo(snapshot, stage, freight));
+    const notes = listNotes(index, stage, freight);
     const setupWarning = describeSetup(snapshot, stage);
     const decision: Decision = {
       stage: stage.name,
@@ -88,6 +90,7 @@ export function createDecider(
       verdict,
       requirements,
       ...(warnings.length > 0 && { warnings }),
+      ...(notes.length > 0 && { notes }),
       ...(overwrites !== undefined && { overwrites }),
       ...(setupWarning &&
         !requirements.some(isSetupProblem) && { setupWarning }),

@@ -1,6 +1,8 @@
 import { hotfixStatus, scopedGate } from './hotfix';
 import { assessAvailability } from '../availability/assess';
 import { availabilityRequirements } from '../availability/requirements';
+import { toArtifactWait } from '../availability/missingArtifacts';
+import { findAwaitedArtifacts } from './awaitedArtifacts';
 import { EVALUATION_CLASSES, GateContext } from '../gates/GateRule';
 import {
   FreightWithStatus,
@@ -134,6 +136,10 @@ export class FreightEvaluator {
     const freight = this.#freight;
     const facts = assessAvailability(stage, freight, now, index.rejections());
     const requirements = availabilityRequirements(stage, freight, facts, now);
+    const awaited = findAwaitedArtifacts(index, stage, freight);
+    if (awaited.length > 0 && requirements[0].status === 'Met') {
+      requirements[0] = toArtifactWait(freight, awaited);
+    }
     if (gates.length === 0) {
       return requirements;
     }
@@ -148,7 +154,8 @@ export class FreightEvaluator {
       const { id, class: group } = evaluator.gate;
       if (group !== currentClass) {
         currentClass = group;
-        open = open && met;
+        // A check, such as that of a signature, would fail without the artifact.
+        open = open && met && !(group === 'checks' && awaited.length > 0);
       }
       context.id = id;
       const shouldEvaluate = open || (group === 'people' && acceptsApprovals);
@@ -198,7 +205,11 @@ export class FreightEvaluator {
       index.rejections(),
     );
     context.availableFrom = facts.availableFrom;
-    return facts.available && this.#passes(cheapestFirst.rest, context);
+    return (
+      facts.available &&
+      findAwaitedArtifacts(index, stage, this.#freight).length === 0 &&
+      this.#passes(cheapestFirst.rest, context)
+    );
   }
 
   #passes(evaluators: readonly GateEvaluator[], context: GateContext): boolean {

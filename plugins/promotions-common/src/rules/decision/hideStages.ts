@@ -22,6 +22,9 @@ const REDACTED_MESSAGES: Record<Requirement['status'], string> = {
   NotEvaluated: 'Depends on a stage that you cannot view.',
 };
 
+const HIDDEN_NOTE =
+  'A stage that you cannot view is unhealthy with this version.';
+
 /**
  * Redacts hidden stages from a decision. Requirements that depend on one
  * remain, but do not name it. Returns the same object if nothing is redacted.
@@ -43,12 +46,23 @@ function hideInMember(decision: Decision, isHidden: IsHidden): Decision {
       ? withoutStage(warning)
       : warning,
   );
+  const notes = decision.notes?.map(note =>
+    note.stage !== undefined && isHidden({ stage: note.stage })
+      ? { kind: note.kind, message: HIDDEN_NOTE }
+      : note,
+  );
   const isSame = <T>(visible: T[] = [], all: T[] = []) =>
     visible.every((each, n) => each === all[n]);
   return isSame(requirements, decision.requirements) &&
-    isSame(warnings, decision.warnings)
+    isSame(warnings, decision.warnings) &&
+    isSame(notes, decision.notes)
     ? decision
-    : { ...decision, requirements, ...(warnings && { warnings }) };
+    : {
+        ...decision,
+        requirements,
+        ...(warnings && { warnings }),
+        ...(notes && { notes }),
+      };
 }
 
 function withoutStages(
@@ -143,5 +157,5 @@ function asStages(names: unknown): NamedStage[] {
 
 function isInOtherPipeline(value: unknown): value is NamedStage {
   const { pipelineId, stage } = (value ?? {}) as Partial<NamedStage>;
-  return typeof pipelineId === 'string' && typeof stage === 'string';
+  return Boolean(pipelineId) && typeof stage === 'string';
 }

@@ -2,7 +2,7 @@ import { CompleteSnapshot, MergeBlocker, Promotion } from '../../model';
 import { isRollbackPromotion } from '../rollbackMarks';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { nextChange } from './instants';
-import { describeRemoval, MISSING_RULES } from './missingRules';
+import { MISSING_RULES, whyRulesAreMissing } from './missingRules';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { memberDecisions } from '../memberDecisions';
 
@@ -52,23 +52,4 @@ export function mergeBlockers(
     blockers: [...messages].map(([gate, message]) => ({ gate, message })),
     nextChangeAt: nextChange(requirements),
   };
-}
-
-/** The steps still write to the environment of the request, whose freezes the stage has left behind. */
-function whyRulesAreMissing(
-  { pipeline, archivedAt }: CompleteSnapshot,
-  promotion: Promotion,
-): string | undefined {
-  const { stage: name, environment } = promotion;
-  const hasLeft =
-    environment !== undefined &&
-    pipeline.stages.some(
-      it => it.name === name && it.environment !== environment,
-    );
-  return (
-    describeRemoval({ pipeline, archivedAt }, name) ??
-    (hasLeft
-      ? `${name} has left the environment ${environment} since the request.`
-      : undefined)
-  );
 }

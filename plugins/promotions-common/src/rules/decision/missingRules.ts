@@ -1,4 +1,4 @@
-import { isControlFlow, Pipeline } from '../../model';
+import { isControlFlow, Pipeline, Promotion } from '../../model';
 
 /** The `gate` of a merge blocker that no override lifts. */
 export const MISSING_RULES = 'rules:missing';
@@ -20,4 +20,28 @@ export function describeRemoval(
   return isControlFlow(stage)
     ? `${name} no longer deploys anything.`
     : undefined;
+}
+
+/**
+ * Explains why the rules that a promotion started under no longer reach it. Its
+ * steps still write to the environment of the request, whose freezes and
+ * policies the stage has left behind.
+ *
+ * @param declared - with the stages assigned to their environments
+ */
+export function whyRulesAreMissing(
+  declared: { pipeline?: Pipeline; archivedAt?: string },
+  { stage: name, environment }: Pick<Promotion, 'stage' | 'environment'>,
+): string | undefined {
+  const hasLeft =
+    environment !== undefined &&
+    declared.pipeline?.stages.some(
+      it => it.name === name && it.environment !== environment,
+    );
+  return (
+    describeRemoval(declared, name) ??
+    (hasLeft
+      ? `${name} has left the environment ${environment} since the request.`
+      : undefined)
+  );
 }

@@ -1,4 +1,5 @@
-import { Requirement } from '../../model';
+import { DependencyState, Requirement } from '../../model';
+import { describeAbsentComponent } from '../gates/dependency';
 
 /**
  * Returns a requirement's message without the names of other pipelines, for
@@ -15,6 +16,13 @@ export function localRequirementMessage(requirement: Requirement): string {
     return `Waiting for lock ${details.lock}.`;
   }
   if (kind === 'dependency' && isOpen) {
+    // A component that is not in the catalog is named only by this entity's own relation.
+    const absent = (
+      details.dependencies as DependencyState[] | undefined
+    )?.find(it => it.inCatalog);
+    if (absent) {
+      return describeAbsentComponent(absent);
+    }
     const subject = `related entities (${details.relation})`;
     return status === 'Waiting'
       ? `Waiting for a promotion to ${details.stage} in ${subject}.`

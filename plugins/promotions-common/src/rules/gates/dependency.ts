@@ -7,13 +7,26 @@ import { GateResult, GateRule } from './GateRule';
 /**
  * Met when, in every related pipeline that has the named stage, the last
  * promotion succeeded, none is running, and the version satisfies `constraint`
- * if one is set.
+ * if one is set. A component that is not in the catalog is never ready, because
+ * its name may be misspelled.
  */
 export const dependencyRule: GateRule<DependencyGate> = {
   ...ruleFor(({ missing }) => missing === undefined),
   // A mandatory gate fails closed if a dependency's state is unknown.
   mandatory: ruleFor(() => true),
 };
+
+/** Whether the state stands for a component that was not found in the catalog. */
+export function isAbsentComponent({ inCatalog }: DependencyState): boolean {
+  return inCatalog !== undefined;
+}
+
+export function describeAbsentComponent(state: DependencyState): string {
+  const name = entityName(state.entityRef);
+  return state.inCatalog === 'no'
+    ? `The component ${name} is not in the catalog. Register it, or correct the relation ${state.relation}.`
+    : `Waiting for the catalog, to look up ${name}.`;
+}
 
 function ruleFor(
   counts: (state: DependencyState) => boolean,
@@ -40,7 +53,11 @@ function evaluate(
     return met(gate, states);
   }
   return {
-    status: open.every(({ state }) => state.running) ? 'Waiting' : 'Unmet',
+    status: open.every(
+      ({ state }) => state.running || state.inCatalog === 'unknown',
+    )
+      ? 'Waiting'
+      : 'Unmet',
     message: open.map(({ problem }) => problem).join(' '),
     who: [...new Set(open.map(({ state }) => state.entityRef))],
     details: detailsOf(gate, states),
@@ -83,6 +100,9 @@ function problemOf(
 ): string | undefined {
   const name = nameOf(state);
   const { last } = state;
+  if (isAbsentComponent(state)) {
+    return describeAbsentComponent(state);
+  }
   if (state.missing === 'NoDocument') {
     return `${entityName(
       state.entityRef,

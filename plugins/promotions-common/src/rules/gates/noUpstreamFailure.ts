@@ -1,17 +1,14 @@
-import { requestFor } from '../../versions';
-import { upstreamsOf } from '../availability/upstreams';
 import { hasRunFailed } from '../../execution/lifecycle';
 import { hasFailedTask } from '../../execution/lifecycle/tasks';
-import {
-  NoUpstreamFailureGate,
-  PipelineSnapshot,
-  Stage,
-  StageRun,
-  FreightWithStatus,
-} from '../../model';
+import { NoUpstreamFailureGate, PipelineSnapshot, StageRun } from '../../model';
 import { own } from '../../lib/own';
 import { formatList } from '../../lib/sentences';
 import { compareText } from '../../lib/time/instant';
+import {
+  findUnhealthyStages,
+  listAllUpstreams,
+  listUpstreams,
+} from '../objections/upstreamHealth';
 import { GateResult, GateContext, GateRule } from './GateRule';
 
 const MET: GateResult = Object.freeze({
@@ -21,15 +18,16 @@ const MET: GateResult = Object.freeze({
 
 /**
  * Met while the freight's latest run has failed in no direct upstream, even if
- * others have verified it. Waits while a run is repeated. A rollback in any
+ * others have verified it. Waits while a run is repeated, and while an upstream
+ * that runs the freight is unhealthy. A rollback in any
  * earlier stage, however far upstream, counts as a failure. As a mandatory
  * gate, it counts all stages.
  */
 export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
   class: 'state',
   evaluate: (_gate, context) =>
-    evaluateIn(context, upstreamNames(context.stage, context.freight), () =>
-      allUpstreams(context),
+    evaluateIn(context, listUpstreams(context.stage, context.freight), () =>
+      listAllUpstreams(context.index, context.stage, context.freight),
     ),
   mandatory: {
     class: 'state',
@@ -92,6 +90,16 @@ function evaluateIn(
       details: { rolledBack: rollbacks },
     };
   }
+  const unhealthy = findUnhealthyStages(index, freight).filter(name =>
+    upstreams.includes(name),
+  );
+  if (unhealthy.length > 0) {
+    return {
+      status: 'Waiting',
+      message: `Unhealthy in ${formatList(unhealthy)}. Waiting for a recovery.`,
+      who: unhealthy,
+    };
+  }
   return again.length > 0
     ? {
         status: 'Waiting',
@@ -100,25 +108,6 @@ function evaluateIn(
         details: { again: again.map(detailsOf) },
       }
     : MET;
-}
-
-function upstreamNames(
-  stage: Stage | undefined,
-  freight: FreightWithStatus,
-): string[] {
-  const request = stage && requestFor(stage, freight);
-  return request ? [...upstreamsOf(request).stages] : [];
-}
-
-function allUpstreams({ index, stage, freight }: GateContext): string[] {
-  const earlier = new Set(upstreamNames(stage, freight));
-  // A set also visits the entries that are added during the loop.
-  for (const name of earlier) {
-    upstreamNames(index.stage(name), freight).forEach(further =>
-      earlier.add(further),
-    );
-  }
-  return [...earlier];
 }
 
 /**
@@ -138,7 +127,7 @@ function otherStages(context: GateContext): string[] {
     (ownRun !== undefined && hasRunFailed(ownRun, freight.status)) ||
     index.rollbacks(freight).some(rollback => rollback.stage === stage.name);
   const isPeer = (name: string) =>
-    !allUpstreams(context).includes(name) &&
+    !listAllUpstreams(index, stage, freight).includes(name) &&
     own(mandatoryGates, name)?.some(
       ({ gate }) => gate.kind === 'noUpstreamFailure',
     );

@@ -35,6 +35,8 @@ export class SnapshotIndex {
   /** Names of the stages that have runs, including removed ones. */
   readonly stagesWithRuns: () => string[];
   readonly rejections: () => Rejections;
+  /** The freight that any stage was rolled back from. */
+  readonly rolledBackFreight: () => FreightWithStatus[];
   readonly #stages: Lookup<Stage>;
   readonly #freight: Lookup<FreightWithStatus>;
   readonly #newestFirst: Lookup<FreightWithStatus[]>;
@@ -64,6 +66,9 @@ export class SnapshotIndex {
       ...new Set(snapshot.runs.map(({ stage }) => stage)),
     ]);
     this.#freight = once(() => freightById(snapshot.freight));
+    this.rolledBackFreight = once(() =>
+      [...this.#freight().values()].filter(it => it.status.rolledBackFrom),
+    );
     this.#newestFirst = once(() => newestByOrigin(snapshot.freight));
     this.#current = once(
       () =>

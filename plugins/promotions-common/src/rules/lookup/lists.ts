@@ -1,5 +1,6 @@
 import { compareFreight } from '../../versions';
-import { Approval, FreightWithStatus } from '../../model';
+import { verificationFailedAt } from '../../execution/lifecycle';
+import { Approval, FreightWithStatus, StageRun } from '../../model';
 import { groups, StageGroups } from '../../lib/StageGroups';
 
 /** Memoizes by list identity. Consecutive snapshots share unchanged lists. */
@@ -41,6 +42,12 @@ export const verifiedAndCleared = memoizeByList(
 export const rolledBackIds = memoizeByList(
   (all: readonly FreightWithStatus[]) =>
     all.filter(({ status }) => status.rolledBackFrom).map(({ id }) => id),
+);
+
+/** IDs of the freight whose verification has failed in any of the runs. */
+export const failedFreightIds = memoizeByList(
+  (all: readonly StageRun[]) =>
+    new Set(all.filter(verificationFailedAt).map(freightOf)),
 );
 
 function byStage(

@@ -3,3 +3,4 @@ export * from './messages';
 export * from './objections';
 export * from './stopping';
 export { copyDestinations } from './withdrawal';
+export * from './earlierRollbacks';

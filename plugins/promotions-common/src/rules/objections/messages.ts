@@ -54,6 +54,14 @@ export function warningsToForce(
     });
 }
 
+/** Returns the warnings and the notes of a decision, for a reader who needs both. */
+export function listCautions(decision: Decision) {
+  return memberDecisions(decision).flatMap(({ warnings = [], notes = [] }) => [
+    ...warnings,
+    ...notes,
+  ]);
+}
+
 /** Returns the warning for a caller who cannot view its stage. */
 export function withoutStage(full: Warning): Warning {
   const { stage: _stage, by: _by, reason: _reason, ...warning } = full;

@@ -1,18 +1,37 @@
 import { verificationFailedAt } from '../../execution/lifecycle';
+import { compareInstants } from '../../lib/time/instant';
 import { FreightWithStatus, isControlFlow, Stage } from '../../model';
 import { requestFor } from '../../versions';
 import { upstreamsOf } from '../availability/upstreams';
+import { failedFreightIds } from '../lookup/lists';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 
+interface UpstreamFailure {
+  stage: string;
+  at: string;
+}
+
 /**
- * Returns the upstreams that verified the freight and have failed it since, if
- * the stage's availability strategy is no longer met without them.
+ * Returns the earlier stages that verified the freight and have failed it since,
+ * if the stage's availability strategy is no longer met without them.
  */
 export function upstreamFailures(
   index: SnapshotIndex,
   stage: Stage,
   freight: FreightWithStatus,
-): Array<{ stage: string; at: string }> {
+): UpstreamFailure[] {
+  return failedFreightIds(index.snapshot.runs).has(freight.id)
+    ? findFailuresBefore(index, stage, freight, new Map())
+    : [];
+}
+
+/** @param visited - the results by stage, because several paths can lead to one */
+function findFailuresBefore(
+  index: SnapshotIndex,
+  stage: Stage,
+  freight: FreightWithStatus,
+  visited: Map<string, UpstreamFailure[]>,
+): UpstreamFailure[] {
   const { verifiedIn, clearedFor } = freight.status;
   const request = requestFor(stage, freight);
   if (
@@ -22,20 +41,29 @@ export function upstreamFailures(
   ) {
     return [];
   }
+  const findIn = (name: string): UpstreamFailure[] => {
+    const run = index.newestRun(name, freight.id);
+    const at = run && verificationFailedAt(run);
+    const upstream = index.stage(name);
+    if (at || !upstream) {
+      return at ? [{ stage: name, at }] : [];
+    }
+    // If staging verified the freight after dev had failed it, that is the later
+    // result. A control-flow stage tests nothing, so it outweighs no failure.
+    return findFailuresBefore(index, upstream, freight, visited).filter(
+      failure =>
+        isControlFlow(upstream) ||
+        compareInstants(failure.at, verifiedIn[name].verifiedAt) >= 0,
+    );
+  };
   const { stages, required } = upstreamsOf(request);
   const verified = stages.filter(name => Object.hasOwn(verifiedIn, name));
   const failures = verified.map(name => {
-    const upstream = index.stage(name);
-    // A control-flow stage only passes on what its own upstreams have verified.
-    if (upstream && isControlFlow(upstream)) {
-      return upstreamFailures(index, upstream, freight);
-    }
-    const run = index.newestRun(name, freight.id);
-    const at = run && verificationFailedAt(run);
-    return at ? [{ stage: name, at }] : [];
+    visited.set(name, visited.get(name) ?? findIn(name));
+    return visited.get(name)!;
   });
   const passing = failures.filter(({ length }) => length === 0);
   return verified.length >= required && passing.length < required
-    ? failures.flat()
+    ? [...new Set(failures.flat())]
     : [];
 }

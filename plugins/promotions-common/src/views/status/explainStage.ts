@@ -16,7 +16,7 @@ import { CauseKind, ExplanationStatus } from '../../model/findingTraits';
 import { isOpen } from '../../pass/gates';
 import { memberDecisions } from '../../rules/decision';
 import { heldName, unpromotedInGit } from '../../rules/desired';
-import { warningsToForce } from '../../rules/objections';
+import { listCautions, warningsToForce } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { setNameIn } from '../../versions';
 import { awaitedStages } from './awaitedStages';
@@ -377,7 +377,7 @@ function explainEligible(subject: Subject): Omit<Outcome, 'causes'> {
     });
     return { status: 'Waiting', summary, action: actions[0].text };
   }
-  const warnings = decision.warnings?.map(({ message }) => message) ?? [];
+  const warnings = listCautions(decision).map(({ message }) => message);
   if (warningsToForce(decision, 'promote').length > 0) {
     return {
       status: 'Ready',

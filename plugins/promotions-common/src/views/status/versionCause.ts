@@ -78,13 +78,16 @@ function isHarmlessDrift(
   { kind }: KnownFinding,
   id: string,
 ) {
-  const drifted = kind === 'drifted' ? driftedTargets(stage) : undefined;
-  return drifted?.every(
-    ({ name, report }) =>
-      report.expected !== id &&
-      stage.targets.some(
-        it => it.name === name && it.state && mayStillRun(it.state, id),
-      ),
+  const drifted = kind === 'drifted' ? driftedTargets(stage) : [];
+  return (
+    drifted.length > 0 &&
+    drifted.every(
+      ({ name, report }) =>
+        report.expected !== id &&
+        stage.targets.some(
+          it => it.name === name && it.state && mayStillRun(it.state, id),
+        ),
+    )
   );
 }
 

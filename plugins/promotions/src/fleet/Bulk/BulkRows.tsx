@@ -135,6 +135,9 @@ function Line(props: {
     ...(row.decision ? memberDecisions(row.decision) : [])
       .flatMap(own => own.warnings ?? [])
       .map(warning => warningMessage(warning, actorName)),
+    ...(row.decision ? memberDecisions(row.decision) : [])
+      .flatMap(own => own.notes ?? [])
+      .map(note => note.message),
   ].filter(Boolean);
   return (
     <tr>

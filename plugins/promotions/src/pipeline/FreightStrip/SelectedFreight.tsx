@@ -12,13 +12,15 @@ import {
 import {
   authorAfterBy,
   displayVersion,
-  isMadeByHand,
+  describeMissingArtifacts,
+  listMissingArtifacts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { LiveBoard } from '../board/useBoard';
 import { rollbackStateIn } from '../../model/rollback';
+import { AllowMissingButton } from '../../promotion/Decision';
 import { RetractForm } from '../../promotion/FindingActions';
 import { useTexts } from '../../texts/useTexts';
 import { freightMarks } from './freightMarks';
@@ -76,6 +78,7 @@ export function SelectedFreight(props: SelectedFreightProps) {
           </StatusBadge>
         </div>
       )}
+      <MissingArtifacts {...props} />
       {Object.entries(freight.status.rolledBackFrom ?? {}).map(
         ([stage, { by, at, reason, promotionId }]) => (
           <div key={stage} className={styles.rejection}>
@@ -132,6 +135,25 @@ export function SelectedFreight(props: SelectedFreightProps) {
   );
 }
 
+function MissingArtifacts({ board, freight, onChanged }: SelectedFreightProps) {
+  const missing = listMissingArtifacts(freight);
+  return missing.length === 0 ? null : (
+    <div className={styles.rejection}>
+      <StatusBadge tone="warning" plain>
+        {describeMissingArtifacts(missing)}
+      </StatusBadge>
+      {board.permissions.createFreight && (
+        <AllowMissingButton
+          pipelineId={board.pipeline.id}
+          id={freight.id}
+          name={displayVersion(freight)}
+          onChanged={onChanged}
+        />
+      )}
+    </div>
+  );
+}
+
 function mayRetract(
   { permissions, stages }: Board,
   freight: FreightWithStatus,
@@ -142,7 +164,6 @@ function mayRetract(
   );
   return (
     permissions.createFreight &&
-    isMadeByHand(freight) &&
     !freight.withdrawn?.retractedBy &&
     !isInFinalStage
   );

@@ -2,6 +2,7 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
+import { listMissingArtifacts } from '@promotions/backstage-plugin-promotions-common/engine';
 import { layoutStages } from '../board/layers';
 import { rolledBackIn } from '../../model/rollback';
 
@@ -20,7 +21,7 @@ export interface FreightMarks {
   attemptedIn: string[];
   /** Stages that still run it while they are rolled back. */
   rollingBackIn?: string[];
-  withdrawn?: 'withdrawn' | 'retracted';
+  withdrawn?: 'withdrawn' | 'retracted' | 'missing';
   clearedFor: string[];
   /** Stages in which it has approvals and no rejection. */
   approvedFor: Array<{ stage: string; by: string[] }>;
@@ -61,6 +62,7 @@ export function freightMarks(
     rolledBackIn: rolledBack,
     attemptedIn: rolledBackIn(freight, 'attempted'),
     ...(rollingBackIn.length > 0 && { rollingBackIn }),
+    ...(listMissingArtifacts(freight).length > 0 && { withdrawn: 'missing' }),
     ...(freight.withdrawn && {
       withdrawn: freight.withdrawn.retractedBy ? 'retracted' : 'withdrawn',
     }),

@@ -41,7 +41,9 @@ async function openDev(typo: Partial<FreightWithStatus> = {}) {
 describe('a mistyped version', () => {
   it('is retracted from the card, after a confirmation', async () => {
     const { card, retractFreight } = await openDev();
-    expect(card.getByText(/3.1.3 is newer, but has a lower/)).toBeVisible();
+    expect(
+      card.getByText(/3.1.3 was built later, but has a lower/),
+    ).toBeVisible();
 
     await userEvent.click(card.getByRole('button', { name: /^Retract 31/ }));
     expect(retractFreight).not.toHaveBeenCalled();

@@ -129,6 +129,51 @@ describe('NewFreightDialog', () => {
     expect(await dialog.findByRole('alert')).toHaveTextContent('skips numbers');
   });
 
+  it('confirms a missing image with Create anyway', async () => {
+    const { api, create } = apiWith([image('3.1.1')], {
+      listOriginArtifacts: async () => ({
+        items: [{ choices: [[image('3.1.2')]] }],
+      }),
+      checkFreight: async () => ({
+        warnings: ['It does not exist.'],
+        hasMissing: true,
+      }),
+    });
+    const dialog = await openDialog(api);
+    await dialog.findByRole('button', { name: /Image shop/ });
+
+    await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
+    await userEvent.click(
+      await dialog.findByRole('button', { name: 'Create anyway' }),
+    );
+
+    expect(create.mock.calls[0][1]).toMatchObject({ allowMissing: true });
+  });
+
+  it('says that a version exists, and does not rename it', async () => {
+    const [existing] = busyBoard().freight;
+    const { api, create } = apiWith([image('3.1.1')], {
+      listOriginArtifacts: async () => ({
+        items: [{ choices: [[image('3.1.1')]] }],
+      }),
+      checkFreight: async () => ({
+        warnings: ['3.1.1 already exists.'],
+        existing,
+      }),
+    });
+    const dialog = await openDialog(api);
+    await dialog.findByRole('button', { name: /Image shop/ });
+    await fill(dialog.getByRole('textbox', { name: /^Alias/ }), 'other');
+
+    await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
+    expect(await dialog.findByRole('alert')).toHaveTextContent(
+      'already exists',
+    );
+    await userEvent.click(dialog.getByRole('button', { name: 'Show version' }));
+
+    expect(create).not.toHaveBeenCalled();
+  });
+
   it('creates a first version of any kind, and shows an error', async () => {
     const { api, create } = apiWith([]);
     create.mockRejectedValue(new Error('The alias third is taken.'));

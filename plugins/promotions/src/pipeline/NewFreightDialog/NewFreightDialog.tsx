@@ -4,6 +4,7 @@ import { useApi } from '@backstage/core-plugin-api';
 import {
   ArtifactInput,
   Freight,
+  PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
 import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
@@ -15,6 +16,10 @@ import { FirstArtifactFields } from './FirstArtifactFields';
 import { ListedFields } from './ListedFields';
 import { TypedFields } from './TypedFields';
 import styles from './NewFreightDialog.module.css';
+
+type FreightCheck = Awaited<
+  ReturnType<NonNullable<PromotionsApi['checkFreight']>>
+>;
 
 /** Creates freight from the artifacts of an origin. */
 export function NewFreightDialog(props: {
@@ -33,8 +38,8 @@ export function NewFreightDialog(props: {
   const [alias, setAlias] = useState('');
   const [draft, setDraft] = useState<{
     artifacts: ArtifactInput[];
-    /** Set once the user has seen them. */
-    warnings?: string[];
+    /** Set once the user has seen its warnings. */
+    check?: FreightCheck;
   }>({ artifacts: [] });
   const onChange = useCallback(
     (artifacts: ArtifactInput[]) => setDraft({ artifacts }),
@@ -56,19 +61,27 @@ export function NewFreightDialog(props: {
     it => declaredOrigin(it) === origin && !it.withdrawn,
   );
 
+  const { check } = draft;
+  const confirmation = check?.existing ? 'showExisting' : 'createAnyway';
+
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const { artifacts } = draft;
     const request = { origin, alias: alias.trim() || undefined, artifacts };
     run(async () => {
-      const { warnings = [] } =
-        (!draft.warnings && (await api.checkFreight?.(pipelineId, request))) ||
-        {};
-      if (warnings.length > 0) {
-        setDraft(it => (it === draft ? { artifacts, warnings } : it));
-      } else {
-        props.onCreated(await api.createFreight(pipelineId, request));
+      if (check?.existing) {
+        props.onCreated(check.existing);
+        return;
       }
+      const found = !check && (await api.checkFreight?.(pipelineId, request));
+      if (found && found.warnings.length > 0) {
+        setDraft(it => (it === draft ? { artifacts, check: found } : it));
+        return;
+      }
+      const allowed = check?.hasMissing && { allowMissing: true as const };
+      props.onCreated(
+        await api.createFreight(pipelineId, { ...request, ...allowed }),
+      );
     });
   };
 
@@ -108,7 +121,7 @@ export function NewFreightDialog(props: {
           isPending={busy}
           isDisabled={listing.loading}
         >
-          {t(draft.warnings ? 'newFreight.createAnyway' : 'newFreight.create')}
+          {t(`newFreight.${check ? confirmation : 'create'}`)}
         </Button>
       }
     >
@@ -137,19 +150,28 @@ export function NewFreightDialog(props: {
           value={alias}
           onChange={setAlias}
         />
-        {draft.warnings && (
-          <Alert
-            role="alert"
-            status="warning"
-            icon
-            title={t('newFreight.warningTitle')}
-            description={draft.warnings.map(it => (
-              <div key={it}>{it}</div>
-            ))}
-          />
-        )}
+        {check && <CheckResult check={check} />}
         <ActionError error={error} title={t('newFreight.failedTitle')} />
       </form>
     </Dialog>
+  );
+}
+
+function CheckResult({ check }: { check: FreightCheck }) {
+  const t = useTexts();
+  const { warnings, existing, hasMissing } = check;
+  const lines = hasMissing
+    ? [...warnings, t('newFreight.missingHint')]
+    : warnings;
+  return (
+    <Alert
+      role="alert"
+      status={existing ? 'info' : 'warning'}
+      icon
+      title={t(existing ? 'newFreight.existsTitle' : 'newFreight.warningTitle')}
+      description={lines.map(it => (
+        <div key={it}>{it}</div>
+      ))}
+    />
   );
 }

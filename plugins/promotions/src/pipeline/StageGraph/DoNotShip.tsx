@@ -96,7 +96,7 @@ function markOf(t: Texts, { kind, stages = [], isAttempt }: ReasonNotToShip) {
       )} ${stages.join(', ')}`;
 }
 
-/** `DoNotShip` for each version of a decision. */
+/** `DoNotShip` for each version of a decision, and the notes on them. */
 export function MembersNotToShip(
   props: CardPartProps & { decision: Decision },
 ) {
@@ -111,6 +111,13 @@ export function MembersNotToShip(
           decision={member}
         />
       ))}
+      {memberDecisions(props.decision)
+        .flatMap(({ notes = [] }) => notes)
+        .map(({ message }, n) => (
+          <StatusBadge key={n} tone="warning" plain>
+            {message}
+          </StatusBadge>
+        ))}
     </>
   );
 }

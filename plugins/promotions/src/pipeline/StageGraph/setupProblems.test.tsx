@@ -10,7 +10,9 @@ import { Stages } from '../../__testUtils__/Stages';
 const MESSAGE = 'Application argocd/shop not found in cluster main.';
 
 async function card(suggestion: Decision) {
-  const api = new FakePromotionsApi(guardedBoard({ suggestion }));
+  const board = guardedBoard({ suggestion });
+  const permissions = { ...board.permissions, createFreight: true };
+  const api = new FakePromotionsApi({ ...board, permissions });
   jest
     .spyOn(api, 'createPromotion')
     .mockResolvedValue({ outcome: 'dryRun', steps: [], decision: suggestion });
@@ -42,4 +44,35 @@ it('warns of another one on the card and in the dialog', async () => {
   expect(screen.getByRole('dialog')).toHaveTextContent(
     `This promotion may fail${MESSAGE}`,
   );
+});
+
+it('does not call a version ready that predates a rollback', async () => {
+  const message = 'It was built before 6.5.1 was rolled back.';
+  const notes = [{ kind: 'predatesRollback' as const, message }];
+  const prod = await card(makeDecision('prod', 'calm-fox', [], { notes }));
+  expect(prod).toHaveTextContent(message);
+  expect(prod).not.toHaveTextContent('Ready');
+
+  await userEvent.click(within(prod).getByText('Promote 6.6.0'));
+  await screen.findByText('Promote anyway');
+  expect(screen.getByRole('dialog')).toHaveTextContent(message);
+});
+
+it('names a missing image, and lets a user allow the version', async () => {
+  const message = 'The image acme/shop:6.6.0 does not exist.';
+  const wait = makeRequirement('origin', {
+    kind: 'origin',
+    status: 'Waiting',
+    message,
+  });
+  const update = jest.spyOn(FakePromotionsApi.prototype, 'updateFreight');
+  const prod = await card(makeDecision('prod', 'calm-fox', [wait]));
+  expect(prod).toHaveTextContent(`Artifact not found${message}`);
+
+  await userEvent.click(within(prod).getByRole('button', { name: /^Why/ }));
+  await userEvent.click(await screen.findByText('Allow anyway'));
+
+  expect(update).toHaveBeenCalledWith(expect.any(String), expect.any(String), {
+    allowMissing: true,
+  });
 });

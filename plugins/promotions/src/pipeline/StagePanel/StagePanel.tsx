@@ -159,7 +159,7 @@ function PanelBody(
             stages={board.stages}
             decision={decision}
             name={members.map(({ name }) => name).join(', ')}
-            rejectAll={board.permissions.reject}
+            permissions={board.permissions}
             onBreakGlass={() =>
               decision &&
               props.onDraft({

@@ -1,6 +1,7 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { Link } from '@backstage/ui';
 import {
+  Board,
   BoardStage,
   Decision,
   FreightWithStatus,
@@ -53,8 +54,8 @@ export interface WhyTabProps {
   freightById: ReadonlyMap<string, FreightWithStatus>;
   /** Display name of the whole set. */
   name: string;
-  /** Whether the user can reject freight pipeline-wide. */
-  rejectAll: boolean;
+  /** The user's permissions for the whole pipeline. */
+  permissions: Board['permissions'];
   onChanged(): void;
   onBreakGlass(): void;
 }

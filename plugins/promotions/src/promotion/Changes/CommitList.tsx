@@ -5,7 +5,7 @@ import {
   ChangedCommit,
 } from '@promotions/backstage-plugin-promotions-common';
 import { Texts, useTexts } from '../../texts/useTexts';
-import { Hint, RelativeTime, Sentence } from '../../ui';
+import { Hint, RelativeTime, Sentence, StatusBadge } from '../../ui';
 import { ChangeRequestLink } from './ChangeRequestLink';
 import styles from './CommitList.module.css';
 
@@ -25,7 +25,11 @@ export function CommitList(props: CommitListProps) {
   const { artifact, commits, more, compareUrl, message } = props.changes;
   const { otherCommits = 0 } = props.changes;
   const title = titleOf(t, props);
-  const hidden = commits.length - COLLAPSED_COUNT;
+  // The oldest commits are the ones that return, so they must not be folded away.
+  const collapsed = commits.filter(
+    (it, n) => n < COLLAPSED_COUNT || it.rolledBack,
+  );
+  const hidden = commits.length - collapsed.length;
   return (
     <div className={styles.artifact}>
       {(title || compareUrl) && (
@@ -50,7 +54,7 @@ export function CommitList(props: CommitListProps) {
       )}
       {commits.length > 0 && (
         <ul className={styles.list}>
-          {commits.slice(0, all ? undefined : COLLAPSED_COUNT).map(commit => (
+          {(all ? commits : collapsed).map(commit => (
             <CommitRow key={commit.commit} commit={commit} />
           ))}
         </ul>
@@ -90,6 +94,7 @@ function titleOf(t: Texts, { changes, named }: CommitListProps) {
 }
 
 function CommitRow({ commit }: { commit: ChangedCommit }) {
+  const t = useTexts();
   const { subject, author, at, url, changeRequest } = commit;
   return (
     <li>
@@ -102,6 +107,13 @@ function CommitRow({ commit }: { commit: ChangedCommit }) {
           subject
         )}
       </span>
+      {commit.rolledBack && (
+        <div>
+          <StatusBadge tone="warning" plain>
+            {t('ships.rolledBack')}
+          </StatusBadge>
+        </div>
+      )}
       <span className={styles.facts}>
         {author}, <RelativeTime at={at} />
         {changeRequest && (

@@ -7,7 +7,7 @@ import { Sentence, useActorName } from '../../ui';
 
 /**
  * One alert each for an outside change, a setup problem, and every
- * version that has an objection.
+ * version that has an objection or a note.
  */
 export function DecisionWarnings(props: {
   decisions: MemberDecision[];
@@ -49,6 +49,19 @@ export function DecisionWarnings(props: {
                     .join(' ')}
                 />
               }
+            />
+          ),
+      )}
+      {props.decisions.map(
+        ({ freight, notes }) =>
+          notes && (
+            <Alert
+              key={freight}
+              role="status"
+              status="warning"
+              icon
+              title={t('facts.notes', { freight: props.nameOf(freight) })}
+              description={notes.map(it => it.message).join(' ')}
             />
           ),
       )}

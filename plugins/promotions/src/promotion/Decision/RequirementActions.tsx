@@ -1,10 +1,12 @@
 import { Button } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
 import {
+  Board,
   BoardStage,
   FreightWithStatus,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
+import { isArtifactWait } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useTexts } from '../../texts/useTexts';
@@ -12,7 +14,7 @@ import { requirementName } from './requirementName';
 import { ActionError } from '../../ui';
 import styles from './Decision.module.css';
 
-/** Buttons to withdraw the override or the rejection of a requirement. */
+/** Buttons to withdraw the override or the rejection of a requirement, or to end its wait for artifacts. */
 export function RequirementActions(props: {
   pipelineId: string;
   stage: BoardStage;
@@ -20,8 +22,8 @@ export function RequirementActions(props: {
   /** Display name of the freight. */
   name: string;
   requirement: Requirement;
-  /** Whether the user can reject freight pipeline-wide. */
-  rejectAll: boolean;
+  /** The user's permissions for the whole pipeline. */
+  permissions: Board['permissions'];
   onChanged(): void;
 }) {
   const t = useTexts();
@@ -38,6 +40,13 @@ export function RequirementActions(props: {
         onChanged={props.onChanged}
       />
     );
+  }
+  if (
+    freight &&
+    isArtifactWait(requirement) &&
+    props.permissions.createFreight
+  ) {
+    return <AllowMissingButton {...props} id={freight.id} />;
   }
   if (requirement.kind !== 'rejected' || !freight) {
     return null;
@@ -60,7 +69,9 @@ export function RequirementActions(props: {
     />
   );
   if (rejected.freight ?? (rejected.stage && rejected.stage !== stage.name)) {
-    const mayLift = rejected.stage ? stage.permissions.reject : props.rejectAll;
+    const mayLift = rejected.stage
+      ? stage.permissions.reject
+      : props.permissions.reject;
     return mayLift ? lift(rejected.stage, rejected.freight) : null;
   }
   const { rejections } = freight.status;
@@ -69,10 +80,32 @@ export function RequirementActions(props: {
       {stage.permissions.reject &&
         rejections.some(rejection => rejection.stage === stage.name) &&
         lift(stage.name)}
-      {props.rejectAll &&
+      {props.permissions.reject &&
         rejections.some(rejection => !rejection.stage) &&
         lift(undefined)}
     </>
+  );
+}
+
+/** Lets every stage take a version without its missing artifacts. */
+export function AllowMissingButton(props: {
+  pipelineId: string;
+  /** ID and display name of the freight. */
+  id: string;
+  name: string;
+  onChanged(): void;
+}) {
+  const t = useTexts();
+  const api = useApi(promotionsApiRef);
+  const { pipelineId, id, name } = props;
+  return (
+    <UndoButton
+      label={t('freight.allowMissing')}
+      name={t('freight.allowMissingOf', { freight: name })}
+      failed={t('freight.allowMissingFailed')}
+      action={() => api.updateFreight(pipelineId, id, { allowMissing: true })}
+      onChanged={props.onChanged}
+    />
   );
 }
 

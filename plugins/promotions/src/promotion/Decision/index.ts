@@ -3,7 +3,11 @@ export { DecisionTimes } from './DecisionTimes';
 export { EachMember, useMembers, type Member } from './EachMember';
 export { OpenRequirements } from './OpenRequirements';
 export { PlanChanges } from './PlanChanges';
-export { RequirementActions, UndoButton } from './RequirementActions';
+export {
+  AllowMissingButton,
+  RequirementActions,
+  UndoButton,
+} from './RequirementActions';
 export { RequirementList } from './RequirementList';
 export { WhoList } from './WhoList';
 export { MemberRequirements } from './MemberRequirements';

@@ -1,5 +1,8 @@
 import { Requirement } from '@promotions/backstage-plugin-promotions-common';
-import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  isArtifactWait,
+  isOpen,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Texts } from '../../texts/useTexts';
 
 /**
@@ -22,6 +25,9 @@ export function requirementName({
 
 /** Returns the translated title of a requirement, with its kind and name. An open one reads as unmet. */
 export function requirementTitle(t: Texts, requirement: Requirement): string {
+  if (isArtifactWait(requirement)) {
+    return t('requirement.unmet.artifact');
+  }
   const group = isOpen(requirement) ? 'requirement.unmet' : 'requirement';
   return t(`${group}.${requirement.kind}`, {
     name: requirementName(requirement),

@@ -80,6 +80,14 @@ describe('commits of a promotion', () => {
     expect(ships.getByRole('button', { name: 'Show less' })).toHaveFocus();
   });
 
+  it('marks a commit that returns after a rollback, even beyond the first ten', async () => {
+    const returning = makeChangedCommit('Break the cart', { rolledBack: true });
+    const { ships } = await openDialog(apiWith([...many(12), returning]));
+    expect(
+      (await ships.findByText('Break the cart')).closest('li'),
+    ).toHaveTextContent('Was rolled back, and returns');
+  });
+
   it('counts the commits outside the watched paths', async () => {
     const { ships } = await openDialog(apiWith(many(1), { otherCommits: 3 }));
     expect(await ships.findByText('1 new commit')).toBeVisible();

@@ -33,7 +33,7 @@ export function RequestRequirements(props: RequestPartProps) {
             {...props}
             {...member}
             requirement={requirement}
-            rejectAll={props.board.permissions.reject}
+            permissions={props.board.permissions}
           />
         </>
       )}

@@ -38,6 +38,11 @@ import {
 import { Actor } from '../../callers';
 import { withoutStatus } from '../../lookup';
 import { withdrawalOf } from '../../withdrawal';
+import {
+  ArtifactLookups,
+  withLookups,
+  withMissingAllowed,
+} from './missingArtifacts';
 import { findSameVersion, isDiscovered, missingIn } from './sameVersion';
 import { withFreightUpdate } from './updateFreight';
 
@@ -51,6 +56,7 @@ export interface FreightDraft extends CreateFreightRequest {
   /** The artifacts that were read from a registry. */
   confirmed?: Artifact[];
   mismatches?: TagMismatch[];
+  lookups?: ArtifactLookups;
   /** Messages for the timeline, if the freight is new. */
   notes?: string[];
 }
@@ -112,12 +118,10 @@ export async function createAllFreight(
           createdBy: actor.ref,
         });
         const { created, isCompleted } = creation;
-        const found = await withoutRetraction(
-          access,
-          next,
-          creation.freight,
-          at,
-        );
+        // A source keeps listing a retracted version, so only a caller restores it.
+        const found = isDiscovered({ createdBy: actor.ref })
+          ? creation.freight
+          : await withoutRetraction(access, next, creation.freight, at);
         const isRestored = found !== creation.freight;
         const isNowListed =
           isUnlisted(found) &&
@@ -156,8 +160,15 @@ export async function createAllFreight(
         const updated =
           update &&
           withFreightUpdate(next, freight, update, { at, actor: actor.ref });
-        next = updated?.next ?? next;
-        result.push({ freight: updated?.result ?? freight, created });
+        next = withMissing(updated?.next ?? next, freight.id, request, {
+          at,
+          actor: actor.ref,
+        });
+        const stored = next.freight.find(({ id }) => id === freight.id);
+        result.push({
+          freight: stored ? withoutStatus(stored) : freight,
+          created,
+        });
       }
       return { next, result };
     },
@@ -165,6 +176,19 @@ export async function createAllFreight(
     // withdrawn by `prepare`.
     { partial: false },
   );
+}
+
+/** Records what the request says about missing artifacts. */
+function withMissing(
+  snapshot: EngineSnapshot,
+  id: string,
+  { lookups, allowMissing }: FreightDraft,
+  change: { at: string; actor: string },
+): EngineSnapshot {
+  const next = lookups
+    ? withLookups(snapshot, id, lookups, change.at)
+    : snapshot;
+  return allowMissing ? withMissingAllowed(next, id, change) : next;
 }
 
 /** Gives retracted freight its place in the order again. */
@@ -257,7 +281,8 @@ function withNewFreight(snapshot: EngineSnapshot, created: Freight) {
   return moveFreight({ ...snapshot, freight }, { created: [created] });
 }
 
-async function findOrBuildFreight(
+/** Returns the existing freight of a request's version, or else builds it without storing it. */
+export async function findOrBuildFreight(
   access: PipelineAccess,
   snapshot: PipelineSnapshot,
   request: FreightDraft,

@@ -54,6 +54,14 @@ export function findSameVersion<F extends Freight>(
   return undefined;
 }
 
+/** Adds the digests and source commits that a registry has for the freight's images. */
+export function withConfirmedDetails<F extends Freight>(
+  freight: F,
+  confirmed: Artifact[],
+): F {
+  return withDetails(freight, missingIn(freight, confirmed));
+}
+
 export function isDiscovered({
   createdBy,
 }: Pick<Freight, 'createdBy'>): boolean {

@@ -14,10 +14,12 @@ import {
   PipelineAccess,
 } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { freightNamed, withoutStatus } from '../../lookup';
+import { findFreight, freightNamed, withoutStatus } from '../../lookup';
+import { withMissingAllowed } from './missingArtifacts';
 
 /**
- * Updates the alias, metadata or labels. Artifacts are immutable.
+ * Updates the alias, metadata or labels, or allows missing artifacts. The
+ * artifacts themselves are immutable.
  *
  * @throws NotFoundError if the freight does not exist
  * @throws ConflictError if other freight has the alias
@@ -26,7 +28,7 @@ export async function updateFreight(
   access: PipelineAccess,
   pipelineId: string,
   idOrAlias: string,
-  request: UpdateFreightRequest,
+  { allowMissing, ...request }: UpdateFreightRequest,
   actor: Actor,
 ): Promise<Freight> {
   const { alias = '' } = request;
@@ -46,10 +48,14 @@ export async function updateFreight(
           `alias: ${alias} is already used by another version in the pipeline.`,
         );
       }
-      return withFreightUpdate(snapshot, withoutStatus(existing), request, {
-        at: now.toISOString(),
-        actor: actor.ref,
-      });
+      const change = { at: now.toISOString(), actor: actor.ref };
+      const next = allowMissing
+        ? withMissingAllowed(snapshot, existing.id, change)
+        : snapshot;
+      const result = withoutStatus(findFreight(next, existing.id));
+      return Object.keys(request).length > 0
+        ? withFreightUpdate(next, result, request, change)
+        : { next, result };
     },
     { freight: [idOrAlias, alias] },
   );
@@ -59,7 +65,7 @@ export async function updateFreight(
 export function withFreightUpdate(
   snapshot: EngineSnapshot,
   existing: Freight,
-  request: UpdateFreightRequest,
+  request: Omit<UpdateFreightRequest, 'allowMissing'>,
   { at, actor }: { at: string; actor: string },
 ): { next: EngineSnapshot; result: Freight } {
   const result: Freight = { ...existing, ...request };

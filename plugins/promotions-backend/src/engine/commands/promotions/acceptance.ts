@@ -7,6 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   displayVersion,
+  isArtifactWait,
   mayNotEnter,
   memberDecisions,
   memberName,
@@ -29,7 +30,7 @@ export function acceptOrRefuse(
   { intent: { ifWaiting, ifBlocked }, members }: ResolvedSubmission,
   decision: Decision,
 ): CheckAfterPass | undefined {
-  if (decision.verdict === 'Eligible') {
+  if (decision.verdict === 'Eligible' || awaitsOnlyArtifacts(decision)) {
     return undefined;
   }
   if (decision.verdict === 'Waiting' && ifWaiting === 'queue') {
@@ -46,6 +47,15 @@ export function acceptOrRefuse(
       throw refusal;
     }
   };
+}
+
+/** Such a request is queued, so that a job may push its image after it has requested the promotion. */
+function awaitsOnlyArtifacts(decision: Decision): boolean {
+  return memberDecisions(decision)
+    .flatMap(({ requirements }) => requirements)
+    .every(
+      it => ['Met', 'Overridden'].includes(it.status) || isArtifactWait(it),
+    );
 }
 
 /**

@@ -32,9 +32,9 @@ export function freightHandlers({
       items: (await listOriginArtifacts?.(pipeline.id, query.origin)) ?? [],
     }),
 
-    async checkFreight({ pipeline: { id }, body }) {
+    async checkFreight({ pipeline: { id }, actor, body }) {
       const draft = (await resolver?.(id, body)) ?? body;
-      return { warnings: await checkFreight(access, id, draft) };
+      return checkFreight(access, id, draft, actor);
     },
 
     async retractFreight({ pipeline, actor, body }) {

@@ -58,7 +58,7 @@ describeAnyDatabase('a mistyped version', databases => {
 
     expect(await findingOf()).toMatchObject({
       needs: 'owners',
-      summary: expect.stringMatching(/^31.2.0 blocks .* 3.1.2 is newer/),
+      summary: expect.stringMatching(/^31.2.0 blocks .* 3.1.2 was built later/),
       actions: [{ kind: 'retract' }],
     });
   });

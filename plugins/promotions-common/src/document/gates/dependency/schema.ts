@@ -7,7 +7,7 @@ export const dependencyGateSchema = z
       'Type of the relation to the other entities, such as `dependsOn`.',
     ),
     stage: nameField(
-      'Stage in the pipelines of these entities. Entities without such a stage are ignored.',
+      'Stage in the pipelines of these entities. Entities without such a stage are ignored, except a component that is not in the catalog.',
     ),
     constraint: constraintField(
       'Semantic version range that their version must satisfy, such as `^2.1.0`.',

@@ -1,0 +1,49 @@
+import {
+  ArtifactLookup,
+  declaredOrigin,
+  PipelineSnapshot,
+  scheduleArtifactLookups,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { recordFoundArtifacts } from '../../engine/commands/freight/missingArtifacts';
+import { DiscoveryContext } from './pollSubscription';
+import { resolveArtifacts } from './resolveArtifacts';
+
+/** Looks up missing artifacts again: when that is due, and when a promotion is requested. */
+export class MissingArtifactPoller {
+  /** The occasion of the last lookup, by pipeline and freight. */
+  readonly #lastLookups = new Cache<string>();
+
+  constructor(private readonly context: DiscoveryContext) {}
+
+  /** Call it after each pass, which schedules the next one. Never rejects. */
+  async poll(snapshot: PipelineSnapshot): Promise<void> {
+    const { access, logger } = this.context;
+    const { pipelineId, entityRef } = snapshot;
+    const due = scheduleArtifactLookups(snapshot, access.now()).filter(it =>
+      this.#claim(pipelineId, it),
+    );
+    for (const { freight } of due) {
+      try {
+        const draft = await resolveArtifacts(this.context, pipelineId, {
+          origin: declaredOrigin(freight),
+          artifacts: freight.artifacts,
+        });
+        await recordFoundArtifacts(access, pipelineId, freight, draft);
+      } catch (error) {
+        logger.warn(
+          `Failed to look up the missing artifacts of ${entityRef}`,
+          error as Error,
+        );
+      }
+    }
+  }
+
+  #claim(pipelineId: string, { freight, nextAt, requests }: ArtifactLookup) {
+    const key = `${pipelineId} ${freight.id}`;
+    const occasion = [nextAt, ...requests].join();
+    const isNew = this.#lastLookups.get(key) !== occasion;
+    this.#lastLookups.set(key, occasion);
+    return isNew;
+  }
+}

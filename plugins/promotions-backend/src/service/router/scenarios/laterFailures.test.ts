@@ -1,0 +1,121 @@
+import { Gate } from '@promotions/backstage-plugin-promotions-common';
+import { normalizeStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import { describeAnyDatabase } from '@promotions/testkit/databases';
+import {
+  ADA,
+  aFreeze,
+  aPolicy,
+  createTestEngine,
+} from '@promotions/testkit/engine';
+import { pipeline } from '@promotions/testkit/fixtures';
+
+const steps = [{ uses: 'compose-output', with: { done: true } }];
+const FREEZE_END = '2026-01-10T13:00:00.000Z';
+
+const stageAfter = (name: string, upstream?: string, more = {}) =>
+  normalizeStage(
+    {
+      name,
+      freight: [
+        {
+          origin: 'app',
+          sources: upstream ? { stages: [upstream] } : { direct: true },
+        },
+      ],
+      promotion: { steps },
+      ...more,
+    },
+    { origins: ['app'] },
+  );
+
+describeAnyDatabase(
+  'a request that waits for the end of a freeze',
+  databases => {
+    async function setUp(gates: Gate[]) {
+      const setup = await createTestEngine(databases, {
+        pipeline: pipeline({
+          stages: [
+            stageAfter('dev', undefined, {
+              healthy: ['Healthy'],
+              verification: { tasks: [{ id: 'smoke', ...steps[0] }] },
+            }),
+            stageAfter('staging', 'dev'),
+            stageAfter('prod', 'staging'),
+          ],
+        }),
+        policies: [aPolicy('release', { stages: ['prod'], gates })],
+        freezes: [
+          aFreeze('weekend', {
+            stages: ['prod'],
+            windows: [{ to: FREEZE_END }],
+          }),
+        ],
+      });
+      const { engine, id } = setup;
+      const verify = async (phase: 'Succeeded' | 'Failed') => {
+        setup.advanceSeconds(1);
+        const task = (await setup.snapshot()).tasks.find(it => !it.finishedAt)!;
+        await setup.finishWork({ kind: 'task', id: task.id }, phase);
+        return task.runId;
+      };
+      const { freight } = await setup.promote('1.0.0');
+      await setup.finish('dev');
+      await setup.reportCondition('Healthy', 'True');
+      const runId = await verify('Succeeded');
+      await setup.promote('1.0.0', 'staging');
+      await setup.finish('staging');
+      const request = { stage: 'prod', freight: freight[0], request: true };
+      await engine.createPromotion(id, request, ADA);
+      return {
+        ...setup,
+        request: async () => (await setup.promotions('prod'))[0],
+        async endFreeze() {
+          setup.advanceSeconds(3600);
+          await setup.settle();
+        },
+        fail: {
+          async verification() {
+            await engine.rerun(runId, { phase: 'verification' }, ADA);
+            await verify('Failed');
+          },
+          health: () => setup.reportCondition('Healthy', 'False'),
+        },
+      };
+    }
+
+    it.each([
+      [
+        'verification',
+        'Warning: the version has since failed in an earlier stage.',
+      ],
+      ['health', 'Warning: an earlier stage is unhealthy with the version.'],
+    ] as const)(
+      'warns if the %s then fails two stages earlier',
+      async (kind, warning) => {
+        const { fail, request, endFreeze } = await setUp([]);
+
+        await fail[kind]();
+
+        expect((await request()).message).toContain(warning);
+        await endFreeze();
+        expect((await request()).phase).toBe('Running');
+      },
+    );
+
+    it.each(['verification', 'health'] as const)(
+      "is held by the recipe's policy if the %s fails",
+      async kind => {
+        const gate: Gate = {
+          kind: 'noUpstreamFailure',
+          name: 'upstream-failures',
+        };
+        const { fail, request, endFreeze } = await setUp([gate]);
+
+        await fail[kind]();
+        await endFreeze();
+
+        expect((await request()).phase).toBe('Pending');
+      },
+    );
+  },
+);

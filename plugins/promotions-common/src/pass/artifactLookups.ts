@@ -1,0 +1,49 @@
+import { toInstant, toMillis } from '../lib/time/instant';
+import { FreightWithStatus, PipelineSnapshot } from '../model';
+import { listMissingArtifacts } from '../rules/availability';
+import { compareFreight } from '../versions';
+
+const SECOND = 1_000;
+const MINUTE = 60 * SECOND;
+
+/** Lookup intervals by the time since the artifact was found missing. Most arrive within minutes. */
+const INTERVALS = [
+  { untilMs: 2 * MINUTE, everyMs: 5 * SECOND },
+  { untilMs: 60 * MINUTE, everyMs: 30 * SECOND },
+  { untilMs: 24 * 60 * MINUTE, everyMs: 5 * MINUTE },
+  { untilMs: Infinity, everyMs: 60 * MINUTE },
+];
+const MAX_INTERVAL_WHILE_REQUESTED_MS = 30 * SECOND;
+const MAX_POLLED_FREIGHT = 10;
+
+export interface ArtifactLookup {
+  freight: FreightWithStatus;
+  /** The same in every pass until that time, so that passes cause no further lookups. */
+  nextAt: string;
+  /** IDs of the promotions that wait for the freight. */
+  requests: string[];
+}
+
+/** Schedules the lookups of the newest freight whose artifacts are missing. */
+export function scheduleArtifactLookups(
+  { freight: all, promotions }: PipelineSnapshot,
+  now: Date,
+): ArtifactLookup[] {
+  return all
+    .filter(it => !it.withdrawn && listMissingArtifacts(it).length > 0)
+    .sort(compareFreight)
+    .slice(0, MAX_POLLED_FREIGHT)
+    .map(freight => {
+      const requests = promotions
+        .filter(it => it.phase === 'Pending' && it.freight.includes(freight.id))
+        .map(({ id }) => id);
+      const since = toMillis(freight.missing!.since);
+      const ageMs = Math.max(0, now.getTime() - since);
+      const everyMs = Math.min(
+        INTERVALS.find(({ untilMs }) => ageMs < untilMs)!.everyMs,
+        requests.length > 0 ? MAX_INTERVAL_WHILE_REQUESTED_MS : Infinity,
+      );
+      const nextAt = since + (Math.floor(ageMs / everyMs) + 1) * everyMs;
+      return { freight, nextAt: toInstant(nextAt), requests };
+    });
+}

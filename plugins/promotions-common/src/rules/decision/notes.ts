@@ -1,0 +1,67 @@
+import { compareInstants } from '../../lib/time/instant';
+import { Decision, FreightWithStatus, Stage } from '../../model';
+import { displayVersion, freightMadeAt } from '../../versions';
+import { describeMissingArtifacts } from '../availability/missingArtifacts';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
+import { findRolledBackBetween } from '../objections/earlierRollbacks';
+import {
+  findUnhealthyStages,
+  listAllUpstreams,
+} from '../objections/upstreamHealth';
+import { findAwaitedArtifacts, findNeededArtifacts } from './awaitedArtifacts';
+
+export type DecisionNote = NonNullable<Decision['notes']>[number];
+
+type NoteRule = (
+  index: SnapshotIndex,
+  stage: Stage,
+  freight: FreightWithStatus,
+) => DecisionNote | DecisionNote[];
+
+/** Lists the facts that a user should know before promoting, and that stop nothing. */
+export function listNotes(...subject: Parameters<NoteRule>): DecisionNote[] {
+  return [noteMissingArtifacts, noteEarlierRollback, noteUnhealthy].flatMap(
+    rule => rule(...subject),
+  );
+}
+
+/** If the freight waits for the artifacts, its requirement names them instead. */
+function noteMissingArtifacts(
+  ...subject: Parameters<NoteRule>
+): ReturnType<NoteRule> {
+  const missing = findNeededArtifacts(...subject);
+  return missing.length > 0 && findAwaitedArtifacts(...subject).length === 0
+    ? { kind: 'missingArtifact', message: describeMissingArtifacts(missing) }
+    : [];
+}
+
+function noteEarlierRollback(
+  ...[index, stage, freight]: Parameters<NoteRule>
+): ReturnType<NoteRule> {
+  const { from, mark } = findRolledBackBetween(index, stage, freight) ?? {};
+  const rolledBackAt = mark?.requestedAt ?? mark?.at;
+  return from && compareInstants(freightMadeAt(freight), rolledBackAt!) < 0
+    ? {
+        kind: 'predatesRollback',
+        message: `It was built before ${displayVersion(
+          from,
+        )} was rolled back, so it may have the same fault.`,
+      }
+    : [];
+}
+
+function noteUnhealthy(
+  ...[index, stage, freight]: Parameters<NoteRule>
+): ReturnType<NoteRule> {
+  // The stage's own findings describe the version that it already runs.
+  if (Object.hasOwn(freight.status.currentlyIn, stage.name)) {
+    return [];
+  }
+  return findUnhealthyStages(index, freight)
+    .filter(name => listAllUpstreams(index, stage, freight).includes(name))
+    .map(name => ({
+      kind: 'unhealthyUpstream',
+      stage: name,
+      message: `${name} is unhealthy with this version.`,
+    }));
+}

@@ -1,0 +1,69 @@
+import {
+  findLatestRelease,
+  listHealthFailures,
+  readStageRecords,
+} from '../../execution/releases';
+import { FreightWithStatus, Stage } from '../../model';
+import { requestFor } from '../../versions';
+import { upstreamsOf } from '../availability/upstreams';
+import { isReplacedOutside } from '../desired/outsideChanges';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
+
+/** Returns the names of the stages from which a stage takes the freight. */
+export function listUpstreams(
+  stage: Stage | undefined,
+  freight: FreightWithStatus,
+): string[] {
+  const request = stage && requestFor(stage, freight);
+  return request ? [...upstreamsOf(request).stages] : [];
+}
+
+/** Like {@link listUpstreams}, but includes the upstreams of upstreams. */
+export function listAllUpstreams(
+  index: SnapshotIndex,
+  stage: Stage,
+  freight: FreightWithStatus,
+): string[] {
+  const earlier = new Set(listUpstreams(stage, freight));
+  // A set also visits the entries that are added during the loop.
+  for (const name of earlier) {
+    listUpstreams(index.stage(name), freight).forEach(it => earlier.add(it));
+  }
+  return [...earlier];
+}
+
+const unhealthyFreight = new WeakMap<SnapshotIndex, Map<string, string[]>>();
+
+/** Returns the stages that have verified the freight, still run it, and are unhealthy. */
+export function findUnhealthyStages(
+  index: SnapshotIndex,
+  { id, status }: FreightWithStatus,
+): string[] {
+  const byStage = unhealthyFreight.get(index) ?? new Map<string, string[]>();
+  unhealthyFreight.set(index, byStage);
+  return Object.keys(status.currentlyIn).filter(name => {
+    if (!byStage.has(name)) {
+      byStage.set(name, findUnhealthyFreight(index, name));
+    }
+    return (
+      byStage.get(name)!.includes(id) && Object.hasOwn(status.verifiedIn, name)
+    );
+  });
+}
+
+/** Once another version has reached git, a failure may be that version's. */
+function findUnhealthyFreight(index: SnapshotIndex, name: string): string[] {
+  const stage = index.stage(name);
+  const records = stage && readStageRecords(index.snapshot, stage);
+  if (!records || !listHealthFailures(records).some(it => it.unhealthySince)) {
+    return [];
+  }
+  return records.current
+    .filter(
+      entry =>
+        findLatestRelease(records, entry.origin)?.subject.freight.includes(
+          entry.freight,
+        ) && !isReplacedOutside(index.snapshot, entry),
+    )
+    .map(entry => entry.freight);
+}
