@@ -6,6 +6,7 @@ import { playAdoption } from '../journeys/stories/adoption';
 import { playHarmlessEdits } from '../journeys/stories/harmlessEdits';
 import { playReverts } from '../journeys/stories/reverts';
 import { playRollbackInGit } from '../journeys/stories/rollbackInGit';
+import { playTakeover } from '../journeys/stories/takeover';
 import { Flux } from './lib/Flux';
 import { listCases } from './lib/Scenario';
 import { ScenarioSuite } from './lib/ScenarioSuite';
@@ -59,6 +60,10 @@ it.concurrent(
 
 it.concurrent('journey: ships no version that was rolled back in git', () =>
   runJourney({ name: 'incident', target }, playRollbackInGit),
+);
+
+it.concurrent('journey: goes from watching to owning production', () =>
+  runJourney({ name: 'takeover', target, isWatching: true }, playTakeover),
 );
 
 it.concurrent.each(

@@ -11,6 +11,7 @@ import {
 import { StartTarget } from './lib/Target';
 import { playAdoption } from './stories/adoption';
 import { playRollbackInGit } from './stories/rollbackInGit';
+import { playTakeover } from './stories/takeover';
 
 jest.setTimeout(JOURNEY_TIMEOUT_MS);
 
@@ -42,6 +43,10 @@ it.concurrent(
       { name: 'adoption', target, overlays: { staging: null } },
       playAdoption,
     ),
+);
+
+it.concurrent('takeover: goes from watching to owning production', () =>
+  runJourney({ name: 'takeover', target, isWatching: true }, playTakeover),
 );
 
 it.concurrent('incident: ships no version that was rolled back in git', () =>

@@ -31,7 +31,14 @@ export * from './lib/sentences';
 export * from './lib/suggest';
 export * from './lib/time';
 export type * from './model';
-export { ENGINE_ACTOR, isControlFlow, STAGE_STATUSES } from './model';
+export {
+  describeExternal,
+  ENGINE_ACTOR,
+  isControlFlow,
+  STAGE_STATUSES,
+  takesPromotions,
+  withDescribingSteps,
+} from './model';
 export { isManualHold, permissionToLift } from './model/actors';
 export {
   RECOMMENDED_ROLLBACK_TRIGGERS,

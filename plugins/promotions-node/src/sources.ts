@@ -105,6 +105,11 @@ export interface SeenDeployment {
    * version of a revision, it is reported instead.
    */
   images?: string[];
+  /**
+   * For a stage that another tool deploys, the images that its long-running
+   * workloads were given. They name the version if `revisions` do not.
+   */
+  givenImages?: string[];
   /** Set if `images` can include those of finished and terminating pods. */
   workloads?: {
     /** The images in the manifests that were last applied. */

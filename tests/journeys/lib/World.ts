@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { runCli } from '../../../packages/cli/src/__testUtils__/runCli';
 import { GitOps } from './GitOps';
-import { Layout, manifests } from './manifests';
+import { Layout, manifests, StageName, STAGES } from './manifests';
 import { Service } from './Service';
 import { startRecipe, USERS } from './startRecipe';
 import { StartTarget, Target } from './Target';
@@ -18,6 +18,8 @@ export interface WorldOptions<T extends Target> extends Layout {
   /** Name of the component and its pipeline. */
   name: string;
   target: StartTarget<T>;
+  /** Whether another tool deploys every stage at first. */
+  isWatching?: boolean;
 }
 
 /** The systems of one journey. Git and the registry are real, and GitHub's API is simulated. */
@@ -31,7 +33,8 @@ export class World<T extends Target = Target> {
   readonly #documents: Record<string, string> = {};
   readonly #started: Array<{ stop(): Promise<void> }> = [];
 
-  async start({ name, target, ...layout }: WorldOptions<T>): Promise<void> {
+  async start(options: WorldOptions<T>): Promise<void> {
+    const { name, target, isWatching, ...layout } = options;
     const github = this.#own(await TestGithub.start());
     const { repositories } = github.server;
     const registry = this.#own(
@@ -53,6 +56,7 @@ export class World<T extends Target = Target> {
         connection: this.target.connection,
         features: [this.#discovery.module],
         documents: this.#documents,
+        isWatching,
       }),
     );
     this.pipelineId = (await this.backend.pipeline()).id;
@@ -91,15 +95,31 @@ export class World<T extends Target = Target> {
   /** Builds an image with a commit for each subject, and waits until Promotions discovers it. */
   async publish(version: string, subjects = [`Prepare ${version}`]) {
     await this.service.build(version, subjects);
+    await this.discover(version);
+  }
+
+  /** Polls the registry until Promotions has the version. */
+  async discover(version: string) {
     const discover = await this.#discovery.open(this.client, this.service.name);
     await discover(({ versions }) => versions.includes(version));
   }
 
   /** Replaces the first stage of the document. */
   async declare(stage: object): Promise<void> {
+    await this.#editStage(0, () => stage);
+  }
+
+  async setStrategy(stage: StageName, strategy: string): Promise<void> {
+    await this.#editStage(STAGES.indexOf(stage), declared => ({
+      ...declared,
+      promotion: { strategy },
+    }));
+  }
+
+  async #editStage(index: number, edit: (stage: object) => object) {
     const { name } = this.service;
     const document = parse(this.#documents[name]);
-    document.spec.stages[0] = stage;
+    document.spec.stages[index] = edit(document.spec.stages[index]);
     this.#documents[name] = stringify(document);
     await this.client.refreshPipeline(this.pipelineId);
   }

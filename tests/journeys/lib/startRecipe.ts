@@ -27,6 +27,8 @@ interface RecipeOptions {
   github: TestGithub;
   connection: Target['connection'];
   features: BackendFeature[];
+  /** Whether another tool deploys every stage at first. */
+  isWatching?: boolean;
   /** Receives the document, which can be edited afterwards. */
   documents: Record<string, string>;
 }
@@ -70,7 +72,8 @@ export async function startRecipe(
   return backend;
 }
 
-function pipelineDocument({ service, github, connection }: RecipeOptions) {
+function pipelineDocument(options: RecipeOptions) {
+  const { service, github, connection, isWatching } = options;
   return stringify({
     apiVersion: 'promotions/v1alpha1',
     kind: 'Pipeline',
@@ -78,14 +81,17 @@ function pipelineDocument({ service, github, connection }: RecipeOptions) {
     spec: {
       image: `http://${service.image}`,
       promotion: {
-        strategy: 'commit',
+        strategy: isWatching ? 'external' : 'commit',
         repository: github.cloneUrl,
         kustomize: { path: 'app/${{ stage.name }}' },
         ...connection.promotion,
       },
       stages: STAGES.map(name => ({
         name,
-        promotion: name === 'prod' ? { strategy: 'pull-request' } : undefined,
+        promotion:
+          name === 'prod' && !isWatching
+            ? { strategy: 'pull-request' }
+            : undefined,
         ...connection.stage?.(name),
       })),
     },

@@ -33,6 +33,12 @@ export const reportFields = {
     .boolean()
     .optional()
     .describe('Whether it is False while the Application is OutOfSync.'),
+  external: z
+    .boolean()
+    .optional()
+    .describe(
+      'Set by `strategy: external`: the applied images can name the version.',
+    ),
   promoted: z
     .strictObject({
       revisions: z.array(z.string()).optional(),
@@ -175,7 +181,13 @@ function reportOf(
   return deployment
     ? {
         ...report,
-        deployment: { ...seenAt(config, deployment.phase, []), ...deployment },
+        deployment: {
+          ...seenAt(config, deployment.phase, []),
+          ...deployment,
+          ...(config.external && {
+            givenImages: state.deployment?.givenImages,
+          }),
+        },
       }
     : report;
 }

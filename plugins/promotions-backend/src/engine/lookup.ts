@@ -9,6 +9,7 @@ import {
 import {
   displayVersion,
   inStageOrder,
+  describeExternal,
   isControlFlow,
   memberName,
   originName,
@@ -68,8 +69,15 @@ export function freightNamed(
   );
 }
 
-/** @throws InputError for a control-flow stage */
-export function assertHasSteps(stage: Stage): void {
+/** @throws InputError for a control-flow or external stage */
+export function assertTakesPromotions(stage: Stage): void {
+  if (stage.external) {
+    throw new InputError(
+      `stage: ${describeExternal(
+        stage,
+      )} Change the version where that tool reads it, or take the stage over by changing its \`strategy\`.`,
+    );
+  }
   if (isControlFlow(stage)) {
     throw new InputError(
       `stage: ${stage.name} is a control-flow stage. Versions pass through it automatically.`,

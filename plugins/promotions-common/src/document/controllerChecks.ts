@@ -1,19 +1,10 @@
-import { sha256 } from '@noble/hashes/sha2';
-import { bytesToHex } from '@noble/hashes/utils';
 import { stageContext } from '../expression/gateContext';
 import { isRecord } from '../lib/isRecord';
 import { ConditionWatch, Stage } from '../model';
 import { hasTemplate } from './checks/configuration';
+import { Controller, controllerCheckType, Location } from './checkTypes';
 import { toConditionWatch } from './normalize';
 import { knownSteps } from './referencedPlaces';
-
-const MAX_TYPE_NAME_LENGTH = 48;
-const TYPE_PREFIXES = { argocd: 'ArgoCD', flux: 'Flux' };
-const GENERATED_TYPE = new RegExp(
-  `^(${Object.values(TYPE_PREFIXES).join('|')})\\..+\\.[0-9a-f]{6}$`,
-);
-
-export type Controller = keyof typeof TYPE_PREFIXES;
 
 /** The steps that register a health check, and the source that it uses. */
 const SOURCES = new Map<string, Controller>([
@@ -21,28 +12,6 @@ const SOURCES = new Map<string, Controller>([
   ['argocd-update', 'argocd'],
   ['flux-reconcile', 'flux'],
 ]);
-
-type Location = Record<'cluster' | 'namespace' | 'name', string> & {
-  kind?: string;
-};
-
-/** The condition type of the health check of an Argo CD or Flux object. */
-export function controllerCheckType(
-  uses: Controller,
-  { cluster, namespace, kind, name }: Location,
-): string {
-  // Objects in different clusters often have the same name.
-  const path = [cluster, namespace, kind, name].filter(Boolean).join('/');
-  const id = bytesToHex(sha256(new TextEncoder().encode(path))).slice(0, 6);
-  return [TYPE_PREFIXES[uses], name.slice(0, MAX_TYPE_NAME_LENGTH), id].join(
-    '.',
-  );
-}
-
-/** Returns the name that users see for a condition type, which hides generated ones. */
-export function conditionName(type: string): string {
-  return GENERATED_TYPE.test(type) ? 'Healthy' : type;
-}
 
 /** A health check that a step of the document will register. */
 export interface DeclaredCheck {

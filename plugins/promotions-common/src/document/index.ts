@@ -23,4 +23,9 @@ export * from './schema/pullRequests';
 export { strategySteps } from './strategies';
 export * from './tagPattern';
 export { formatOfFile } from './updateStep';
+export {
+  conditionName,
+  type Controller,
+  controllerCheckType,
+} from './checkTypes';
 export * from './controllerChecks';

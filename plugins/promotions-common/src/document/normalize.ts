@@ -96,6 +96,11 @@ export function normalizeStage(
     ),
   ];
   const { promotion = {} } = stage;
+  const steps = expandSteps(
+    promotion.steps ?? strategySteps(promotion),
+    context.bundles,
+  );
+  const isExternal = promotion.strategy === 'external';
   return {
     name: stage.name,
     description: stage.description,
@@ -110,10 +115,7 @@ export function normalizeStage(
     gates: (stage.gates ?? []).map(normalizeGate),
     promotion: {
       vars: { ...promotion.vars },
-      steps: expandSteps(
-        promotion.steps ?? strategySteps(promotion),
-        context.bundles,
-      ),
+      steps: isExternal ? [] : steps,
       manual: promotion.manual ?? false,
       ...(promotion.maxAutoChange && {
         maxAutoChange: promotion.maxAutoChange,
@@ -121,6 +123,7 @@ export function normalizeStage(
       ...(promotion.forEachTarget && { forEachTarget: true }),
       ...(promotion.together && { together: true }),
     },
+    ...(isExternal && { external: { steps } }),
     ...normalizePhases(stage, context.bundles),
     ...(stage.progressDeadline && {
       progressDeadline: parseDuration(stage.progressDeadline),

@@ -8,6 +8,7 @@ import {
   Stage,
   StepBundle,
   StepDefinition,
+  withDescribingSteps,
 } from '../model';
 import { registryUrl } from '../versions/registryUrl';
 
@@ -104,9 +105,8 @@ export function placesNamed(
     ...(stage.verification?.tasks ?? []),
     ...(stage.promotionTasks ?? []),
   ];
-  [...stage.promotion.steps, ...tasks.flatMap(task => task.steps)].forEach(
-    addStep,
-  );
+  const { steps } = withDescribingSteps(stage).promotion;
+  [...steps, ...tasks.flatMap(task => task.steps)].forEach(addStep);
   for (const { config, target: name } of stage.conditions) {
     const target = stage.targets.find(item => item.name === name);
     add(config, { ...known, ...(target && { target }) });

@@ -1,7 +1,8 @@
 import { DEFAULT_ORIGIN } from '../versions';
 import { own } from '../lib/own';
+import { Assembled, withMember } from './Assembled';
 import { Cursor } from './Cursor';
-import { Path } from './path';
+import { isExternalStage, withControllerConditions } from './externalStages';
 import { Report } from './Report';
 import { CONTROLLER_KEYS } from './schema/controllers';
 import { keysOf, STRATEGIES, strategyFields } from './schema/strategies';
@@ -13,48 +14,25 @@ const ALTERNATIVES: string[][] = [
   ['helm', 'kustomize'],
 ];
 
-/** A map or list whose members keep the paths at which they were written. */
-class Assembled extends Cursor {
-  constructor(
-    private readonly members: Record<string, Cursor> | Cursor[],
-    path: Path,
-  ) {
-    super(
-      Array.isArray(members)
-        ? members.map(({ value }) => value)
-        : Object.fromEntries(
-            Object.entries(members).map(([key, { value }]) => [key, value]),
-          ),
-      path,
-    );
-  }
-
-  get(key: string): Cursor {
-    const { members } = this;
-    return (!Array.isArray(members) && own(members, key)) || super.get(key);
-  }
-
-  items(): Cursor[] {
-    return Array.isArray(this.members) ? this.members : [];
-  }
-}
-
 /**
  * Returns the spec in its long form: `image` as an origin, `promotion` copied
  * into each stage, and a target for each stage that names its Argo CD or Flux
- * object. The spec may be invalid, and is not modified.
+ * object. An external stage gets the conditions that watch that object. The spec may be invalid, and is not modified.
  */
 export function expandShorthands(spec: Cursor): Cursor {
   const { image, promotion, ...rest } = Object.fromEntries(spec.entries());
   const stages = spec.get('stages');
+  const implied =
+    image?.exists && !rest.origins?.exists ? originsOf(image) : undefined;
+  const origins = implied ?? spec.get('origins');
   const expanded = stages
     .items()
-    .map(stage => withTarget(withPromotion(stage, promotion)));
+    .map(stage => withTarget(withPromotion(stage, promotion)))
+    .map(stage => withControllerConditions(stage, origins));
   return new Assembled(
     {
       ...rest,
-      ...(image?.exists &&
-        !rest.origins?.exists && { origins: originsOf(image) }),
+      ...(implied && { origins: implied }),
       ...(stages.isList && { stages: new Assembled(expanded, stages.path) }),
     },
     spec.path,
@@ -116,23 +94,18 @@ function withPromotion(stage: Cursor, shared: Cursor | undefined): Cursor {
   return withMember(stage, 'promotion', new Assembled(members, promotion.path));
 }
 
-/** Adds no target without a health check, because nothing would report for it. */
+/** Adds a target only if a health check or, for an external stage, a sender can report for it. */
 function withTarget(stage: Cursor): Cursor {
   const promotion = stage.get('promotion');
   const { exists, path } = stage.get('targets');
   const isWatched = CONTROLLER_KEYS.map(key => promotion.get(key)).some(
     object => object.exists && object.get('healthCheck').value !== false,
   );
-  return exists || !isWatched
+  return exists || !(isWatched || isExternalStage(stage))
     ? stage
     : withMember(
         stage,
         'targets',
         new Cursor([{ name: stage.get('name').value }], path),
       );
-}
-
-function withMember(map: Cursor, key: string, member: Cursor): Cursor {
-  const members = { ...Object.fromEntries(map.entries()), [key]: member };
-  return new Assembled(members, map.path);
 }

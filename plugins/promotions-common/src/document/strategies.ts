@@ -13,7 +13,7 @@ const CHANGED = 'success() && outputs.commit.changed';
 
 /**
  * Expands the `strategy` of a promotion into ordinary steps. Returns none
- * without a strategy.
+ * without a strategy. Those of `external` never run: see `Stage.external`.
  */
 export function strategySteps(promotion: PromotionDocument): StepDocument[] {
   return promotion.strategy
@@ -25,6 +25,10 @@ function changeSteps(promotion: PromotionDocument): StepDocument[] {
   switch (promotion.strategy) {
     case 'commit':
       return [...commitSteps(promotion), { uses: 'git-push', id: 'push' }];
+    case 'external':
+      return promotion.update ?? promotion.kustomize
+        ? changeSteps({ ...promotion, strategy: 'commit' })
+        : [];
     case 'pull-request':
       return pullRequestSteps(promotion);
     case 'notification':

@@ -64,7 +64,7 @@ export function evaluateAction(
   ) {
     return { kind: 'retryDeployment', freight };
   }
-  if (facts.isDeployedElsewhere && REPAIRS.includes(kind)) {
+  if (facts.external || (facts.isDeployedElsewhere && REPAIRS.includes(kind))) {
     return { kind: 'changeAtSource', freight: [] };
   }
   if (kind === 'retry' && dryRun?.whyNotRetryable(promotionId!)) {

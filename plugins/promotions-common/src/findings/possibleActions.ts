@@ -30,6 +30,10 @@ export function possibleAction(
   const inGit = replacementInGit(facts);
   const about = (ids: string[]) =>
     ids.length > 0 ? { kind, freight: ids } : undefined;
+  // An external stage has no way back for the dry run to replace.
+  if (facts.external && ['rollBack', 'chooseVersion'].includes(kind)) {
+    return { kind: 'changeAtSource', freight: [] };
+  }
   switch (kind) {
     case 'rollBack': {
       if (facts.noWayBack?.freight && !inGit) {

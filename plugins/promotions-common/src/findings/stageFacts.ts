@@ -50,7 +50,8 @@ export interface StageFacts extends StageRecords {
   isFinal?: boolean;
   finalStages?: string[];
   controlFlow: boolean;
-  /** Whether it has no steps, and its versions arrive without promotions. */
+  external?: boolean;
+  /** Whether its versions arrive without promotions: it is external, or only has targets. */
   isDeployedElsewhere?: boolean;
   /** Whether no step follows the change in git, so that a repeated promotion starts no deployment. */
   endsInGit?: boolean;
@@ -161,11 +162,13 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
     isFinal,
     finalStages: final,
     controlFlow: isControlFlow(stage),
+    external: stage.external && true,
     isDeployedElsewhere:
-      stage.promotion.steps.length === 0 &&
-      stage.targets.length > 0 &&
-      current.length > 0 &&
-      current.every(it => !it.promotionId),
+      stage.external !== undefined ||
+      (stage.promotion.steps.length === 0 &&
+        stage.targets.length > 0 &&
+        current.length > 0 &&
+        current.every(it => !it.promotionId)),
     endsInGit: Object.values(GIT_STEP).includes(
       stage.promotion.steps.at(-1)?.uses ?? '',
     ),

@@ -86,6 +86,17 @@ const origin = (changes: object) => ({
   originNotes: [{ origin: 'app', message: 'No tags.', ...changes }],
 });
 const ready = { suggestion: { freight: 'v3', requirements: [] } };
+const unknownVersion = (report: object) => ({
+  external: true,
+  current: [],
+  runs: [],
+  targets: [
+    {
+      name: 'eu',
+      state: { revision: '4.0.0', value: '4.0.0', drift: true, ...report },
+    },
+  ],
+});
 
 type StageKind = Exclude<FindingKind, `version${string}`>;
 
@@ -415,6 +426,19 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   empty: [
     { current: [], runs: [] },
     'No version has been promoted to prod yet.',
+  ],
+  notReported: [
+    { external: true, current: [], runs: [], targets: [{ name: 'eu' }] },
+    'No version has been reported for prod yet.',
+  ],
+  unknownVersion: [
+    unknownVersion({ phase: 'Succeeded' }),
+    'prod has a version that the pipeline does not have: No other stage can take 4.0.0 until the origin has found it.',
+  ],
+  unknownVersionFailed: [
+    unknownVersion({ phase: 'Failed', message: 'The hook failed' }),
+    'A version that the pipeline does not have failed in prod: 4.0.0: The hook failed.',
+    'changeAtSource',
   ],
   passesOn: [
     { controlFlow: true },

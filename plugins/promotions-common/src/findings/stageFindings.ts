@@ -25,6 +25,7 @@ import {
   checkSetup,
   checkStarved,
 } from './checks/automation';
+import { checkUnknownFailure } from './checks/external';
 import { checkHealth, checkUncheckedWorkloads } from './checks/health';
 import { checkHeldBack } from './checks/heldBack';
 import { checkDrift, checkGit, checkUnreached } from './checks/outsideChanges';
@@ -63,6 +64,7 @@ import { StageFacts } from './stageFacts';
 const VERSION_CHECKS: Check[] = [
   checkHealth,
   checkRuns,
+  checkUnknownFailure,
   checkGit,
   checkDrift,
   checkUnreached,
@@ -94,6 +96,18 @@ const OTHER_CHECKS: Check[] = [
   checkUncheckedWorkloads,
 ];
 
+/** The checks about promotions and automation, which an external stage does not have. */
+const PROMOTION_CHECKS: Check[] = [
+  checkUnreached,
+  checkEndedPromotions,
+  checkNotStopped,
+  checkAutoRollback,
+  checkRolledBack,
+  checkCalledOff,
+  checkPauses,
+  checkSetup,
+];
+
 /** Returns every finding of a stage, most urgent first. There is at least one. */
 export function stageFindings(facts: StageFacts, now: Date): KnownFinding[] {
   const all = draftFindings(facts, now);
@@ -103,7 +117,9 @@ export function stageFindings(facts: StageFacts, now: Date): KnownFinding[] {
 /** Like {@link stageFindings}, without the cost of texts and actions. */
 export function draftFindings(facts: StageFacts, now: Date): Draft[] {
   const run = (checks: Check[]) =>
-    checks.flatMap(check => check(facts, now.getTime()));
+    checks
+      .filter(check => !(facts.external && PROMOTION_CHECKS.includes(check)))
+      .flatMap(check => check(facts, now.getTime()));
   const ofVersion = facts.controlFlow ? [] : run(VERSION_CHECKS);
   const all = [
     ...(ofVersion.length > 0 ? ofVersion : [atRest(facts)]),

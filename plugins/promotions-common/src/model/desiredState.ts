@@ -129,6 +129,10 @@ export type StoredDesiredState = DesiredState & {
   searchedCommit?: string;
   /** The latest promotion whose write that search has seen. */
   searchedPromotion?: string;
+  /** In an external stage, the commits whose versions have not arrived yet, oldest first. */
+  undeployed?: Array<
+    Pick<OutsideChange, 'commit' | 'author' | 'changeRequest'> & HeldVersions
+  >;
 };
 
 /** The version fields at one commit. */

@@ -38,6 +38,7 @@ export * from './timelineData';
 export * from './stepResults';
 export * from './measurements';
 export * from './documentError';
+export * from './stageRole';
 export * from './stageStatus';
 export * from './appended';
 export * from './failure';

@@ -303,6 +303,11 @@ export interface Stage {
     /** Whether policies promote the new freight of all origins as one set. */
     together?: boolean;
   };
+  /**
+   * Set if another tool deploys the stage. `steps` are those that it would have
+   * after a takeover. They never run, and only name its files and objects.
+   */
+  external?: { steps: StepDefinition[] };
   /** Parallel tasks that must succeed before freight is verified. */
   verification?: {
     /** Timeout of the phase in milliseconds. */

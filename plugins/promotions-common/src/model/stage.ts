@@ -362,6 +362,35 @@ export const currentFreightFields = {
     .describe(
       'Present if it was adopted after a restore: the commits that wrote it. Empty if the targets reported it.',
     ),
+  external: z
+    .object({
+      firstSighting: flag
+        .optional()
+        .describe(
+          'Whether the stage already ran it when Promotions began to watch. That is no deployment.',
+        ),
+      rolledBack: text
+        .optional()
+        .describe('Id of the newer freight that it has rolled back.'),
+      commit: z
+        .object({
+          repository: text,
+          branch: text,
+          commit: text,
+          author: text.describe('As git has it, and so not verified.'),
+          changeRequest: text.optional(),
+        })
+        .optional()
+        .describe('The commit that set it, if git may be read.'),
+      unmet: z
+        .array(z.object({ gate: text, kind: text, message: text }))
+        .optional()
+        .describe(
+          'The freezes, rejections and mandatory approvals that would have stopped a promotion.',
+        ),
+    })
+    .optional()
+    .describe('Present if another tool deployed it.'),
 };
 
 /** Freight that a stage runs. @public */

@@ -114,7 +114,14 @@ export interface TimelineData {
     repeated?: boolean;
   };
   'stage.failed': RunData & SetData & { state?: StageStatus };
+  'stage.madeExternal': undefined;
   'stage.passed': undefined;
+  /** `restricted` is set if a freeze or a rejection applied. */
+  'stage.released': NonNullable<CurrentFreight['external']> & {
+    /** The start of its stay. */
+    since: string;
+    restricted?: true;
+  };
   'stage.renamed': { from: string };
   'stage.revertedOutside': { target: string; value: string };
   'stage.verified': undefined;

@@ -9,7 +9,12 @@ import {
 import { attempt } from '../expression/attempt';
 import { stageLinks } from '../findings/links';
 import { DryRun, StageFacts } from '../findings/stageFacts';
-import { CompleteSnapshot, isControlFlow, Stage } from '../model';
+import {
+  CompleteSnapshot,
+  describeExternal,
+  takesPromotions,
+  Stage,
+} from '../model';
 import { decideTogether } from '../rules/decision';
 import { whyNotRetryable } from './retry/retryable';
 import { findRollbackDue, rollbackOffer } from './rollback';
@@ -31,7 +36,8 @@ export function collectAdviceFacts(
 > {
   const { snapshot, stage } = options;
   return {
-    ...(isControlFlow(stage) ? undefined : rollbackOffer(options)),
+    ...(takesPromotions(stage) && rollbackOffer(options)),
+    ...(stage.external && { noWayBack: { message: describeExternal(stage) } }),
     rollbackDueAt: findRollbackDue(snapshot, stage),
     links: stageLinks(snapshot, stage),
     dryRun: createDryRun(options),

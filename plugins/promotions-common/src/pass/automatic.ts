@@ -1,7 +1,7 @@
 import { selectCandidates } from '../rules/candidate';
 import { decideTogether } from '../rules/decision';
 import { setName } from '../versions/name';
-import { isControlFlow, policyActor } from '../model';
+import { takesPromotions, policyActor } from '../model';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 import { newPromotion } from './promotions';
@@ -10,7 +10,7 @@ import { newPromotion } from './promotions';
 export function planAutomatic(context: PassContext): PassChanges {
   const changes = noChanges();
   const { snapshot, now } = context;
-  for (const stage of snapshot.pipeline.stages.filter(s => !isControlFlow(s))) {
+  for (const stage of snapshot.pipeline.stages.filter(takesPromotions)) {
     const candidates = selectCandidates({ snapshot, stage, now });
     const sets = stage.promotion.together
       ? [candidates]

@@ -68,7 +68,7 @@ export function stageConditions(options: {
     });
   }
   const hasPromoted = snapshot.current.some(it => it.stage === stage.name);
-  for (const state of targets) {
+  for (const state of stage.external ? [] : targets) {
     const { target } = state;
     const drift = hasPromoted ? driftOf(state) : undefined;
     const { freight, url, revision } = drift ?? state;

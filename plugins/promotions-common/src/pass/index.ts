@@ -6,6 +6,7 @@ export * from './checks';
 export * from './context';
 export { withoutDeferredFailures } from './deferredFailures';
 export * from './events';
+export { describeExternalRelease } from './external/arrivals';
 export * from './gates';
 export type { FindingNotification, Resolution } from './incidents';
 export { withLanding } from './landings';

@@ -16,6 +16,7 @@ import {
   Promotion,
   RollbackMark,
   Stage,
+  takesPromotions,
 } from '../model';
 import { hasPromotionEnded } from './state';
 import { hasReturned, isRollbackPromotion } from '../rules/rollbackMarks';
@@ -37,7 +38,7 @@ import {
 export function planOutsideChanges(context: PassContext): PassChanges {
   const changes = noChanges();
   const { snapshot, now } = context;
-  for (const stage of snapshot.pipeline.stages) {
+  for (const stage of snapshot.pipeline.stages.filter(takesPromotions)) {
     pause(context, stage, changes);
     for (const promotion of snapshotIndex(snapshot).promotions(stage.name)) {
       const message = whyStopped(snapshot, stage, promotion);

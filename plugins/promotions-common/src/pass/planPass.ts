@@ -28,6 +28,7 @@ import { planControlFlow } from './controlFlow';
 import { findDeferralEnds } from './deferredFailures';
 import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
 import { planExpiry } from './expiry';
+import { trackExternalStages } from './external';
 import { FindingNotification, planIncidents, Resolution } from './incidents';
 import { trackLandings } from './landings';
 import { planObjections } from './objections';
@@ -129,14 +130,16 @@ export function planPass<S extends PipelineSnapshot>(options: {
     }
   };
   // The limit guards against planners that never settle. A round moves freight at
-  // least one stage, or reports one member of a set as deployed, so it is high enough.
+  // least one stage, reports one member of a set as deployed, or resolves the report
+  // of an external stage, so it is high enough.
   const { stages, origins } = snapshot.pipeline;
-  const rounds = stages.length + Math.max(1, origins.length) + 1;
+  const rounds = stages.length + Math.max(1, origins.length) + 2;
   const settle = () => {
     for (let round = 0; round < rounds; round++) {
       const before = snapshot;
       snapshot = retireOrigins(snapshot, now.toISOString());
       snapshot = trackLandings(snapshot, now);
+      snapshot = trackExternalStages(snapshot, now);
       PLANNERS.forEach(plan);
       snapshot = settleMarks(snapshot, now);
       if (!options.deferStarts && !hasNewFailure(snapshot)) {

@@ -3,7 +3,7 @@ import { compareInstants } from '../lib/time/instant';
 import {
   CompleteSnapshot,
   Decision,
-  isControlFlow,
+  takesPromotions,
   Promotion,
   RequestStatus,
   Requirement,
@@ -51,7 +51,7 @@ export function assessRequest(
     id => snapshot.freight.find(f => f.id === id) ?? [],
   );
   const decision =
-    stage && !isControlFlow(stage) && members.length === freight.length
+    stage && takesPromotions(stage) && members.length === freight.length
       ? decideTogether({ snapshot, stage, members, now, requestedBy })
       : undefined;
   const plan =

@@ -1,8 +1,10 @@
+import { declaredChecks } from '../document/controllerChecks';
 import { GIT_STEP } from '../document/gitSteps';
+import { knownValues } from '../document/referencedPlaces';
 import { pathsOf } from '../expression/uses';
 import { promotionSteps } from './promotions';
 import { repositoryKey } from '../lib/forges/addresses';
-import { Pipeline, Stage, StepDefinition } from '../model';
+import { Pipeline, Stage, StepDefinition, withDescribingSteps } from '../model';
 import { canonicalJson, fingerprint } from '../rules/decision/fingerprint';
 import {
   DeclarationsOf,
@@ -54,14 +56,12 @@ export function findStageRename(
     return undefined;
   }
   const [[from], [to]] = [removed, added];
-  const fields = fieldsOf(from, before, runnerOf);
-  const isSamePlace =
+  const isSameStage =
     from.environment === to.environment &&
     originsOf(from) === originsOf(to) &&
-    fields.length > 0 &&
-    fields.join() === fieldsOf(to, after, runnerOf).join();
+    isSamePlace({ from, to }, [before, after], runnerOf);
   const renamesTarget = [from, to].every(hasOwnTarget);
-  return isSamePlace || from.formerNames?.includes(to.name)
+  return isSameStage || from.formerNames?.includes(to.name)
     ? { from, to, renamesTarget }
     : undefined;
 }
@@ -71,12 +71,33 @@ function originsOf({ freight }: Stage): string {
   return mainOrigins(freight).sort().join();
 }
 
+/** An external stage may name no file, so its objects identify it too. */
+function isSamePlace(
+  { from, to }: Pick<StageRename, 'from' | 'to'>,
+  [before, after]: Declaration[],
+  runnerOf: DeclarationsOf,
+): boolean {
+  const areSame = (one: string[], other: string[]) =>
+    one.length > 0 && one.join() === other.join();
+  return (
+    areSame(fieldsOf(from, before, runnerOf), fieldsOf(to, after, runnerOf)) ||
+    (Boolean(from.external ?? to.external) &&
+      areSame(listObjects(from, before), listObjects(to, after)))
+  );
+}
+
+function listObjects(stage: Stage, { pipeline, entity }: Declaration) {
+  const known = knownValues(stage, pipeline, entity);
+  const checks = declaredChecks(withDescribingSteps(stage), known) ?? [];
+  return checks.map(({ watch }) => watch.type).sort();
+}
+
 function fieldsOf(
   stage: Stage,
   declaration: Declaration,
   runnerOf: DeclarationsOf,
 ): string[] {
-  const steps = promotionSteps(stage);
+  const steps = promotionSteps(withDescribingSteps(stage));
   const options = { ...declaration, stage, steps, images: ['any'], runnerOf };
   return declaredWrites(options)
     .flatMap(({ target, destination: to, fields }) =>

@@ -6,6 +6,7 @@ import {
 import { reportKind } from './deployments/changes';
 import {
   changedOutsideAt,
+  hasOnlyCommits,
   HistoryLookup,
   lookupFor,
   promotedRevisionsFor,
@@ -16,7 +17,7 @@ import { awaitsRetry } from './deployments/unresolved';
 import { hasPassed, isRunOf } from '../execution/lifecycle';
 import { reportAbout, withReport } from '../execution/lifecycle/targetReports';
 import { commitOf, versionIn } from '../versions';
-import { ENGINE_ACTOR, PipelineSnapshot, TargetState } from '../model';
+import { ENGINE_ACTOR, PipelineSnapshot, Stage, TargetState } from '../model';
 import { compareInstants } from '../lib/time/instant';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
@@ -68,8 +69,11 @@ export function resolvesFailure(context: PassContext): boolean {
 /** The commit lookups needed to resolve reports. */
 export function historyLookups(snapshot: PipelineSnapshot): HistoryLookup[] {
   return placesOf(snapshot).flatMap(
-    ({ known }) =>
-      (known && known.freight === undefined && lookupFor(snapshot, known)) ||
+    ({ stage, known }) =>
+      (known &&
+        (known.freight === undefined ||
+          predatesCommit(snapshot, stage, known)) &&
+        lookupFor(snapshot, known)) ||
       [],
   );
 }
@@ -100,11 +104,13 @@ function placesOf({ pipeline, targets }: PipelineSnapshot): Place[] {
 function needsResolving(
   snapshot: PipelineSnapshot,
   place: Place,
-  { revision, freight }: TargetState,
+  state: TargetState,
 ): boolean {
+  const { revision, freight } = state;
   const commit = commitOf(revision);
   return (
     freight === undefined ||
+    predatesCommit(snapshot, place.stage, state) ||
     changedOutsideAt(snapshot, place, revision)?.freight.includes(freight) ===
       false ||
     (commit !== undefined &&
@@ -112,6 +118,23 @@ function needsResolving(
         promoted =>
           promoted.revision === commit && promoted.freight !== freight,
       ))
+  );
+}
+
+/**
+ * Another tool can deploy a commit before the origin has found it. The report
+ * then resolves to the version before it, which that commit contains.
+ */
+function predatesCommit(
+  { freight }: PipelineSnapshot,
+  { external }: Stage,
+  { receivedAt, freight: id }: TargetState,
+): boolean {
+  return (
+    external !== undefined &&
+    freight.some(
+      it => it.id !== id && it.createdAt >= receivedAt && hasOnlyCommits(it),
+    )
   );
 }
 

@@ -52,17 +52,20 @@ const MAX_NEXT = 20;
  * stages with check gates.
  */
 export function watchedDecisions(context: PassContext): Watched[] {
-  return context.snapshot.pipeline.stages.flatMap(stage => {
-    const pending = watchPending(context, stage);
-    const watchedIds = new Set(pending.map(({ freight }) => freight.id));
-    const moving =
-      stage.promotion.together && !isControlFlow(stage)
-        ? watchNextSet(context, stage, watchedIds)
-        : stage.freight.flatMap(request =>
-            watchMoving(context, stage, request, watchedIds),
-          );
-    return [...pending, ...withSuggested(context, stage, pending, moving)];
-  });
+  const { stages } = context.snapshot.pipeline;
+  return stages
+    .filter(it => !it.external)
+    .flatMap(stage => {
+      const pending = watchPending(context, stage);
+      const watchedIds = new Set(pending.map(({ freight }) => freight.id));
+      const moving =
+        stage.promotion.together && !isControlFlow(stage)
+          ? watchNextSet(context, stage, watchedIds)
+          : stage.freight.flatMap(request =>
+              watchMoving(context, stage, request, watchedIds),
+            );
+      return [...pending, ...withSuggested(context, stage, pending, moving)];
+    });
 }
 
 export function stagesAwaitingSetup(watched: readonly Watched[]): Stage[] {

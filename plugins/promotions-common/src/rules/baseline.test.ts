@@ -9,7 +9,7 @@ import {
 import { allowMissingDigests } from '../execution/steps/missingDigests';
 import { freightContext, renderTemplate } from '../expression';
 import { ENGINE_ACTOR, Stage } from '../model';
-import { freightOfUnknown } from '../pass/deployments/resolveRevision';
+import { freightOfUnknown } from '../pass/deployments/sightings';
 import { moveFreight } from '../pass/state/stays';
 import { assessAvailability } from './availability/assess';
 import { baselineDestination, baselineIn, isOnlyBaseline } from './baseline';
@@ -30,7 +30,9 @@ describe('a baseline', () => {
 
   it('does not stop senders from creating versions', () => {
     const snapshot = aSnapshot([dev], { freight: [created] });
-    expect(freightOfUnknown(snapshot, dev, '2.0.0')).toBeDefined();
+    expect(
+      freightOfUnknown(snapshot, dev, { revision: '2.0.0' }),
+    ).toBeDefined();
   });
 
   it('is available to other stages only if the origin lists it', () => {

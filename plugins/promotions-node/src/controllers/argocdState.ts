@@ -16,6 +16,7 @@ import { condenseError } from './condenseError';
 import { isOutage } from './outage';
 import {
   leftoverWorkloads,
+  listGivenImages,
   unexpectedImages,
   workloadsOf,
 } from './argocdWorkloads';
@@ -42,6 +43,8 @@ export interface ArgoCdState {
     images: string[];
     /** Images in the manifests of the operation. */
     syncedImages: string[];
+    /** See `SeenDeployment`. */
+    givenImages?: string[];
     /** Absent if the facts list no images. */
     workloads?: SeenDeployment['workloads'];
   };
@@ -378,6 +381,7 @@ function deploymentOf(
           isBehind: !isDeepStrictEqual(comparedRevisions(facts), revisions),
         })
       : undefined,
+    givenImages: isApplied || isIncomplete ? listGivenImages(facts) : [],
     // The live image may have been changed since the sync.
     syncedImages: [...new Set(syncedImages)].filter(
       image =>

@@ -37,6 +37,22 @@ export function workloadsOf(
   };
 }
 
+/**
+ * Lists the images that the last sync gave to its long-running workloads, or else
+ * to its scheduled ones. A sync that has reached neither is named by its hooks.
+ */
+export function listGivenImages({ results, dryRun }: ArgoCdFacts): string[] {
+  const applied = dryRun
+    ? []
+    : (results ?? []).filter(({ status }) => !status?.startsWith('Prune'));
+  const groups = [
+    applied.filter(it => !it.hookType && WORKLOAD.test(it.kind ?? '')),
+    applied.filter(it => !it.hookType && SCHEDULED.test(it.kind ?? '')),
+    applied,
+  ].map(group => [...new Set(group.flatMap(({ images }) => images ?? []))]);
+  return groups.find(images => images.length > 0) ?? [];
+}
+
 /** Workloads that git no longer has. They keep their image until they are pruned. */
 export function leftoverWorkloads(facts: ArgoCdFacts) {
   // Without the manifests, Argo CD marks every resource for pruning.

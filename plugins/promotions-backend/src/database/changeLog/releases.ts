@@ -63,10 +63,14 @@ async function withReleases(tx: Knex, entries: ChangeLogEntry[]) {
     }
   }
   return entries.map(entry => {
+    const deployment = deployed.find(it => it.promotionId === entry.id);
+    if (entry.external) {
+      const { failure } = deployment ?? {};
+      return { ...entry, failure, release: externalOutcome(deployment) };
+    }
     if (entry.kind !== 'promotion' || entry.release) {
       return entry;
     }
-    const deployment = deployed.find(it => it.promotionId === entry.id);
     const isRollback =
       isRollbackPromotion(stored.find(({ id }) => id === entry.id)) ||
       deployment?.kind === 'rollback';
@@ -77,6 +81,15 @@ async function withReleases(tx: Knex, entries: ChangeLogEntry[]) {
       release: releases.get(entry.id) ?? archivedRelease(entry, deployment),
     };
   });
+}
+
+/** A release that was replaced in the pass that found it has no deployment. */
+function externalOutcome(deployment: DeploymentRecord | undefined): Release {
+  if (deployment?.failure) {
+    return FAILURES[deployment.failure];
+  }
+  const unfinished = deployment?.latest ? 'Deploying' : 'Superseded';
+  return { state: deployment?.liveAt ? 'Succeeded' : unfinished };
 }
 
 /** Earlier versions archived a release without storing its outcome. */

@@ -5,6 +5,7 @@ import {
   DeploymentRecord,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import { isExternalReleaseId } from '../changeLog/externalReleases';
 import { Database } from '../database';
 import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
 import { fromCursor, SortKey } from '../sql/paging';
@@ -37,6 +38,7 @@ interface Places {
 
 export interface ListedDeployment extends DeploymentRecord, Place {
   archived: boolean;
+  external?: true;
   key: SortKey;
 }
 
@@ -150,6 +152,7 @@ export class DeploymentStore {
       ...deployments.fromRow(row),
       pipelineId: String(row.pipeline_id),
       archived: row.kept === null,
+      ...(isExternalReleaseId(String(row.promotion_id)) && { external: true }),
       key: [Number(row.sorted), String(row.promotion_id)],
     }));
   }

@@ -15,6 +15,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isDeepStrictEqual } from 'node:util';
+import {
+  externalReleaseId,
+  listExternalReleases,
+} from '../changeLog/externalReleases';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
 import { toMillis } from '../sql/rows';
@@ -36,11 +40,12 @@ export async function recordDeployments(
   const marks = (changes.rollbackMarks ?? [])
     .flatMap(({ after }) => after ?? [])
     .filter(describeRollbackByHand);
+  const arrivals = listExternalReleases(changes);
   const runs = changed
     .flatMap(({ before, after }) =>
-      after?.promotionId &&
+      after &&
       !(before && isDeepStrictEqual(progressOf(before), progressOf(after)))
-        ? { ...after, promotionId: after.promotionId }
+        ? after
         : [],
     )
     .sort((a, b) => toMillis(a.startedAt) - toMillis(b.startedAt));
@@ -52,15 +57,22 @@ export async function recordDeployments(
     const final = finalStages.includes(stage);
     let records = stored;
     for (const run of runs.filter(item => item.stage === stage)) {
-      const { promotionId, freight, environment, startedAt: at } = run;
+      const { freight, environment, startedAt: at } = run;
+      const { promotionId = externalReleaseId(pipelineId, stage, at) } = run;
+      const arrival = arrivals.find(
+        it => it.stage === stage && it.since === at,
+      );
       const isKnown = recordsOf(records, promotionId).some(
         item => item.freight === freight,
       );
-      if (!isKnown && run.state !== 'Superseded') {
+      const isRelease = run.promotionId !== undefined || arrival !== undefined;
+      if (isRelease && !isKnown && run.state !== 'Superseded') {
         const promotion = promotions.find(
           ({ after }) => after?.id === promotionId,
         )?.after;
-        const rolledBack = promotion ? rolledBackBy(promotion) : [];
+        const rolledBack = promotion
+          ? rolledBackBy(promotion)
+          : [arrival?.rolledBack ?? []].flat();
         const known = await relatedFreight(tx, pipelineId, freight, {
           records,
           rolledBack,

@@ -3,6 +3,7 @@ import { Knex } from 'knex';
 import { NewTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
 import { recordAdoptions, recordOutsideChanges } from '../changeLog/pipelines';
 import { recordFinishedWork } from '../changeLog/work';
+import { recordExternalReleases } from '../changeLog/externalReleases';
 import { recordDeployments } from '../delivery/record';
 import { markDue } from '../scheduling/due';
 import { workBeforeRollbacks } from '../scheduling/urgency';
@@ -159,6 +160,7 @@ async function writeChanges(
   const entries = await appendTimeline(tx, id, timeline, now);
   await recordOutsideChanges(tx, id, entries);
   await recordAdoptions(tx, id, entries);
+  await recordExternalReleases(tx, id, changes);
   const released = (changes.runs ?? []).flatMap(({ before, after }) =>
     after &&
     after.state !== before?.state &&

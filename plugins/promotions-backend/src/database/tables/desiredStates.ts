@@ -20,5 +20,6 @@ export const desiredStates = new Table<StoredDesiredState>({
     outage: json('outage'),
     searchedCommit: text('searched_commit'),
     searchedPromotion: text('searched_promotion'),
+    undeployed: json('undeployed'),
   },
 });

@@ -22,5 +22,6 @@ export const stays = new Table<Stay>({
     promotionId: text('promotion_id'),
     healthChecks: json('health_checks'),
     adoptedFrom: json('adopted_from'),
+    external: json('external'),
   },
 });

@@ -14,6 +14,7 @@ import {
   changeLimit,
   collectAdviceFacts,
   createDecider,
+  describeExternal,
   describeRollbackByHand,
   displayVersion,
   hasAutoPromotion,
@@ -45,6 +46,7 @@ import {
   stageGates,
   stepName,
   suggestFreight,
+  takesPromotions,
   targetFacts,
   whyManualOnly,
   withoutFileContents,
@@ -102,9 +104,9 @@ export function buildStage(options: {
     ...permissions.stage(stage),
     retract: permissions.createFreight,
   };
-  const suggestion = controlFlow
-    ? undefined
-    : suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision;
+  const suggestion = takesPromotions(stage)
+    ? suggestFreight({ snapshot, stage, now, actor: viewer.ref })?.decision
+    : undefined;
   const advice = collectAdviceFacts({
     snapshot,
     stage,
@@ -138,6 +140,7 @@ export function buildStage(options: {
     ...(environment && { environment }),
     ...(contacts && { contacts }),
     controlFlow,
+    ...(stage.external && { external: true }),
     findings,
     ...(investigation && { investigation }),
     requests: stage.freight,
@@ -168,7 +171,7 @@ export function buildStage(options: {
     lastPromotion: last && withOutcome(last),
     ...(asks.length > 0 && { asks }),
     autoPromotion,
-    autoRollback: autoRollbackView(snapshot, stage, controlFlow),
+    autoRollback: autoRollbackView(snapshot, stage),
     holds: facts.holds,
     overrides: overridesInForce(snapshot, stage, now),
     suggestion: suggestion && withPlanDigest(snapshot, suggestion),
@@ -294,6 +297,9 @@ function autoPromotionView(
   suggestion: Decision | undefined,
 ): AutoPromotionView {
   const { snapshot, stage } = options;
+  if (stage.external) {
+    return { enabled: false, message: describeExternal(stage) };
+  }
   const policy = of(snapshot.autoPromotion, stage);
   const candidates = selectCandidates(options);
   const selected = candidates.find(c => c.promote !== null) ?? candidates[0];
@@ -336,12 +342,13 @@ const TRIGGER_SUBJECTS: Record<RollbackTrigger, string> = {
 function autoRollbackView(
   snapshot: EngineSnapshot,
   stage: Stage,
-  controlFlow: boolean,
 ): AutoRollbackView {
-  if (controlFlow) {
+  if (!takesPromotions(stage)) {
     return {
       enabled: false,
-      message: 'There is no version to roll back.',
+      message: stage.external
+        ? describeExternal(stage)
+        : 'There is no version to roll back.',
     };
   }
   const {

@@ -20,7 +20,7 @@ import { Work } from '../../engine/work/work';
 import { Mask } from '../secrets/Mask';
 import type { WorkSession } from '../session/session';
 import { DesiredStateObserver } from './DesiredStateObserver';
-import { pushesToGit } from './destinations';
+import { hasVersionInGit } from './destinations';
 import { hasValue, pathsOf, withValues } from './fieldValues';
 import { publicField } from './PlaceReader';
 import {
@@ -184,7 +184,7 @@ export class PushGuard {
     end: Pick<Promotion, 'phase' | 'desiredState'>,
   ): Promise<StoredDesiredState[]> {
     const { stage, replaces = [] } = plan;
-    const steps = pushesToGit(stage)
+    const steps = hasVersionInGit(stage)
       ? await this.store.readWritingSteps(pipelineId, stage.name)
       : [];
     const own = steps.filter(({ promotionId }) => promotionId === ref.id);

@@ -27,7 +27,7 @@ import {
 } from '../../engine/changePipeline';
 import { withTimeout } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';
-import { Destination, pushesToGit } from './destinations';
+import { Destination, hasVersionInGit } from './destinations';
 import { PlaceReader } from './PlaceReader';
 import { writesTo } from './writes';
 
@@ -130,9 +130,15 @@ export class StageReader {
   async #steps({ pipelineId, pipeline }: PipelineSnapshot, only?: string) {
     const { store } = this.options.access;
     const steps = new Map<Stage, WritingStep[]>();
-    for (const stage of pipeline.stages.filter(pushesToGit)) {
+    for (const stage of pipeline.stages.filter(hasVersionInGit)) {
       if ((only ?? stage.name) === stage.name) {
-        steps.set(stage, await store.readWritingSteps(pipelineId, stage.name));
+        // In an external stage, no value is expected, even after earlier promotions.
+        steps.set(
+          stage,
+          stage.external
+            ? []
+            : await store.readWritingSteps(pipelineId, stage.name),
+        );
       }
     }
     return steps;

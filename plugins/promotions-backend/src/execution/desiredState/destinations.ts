@@ -2,11 +2,11 @@ import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   DeclarationsOf,
   GIT_STEP,
-  isControlFlow,
   PipelineSnapshot,
   promotionSteps,
   repositoryKey,
   VersionField,
+  withDescribingSteps,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WritingStep } from '../../database/promotions/versionFields';
 import { DeclaredPush, declaredPushes } from './declaredPushes';
@@ -20,11 +20,10 @@ export interface Destination {
   declared: VersionField[];
 }
 
-export function pushesToGit(stage: Stage): boolean {
-  return (
-    !isControlFlow(stage) &&
-    stage.promotion.steps.some(({ uses }) => uses === GIT_STEP.push)
-  );
+/** Whether a stage pushes to git or, if it is external, names a file there. */
+export function hasVersionInGit(stage: Stage): boolean {
+  const { steps } = withDescribingSteps(stage).promotion;
+  return steps.some(({ uses }) => uses === GIT_STEP.push);
 }
 
 /** Lists the pushes of a stage, for any freight that it may receive. */
@@ -39,7 +38,7 @@ export function pushesOf(
   return declaredPushes(
     runnerOf,
     stage,
-    promotionSteps(stage),
+    promotionSteps(withDescribingSteps(stage)),
     {
       pipeline: { id, name: pipeline.name, entityRef },
       entity,

@@ -45,12 +45,12 @@ export function areStored(
 ): boolean {
   const stored =
     snapshot.desiredStates?.filter(it => isInScope(scopes, it)) ?? [];
-  // Properties that are undefined are not stored.
-  const isStored = (state: StoredDesiredState) =>
-    isDeepStrictEqual(
-      findDesiredState(snapshot, state),
-      JSON.parse(JSON.stringify(state)),
-    );
+  const isStored = (state: StoredDesiredState) => {
+    const own = findDesiredState(snapshot, state);
+    // The engine maintains `undeployed`. Properties that are undefined are not stored.
+    const observed = { ...state, undeployed: own?.undeployed };
+    return isDeepStrictEqual(own, JSON.parse(JSON.stringify(observed)));
+  };
   return stored.length === states.length && states.every(isStored);
 }
 

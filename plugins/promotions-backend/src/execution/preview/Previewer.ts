@@ -26,7 +26,7 @@ import {
 } from '../../engine/changePipeline';
 import {
   assertActive,
-  assertHasSteps,
+  assertTakesPromotions,
   findMembers,
   findStage,
   namedIn,
@@ -101,7 +101,7 @@ export class Previewer {
     const stage = findStage(snapshot, request.stage);
     const members = findMembers(snapshot, stage, request);
     const [freight, ...others] = members;
-    assertHasSteps(stage);
+    assertTakesPromotions(stage);
     assertActive(snapshot);
     const { ref } = actor;
     const goal = toGoal({});

@@ -10,7 +10,6 @@ import {
   draftFindings,
   heldName,
   holdsExactly,
-  isControlFlow,
   isLiveRequest,
   matrixFields,
   needsListing,
@@ -19,6 +18,7 @@ import {
   snapshotIndex,
   stageFacts,
   suggestFreight,
+  takesPromotions,
   unpromotedInGit,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { documentErrorsText } from '../../integrations/notifications/texts';
@@ -149,7 +149,7 @@ function locateSuggestion(
   );
   const next =
     !hasApprovalWait &&
-    !isControlFlow(stage) &&
+    takesPromotions(stage) &&
     suggestFreight({ snapshot, stage, now });
   if (!next || next.current) {
     return [];

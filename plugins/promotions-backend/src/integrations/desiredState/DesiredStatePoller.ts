@@ -7,7 +7,7 @@ import {
 import pLimit from 'p-limit';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
-import { pushesToGit } from '../../execution/desiredState/destinations';
+import { hasVersionInGit } from '../../execution/desiredState/destinations';
 import { pathsOf } from '../../execution/desiredState/fieldValues';
 import { groupBy } from '../../lib/groupBy';
 import { messageOf } from '../../lib/messageOf';
@@ -50,7 +50,7 @@ export class DesiredStatePoller {
 
   /** Observes a pipeline whose stages are new to this process. */
   watch(pipelineId: string, { stages }: Pipeline): void {
-    const pushing = stages.filter(pushesToGit);
+    const pushing = stages.filter(hasVersionInGit);
     const document = JSON.stringify(pushing);
     const known = this.#documents.get(pipelineId);
     if (document === (known ?? '[]')) {

@@ -1,10 +1,12 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
+  commitOf,
   isPromotedTo,
+  lookupFor,
   PendingEvent,
   PipelineSnapshot,
   ReportedPlace,
-  requestFor,
+  ResolvedRevision,
   resolveRevision,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
@@ -22,8 +24,8 @@ import {
   checkImages,
   ImageVerdict,
   ListedImages,
-  relatedImages,
-  subscribedImages,
+  listPipelineImages,
+  pickImage,
 } from './runningImages';
 
 /** A revision to report, with what the running images say about it. */
@@ -92,7 +94,16 @@ export class RevisionMatcher {
       isPending ||= result === 'pending';
       return result === 'pending' ? undefined : result;
     };
-    for (const revision of await this.#select(place, seen)) {
+    for (const reported of await this.#select(place, seen)) {
+      const revision = seen.givenImages
+        ? await this.#cached([place, seen, 'given'], CURRENT_TTL_MS, () =>
+            this.#identify(place, seen, reported),
+          )
+        : reported;
+      if (revision === undefined) {
+        isPending = true;
+        continue;
+      }
       const checked =
         seen.phase === 'Succeeded' && seen.images
           ? await this.#cached([place, seen, revision], CURRENT_TTL_MS, () =>
@@ -122,6 +133,44 @@ export class RevisionMatcher {
     );
   }
 
+  /**
+   * Names the version of an external stage: by git at the reported commit, else by
+   * the pipeline's image, else by the revision, which may be that of a chart.
+   *
+   * @returns undefined while the commit is being read
+   */
+  #identify(
+    place: Place,
+    { givenImages }: SeenRevisions,
+    revision: string,
+  ): Promise<string | undefined> {
+    return this.#query(place, revision, async (unread, at) => {
+      const { commits, now } = this.options;
+      const lookup = lookupFor(unread, {
+        ...place,
+        target: at.target,
+        revision,
+      });
+      const snapshot = lookup ? await commits.read(unread, [lookup]) : unread;
+      const meaning = resolveRevision(snapshot, at, revision);
+      if (
+        meaning.kind === 'open' &&
+        !commits.hasFailed(place.pipelineId, meaning.lookup)
+      ) {
+        return undefined;
+      }
+      const isInGit =
+        commitOf(revision) !== undefined &&
+        (meaning.kind === 'freight' || ('value' in meaning && meaning.value));
+      const listed = { images: givenImages };
+      const images = listPipelineImages(
+        { snapshot, place, listed, now: now() },
+        at.stage,
+      );
+      return isInGit ? revision : pickImage(snapshot, images) ?? revision;
+    });
+  }
+
   #withImages(
     place: Place,
     listed: ListedImages,
@@ -132,6 +181,10 @@ export class RevisionMatcher {
       const snapshot = { ...unread, readings: (read ?? unread).readings };
       const observed = { snapshot, place, listed, now: this.options.now() };
       const meaning = resolveRevision(snapshot, at, revision);
+      // Another tool can deploy a version before the origin has found it.
+      if (at.stage.external && isUnlistedVersion(meaning, revision)) {
+        return { revision };
+      }
       const versions =
         meaning.kind === 'freight'
           ? [meaning.freight, ...meaning.also]
@@ -152,17 +205,13 @@ export class RevisionMatcher {
       }
       if (isDoubtful && meaning.kind !== 'freight') {
         // The commit names no version, as when an overlay inherits its tag.
-        const sample =
-          versions[0] ?? snapshot.freight.find(it => requestFor(at.stage, it));
-        const images = sample
-          ? relatedImages(observed, sample)
-          : subscribedImages(observed);
+        const images = listPipelineImages(observed, at.stage, versions[0]);
         return { revision: images.length === 1 ? images[0] : revision };
       }
       if (verdict?.kind === 'contradicted') {
         return {
           revision: verdict.image,
-          expected: verdict.freight,
+          expected: at.stage.external ? undefined : verdict.freight,
           imageMatch: verdict.isOverridden ? 'overridden' : 'confirmed',
         };
       }
@@ -326,6 +375,14 @@ export class RevisionMatcher {
     }
     return value;
   }
+}
+
+function isUnlistedVersion(meaning: ResolvedRevision, revision: string) {
+  return (
+    meaning.kind === 'unknown' &&
+    (meaning.value !== undefined ||
+      (revision.includes('/') && !commitOf(revision)))
+  );
 }
 
 function promotedTo(snapshot: PipelineSnapshot, stage: Stage) {

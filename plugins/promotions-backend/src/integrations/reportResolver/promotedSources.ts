@@ -1,6 +1,7 @@
 import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   commitOf,
+  desiredStatesOf,
   freightMatchesRevision,
   GIT_STEP,
   isSameRepository,
@@ -33,6 +34,12 @@ export function promotedSources(
     return published.flatMap(item => exact(item)?.revision ?? []).slice(0, 1);
   }
   requireFreight(snapshot, { revisions: sources.map(it => it.revision) });
+  // An external stage has no promotions, but its document can name the repository.
+  const declared = place.stage.external
+    ? desiredStatesOf(snapshot, place.stage.name).flatMap(
+        state => inRepository(sources, state) ?? [],
+      )
+    : [];
   const written = place.stage.freight.flatMap(({ origin }) => {
     const freight = snapshot.freight.filter(item => item.origin === origin);
     return (
@@ -40,6 +47,7 @@ export function promotedSources(
       published
         .filter(item => freight.some(({ id }) => id === item.freight))
         .flatMap(item => exact(item) ?? inRepository(sources, item) ?? [])
+        .concat(declared)
         .slice(0, 1)
     );
   });
@@ -79,7 +87,7 @@ function isChartOfOne(freight: Freight[], { revision }: DeployedSource) {
 
 function inRepository(
   sources: DeployedSource[],
-  { repository }: PromotedRevision,
+  { repository }: Pick<PromotedRevision, 'repository'>,
 ) {
   return sources.find(
     item =>

@@ -1,6 +1,7 @@
 import {
   Freight,
   FreightWithStatus,
+  Stage,
   TargetState,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -14,7 +15,9 @@ import {
   ReferenceMatch,
   reportAbout,
   reportExpecting,
+  requestFor,
   requireFreight,
+  snapshotIndex,
   selectsVersion,
   splitImage,
   withoutScheme,
@@ -98,8 +101,28 @@ export function matchImagesExactly(
     : 'unconfirmed';
 }
 
-/** Returns the images that are any version of the freight's artifacts. */
-export function relatedImages(observed: Observed, freight: Freight): string[] {
+/**
+ * Returns the listed images that are any version of what a stage takes.
+ *
+ * @param sample - Optional. Defaults to any freight that the stage requests.
+ */
+export function listPipelineImages(
+  observed: Observed,
+  stage: Stage,
+  sample = observed.snapshot.freight.find(it => requestFor(stage, it)),
+): string[] {
+  return sample ? relatedImages(observed, sample) : subscribedImages(observed);
+}
+
+/** Picks the image that names the version. A second workload may keep an older one. */
+export function pickImage(
+  snapshot: PipelineSnapshot,
+  images: string[],
+): string | undefined {
+  return [...images].sort(newestImageFirst(snapshot)).at(0);
+}
+
+function relatedImages(observed: Observed, freight: Freight): string[] {
   const comparers = comparersOf(observed, freight);
   return (observed.listed.images ?? []).filter(image =>
     comparers.some(compare => compare(image) !== 'unrelated'),
@@ -107,7 +130,7 @@ export function relatedImages(observed: Observed, freight: Freight): string[] {
 }
 
 /** Like `relatedImages`, for a pipeline that has no version yet. */
-export function subscribedImages({ snapshot, listed }: Observed): string[] {
+function subscribedImages({ snapshot, listed }: Observed): string[] {
   const repositories = snapshot.pipeline.origins
     .flatMap(({ subscriptions }) => subscriptions)
     .filter(({ uses }) => uses === 'image')
@@ -146,7 +169,9 @@ function checkImage(
   const markedAt = status.rolledBackFrom?.[place.stage]?.at ?? '';
   const staysUndone =
     workloads?.isOutOfSync &&
-    reportExpecting(state, id) &&
+    // An external stage expects no version.
+    (reportExpecting(state, id) ??
+      snapshotIndex(snapshot).stage(place.stage)?.external) &&
     Date.parse(markedAt) > Date.parse(appliedAt);
   if (!other) {
     const withoutPods = staysUndone ? 'undecided' : 'unconfirmed';

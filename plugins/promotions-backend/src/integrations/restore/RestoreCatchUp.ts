@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   GIT_STEP,
-  isControlFlow,
+  takesPromotions,
   repositoryKey,
   WritePlace,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -152,9 +152,7 @@ export class RestoreCatchUp {
       }
       return branches;
     };
-    for (const stage of snapshot.pipeline.stages.filter(
-      it => !isControlFlow(it),
-    )) {
+    for (const stage of snapshot.pipeline.stages.filter(takesPromotions)) {
       try {
         const branches = await readBranches(stage);
         survey.gaps.set(

@@ -193,6 +193,11 @@ export const boardStageFields = {
     .optional()
     .describe('The environment whose rules apply to the stage.'),
   controlFlow: flag,
+  external: flag
+    .optional()
+    .describe(
+      'Whether another tool deploys it, so that it takes no promotions.',
+    ),
   findings: z
     .array(findingSchema)
     .optional()

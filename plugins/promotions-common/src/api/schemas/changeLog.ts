@@ -41,7 +41,17 @@ export const changeLogEntryFields = {
   rollback: z
     .boolean()
     .optional()
-    .describe('Set if the promotion is a rollback.'),
+    .describe('Set if the promotion or external release is a rollback.'),
+  external: z
+    .boolean()
+    .optional()
+    .describe('Set if an outside change is the release of an external stage.'),
+  unmet: z
+    .array(z.object({ gate: text, kind: text, message: text }))
+    .optional()
+    .describe(
+      'For an external release, the freezes, rejections and mandatory approvals that would have stopped a promotion.',
+    ),
   commits: z
     .array(z.object(stepCommitFields))
     .optional()
@@ -92,7 +102,7 @@ export const changeLogEntryFields = {
     })
     .optional()
     .describe(
-      'For a promotion, the outcome of the whole release. `outcome` covers only its steps.',
+      'For a promotion or an external release, the outcome of the whole release. `outcome` covers only its steps.',
     ),
   failure: deploymentFields.failure.describe(
     'What went wrong after the steps of a promotion had succeeded.',

@@ -6,7 +6,10 @@ import { instant, pipelineRef } from './text';
 
 /** @public */
 export const deploymentFields = {
-  promotionId: text,
+  promotionId: text.describe(
+    'With `external`, the id of its entry in the change log instead.',
+  ),
+  external: flag.optional().describe('Whether another tool deployed it.'),
   pipelineId: text,
   entityRef: text,
   stage: text,

@@ -14,6 +14,7 @@ export const STRATEGIES = [
   'commit',
   'notification',
   'render',
+  'external',
 ] as const;
 
 export type Strategy = (typeof STRATEGIES)[number];
@@ -112,6 +113,8 @@ export const STRATEGY_KEYS: Record<
     needs: ['repository'],
     takes: [...GIT_KEYS, ...REVIEW_KEYS, ...RENDER_KEYS],
   },
+  // It accepts the keys that only matter for writing, so that a takeover changes one word.
+  external: { needs: [], takes: ['repository', ...GIT_KEYS, ...REVIEW_KEYS] },
 };
 
 /** Returns the fields of a strategy, or none without a strategy. */

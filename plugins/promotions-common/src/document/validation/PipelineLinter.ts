@@ -3,6 +3,7 @@ import { attempt } from '../../expression/attempt';
 import { declaredSteps, StepCursor, usedBundle } from '../checks/steps/context';
 import { stepsOf } from '../checks/steps/promotion';
 import { Cursor } from '../Cursor';
+import { isExternalStage } from '../externalStages';
 import { Path } from '../path';
 import { DocumentRegistry } from '../registry';
 import { formatValue } from '../../lib/suggest';
@@ -79,6 +80,12 @@ export class PipelineLinter {
     yield* this.#expression(stage.get('if'));
     yield* this.#templates(stage.get('if'));
     const gates = stage.get('gates').items();
+    if (isExternalStage(stage) && gates.length > 0) {
+      this.options.warn(
+        stage.get('gates').path,
+        'Another tool deploys this stage, so its requirements stop nothing. Remove them, or take the stage over with another `strategy`.',
+      );
+    }
     for (const gate of gates) {
       yield* this.#expression(gate.get('expression'));
     }

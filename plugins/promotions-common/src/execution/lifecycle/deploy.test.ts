@@ -1,4 +1,4 @@
-import { controllerCheckType } from '../../document/controllerChecks';
+import { controllerCheckType } from '../../document/checkTypes';
 import { Condition, Stage, TargetState } from '../../model';
 import { at, ENTERED, stage, target } from './__testUtils__/deployed';
 import { evaluateDeploy } from './deploy';

@@ -11,7 +11,7 @@ import {
   TargetState,
   TaskState,
 } from '../../model';
-import { conditionName } from '../../document/controllerChecks';
+import { conditionName } from '../../document/checkTypes';
 import { parenthetical } from '../../lib/sentences';
 import { SYNC_WINDOW_CLOSED } from '../../model/expectedWait';
 import { healthTypes } from './health';

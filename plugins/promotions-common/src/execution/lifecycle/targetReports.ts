@@ -109,6 +109,18 @@ export function targetStatesOf(
   );
 }
 
+/**
+ * Whether the target was given a version that matches no freight. A commit that
+ * failed before it named any version leaves the earlier one in place.
+ */
+export function hasUnknownVersion(target: TargetState): boolean {
+  const { freight, drift, value } = target;
+  return (
+    runsUnknownRevision(target) ||
+    (freight === undefined && drift && value !== undefined)
+  );
+}
+
 function runsUnknownRevision({ phase, freight, drift }: TargetState): boolean {
   return phase === 'Succeeded' && freight === undefined && drift;
 }

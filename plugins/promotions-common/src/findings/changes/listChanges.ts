@@ -1,4 +1,4 @@
-import { conditionName } from '../../document/controllerChecks';
+import { conditionName } from '../../document/checkTypes';
 import { MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import {
   APPLIED,

@@ -39,7 +39,10 @@ export const checkHealth: Check = (facts, now) => {
   const affected = listOpenReleases(facts).find(
     ({ problem }) => problem?.kind === 'unhealthy',
   );
-  const health = (facts.current.length > 0 ? facts.health : [])
+  // An external stage can run a version that the pipeline does not have.
+  const health = (
+    facts.current.length > 0 || facts.external ? facts.health : []
+  )
     .map(condition => conditionAt(condition, now))
     .map(it => (isLate(facts, it) ? { ...it, ...LATE_REPORT } : it));
   const failures = listHealthFailures({ health, targets: [] });

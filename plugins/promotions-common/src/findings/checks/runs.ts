@@ -7,6 +7,7 @@ import { StageRun } from '../../model';
 import { unpromotedInGit } from '../../rules/desired';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { objectionIn, StageFacts } from '../stageFacts';
+import { describeWithoutVersion } from './external';
 import { whyUnchecked } from './health';
 
 const IN_PROGRESS = {
@@ -48,6 +49,9 @@ export function atRest(facts: StageFacts): Draft {
   const { controlFlow, current, runs, targets } = facts;
   if (controlFlow) {
     return draft('passesOn');
+  }
+  if (current.length === 0 && facts.external) {
+    return describeWithoutVersion(facts);
   }
   if (current.length === 0) {
     return draft(unpromotedInGit(facts) ? 'notPromoted' : 'empty');

@@ -11,6 +11,7 @@ import {
   PipelineSnapshot,
   TargetState,
 } from '../../model';
+import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { noChanges, UntypedPassChanges } from '../changes';
 import { DeploymentOutcome, onlyImagesDiffer } from './accept';
 import { hasSameStatus, isRepeat } from './repeats';
@@ -96,12 +97,15 @@ export function deploymentChanges(options: {
       withMadeAt(freight, snapshot.freight, originOrder(declared)),
     );
     changes.timeline.push({ ...newFreightEntry(freight), at });
-    changes.entered.push({
-      stage: event.stage,
-      origin,
-      freight: id,
-      since: before && before.since > receivedAt ? before.since : receivedAt,
-    });
+    // See `trackExternalStages`.
+    if (!snapshotIndex(snapshot).stage(event.stage)?.external) {
+      changes.entered.push({
+        stage: event.stage,
+        origin,
+        freight: id,
+        since: before && before.since > receivedAt ? before.since : receivedAt,
+      });
+    }
   }
   changes.targets.push(target);
   const isLogged = (state: TargetState) =>
@@ -124,13 +128,16 @@ export function deploymentChanges(options: {
 /**
  * The timeline kind of a report. A stage without a version has none to drift
  * from, although the released field `drift` is set for whatever was not promoted.
+ * Neither has an external stage.
  */
 export function reportKind(
-  { current }: PipelineSnapshot,
+  snapshot: PipelineSnapshot,
   stage: string,
   drift: boolean,
 ) {
-  return drift && current.some(it => it.stage === stage)
+  return drift &&
+    !snapshotIndex(snapshot).stage(stage)?.external &&
+    snapshot.current.some(it => it.stage === stage)
     ? 'target.drifted'
     : 'target.reported';
 }

@@ -14,8 +14,8 @@ import {
 } from '../../model';
 import { formatList } from '../../lib/sentences';
 import { withEarlierChecks, withLateCheck } from './earlierChecks';
+import { freightOfUnknown } from './sightings';
 import {
-  freightOfUnknown,
   isPromotedTo,
   ResolvedRevision,
   resolveRevision,
@@ -104,6 +104,7 @@ function applyReport(
   if (resolved.kind === 'freight') {
     const { freight, also } = resolved;
     const hasDrifted = ({ id }: FreightWithStatus) =>
+      !stage.external &&
       !isPromotedTo(snapshot, stage, id) &&
       !raw.diagnosis?.restored &&
       !awaitsRelease(snapshot, raw, previous, id);
@@ -132,7 +133,7 @@ function applyReport(
   }
   const creates =
     resolved.kind === 'unknown'
-      ? freightOfUnknown(snapshot, stage, raw.revision)
+      ? freightOfUnknown(snapshot, stage, { ...raw, version: resolved.version })
       : undefined;
   if (creates) {
     return {
@@ -147,13 +148,18 @@ function applyReport(
   }
   const drift = resolved.kind !== 'open';
   return {
-    message: whyUnknown(resolved, raw),
+    message:
+      stage.external && resolved.kind === 'unknown'
+        ? `${valueOf(stage, resolved, raw) ?? raw.revision} in ${nameOf(
+            raw,
+          )}: ${raw.phase}. It is not a version of the pipeline.`
+        : whyUnknown(resolved, raw),
     drift,
     target: add(
       previous,
       undefined,
       drift,
-      resolved.kind === 'open' ? undefined : valueOf(resolved, raw),
+      resolved.kind === 'open' ? undefined : valueOf(stage, resolved, raw),
     ),
   };
 }
@@ -171,12 +177,20 @@ function isChartBesideImages(
   );
 }
 
-/** Returns the value of the version fields, or the tag of a reported image. */
-function valueOf(resolved: ResolvedRevision, { revision }: RawReport) {
+/**
+ * Returns the value of the version fields, or the tag of a reported image. In an
+ * external stage, any other revision than a commit is a version too.
+ */
+function valueOf(
+  { external }: Stage,
+  resolved: ResolvedRevision,
+  { revision }: RawReport,
+) {
   const { repository, tag } = parseReference(revision);
   return (
     (resolved.kind === 'unknown' && resolved.value) ||
-    (repository?.includes('/') ? tag : undefined)
+    (repository?.includes('/') && tag) ||
+    (external && !commitOf(revision) ? revision : undefined)
   );
 }
 
@@ -190,6 +204,9 @@ function withExpectedVersion(
   before: TargetState | undefined,
   { expected: contradicted, ...report }: TargetState,
 ): TargetState {
+  if (stage.external) {
+    return report;
+  }
   const { phase, freight = '', drift } = report;
   const index = snapshotIndex(snapshot);
   const origin = index.freight(freight)?.origin;

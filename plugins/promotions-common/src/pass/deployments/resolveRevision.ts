@@ -1,19 +1,19 @@
-import { isUnlisted } from '../../versions/isUnlisted';
 import { desiredStatesOf } from '../../rules/desired/outsideChanges';
-import { versionsHeld } from '../../rules/desired/versionsHeld';
+import {
+  findSingleValue,
+  versionsHeld,
+} from '../../rules/desired/versionsHeld';
 import {
   commitOf,
-  freightId,
+  compareFreight,
+  requestFor,
   outsideLikeness,
-  shortHash,
   mainOrigins,
-  requireAllFreight,
   requireFreight,
 } from '../../versions';
 import { likenessTo } from '../../versions/revision';
 import { wasPromotedTogether } from '../../versions/sets';
 import {
-  Artifact,
   CommitReading,
   FieldReading,
   FreightWithStatus,
@@ -22,6 +22,9 @@ import {
   Stage,
   TargetState,
 } from '../../model';
+
+/** Number of versions whose commits are searched for in a commit of an external stage. */
+const MAX_SEARCHED_VERSIONS = 20;
 
 /** The stage and target of a report. */
 export interface ReportedPlace {
@@ -35,13 +38,14 @@ export interface ReportedPlace {
  *   also contains
  * - `ambiguous`: one of several freight
  * - `open`: pending a lookup in the repository
- * - `unknown`: no known freight. `value` is what the version fields hold
+ * - `unknown`: no known freight. `value` is what the version fields hold, and
+ *   `version` is set if that is one value that may be shown
  */
 export type ResolvedRevision =
   | { kind: 'freight'; freight: FreightWithStatus; also: FreightWithStatus[] }
   | { kind: 'ambiguous'; freight: FreightWithStatus[] }
   | { kind: 'open'; lookup: HistoryLookup }
-  | { kind: 'unknown'; value?: string };
+  | { kind: 'unknown'; value?: string; version?: string };
 
 /**
  * A query for what a reported commit has: the version fields of the stage or,
@@ -130,14 +134,19 @@ export function lookupFor(
 }
 
 /**
- * Returns the revisions that promotions recorded for a target, newest first.
+ * Returns the revisions that promotions recorded for a target, newest first. An
+ * external stage has none: that a commit follows one says nothing about its version.
  */
 export function promotedRevisionsFor(
   { left = [] }: Pick<PipelineSnapshot, 'left'>,
-  { stage, target }: { stage: Pick<Stage, 'name'>; target: string },
+  {
+    stage,
+    target,
+  }: { stage: Pick<Stage, 'name' | 'external'>; target: string },
 ): PromotedRevision[] {
   return left.filter(
     item =>
+      !stage.external &&
       item.stage === stage.name &&
       (item.target === undefined || item.target === target),
   );
@@ -265,7 +274,7 @@ function byContents(
       const hash = commitOf(own);
       return hash && repository ? [{ repository, commit: hash }] : [];
     }),
-    ...promotedCommits(snapshot, stage),
+    ...listSourceCommits(snapshot, stage),
   ];
   if (
     !commit ||
@@ -301,20 +310,32 @@ function byFields(
   );
   return freight && value === undefined
     ? { kind: 'freight', freight, also }
-    : { kind: 'unknown', value };
+    : { kind: 'unknown', value, version: findSingleValue(reading.fields) };
 }
 
-/** Commits of freight that is deployed straight from its own repository. */
-function promotedCommits(snapshot: PipelineSnapshot, stage: Stage) {
-  return snapshot.freight
-    .filter(freight => isPromotedTo(snapshot, stage, freight.id))
-    .flatMap(({ artifacts }) =>
-      artifacts.flatMap(artifact =>
-        artifact.kind === 'commit'
-          ? [{ repository: artifact.repository, commit: artifact.commit }]
-          : [],
-      ),
-    );
+/**
+ * Lists the commits of freight that may be deployed straight from its own
+ * repository, newest first. Another tool can deploy any recent version, but the
+ * commit that an image was built from is not what the target applies.
+ */
+function listSourceCommits(snapshot: PipelineSnapshot, stage: Stage) {
+  const candidates = stage.external
+    ? snapshot.freight
+        .filter(it => requestFor(stage, it) && hasOnlyCommits(it))
+        .sort(compareFreight)
+        .slice(0, MAX_SEARCHED_VERSIONS)
+    : snapshot.freight.filter(it => isPromotedTo(snapshot, stage, it.id));
+  return candidates.flatMap(({ artifacts }) =>
+    artifacts.flatMap(artifact =>
+      artifact.kind === 'commit'
+        ? [{ repository: artifact.repository, commit: artifact.commit }]
+        : [],
+    ),
+  );
+}
+
+export function hasOnlyCommits({ artifacts }: FreightWithStatus): boolean {
+  return artifacts.every(({ kind }) => kind === 'commit');
 }
 
 /** Whether the freight is current in the stage or being promoted to it. */
@@ -348,53 +369,4 @@ function isBeingPromoted(
       p.phase === 'Running' &&
       p.freight.includes(freight),
   );
-}
-
-/**
- * Returns the freight to create for an unknown revision. Undefined if the
- * origin gets its freight from subscriptions or from other callers, or if the
- * stage has steps and the revision is a commit, which then belongs to the
- * repository that the steps write to.
- */
-export function freightOfUnknown(
-  snapshot: PipelineSnapshot,
-  stage: Stage,
-  revision: string,
-): { id: string; origin: string; artifacts: Artifact[] } | undefined {
-  const { pipeline, freight } = snapshot;
-  const origins = stage.freight
-    .filter(({ sources, via }) => sources.direct && via === undefined)
-    .map(({ origin }) => origin)
-    .filter(name =>
-      pipeline.origins.some(
-        origin =>
-          origin.name === name &&
-          origin.creation === 'Automatic' &&
-          origin.subscriptions.length === 0,
-      ),
-    );
-  const [origin, another] = origins;
-  if (
-    origin === undefined ||
-    another !== undefined ||
-    (stage.promotion.steps.length > 0 && isCommit(revision)) ||
-    freight.some(
-      item =>
-        item.origin === origin &&
-        !isUnlisted(item) &&
-        !item.createdBy.startsWith('sender:'),
-    )
-  ) {
-    return undefined;
-  }
-  // New freight is placed among all others.
-  requireAllFreight(snapshot);
-  const artifacts: Artifact[] = [
-    { kind: 'generic', name: pipeline.name, version: revision },
-  ];
-  return { id: freightId(origin, artifacts), origin, artifacts };
-}
-
-function isCommit(revision: string): boolean {
-  return (commitOf(revision) ?? shortHash(revision)) !== undefined;
 }

@@ -8,7 +8,7 @@ import {
   CompleteSnapshot,
   CurrentFreight,
   ENGINE_ACTOR,
-  isControlFlow,
+  takesPromotions,
   permissionToLift,
   policyActor,
   Promotion,
@@ -51,7 +51,7 @@ interface Case {
 export function planRollback(context: PassContext): PassChanges {
   const changes = noChanges();
   const { snapshot } = context;
-  for (const stage of snapshot.pipeline.stages.filter(s => !isControlFlow(s))) {
+  for (const stage of snapshot.pipeline.stages.filter(takesPromotions)) {
     const cases = casesOf(context, stage);
     cases.forEach(each => planCase(each, changes));
     const affected = cases.flatMap(({ incident }) => incident.entries);
@@ -140,7 +140,7 @@ function casesOf(context: PassContext, stage: Stage): Case[] {
     !policy?.enabled ||
     snapshot.unconfirmed ||
     snapshot.pausedSince !== undefined ||
-    isControlFlow(stage) ||
+    !takesPromotions(stage) ||
     promotions.some(({ phase }) => phase === 'Running')
   ) {
     return [];

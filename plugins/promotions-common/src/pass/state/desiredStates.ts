@@ -25,6 +25,8 @@ import { put } from './lists';
 import { withMark } from '../../rules/rollbackMarks';
 import { requireFreight } from '../../versions';
 
+const MAX_UNDEPLOYED = 10;
+
 /** An outside commit, with the versions that it set. */
 export type OutsideCommit = Omit<OutsideChange, 'replaced' | 'accepted'> &
   HeldVersions;
@@ -57,6 +59,9 @@ export function withDesiredState<S extends PipelineSnapshot>(
 ): S {
   const at = now.toISOString();
   const before = findDesiredState(snapshot, state);
+  if (stage.external) {
+    return withUndeployed(snapshot, state, before, commits);
+  }
   const { change, repository, branch, target } = state;
   const desiredStates = put(snapshot.desiredStates ?? [], [state], placeKey);
   let next: S = { ...snapshot, desiredStates };
@@ -96,6 +101,28 @@ export function withDesiredState<S extends PipelineSnapshot>(
   return change.commit === before?.change?.commit
     ? next
     : withTakenOut(next, stage, { ...state, change }, at);
+}
+
+/** In an external stage, a commit is no outside change. It waits for its version to arrive. */
+function withUndeployed<S extends PipelineSnapshot>(
+  snapshot: S,
+  state: StoredDesiredState,
+  before: StoredDesiredState | undefined,
+  commits: OutsideCommit[],
+): S {
+  const added = commits.map(
+    ({ commit, author, changeRequest, freight, value }) => ({
+      commit,
+      author,
+      changeRequest,
+      freight,
+      value,
+    }),
+  );
+  const all = [...(before?.undeployed ?? []), ...added].slice(-MAX_UNDEPLOYED);
+  const stored = { ...state, undeployed: all.length > 0 ? all : undefined };
+  const desiredStates = put(snapshot.desiredStates ?? [], [stored], placeKey);
+  return { ...snapshot, desiredStates };
 }
 
 /** Marks the versions that a change took out, or was meant to. */

@@ -36,7 +36,14 @@ function movedChecks(snapshot: PipelineSnapshot, entry: CurrentFreight) {
   const isVerified = runs.every(
     run => !isRunOf(run, entry) || run.state === 'Succeeded',
   );
-  if (!stage || registered.length === 0 || !isVerified) {
+  // Nothing has checked who owns the object that another tool has deployed to.
+  if (
+    !stage ||
+    stage.external ||
+    entry.external ||
+    registered.length === 0 ||
+    !isVerified
+  ) {
     return moves;
   }
   const known = knownValues(stage, { ...pipeline, id, entityRef }, entity);

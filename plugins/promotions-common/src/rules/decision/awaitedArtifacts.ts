@@ -1,4 +1,9 @@
-import { Artifact, FreightWithStatus, isControlFlow, Stage } from '../../model';
+import {
+  Artifact,
+  FreightWithStatus,
+  takesPromotions,
+  Stage,
+} from '../../model';
 import { compareFreight, fullImageName, withoutScheme } from '../../versions';
 import {
   deploysCommits,
@@ -28,7 +33,7 @@ export function findNeededArtifacts(
   const missing = listMissingArtifacts(freight);
   if (
     missing.length === 0 ||
-    isControlFlow(stage) ||
+    !takesPromotions(stage) ||
     snapshot.buildingStages?.includes(stage.name)
   ) {
     return [];

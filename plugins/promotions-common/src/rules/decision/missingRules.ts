@@ -1,4 +1,9 @@
-import { isControlFlow, Pipeline, Promotion } from '../../model';
+import {
+  describeExternal,
+  isControlFlow,
+  Pipeline,
+  Promotion,
+} from '../../model';
 
 /** The `gate` of a merge blocker that no override lifts. */
 export const MISSING_RULES = 'rules:missing';
@@ -16,6 +21,9 @@ export function describeRemoval(
   const stage = pipeline.stages.find(it => it.name === name);
   if (!stage) {
     return `${name} was removed from the pipeline.`;
+  }
+  if (stage.external) {
+    return describeExternal(stage);
   }
   return isControlFlow(stage)
     ? `${name} no longer deploys anything.`

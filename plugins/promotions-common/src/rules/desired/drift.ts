@@ -19,6 +19,8 @@ import { runningInstead } from './outsideChanges';
 
 /** The promoted, desired and reported versions of a stage. */
 interface StageContents {
+  /** An external stage has nothing to drift from. */
+  external?: boolean;
   current: CurrentFreight[];
   desired?: DesiredState[];
   targets: Array<{ name: string; state?: TargetState }>;
@@ -68,7 +70,7 @@ export function driftedTargets(
   const { current, promotion } = stage;
   // A stage without targets has only its health.
   const targets = stage.targets.length > 0 ? stage.targets : [{ name: '' }];
-  return targets.flatMap(({ name, state }) => {
+  return (stage.external ? [] : targets).flatMap(({ name, state }) => {
     const missed = current
       .flatMap(({ freight }) => reportExpecting(state, freight) ?? [])
       .find(
@@ -123,11 +125,11 @@ function failingEdit(
 
 /** Whether git or a target has another version than the promoted one. */
 export function hasDrift(stage: StageContents) {
-  const { current, targets } = stage;
+  const { current, targets, external } = stage;
   return (
     outsideChangeIn(stage) !== undefined ||
     // Includes targets that the running promotion has yet to reach.
-    driftedTargets({ current, targets }).length > 0 ||
+    driftedTargets({ current, targets, external }).length > 0 ||
     driftedTargets(stage).length > 0
   );
 }

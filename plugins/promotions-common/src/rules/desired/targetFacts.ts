@@ -25,7 +25,8 @@ export function desiredStateViews(
   stage: Stage,
 ): DesiredState[] {
   return desiredStatesOf(snapshot, stage.name).map(stored => {
-    const { searchedCommit, searchedPromotion, value, ...state } = stored;
+    const { searchedCommit, searchedPromotion, undeployed, value, ...state } =
+      stored;
     return { ...state, ...versionsInGit(snapshot, stage, stored) };
   });
 }

@@ -121,6 +121,16 @@ function namedFreight(
   return ranked[0]?.freight;
 }
 
+/** Returns the value of the fields, if they have only one and it may be shown. */
+export function findSingleValue(all: VersionField[]): string | undefined {
+  const fields = withoutLabels(withJoinedDigests(all)).filter(it => it.value);
+  const [value, other] = new Set(fields.map(it => it.value));
+  return other === undefined &&
+    fields.every(it => !isFileHash(it) && isPublicValue(it))
+    ? value
+    : undefined;
+}
+
 function describeValues(fields: VersionField[]): string {
   const values = fields.flatMap(field => {
     if (isFileHash(field)) {

@@ -12,7 +12,7 @@ import { CommitArtifact, Freight, StageRun } from '../../model';
 export interface DeploymentRecord
   extends Omit<
     Deployment,
-    'pipelineId' | 'entityRef' | 'environment' | 'archived'
+    'pipelineId' | 'entityRef' | 'environment' | 'archived' | 'external'
   > {
   origin: string;
   /** The environment of the stage at the time, if it had one. */

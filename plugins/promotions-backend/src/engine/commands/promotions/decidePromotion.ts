@@ -7,7 +7,11 @@ import {
   isRetryable,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot, PipelineAccess } from '../../changePipeline';
-import { assertHasSteps, findMembers, findPermittedStage } from '../../lookup';
+import {
+  assertTakesPromotions,
+  findMembers,
+  findPermittedStage,
+} from '../../lookup';
 import { PipelineEdit } from '../../planChange';
 import { addPromotion } from './addPromotion';
 import { findOpenPromotion, findRepeated, toTarget } from './existingPromotion';
@@ -52,7 +56,7 @@ function resolve(
 ): ResolvedSubmission {
   const stage = findPermittedStage(before, intent.stage, actor);
   const members = findMembers(before, stage, intent);
-  assertHasSteps(stage);
+  assertTakesPromotions(stage);
   // Scope the key to the caller, so that callers cannot collide.
   const idempotencyKey =
     callerKey && !intent.dryRun ? `${actor.ref} ${callerKey}` : undefined;

@@ -2,7 +2,10 @@ import { varsScopeIn } from '../../../expression';
 import { Work } from '../../../lib/budget';
 import { Cursor } from '../../Cursor';
 import { durationAt } from '../../durations';
+import { checkExternalFiles } from '../../externalStages';
 import { Report } from '../../Report';
+import { GIT_STEP } from '../../gitSteps';
+import { StepDocument } from '../../schema/steps';
 import { CONTROLLER_KEYS } from '../../schema/controllers';
 import { MERGE_KEYS } from '../../schema/pullRequests';
 import {
@@ -100,7 +103,8 @@ export function stepsOf(stage: Cursor): StepCursor[] {
   ) {
     return [];
   }
-  return strategySteps({ ...(promotion.value as object), strategy }).map(
+  const steps = strategySteps({ ...(promotion.value as object), strategy });
+  return (strategy === 'external' ? selectReadSteps(steps) : steps).map(
     step => ({
       step: new Cursor(step),
       strategy,
@@ -115,6 +119,15 @@ export function stepsOf(stage: Cursor): StepCursor[] {
       }),
     }),
   );
+}
+
+/**
+ * Selects the steps that name the file of an external stage. The others would
+ * need the right to write, and its conditions check its object.
+ */
+function selectReadSteps(steps: StepDocument[]): StepDocument[] {
+  const commit = steps.findIndex(({ uses }) => uses === GIT_STEP.commit);
+  return steps[0]?.with?.url ? steps.slice(0, commit) : [];
 }
 
 function strategyOf(promotion: Cursor): Strategy | undefined {
@@ -139,6 +152,8 @@ function checkStrategy(promotion: Cursor, report: Report) {
     checkRender(promotion, report);
   } else if (strategy === 'commit' || strategy === 'pull-request') {
     checkChange(promotion, strategy, report);
+  } else if (strategy === 'external') {
+    checkExternalFiles(promotion, report);
   }
   if (CONTROLLER_KEYS.every(key => promotion.get(key).exists)) {
     report.add(

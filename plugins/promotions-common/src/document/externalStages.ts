@@ -1,0 +1,129 @@
+import { Assembled, withMember } from './Assembled';
+import { nameAndLabels } from './checks/conditions';
+import { renderKnown } from './checks/configuration';
+import { EXTERNAL_CHECK_TYPES } from './checkTypes';
+import { Cursor } from './Cursor';
+import { Report } from './Report';
+import { CONTROLLER_KEYS } from './schema/controllers';
+
+/** The keys of `argocd` and `flux` that a condition takes. The others configure a sync. */
+const OBJECT_KEYS = [
+  'cluster',
+  'namespace',
+  'kind',
+  'name',
+  'selector',
+  'revisionFrom',
+];
+
+/** Helm's own scaffold has the tag here. If a chart does not, the condition lists the choices. */
+const DEFAULT_TAG_VALUE = 'values.image.tag';
+
+export function isExternalStage(stage: Cursor): boolean {
+  return stage.get('promotion').get('strategy').text === 'external';
+}
+
+/**
+ * Adds the conditions that watch the Argo CD or Flux object of an external
+ * stage. They report its deployments, and are its health.
+ */
+export function withControllerConditions(
+  stage: Cursor,
+  origins: Cursor,
+): Cursor {
+  const promotion = stage.get('promotion');
+  const uses = CONTROLLER_KEYS.find(key => promotion.get(key).isMap);
+  if (!uses || !isExternalStage(stage)) {
+    return stage;
+  }
+  const object = promotion.get(uses);
+  if (object.get('healthCheck').value === false) {
+    return stage;
+  }
+  const type = new Cursor(EXTERNAL_CHECK_TYPES[uses], object.path);
+  const config = {
+    ...(uses === 'argocd'
+      ? { namespace: 'argocd', external: true }
+      : findFluxDefaults(promotion, origins)),
+    ...Object.fromEntries(
+      object
+        .entries()
+        .filter(([key]) => OBJECT_KEYS.includes(key))
+        .map(([key, { value }]) => [key, value]),
+    ),
+  };
+  const targets =
+    promotion.get('forEachTarget').value === true
+      ? stage.get('targets').items()
+      : [undefined];
+  const conditions = targets.map(target => {
+    // A condition cannot read `vars` when it is probed.
+    const rendered = renderKnown(config, {
+      vars: promotion.get('vars').value,
+      stage: nameAndLabels(stage),
+      ...(target && { target: nameAndLabels(target) }),
+    });
+    const members = {
+      type,
+      uses: new Cursor(uses, object.path),
+      with: new Cursor(rendered, object.path),
+      ...(target && { target: target.get('name') }),
+    };
+    return new Assembled(members, object.path);
+  });
+  return withItems(withItems(stage, 'conditions', conditions), 'healthy', [
+    type,
+  ]);
+}
+
+/** Checks that a stage which names a file also names its repository. */
+export function checkExternalFiles(promotion: Cursor, report: Report) {
+  const file = ['update', 'kustomize'].find(key => promotion.get(key).exists);
+  const { exists, path } = promotion.get('repository');
+  if (file && !exists) {
+    report.add(path, `\`${file}\` requires the key \`repository\`.`);
+  }
+}
+
+function withItems(stage: Cursor, key: string, added: Cursor[]): Cursor {
+  const list = stage.get(key);
+  // The schema reports a value that is not a list.
+  return list.exists && !list.isList
+    ? stage
+    : withMember(
+        stage,
+        key,
+        new Assembled([...list.items(), ...added], list.path),
+      );
+}
+
+function findFluxDefaults(promotion: Cursor, origins: Cursor) {
+  const defaults = { namespace: 'flux-system', kind: 'Kustomization' };
+  return promotion.get('flux').get('kind').text === 'HelmRelease'
+    ? { ...defaults, revisionFrom: findHelmVersions(promotion, origins) }
+    : defaults;
+}
+
+/** A HelmRelease reports no commit, so the version comes from its values or its chart. */
+function findHelmVersions(promotion: Cursor, origins: Cursor): string[] {
+  const subscribesTo = (kind: string) =>
+    origins
+      .items()
+      .flatMap(origin => origin.get('subscriptions').items())
+      .some(subscription => subscription.get(kind).exists);
+  const declared = promotion
+    .get('update')
+    .get('set')
+    .entries()
+    .flatMap(
+      ([key]) => /^spec\.(values\.(.+\.)?(tag|version))$/.exec(key)?.[1] ?? [],
+    );
+  const values =
+    declared.length === 0 && subscribesTo('image')
+      ? [DEFAULT_TAG_VALUE]
+      : declared;
+  const hasChartOrigin = subscribesTo('chart') && origins.items().length > 1;
+  return values.length === 0 || hasChartOrigin
+    ? ['revision', ...values]
+    : values;
+}

@@ -1,0 +1,119 @@
+import { isRecord } from '../../lib/isRecord';
+import { Artifact, PipelineSnapshot, Stage } from '../../model';
+import { variablesIn } from '../../rules/desired/declaredWrites';
+import {
+  commitOf,
+  freightId,
+  requireAllFreight,
+  shortHash,
+} from '../../versions';
+import { isUnlisted } from '../../versions/isUnlisted';
+
+/** A report that matches no version. */
+interface Sighting {
+  revision: string;
+  /** What the version fields hold at that revision. */
+  version?: string;
+  sender?: string;
+}
+
+/** The keys under which steps write an image or its tag. */
+const IMAGE_KEY = /(^|[._])(images?|(new|image)?tag)($|[.[])/i;
+
+/**
+ * Returns the freight to create for an unknown revision. Undefined if the origin
+ * gets its freight from subscriptions or from other callers.
+ */
+export function freightOfUnknown(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  sighting: Sighting,
+): { id: string; origin: string; artifacts: Artifact[] } | undefined {
+  const { pipeline, freight } = snapshot;
+  // In an external stage, a version can appear without passing the earlier ones.
+  const [origin, another] = stage.freight
+    .filter(it => (it.sources.direct || stage.external) && it.via === undefined)
+    .map(it => it.origin)
+    .filter(name =>
+      pipeline.origins.some(
+        it =>
+          it.name === name &&
+          it.creation === 'Automatic' &&
+          it.subscriptions.length === 0,
+      ),
+    );
+  if (
+    origin === undefined ||
+    another !== undefined ||
+    freight.some(
+      item =>
+        item.origin === origin &&
+        !isUnlisted(item) &&
+        !item.createdBy.startsWith('sender:'),
+    )
+  ) {
+    return undefined;
+  }
+  const version = findVersion(snapshot, stage, sighting);
+  if (version === undefined) {
+    return undefined;
+  }
+  // New freight is placed among all others.
+  requireAllFreight(snapshot);
+  const artifacts: Artifact[] = [
+    { kind: 'generic', name: pipeline.name, version },
+  ];
+  return { id: freightId(origin, artifacts), origin, artifacts };
+}
+
+/** The commit of a stage's manifests is a version only if nothing else can be meant. */
+function findVersion(
+  { pipeline }: PipelineSnapshot,
+  stage: Stage,
+  sighting: Sighting,
+): string | undefined {
+  const { revision, version } = sighting;
+  if (stage.external && version !== undefined) {
+    return version;
+  }
+  const isCommit = (commitOf(revision) ?? shortHash(revision)) !== undefined;
+  const hasFiles =
+    stage.promotion.steps.length > 0 ||
+    stage.external?.steps.some(it => variablesIn(it.with).includes('freight'));
+  const wouldBecomeTag =
+    isFromController(sighting) && pipeline.stages.some(writesImage);
+  return (isCommit && hasFiles) || wouldBecomeTag ? undefined : revision;
+}
+
+/**
+ * Whether it is the commit that Flux or Argo CD has applied. A CI job reports a
+ * plain hash under its own name, and may have tagged its image with that.
+ */
+function isFromController({ revision, sender = '' }: Sighting): boolean {
+  const commit = commitOf(revision);
+  return (
+    commit !== undefined &&
+    (commit !== revision.toLowerCase() || sender.startsWith('argocd:'))
+  );
+}
+
+function writesImage({ promotion }: Stage): boolean {
+  return promotion.steps.some(
+    step => step.uses === 'kustomize-set-image' || hasImageKey(step.with),
+  );
+}
+
+/** Whether a key that names an image has a value that reads the version. */
+function hasImageKey(value: unknown): boolean {
+  if (Array.isArray(value)) {
+    return value.some(hasImageKey);
+  }
+  return (
+    isRecord(value) &&
+    Object.entries(value).some(([key, inner]) =>
+      IMAGE_KEY.test(key)
+        ? variablesIn(inner).includes('freight')
+        : hasImageKey(inner),
+    )
+  );
+}
