@@ -11,8 +11,6 @@ import {
   PipelineSnapshot,
   Stage,
 } from '../../model';
-import { decide } from '../../rules/decision';
-import { localRequirementMessage } from '../../rules/decision/redactedMessage';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { withMark } from '../../rules/rollbackMarks';
 import {
@@ -21,10 +19,10 @@ import {
   mainOrigins,
   versionIn,
 } from '../../versions';
-import { isOpen } from '../gates';
 import { appendTimeline } from '../state/appended';
 import { endStays, moveFreight } from '../state/stays';
 import { ExternalRelease, findReleaseCommit } from './releaseCommits';
+import { listUnmet } from './unmet';
 
 interface Place {
   stage: Stage;
@@ -37,9 +35,6 @@ interface Sighting {
   target: string;
   receivedAt: string;
 }
-
-/** The requirements whose breach is notified. */
-const RESTRICTIONS = ['freeze', 'rejected'];
 
 /**
  * Makes the newest version that any target was given the stage's version. A
@@ -145,7 +140,8 @@ function withRelease<S extends PipelineSnapshot>(
         : `Target ${target} was changed to ${version}.`,
     },
   );
-  const isRestricted = unmet.some(({ kind }) => RESTRICTIONS.includes(kind));
+  // A missing approval is only recorded, because every release would lack it.
+  const isRestricted = unmet.some(({ kind }) => kind !== 'approval');
   return appendTimeline(moveFreight(marked, { entered: [entered] }), {
     at: now.toISOString(),
     kind: 'stage.released',
@@ -182,20 +178,7 @@ function assessRelease(
     left &&
     compareFreight(left, freight) < 0 &&
     hasRun(snapshot, stage, freight);
-  const unmet = decide({ snapshot, stage, freight, now })
-    .requirements.filter(isOpen)
-    .filter(
-      ({ kind, policy }) =>
-        RESTRICTIONS.includes(kind) || (kind === 'approval' && policy),
-    )
-    .map(it => ({
-      gate: it.id,
-      kind: it.kind,
-      message:
-        it.kind === 'approval'
-          ? `It did not have the approval that the policy ${it.policy} requires.`
-          : localRequirementMessage(it),
-    }));
+  const unmet = listUnmet(snapshot, stage, freight, now);
   return {
     ...(isReturn && { rolledBack: left.id }),
     ...(commit && { commit }),
