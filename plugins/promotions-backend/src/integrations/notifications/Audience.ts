@@ -19,6 +19,6 @@ export interface Audience {
   isInbox?: boolean;
   /** Filters messages by entity and environment. Defaults to all. */
   follows?(context: MessageContext): boolean;
-  /** @throws if the delivery should be retried */
+  /** @throws if the delivery failed; a TerminalError if the message itself is refused */
   send(message: NotificationSendOptions): Promise<void>;
 }

@@ -1,4 +1,5 @@
 import { ConfigReader } from '@backstage/config';
+import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { readConfig } from '../../service/config/readConfig';
 import { ChatChannel } from './ChatChannel';
@@ -48,6 +49,15 @@ describe('ChatChannel', () => {
       expect(asked).toHaveLength(2);
     },
   );
+
+  it.each([
+    [400, true],
+    [413, true],
+    [404, false],
+  ])('fails after %s, terminally: %s', async (status, expected) => {
+    const { send } = await chatResponding({ status });
+    expect(await send().catch(isTerminal)).toBe(expected);
+  });
 
   it('pauses for the duration of Retry-After', async () => {
     const { send, asked } = await chatResponding({

@@ -1,5 +1,6 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
+import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   ConnectionError,
   networkFetch,
@@ -24,6 +25,8 @@ export interface ChatChannelConfig {
  */
 const UNREACHABLE_PAUSE_MS = 30_000;
 const MAX_PAUSE_MS = 3_600_000;
+/** The service refuses the message itself, and will do so again. */
+const INVALID_MESSAGE_STATUSES = [400, 413];
 
 /** The incoming webhook of a chat service. Its URL is a secret. */
 export class ChatChannel implements Audience {
@@ -74,7 +77,10 @@ export class ChatChannel implements Audience {
     }
     // Retried too, so that the outbox reports the failure in health, and delivers
     // the message once the webhook is fixed. No pause: other messages may be valid.
-    throw new Error(`${message} Check its url and format in promotions.chat.`);
+    const advice = `${message} Check its url and format in promotions.chat.`;
+    throw INVALID_MESSAGE_STATUSES.includes(status)
+      ? new TerminalError(advice)
+      : new Error(advice);
   }
 
   #bodyOf(payload: NotificationSendOptions['payload']): object {

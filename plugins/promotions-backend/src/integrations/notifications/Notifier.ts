@@ -16,7 +16,7 @@ import {
   notificationKind,
 } from './kinds';
 import { messageFor } from './messages';
-import { sendToAll } from './sendToAll';
+import { sendToAll, settleAll } from './sendToAll';
 import { users } from './Subject';
 import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
 
@@ -64,20 +64,18 @@ export class Notifier {
     const ending = resolves && { ...place, ...resolves };
     const end = findAlarmEnd(entry);
     const delivery = await this.#prepare(pipelineId, entry, reached);
-    try {
-      await sendToAll(delivery?.audiences ?? [], reached, audience => {
-        const { notification } = delivery!;
-        if (end) {
-          return this.#alarms.raise(audience, { ...place, end, notification });
-        }
-        return ending
-          ? this.#alarms.succeed(audience, ending, notification)
-          : audience.send(notification);
-      });
-    } finally {
-      // One audience that is down must not keep the news from the others.
-      await (ending && this.#alarms.resolve(ending));
-    }
+    const sending = sendToAll(delivery?.audiences ?? [], reached, audience => {
+      const { notification } = delivery!;
+      if (end) {
+        return this.#alarms.raise(audience, { ...place, end, notification });
+      }
+      return ending
+        ? this.#alarms.succeed(audience, ending, notification)
+        : audience.send(notification);
+    });
+    // One audience that is down must not keep the news from the others.
+    await Promise.allSettled([sending]);
+    await settleAll([sending, ending && this.#alarms.resolve(ending)]);
   }
 
   /** Builds the notification of an entry, and selects its audiences. */

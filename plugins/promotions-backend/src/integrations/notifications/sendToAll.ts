@@ -1,3 +1,4 @@
+import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { Audience } from './Audience';
 
 /** Sends to the audiences that are not in `reached`, and adds them to it. */
@@ -12,7 +13,18 @@ export async function sendToAll(
       await send(audience);
       reached.add(audience.id);
     });
-  // Wait until `reached` is complete before throwing the first failure.
-  await Promise.allSettled(sending);
-  await Promise.all(sending);
+  await settleAll(sending);
+}
+
+/**
+ * Waits for all deliveries, and throws the first failure. A terminal one comes last,
+ * so that it does not end the retries of the others.
+ */
+export async function settleAll(deliveries: unknown[]): Promise<void> {
+  const errors = (await Promise.allSettled(deliveries)).flatMap(it =>
+    it.status === 'rejected' ? [it.reason] : [],
+  );
+  if (errors.length > 0) {
+    throw errors.find(it => !isTerminal(it)) ?? errors[0];
+  }
 }

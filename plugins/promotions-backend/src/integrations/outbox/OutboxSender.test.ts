@@ -1,5 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { TimelineEntry } from '@promotions/backstage-plugin-promotions-common';
+import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
   describeEachDatabase,
   TestDatabases,
@@ -66,12 +67,13 @@ function sender(
   store: ConstructorParameters<typeof OutboxSender>[0]['store'],
   effects: Effects,
   limits: Partial<OutboxLimits> = {},
+  now = () => new Date(),
 ) {
   const created = new OutboxSender({
     store,
     effects,
     worker: 'w',
-    now: () => new Date(),
+    now,
     logger: mockServices.logger.mock(),
     limits: { ...LIMITS, ...limits },
   });
@@ -227,6 +229,27 @@ describeEachDatabase('OutboxSender', databases => {
     await until(async () => (await rows()).length === 0);
 
     expect(effects.done).toContain('publish b');
+  });
+
+  it('drops a refused message after some minutes, in which health reports it', async () => {
+    const { store, change, rows } = await setUp(databases);
+    const effects = new Recorder();
+    const notify = jest.fn().mockRejectedValue(new TerminalError('Refused'));
+    effects.notify = notify;
+    await change({ timeline: [entry('people')] });
+    let now = Date.parse((await store.readLag(new Date())).oldestOutboxAt!);
+
+    sender(store, effects, {}, () => new Date(now)).start();
+    await until(async () => {
+      now += notify.mock.calls.length < 2 ? 1000 : 0;
+      return notify.mock.calls.length >= 2;
+    });
+    expect(await rows()).toContainEqual(
+      expect.objectContaining({ kind: 'notification' }),
+    );
+    now += 11 * 60_000;
+
+    await until(async () => (await rows()).length === 0);
   });
 
   it('times out a slow delivery', async () => {

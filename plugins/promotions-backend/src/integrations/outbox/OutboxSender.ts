@@ -1,5 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OutboxEntry, Store } from '../../database/Store';
@@ -78,6 +79,11 @@ export interface OutboxSenderOptions {
 export type SendOutcome = 'sent' | 'failed' | 'given-up';
 
 const BACKOFF = { initialMs: 1_000, maxMs: 5 * 60_000 };
+/**
+ * Age at which an entry with a terminal error is dropped. Until then, health
+ * reports it as lag.
+ */
+const TERMINAL_GIVE_UP_MS = 10 * 60_000;
 /** Batches entries that are written in quick succession. */
 const CLAIM_INTERVAL_MS = 100;
 const POLL_KEY = 'poll';
@@ -318,7 +324,10 @@ export class OutboxSender {
         return { delayMs: 0 };
       }
       const age = now().getTime() - Date.parse(createdAt);
-      if (age >= limits.giveUpAfterMs) {
+      if (
+        age >= limits.giveUpAfterMs ||
+        (age >= TERMINAL_GIVE_UP_MS && isTerminal(error))
+      ) {
         logger.error(`${message} for too long; giving up`, error as Error);
         sent?.(kind, 'given-up');
         return { givenUp: true, delayMs: 0 };
