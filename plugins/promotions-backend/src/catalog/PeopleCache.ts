@@ -50,12 +50,25 @@ export class PeopleCache {
    * @throws ServiceUnavailableError if the catalog is unavailable and no usable
    * entry is cached
    */
-  async lookUp(refs: string[]): Promise<Map<string, CachedPerson | undefined>> {
+  lookUp(refs: string[]): Promise<Map<string, CachedPerson | undefined>> {
+    return this.#lookUp(refs, entry => this.#isUsable(entry));
+  }
+
+  /**
+   * Like {@link lookUp}, but serves entries of any age while the catalog is unavailable.
+   *
+   * @throws ServiceUnavailableError if the catalog has never answered for an entity
+   */
+  lookUpLastKnown(refs: string[]): ReturnType<PeopleCache['lookUp']> {
+    return this.#lookUp(refs, () => true);
+  }
+
+  async #lookUp(refs: string[], isUsable: (entry: Entry) => boolean) {
     await this.#refresh(refs);
     return new Map(
       refs.map(ref => {
         const entry = this.#entries.get(ref);
-        if (!entry || !this.#isUsable(entry)) {
+        if (!entry || !isUsable(entry)) {
           throw new ServiceUnavailableError('The catalog is unavailable.');
         }
         return [ref, entry.person];

@@ -217,6 +217,19 @@ describe('CatalogPeople', () => {
     expect(await people.directoryFor({}, gates)).toEqual(before);
   });
 
+  it('keeps its last answer about dependencies for as long as the catalog is down', async () => {
+    const { people, state, pass } = setUp([
+      { ...user('db'), kind: 'Component' },
+    ]);
+    const refs = ['component:default/db', 'component:default/typo'];
+    await people.findUnknown(refs);
+
+    state.failing = true;
+    pass(3600);
+
+    expect(await people.findUnknown(refs)).toEqual(['component:default/typo']);
+  });
+
   it.each(['failing', 'hanging'] as const)(
     'reports the catalog unavailable and backs off if it is %s from the start',
     async how => {

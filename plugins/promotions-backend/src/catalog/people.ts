@@ -62,7 +62,9 @@ export class CatalogPeople implements People {
       return {
         owners,
         members: await this.#membersOf(refs.filter(isGroup)),
-        unknownUsers: await this.findUnknown(named.filter(isUser)),
+        unknownUsers: listAbsent(
+          await this.#cache.lookUp(named.filter(isUser)),
+        ),
       };
     } catch (error) {
       if (!(error instanceof ServiceUnavailableError)) {
@@ -73,8 +75,7 @@ export class CatalogPeople implements People {
   }
 
   async findUnknown(entityRefs: string[]): Promise<string[]> {
-    const found = await this.#cache.lookUp(entityRefs);
-    return entityRefs.filter(ref => !found.get(ref));
+    return listAbsent(await this.#cache.lookUpLastKnown(entityRefs));
   }
 
   /**
@@ -117,4 +118,8 @@ function isGroup(ref: string): boolean {
 
 function isUser(ref: string): boolean {
   return ref.startsWith('user:');
+}
+
+function listAbsent(entities: Map<string, unknown>): string[] {
+  return [...entities.keys()].filter(ref => !entities.get(ref));
 }

@@ -9,7 +9,11 @@ import { StoredSnapshot } from '../../database/Store';
 
 /** Finds the entities that are not in the catalog. */
 export interface EntityLookup {
-  /** @throws ServiceUnavailableError if the catalog is unavailable */
+  /**
+   * Uses the catalog's last answer while it is unavailable.
+   *
+   * @throws ServiceUnavailableError if there is none, as after a restart
+   */
   findUnknown(entityRefs: string[]): Promise<string[]>;
 }
 
