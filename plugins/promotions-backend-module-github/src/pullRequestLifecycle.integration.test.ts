@@ -142,6 +142,30 @@ describe('the lifecycle of a pull request', () => {
   );
 
   it.concurrent(
+    "is not said to have a reviewer's work because it has no commit marker",
+    withScenario(async s => {
+      await s.open(s.strategy());
+      await s.promote('2.0.0');
+      await until(() => s.condition());
+      const [first] = s.repo.pulls;
+      first.body = first.body!.replace(/<!-- Promotion-Commit: .*\n/, '');
+      const format = '--format=%(refname) %(objectname)';
+      const ref = await s.repo.git(
+        'for-each-ref',
+        format,
+        'refs/heads/promotions',
+      );
+      await s.promote('3.0.0');
+      await until(async () => s.repo.pulls[1]);
+      // The branch is still there, as it is after a close that could not delete it.
+      await s.repo.git('update-ref', ...ref.trim().split(' '));
+      await s.promote('4.0.0');
+      const { body } = await until(async () => s.repo.pulls[2]);
+      expect(body).not.toContain('was kept');
+    }),
+  );
+
+  it.concurrent(
     'does not block the automatic promotion of a newer version',
     withScenario(async s => {
       await s.open(s.strategy(), AUTOMATIC);

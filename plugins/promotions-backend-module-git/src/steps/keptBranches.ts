@@ -6,7 +6,7 @@ import { temporaryDirectory } from '@promotions/backstage-plugin-promotions-node
 import { Forge } from '../forges/Forges';
 import { listRemote } from '../git/remote';
 import { hasForeignWork } from './ownCommits';
-import { hasSameDestination } from './pullRequestMarkers';
+import { findMarkedCommit, hasSameDestination } from './pullRequestMarkers';
 
 type Context = StepContext<{ sourceBranch: string }>;
 
@@ -50,7 +50,9 @@ async function hasKeptWork(
 ): Promise<boolean> {
   if (
     request.sourceBranch === context.config.sourceBranch ||
-    !hasSameDestination(request, context)
+    !hasSameDestination(request, context) ||
+    // Without the marker, which 1.3 did not write, the commits' origin is unknown.
+    findMarkedCommit(request.body) === undefined
   ) {
     return false;
   }

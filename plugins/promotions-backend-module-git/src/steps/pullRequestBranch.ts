@@ -97,7 +97,8 @@ export async function deleteBranch(
   const reasonToKeep =
     state !== 'merged' &&
     (await hasForeignWork(access, branch, context).then(
-      found => found && 'It has commits that the promotion did not create.',
+      found =>
+        found && 'It may have commits that the promotion did not create.',
       error => `Failed to read its commits. ${error.message}`,
     ));
   signal.throwIfAborted();
