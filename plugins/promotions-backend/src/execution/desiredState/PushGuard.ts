@@ -29,7 +29,7 @@ import {
   markUnwritten,
   readWrite,
 } from './plannedWrite';
-import { assertNoRebuiltTag } from './rebuiltTags';
+import { assertNoRebuiltTag, splitIntoWords, TagWrite } from './rebuiltTags';
 import { VersionCheck } from './VersionCheck';
 import { coversStage, withCurrentOrigins, Write, writesTo } from './writes';
 
@@ -109,9 +109,15 @@ export class PushGuard {
 
     // If the last write was of these versions, this is a retry of it.
     const isNew = !isDeepStrictEqual(written.versions, previous?.versions);
-    if (push.base === push.head && declared.isOnlyPush && isNew) {
-      const values = written.fields.flatMap(({ value }) => value ?? []);
-      await this.#assertNoRebuiltTag(session, { index, values });
+    if (declared.isOnlyPush && isNew) {
+      await this.#assertNoRebuiltTag(session, {
+        index,
+        isEmpty: push.base === push.head,
+        unchanged: written.fields.flatMap(({ value, replaced }) =>
+          value && value === replaced ? value : [],
+        ),
+        readWritten: () => readChangedFiles(push),
+      });
     }
 
     const differing = written.before.filter(
@@ -145,16 +151,21 @@ export class PushGuard {
     await this.#versionCheck(session, index)?.checkUpdate(update);
     // A step that has an output is polling for the update that it has made.
     const isFirstAttempt = !session.task && !session.steps[index].output;
-    if (isFirstAttempt && isDeepStrictEqual(update.before, update.after)) {
-      const values = [JSON.stringify(update.after)];
-      await this.#assertNoRebuiltTag(session, { index, values });
+    if (isFirstAttempt) {
+      const [before, after] = [update.before, update.after].map(it =>
+        JSON.stringify(it ?? ''),
+      );
+      const earlier = new Set(splitIntoWords(before));
+      await this.#assertNoRebuiltTag(session, {
+        index,
+        isEmpty: isDeepStrictEqual(update.before, update.after),
+        unchanged: splitIntoWords(after).filter(it => earlier.has(it)),
+        readWritten: async () => [after],
+      });
     }
   }
 
-  #assertNoRebuiltTag(
-    session: WorkSession,
-    write: Parameters<typeof assertNoRebuiltTag>[1],
-  ) {
+  #assertNoRebuiltTag(session: WorkSession, write: TagWrite) {
     return assertNoRebuiltTag(session, write, tags =>
       this.observer.freightFor(session.pipelineId, tags),
     );
@@ -314,6 +325,12 @@ export class PushGuard {
       );
     }
   }
+}
+
+async function readChangedFiles({ reader, base, head }: PlannedPush) {
+  const paths = await reader.changedPaths(base, head);
+  const [files] = await reader.read([head], paths);
+  return [...files.values()].map(({ text }) => text);
 }
 
 /** A copied image is no push: it changes no desired state. */
