@@ -765,6 +765,19 @@ describe('health', () => {
 
 describe('a lower version that was created later', () => {
   it.each([
+    ['verified', {}, false],
+    ['rolled back', { rolledBackFrom: { prod: {} } }, true],
+  ])('below one that a final stage has %s', (_, marks, isBlocked) => {
+    const facts = CASES.heldBack[0] as { freight: Array<{ status: object }> };
+    const [highest, lower] = facts.freight;
+    const status = { ...highest.status, verifiedIn: { prod: {} }, ...marks };
+    const freight = [{ ...highest, status }, lower];
+    expect(
+      kinds({ ...facts, finalStages: ['prod'], freight }).includes('heldBack'),
+    ).toBe(isBlocked);
+  });
+
+  it.each([
     ['a typo in a leading number', ['11.0.0', '1.2.0'], true],
     [
       'a typo in the last number, after two builds',
@@ -772,9 +785,9 @@ describe('a lower version that was created later', () => {
       true,
     ],
     [
-      'a wrong major version, after two builds',
+      'two hotfixes of the previous release',
       ['2.0.0', '1.9.2', '1.9.1'],
-      true,
+      false,
     ],
     ['one hotfix of the previous release', ['2.0.0', '1.9.1'], false],
     ['builds that finish out of order', ['1050', '1045'], false],

@@ -6,6 +6,17 @@ import { finalStages } from './finalStages';
 /** Before every build time that counts. */
 const RETRACTED_MADE_AT = '1971-01-01T00:00:00.000Z';
 
+/** Whether one of the stages has verified the freight, and has not rolled it back. */
+export function isReleasedIn(
+  stages: readonly string[],
+  { status: { verifiedIn, rolledBackFrom = {} } }: FreightWithStatus,
+): boolean {
+  return stages.some(
+    stage =>
+      Object.hasOwn(verifiedIn, stage) && !Object.hasOwn(rolledBackFrom, stage),
+  );
+}
+
 /** Explains why the freight cannot be retracted. Undefined if it can. */
 export function whyNotRetractable(
   snapshot: Pick<PipelineSnapshot, 'pipeline' | 'promotions' | 'desiredStates'>,
@@ -13,7 +24,8 @@ export function whyNotRetractable(
 ): string | undefined {
   const { id, status } = freight;
   const version = displayVersion(freight);
-  const isInFinalStage = finalStages(snapshot.pipeline).some(
+  const final = finalStages(snapshot.pipeline);
+  const isInFinalStage = final.some(
     stage =>
       Object.hasOwn(status.currentlyIn, stage) ||
       [
@@ -23,8 +35,11 @@ export function whyNotRetractable(
         ...(snapshot.desiredStates ?? []),
       ].some(it => it.stage === stage && it.freight.includes(id)),
   );
-  return isInFinalStage
-    ? `A final stage runs ${version}. Roll that stage back first.`
+  if (isInFinalStage) {
+    return `A final stage runs ${version}. Roll that stage back first.`;
+  }
+  return isReleasedIn(final, freight)
+    ? `A final stage has verified ${version}, and may need it for a rollback. If it is faulty, reject it.`
     : undefined;
 }
 

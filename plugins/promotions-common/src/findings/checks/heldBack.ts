@@ -2,6 +2,7 @@ import { compareInstants } from '../../lib/time/instant';
 import { FreightWithStatus } from '../../model';
 import { listMissingArtifacts } from '../../rules/availability';
 import { newestByOrigin } from '../../rules/lookup/lists';
+import { isReleasedIn } from '../../rules/retraction';
 import { displayVersion, mainOrigins } from '../../versions';
 import { freightMadeAt, latestTime } from '../../versions/compare';
 import { findNumberGap } from '../../versions/findMistakes';
@@ -44,7 +45,8 @@ export const checkHeldBack: Check = facts =>
  * Whether the builds have carried on below the highest number. One lower build can
  * have a good reason: hotfix 1.4.1 follows 1.5.0, or build 1045 finishes after
  * 1050. It is enough only if the highest skips whole releases, as 11.0.0 does after
- * 1.2.0. Hotfixes can follow a release in production in any number.
+ * 1.2.0. Any number of hotfixes can follow a version that skips no number, or
+ * that a final stage has verified.
  *
  * @param versions - `next` has the second highest number
  */
@@ -58,14 +60,9 @@ function isBlocking(
 ): boolean {
   const { highest, next, later } = versions;
   const gap = findNumberGap(highest.artifacts, next);
-  const { currentlyIn, verifiedIn, rolledBackFrom = {} } = highest.status;
-  const isReleased = Object.keys({ ...currentlyIn, ...verifiedIn }).some(
-    stage =>
-      facts.finalStages?.includes(stage) &&
-      !Object.hasOwn(rolledBackFrom, stage),
-  );
   return (
-    gap === 'leading' || (later.length > 1 && (gap === 'last' || !isReleased))
+    (gap === 'leading' || (gap === 'last' && later.length > 1)) &&
+    !isReleasedIn(facts.finalStages ?? [], highest)
   );
 }
 

@@ -12,6 +12,7 @@ import {
 import {
   authorAfterBy,
   displayVersion,
+  isReleasedIn,
   describeMissingArtifacts,
   listMissingArtifacts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -158,14 +159,12 @@ function mayRetract(
   { permissions, stages }: Board,
   freight: FreightWithStatus,
 ) {
-  const isInFinalStage = stages.some(
-    ({ name, final }) =>
-      final && Object.hasOwn(freight.status.currentlyIn, name),
-  );
+  const final = stages.filter(it => it.final).map(({ name }) => name);
   return (
     permissions.createFreight &&
     !freight.withdrawn?.retractedBy &&
-    !isInFinalStage
+    !final.some(name => Object.hasOwn(freight.status.currentlyIn, name)) &&
+    !isReleasedIn(final, freight)
   );
 }
 

@@ -11,7 +11,7 @@ import { Actor } from '../../callers';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { findFreight, withoutStatus } from '../../lookup';
 
-/** @throws ConflictError if a final stage runs it */
+/** @throws ConflictError if a final stage runs it, or may need it for a rollback */
 export async function retractFreight(
   access: PipelineAccess,
   pipelineId: string,

@@ -8,9 +8,9 @@ const artifacts = (version: string) => [
 ];
 
 describeAnyDatabase('a mistyped version', databases => {
-  async function setUp() {
+  async function setUp(pipeline = linearPipeline()) {
     const api = await createTestApi(await databases.create(), {
-      pipeline: linearPipeline(),
+      pipeline,
     });
     const post = (path: string, body: object) => {
       api.pass(1000);
@@ -124,5 +124,27 @@ describeAnyDatabase('a mistyped version', databases => {
     expect(await findingOf()).toMatchObject({
       actions: [{ kind: 'rollBackFinal' }],
     });
+  });
+
+  it('cannot be retracted while it is the way back of a final stage', async () => {
+    const line = linearPipeline();
+    // Without targets, a stage verifies a version when its promotion ends.
+    const stages = line.stages.map(it => ({
+      ...it,
+      targets: [],
+      requiredTargets: 0,
+    }));
+    const { api, post } = await setUp({ ...line, stages });
+    for (const freight of ['3.1.1', '31.2.0']) {
+      await post('clearings', { stage: 'prod', freight }).expect(204);
+      await post('promotions', { stage: 'prod', freight }).expect(201);
+      await api.finish(api.id, 'prod');
+    }
+
+    const { body } = await post('retractions', { freight: '3.1.1' }).expect(
+      409,
+    );
+
+    expect(body.error.message).toContain('A final stage has verified 3.1.1');
   });
 });
