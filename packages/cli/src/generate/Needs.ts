@@ -42,7 +42,6 @@ export type Need = (
   | { type: 'autoPromotion' | 'autoRollback'; stage: string }
   /** An environment to declare, instead of those inferred from the stages. */
   | { type: 'environment'; name: string; owns: object }
-  /** A policy that requires an approval in an environment, for every pipeline. */
   /** A policy with requirements for every pipeline in an environment. */
   | { type: 'requirements'; name: string; environment: string; gates: object[] }
   /** An instruction that configuration cannot express. Becomes a comment. */

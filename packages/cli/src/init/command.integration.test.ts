@@ -192,6 +192,11 @@ describe('init', () => {
             },
           ],
         },
+        {
+          name: 'production-upstream',
+          environments: ['production'],
+          gates: [{ name: 'upstream-failures', noUpstreamFailure: true }],
+        },
       ]);
     });
 

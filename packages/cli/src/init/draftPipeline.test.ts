@@ -64,6 +64,7 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
     guesses: [...guesses].join('\n'),
     granted: needs.ofType('repository')[0].paths,
     production: needs.ofType('environment')[0],
+    policies: needs.ofType('requirements'),
   };
 }
 
@@ -121,6 +122,16 @@ describe('overlays', () => {
     expect(guesses).toMatch(
       /dev, then staging, then production[^]*release approves/,
     );
+  });
+
+  it('requires no upstream failures in production, and says so', () => {
+    const { policies, guesses } = draft(overlays(BOTH));
+    expect(policies.at(-1)).toMatchObject({
+      name: 'production-upstream',
+      environment: 'production',
+      gates: [{ name: 'upstream-failures', noUpstreamFailure: true }],
+    });
+    expect(guesses).toContain('The policy production-upstream keeps a version');
   });
 
   it('assumes no cluster', () => {

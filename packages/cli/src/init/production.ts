@@ -51,6 +51,9 @@ export function addProduction(draft: Draft): void {
     environment: app.environment,
     gates: [{ name: 'upstream-failures', noUpstreamFailure: true }],
   });
+  guesses.add(
+    `The policy ${app.environment}-upstream keeps a version of any pipeline out of ${app.environment} if it has failed in another stage, or an earlier stage is unhealthy with it.`,
+  );
 }
 
 /** The policy applies to every pipeline, including those with wider grants. */

@@ -4,6 +4,7 @@ import { NoUpstreamFailureGate, PipelineSnapshot, StageRun } from '../../model';
 import { own } from '../../lib/own';
 import { formatList } from '../../lib/sentences';
 import { compareText } from '../../lib/time/instant';
+import { goesBack } from '../goesBack';
 import {
   findUnhealthyStages,
   listAllUpstreams,
@@ -19,37 +20,51 @@ const MET: GateResult = Object.freeze({
 /**
  * Met while the freight's latest run has failed in no direct upstream, even if
  * others have verified it. Waits while a run is repeated, and while an upstream
- * that runs the freight is unhealthy. A rollback in any
- * earlier stage, however far upstream, counts as a failure. As a mandatory
- * gate, it counts all stages.
+ * that runs the freight is unhealthy. A rollback in any earlier stage, however
+ * far upstream, counts as a failure. As a mandatory gate, it counts failures and
+ * rollbacks in all stages, and bad health in all earlier ones.
  */
 export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
   class: 'state',
-  evaluate: (_gate, context) =>
-    evaluateIn(context, listUpstreams(context.stage, context.freight), () =>
-      listAllUpstreams(context.index, context.stage, context.freight),
-    ),
+  evaluate(_gate, context) {
+    const direct = listUpstreams(context.stage, context.freight);
+    return evaluateIn(context, {
+      runs: direct,
+      rollbacks: () => listEarlierStages(context),
+      health: () => direct,
+    });
+  },
   mandatory: {
     class: 'state',
     evaluate(_gate, context) {
-      const stages = otherStages(context);
-      return evaluateIn(context, stages, () => stages);
+      const others = otherStages(context);
+      return evaluateIn(context, {
+        runs: others,
+        rollbacks: () => others,
+        health: () => listEarlierStages(context),
+      });
     },
   },
 };
 
-/**
- * @param upstreams - the stages in which a failed run counts
- * @param earlier - the stages in which a rollback counts
- */
+/** The stages in which each kind of problem counts. */
+interface CountedStages {
+  runs: string[];
+  rollbacks(): string[];
+  health(): string[];
+}
+
+function listEarlierStages({ index, stage, freight }: GateContext): string[] {
+  return listAllUpstreams(index, stage, freight);
+}
+
 function evaluateIn(
-  { index, freight }: GateContext,
-  upstreams: string[],
-  earlier: () => string[],
+  { index, stage, freight }: GateContext,
+  counted: CountedStages,
 ): GateResult {
   const failed: StageRun[] = [];
   const again: StageRun[] = [];
-  for (const upstream of upstreams) {
+  for (const upstream of counted.runs) {
     const run = index.newestRun(upstream, freight.id);
     if (!run) {
       continue;
@@ -79,7 +94,7 @@ function evaluateIn(
   }
   const rollbacks = index
     .rollbacks(freight)
-    .filter(rollback => earlier().includes(rollback.stage));
+    .filter(rollback => counted.rollbacks().includes(rollback.stage));
   if (rollbacks.length > 0) {
     const who = rollbacks.map(rollback => rollback.stage);
     return {
@@ -91,9 +106,10 @@ function evaluateIn(
     };
   }
   const unhealthy = findUnhealthyStages(index, freight).filter(name =>
-    upstreams.includes(name),
+    counted.health().includes(name),
   );
-  if (unhealthy.length > 0) {
+  // This wait has no deadline, so it must not delay a rollback.
+  if (unhealthy.length > 0 && !goesBack(index, stage, freight)) {
     return {
       status: 'Waiting',
       message: `Unhealthy in ${formatList(unhealthy)}. Waiting for a recovery.`,

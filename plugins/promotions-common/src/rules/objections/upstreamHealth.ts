@@ -43,7 +43,7 @@ export function findUnhealthyStages(
   unhealthyFreight.set(index, byStage);
   return Object.keys(status.currentlyIn).filter(name => {
     if (!byStage.has(name)) {
-      byStage.set(name, findUnhealthyFreight(index, name));
+      byStage.set(name, listUnhealthyCurrentFreight(index, name));
     }
     return (
       byStage.get(name)!.includes(id) && Object.hasOwn(status.verifiedIn, name)
@@ -52,7 +52,10 @@ export function findUnhealthyStages(
 }
 
 /** Once another version has reached git, a failure may be that version's. */
-function findUnhealthyFreight(index: SnapshotIndex, name: string): string[] {
+function listUnhealthyCurrentFreight(
+  index: SnapshotIndex,
+  name: string,
+): string[] {
   const stage = index.stage(name);
   const records = stage && readStageRecords(index.snapshot, stage);
   if (!records || !listHealthFailures(records).some(it => it.unhealthySince)) {

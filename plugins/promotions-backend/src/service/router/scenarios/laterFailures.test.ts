@@ -10,6 +10,7 @@ import {
 import { pipeline } from '@promotions/testkit/fixtures';
 
 const steps = [{ uses: 'compose-output', with: { done: true } }];
+const GATE: Gate = { kind: 'noUpstreamFailure', name: 'upstream-failures' };
 const FREEZE_END = '2026-01-10T13:00:00.000Z';
 
 const stageAfter = (name: string, upstream?: string, more = {}) =>
@@ -31,7 +32,7 @@ const stageAfter = (name: string, upstream?: string, more = {}) =>
 describeAnyDatabase(
   'a request that waits for the end of a freeze',
   databases => {
-    async function setUp(gates: Gate[]) {
+    async function setUp(gates: Gate[], stagingSource: string[] = ['dev']) {
       const setup = await createTestEngine(databases, {
         pipeline: pipeline({
           stages: [
@@ -39,7 +40,7 @@ describeAnyDatabase(
               healthy: ['Healthy'],
               verification: { tasks: [{ id: 'smoke', ...steps[0] }] },
             }),
-            stageAfter('staging', 'dev'),
+            stageAfter('staging', stagingSource[0]),
             stageAfter('prod', 'staging'),
           ],
         }),
@@ -105,11 +106,7 @@ describeAnyDatabase(
     it.each(['verification', 'health'] as const)(
       "is held by the recipe's policy if the %s fails",
       async kind => {
-        const gate: Gate = {
-          kind: 'noUpstreamFailure',
-          name: 'upstream-failures',
-        };
-        const { fail, request, endFreeze } = await setUp([gate]);
+        const { fail, request, endFreeze } = await setUp([GATE]);
 
         await fail[kind]();
         await endFreeze();
@@ -117,5 +114,36 @@ describeAnyDatabase(
         expect((await request()).phase).toBe('Pending');
       },
     );
+
+    it('is not held by the health of a stage that is not upstream', async () => {
+      const { fail, request, endFreeze } = await setUp([GATE], []);
+
+      await fail.health();
+      await endFreeze();
+
+      expect((await request()).phase).toBe('Running');
+    });
+
+    it('is not held by bad health if it goes back to an older version', async () => {
+      const setup = await setUp([GATE]);
+      const { engine, id } = setup;
+      const {
+        freight: [older],
+      } = await setup.request();
+      await setup.fail.health();
+      await setup.endFreeze();
+      const newer = { stage: 'prod', freight: await setup.freight('2.0.0') };
+      await engine.clearFreight(id, newer, ADA);
+      await engine.createPromotion(id, newer, ADA);
+      await setup.finish('prod');
+
+      const { decision } = await engine.createPromotion(
+        id,
+        { stage: 'prod', freight: older, dryRun: true },
+        ADA,
+      );
+
+      expect(decision.verdict).toBe('Eligible');
+    });
   },
 );
