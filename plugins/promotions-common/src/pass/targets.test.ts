@@ -192,6 +192,23 @@ describe('freight whose promotion changed nothing', () => {
     expect(pass(snapshot).changes.targets).toEqual([]);
   });
 
+  it('does not count for a target that never reported, when it is deployed again', () => {
+    const { snapshot } = pass(world({}));
+    const at = NOW.toISOString();
+    const redeployment = {
+      promotionId: 'p1',
+      startedAt: at,
+      at,
+      expectsReport: false,
+    };
+    const repeated = snapshot.runs.map(run => ({ ...run, redeployment }));
+    expect(repeated).toMatchObject([{ deploy: 'Progressing' }]);
+
+    expect(
+      pass({ ...snapshot, left, runs: repeated }).snapshot.targets,
+    ).toEqual([]);
+  });
+
   it("inherits the phase of the target's last report", () => {
     const targets = [
       aReport({ freight: 'f0', phase: 'Failed', receivedAt: minutesAgo(9) }),

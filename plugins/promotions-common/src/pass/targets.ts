@@ -193,13 +193,15 @@ function unchangedArrival(
   { snapshot, now }: PassContext,
   { stage, target, known }: Place,
 ): TargetUpdate | undefined {
-  // The promotion says nothing about a target that was added after its deployment.
+  // A promotion says nothing about a target that was added after the version's
+  // first deployment, even if it repeats that deployment.
   const deploying = snapshot.current.filter(
     entry =>
       entry.stage === stage.name &&
       (known ||
         !snapshot.runs.some(
-          run => isRunOf(run, entry) && hasPassed(run.deploy),
+          run =>
+            isRunOf(run, entry) && (run.redeployment || hasPassed(run.deploy)),
         )),
   );
   for (const { freight, origin, promotionId, since } of deploying) {
