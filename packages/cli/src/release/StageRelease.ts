@@ -4,6 +4,7 @@ import {
   ReleaseState,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  displayVersion,
   entityName,
   isArtifactWait,
   isOpen,
@@ -28,6 +29,7 @@ import { readStage, VersionInStage } from './readStage';
 import { goalFields, ReleaseOptions } from './ReleaseOptions';
 import {
   chooseReleaseStep,
+  endsWait,
   findFinalRefusal,
   isAdvised,
   ReleaseSituation,
@@ -98,6 +100,8 @@ export class StageRelease {
     const step = chooseReleaseStep(situation);
     switch (step.kind) {
       case 'follow':
+        this.summary.promotionId = step.promotionId;
+        await this.#allowMissing(situation);
         return this.#follow(step.promotionId);
       case 'resubmit':
         return this.#submit(situation);
@@ -112,6 +116,7 @@ export class StageRelease {
       case 'rerun':
         return this.#rerun(step);
       case 'wait':
+        await this.#allowMissing(situation);
         return { text: step.text };
       case 'passed':
         return { text: step.text, done: true };
@@ -127,7 +132,7 @@ export class StageRelease {
 
   async #readSituation(): Promise<ReleaseSituation> {
     const options = this.#options;
-    const views = await this.#allowMissing(await this.#read());
+    const views = await this.#read();
     const view = leastReleased(views);
     this.#mayRetry ??=
       view.explanation.status === 'Failed' && options.mode !== 'observe';
@@ -135,17 +140,31 @@ export class StageRelease {
     return { options, views, view, inProgress, mayRetry: this.#mayRetry };
   }
 
-  /** With `--force`, ends the wait for missing artifacts. Returns the situation after that. */
-  async #allowMissing(views: VersionInStage[]): Promise<VersionInStage[]> {
+  /**
+   * With `--force`, ends the wait for missing artifacts. That applies to all stages,
+   * so call it only once the command can no longer be refused.
+   */
+  async #allowMissing({ options, views }: ReleaseSituation): Promise<void> {
     const { client, pipeline, progress } = this.#session;
-    const waits = (this.#options.force ? views : []).flatMap(({ decision }) =>
-      decision.requirements.filter(isArtifactWait).map(() => decision.freight),
+    const waiting = views.filter(
+      it => options.force && it.decision.requirements.some(isArtifactWait),
     );
-    for (const id of waits) {
-      await client.updateFreight(pipeline, id, { allowMissing: true });
-      progress.note('Warning: promoting without the missing artifacts.');
+    for (const { freight } of waiting) {
+      const version = displayVersion(freight);
+      await client
+        .updateFreight(pipeline, freight.id, { allowMissing: true })
+        .catch(error => {
+          throw error instanceof RequestError && error.status === 403
+            ? new CliError(
+                'refused',
+                `Allowing ${version} without its missing artifacts requires the permission promotions.freight.create. Push them, or ask a user who has it.`,
+              )
+            : error;
+        });
+      progress.note(
+        `Warning: ${version} is now allowed without its missing artifacts, for all stages.`,
+      );
     }
-    return waits.length > 0 ? this.#read() : views;
   }
 
   /** Finds a promotion of the version that is still in progress. */
@@ -227,6 +246,8 @@ export class StageRelease {
             : 'Override requested. No contact is configured, so no notification is sent.',
         );
       }
+      this.summary.promotionId = created.promotion!.id;
+      await this.#allowMissing(situation);
       return await this.#follow(created.promotion!.id);
     } catch (error) {
       throw error instanceof PromotionRefusedError
@@ -309,7 +330,8 @@ function isConflict(error: unknown): boolean {
   return error instanceof RequestError && error.status === 409;
 }
 
-function toRequest({ options, view, views }: ReleaseSituation) {
+function toRequest(situation: ReleaseSituation) {
+  const { options, view, views } = situation;
   const { members, reason, plan, wait, request, force } = options;
   const { name, current, promotion, queue } = view.stage;
   const [freight, ...others] = members.map(({ id }) => id);
@@ -321,7 +343,7 @@ function toRequest({ options, view, views }: ReleaseSituation) {
     reason,
     plan,
     ...goalFields(options),
-    request: wait || request,
+    request: wait || endsWait(situation) || request,
     // These two are omitted unless needed, because an older backend rejects them.
     requestOverride:
       views.some(it => requestsOverride(options, it)) || undefined,

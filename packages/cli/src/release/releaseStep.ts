@@ -8,6 +8,7 @@ import {
   driftedTargets,
   failedPhase,
   findingsOf,
+  isArtifactWait,
   isLiveRequest,
   isOpen,
   needsOverride,
@@ -101,12 +102,20 @@ function chooseForOpenPromotion(
   }
   const isWaiting =
     pending && decision.verdict !== 'Eligible' && !isObsolete(stage, pending);
-  if (isWaiting && !options.wait && !options.request) {
+  if (isWaiting && !options.wait && !options.request && !endsWait(situation)) {
     const isRollback = options.mode === 'rollback';
     const error = refusal(view, decision, explanation.summary, isRollback);
     return { kind: 'fail', error, promotionId };
   }
   return { kind: 'follow', promotionId };
+}
+
+/** Whether `--force` ends the wait, because it is only for missing artifacts. */
+export function endsWait({ options, views }: ReleaseSituation): boolean {
+  const open = views.flatMap(it => it.decision.requirements).filter(isOpen);
+  return (
+    Boolean(options.force) && open.length > 0 && open.every(isArtifactWait)
+  );
 }
 
 /** Whether repeating the request could confirm the pending promotion, or take it over. */
