@@ -234,6 +234,7 @@ Not settled:
   component:default/unused, prod: ada approved 1.0.0 before the backup. If that approval was withdrawn since, withdraw it again.
 
 The database is behind in 11 pipelines. Nothing was changed. Check the plan, because anybody who can push can claim a promotion. Then run: promotions catch-up --apply HASH
+Warning: git has no record of rejections, freezes, paused automation or withdrawn approvals. Repeat those made since the backup before anybody promotes.
 `);
     expect(await leadOf('shop', 'prod')).toEqual([
       'unknownPromotion',
