@@ -69,7 +69,6 @@ export async function startShop({ pipelines, config }: ShopOptions) {
   });
   const { client } = backend;
   const env = {
-    PROMOTIONS_URL: backend.baseUrl,
     PROMOTIONS_TOKEN: mockCredentials.service.token(),
   };
   const stage = async (pipeline: string, name: string) =>
@@ -85,7 +84,8 @@ export async function startShop({ pipelines, config }: ShopOptions) {
       return (await repository.image(tag)).digest;
     },
     /** Starts the command line as a CI job. */
-    cli: (line: string) => startCli(line.split(' '), { env }),
+    cli: (line: string, url = backend.baseUrl) =>
+      startCli(line.split(' '), { env: { ...env, PROMOTIONS_URL: url } }),
     inGit: (pipeline: string, name: string) =>
       remote.file(`${pipeline}/${name}.yaml`).catch(() => undefined),
     stageWhen: (

@@ -1,4 +1,5 @@
 import { until } from '@promotions/testkit/engine';
+import { TestServer } from '@promotions/testkit/net';
 import { Shop, startShop, writeToGit } from './Shop';
 
 const VERSION = '${{ freight.version }}';
@@ -31,6 +32,16 @@ beforeAll(async () => {
         late: writing('${{ freight.images.late.digest }}'),
         queued: manual,
         forced: manual,
+        denied: manual,
+        refused: { stages: [{ ...manual.stages[0], gates: [{ wait: '1h' }] }] },
+        gated: {
+          stages: [
+            {
+              ...manual.stages[0],
+              gates: [{ dependency: { relation: 'dependsOn', stage: 'prod' } }],
+            },
+          ],
+        },
         allowed: writing(VERSION),
         skipped: writing(VERSION),
         back: manual,
@@ -38,6 +49,10 @@ beforeAll(async () => {
         commit: writing('${{ freight.commits.config.id }}'),
         returning: manual,
         rebuilt: subscribed('rebuilt'),
+        aliased: {
+          ...subscribed('aliased'),
+          ...writing(`${VERSION}\nalias: \${{ freight.alias }}`),
+        },
         mistyped: subscribed('mistyped'),
       };
     },
@@ -97,10 +112,57 @@ describe('an image that was not pushed', () => {
 
   it('is released with --force', async () => {
     await create('forced', '1.0.0');
-    const { code } = await shop.cli('promote forced prod 1.0.0 --force --wait')
-      .result;
+    const { code, stderr } = await shop.cli(
+      'promote forced prod 1.0.0 --force --wait',
+    ).result;
     expect(code).toBe(0);
+    expect(stderr).toContain('for all stages');
     expect(await shop.inGit('forced', 'prod')).toBe('version: 1.0.0');
+  });
+
+  it('is released with --force alone, although later requirements were not evaluated', async () => {
+    await create('gated', '1.0.0');
+    const { code } = await shop.cli('promote gated prod 1.0.0 --force').result;
+    expect(code).toBe(0);
+    await written('gated', 'prod', '1.0.0');
+  });
+
+  it('is not allowed by a --force that is refused', async () => {
+    const { id } = await create('refused', '1.0.0');
+    const { code } = await shop.cli('promote refused prod 1.0.0 --force')
+      .result;
+    expect(code).not.toBe(0);
+    const { missing } = await shop.client.getFreight('refused', id);
+    expect(missing).not.toHaveProperty('allowedBy');
+  });
+
+  it('names the permission that --force lacks', async () => {
+    await create('denied', '1.0.0');
+    const { origin } = new URL(shop.backend.baseUrl);
+    const error = { name: 'NotAllowedError', message: 'Not allowed.' };
+    /** Simulates a permission policy that denies updates of versions. */
+    const proxy = await TestServer.start(
+      async ({ method, path, headers, body }) => {
+        if (method === 'PATCH') {
+          return { status: 403, body: JSON.stringify({ error }) };
+        }
+        const response = await fetch(origin + path, {
+          method,
+          headers: {
+            authorization: headers.authorization!,
+            'content-type': 'application/json',
+          },
+          body: body || undefined,
+        });
+        return { status: response.status, body: await response.text() };
+      },
+    );
+
+    const { stderr } = await shop
+      .cli('promote denied prod 1.0.0 --force', proxy.url)
+      .result.finally(() => proxy.stop());
+
+    expect(stderr).toMatch(/promotions.freight.create.* is still pending/);
   });
 
   it('is confirmed once for all stages', async () => {
@@ -136,7 +198,7 @@ describe('an image that was not pushed', () => {
     expect(code).toBe(0);
   });
 
-  it('does not stop steps that may build it', async () => {
+  it('only warns a stage whose steps may build it', async () => {
     await create('built', '1.0.0');
     const { lastPromotion } = await shop.stageWhen(
       'built',
@@ -144,6 +206,9 @@ describe('an image that was not pushed', () => {
       it => it.lastPromotion,
     );
     expect(lastPromotion?.startedAt).toBeDefined();
+    const query = { stage: 'prod', freight: lastPromotion!.freight[0] };
+    const { items } = await shop.client.getDecisions('built', query);
+    expect(items[0].notes).toMatchObject([{ kind: 'missingArtifact' }]);
   });
 });
 
@@ -225,26 +290,29 @@ it('says that a version predates a rollback, and marks the commits that return',
   expect([suggestion?.freight, suggestion?.notes]).toEqual([fix, undefined]);
 });
 
-it('does not verify a tag that was pushed again, if git holds only the tag', async () => {
-  await shop.push('rebuilt', '1.0.0');
-  const { current } = await shop.stageWhen(
-    'rebuilt',
-    'dev',
-    it => it.run?.state === 'Succeeded',
-  );
+it.each(['rebuilt', 'aliased'])(
+  'does not verify a tag that was pushed again, if git lacks its digest: %s',
+  async name => {
+    await shop.push(name, '1.0.0');
+    const { current } = await shop.stageWhen(
+      name,
+      'dev',
+      it => it.run?.state === 'Succeeded',
+    );
 
-  await shop.push('rebuilt', '1.0.0');
+    await shop.push(name, '1.0.0');
 
-  const dev = await shop.stageWhen(
-    'rebuilt',
-    'dev',
-    it => it.lastPromotion?.freight[0] !== current[0].freight,
-  );
-  expect(dev.lastPromotion?.message).toContain(
-    'Write the digest of rebuilt too',
-  );
-  expect(dev.current).toEqual(current);
-});
+    const dev = await shop.stageWhen(
+      name,
+      'dev',
+      it => it.lastPromotion?.freight[0] !== current[0].freight,
+    );
+    expect(dev.lastPromotion?.message).toContain(
+      `Write the digest of ${name} too`,
+    );
+    expect(dev.current).toEqual(current);
+  },
+);
 
 it('reports a mistyped tag of a registry, and retracting it lets later builds arrive', async () => {
   for (const tag of ['1.0.0', '11.0.0']) {

@@ -1,26 +1,30 @@
+import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { Registries } from '@promotions/backstage-plugin-promotions-node/engine';
 import { outboundTo } from '@promotions/testkit/engine';
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { tagLookup } from './tagLookup';
 
-async function lookUp(respond: (path: string, url: string) => TestResponse) {
+type Responder = (path: string, url: string) => TestResponse;
+
+async function lookUp(
+  respond: Responder,
+  method: 'lookUpTag' | 'resolveDigest' = 'lookUpTag',
+) {
   const server: TestServer = await TestServer.start(({ path }) =>
     respond(path, server.url),
   );
   const { fetch } = outboundTo(server.host);
-  return tagLookup(new Registries(async () => undefined))
-    .lookUpTag(
-      { repository: `${server.host}/acme/shop`, tag: '1.0.0', digest: '' },
-      {
-        signal: new AbortController().signal,
-        outbound: {
-          repository: async url =>
-            url.startsWith(server.url) ? { url } : Promise.reject(new Error()),
-          fetch: (url, { registry: _, ...request }) => fetch(url, request),
-        },
-      },
-    )
-    .finally(() => server.stop());
+  const repository = `${server.host}/acme/shop`;
+  const image = { repository, tag: '1.0.0', reference: '1.0.0', digest: '' };
+  const lookup = tagLookup(new Registries(async () => undefined));
+  return lookup[method](image, {
+    signal: new AbortController().signal,
+    outbound: {
+      repository: async url =>
+        url.startsWith(server.url) ? { url } : Promise.reject(new Error()),
+      fetch: (url, { registry: _, ...request }) => fetch(url, request),
+    },
+  }).finally(() => server.stop());
 }
 
 const failure = (status: number, code: string): TestResponse => ({
@@ -57,3 +61,16 @@ it('does not blame the repository for a missing token service', async () => {
     ),
   ).rejects.toThrow('Expected a token');
 });
+
+it.each([
+  [401, true],
+  [403, true],
+  [503, false],
+])(
+  'fails to resolve a digest after %s, terminally: %s',
+  async (status, expected) => {
+    expect(
+      await lookUp(() => ({ status }), 'resolveDigest').catch(isTerminal),
+    ).toBe(expected);
+  },
+);

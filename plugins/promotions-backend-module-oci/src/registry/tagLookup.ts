@@ -1,5 +1,6 @@
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
+  HostError,
   Registries,
   TagLookup,
 } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -26,14 +27,23 @@ export function tagLookup(registries: Registries): TagLookup {
       const listsExpected = listed.some(it => it.digest === image.digest);
       return { digest, listsExpected };
     },
-    async hasManifest({ repository: name, reference }, context) {
+    async resolveDigest({ repository: name, reference }, context) {
       const separator = isDigest(reference) ? '@' : ':';
       const { address } = readReference(name + separator + reference) ?? {};
       if (!address) {
         throw new TerminalError('Its name is invalid.');
       }
       const { repository } = await openRepository(registries, address, context);
-      return (await repository.resolveTag(reference)) !== undefined;
+      return repository.resolveTag(reference).catch(error => {
+        throw isDenied(error) ? new TerminalError(error.message) : error;
+      });
     },
   };
+}
+
+function isDenied(error: unknown): boolean {
+  return (
+    error instanceof HostError &&
+    (error.httpStatus === 401 || error.httpStatus === 403)
+  );
 }

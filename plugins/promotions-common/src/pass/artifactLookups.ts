@@ -1,6 +1,5 @@
 import { toInstant, toMillis } from '../lib/time/instant';
 import { FreightWithStatus, PipelineSnapshot } from '../model';
-import { listMissingArtifacts } from '../rules/availability';
 import { compareFreight } from '../versions';
 
 const SECOND = 1_000;
@@ -16,7 +15,7 @@ const INTERVALS = [
 const MAX_INTERVAL_WHILE_REQUESTED_MS = 30 * SECOND;
 const MAX_POLLED_FREIGHT = 10;
 
-export interface ArtifactLookup {
+export interface ScheduledLookup {
   freight: FreightWithStatus;
   /** The same in every pass until that time, so that passes cause no further lookups. */
   nextAt: string;
@@ -24,26 +23,34 @@ export interface ArtifactLookup {
   requests: string[];
 }
 
-/** Schedules the lookups of the newest freight whose artifacts are missing. */
+/**
+ * Schedules the lookups of freight whose artifacts are missing: all that is
+ * requested, and the newest of the rest. Freight that a user has allowed comes
+ * last, because it only lacks its digests.
+ */
 export function scheduleArtifactLookups(
   { freight: all, promotions }: PipelineSnapshot,
   now: Date,
-): ArtifactLookup[] {
+): ScheduledLookup[] {
+  const rank = ({ freight, requests }: ScheduledLookup) =>
+    requests.length > 0 ? 0 : 1 + Number(Boolean(freight.missing!.allowedBy));
   return all
-    .filter(it => !it.withdrawn && listMissingArtifacts(it).length > 0)
+    .filter(it => it.missing && !it.withdrawn)
     .sort(compareFreight)
-    .slice(0, MAX_POLLED_FREIGHT)
     .map(freight => {
       const requests = promotions
         .filter(it => it.phase === 'Pending' && it.freight.includes(freight.id))
         .map(({ id }) => id);
       const since = toMillis(freight.missing!.since);
       const ageMs = Math.max(0, now.getTime() - since);
+      const isAwaited = requests.length > 0 && !freight.missing!.allowedBy;
       const everyMs = Math.min(
         INTERVALS.find(({ untilMs }) => ageMs < untilMs)!.everyMs,
-        requests.length > 0 ? MAX_INTERVAL_WHILE_REQUESTED_MS : Infinity,
+        isAwaited ? MAX_INTERVAL_WHILE_REQUESTED_MS : Infinity,
       );
       const nextAt = since + (Math.floor(ageMs / everyMs) + 1) * everyMs;
       return { freight, nextAt: toInstant(nextAt), requests };
-    });
+    })
+    .sort((a, b) => rank(a) - rank(b))
+    .filter((it, n) => n < MAX_POLLED_FREIGHT || it.requests.length > 0);
 }

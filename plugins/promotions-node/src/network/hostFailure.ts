@@ -13,12 +13,16 @@ export class HostError extends Error {
     recognizeAcrossCopies(this, 'HostError', 'hostFailure');
   }
 
+  /** Set if the host has answered with an error status. */
+  readonly httpStatus?: number;
+
   constructor(
     message: string,
     readonly hostFailure: HostFailure | undefined,
-    options?: ErrorOptions,
+    options?: ErrorOptions & { httpStatus?: number },
   ) {
     super(message, options);
+    this.httpStatus = options?.httpStatus;
   }
 }
 

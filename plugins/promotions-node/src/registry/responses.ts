@@ -53,6 +53,7 @@ export function statusError(
     isLoginRejected
       ? 'credentialsRejected'
       : hostFailureOfStatus(status, false),
+    { httpStatus: status },
   );
 }
 

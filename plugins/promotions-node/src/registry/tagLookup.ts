@@ -26,12 +26,14 @@ export interface TagLookup {
     context: { outbound: Outbound; signal: AbortSignal },
   ): Promise<TagTarget | undefined>;
   /**
-   * Whether the registry has an image or chart with a tag or digest.
+   * Returns the digest of the image or chart that has a tag or digest.
    *
-   * @throws any error if the registry does not say
+   * @returns undefined only if the registry states that it has none
+   * @throws TerminalError if the repository is not granted, or access is denied
+   * @throws Error if the registry does not say for another reason
    */
-  hasManifest(
+  resolveDigest(
     manifest: { repository: string; reference: string },
     context: { outbound: Outbound; signal: AbortSignal },
-  ): Promise<boolean>;
+  ): Promise<string | undefined>;
 }

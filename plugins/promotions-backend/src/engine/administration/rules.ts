@@ -165,11 +165,9 @@ export async function withRules(
     passiveSteps: [...(registry?.steps.values() ?? [])]
       .filter(step => step.passive)
       .map(step => step.uses),
-    ...(stored.freight.some(({ missing }) => missing) && {
-      buildingStages: stored.pipeline.stages
-        .filter(it => mayBuildArtifacts(it, uses => registry?.steps.get(uses)))
-        .map(({ name }) => name),
-    }),
+    buildingStages: stored.pipeline.stages
+      .filter(it => mayBuildArtifacts(it, uses => registry?.steps.get(uses)))
+      .map(({ name }) => name),
     dependencies: await withAbsentDependencies(people, stored, gates),
     pausedSince: configured.pausedSince,
     setupProblems: {},

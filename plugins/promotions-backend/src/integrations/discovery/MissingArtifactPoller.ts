@@ -1,11 +1,12 @@
 import {
-  ArtifactLookup,
   declaredOrigin,
+  includesArtifact,
   PipelineSnapshot,
   scheduleArtifactLookups,
+  ScheduledLookup,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
-import { recordFoundArtifacts } from '../../engine/commands/freight/missingArtifacts';
+import { recordLookups } from '../../engine/commands/freight/missingArtifacts';
 import { DiscoveryContext } from './pollSubscription';
 import { resolveArtifacts } from './resolveArtifacts';
 
@@ -23,23 +24,30 @@ export class MissingArtifactPoller {
     const due = scheduleArtifactLookups(snapshot, access.now()).filter(it =>
       this.#claim(pipelineId, it),
     );
+    const warn = (error: Error) =>
+      logger.warn(
+        `Failed to look up the missing artifacts of ${entityRef}`,
+        error,
+      );
     for (const { freight } of due) {
       try {
         const draft = await resolveArtifacts(this.context, pipelineId, {
           origin: declaredOrigin(freight),
           artifacts: freight.artifacts,
         });
-        await recordFoundArtifacts(access, pipelineId, freight, draft);
+        draft.lookups?.failed
+          ?.filter(it =>
+            includesArtifact(freight.missing!.artifacts, it.artifact),
+          )
+          .forEach(it => warn(it.error));
+        await recordLookups(access, pipelineId, freight, draft);
       } catch (error) {
-        logger.warn(
-          `Failed to look up the missing artifacts of ${entityRef}`,
-          error as Error,
-        );
+        warn(error as Error);
       }
     }
   }
 
-  #claim(pipelineId: string, { freight, nextAt, requests }: ArtifactLookup) {
+  #claim(pipelineId: string, { freight, nextAt, requests }: ScheduledLookup) {
     const key = `${pipelineId} ${freight.id}`;
     const occasion = [nextAt, ...requests].join();
     const isNew = this.#lastLookups.get(key) !== occasion;

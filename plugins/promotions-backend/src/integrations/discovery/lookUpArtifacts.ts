@@ -4,7 +4,7 @@ import {
   withoutScheme,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TagLookup } from '@promotions/backstage-plugin-promotions-node/engine';
-import { ArtifactLookups } from '../../engine/commands/freight/missingArtifacts';
+import { LookupResults } from '../../engine/commands/freight/missingArtifacts';
 import { abortable } from '../../lib/abortable';
 import { DiscoveringPipeline, DiscoveryContext } from './pollSubscription';
 import { queryRegistry, RegistryTools } from './queryRegistry';
@@ -17,49 +17,65 @@ export async function lookUpArtifacts(
   context: DiscoveryContext,
   snapshot: DiscoveringPipeline,
   artifacts: Artifact[],
-): Promise<ArtifactLookups> {
+): Promise<LookupResults> {
   const needsCommits = snapshot.pipeline.stages.some(stage =>
     deploysCommits(stage, artifacts),
   );
   const results = await Promise.all(
-    artifacts.map(artifact =>
-      artifact.kind !== 'commit' || needsCommits
-        ? queryRegistry(context, snapshot, tools =>
-            exists(context, artifact, tools),
-          ).catch(() => undefined)
-        : undefined,
-    ),
+    artifacts
+      .filter(({ kind }) => kind !== 'commit' || needsCommits)
+      .map(artifact =>
+        queryRegistry(context, snapshot, tools =>
+          lookUp(context, artifact, tools),
+        ).catch(
+          (error): Partial<LookupResults> => ({
+            failed: [{ artifact, error }],
+          }),
+        ),
+      ),
   );
   return {
-    found: artifacts.filter((_, n) => results[n] === true),
-    missing: artifacts.filter((_, n) => results[n] === false),
+    found: results.flatMap(it => it.found ?? []),
+    missing: results.flatMap(it => it.missing ?? []),
+    failed: results.flatMap(it => it.failed ?? []),
   };
 }
 
-/** @returns undefined if no installed module can tell */
-async function exists(
+/** @returns no result if no installed module can look up the artifact */
+async function lookUp(
   { source, histories = [] }: DiscoveryContext,
   artifact: Artifact,
   tools: RegistryTools,
-): Promise<boolean | undefined> {
+): Promise<Partial<LookupResults>> {
+  const toResult = (exists: boolean, found = artifact) =>
+    exists ? { found: [found] } : { missing: [artifact] };
   const registry = source('image') as Partial<TagLookup> | undefined;
-  const has = (repository: string, reference: string) =>
-    registry?.hasManifest?.({ repository, reference }, tools);
-  if (artifact.kind === 'image') {
+  const resolve = (repository: string, reference: string) =>
+    registry!.resolveDigest!({ repository, reference }, tools);
+  if (artifact.kind === 'image' && registry?.resolveDigest) {
     // A container runtime ignores the tag beside a digest.
-    return has(artifact.repository, artifact.digest ?? artifact.tag!);
+    const reference = artifact.digest ?? artifact.tag!;
+    const digest = await resolve(artifact.repository, reference);
+    return toResult(digest !== undefined, { ...artifact, digest });
   }
-  if (artifact.kind === 'chart' && artifact.repository.startsWith('oci://')) {
+  if (
+    artifact.kind === 'chart' &&
+    artifact.repository.startsWith('oci://') &&
+    registry?.resolveDigest
+  ) {
     // Helm includes the chart's name in the address, and Argo CD does not. A tag cannot contain `+`.
     const address = withoutScheme(artifact.repository);
     const tag = artifact.version.replaceAll('+', '_');
-    return (await has(address, tag)) || has(`${address}/${artifact.name}`, tag);
+    const digest =
+      (await resolve(address, tag)) ??
+      (await resolve(`${address}/${artifact.name}`, tag));
+    return toResult(digest !== undefined);
   }
   const history = histories.find(it => it.describe);
   if (artifact.kind === 'commit' && history) {
     const { repository, commit } = artifact;
     const found = history.describe!({ repository, commit, ...tools });
-    return (await abortable(found, tools.signal)) !== undefined;
+    return toResult((await abortable(found, tools.signal)) !== undefined);
   }
-  return undefined;
+  return {};
 }

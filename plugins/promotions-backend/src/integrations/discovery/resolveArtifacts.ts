@@ -39,10 +39,15 @@ export async function resolveArtifacts(
         : item,
   );
   const named = { ...request, artifacts };
+  const lookingUp = lookUpArtifacts(
+    context,
+    snapshot,
+    nameArtifacts(artifacts),
+  );
   const [lookups, draft] = await Promise.all([
-    lookUpArtifacts(context, snapshot, nameArtifacts(artifacts)),
+    lookingUp,
     context.source('image')
-      ? resolveImages(context, snapshot, origin, named)
+      ? resolveImages(context, snapshot, origin, named, lookingUp)
       : named,
   ]);
   return { ...draft, lookups };

@@ -20,6 +20,7 @@ import {
   FreightDraft,
   TagMismatch,
 } from '../../engine/commands/freight/createFreight';
+import { LookupResults } from '../../engine/commands/freight/missingArtifacts';
 import { stagesOf } from '../../outbound';
 import { withSourceCommits } from './sourceCommits';
 import { DiscoveringPipeline, DiscoveryContext } from './pollSubscription';
@@ -36,12 +37,16 @@ type ImageInput = Extract<ArtifactInput, { kind: 'image' }>;
  * Looks up the tags of a request in granted registries, so that its images are
  * those that a subscription would find. A failure is only noted, so that
  * CI does not depend on the registry.
+ *
+ * @param lookups - supplies the digest of an image that only the concurrent
+ * existence lookup finds, such as one that is pushed between the two requests
  */
 export async function resolveImages(
   context: DiscoveryContext,
   snapshot: DiscoveringPipeline,
   origin: Origin | undefined,
   request: CreateFreightRequest,
+  lookups: Promise<LookupResults>,
 ): Promise<FreightDraft> {
   const { artifacts } = request;
   const notes: string[] = [];
@@ -58,19 +63,31 @@ export async function resolveImages(
       }),
     ),
   );
+  const resolve = async (image: ImageInput) => {
+    const findLookedUp = async () =>
+      (await lookups).found.find(
+        it =>
+          it.kind === 'image' &&
+          it.name === (image.name ?? defaultArtifactName(image)),
+      );
+    try {
+      const resolved = await queryRegistry(context, snapshot, tools =>
+        resolveImage(context, snapshot, origin, image, tools),
+      );
+      return resolved ?? (await findLookedUp());
+    } catch (error) {
+      const lookedUp = await findLookedUp();
+      if (!lookedUp) {
+        const { message } = error as Error;
+        notes.push(
+          `${image.repository}:${image.tag} has no digest. ${message}`,
+        );
+      }
+      return lookedUp;
+    }
+  };
   const found = await Promise.all(
-    artifacts.map(artifact =>
-      isUnresolved(artifact)
-        ? queryRegistry(context, snapshot, tools =>
-            resolveImage(context, snapshot, origin, artifact, tools),
-          ).catch(error => {
-            notes.push(
-              `${artifact.repository}:${artifact.tag} has no digest. ${error.message}`,
-            );
-            return undefined;
-          })
-        : undefined,
-    ),
+    artifacts.map(it => (isUnresolved(it) ? resolve(it) : undefined)),
   );
   const { sets, unread } = await withSourceCommits(
     [found.flatMap(image => image ?? [])],

@@ -1,6 +1,14 @@
+import { GIT_STEP } from '../../document/gitSteps';
 import { expressionsIn } from '../../document/referencedPlaces';
+import { repositoryKey } from '../../lib/forges/addresses';
 import { formatList } from '../../lib/sentences';
-import { Artifact, Freight, Requirement, Stage } from '../../model';
+import {
+  Artifact,
+  Freight,
+  Requirement,
+  Stage,
+  StepDefinition,
+} from '../../model';
 
 /** Returns the artifacts that their source does not have, unless a user has allowed that. */
 export function listMissingArtifacts({ artifacts, missing }: Freight) {
@@ -26,7 +34,22 @@ export function deploysCommits(stage: Stage, artifacts: Artifact[]): boolean {
     !artifacts.some(({ kind }) => kind === 'image' || kind === 'chart') ||
     expressionsIn(stage.promotion.steps).some(({ expression }) =>
       /\bcommits\b/.test(expression),
-    )
+    ) ||
+    stage.promotion.steps.some(step => checksOutCommit(step, artifacts))
+  );
+}
+
+/** A URL with an expression may be that of any commit. */
+function checksOutCommit(step: StepDefinition, artifacts: Artifact[]): boolean {
+  if (step.uses !== GIT_STEP.clone || !step.with.fromFreight) {
+    return false;
+  }
+  const url = String(step.with.url);
+  return artifacts.some(
+    it =>
+      it.kind === 'commit' &&
+      (url.includes('${{') ||
+        repositoryKey(url) === repositoryKey(it.repository)),
   );
 }
 

@@ -1,41 +1,42 @@
 import {
   Artifact,
   FreightWithStatus,
-  takesPromotions,
   Stage,
+  takesPromotions,
 } from '../../model';
-import { compareFreight, fullImageName, withoutScheme } from '../../versions';
+import { fullImageName, withoutScheme } from '../../versions';
 import {
   deploysCommits,
   listMissingArtifacts,
 } from '../availability/missingArtifacts';
-import { baselineIn } from '../baseline';
+import { goesBack } from '../goesBack';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { copyDestinations } from '../objections/withdrawal';
 
-/** Returns the missing artifacts that keep freight out of a stage. */
+/**
+ * Returns the missing artifacts that keep freight out of a stage. A stage that may
+ * build them does not wait. Nor does a rollback: the cluster may still have the image.
+ */
 export function findAwaitedArtifacts(
   index: SnapshotIndex,
   stage: Stage,
   freight: FreightWithStatus,
 ): Artifact[] {
-  return freight.missing && !goesBack(index, stage, freight)
+  return freight.missing &&
+    !index.snapshot.buildingStages?.includes(stage.name) &&
+    !goesBack(index, stage, freight)
     ? findNeededArtifacts(index, stage, freight)
     : [];
 }
 
-/** Returns the missing artifacts that a stage would deploy, and that its steps cannot create. */
+/** Returns the missing artifacts that a stage would deploy, and that it does not copy. */
 export function findNeededArtifacts(
   { snapshot }: SnapshotIndex,
   stage: Stage,
   freight: FreightWithStatus,
 ): Artifact[] {
   const missing = listMissingArtifacts(freight);
-  if (
-    missing.length === 0 ||
-    !takesPromotions(stage) ||
-    snapshot.buildingStages?.includes(stage.name)
-  ) {
+  if (missing.length === 0 || !takesPromotions(stage)) {
     return [];
   }
   const copied = copyDestinations(snapshot, stage).map(repositoryName);
@@ -43,20 +44,6 @@ export function findNeededArtifacts(
     artifact.kind === 'image' || artifact.kind === 'chart'
       ? !copied.includes(repositoryName(artifact.repository))
       : deploysCommits(stage, freight.artifacts),
-  );
-}
-
-/** A rollback must not wait: the cluster may still have the image. */
-function goesBack(
-  index: SnapshotIndex,
-  stage: Stage,
-  freight: FreightWithStatus,
-): boolean {
-  const current = index.currentFreight(stage.name, freight.origin);
-  return (
-    Object.hasOwn(freight.status.verifiedIn, stage.name) ||
-    baselineIn(stage, freight) !== undefined ||
-    (current !== undefined && compareFreight(freight, current) >= 0)
   );
 }
 

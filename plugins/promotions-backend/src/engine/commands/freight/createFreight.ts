@@ -39,7 +39,7 @@ import { Actor } from '../../callers';
 import { withoutStatus } from '../../lookup';
 import { withdrawalOf } from '../../withdrawal';
 import {
-  ArtifactLookups,
+  LookupResults,
   withLookups,
   withMissingAllowed,
 } from './missingArtifacts';
@@ -56,7 +56,7 @@ export interface FreightDraft extends CreateFreightRequest {
   /** The artifacts that were read from a registry. */
   confirmed?: Artifact[];
   mismatches?: TagMismatch[];
-  lookups?: ArtifactLookups;
+  lookups?: LookupResults;
   /** Messages for the timeline, if the freight is new. */
   notes?: string[];
 }

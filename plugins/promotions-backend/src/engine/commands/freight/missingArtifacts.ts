@@ -11,6 +11,7 @@ import {
   includesArtifact,
   listMissingArtifacts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import { isDeepStrictEqual } from 'node:util';
 import {
   changePipeline,
@@ -20,17 +21,30 @@ import {
 import { findFreight } from '../../lookup';
 import { withConfirmedDetails } from './sameVersion';
 
-/** The artifacts whose sources have said whether they exist. */
-export interface ArtifactLookups {
+/** The answers of the artifacts' sources to whether they exist. */
+export interface LookupResults {
+  /** Each image has its digest. */
   found: Artifact[];
   missing: Artifact[];
+  failed?: Array<{ artifact: Artifact; error: Error }>;
+}
+
+/**
+ * Lists the artifacts that are no longer awaited. A source that refuses the lookup
+ * would never report the push, so it stops nothing. An outage changes nothing.
+ */
+function listSettled({ found, failed = [] }: LookupResults): Artifact[] {
+  return [
+    ...found,
+    ...failed.filter(it => isTerminal(it.error)).map(it => it.artifact),
+  ];
 }
 
 /** Updates which artifacts of freight are missing, and notes a change in the timeline. */
 export function withLookups(
   snapshot: EngineSnapshot,
   id: string,
-  { found, missing }: ArtifactLookups,
+  results: LookupResults,
   at: string,
 ): EngineSnapshot {
   const freight = snapshot.freight.find(it => it.id === id);
@@ -41,8 +55,8 @@ export function withLookups(
   const before = freight.missing?.artifacts ?? [];
   const artifacts = freight.artifacts.filter(
     it =>
-      includesArtifact([...before, ...missing], it) &&
-      !includesArtifact(found, it),
+      includesArtifact([...before, ...results.missing], it) &&
+      !includesArtifact(listSettled(results), it),
   );
   const keys = artifacts.map(({ kind, name }) => ({ kind, name }));
   if (isDeepStrictEqual(keys, before)) {
@@ -52,13 +66,19 @@ export function withLookups(
   const update = isComplete
     ? undefined
     : { since: at, ...freight.missing, artifacts: keys };
+  const refusal = results.failed?.find(it =>
+    includesArtifact(before, it.artifact),
+  );
+  const outcome = refusal
+    ? `can no longer be looked up, so promotions do not wait for them. ${refusal.error.message}`
+    : 'were found.';
   return appendTimeline(changeFreight(snapshot, id, { missing: update }), {
     at,
     kind: 'origin.noted',
     actor: `origin:${declaredOrigin(freight)}`,
     freight: id,
     message: isComplete
-      ? `The missing artifacts of ${displayVersion(freight)} were found.`
+      ? `The missing artifacts of ${displayVersion(freight)} ${outcome}`
       : describeMissingArtifacts(artifacts),
   });
 }
@@ -86,16 +106,19 @@ export function withMissingAllowed(
   });
 }
 
-/** Ends the wait for the artifacts that now exist, and adds their digests. */
-export async function recordFoundArtifacts(
+/** Ends the wait for the artifacts that now exist or cannot be looked up, and adds digests. */
+export async function recordLookups(
   access: PipelineAccess,
   pipelineId: string,
   freight: Freight,
-  result: { lookups?: ArtifactLookups; confirmed?: Artifact[] },
+  result: { lookups?: LookupResults; confirmed?: Artifact[] },
 ): Promise<void> {
   const { lookups, confirmed = [] } = result;
-  const isFound = (it: Artifact) => includesArtifact(lookups?.found ?? [], it);
-  if (!lookups || !listMissingArtifacts(freight).some(isFound)) {
+  const missing = freight.missing?.artifacts ?? [];
+  if (
+    !lookups ||
+    !listSettled(lookups).some(it => includesArtifact(missing, it))
+  ) {
     return;
   }
   await changePipeline(
