@@ -16,6 +16,7 @@ module.exports = packageConfig(__dirname, {
         'journeys/**',
         'pairs/**',
         'restore/**',
+        'facts/**',
         'docs/{prometheus,recipe,recipeRoles,signIn}.integration.test.ts',
       ],
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },

@@ -26,6 +26,8 @@ export interface PendingEvent {
   diagnosis?: TargetReport['diagnosis'];
   url?: string;
   message?: string;
+  /** Set by the backend if a controller has applied this commit, and no image has it as its tag. */
+  isManifestCommit?: boolean;
   /** Set by the backend: what the commit contains, unless a promotion recorded it. */
   reading?: CommitReading;
   /** Set by the backend if the commit could not be read when the event arrived. */

@@ -14,7 +14,11 @@ import { EventSender } from '../../engine/callers';
 import { messageOf } from '../../lib/messageOf';
 import { querySource } from '../sources/querySource';
 import type { Probe } from './probes';
-import { isNews, matches } from '../reportResolver/observations';
+import {
+  isManifestCommit,
+  isNews,
+  matches,
+} from '../reportResolver/observations';
 import { SeenReport } from '../reportResolver/RepeatDetector';
 import type { RevisionMatcher } from '../reportResolver/RevisionMatcher';
 
@@ -286,7 +290,7 @@ export class ObservedDeployments {
 
 function eventOf(
   { pipelineId, stage, target }: Place,
-  { message = '', url }: ConditionReport,
+  { message = '', url, deployment }: ConditionReport,
   seen: Pick<
     SentEvent,
     'revision' | 'phase' | 'expected' | 'imageMatch' | 'applied' | 'diagnosis'
@@ -305,5 +309,11 @@ function eventOf(
     url,
   };
   const stamped = stampAfterReport({ event, pipelineId, stored }, queriedAt);
-  return { ...parseEvent(stamped), ...details };
+  return {
+    ...parseEvent(stamped),
+    ...details,
+    ...(isManifestCommit(revision, deployment?.images) && {
+      isManifestCommit: true,
+    }),
+  };
 }

@@ -292,6 +292,7 @@ export function pendingEvent({
     target,
     revision,
     phase,
+    ...(event.isManifestCommit && { isManifestCommit: true }),
     expected: event.expected,
     imageMatch: event.imageMatch,
     applied: event.applied,

@@ -12,6 +12,7 @@ import {
   stage,
   storeWithPipeline,
 } from '@promotions/testkit/fixtures';
+import { SeenRevisions } from '../../database/Store';
 import { EngineSnapshot } from '../../engine/changePipeline';
 import { RevisionMatcher } from './RevisionMatcher';
 
@@ -100,6 +101,80 @@ describeSqlite('RevisionMatcher', databases => {
     const [, revision, reported, now, expected] = row;
     const { isOverdue } = await setUp({}, now);
     expect(await isOverdue(revision, minute(reported))).toBe(expected);
+  });
+
+  describe('in an external stage', () => {
+    const image = (tag: string) => `registry.example.com/shop:${tag}`;
+    const built = [2, 1].map(n => ({
+      ...freight(n, {
+        artifacts: [
+          {
+            kind: 'image',
+            name: 'shop',
+            repository: 'registry.example.com/shop',
+            tag: `${n}.0.0`,
+          },
+        ],
+      }),
+      status: emptyFreightStatus(),
+    }));
+    async function report(seen: Partial<SeenRevisions>) {
+      const { matcher, place } = await setUp({
+        pipeline: pipeline({
+          stages: [{ ...stage('dev'), external: { steps: [] } }],
+        }),
+        freight: built,
+        current: [
+          { stage: 'dev', origin: 'app', freight: built[1].id, since: at(0) },
+        ],
+      });
+      return matcher.select(place, {
+        phase: 'Succeeded',
+        revisions: [LATER],
+        ...seen,
+      });
+    }
+    const synced = (tag: string) => ({
+      givenImages: [image(tag), 'registry.example.com/proxy:7'],
+      workloads: { applied: [image(tag)], isOutOfSync: false, isBehind: false },
+    });
+
+    it.each(['Started', 'Failed'] as const)(
+      'names a sync that has %s by the image that it applied',
+      async phase => {
+        expect(await report({ ...synced('2.0.0'), phase })).toEqual([
+          { revision: image('2.0.0') },
+        ]);
+      },
+    );
+
+    it.each(['2.0.0', '3.0.0'])(
+      'reports %s beside the finished pod of an earlier job',
+      async tag => {
+        const images = [image('1.0.0'), image(tag)];
+        expect(await report({ ...synced(tag), images })).toMatchObject([
+          { revision: image(tag) },
+        ]);
+      },
+    );
+
+    it('prefers the image to a chart that has the number of another version', async () => {
+      const seen = { ...synced('2.0.0'), images: [image('2.0.0')] };
+      expect(await report({ ...seen, revisions: ['1.0.0'] })).toMatchObject([
+        { revision: image('2.0.0') },
+      ]);
+    });
+
+    it('reports the image that was set in the cluster, and expects no other', async () => {
+      const { givenImages, workloads } = synced('2.0.0');
+      expect(
+        await report({
+          givenImages,
+          images: [image('1.0.0')],
+          workloads: { ...workloads, isOutOfSync: true },
+        }),
+      ).toEqual([{ revision: image('1.0.0'), imageMatch: 'confirmed' }]);
+    });
   });
 
   it('finds a later commit by its repository', async () => {

@@ -1,5 +1,7 @@
 import {
   allReports,
+  commitOf,
+  splitImage,
   PendingEvent,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { LatestReport } from '../../database/Store';
@@ -47,6 +49,14 @@ export function isNews(
     all.some(it => matches(it, stored)) ||
     stored.reports?.some(({ revision }) => revision === stored.revision);
   return !isCurrent || !allReports(stored).some(it => matches(seen, it));
+}
+
+/** See `PendingEvent.isManifestCommit`. */
+export function isManifestCommit(revision: string, images: string[] = []) {
+  const commit = commitOf(revision);
+  return (
+    commit !== undefined && !images.some(it => splitImage(it).tag === commit)
+  );
 }
 
 /** Whether an observation adds nothing to a report. */

@@ -44,7 +44,7 @@ export function acceptDeployment(options: {
   if (problem !== undefined) {
     return { status: 422, message: problem };
   }
-  const { revision = '', reading } = event;
+  const { revision = '' } = event;
   if (event.isExpired) {
     return {
       status: 202,
@@ -80,7 +80,7 @@ export function acceptDeployment(options: {
       sender: options.sender,
     },
     previous,
-    reading,
+    event,
   );
   return target
     ? { status: 202, message, target, creates, about: { freight, drift } }

@@ -6,7 +6,7 @@ import {
 } from '../../versions';
 import {
   Artifact,
-  CommitReading,
+  PendingEvent,
   FreightWithStatus,
   PipelineSnapshot,
   Stage,
@@ -39,6 +39,8 @@ export type RawReport = Omit<
   'freight' | 'drift' | 'value' | 'reports'
 >;
 
+type EventDetails = Pick<PendingEvent, 'reading' | 'isManifestCommit'>;
+
 /** A report with its revision resolved. */
 export interface ResolvedReport {
   message: string;
@@ -60,10 +62,21 @@ export function resolveReport(
   place: ReportedPlace,
   raw: RawReport,
   previous: TargetState | undefined,
-  reading?: CommitReading,
+  { reading, isManifestCommit }: EventDetails = {},
 ): ResolvedReport {
   const resolved = resolveRevision(snapshot, place, raw.revision, reading);
-  const result = applyReport(snapshot, place, raw, previous, resolved);
+  const creates =
+    resolved.kind === 'unknown'
+      ? freightOfUnknown(snapshot, place.stage, {
+          revision: raw.revision,
+          version: resolved.version,
+          isManifestCommit,
+        })
+      : undefined;
+  const result = applyReport(snapshot, place, raw, previous, {
+    resolved,
+    creates,
+  });
   const freight =
     resolved.kind === 'freight'
       ? [resolved.freight, ...resolved.also].map(({ id }) => id)
@@ -79,7 +92,10 @@ function applyReport(
   { stage }: ReportedPlace,
   raw: RawReport,
   previous: TargetState | undefined,
-  resolved: ResolvedRevision,
+  {
+    resolved,
+    creates,
+  }: { resolved: ResolvedRevision } & Pick<ResolvedReport, 'creates'>,
 ): ResolvedReport {
   const chartOnly =
     isChartBesideImages(snapshot, raw) && raw.diagnosis?.chartOnly;
@@ -131,10 +147,6 @@ function applyReport(
       target: add(previous, undefined, false),
     };
   }
-  const creates =
-    resolved.kind === 'unknown'
-      ? freightOfUnknown(snapshot, stage, { ...raw, version: resolved.version })
-      : undefined;
   if (creates) {
     return {
       message: `Revision ${raw.revision} was reported in ${nameOf(

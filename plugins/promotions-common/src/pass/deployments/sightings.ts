@@ -14,7 +14,8 @@ interface Sighting {
   revision: string;
   /** What the version fields hold at that revision. */
   version?: string;
-  sender?: string;
+  /** See `PendingEvent`. */
+  isManifestCommit?: boolean;
 }
 
 /** The keys under which steps write an image or its tag. */
@@ -86,14 +87,14 @@ function findVersion(
 }
 
 /**
- * Whether it is the commit that Flux or Argo CD has applied. A CI job reports a
- * plain hash under its own name, and may have tagged its image with that.
+ * Whether it is the commit that a controller has applied, such as Flux's
+ * `main@sha1:…`. A CI job reports a plain hash, and may have tagged its image with it.
  */
-function isFromController({ revision, sender = '' }: Sighting): boolean {
+function isFromController({ revision, isManifestCommit }: Sighting): boolean {
   const commit = commitOf(revision);
   return (
     commit !== undefined &&
-    (commit !== revision.toLowerCase() || sender.startsWith('argocd:'))
+    (commit !== revision.toLowerCase() || isManifestCommit === true)
   );
 }
 

@@ -2,9 +2,11 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import {
   argoCdDeployment,
   argoCdState,
+  pickSet,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { parseAs } from '../../../lib/http/parse';
+import { isManifestCommit } from '../../reportResolver/observations';
 import { EventRefusedError } from '../errors';
 import { ConfiguredSender } from '../Sender';
 import type { ParsedBody } from '.';
@@ -142,7 +144,10 @@ export function readArgoCd(
   }
   const { phase, applied } = deployment;
   return {
-    ...(applied && { details: { applied } }),
+    details: pickSet({
+      applied,
+      isManifestCommit: isManifestCommit(revision, event.images ?? undefined),
+    }),
     event: {
       ...place,
       id: idOf(event, phase),

@@ -15,7 +15,10 @@ import { readFlux } from './flux';
 export type SentEvent = OperationTypes<
   typeof operations.receiveDeploymentEvent
 >['body'] &
-  Pick<PendingEvent, 'expected' | 'imageMatch' | 'applied' | 'diagnosis'>;
+  Pick<
+    PendingEvent,
+    'expected' | 'imageMatch' | 'applied' | 'diagnosis' | 'isManifestCommit'
+  >;
 
 export interface ReadEvent<TEvent> {
   event: TEvent;
@@ -24,7 +27,7 @@ export interface ReadEvent<TEvent> {
   /** Set if the candidates almost always confirm the event's revision. */
   isLikely?: boolean;
   /** See `PendingEvent`. No sender can set them in the event itself. */
-  details?: Pick<PendingEvent, 'applied' | 'diagnosis'>;
+  details?: Pick<PendingEvent, 'applied' | 'diagnosis' | 'isManifestCommit'>;
 }
 
 /**

@@ -71,12 +71,16 @@ describeAnyDatabase('a stage that another tool deploys', databases => {
         place: string,
         revision: string,
         phase: 'Started' | 'Succeeded' | 'Failed' = 'Succeeded',
+        details = {},
       ) {
         const [stage, target = stage] = place.split('/');
         setup.advanceSeconds(60);
         const at = clock.now.toISOString();
         const event = { id: `e${++events}`, stage, target, revision, phase };
-        await setup.reports.accept({ ...event, at, pipeline: id }, CLUSTER);
+        await setup.reports.accept(
+          { ...event, ...details, at, pipeline: id },
+          CLUSTER,
+        );
         await setup.settle();
       },
       async declare(...next: StageDocument[]) {
@@ -255,6 +259,7 @@ describeAnyDatabase('a stage that another tool deploys', databases => {
     const world = await setUp([dev, staging], { versions: [] });
 
     await world.deploy('dev', `main@sha1:${COMMIT}`);
+    await world.deploy('dev', COMMIT, 'Succeeded', { isManifestCommit: true });
     expect((await world.snapshot()).freight).toEqual([]);
     // A CI job reports the tag that it has pushed.
     await world.deploy('dev', COMMIT);
