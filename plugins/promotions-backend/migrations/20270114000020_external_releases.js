@@ -9,6 +9,9 @@ exports.up = async function up(knex) {
   await knex.schema.alterTable('stays', table => {
     table.text('external').comment('JSON. Null: not in an external stage');
   });
+  await knex.schema.alterTable('verifications', table => {
+    table.boolean('external').comment('Null: a promotion has deployed it');
+  });
   await knex.schema.alterTable('desired_states', table => {
     table
       .text('undeployed')
@@ -21,5 +24,6 @@ exports.up = async function up(knex) {
  */
 exports.down = async function down(knex) {
   await knex.raw('alter table stays drop column external');
+  await knex.raw('alter table verifications drop column external');
   await knex.raw('alter table desired_states drop column undeployed');
 };

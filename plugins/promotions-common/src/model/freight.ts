@@ -272,6 +272,9 @@ export const freightStatusFields = {
           .describe(
             'Whether the deployment to that environment was confirmed.',
           ),
+        external: flag
+          .optional()
+          .describe('Set if only another tool has deployed it to the stage.'),
       }),
     )
     .describe(

@@ -314,7 +314,7 @@ function superseded(
  */
 function verify(
   { snapshot, now }: PassContext,
-  { stage, freight: id }: CurrentFreight,
+  { stage, freight: id, external }: CurrentFreight,
   { run, verifiedAt }: RunProgress,
   changes: PassChanges,
 ) {
@@ -334,6 +334,7 @@ function verify(
   if (
     !again ||
     isNewPlace ||
+    (stored?.external && !external) ||
     hasReturned(freight.status, stage) ||
     isAdoptedIn(stage, freight)
   ) {
@@ -342,6 +343,7 @@ function verify(
       freight: id,
       at: verifiedAt,
       ...(environment !== undefined && { environment, deployed }),
+      ...(external && { external: true }),
     });
   } else if (run.round === 1) {
     return;

@@ -36,6 +36,7 @@ export const verifications = new Table<
     leftWith: json('left_with'),
     environment: text('environment'),
     deployed: flag('deployed'),
+    external: flag('external'),
   },
 });
 

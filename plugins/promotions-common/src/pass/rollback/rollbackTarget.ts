@@ -1,3 +1,4 @@
+import { own } from '../../lib/own';
 import { endingVerb } from '../../lib/sentences';
 import { baselineIn, isAdoptedIn } from '../../rules/baseline';
 import { decideTogether } from '../../rules/decision';
@@ -105,7 +106,9 @@ export function chooseRollbackTarget(
     };
   }
   const baseline = members.find(
-    it => baselineIn(stage, it) && !wasReleased(snapshot, stage.name, it),
+    it =>
+      own(it.status.verifiedIn, stage.name)?.external ??
+      (baselineIn(stage, it) && !wasReleased(snapshot, stage.name, it)),
   );
   if (baseline) {
     return {

@@ -38,6 +38,8 @@ export interface Verified {
   environment?: string;
   /** Whether the deployment to that environment was confirmed. */
   deployed?: boolean;
+  /** Whether another tool has deployed it. */
+  external?: boolean;
 }
 
 /**
@@ -122,20 +124,25 @@ class StaysInStages {
     this.#current.delete(keyOf(stage, origin));
   }
 
-  verify({ stage, freight, at, environment, deployed }: Verified) {
+  verify({ stage, freight, at, environment, deployed, external }: Verified) {
     this.#edit(freight, status => {
       const earlier = this.#earlier.get(keyOf(stage, freight));
       status.verifiedIn[stage] ??= {
         verifiedAt: at,
         longestSoakMs: earlier?.longestMs ?? 0,
         ...(earlier && { leftAt: earlier.leftAt }),
+        ...(external && { external }),
       };
+      if (!external && status.verifiedIn[stage].external) {
+        const { external: _ended, ...promoted } = status.verifiedIn[stage];
+        status.verifiedIn[stage] = promoted;
+      }
       if (environment !== undefined) {
         const isElsewhere =
           status.verifiedIn[stage].environment !== environment;
         status.verifiedIn[stage] = {
           ...status.verifiedIn[stage],
-          ...(isElsewhere && { verifiedAt: at }),
+          ...(isElsewhere && { verifiedAt: at, ...(external && { external }) }),
           environment,
           deployed,
         };

@@ -40,7 +40,8 @@ const WAIVED_FOR_BASELINE: GateResult = Object.freeze({
  * How freight would enter a stage. `moved` is a return to freight that the stage
  * verified outside its present environment: the document's editor can move a
  * stage, and must not escape the policies of where it goes. The same holds for
- * a `baseline`, because the editor chooses the fields that it is read from.
+ * a `baseline`, because the editor chooses the fields that it is read from, and
+ * for freight that only another tool has deployed.
  */
 export type Direction = 'forward' | 'back' | 'moved' | 'baseline';
 
@@ -94,7 +95,9 @@ export function directionOf(
   ) {
     return 'forward';
   }
-  return verified.environment === stage.environment ? 'back' : 'moved';
+  return verified.environment === stage.environment && !verified.external
+    ? 'back'
+    : 'moved';
 }
 
 /** Returns the gate as it applies in that direction. */

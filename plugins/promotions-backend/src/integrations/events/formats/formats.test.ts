@@ -282,6 +282,7 @@ describe('an Argo CD notification', () => {
       stage: 'prod',
       target: 'eu',
       revision: COMMIT,
+      isManifestCommit: true,
       phase: 'Succeeded',
       url: 'https://argocd.example.com/applications/argocd/podinfo-prod',
       message: 'successfully synced (all tasks run)',

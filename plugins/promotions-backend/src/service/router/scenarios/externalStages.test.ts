@@ -1,8 +1,10 @@
 import {
+  Gate,
   PipelineDocument,
   StageDocument,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  decide,
   normalizePipeline,
   stageFacts,
   stageFindings,
@@ -307,6 +309,25 @@ describeAnyDatabase('a stage that another tool deploys', databases => {
       'prod 1.1.0 change',
       'prod 1.2.0 change',
     ]);
+  });
+
+  it("returns to what it ran only with a baseline's requirements", async () => {
+    const wait: Gate = { kind: 'wait', name: 'delay', duration: 86_400_000 };
+    const gated = aPolicy('release', { stages: ['prod'], gates: [wait] });
+    const world = await setUp([external('prod')], { policies: [gated] });
+    await world.deploy('prod', '1.0.0');
+    await world.deploy('prod', '1.1.0');
+
+    await world.declare(owned('prod'));
+
+    const snapshot = await readSnapshot(world.access, world.id);
+    const { verdict } = decide({
+      snapshot,
+      stage: snapshot.pipeline.stages[0],
+      freight: snapshot.freight.find(it => it.id === world.ids['1.0.0'])!,
+      now: world.clock.now,
+    });
+    expect(verdict).toBe('Waiting');
   });
 
   it('ends drift, pauses and requests when it is handed back', async () => {
