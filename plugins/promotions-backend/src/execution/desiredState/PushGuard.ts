@@ -1,8 +1,10 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   findDesiredState,
+  isRollbackPromotion,
   isSameBranch,
   placeKey,
+  repositoryKey,
   StoredDesiredState,
   VersionField,
   writeOn,
@@ -69,7 +71,8 @@ export class PushGuard {
 
   /**
    * Records what a step is about to push. If the clone shows an outside change,
-   * that is stored first, which makes the engine abort an automatic promotion.
+   * that is stored first. The engine then aborts an automatic promotion, and any
+   * promotion whose version another stage has reverted.
    *
    * @throws Halt if the promotion is aborted, MovedItemError,
    * UnreadableChangeError or VersionCheckError
@@ -261,7 +264,7 @@ export class PushGuard {
       (last !== undefined && (!last.values?.fields.length || !isCloned));
     const scopes = [
       ...(differing.length > 0 || isUnchecked ? [place] : []),
-      ...(isAutomatic && isFirstPush(session)
+      ...((isAutomatic || followsUpstream(session)) && isFirstPush(session)
         ? await this.#changedElsewhere(session, place, push)
         : []),
     ];
@@ -288,27 +291,34 @@ export class PushGuard {
 
   /**
    * Lists the stage's other places, and those of other stages that have the
-   * promoted version, unless the clone shows that they are unchanged.
+   * promoted version, unless the clone shows that they are unchanged. A user may
+   * overwrite the stage, and does not wait for other repositories, so a user's
+   * promotion lists only other stages in the cloned repository.
    */
   async #changedElsewhere(
-    { pipelineId, plan, freight }: WorkSession,
+    { pipelineId, plan, freight, promotion }: WorkSession,
     place: WritePlace,
     { repository, clonedBranch: branch, base, reader }: PlannedPush,
   ): Promise<WritePlace[]> {
+    const isAutomatic = promotion?.trigger === 'policy';
     const states = (await this.store.readDesiredStates(pipelineId)).filter(
       state =>
         state.stage === plan.stage.name
-          ? placeKey(state) !== placeKey(place)
-          : state.freight.some(id => freight.includes(id)),
+          ? isAutomatic && placeKey(state) !== placeKey(place)
+          : state.freight.some(id => freight.includes(id)) &&
+            (isAutomatic ||
+              repositoryKey(state.repository) === repositoryKey(repository)),
     );
     const cloned = states.filter(it =>
       isSameBranch(it, { repository, branch }),
     );
     const fields = cloned.flatMap(state => state.fields);
-    const values = await reader
-      .read([base], pathsOf(fields))
-      .then(([files]) => withValues(fields, files))
-      .catch(() => []);
+    const values = cloned.every(({ commit }) => commit === base)
+      ? fields
+      : await reader
+          .read([base], pathsOf(fields))
+          .then(([files]) => withValues(fields, files))
+          .catch(() => []);
     return states.filter(
       state =>
         !cloned.includes(state) ||
@@ -340,6 +350,14 @@ function isFirstPush({ steps, plan, host }: WorkSession): boolean {
       left?.length &&
       host.runner(uses)?.writes?.(plan.stage.promotion.steps[index].with) !==
         'artifacts',
+  );
+}
+
+/** Whether a revert in an earlier stage would stop the promotion. It does not stop a user's rollback. */
+function followsUpstream({ plan, promotion }: WorkSession): boolean {
+  return (
+    !isRollbackPromotion(promotion) &&
+    plan.stage.freight.some(({ sources }) => sources.stages.length > 0)
   );
 }
 
