@@ -1,7 +1,8 @@
 import { createDecider, Decider } from '../decision';
+import { findAwaitedArtifacts } from '../decision/awaitedArtifacts';
 import { createEligibility } from '../decision/decide';
 import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
-import { isRequestOf } from '../../versions';
+import { compareFreight, isRequestOf } from '../../versions';
 import {
   Decision,
   Freight,
@@ -148,10 +149,34 @@ export class Selection {
         !(
           candidate && mayOvertake(this.index.snapshot, candidate, promotion)
         ) &&
+        !(candidate && this.#awaitsOlderArtifacts(promotion, candidate)) &&
         // Unknown freight might belong to this origin.
         promotion.freight.some(
           id => (this.index.freight(id)?.origin ?? origin) === origin,
         ),
+    );
+  }
+
+  /** An image may never be pushed, so a request that waits for one holds back no newer version. */
+  #awaitsOlderArtifacts(
+    promotion: Promotion,
+    candidate: FreightWithStatus | FreightWithStatus[],
+  ): boolean {
+    return (
+      promotion.phase === 'Pending' &&
+      promotion.freight
+        .flatMap(id => this.index.freight(id) ?? [])
+        .filter(
+          it => findAwaitedArtifacts(this.index, this.stage, it).length > 0,
+        )
+        .some(awaited =>
+          [candidate]
+            .flat()
+            .some(
+              it =>
+                it.origin === awaited.origin && compareFreight(it, awaited) < 0,
+            ),
+        )
     );
   }
 

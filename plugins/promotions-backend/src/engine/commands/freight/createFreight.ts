@@ -38,6 +38,7 @@ import {
 import { Actor } from '../../callers';
 import { withoutStatus } from '../../lookup';
 import { withdrawalOf } from '../../withdrawal';
+import { completeFreight } from './completeFreight';
 import {
   LookupResults,
   withLookups,
@@ -152,7 +153,7 @@ export async function createAllFreight(
             )} was created again, and is no longer retracted.`,
           });
         } else if (isCompleted || isNowListed) {
-          next = changeFreight(next, freight.id, freight);
+          next = completeFreight(next, freight.id, freight);
         }
         const update = created
           ? undefined

@@ -19,6 +19,7 @@ import {
   PipelineAccess,
 } from '../../changePipeline';
 import { findFreight } from '../../lookup';
+import { completeFreight } from './completeFreight';
 import { withConfirmedDetails } from './sameVersion';
 
 /** The answers of the artifacts' sources to whether they exist. */
@@ -129,7 +130,7 @@ export async function recordLookups(
         findFreight(snapshot, freight.id),
         confirmed,
       );
-      const completed = changeFreight(snapshot, id, { artifacts, madeAt });
+      const completed = completeFreight(snapshot, id, { artifacts, madeAt });
       const next = withLookups(completed, id, lookups, now.toISOString());
       return { next, result: undefined };
     },

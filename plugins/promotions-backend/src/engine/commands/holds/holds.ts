@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   appendTimeline,
+  changeFreight,
   displayVersion,
   findHold,
   hasAutoPromotion,
@@ -52,10 +53,14 @@ export function holdAfter(
     return snapshot;
   }
   const lifted = withoutHold(snapshot, key);
+  // The policy would choose the freight too, once its artifacts are pushed.
+  const pushed = freight.missing
+    ? changeFreight(lifted, freight.id, { missing: undefined })
+    : lifted;
   // Freight that only needs a manual promotion does not overrule the policy.
   const candidate = selectCandidates({
     // The hold takes effect when a pause of all automation ends.
-    snapshot: { ...lifted, pausedSince: undefined },
+    snapshot: { ...pushed, pausedSince: undefined },
     stage,
     now,
     baseline: freight,
