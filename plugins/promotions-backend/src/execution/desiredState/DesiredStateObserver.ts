@@ -225,27 +225,23 @@ export class DesiredStateObserver {
   async #recordBaselines(records: Records): Promise<void> {
     for (const [stage, steps] of records.steps) {
       const history = { snapshot: records.snapshot, stage, steps };
-      await recordBaselines(
-        this.options.access,
-        history,
-        async (write, step) => {
-          const { fields, repository, branch } = step.record!;
-          if (fields.every(it => it.replaced !== undefined)) {
-            return fields;
-          }
-          const destination = { repository, branch, declared: [] };
-          const source = { ...records, stage, destination, fresh: false };
-          // After a failure, the next observation tries again.
-          const files = await this.reader
-            .read(source, async ({ git }) =>
-              git
-                .read([`${write.commit}^`], pathsOf(fields))
-                .catch(() => undefined),
-            )
-            .catch(() => undefined);
-          return files ? withReplaced(files[0], fields) : [];
-        },
-      );
+      await recordBaselines(this.options, history, async (write, step) => {
+        const { fields, repository, branch } = step.record!;
+        if (fields.every(it => it.replaced !== undefined)) {
+          return fields;
+        }
+        const destination = { repository, branch, declared: [] };
+        const source = { ...records, stage, destination, fresh: false };
+        // After a failure, the next observation tries again.
+        const files = await this.reader
+          .read(source, async ({ git }) =>
+            git
+              .read([`${write.commit}^`], pathsOf(fields))
+              .catch(() => undefined),
+          )
+          .catch(() => undefined);
+        return files ? withReplaced(files[0], fields) : [];
+      });
     }
   }
 

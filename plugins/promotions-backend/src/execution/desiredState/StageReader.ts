@@ -27,6 +27,7 @@ import {
 } from '../../engine/changePipeline';
 import { withTimeout } from '../../lib/timeout';
 import { Outbounds, stagesOf } from '../../outbound';
+import type { LookUpArtifacts } from './baseline/recordBaselines';
 import { Destination, hasVersionInGit } from './destinations';
 import { PlaceReader } from './PlaceReader';
 import { writesTo } from './writes';
@@ -37,6 +38,8 @@ export interface StageReaderOptions {
   histories(): readonly CommitHistory[];
   outboundFor: Outbounds['outboundFor'];
   timeoutMs: number;
+  /** Optional. Without it, the artifacts of a baseline are not looked up. */
+  lookUpArtifacts?: LookUpArtifacts;
 }
 
 /** A pipeline, with the writing steps of each stage that pushes. */

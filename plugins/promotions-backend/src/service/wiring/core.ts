@@ -26,6 +26,8 @@ import { loggedLookup } from '../../outbound/lookup';
 import { createQueue } from '../../queue/createQueue';
 import { SharedJobs } from '../../queue/SharedJobs';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
+import { StageReaderOptions } from '../../execution/desiredState/StageReader';
+import { lookUpArtifacts } from '../../integrations/discovery/lookUpArtifacts';
 import { SetupChecker } from '../../execution/preflight/SetupChecker';
 import { serviceConditionSources } from '../../execution/sources';
 import { engineSteps } from '../../execution/steps/engineSteps';
@@ -175,7 +177,20 @@ export async function createCore(
     outboundFor: outbounds.outboundFor,
     timeoutMs: config.discovery.timeoutMs,
   };
-  const observer = new DesiredStateObserver(git);
+  const observing: StageReaderOptions = {
+    ...git,
+    lookUpArtifacts: (...args) =>
+      lookUpArtifacts(
+        {
+          ...git,
+          histories: registry.commitHistories,
+          source: uses => registry.freightSources.get(uses),
+          logger,
+        },
+        ...args,
+      ),
+  };
+  const observer = new DesiredStateObserver(observing);
   const reports = new ReportResolver({
     ...git,
     observer,
@@ -229,7 +244,7 @@ export async function createCore(
     setupChecker,
     observer,
     /** Separate, because it keeps running while steps finish at shutdown. */
-    stepObserver: new DesiredStateObserver(git),
+    stepObserver: new DesiredStateObserver(observing),
     comparer,
     changeReader,
     forgeOf,

@@ -1,4 +1,8 @@
-import { Freight, Stage } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Artifact,
+  Freight,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   baselineDestination,
   freightId,
@@ -16,8 +20,20 @@ import {
   PipelineAccess,
 } from '../../../engine/changePipeline';
 import { withUnlistedFreight } from '../../../engine/commands/freight/createFreight';
+import { withLookups } from '../../../engine/commands/freight/missingArtifacts';
 import { Write, writesTo } from '../writes';
 import { findReplaced } from './findReplaced';
+
+/** Queries the sources of artifacts for whether they exist. Never rejects. */
+export type LookUpArtifacts = (
+  snapshot: EngineSnapshot,
+  artifacts: Artifact[],
+) => Promise<Parameters<typeof withLookups>[2]>;
+
+interface Dependencies {
+  access: PipelineAccess;
+  lookUpArtifacts?: LookUpArtifacts;
+}
 
 interface FirstRelease {
   stage: string;
@@ -31,7 +47,7 @@ interface FirstRelease {
  * @param fieldsOf - returns the fields of a write, with their replaced values
  */
 export async function recordBaselines(
-  access: PipelineAccess,
+  dependencies: Dependencies,
   {
     snapshot,
     stage,
@@ -79,7 +95,7 @@ export async function recordBaselines(
       fields => !isBaselineDecided(snapshot, first, fields),
     );
     if (changed.length > 0) {
-      await saveBaselines(access, first, changed);
+      await saveBaselines(dependencies, snapshot, first, changed);
     }
   }
 }
@@ -119,7 +135,8 @@ function isBaselineDecided(
 }
 
 async function saveBaselines(
-  access: PipelineAccess,
+  { access, lookUpArtifacts }: Dependencies,
+  before: EngineSnapshot,
   first: FirstRelease,
   fieldsByTarget: WrittenField[][],
 ): Promise<void> {
@@ -133,9 +150,18 @@ async function saveBaselines(
     access.registry.steps.get(uses),
   );
   const baseline = { replacedAt: write.startedAt, destination };
+  const listed = before.freight.filter(it => it.origin === origin);
+  const lookups = await Promise.all(
+    fieldsByTarget.map(fields => {
+      const { id, artifacts } = findReplaced(release, fields, listed) ?? {};
+      return !id && artifacts
+        ? lookUpArtifacts?.(before, artifacts)
+        : undefined;
+    }),
+  );
   const record = async (snapshot: EngineSnapshot, now: Date) => {
     let next = snapshot;
-    for (const fields of fieldsByTarget) {
+    for (const [index, fields] of fieldsByTarget.entries()) {
       if (isBaselineDecided(next, first, fields)) {
         continue;
       }
@@ -149,6 +175,10 @@ async function saveBaselines(
         { stage, freight: found.id },
         baseline,
       );
+      const results = lookups[index];
+      if (results && !id) {
+        next = withLookups(next, found.id, results, now.toISOString());
+      }
     }
     return { next, result: undefined };
   };
