@@ -45,7 +45,7 @@ const states = (s: Scenario) =>
 
 describe('a version that is rolled back while its pull requests are open', () => {
   it.concurrent(
-    'has its pull request closed with the reason',
+    'has its pull request closed with the reason, and the reviewer of a retry is warned',
     withScenario(async s => {
       const { id, good } = await propose(s, ['eu']);
       await s.request(good);
@@ -59,6 +59,19 @@ describe('a version that is rolled back while its pull requests are open', () =>
         },
       ]);
       expect(await s.repo.file('eu/values.yaml')).toContain('tag: 1.0.0');
+
+      await s.client.retryPromotion!(id, {});
+
+      const { summary } = await until(
+        async () =>
+          (
+            await s.stage(1)
+          ).findings?.find(it => it.kind === 'waitingForMerge') ?? false,
+      );
+      expect(summary).toContain('2.0.0 was rolled back in another stage.');
+      expect(s.repo.pulls[1].body).toContain(
+        '**Warning:** Rolled back in a stage.',
+      );
     }),
   );
 

@@ -54,6 +54,7 @@ import {
   defaultBody,
   keptBranchNotice,
   shorten,
+  warningNotices,
   withdrawalComment,
 } from './pullRequestText';
 
@@ -375,7 +376,7 @@ async function newRequest(
   );
   const kept = await findRequestsWithWork(forge, context);
   const notices = shorten(
-    kept.map(keptBranchNotice).join(''),
+    [...warningNotices(context), ...kept.map(keptBranchNotice)].join(''),
     Math.floor(maxLength / 2),
   );
   const text =

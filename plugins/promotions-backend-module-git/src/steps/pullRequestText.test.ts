@@ -1,5 +1,6 @@
 import { ArtifactChanges } from '@promotions/backstage-plugin-promotions-common';
-import { commitList, shorten } from './pullRequestText';
+import { StepContext } from '@promotions/backstage-plugin-promotions-node';
+import { commitList, shorten, warningNotices } from './pullRequestText';
 
 const changesOf = (count: number, rest = {}): ArtifactChanges => ({
   artifact: 'app',
@@ -31,6 +32,22 @@ describe('commitList', () => {
     expect(commitList(many, 60_000)).toMatch(/- 205 more$/);
     expect(commitList(many, 100)).toMatch(/- 253 more$/);
     expect(commitList(many, 0)).toBe('');
+  });
+});
+
+describe('warningNotices', () => {
+  it('lists the objections, without their stages', () => {
+    const warnings = [
+      { kind: 'withdrawn', message: 'The tag was deleted.' },
+      { kind: 'rolledBack', stage: 'vault', reason: 'CVE', message: '' },
+    ];
+    const context = {
+      promotion: { decision: { warnings } },
+    } as unknown as StepContext<unknown>;
+    expect(warningNotices(context)).toEqual([
+      '\n\n**Warning:** The tag was deleted.',
+      '\n\n**Warning:** Rolled back in a stage.',
+    ]);
   });
 });
 

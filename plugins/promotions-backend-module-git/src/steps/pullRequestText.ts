@@ -6,6 +6,8 @@ import {
 import {
   escapeForgeText,
   isRollbackPromotion,
+  memberDecisions,
+  describeWithoutStage,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   PullRequest,
@@ -47,6 +49,24 @@ export function defaultBody(context: StepContext<unknown>): string {
         ]
       : []),
   ].join('\n\n');
+}
+
+/**
+ * The paragraphs that warn of the objections to the promoted versions. They name no
+ * stage, because readers of the repository may not be allowed to view it.
+ */
+export function warningNotices({ promotion }: StepContext<unknown>): string[] {
+  const messages = (
+    promotion?.decision ? memberDecisions(promotion.decision) : []
+  )
+    .flatMap(({ warnings = [], notes = [] }) => [
+      ...warnings.map(describeWithoutStage),
+      ...notes
+        .filter(({ kind }) => kind === 'missingArtifact')
+        .map(it => it.message),
+    ])
+    .map(message => `\n\n**Warning:** ${asText(message)}`);
+  return [...new Set(messages)];
 }
 
 /** The paragraph that links to an earlier pull request with a user's work. */

@@ -15,7 +15,7 @@ import { driftedTargets } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
-import { objectionTo, StageFacts } from '../stageFacts';
+import { objectionIn, objectionTo, StageFacts } from '../stageFacts';
 
 const AWAITS_PARENT =
   'The version is in the manifest of the Application, which its parent has not synced yet';
@@ -130,10 +130,17 @@ export function hasRecovered(facts: StageFacts): boolean {
   );
 }
 
-/** An objection that does not stop a promotion is a warning to whoever merges. */
-function warningAbout({ objections }: StageFacts, { subject }: Release) {
-  const found = objections?.find(it => it.promotion.id === subject.promotionId);
-  return found && stopReason(found.objection);
+/**
+ * Warns the user who merges of an objection that does not stop the promotion, such
+ * as one that was known when it was requested.
+ */
+function warningAbout(facts: StageFacts, { subject }: Release) {
+  const found = facts.objections?.find(
+    it => it.promotion.id === subject.promotionId,
+  );
+  return found
+    ? stopReason(found.objection)
+    : objectionIn(facts, subject.freight)?.message;
 }
 
 /** Reports sync windows, paused canaries and steps that wait for a known time. */

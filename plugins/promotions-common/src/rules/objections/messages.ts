@@ -68,6 +68,13 @@ export function withoutStage(full: Warning): Warning {
   return { ...warning, message: warningText(warning) };
 }
 
+/** Returns the message of a warning for a forge, which shows it to any reader. */
+export function describeWithoutStage(warning: Warning): string {
+  return warning.stage
+    ? warningText({ ...warning, stage: 'a stage', reason: undefined })
+    : warning.message;
+}
+
 /** Returns the message of a warning, with another name for its user. */
 export function warningMessage(
   warning: Warning,
