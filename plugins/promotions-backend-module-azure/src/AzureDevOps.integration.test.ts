@@ -22,6 +22,14 @@ const { open, get, merge } = restForgeContract(forge, {
 describe('Azure DevOps', () => {
   beforeEach(() => open(`Why\n\n${MARKERS}\n`));
 
+  it('waits for a reviewer who requested changes', async () => {
+    forge.pulls[0].needsChanges = true;
+    expect(await merge()).toMatchObject({
+      state: 'waiting',
+      message: expect.stringContaining('ada, who requested changes'),
+    });
+  });
+
   it('accepts an Entra ID token, and a URL without the project', async () => {
     const short = forge.call(
       { username: 'token', scheme: 'Bearer' },

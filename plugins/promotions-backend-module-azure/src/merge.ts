@@ -35,10 +35,14 @@ export async function merge(
   const bypassed = unmet.filter(
     ({ kind, isRequired }) => bypass && kind === 'review' && isRequired,
   );
-  const policyBlocker = checkPolicies(
-    pull,
-    unmet.filter(policy => !bypassed.includes(policy)),
-  );
+  const objectors = (details.reviewers ?? [])
+    .filter(({ vote }) => !bypass && vote < 0)
+    .map(({ displayName }) => api.shown(displayName));
+  const policyBlocker =
+    checkPolicies(
+      pull,
+      unmet.filter(policy => !bypassed.includes(policy)),
+    ) ?? answers.checkRequestedChanges(pull, objectors);
   if (policyBlocker) {
     return policyBlocker;
   }

@@ -24,6 +24,15 @@ const pullSchema = z.object({
   isDraft: z.boolean().optional(),
   closedDate: z.string().optional(),
   closedBy: z.object({ displayName: z.string().optional() }).optional(),
+  /** A negative vote is "Wait for author" or "Reject". */
+  reviewers: z
+    .array(
+      z.object({
+        displayName: z.string().default('a reviewer'),
+        vote: z.number().default(0),
+      }),
+    )
+    .optional(),
   forkSource: z.object({}).optional(),
   mergeStatus: z.string().optional(),
   mergeFailureMessage: z.string().optional(),

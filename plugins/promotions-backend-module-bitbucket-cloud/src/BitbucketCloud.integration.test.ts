@@ -22,6 +22,14 @@ const { open, get, merge } = restForgeContract(forge, {
 describe('Bitbucket Cloud', () => {
   beforeEach(() => open(`Why\n\n${MARKERS}\n`));
 
+  it('waits for a reviewer who requested changes', async () => {
+    forge.pulls[0].needsChanges = true;
+    expect(await merge()).toMatchObject({
+      state: 'waiting',
+      message: expect.stringContaining('ada, who requested changes'),
+    });
+  });
+
   it('is registered for bitbucket.org', async () => {
     const added: BitbucketCloud[] = [];
     const add = (each: unknown) => added.push(each as BitbucketCloud);

@@ -43,7 +43,12 @@ export async function merge(
   if (!strategy) {
     return answers.methodRefused(pull, method);
   }
-  const blocker = await checkMergeability(api, pull, bypass);
+  const objectors = (details.participants ?? [])
+    .filter(({ state }) => !bypass && state === 'changes_requested')
+    .map(({ user }) => api.shown(user?.display_name ?? 'a reviewer'));
+  const blocker =
+    (await checkMergeability(api, pull, bypass)) ??
+    answers.checkRequestedChanges(pull, objectors);
   if (blocker) {
     return blocker;
   }

@@ -38,6 +38,14 @@ export const pullSchema = z.object({
   reviewers: z
     .array(z.object({ uuid: z.string(), account_id: z.string().optional() }))
     .optional(),
+  participants: z
+    .array(
+      z.object({
+        state: z.string().nullish(),
+        user: z.object({ display_name: z.string().optional() }).nullish(),
+      }),
+    )
+    .optional(),
   links: z.object({ html: z.object({ href: z.string() }) }),
 });
 

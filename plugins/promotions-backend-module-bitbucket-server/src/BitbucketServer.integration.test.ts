@@ -26,6 +26,14 @@ const { open, get, merge, report } = restForgeContract(forge, {
 describe('Bitbucket Data Center', () => {
   beforeEach(() => open(`Why\n\n${MARKERS}\n`));
 
+  it('waits for a reviewer who requested changes', async () => {
+    forge.pulls[0].needsChanges = true;
+    expect(await merge()).toMatchObject({
+      state: 'waiting',
+      message: expect.stringContaining('ada, who requested changes'),
+    });
+  });
+
   it('writes no HTML comments', () => {
     expect(forge.pulls[0].description).not.toContain('<!--');
   });

@@ -176,7 +176,14 @@ async function update(
     {
       method: 'PUT',
       path: pullPath(api, number),
-      body: { version, reviewers, title, description, draft, ...change },
+      body: {
+        version,
+        reviewers: reviewers.map(({ user }) => ({ user })),
+        title,
+        description,
+        draft,
+        ...change,
+      },
     },
     { status: 200, schema: pullSchema },
   );

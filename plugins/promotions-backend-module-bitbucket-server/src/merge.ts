@@ -49,7 +49,7 @@ const mergeabilitySchema = z.object({
  */
 export async function merge(
   api: ServerApi,
-  { number, head, method }: MergeRequest,
+  { number, head, method, bypass }: MergeRequest,
 ): Promise<MergeAnswer> {
   const details = await readPull(api, number);
   const pull = toPullRequest(details);
@@ -61,7 +61,12 @@ export async function merge(
   if (!strategyId) {
     return answers.methodRefused(pull, method);
   }
-  const blocker = await checkMergeability(api, pull, strategyId);
+  const objectors = details.reviewers
+    .filter(({ status }) => !bypass && status === 'NEEDS_WORK')
+    .map(({ user }) => api.shown(user.name));
+  const blocker =
+    (await checkMergeability(api, pull, strategyId)) ??
+    answers.checkRequestedChanges(pull, objectors);
   if (blocker) {
     return blocker;
   }

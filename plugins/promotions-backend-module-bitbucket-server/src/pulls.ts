@@ -28,7 +28,7 @@ export const pullSchema = z.object({
   draft: z.boolean().optional(),
   fromRef: ref,
   toRef: ref,
-  reviewers: z.array(z.object({ user })),
+  reviewers: z.array(z.object({ user, status: z.string().optional() })),
   properties: z.object({ mergeCommit: commit }).optional(),
   links: z.object({ self: z.array(z.object({ href: z.string() })).min(1) }),
 });

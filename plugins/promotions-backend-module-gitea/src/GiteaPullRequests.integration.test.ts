@@ -240,6 +240,25 @@ describe('merging under the rules of Gitea', () => {
     }
   });
 
+  it.each(['an approval', 'a bypass'])(
+    'waits for a reviewer who requested changes, until %s',
+    async end => {
+      const review = (event: string) =>
+        repository.api('POST /pulls/1/reviews', { event, body: 'Why' }, 'ada');
+      await review('REQUEST_CHANGES');
+      await review('COMMENT');
+      expect(await merge()).toMatchObject({
+        state: 'waiting',
+        ...message('is waiting for ada, who requested changes.'),
+      });
+      const bypass = end === 'a bypass';
+      if (!bypass) {
+        await review('APPROVED');
+      }
+      expect(await merge({ bypass })).toMatchObject({ state: 'merged' });
+    },
+  );
+
   it('bypasses reviews only on request, and never checks or an outdated branch', async () => {
     const admin = callWith(gitea.token);
     const bypass = { bypass: true };

@@ -16,6 +16,7 @@ import {
   styleOf,
 } from './rules';
 import { readStatuses } from './statuses';
+import { listChangeRequesters } from './triage';
 
 const { waiting, retrySoon, impossible, unattended } = answers;
 const conflict = (pull: GiteaPull) => answers.conflict(toPullRequest(pull));
@@ -35,7 +36,13 @@ export async function merge(
   const blocker =
     checkState(pull, head) ??
     (await checkConflicts(api, pull, request, conflicts)) ??
-    (await checkStatuses(api, pull));
+    (await checkStatuses(api, pull)) ??
+    (request.bypass
+      ? undefined
+      : answers.checkRequestedChanges(
+          pull,
+          await listChangeRequesters(api, number),
+        ));
   if (blocker) {
     return blocker;
   }

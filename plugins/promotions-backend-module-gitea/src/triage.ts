@@ -11,7 +11,29 @@ const labelSchema = z.object({ id: z.number(), name: z.string() });
 const reviewSchema = z.object({
   user: z.object({ login: z.string() }).nullish(),
   team: z.object({ name: z.string() }).nullish(),
+  state: z.string().optional(),
+  /** Whether it is the latest verdict of a user whose reviews count for the branch. */
+  official: z.boolean().optional(),
+  dismissed: z.boolean().optional(),
 });
+
+function listReviews(api: GiteaApi, number: number) {
+  return api.list({ path: `/pulls/${number}/reviews` }, listOf(reviewSchema), {
+    maxItems: MAX_REVIEWS,
+  });
+}
+
+/** Lists the reviewers whose request for changes still stands. */
+export async function listChangeRequesters(
+  api: GiteaApi,
+  number: number,
+): Promise<string[]> {
+  return (await listReviews(api, number))
+    .filter(
+      it => it.state === 'REQUEST_CHANGES' && it.official && !it.dismissed,
+    )
+    .flatMap(({ user }) => user?.login ?? []);
+}
 
 /** Adds labels. Gitea ignores unknown names, so those are created. */
 export async function addLabels(
@@ -43,11 +65,7 @@ export async function requestReviews(
   number: number,
   reviewers: string[],
 ): Promise<void> {
-  const reviews = await api.list(
-    { path: `/pulls/${number}/reviews` },
-    listOf(reviewSchema),
-    { maxItems: MAX_REVIEWS },
-  );
+  const reviews = await listReviews(api, number);
   const teamPrefix = `${api.owner.toLowerCase()}/`;
   const existing = reviews.map(({ user, team }) =>
     (team ? `${teamPrefix}${team.name}` : user?.login)?.toLowerCase(),

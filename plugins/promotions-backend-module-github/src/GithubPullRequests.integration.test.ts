@@ -237,6 +237,17 @@ describe('a pull request is not merged', () => {
     });
   });
 
+  it('for a reviewer who requested changes, although no rule requires it', async () => {
+    const review = (state: string) => ({ state, user: { login: 'ada' } });
+    repo.pulls[0].reviews = ['CHANGES_REQUESTED', 'COMMENTED'].map(review);
+    expect(await merge()).toMatchObject({
+      state: 'waiting',
+      message: 'Pull request #1 is waiting for ada, who requested changes.',
+    });
+    repo.pulls[0].reviews.push(review('APPROVED'));
+    expect(await merge()).toMatchObject({ state: 'merged' });
+  });
+
   it('with both possible causes if the rules are unreadable', async () => {
     failed();
     repo.mergeableState = 'blocked';

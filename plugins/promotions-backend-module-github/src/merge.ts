@@ -17,6 +17,7 @@ import {
   pullRequestSchema,
   toPullRequest,
 } from './responses';
+import { listChangeRequesters } from './reviews';
 import { findUnverified } from './signatures';
 
 const { impossible, retrySoon, unattended, waiting } = answers;
@@ -69,9 +70,14 @@ async function attempt(
   pull: GithubPullRequest,
   { method, head, bypass }: MergeRequest,
 ): Promise<MergeAnswer> {
-  const queued = bypass ? undefined : await enqueueIfRequired(api, pull);
-  if (queued) {
-    return queued;
+  const wait = bypass
+    ? undefined
+    : answers.checkRequestedChanges(
+        pull,
+        await listChangeRequesters(api, pull.number),
+      ) ?? (await enqueueIfRequired(api, pull));
+  if (wait) {
+    return wait;
   }
   if (isBlocked(pull) && !bypass) {
     return waitingForRule(pull);

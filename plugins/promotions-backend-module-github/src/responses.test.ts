@@ -16,6 +16,7 @@ import {
   mergedSchema,
   pullRequestSchema,
   repositorySchema,
+  reviewsSchema,
   rulesetSchema,
   toPullRequest,
   workflowRunsSchema,
@@ -54,6 +55,7 @@ describe('GitHub response schemas', () => {
     >()(branchRulesSchema, true);
     accepts<Schemas['code-scanning-alert-items'][]>()(alertsSchema, true);
     accepts<Schemas['diff-entry'][]>()(changedFilesSchema, true);
+    accepts<Schemas['pull-request-review'][]>()(reviewsSchema, true);
     accepts<Schemas['commit'][]>()(commitsSchema, true);
     accepts<Schemas['repository-ruleset']>()(rulesetSchema, true);
     accepts<Schemas['git-commit']>()(createdCommitSchema, true);

@@ -35,6 +35,13 @@ export const pullRequestSchema = listedSchema.extend({
 
 export const listSchema = z.array(listedSchema);
 
+export const reviewsSchema = z.array(
+  z.object({
+    state: z.string(),
+    user: z.object({ login: z.string() }).nullable(),
+  }),
+);
+
 export const mergedSchema = z.object({ sha: z.string(), merged: z.boolean() });
 
 export const checkRunsSchema = z.object({

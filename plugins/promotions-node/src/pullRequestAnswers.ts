@@ -75,6 +75,18 @@ export const pullRequestAnswers = {
     fix = 'Mark it as ready.',
   ) => (isDraft ? waiting(pull, `is a draft. ${fix}`) : undefined),
 
+  /** Waits for the reviewers who requested changes, even if no branch rule requires that. */
+  checkRequestedChanges: (
+    pull: Pick<PullRequest, 'number'>,
+    reviewers: string[],
+  ) =>
+    reviewers.length > 0
+      ? waiting(
+          pull,
+          `is waiting for ${list(reviewers)}, who requested changes.`,
+        )
+      : undefined,
+
   /** Waits for all running builds. Only a required build must succeed. */
   checkBuilds<T extends Pick<CommitStatus, 'name' | 'state'>>(
     pull: Pick<PullRequest, 'number'>,

@@ -14,6 +14,12 @@ const pullSchema = z.object({
   comments: z.array(z.object({ id: z.number(), body: z.string().optional() })),
   labels: z.array(z.string()).optional(),
   reviewers: z.array(z.string()).optional(),
+  /** Oldest first. */
+  reviews: z
+    .array(
+      z.object({ state: z.string(), user: z.object({ login: z.string() }) }),
+    )
+    .optional(),
   /** The events of the merge queue. */
   events: z
     .array(z.object({ event: z.string(), created_at: z.string() }))

@@ -41,6 +41,8 @@ export interface StoredPull {
   comments: string[];
   labels: string[];
   reviewers: string[];
+  /** Whether ada has requested changes. */
+  needsChanges?: boolean;
 }
 
 export interface StoredBuild {

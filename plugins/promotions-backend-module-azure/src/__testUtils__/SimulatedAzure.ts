@@ -196,6 +196,7 @@ export class SimulatedAzure extends RestForge {
       sourceRefName: `refs/heads/${pull.source}`,
       targetRefName: `refs/heads/${pull.target}`,
       isDraft: pull.isDraft ?? false,
+      reviewers: pull.needsChanges ? [{ displayName: 'ada', vote: -5 }] : [],
       closedBy: pull.state === 'open' ? undefined : { displayName: 'ada' },
       forkSource: pull.isFork
         ? { name: `refs/heads/${pull.source}` }

@@ -190,6 +190,15 @@ export class SimulatedCloud extends RestForge {
       summary: { raw: pull.description, markup: 'markdown' },
       draft: pull.isDraft ?? false,
       queued: this.isQueued,
+      participants: pull.needsChanges
+        ? [
+            {
+              type: 'participant',
+              state: 'changes_requested',
+              user: { ...ADA, display_name: 'ada' },
+            },
+          ]
+        : [],
       source: {
         branch: { name: pull.source },
         commit: short(pull.head),

@@ -217,7 +217,9 @@ export class SimulatedServer extends RestForge {
       draft: pull.isDraft ?? false,
       fromRef: ref(pull.source, pull.head, pull.isFork ? 2 : 1),
       toRef: ref(pull.target, 'f'.repeat(40), 1),
-      reviewers: pull.reviewers.map(name => ({ user: { name } })),
+      reviewers: pull.needsChanges
+        ? [{ user: { name: 'ada' }, status: 'NEEDS_WORK' }]
+        : pull.reviewers.map(name => ({ user: { name } })),
       properties: pull.mergeCommit && { mergeCommit: { id: pull.mergeCommit } },
       links: { self: [{ href }] },
     };

@@ -28,6 +28,10 @@ export const issueRoutes: Routes = {
       return ok(pull.labels.map(name => ({ name })));
     },
   ),
+  'GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews': withPull(
+    ({ reviews = [] }, { query }) =>
+      ok(pageOf(reviews, pageQuery.parse(query))),
+  ),
   'POST /repos/{owner}/{repo}/pulls/{pull_number}/requested_reviewers':
     withPull((pull, { repository, body }) => {
       const names = Object.values(reviewersBody.parse(body)).flat();
