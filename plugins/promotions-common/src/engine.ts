@@ -72,6 +72,7 @@ export * from './rules/decision';
 export { snapshotIndex } from './rules/lookup/SnapshotIndex';
 export * from './rules/desired';
 export * from './rules/finalStages';
+export { isRejection } from './rules/gates/approval/obstacle';
 export * from './rules/gates/freeze';
 export * from './rules/gates/window';
 export * from './rules/objections';

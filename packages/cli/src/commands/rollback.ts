@@ -1,11 +1,14 @@
 import {
   Board,
   BoardStage,
+  Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   describeDeparture,
   displayVersion,
   isLiveRequest,
+  isOpen,
+  isRejection,
   isRollbackPromotion,
   listDepartures,
   memberDecisions,
@@ -46,6 +49,9 @@ export function run(
       names.map(each => client.getFreight(pipeline, each)),
     );
     noteDepartures(session, board, stage, members[0].id);
+    if (!version) {
+      await noteSkipped(session, board, stage, members[0]);
+    }
     const { promotion } = stage;
     if (promotion?.problem && !version && !isRollbackPromotion(promotion)) {
       await assertSuperseded(session, stage, names);
@@ -68,6 +74,34 @@ function noteDepartures(
   const last = all.findIndex(it => it.freight.id === lastId);
   for (const it of lastId ? all.slice(0, last + 1) : all) {
     progress.note(`${displayVersion(it.freight)} ${describeDeparture(it)}.`);
+  }
+}
+
+/** Names the later versions that the way back skips, because they were rejected or removed. */
+async function noteSkipped(
+  { client, pipeline, progress }: Session,
+  board: Board,
+  stage: BoardStage,
+  target: Freight,
+) {
+  if (stage.current.some(({ freight }) => freight === target.id)) {
+    return;
+  }
+  const departed = listDepartures(stage, board.freight)
+    .map(({ freight }) => freight)
+    .filter(({ origin }) => origin === target.origin);
+  for (const freight of departed) {
+    if (freight.id === target.id) {
+      return;
+    }
+    const query = { stage: stage.name, freight: freight.id };
+    const [decision] = (await client.getDecisions(pipeline, query)).items;
+    const cause =
+      decision.requirements.filter(isOpen).find(isRejection) ??
+      decision.warnings?.find(({ kind }) => kind === 'withdrawn');
+    if (cause) {
+      progress.note(`Skipping ${displayVersion(freight)}. ${cause.message}`);
+    }
   }
 }
 

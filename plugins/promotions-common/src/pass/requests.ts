@@ -15,7 +15,10 @@ import {
 } from '../rules/decision';
 import { isArtifactWait } from '../rules/availability';
 import { localRequirementMessage } from '../rules/decision/redactedMessage';
-import { approvalObstacle } from '../rules/gates/approval/obstacle';
+import {
+  approvalObstacle,
+  isRejection,
+} from '../rules/gates/approval/obstacle';
 import { isAfterRequest, listCautions } from '../rules/objections';
 import { PlanToRun, planToRun } from '../rules/releasePlan/pending';
 import { isAutomaticPromotion } from '../rules/releasePlan/requests';
@@ -176,9 +179,7 @@ function fromDecision(
   const overrides = asksForOverride(snapshot, promotion)
     ? requirementsToOverride(decision).map(({ id }) => id)
     : [];
-  const rejection = open.find(
-    it => it.kind === 'rejected' || approvalObstacle(it) === 'rejected',
-  );
+  const rejection = open.find(isRejection);
   // A user who knew of the rejection has asked to override it.
   const isNewlyRejected = isAfterRequest(
     { ...promotion, createdAt: stored?.renewedAt ?? createdAt },

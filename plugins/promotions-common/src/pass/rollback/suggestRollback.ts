@@ -1,5 +1,7 @@
 import { Decision, Freight, PipelineSnapshot, Stage } from '../../model';
-import { decideTogether } from '../../rules/decision';
+import { decideTogether, memberDecisions } from '../../rules/decision';
+import { isRejection } from '../../rules/gates/approval/obstacle';
+import { isOpen } from '../gates';
 import { findWayBack } from './findWayBack';
 import { isWayBack } from './verifiedBefore';
 
@@ -10,7 +12,8 @@ import { isWayBack } from './verifiedBefore';
  * prefers one that has failed, then the latest to change. A set is rolled back
  * as a whole. After a promotion that has landed and not succeeded, or a commit of a newer
  * version, the way back leads to the current freight, unless that has failed
- * too. The last resort is the baseline.
+ * too. The last resort is the baseline. A version that an approver has rejected
+ * is offered only if there is no other, because an override can still release it.
  *
  * @public
  */
@@ -30,5 +33,22 @@ export function suggestRollback(options: {
     from,
     accepts: it => isWayBack(snapshot, stage, it) && !avoid?.(it),
   });
-  return members && decideTogether({ snapshot, stage, members, now, actor });
+  const decision =
+    members && decideTogether({ snapshot, stage, members, now, actor });
+  const rejected = (decision ? memberDecisions(decision) : [])
+    .filter(({ requirements }) => requirements.filter(isOpen).some(isRejection))
+    .map(({ freight }) => freight)
+    // A way back to the current freight has no alternative.
+    .filter(
+      id =>
+        !snapshot.current.some(
+          it => it.stage === stage.name && it.freight === id,
+        ),
+    );
+  if (rejected.length === 0) {
+    return decision;
+  }
+  const avoidsMore = (it: Freight) =>
+    rejected.includes(it.id) || Boolean(avoid?.(it));
+  return suggestRollback({ ...options, avoid: avoidsMore }) ?? decision;
 }

@@ -11,3 +11,11 @@ export function approvalObstacle({
   }
   return approval?.unattainable ? 'unattainable' : undefined;
 }
+
+/** Whether an open requirement is a rejection, of the version or at an approval. */
+export function isRejection(requirement: Requirement): boolean {
+  return (
+    requirement.kind === 'rejected' ||
+    approvalObstacle(requirement) === 'rejected'
+  );
+}
