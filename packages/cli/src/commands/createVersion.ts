@@ -1,3 +1,4 @@
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   describeMissingArtifacts,
   displayVersion,
@@ -40,13 +41,7 @@ export async function run(
     }
     const freight = await client.createFreight(pipeline, request);
     Object.assign(result, versionSummary(freight));
-    const missing = listMissingArtifacts(freight);
-    const message =
-      missing.length > 0
-        ? `Version ${displayVersion(
-            freight,
-          )} is created. ${describeMissingArtifacts(missing)}`
-        : `Version ${displayVersion(freight)} is available.`;
+    const message = describeCreation(freight);
     if (targets.length === 0) {
       return message;
     }
@@ -54,4 +49,15 @@ export async function run(
     const members = [freight];
     return releaseStages(session, targets, { members, reason, wait: true });
   });
+}
+
+function describeCreation(freight: Freight): string {
+  const subject = `Version ${displayVersion(freight)}`;
+  if (freight.withdrawn) {
+    return `${subject} was removed at source. ${freight.withdrawn.reason}`;
+  }
+  const missing = listMissingArtifacts(freight);
+  return missing.length > 0
+    ? `${subject} is created. ${describeMissingArtifacts(missing)}`
+    : `${subject} is available.`;
 }

@@ -2,6 +2,7 @@ import { Finding } from '@promotions/backstage-plugin-promotions-common';
 import {
   isAtRest,
   needsAttention,
+  StageExplanation,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The actions of a finding, unless it is ordinary waiting. */
@@ -25,4 +26,16 @@ export function findingText(finding: Finding): string {
 /** Whether a finding says more than what the stage runs, or that a release is under way. */
 export function isNoteworthy({ kind, tone, detailOf }: Finding): boolean {
   return !isAtRest({ kind }) && !(detailOf && tone === 'info');
+}
+
+/** Whether a finding only says that a request waits for the main cause of an explanation. */
+export function repeatsCause(
+  { kind, cause }: Finding,
+  { causes }: Pick<StageExplanation, 'causes'>,
+): boolean {
+  return (
+    kind === 'queued' &&
+    cause.message !== undefined &&
+    cause.message === causes.at(0)?.message
+  );
 }

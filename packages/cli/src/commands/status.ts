@@ -15,7 +15,7 @@ import {
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
-import { findingText, isNoteworthy } from './findingText';
+import { findingText, isNoteworthy, repeatsCause } from './findingText';
 import {
   boardFreight,
   CommonOptions,
@@ -134,6 +134,7 @@ function otherFindings(stages: StageSummary[]): string[] {
       ...others
         .filter(it => isNoteworthy(it) && it.kind !== 'allPaused')
         .filter(it => shown?.stage !== name || shown.finding !== it.kind)
+        .filter(it => !shown || !repeatsCause(it, explanation))
         .map(findingText),
       ...causes
         .filter(cause => cause.requirement && cause !== shown)

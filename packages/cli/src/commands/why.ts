@@ -10,7 +10,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Io } from '../io';
 import { readStage, VersionInStage } from '../release/readStage';
-import { findingText, isNoteworthy, optionsOf } from './findingText';
+import {
+  findingText,
+  isNoteworthy,
+  optionsOf,
+  repeatsCause,
+} from './findingText';
 import { formatInvestigation } from './investigationText';
 import { boardFreight, CommonOptions, findStage, runSession } from './session';
 
@@ -77,7 +82,9 @@ function format({
     ...causes.slice(1).filter(cause => !findingOf(cause)),
     ...omitRepeats(findings).filter(
       (it, n) =>
-        ![main, lead, aborted].includes(findings[n]) && isNoteworthy(it),
+        ![main, lead, aborted].includes(findings[n]) &&
+        isNoteworthy(it) &&
+        !repeatsCause(it, { causes }),
     ),
   ];
   return [

@@ -250,6 +250,9 @@ describe('explainStage', () => {
       summary: '2.0.0 enters prod when its pull request is merged.',
       action: `Review and merge ${request.url}`,
     });
+    expect(explain({ promotion, conditions: [request] }).summary).toBe(
+      '2.0.0 enters prod when its pull request is merged.',
+    );
   });
 
   it('mentions that the promotion of the version was aborted', () => {

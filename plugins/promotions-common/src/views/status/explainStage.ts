@@ -150,7 +150,8 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
     ...(decision && { version: setNameIn(board, ids) }),
     status: outcome.status,
     summary: joined(
-      outcome.summary,
+      // A version that is on its way can lack a suggestion, such as one that was removed at source.
+      decision || !stage.promotion ? outcome.summary : !next && first.summary,
       inGit && !stage.promotion && `Git has ${heldName(board, inGit)}.`,
       aborted?.summary,
       next?.finding.summary,
