@@ -83,6 +83,10 @@ export async function startShop({ pipelines, config }: ShopOptions) {
       const repository = new ImageRepository(`${registry.url}/v2/acme/${name}`);
       return (await repository.image(tag)).digest;
     },
+    deleteImage: (name: string, digest: string) =>
+      fetch(`${registry.url}/v2/acme/${name}/manifests/${digest}`, {
+        method: 'DELETE',
+      }),
     /** Starts the command line as a CI job. */
     cli: (line: string, url = backend.baseUrl) =>
       startCli(line.split(' '), { env: { ...env, PROMOTIONS_URL: url } }),

@@ -27,6 +27,16 @@ beforeAll(async () => {
         ],
       });
       const manual = { stages: [{ ...writing(VERSION).stages[1] }] };
+      const inProduction = (name: string, more = {}) => ({
+        stages: [
+          {
+            ...writing(VERSION).stages[0],
+            name,
+            environment: 'production',
+            ...more,
+          },
+        ],
+      });
       const build = { uses: 'publish-event', with: { topic: 'build' } };
       return {
         late: writing('${{ freight.images.late.digest }}'),
@@ -54,8 +64,15 @@ beforeAll(async () => {
           ...writing(`${VERSION}\nalias: \${{ freight.alias }}`),
         },
         mistyped: subscribed('mistyped'),
+        bound: inProduction('dev'),
+        abandoned: inProduction('dev'),
+        approved: inProduction('prod', {
+          gates: [{ name: 'release', approval: {} }],
+        }),
+        deleted: subscribed('deleted'),
       };
     },
+    config: () => ({ environments: [{ name: 'production' }] }),
   });
 });
 afterAll(() => shop?.stop());
@@ -108,6 +125,68 @@ describe('an image that was not pushed', () => {
     await shop.push('queued', '1.0.0');
 
     await written('queued', 'prod', '1.0.0');
+  });
+
+  it('neither outdates a request in an environment, nor pauses automation', async () => {
+    const image = `${shop.imageOf('bound')}:1.0.0`;
+    const job = shop.cli(
+      `create-version bound --image ${image} --promote-to dev`,
+    );
+    await shop.stageWhen('bound', 'dev', it => it.queue.length);
+    for (const line of ['status bound', 'why bound dev']) {
+      const { stdout } = await shop.cli(line).result;
+      expect(stdout).toContain('Waiting until it is pushed');
+      expect(stdout).not.toContain('Also:');
+    }
+
+    await shop.push('bound', '1.0.0');
+
+    expect(await job.result).toMatchObject({ code: 0 });
+    await shop.push('bound', '1.1.0');
+    await create('bound', '1.1.0');
+    await written('bound', 'dev', '1.1.0');
+  });
+
+  it('lets a policy promote a newer version while a request waits', async () => {
+    const { id: freight } = await create('abandoned', '1.0.0');
+    await shop.client.createPromotion('abandoned', { stage: 'dev', freight });
+
+    await shop.push('abandoned', '1.1.0');
+    await create('abandoned', '1.1.0');
+
+    await written('abandoned', 'dev', '1.1.0');
+    await shop.stageWhen('abandoned', 'dev', it => it.queue.length === 0);
+  });
+
+  it('needs another approval once it exists', async () => {
+    const freight = '1.0.0';
+    const image = `${shop.imageOf('approved')}:${freight}`;
+    await shop.cli(`create-version approved --image ${image}`).result;
+    await shop.cli('promote approved prod 1.0.0 --request').result;
+    const approve = () =>
+      shop.client.approve('approved', {
+        stage: 'prod',
+        freight,
+        gate: 'release',
+        decision: 'approve',
+      });
+    await approve();
+    await shop.stageWhen(
+      'approved',
+      'prod',
+      it => it.queue[0].request?.state === 'waiting',
+    );
+
+    await shop.push('approved', '1.0.0');
+    await create('approved', '1.0.0');
+
+    await shop.stageWhen(
+      'approved',
+      'prod',
+      it => it.queue[0].request?.state === 'needsApproval',
+    );
+    await approve();
+    await written('approved', 'prod', '1.0.0');
   });
 
   it('is released with --force', async () => {
@@ -210,6 +289,35 @@ describe('an image that was not pushed', () => {
     const { items } = await shop.client.getDecisions('built', query);
     expect(items[0].notes).toMatchObject([{ kind: 'missingArtifact' }]);
   });
+});
+
+it('says that a rollback skips a deleted tag, and warns of a baseline that does not exist', async () => {
+  await shop.remote.commit('Begin', { 'deleted/dev.yaml': 'version: 0.9.0' });
+  const digests: string[] = [];
+  for (const tag of ['1.0.0', '1.1.0']) {
+    digests.push(await shop.push('deleted', tag));
+    await written('deleted', 'dev', tag);
+  }
+  await shop.deleteImage('deleted', digests[0]);
+  await until(
+    async () => (await shop.client.getFreight('deleted', '1.0.0')).withdrawn,
+  );
+  const { rollback } = await shop.stageWhen(
+    'deleted',
+    'dev',
+    it => !it.promotion,
+  );
+  expect(rollback?.notes).toMatchObject([{ kind: 'missingArtifact' }]);
+
+  const { code, stderr } = await shop.cli('rollback deleted dev --wait').result;
+
+  expect(stderr).toContain('Skipping 1.0.0. Tag 1.0.0 was deleted');
+  expect(stderr).toMatch(/Warning: The image \S+:0.9.0 does not exist./);
+  expect(code).toBe(0);
+  const image = `${shop.imageOf('deleted')}:1.0.0`;
+  const { stdout } = await shop.cli(`create-version deleted --image ${image}`)
+    .result;
+  expect(stdout).toContain('Version 1.0.0 was removed at source. Tag 1.0.0');
 });
 
 it('waits for a commit that does not exist, and warns of it in the form', async () => {

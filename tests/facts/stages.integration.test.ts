@@ -42,9 +42,20 @@ beforeAll(async () => {
   shop = await startShop({
     pipelines(addresses) {
       git = addresses.git;
-      return { regions: regions('eu'), leaving: paused('leaving/prod.yaml') };
+      const promotion = { steps: writeToGit(git, '${{ freight.version }}') };
+      const gates = [{ name: 'release', approval: {} }];
+      return {
+        regions: regions('eu'),
+        leaving: paused('leaving/prod.yaml'),
+        reverted: {
+          stages: ['staging', 'prod'].map(name => ({ name, promotion })),
+        },
+        rejected: { stages: [{ name: 'prod', gates, promotion }] },
+      };
     },
     config: () => ({
+      // Only a promotion can notice a commit.
+      discovery: { interval: '1h' },
       senders: [{ name: CLUSTER.name, secrets: [CLUSTER.secret] }],
       environments: [
         {
@@ -132,4 +143,59 @@ it('does not push after the stage has left its environment, until it is back', a
   await shop.declare('leaving', paused('leaving/prod.yaml'));
 
   await until(() => shop.inGit('leaving', 'prod'));
+});
+
+it('does not push a version that an earlier stage has reverted since the last poll', async () => {
+  for (const version of ['1.0.0', '1.1.0']) {
+    await shop.cli(
+      `create-version reverted --artifact app=${version} --promote-to staging`,
+    ).result;
+  }
+  await shop.remote.commit('Revert', {
+    'reverted/staging.yaml': 'version: 1.0.0',
+  });
+
+  await shop.client.createPromotion('reverted', {
+    stage: 'prod',
+    freight: '1.1.0',
+  });
+
+  const { lastPromotion } = await shop.stageWhen(
+    'reverted',
+    'prod',
+    it => it.lastPromotion,
+  );
+  expect(lastPromotion).toMatchObject({
+    phase: 'Aborted',
+    message: expect.stringContaining('Another stage rolled the version back'),
+  });
+  expect(await shop.inGit('reverted', 'prod')).toBeUndefined();
+});
+
+it('rolls back past a version that an approver has rejected, if there is another', async () => {
+  const vote = (freight: string, decision: 'approve' | 'reject') =>
+    shop.client.approve('rejected', {
+      stage: 'prod',
+      freight,
+      gate: 'release',
+      decision,
+    });
+  for (const version of ['1.0.0', '1.1.0', '1.2.0']) {
+    await shop.cli(`create-version rejected --artifact app=${version}`).result;
+    await vote(version, 'approve');
+    await shop.cli(`promote rejected prod ${version} --wait`).result;
+  }
+  await vote('1.0.0', 'reject');
+  await vote('1.1.0', 'reject');
+  expect((await shop.stage('rejected', 'prod')).rollback?.verdict).toBe(
+    'Blocked',
+  );
+  await vote('1.0.0', 'approve');
+
+  const { code, stderr } = await shop.cli('rollback rejected prod --wait')
+    .result;
+
+  expect(stderr).toContain('Skipping 1.1.0. Rejected by');
+  expect(code).toBe(0);
+  expect(await shop.inGit('rejected', 'prod')).toBe('version: 1.0.0');
 });
