@@ -195,7 +195,7 @@ export class SimulatedCloud extends RestForge {
             {
               type: 'participant',
               state: 'changes_requested',
-              user: { ...ADA, display_name: 'ada' },
+              user: { display_name: 'ada' },
             },
           ]
         : [],
