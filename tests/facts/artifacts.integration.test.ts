@@ -155,7 +155,12 @@ describe('an image that was not pushed', () => {
     await create('abandoned', '1.1.0');
 
     await written('abandoned', 'dev', '1.1.0');
-    await shop.stageWhen('abandoned', 'dev', it => it.queue.length === 0);
+    const { queue } = await shop.stageWhen(
+      'abandoned',
+      'dev',
+      it => it.current.length,
+    );
+    expect(queue).toEqual([]);
   });
 
   it('needs another approval once it exists', async () => {
@@ -185,6 +190,7 @@ describe('an image that was not pushed', () => {
       'prod',
       it => it.queue[0].request?.state === 'needsApproval',
     );
+    expect(await shop.inGit('approved', 'prod')).toBeUndefined();
     await approve();
     await written('approved', 'prod', '1.0.0');
   });
