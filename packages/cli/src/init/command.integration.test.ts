@@ -267,7 +267,7 @@ describe('init', () => {
       expect(stdout).toContain('The policy release already names');
       expect(await configured()).toMatchObject({
         environments: [{ name: 'prod', owns: { repositories: [{}] } }],
-        policies,
+        policies: [...policies, { name: 'prod-upstream' }],
       });
     });
   });
@@ -280,7 +280,7 @@ describe('init', () => {
     ).toBe('pull-request');
     expect(
       parse(await read('app-config.promotions.yaml')).promotions.policies,
-    ).toBeUndefined();
+    ).toMatchObject([{ name: 'production-upstream' }]);
   });
 
   it.each([

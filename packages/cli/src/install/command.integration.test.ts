@@ -283,7 +283,10 @@ RUN yarn workspaces focus --all --production
     expect(added.stdout).toContain('"../../catalog/web/catalog-info.yaml"');
     expect(parse(read('app-config.promotions.yaml')).promotions).toMatchObject({
       grants: [{ name: 'example-website' }, { name: 'web' }, { name: 'api' }],
-      policies: [{ gates: [{ approval: { from: ['group:default/leads'] } }] }],
+      policies: [
+        { gates: [{ approval: { from: ['group:default/leads'] } }] },
+        { name: 'production-upstream' },
+      ],
     });
     const files = [
       CONFIG,
