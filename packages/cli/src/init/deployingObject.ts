@@ -1,17 +1,24 @@
 import { unique } from '../generate/lists';
 import { Controller } from './controllers';
+import { isExternal } from './externalStages';
 import { textAt } from './Manifests';
 import { Checkout, Draft, PipelineStage } from './model';
 
 /** Gives each stage the object that deploys it, or says why there is none. */
 export function addObjects(draft: Draft) {
   const { stages, cluster, checkout, guesses, needs } = draft;
-  if (cluster === undefined && stages.some(it => it.controllers.length > 0)) {
+  const promoted = stages.filter(it => !isExternal(it));
+  if (cluster === undefined && promoted.some(it => it.controllers.length > 0)) {
     guesses.add(
       "A push counts as a deployment. To sync Argo CD or Flux and wait for the rollout, set --cluster to their cluster in Backstage's Kubernetes plugin.",
     );
   }
   if (!cluster) {
+    for (const { name } of stages.filter(isExternal)) {
+      guesses.add(
+        `${name} shows no release until its deployments are reported. Set --cluster to watch Flux, or send signed events.`,
+      );
+    }
     return;
   }
   for (const stage of stages) {
@@ -38,7 +45,11 @@ export function addObjects(draft: Draft) {
         `${object.kind}s that name ${object.otherRepository} deploy this repository.`,
       );
     }
-    if (object.kind === 'Application') {
+    // Only a sync reaches beyond the object itself.
+    if (
+      object.kind === 'Application' ||
+      !promoted.some(it => it.object === object)
+    ) {
       const { namespace, name } = object;
       needs.add({ ...grant, namespace, names: [name] });
       continue;
@@ -52,7 +63,8 @@ export function addObjects(draft: Draft) {
   }
 }
 
-function choose({ name, controllers, fields }: PipelineStage, draft: Draft) {
+function choose(stage: PipelineStage, draft: Draft) {
+  const { name, controllers, fields } = stage;
   const releases = controllers.filter(it => it.kind === 'HelmRelease');
   const choices = releases.length > 0 ? releases : controllers;
   const names = unique(choices.map(it => `${it.kind} ${it.name}`));
@@ -67,7 +79,9 @@ function choose({ name, controllers, fields }: PipelineStage, draft: Draft) {
   ].find(Boolean);
   if (problem) {
     draft.guesses.add(
-      `A push counts as a deployment in ${name}, because ${problem}. Set \`argocd\` or \`flux\` to wait for the rollout.`,
+      isExternal(stage)
+        ? `${name} shows no release, because ${problem}. Set \`argocd\` or \`flux\`, or send signed events.`
+        : `A push counts as a deployment in ${name}, because ${problem}. Set \`argocd\` or \`flux\` to wait for the rollout.`,
     );
   }
   return problem ? undefined : controller;

@@ -5,6 +5,11 @@ import { Needs } from '../generate/Needs';
 import { branchOf, endsInProduction } from './branches';
 import { addObjects } from './deployingObject';
 import { otherRepositories } from './edits';
+import {
+  describeMarkers,
+  findVersionMarkers,
+  isExternal,
+} from './externalStages';
 import { describeFluxSettings } from './fluxSettings';
 import { lastSegment } from './imageValues';
 import { Draft, PipelineStage, Request } from './model';
@@ -27,7 +32,8 @@ export function draftPipeline(request: Request) {
         (request.production !== false &&
           stage.name === named.at(-1)?.name &&
           endsInProduction(stage.name, branch));
-      return { ...stage, branch, isProduction };
+      const markers = findVersionMarkers(stage, artifact, checkout.manifests);
+      return { ...stage, branch, markers, isProduction };
     }),
     needs: new Needs(),
     guesses: new Set(),
@@ -45,9 +51,12 @@ function notesAbout({ component, artifact, named, stages, checkout }: Draft) {
   const order = groupBy(stages, it => `${it.rank}`)
     .map(group => group.map(it => it.name).join(' and '))
     .join(', then ');
+  // Markers show which stages Flux writes, so the warning is for automation without any.
   const hasAutomation =
-    checkout.manifests.ofKind('ImageUpdateAutomation', 'fluxcd.io').length ||
+    (!stages.some(isExternal) &&
+      checkout.manifests.ofKind('ImageUpdateAutomation', 'fluxcd.io').length) ||
     stages
+      .filter(it => !isExternal(it))
       .flatMap(it => it.controllers)
       .some(it => /argocd-image-updater/.test(JSON.stringify(it.manifest)));
   return [
@@ -62,11 +71,21 @@ function notesAbout({ component, artifact, named, stages, checkout }: Draft) {
   ];
 }
 
-function stageNotes(stage: PipelineStage, { artifact, checkout }: Draft) {
-  const { name, fields, branch } = stage;
+function stageNotes(stage: PipelineStage, draft: Draft) {
+  const { name, branch } = stage;
+  return [
+    ...describeMarkers(stage, draft),
+    ...describeFluxSettings(stage),
+    ...(isExternal(stage) ? [] : describePromotions(stage, draft)),
+    branch !== draft.checkout.branch &&
+      `${name} is deployed from the branch ${branch}, which is assumed to have the same files.`,
+  ];
+}
+
+function describePromotions(stage: PipelineStage, { artifact }: Draft) {
+  const { name, fields } = stage;
   const [{ path, tag = '', chart, isInherited }] = fields;
   return [
-    ...describeFluxSettings(stage),
     isInherited &&
       `${name} inherits its version. The first promotion sets it in ${path}.`,
     ...otherRepositories(stage, artifact).map(
@@ -76,7 +95,5 @@ function stageNotes(stage: PipelineStage, { artifact, checkout }: Draft) {
     chart &&
       /[<>^~*x ]/.test(tag) &&
       `The first promotion to ${name} replaces the range ${tag} with a fixed version.`,
-    branch !== checkout.branch &&
-      `${name} is deployed from the branch ${branch}, which is assumed to have the same files.`,
   ];
 }

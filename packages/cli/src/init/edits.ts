@@ -12,6 +12,8 @@ import { isAlias } from './VersionField';
 
 const VERSION = '${{ freight.version }}';
 
+const documentOf = (it: Place) => `${it.file} ${it.manifest?.index}`;
+
 /** The other images that keys name, which get the same tag. */
 export function siblingsIn({ fields }: Stage, { repository }: Artifact) {
   const others = fields
@@ -43,12 +45,45 @@ export function lockedFiles({ file, chart }: Place, files: string[]) {
 
 /** Returns the steps that write a version, one for each document. */
 export function editsOf(stage: Stage, draft: Draft) {
-  const documentOf = (it: Place) => `${it.file} ${it.manifest?.index}`;
   return groupBy(stage.fields, documentOf).map(it => edit(it, stage, draft));
 }
 
-function edit(fields: Place[], stage: Stage, { artifact, checkout }: Draft) {
-  const [{ path, file, manifest, chart, repository }] = fields;
+/** Whether a promotion does more than the one edit of a strategy. */
+export function needsSteps(stage: Stage, draft: Draft): boolean {
+  const edits = editsOf(stage, draft);
+  return (
+    edits.length + otherRepositories(stage, draft.artifact).length > 1 ||
+    edits[0].uses === 'helm-update-chart'
+  );
+}
+
+/** Returns the key of a strategy that names the version in the document of a field. */
+export function toStrategyKey(field: Place, stage: Stage, draft: Draft) {
+  const fields = stage.fields.filter(
+    it => documentOf(it) === documentOf(field),
+  );
+  const key = field.manifest ? 'update' : 'kustomize';
+  return { [key]: editFields(fields, stage, draft).with };
+}
+
+function edit(fields: Place[], stage: Stage, draft: Draft) {
+  const [{ file, manifest, chart, repository }] = fields;
+  if (manifest && lockedFiles(fields[0], draft.checkout.files).length > 0) {
+    const charts = [{ repository, name: chart, version: VERSION }];
+    return {
+      uses: 'helm-update-chart',
+      with: { path: posix.dirname(file), charts, keepLocked: true },
+    };
+  }
+  return editFields(fields, stage, draft);
+}
+
+function editFields(
+  fields: Place[],
+  stage: Stage,
+  { artifact, checkout }: Draft,
+) {
+  const [{ path, file, manifest }] = fields;
   const image = lastSegment(artifact.repository);
   // A version has the digest of only one image.
   const digestOf = (field: Place) =>
@@ -66,13 +101,6 @@ function edit(fields: Place[], stage: Stage, { artifact, checkout }: Draft) {
     return {
       uses: 'kustomize-set-image',
       with: { path, ...(!isDefault && { images }) },
-    };
-  }
-  if (lockedFiles(fields[0], checkout.files).length > 0) {
-    const charts = [{ repository, name: chart, version: VERSION }];
-    return {
-      uses: 'helm-update-chart',
-      with: { path: posix.dirname(file), charts, keepLocked: true },
     };
   }
   const values = fields.flatMap(field => {

@@ -41,7 +41,7 @@ export function describeFluxSettings({
           setting('chart.spec.reconcileStrategy') !== 'Revision' &&
           `Flux ignores edits of the chart of ${stage}. Set \`chart.spec.reconcileStrategy: Revision\` on ${object}.`,
         setting('suspend') === 'true' &&
-          `Promotions to ${stage} wait until you resume ${object}.`,
+          `Releases to ${stage} wait until you resume ${object}.`,
       ];
       return notes.filter(note => note !== false);
     },

@@ -38,7 +38,7 @@ it('keeps the digest pin of an image with an alias', async () => {
   );
 });
 
-it("selects tags as Flux's ImagePolicy does, and names its markers", async () => {
+it("selects tags as Flux's ImagePolicy does, and watches the stages with markers", async () => {
   const { checks, spec, guesses } = await init({
     'policy.yaml': flux('ImagePolicy', 'builds', {
       filterTags: {
@@ -65,7 +65,7 @@ spec:
     regex: String.raw`main-(?P<build>\d+).*`,
     extract: '$build',
   });
-  expect(guesses.join()).toMatch(/markers .* dev\/pod.yaml, prod\/pod.yaml/);
+  expect(guesses.join()).toMatch(/dev is external.*prod is external/);
 });
 
 it('lets two components share a Flux Kustomization', async () => {
@@ -201,7 +201,10 @@ it('stops at a production without a suffix, and prints the command that adds it'
   ]);
   expect(
     (await read('app-config.promotions.yaml')).promotions.policies,
-  ).toHaveLength(1);
+  ).toMatchObject([
+    { name: 'production-approval' },
+    { name: 'production-upstream' },
+  ]);
 });
 
 it('ignores an `images` entry that matches no container', async () => {

@@ -70,9 +70,18 @@ export interface Stage {
   controllers: Controller[];
 }
 
+/** An `$imagepolicy` comment, at which Flux's image automation writes a version. */
+export interface Marker {
+  field: Place;
+  /** The name of the ImagePolicy. */
+  name: string;
+}
+
 export interface PipelineStage extends Stage {
   branch: string;
-  /** The Argo CD or Flux object that the stage syncs and watches. */
+  /** The markers of its version. With any, the stage is external. */
+  markers: Marker[];
+  /** The Argo CD or Flux object that the stage watches, and syncs unless it is external. */
   object?: Controller & { cluster: string; namespace: string };
   isProduction: boolean;
 }

@@ -6,15 +6,27 @@ import {
 import { groupBy } from '../generate/lists';
 import { objectKeys } from './deployingObject';
 import { Draft, PipelineStage, Stage } from './model';
-import { editsOf, lockedFiles, otherRepositories } from './edits';
+import {
+  editsOf,
+  lockedFiles,
+  needsSteps,
+  otherRepositories,
+  toStrategyKey,
+} from './edits';
+import { isExternal } from './externalStages';
 import { ORIGIN, subscription } from './subscription';
+
+type Promotion = NonNullable<PipelineDocument['spec']['promotion']>;
 
 export function pipelineDocument(draft: Draft): PipelineDocument {
   const { name, checkout, stages } = draft;
   const ranks = groupBy(stages, ({ rank }) => `${rank}`);
   const usesStrategy = stages.some(it => !promotionOf(it, draft).steps);
+  const isInherited = stages
+    .map(it => promotionOf(it, draft))
+    .some(it => !it.steps && !it.strategy);
   const defaults = {
-    strategy: 'commit' as const,
+    strategy: isInherited ? ('commit' as const) : undefined,
     repository: checkout.url,
     branch: checkout.branch === 'main' ? undefined : checkout.branch,
   };
@@ -42,12 +54,13 @@ export function addRepositories({ checkout, artifact, stages, needs }: Draft) {
   const name = chart ? repository.replace(/\/?$/, `/${chart}`) : repository;
   const isIndex = chart && !repository.startsWith('oci:');
   const url = isIndex ? repository : registryUrl(name);
-  const paths = stages
+  const promoted = stages.filter(it => !isExternal(it));
+  const paths = promoted
     .flatMap(({ fields }) => fields)
     .flatMap(field => [field.file, ...lockedFiles(field, checkout.files)]);
   needs.add({ type: 'repository', url: checkout.url, paths });
   needs.add({ type: 'repository', url });
-  const copies = stages.flatMap(it => otherRepositories(it, artifact));
+  const copies = promoted.flatMap(it => otherRepositories(it, artifact));
   for (const copy of copies.map(it => registryUrl(it))) {
     needs.add({ type: 'repository', url: copy, registryPush: true });
   }
@@ -67,27 +80,26 @@ function upstream(group: Stage[], previous: Stage[] = []) {
   return [{ origin: ORIGIN, sources }];
 }
 
-/** Uses a strategy if one edit is enough, and otherwise lists the steps. */
-function promotionOf(stage: PipelineStage, draft: Draft) {
+/** Uses a strategy if the stage is external or one edit is enough, and otherwise lists the steps. */
+function promotionOf(stage: PipelineStage, draft: Draft): Promotion {
   const { checkout, artifact, pullRequest } = draft;
   const { branch, isProduction } = stage;
   const strategy =
     pullRequest && isProduction ? ('pull-request' as const) : undefined;
+  if (isExternal(stage) || !needsSteps(stage, draft)) {
+    const field = stage.markers[0]?.field ?? stage.fields[0];
+    return {
+      strategy: isExternal(stage) ? ('external' as const) : strategy,
+      branch: branch === checkout.branch ? undefined : branch,
+      ...toStrategyKey(field, stage, draft),
+      ...objectKeys(stage),
+    };
+  }
   const copies = otherRepositories(stage, artifact).map(to => ({
     uses: 'oci-copy',
     with: { from: artifact.repository, to },
   }));
   const edits = editsOf(stage, draft);
-  const [{ uses }] = edits;
-  const key = uses === 'kustomize-set-image' ? 'kustomize' : 'update';
-  if (edits.length + copies.length === 1 && uses !== 'helm-update-chart') {
-    return {
-      strategy,
-      branch: branch === checkout.branch ? undefined : branch,
-      [key]: edits[0].with,
-      ...objectKeys(stage),
-    };
-  }
   const [clone, ...rest] = strategySteps({
     strategy: strategy ?? 'commit',
     repository: checkout.url,

@@ -5,7 +5,7 @@ const SHOP = 'component:default/shop';
 function firstStep(kind: string, name: string, annotations = {}) {
   const manifest = { file: 'a.yaml', value: { metadata: { annotations } } };
   const generated = {
-    stages: [{ name: 'dev', object: { kind, name, manifest } }],
+    stages: [{ name: 'dev', markers: [], object: { kind, name, manifest } }],
     app: {},
     report: {
       entityRef: SHOP,

@@ -3,6 +3,7 @@ import { APP_CONFIG } from '../generate/appConfig';
 import { unique } from '../generate/lists';
 import { administratorsSteps, moduleSteps } from '../generate/nextSteps';
 import { LocalApp } from './appSettings';
+import { isExternal } from './externalStages';
 import { listAt, textAt, valueAt } from './Manifests';
 import { Draft, PipelineStage } from './model';
 import { Report } from './report';
@@ -43,7 +44,8 @@ export function remainingSteps(generated: Generated): string[] {
 
 function annotationStep({ stages, report: { entityRef } }: Generated) {
   const component = entityRef.replace(/.*\//, '').toLowerCase();
-  const lines = stages.flatMap(({ name: stage, object }) => {
+  const promoted = stages.filter(it => !isExternal(it));
+  const lines = promoted.flatMap(({ name: stage, object }) => {
     if (!object) {
       return [];
     }
@@ -95,7 +97,7 @@ function approverSteps(generated: Generated, app: LocalApp): string[] {
     );
 }
 
-/** A push always needs credentials: those of the grant, or of an integration. */
+/** A push always needs credentials: those of the grant, or of an integration. Reading may not. */
 function credentialsStep(generated: Generated, app: LocalApp) {
   const { report, configuration } = generated;
   const { url } = generated.checkout;
@@ -105,12 +107,16 @@ function credentialsStep(generated: Generated, app: LocalApp) {
     .filter(repository => textAt(repository, 'url') === url)
     .flatMap(repository => valueAt(repository, 'credentials') ?? []);
   const sources = granted.length > 0 ? granted : app.integrationsFor(url);
+  const isReadOnly = generated.stages.every(isExternal);
   if (sources.length === 0) {
-    return `In ${report.files.configuration}, add this to the grant ${report.pipeline}, below \`url: ${url}\`. Use your user name, and set GIT_TOKEN to a token:\n  credentials: { username: promotions, password: '\${GIT_TOKEN}' }`;
+    const lead = isReadOnly ? 'If the repository is private: in' : 'In';
+    return `${lead} ${report.files.configuration}, add this to the grant ${report.pipeline}, below \`url: ${url}\`. Use your user name, and set GIT_TOKEN to a token:\n  credentials: { username: promotions, password: '\${GIT_TOKEN}' }`;
   }
   const unset = sources.map(app.unsetVariablesIn);
   return (
     unset.every(names => names.length > 0) &&
-    `Set ${unset[0].join(' and ')}, so that the backend can push to ${url}.`
+    `Set ${unset[0].join(' and ')}, so that the backend can ${
+      isReadOnly ? 'read' : 'push to'
+    } ${url}.`
   );
 }

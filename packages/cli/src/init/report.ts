@@ -1,5 +1,6 @@
 import { Prerequisites } from '../generate/prerequisites';
 import { nextSteps } from '../generate/nextSteps';
+import { isExternal } from './externalStages';
 import { LeftOut } from './leftOut';
 import { PipelineStage } from './model';
 import { StageCheck } from './trial/tryPipeline';
@@ -23,13 +24,13 @@ export interface Report {
   nextSteps: string[];
 }
 
-export function summarizeStage(
-  { name, fields: [field], branch, object }: PipelineStage,
-  check: StageCheck,
-) {
+export function summarizeStage(stage: PipelineStage, check: StageCheck) {
+  const { name, fields, markers, branch, object } = stage;
+  const field = markers[0]?.field ?? fields[0];
   return {
     name,
-    /** The file or overlay that a promotion changes. */
+    external: isExternal(stage) || undefined,
+    /** The file or overlay that has the version. */
     path: field.manifest?.file ?? field.path,
     branch,
     version: field.tag || field.digest,
@@ -46,8 +47,9 @@ function describeStage(stage: StageSummary): string[] {
   const { name, path, branch, version = 'no version', object, check } = stage;
   const deployer = object ? `, deployed by ${object.kind} ${object.name}` : '';
   const status = check.status === 'proven' ? 'Rendered' : 'Not checked';
+  const label = stage.external ? `${name} (external)` : name;
   return [
-    `  ${name}: ${version} in ${path} on branch ${branch}${deployer}`,
+    `  ${label}: ${version} in ${path} on branch ${branch}${deployer}`,
     `    ${status}: ${check.reason}`,
     ...check.changes.flatMap(({ file, lines }) => [
       `    ${file}`,

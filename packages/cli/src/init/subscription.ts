@@ -3,13 +3,11 @@ import {
   NON_BUILD_TAG,
   rankTags,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { isScalar, parseAllDocuments } from 'yaml';
 import { unique } from '../generate/lists';
 import { toWholeMatch } from '../import/kargo/patterns';
-import { siblingsIn } from './edits';
 import { isPlaceholder } from './imageValues';
-import { listAt, Manifests, nameIn, textAt, valueAt } from './Manifests';
-import { Draft, Place } from './model';
+import { nameIn, textAt, valueAt } from './Manifests';
+import { Draft } from './model';
 
 export const ORIGIN = 'default';
 const SEMVER = /^v?\d+\.\d+\.\d+$/;
@@ -17,7 +15,6 @@ const RANGE = /[<>^~* ]|\.x$/;
 const HASHED = /-(.*\W)?[a-z]?(?=\d*[a-f])[0-9a-f]{7,40}$/;
 const PRERELEASES = { constraint: '>=0.0.0-0' };
 const SELECTIONS = { numerical: 'numeric', alphabetical: 'lexical' };
-const MARKER = /"\$imagepolicy":\s*"[^:"]+:([^:"]+)/;
 
 type Selection = Partial<
   Record<'select' | 'regex' | 'extract' | 'constraint', string>
@@ -89,46 +86,14 @@ function excluded(tags: string[], { select = 'semver', ...rule }: Selection) {
   );
 }
 
-/** Finds the `$imagepolicy` markers on a field's own lines. Its file can also have those of other services. */
-function findMarkers(field: Place, manifests: Manifests) {
-  const { file, manifest, overlayImage, tag, prefix = '' } = field;
-  const text = manifests.inputs.find(it => it.file === file)?.text ?? '';
-  if (field.isInherited || !MARKER.test(text)) {
-    return [];
-  }
-  const { index, value } = manifest ?? manifests.inFile(file)[0];
-  const entry = listAt(value, 'images').findLastIndex(
-    it => textAt(it, 'name') === overlayImage,
-  );
-  const key = manifest ? field.key : ['images', entry, 'newTag'];
-  const document = parseAllDocuments(text)[index];
-  // An anchor can define the value on another line.
-  const node = [document?.getIn(key, true)].find(isScalar) ?? document;
-  const [start, end] = node?.range ?? [0, 0];
-  return `${text.slice(start, end)}${text.slice(end).split('\n', 1)}`
-    .split('\n')
-    .filter(line => line.includes(`${prefix}${tag}`) && MARKER.test(line))
-    .map(line => ({ field, name: MARKER.exec(line)![1] }));
-}
-
 /** The Flux policy that the first stage's marker names, or else the image's only one. */
 function imagePolicy({ checkout, artifact, stages, guesses }: Draft) {
   const { manifests } = checkout;
-  const written = stages
-    .flatMap(({ fields }) => fields)
-    .flatMap(field => findMarkers(field, manifests));
-  const siblings = stages.flatMap(it => siblingsIn(it, artifact));
-  const markers = written.filter(it => !siblings.includes(it.field));
-  if (written.length > 0) {
-    const files = unique(written.map(it => it.field.file)).join(', ');
-    guesses.add(
-      `Remove the \`$imagepolicy\` markers of this version in ${files}. Otherwise Flux overwrites promotions.`,
-    );
-  }
+  const markers = stages.flatMap(it => it.markers);
   const others = markers.filter(it => it.name !== markers[0].name);
   for (const { field, name } of others) {
     guesses.add(
-      `${field.file} follows another ImagePolicy, ${name}. Its filter no longer applies: every stage gets the same versions.`,
+      `${field.file} follows another ImagePolicy, ${name}. The subscription ignores its filter, so check that it discovers those tags too.`,
     );
   }
   const ofKind = (kind: string) => manifests.ofKind(kind, 'fluxcd.io');
