@@ -1,10 +1,15 @@
+import { attempt } from '../expression/attempt';
+import { parseTemplate } from '../expression/templateText';
 import { Assembled, withMember } from './Assembled';
 import { nameAndLabels } from './checks/conditions';
-import { renderKnown } from './checks/configuration';
+import { checkKnownValues, renderKnown } from './checks/configuration';
 import { EXTERNAL_CHECK_TYPES } from './checkTypes';
 import { Cursor } from './Cursor';
+import { DocumentRegistry } from './registry';
 import { Report } from './Report';
 import { CONTROLLER_KEYS } from './schema/controllers';
+import { PromotionDocument } from './schema/promotion';
+import { strategySteps } from './strategies';
 
 /** The keys of `argocd` and `flux` that a condition takes. The others configure a sync. */
 const OBJECT_KEYS = [
@@ -18,6 +23,10 @@ const OBJECT_KEYS = [
 
 /** Helm's own scaffold has the tag here. If a chart does not, the condition lists the choices. */
 const DEFAULT_TAG_VALUE = 'values.image.tag';
+
+/** The keys of a HelmRelease that the `flux` condition can report. */
+const VERSION_VALUE = /^spec\.(values\.([\w-]+\.)*(tag|version))$/;
+const CHART_VERSION = 'spec.chart.spec.version';
 
 export function isExternalStage(stage: Cursor): boolean {
   return stage.get('promotion').get('strategy').text === 'external';
@@ -58,11 +67,17 @@ export function withControllerConditions(
       : [undefined];
   const conditions = targets.map(target => {
     // A condition cannot read `vars` when it is probed.
-    const rendered = renderKnown(config, {
+    const known = {
       vars: promotion.get('vars').value,
       stage: nameAndLabels(stage),
       ...(target && { target: nameAndLabels(target) }),
-    });
+    };
+    const rendered = Object.fromEntries(
+      Object.entries(config).map(([key, value]) => [
+        key,
+        inlineKnown(value, known),
+      ]),
+    );
     const members = {
       type,
       uses: new Cursor(uses, object.path),
@@ -83,6 +98,49 @@ export function checkExternalFiles(promotion: Cursor, report: Report) {
   if (file && !exists) {
     report.add(path, `\`${file}\` requires the key \`repository\`.`);
   }
+}
+
+/**
+ * Checks `argocd` or `flux` against the step that a takeover would run, because
+ * the conditions omit unknown keys, such as a misspelled `namespace`.
+ */
+export function checkExternalObject(
+  stage: Cursor,
+  registry: DocumentRegistry,
+  report: Report,
+) {
+  const promotion = stage.get('promotion');
+  const uses = CONTROLLER_KEYS.find(key => promotion.get(key).isMap);
+  if (!uses || !isExternalStage(stage)) {
+    return;
+  }
+  const { value, path } = promotion.get(uses);
+  const { revisionFrom: _, ...object } = value as Record<string, unknown>;
+  const [step] = strategySteps({
+    strategy: 'external',
+    [uses]: object,
+  } as PromotionDocument);
+  const schema = registry.steps.get(step.uses)?.schema.config;
+  if (schema) {
+    const config = new Cursor(step.with, path);
+    checkKnownValues({ config, schema, report, known: {} });
+  }
+}
+
+/** Like `renderKnown`, but also renders the known expressions of a text that has others. */
+function inlineKnown(value: unknown, known: Record<string, unknown>): unknown {
+  const parts =
+    typeof value === 'string' && attempt(() => parseTemplate(value));
+  if (!parts || parts.length === 1) {
+    return renderKnown(value, known);
+  }
+  return parts
+    .map(part =>
+      part.kind === 'text'
+        ? part.text.split('${{').join('$${{')
+        : renderKnown(`\${{ ${part.source} }}`, known),
+    )
+    .join('');
 }
 
 function withItems(stage: Cursor, key: string, added: Cursor[]): Cursor {
@@ -111,15 +169,15 @@ function findHelmVersions(promotion: Cursor, origins: Cursor): string[] {
       .items()
       .flatMap(origin => origin.get('subscriptions').items())
       .some(subscription => subscription.get(kind).exists);
-  const declared = promotion
+  const keys = promotion
     .get('update')
     .get('set')
     .entries()
-    .flatMap(
-      ([key]) => /^spec\.(values\.(.+\.)?(tag|version))$/.exec(key)?.[1] ?? [],
-    );
+    .map(([key]) => key);
+  const setsChart = keys.includes(CHART_VERSION);
+  const declared = keys.flatMap(key => VERSION_VALUE.exec(key)?.[1] ?? []);
   const values =
-    declared.length === 0 && subscribesTo('image')
+    declared.length === 0 && !setsChart && subscribesTo('image')
       ? [DEFAULT_TAG_VALUE]
       : declared;
   const hasChartOrigin = subscribesTo('chart') && origins.items().length > 1;

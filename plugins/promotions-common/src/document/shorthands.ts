@@ -17,7 +17,8 @@ const ALTERNATIVES: string[][] = [
 /**
  * Returns the spec in its long form: `image` as an origin, `promotion` copied
  * into each stage, and a target for each stage that names its Argo CD or Flux
- * object. An external stage gets the conditions that watch that object. The spec may be invalid, and is not modified.
+ * object. An external stage gets the conditions that watch that object. The
+ * spec may be invalid, and is not modified.
  */
 export function expandShorthands(spec: Cursor): Cursor {
   const { image, promotion, ...rest } = Object.fromEntries(spec.entries());

@@ -191,7 +191,7 @@ describe('reports a strategy error when', () => {
       'the strategy is unknown',
       `strategy: comit, ${UPDATE}`,
       [
-        'spec.stages[0].promotion.strategy 8:30 Expected one of `pull-request`, `commit`, `notification` and `render`, but got `comit`. Did you mean `commit`?',
+        'spec.stages[0].promotion.strategy 8:30 Expected one of `pull-request`, `commit`, `notification`, `render` and `external`, but got `comit`. Did you mean `commit`?',
       ],
     ],
     [
@@ -205,7 +205,7 @@ describe('reports a strategy error when', () => {
       'a field belongs to another strategy',
       `strategy: commit, merge: true, to: 'user:a', ${UPDATE}`,
       [
-        'spec.stages[0].promotion.merge 8:38 `merge` applies only to strategies `pull-request` and `render`, not to `commit`. Remove it, or choose another strategy.',
+        'spec.stages[0].promotion.merge 8:38 `merge` applies only to strategies `pull-request`, `render` and `external`, not to `commit`. Remove it, or choose another strategy.',
         'spec.stages[0].promotion.to 8:51 `to` applies only to strategy `notification`, not to `commit`. Remove it, or choose another strategy.',
       ],
     ],
@@ -227,7 +227,7 @@ describe('reports a strategy error when', () => {
       'strategy fields are set without a strategy',
       'branch: main, steps: []',
       [
-        'spec.stages[0].promotion.branch 8:20 `branch` applies only to strategies `pull-request`, `commit` and `render`. Add `strategy`, or remove it.',
+        'spec.stages[0].promotion.branch 8:20 `branch` applies only to strategies `pull-request`, `commit`, `render` and `external`. Add `strategy`, or remove it.',
       ],
     ],
     [

@@ -1,7 +1,9 @@
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
 import { JsonObject } from '@backstage/types';
+import { createConditionSource } from '@promotions/backstage-plugin-promotions-node';
 import { describeEachDatabase } from '@promotions/testkit/databases';
+import { z } from 'zod';
 import {
   closeAll,
   component,
@@ -274,6 +276,33 @@ describeEachDatabase('TemplatedPipelines', databases => {
 
     expect(await grantedTo('a')).toEqual(['Active', 'Broken']);
     expect(await grantedTo('b')).toEqual(['Broken', 'Active']);
+  });
+
+  it('stores the object that an external stage watches', async () => {
+    const { entities, startTemplates, list, store } = await setUp(databases);
+    entities.push(user('shop', { replicas: 2 }));
+    const registry = createRegistry();
+    registry.addConditionSource(
+      createConditionSource({
+        uses: 'argocd',
+        description: 'Accepts any Application.',
+        schema: z.looseObject({}),
+        probe: jest.fn(),
+      }),
+    );
+    const external =
+      "- { name: edge, promotion: { strategy: external, argocd: { cluster: 'c${{ parameters.replicas }}', name: '${{ entity.metadata.name }}-${{ stage.name }}' } } }";
+    const config = new ConfigReader({
+      promotions: { templates: { documents: [service(1, external)] } },
+    });
+    await startTemplates({ config, registry }).pipelines.syncAll();
+
+    const [{ id }] = await list();
+    expect((await store.readSnapshot(id))?.pipeline.stages[2]).toMatchObject({
+      external: { steps: [{ uses: 'argocd-sync' }] },
+      targets: [{ name: 'edge' }],
+      conditions: [{ config: { cluster: 'c2', name: 'shop-edge' } }],
+    });
   });
 
   it('applies a configured rollout and validates it at startup', async () => {

@@ -1,4 +1,5 @@
-import { ExpressionScope } from '../../expression';
+import { ExpressionScope, templateExpressions } from '../../expression';
+import { attempt } from '../../expression/attempt';
 import {
   PIPELINE_FIELDS,
   STAGE_FIELDS,
@@ -6,6 +7,9 @@ import {
 } from '../../expression/scopes';
 import { SECRETS } from '../../expression/secrets';
 import { FREIGHT_FIELDS } from '../../expression/sourceVariables';
+import { variablesOf } from '../../expression/uses';
+import { formatValue } from '../../lib/suggest';
+import { EXTERNAL_CHECK_TYPES } from '../checkTypes';
 import { Cursor } from '../Cursor';
 import { DocumentReach, DocumentRegistry } from '../registry';
 import { Report } from '../Report';
@@ -46,7 +50,16 @@ export function checkConditionSource(
   if (!hasTemplate(config.value)) {
     return checkLiteralConfiguration(check);
   }
-  const scope = stageScope(watch.get('target').exists, [SECRETS]);
+  const isGenerated = Object.values(EXTERNAL_CHECK_TYPES).includes(
+    watch.get('type').text ?? '',
+  );
+  if (isGenerated) {
+    checkRemainingVars(config, report);
+  }
+  const scope = stageScope(
+    watch.get('target').exists,
+    isGenerated ? [SECRETS, 'vars'] : [SECRETS],
+  );
   checkExpressions(config, { ...scope, secret: reach?.secret }, report);
   checkKnownValues({
     ...check,
@@ -54,6 +67,21 @@ export function checkConditionSource(
     known: staticVariables(stage, watch),
   });
   return undefined;
+}
+
+/** Reports the `vars` that could not be inlined into the condition of an external stage. */
+function checkRemainingVars(config: Cursor, report: Report) {
+  const found = attempt(() => templateExpressions(config.value)) ?? [];
+  for (const { path, expression } of found) {
+    if (attempt(() => [...variablesOf(expression)].includes('vars'))) {
+      report.add(
+        [...config.path, ...path],
+        `Cannot resolve ${formatValue(
+          expression,
+        )} in an external stage. Define the variable in \`vars\`, and use it in an expression of its own.`,
+      );
+    }
+  }
 }
 
 /** The scope of expressions that are evaluated outside a promotion. */

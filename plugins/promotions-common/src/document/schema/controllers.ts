@@ -25,7 +25,7 @@ export const controllerFields = {
     })
     .catchall(z.json())
     .describe(
-      'The Argo CD Application to sync and watch, with any other key of `argocd-sync`. A stage without `targets` gets one with its own name.',
+      'The Argo CD Application to sync and watch, with any other key of `argocd-sync`. An external stage only watches it, and also takes the `revisionFrom` of the `argocd` condition. A stage without `targets` gets one with its own name.',
     )
     .optional(),
   flux: z
@@ -47,7 +47,7 @@ export const controllerFields = {
     })
     .catchall(z.json())
     .describe(
-      'The Flux object to reconcile and watch, with any other key of `flux-reconcile`. A stage without `targets` gets one with its own name.',
+      'The Flux object to reconcile and watch, with any other key of `flux-reconcile`. An external stage only watches it, and also takes the `revisionFrom` of the `flux` condition. A stage without `targets` gets one with its own name.',
     )
     .optional(),
 };

@@ -12,7 +12,7 @@ export const promotionSchema = z
     strategy: z
       .enum(STRATEGIES)
       .describe(
-        'Shorthand for a common sequence of steps. Use either this or `steps`.',
+        'Shorthand for a common sequence of steps, or `external` if another tool deploys the stage. Use either this or `steps`.',
       )
       .optional(),
     ...strategyFields,

@@ -173,8 +173,19 @@ export class PipelineTemplate {
     const hasVariableTargets = this.placeholders.some(
       ({ path }) => stageKeyOf(path) === 'targets',
     );
+    // An external stage copies these values into the name of its object.
+    const hasCopiedPlaceholder = this.placeholders.some(
+      ({ path }) =>
+        path.includes('vars') ||
+        ['name', 'labels', 'targets'].includes(String(stageKeyOf(path))),
+    );
     return report.errors.filter(
       ({ path, message }) =>
+        !(
+          hasCopiedPlaceholder &&
+          /\.promotion\.(argocd|flux)\./.test(path) &&
+          message.startsWith("Unknown variable 'parameters'")
+        ) &&
         !message.includes('${{') &&
         !(hasVariableTargets && /\.(target|requiredTargets)$/.test(path)) &&
         !placeholderPaths.some(

@@ -80,11 +80,9 @@ export class PipelineLinter {
     yield* this.#expression(stage.get('if'));
     yield* this.#templates(stage.get('if'));
     const gates = stage.get('gates').items();
-    if (isExternalStage(stage) && gates.length > 0) {
-      this.options.warn(
-        stage.get('gates').path,
-        'Another tool deploys this stage, so its requirements stop nothing. Remove them, or take the stage over with another `strategy`.',
-      );
+    const isExternal = isExternalStage(stage);
+    if (isExternal) {
+      this.#externalRequirements(stage);
     }
     for (const gate of gates) {
       yield* this.#expression(gate.get('expression'));
@@ -106,7 +104,7 @@ export class PipelineLinter {
     const isSigned =
       gates.some(gate => gate.get('check').get('uses').text === 'signature') ||
       this.options.signedStages?.includes(stage.get('name').text ?? '');
-    const tagOnly = isSigned && findTagOnly(stage, this.spec);
+    const tagOnly = isSigned && !isExternal && findTagOnly(stage, this.spec);
     if (tagOnly) {
       this.options.warn(tagOnly, WRITES_ONLY_TAG);
     }
@@ -142,6 +140,23 @@ export class PipelineLinter {
         yield* this.#conditions([task], false);
         this.#abortSteps(task);
       }
+    }
+  }
+
+  #externalRequirements(stage: Cursor) {
+    const gates = stage.get('gates');
+    const soakTimes = stage
+      .get('freight')
+      .items()
+      .map(request => request.get('sources').get('requiredSoakTime'))
+      .filter(({ exists }) => exists);
+    for (const { path } of gates.items().length > 0
+      ? [gates, ...soakTimes]
+      : soakTimes) {
+      this.options.warn(
+        path,
+        'Another tool deploys this stage, so its requirements stop nothing. Remove them, or take the stage over with another `strategy`.',
+      );
     }
   }
 

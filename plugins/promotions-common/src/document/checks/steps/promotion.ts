@@ -2,7 +2,7 @@ import { varsScopeIn } from '../../../expression';
 import { Work } from '../../../lib/budget';
 import { Cursor } from '../../Cursor';
 import { durationAt } from '../../durations';
-import { checkExternalFiles } from '../../externalStages';
+import { checkExternalFiles, checkExternalObject } from '../../externalStages';
 import { Report } from '../../Report';
 import { GIT_STEP } from '../../gitSteps';
 import { StepDocument } from '../../schema/steps';
@@ -50,6 +50,7 @@ export function* checkStageSteps(stage: Cursor, checks: Checks): Work<number> {
   ];
   checkExpressions(vars, varsScopeIn({ target, origins }), checks.report);
   checkStrategy(promotion, checks.report);
+  checkExternalObject(stage, checks.registry, checks.report);
   checkTargets(stage, checks.report);
   const context: StepCheckContext = {
     ...checks,
@@ -122,8 +123,8 @@ export function stepsOf(stage: Cursor): StepCursor[] {
 }
 
 /**
- * Selects the steps that name the file of an external stage. The others would
- * need the right to write, and its conditions check its object.
+ * Selects the steps that name the file of an external stage. The others never
+ * run, and its conditions check the grant for its object.
  */
 function selectReadSteps(steps: StepDocument[]): StepDocument[] {
   const commit = steps.findIndex(({ uses }) => uses === GIT_STEP.commit);
