@@ -131,7 +131,8 @@ export type StoredDesiredState = DesiredState & {
   searchedPromotion?: string;
   /** In an external stage, the commits whose versions have not arrived yet, oldest first. */
   undeployed?: Array<
-    Pick<OutsideChange, 'commit' | 'author' | 'changeRequest'> & HeldVersions
+    Pick<OutsideChange, 'commit' | 'author' | 'committedAt' | 'changeRequest'> &
+      HeldVersions
   >;
 };
 

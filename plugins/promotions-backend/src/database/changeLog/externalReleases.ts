@@ -15,13 +15,16 @@ import { namesOf, stageEnvironments } from './pipelines';
 
 const ID_PREFIX = 'external-';
 
-/** Identifies a release without a promotion, in the change log and among deployments. */
+/**
+ * Identifies a release without a promotion, in the change log and among
+ * deployments. It omits the stage, whose name can change.
+ */
 export function externalReleaseId(
   pipelineId: string,
-  stage: string,
+  freight: string,
   since: string,
 ): string {
-  return ID_PREFIX + digestOf(pipelineId, stage, since);
+  return ID_PREFIX + digestOf(pipelineId, freight, since);
 }
 
 export function isExternalReleaseId(id: string): boolean {
@@ -66,7 +69,7 @@ export async function recordExternalReleases(
     ]);
     const { repository, branch, commit = '', author } = source ?? {};
     const entry: ChangeLogEntry = {
-      id: externalReleaseId(pipelineId, stage, since),
+      id: externalReleaseId(pipelineId, release.freight, since),
       at: since,
       kind: 'outside',
       external: true,

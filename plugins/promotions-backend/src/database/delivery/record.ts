@@ -58,9 +58,9 @@ export async function recordDeployments(
     let records = stored;
     for (const run of runs.filter(item => item.stage === stage)) {
       const { freight, environment, startedAt: at } = run;
-      const { promotionId = externalReleaseId(pipelineId, stage, at) } = run;
+      const { promotionId = externalReleaseId(pipelineId, freight, at) } = run;
       const arrival = arrivals.find(
-        it => it.stage === stage && it.since === at,
+        it => it.freight === freight && it.since === at,
       );
       const isKnown = recordsOf(records, promotionId).some(
         item => item.freight === freight,

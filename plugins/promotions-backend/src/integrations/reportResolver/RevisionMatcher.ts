@@ -1,12 +1,11 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
-  commitOf,
   isPromotedTo,
   lookupFor,
+  lookupKey,
   PendingEvent,
   PipelineSnapshot,
   ReportedPlace,
-  ResolvedRevision,
   resolveRevision,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DeployedSource } from '@promotions/backstage-plugin-promotions-node';
@@ -17,6 +16,7 @@ import {
   queryPipeline,
 } from '../../engine/changePipeline';
 import type { LatestReport, SeenRevisions } from '../../database/Store';
+import { identifyVersions, namesUnknownVersion } from './externalVersions';
 import { findFailedRevision } from './findFailedRevision';
 import type { HistorySearch } from './HistorySearch';
 import { promotedSources } from './promotedSources';
@@ -25,7 +25,6 @@ import {
   ImageVerdict,
   ListedImages,
   listPipelineImages,
-  pickImage,
 } from './runningImages';
 
 /** A revision to report, with what the running images say about it. */
@@ -94,16 +93,16 @@ export class RevisionMatcher {
       isPending ||= result === 'pending';
       return result === 'pending' ? undefined : result;
     };
-    for (const reported of await this.#select(place, seen)) {
-      const revision = seen.givenImages
-        ? await this.#cached([place, seen, 'given'], CURRENT_TTL_MS, () =>
-            this.#identify(place, seen, reported),
-          )
-        : reported;
-      if (revision === undefined) {
-        isPending = true;
-        continue;
-      }
+    const reported = await this.#select(place, seen);
+    const revisions = seen.givenImages
+      ? await this.#cached([place, seen, 'given'], CURRENT_TTL_MS, () =>
+          this.#identify(place, seen, reported),
+        )
+      : reported;
+    if (!revisions) {
+      return { selected, isPending: true };
+    }
+    for (const revision of revisions) {
       const checked =
         seen.phase === 'Succeeded' && seen.images
           ? await this.#cached([place, seen, revision], CURRENT_TTL_MS, () =>
@@ -133,41 +132,27 @@ export class RevisionMatcher {
     );
   }
 
-  /**
-   * Names the version of an external stage: by git at the reported commit, else by
-   * the pipeline's image, else by the revision, which may be that of a chart.
-   *
-   * @returns undefined while the commit is being read
-   */
+  /** See `identifyVersions`. Returns undefined while a commit is being read. */
   #identify(
     place: Place,
-    { givenImages }: SeenRevisions,
-    revision: string,
-  ): Promise<string | undefined> {
-    return this.#query(place, revision, async (unread, at) => {
+    { givenImages: images }: SeenRevisions,
+    revisions: string[],
+  ): Promise<string[] | undefined> {
+    return this.#query(place, revisions, async (unread, at) => {
       const { commits, now } = this.options;
-      const lookup = lookupFor(unread, {
-        ...place,
-        target: at.target,
-        revision,
-      });
-      const snapshot = lookup ? await commits.read(unread, [lookup]) : unread;
-      const meaning = resolveRevision(snapshot, at, revision);
-      if (
-        meaning.kind === 'open' &&
-        !commits.hasFailed(place.pipelineId, meaning.lookup)
-      ) {
-        return undefined;
-      }
-      const isInGit =
-        commitOf(revision) !== undefined &&
-        (meaning.kind === 'freight' || ('value' in meaning && meaning.value));
-      const listed = { images: givenImages };
-      const images = listPipelineImages(
-        { snapshot, place, listed, now: now() },
-        at.stage,
+      const lookups = revisions.flatMap(
+        revision =>
+          lookupFor(unread, { ...place, target: at.target, revision }) ?? [],
       );
-      return isInGit ? revision : pickImage(snapshot, images) ?? revision;
+      const snapshot =
+        lookups.length > 0 ? await commits.read(unread, lookups) : unread;
+      const isPending = lookups.some(
+        it =>
+          !snapshot.readings?.[lookupKey(it)] &&
+          !commits.hasFailed(place.pipelineId, it),
+      );
+      const observed = { snapshot, place, listed: { images }, now: now() };
+      return isPending ? undefined : identifyVersions(observed, at, revisions);
     });
   }
 
@@ -182,7 +167,7 @@ export class RevisionMatcher {
       const observed = { snapshot, place, listed, now: this.options.now() };
       const meaning = resolveRevision(snapshot, at, revision);
       // Another tool can deploy a version before the origin has found it.
-      if (at.stage.external && isUnlistedVersion(meaning, revision)) {
+      if (at.stage.external && namesUnknownVersion(meaning, revision)) {
         return { revision };
       }
       const versions =
@@ -375,14 +360,6 @@ export class RevisionMatcher {
     }
     return value;
   }
-}
-
-function isUnlistedVersion(meaning: ResolvedRevision, revision: string) {
-  return (
-    meaning.kind === 'unknown' &&
-    (meaning.value !== undefined ||
-      (revision.includes('/') && !commitOf(revision)))
-  );
 }
 
 function promotedTo(snapshot: PipelineSnapshot, stage: Stage) {

@@ -47,7 +47,7 @@ const PRECEDENCE: Array<ImageVerdict['kind']> = [
 
 type Comparer = (image: string) => ReferenceMatch;
 
-interface Observed {
+export interface Observed {
   snapshot: PipelineSnapshot;
   place: { stage: string; target?: string };
   listed: ListedImages;
@@ -112,14 +112,6 @@ export function listPipelineImages(
   sample = observed.snapshot.freight.find(it => requestFor(stage, it)),
 ): string[] {
   return sample ? relatedImages(observed, sample) : subscribedImages(observed);
-}
-
-/** Picks the image that names the version. A second workload may keep an older one. */
-export function pickImage(
-  snapshot: PipelineSnapshot,
-  images: string[],
-): string | undefined {
-  return [...images].sort(newestImageFirst(snapshot)).at(0);
 }
 
 function relatedImages(observed: Observed, freight: Freight): string[] {
@@ -241,7 +233,7 @@ function wasDeployed(
 }
 
 /** Sorts newest first, because older images more likely belong to finished pods. */
-function newestImageFirst({ freight }: PipelineSnapshot) {
+export function newestImageFirst({ freight }: PipelineSnapshot) {
   return (a: string, b: string) => {
     const [first, second] = [a, b].map(image =>
       freight.find(versionScorer(image)),

@@ -323,7 +323,10 @@ function listSourceCommits(snapshot: PipelineSnapshot, stage: Stage) {
     ? snapshot.freight
         .filter(it => requestFor(stage, it) && hasOnlyCommits(it))
         .sort(compareFreight)
-        .slice(0, MAX_SEARCHED_VERSIONS)
+        .filter(
+          (it, n) =>
+            n < MAX_SEARCHED_VERSIONS || isCurrent(snapshot, stage, it.id),
+        )
     : snapshot.freight.filter(it => isPromotedTo(snapshot, stage, it.id));
   return candidates.flatMap(({ artifacts }) =>
     artifacts.flatMap(artifact =>

@@ -5,14 +5,13 @@ import {
 import { own } from '../../lib/own';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import {
-  CurrentFreight,
   ENGINE_ACTOR,
   FreightWithStatus,
   PipelineSnapshot,
   Stage,
 } from '../../model';
+import { desiredFact, desiredStateViews } from '../../rules/desired';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
-import { withMark } from '../../rules/rollbackMarks';
 import {
   compareFreight,
   displayVersion,
@@ -21,7 +20,11 @@ import {
 } from '../../versions';
 import { appendTimeline } from '../state/appended';
 import { endStays, moveFreight } from '../state/stays';
-import { ExternalRelease, findReleaseCommit } from './releaseCommits';
+import {
+  ExternalRelease,
+  findReleaseCommit,
+  withReleaseRecords,
+} from './releaseCommits';
 import { listUnmet } from './unmet';
 
 interface Place {
@@ -30,7 +33,7 @@ interface Place {
 }
 
 /** A version that a target was given, whether or not it has become ready. */
-interface Sighting {
+interface GivenVersion {
   freight: FreightWithStatus;
   target: string;
   receivedAt: string;
@@ -58,44 +61,66 @@ export function withArrival<S extends PipelineSnapshot>(
       .some(({ phase }) => phase === 'Running') ||
     (entry?.promotionId !== undefined &&
       states.every(({ receivedAt }) => receivedAt <= entry.since));
-  const sightings = listSightings(snapshot, place);
-  const [newest] = sightings;
+  const given = listGivenVersions(snapshot, place);
+  const [newest] = given;
   if (isAwaited || (newest && newest.freight.id === entry?.freight)) {
     return snapshot;
   }
-  const unknownAt = states
+  const last = findLastVersion(snapshot, place);
+  const [unknownAt] = states
     .filter(hasUnknownVersion)
     .map(({ receivedAt }) => receivedAt)
-    .sort()
-    .at(-1);
-  if (newest && newest.receivedAt >= (unknownAt ?? '')) {
-    return withRelease(snapshot, stage, newest, { replaces: entry, now });
+    .sort();
+  // The unknown version may be the newest, and the other targets may only lag behind.
+  const mayLag =
+    unknownAt && last && newest && compareFreight(newest.freight, last) >= 0;
+  if (newest && !mayLag) {
+    return withRelease(snapshot, stage, newest, { last, now });
   }
   // With several origins, nothing says which of them the unknown version replaces.
   const hasLeft =
     entry &&
     unknownAt &&
     mainOrigins(stage.freight).length === 1 &&
-    !sightings.some(({ freight }) => freight.id === entry.freight);
+    !given.some(({ freight }) => freight.id === entry.freight);
   return hasLeft
     ? endStays(snapshot, [{ stage: stage.name, origin, at: unknownAt }])
     : snapshot;
 }
 
+/** Returns the stage's version of the origin, or the one that an unknown version has replaced. */
+function findLastVersion(snapshot: PipelineSnapshot, { stage, origin }: Place) {
+  const index = snapshotIndex(snapshot);
+  return (
+    index.currentFreight(stage.name, origin) ??
+    snapshot.runs
+      .filter(it => it.stage === stage.name)
+      .sort((a, b) => b.startedAt.localeCompare(a.startedAt))
+      .map(it => index.freight(it.freight))
+      .find(it => it?.origin === origin)
+  );
+}
+
 /** Lists the version of an origin for each target, newest first. */
-function listSightings(
+function listGivenVersions(
   snapshot: PipelineSnapshot,
   { stage, origin }: Place,
-): Sighting[] {
+): GivenVersion[] {
   const index = snapshotIndex(snapshot);
+  const desired = desiredStateViews(snapshot, stage);
   return targetStatesOf(stage, snapshot.targets)
     .filter(state => !hasUnknownVersion(state))
-    .flatMap(state => {
-      const { freight: id = '', receivedAt } =
+    .flatMap(({ target, ...state }) => {
+      const { freight: id = '', ...report } =
         state.reports?.find(it => it.origin === origin) ?? state;
       const freight = index.freight(id);
-      return freight?.origin === origin
-        ? { freight, target: state.target, receivedAt }
+      // After Helm has restored a release, it keeps trying the one that git has.
+      const isRemediation =
+        report.phase === 'Succeeded' &&
+        report.diagnosis?.restored &&
+        desiredFact(desired, target)?.freight.includes(id) === false;
+      return freight?.origin === origin && !isRemediation
+        ? { freight, target, receivedAt: report.receivedAt }
         : [];
     })
     .sort(
@@ -108,38 +133,32 @@ function listSightings(
 function withRelease<S extends PipelineSnapshot>(
   snapshot: S,
   stage: Stage,
-  sighting: Sighting,
-  { replaces, now }: { replaces?: CurrentFreight; now: Date },
+  { freight, target, receivedAt }: GivenVersion,
+  { last, now }: { last?: FreightWithStatus; now: Date },
 ): S {
-  const { freight, target, receivedAt } = sighting;
-  const external = assessRelease(snapshot, stage, freight, { replaces, now });
-  const { rolledBack, commit, unmet = [] } = external;
-  // A run is identified by the start of its stay, which must follow all earlier ones.
+  // A release is identified by its freight and the start of its stay, which must
+  // therefore follow the earlier ones in this stage, and those in other stages.
   const since = toInstant(
     Math.max(
       toMillis(receivedAt),
       ...snapshot.runs
         .filter(it => it.stage === stage.name)
         .map(({ startedAt }) => toMillis(startedAt) + 1),
+      ...Object.values(freight.status.currentlyIn)
+        .filter(stay => stay.since === receivedAt)
+        .map(stay => toMillis(stay.since) + 1),
     ),
   );
+  const external = assessRelease(snapshot, stage, freight, {
+    last,
+    since,
+    now,
+  });
+  const { rolledBack, unmet = [] } = external;
   const { id, origin } = freight;
   const entered = { stage: stage.name, origin, freight: id, since, external };
   const version = displayVersion(freight);
-  const marked = withMark(
-    snapshot,
-    rolledBack ? [rolledBack] : [],
-    stage.name,
-    {
-      kind: commit ? 'git' : 'cluster',
-      at: since,
-      by: commit?.author ?? `target:${target}`,
-      promotionId: '',
-      reason: commit
-        ? `Commit ${commit.commit.slice(0, 8)} changed it to ${version}.`
-        : `Target ${target} was changed to ${version}.`,
-    },
-  );
+  const marked = withReleaseRecords(snapshot, stage, entered, target);
   // A missing approval is only recorded, because every release would lack it.
   const isRestricted = unmet.some(({ kind }) => kind !== 'approval');
   return appendTimeline(moveFreight(marked, { entered: [entered] }), {
@@ -161,40 +180,33 @@ function assessRelease(
   snapshot: PipelineSnapshot,
   stage: Stage,
   freight: FreightWithStatus,
-  { replaces, now }: { replaces?: CurrentFreight; now: Date },
+  { last, since, now }: { last?: FreightWithStatus; since: string; now: Date },
 ): ExternalRelease {
-  const index = snapshotIndex(snapshot);
-  const commit = findReleaseCommit(snapshot, stage, freight);
-  const hasRunOrigin = snapshot.runs.some(
-    it =>
-      it.stage === stage.name &&
-      index.freight(it.freight)?.origin === freight.origin,
-  );
-  if (!replaces && !hasRunOrigin && !commit) {
+  const commit = findReleaseCommit(snapshot, stage, freight, since);
+  if (!last && !commit) {
     return { firstSighting: true };
   }
-  const left = replaces && index.freight(replaces.freight);
   const isReturn =
-    left &&
-    compareFreight(left, freight) < 0 &&
+    last &&
+    compareFreight(last, freight) < 0 &&
     hasRun(snapshot, stage, freight);
   const unmet = listUnmet(snapshot, stage, freight, now);
   return {
-    ...(isReturn && { rolledBack: left.id }),
+    ...(isReturn && { rolledBack: last.id }),
     ...(commit && { commit }),
     ...(unmet.length > 0 && { unmet }),
   };
 }
 
+/** An older version that is new to the stage, such as a hotfix, rolls nothing back. */
 function hasRun(
-  { earlierStays = [] }: PipelineSnapshot,
+  snapshot: PipelineSnapshot,
   { name }: Stage,
   { id, status }: FreightWithStatus,
 ): boolean {
   return (
-    own(status.verifiedIn, name) !== undefined ||
-    own(status.baselineOf ?? {}, name) !== undefined ||
-    earlierStays.some(it => it.stage === name && it.freight === id)
+    own({ ...status.baselineOf, ...status.verifiedIn }, name) !== undefined ||
+    snapshotIndex(snapshot).newestRun(name, id) !== undefined
   );
 }
 

@@ -40,7 +40,10 @@ export function withoutPromotionState<S extends PipelineSnapshot>(
     ),
     targets: targets.map(it =>
       hasDrifted(it)
-        ? { ...withoutDrift(it), reports: it.reports?.map(withoutDrift) }
+        ? {
+            ...withoutExpectation(it),
+            reports: it.reports?.map(withoutExpectation),
+          }
         : it,
     ),
     conditions: conditions.filter(it => !isDriftCondition(it)),
@@ -52,7 +55,9 @@ function isDrift({ drift, freight, expected }: TargetReport): boolean {
   return expected !== undefined || (drift && freight !== undefined);
 }
 
-function withoutDrift<Report extends TargetReport>(report: Report): Report {
+function withoutExpectation<Report extends TargetReport>(
+  report: Report,
+): Report {
   const drift = report.drift && report.freight === undefined;
   return { ...report, drift, expected: undefined };
 }

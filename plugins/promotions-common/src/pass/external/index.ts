@@ -1,7 +1,7 @@
 import { PipelineSnapshot } from '../../model';
 import { mainOrigins } from '../../versions';
 import { withArrival } from './arrivals';
-import { withReleaseCommits } from './releaseCommits';
+import { withLateCommits } from './releaseCommits';
 import { withoutPromotionState, withStageChecks } from './handOver';
 
 /**
@@ -18,7 +18,7 @@ export function trackExternalStages<S extends PipelineSnapshot>(
     for (const origin of mainOrigins(stage.freight)) {
       next = withArrival(next, { stage, origin }, now);
     }
-    next = withStageChecks(withReleaseCommits(next, stage), stage);
+    next = withStageChecks(withLateCommits(next, stage), stage);
   }
   return next;
 }

@@ -1,83 +1,116 @@
+import { compareInstants } from '../../lib/time/instant';
 import { CurrentFreight, Freight, PipelineSnapshot, Stage } from '../../model';
 import { desiredStatesOf } from '../../rules/desired';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
-import { versionScorer } from '../../versions';
+import { withMark } from '../../rules/rollbackMarks';
+import { mainOrigins, versionIn, versionScorer } from '../../versions';
 
 export type ExternalRelease = NonNullable<CurrentFreight['external']>;
 
-/** Returns the last commit that set the freight in a stage, and has not been deployed yet. */
+/**
+ * Returns the commit that set the freight in a stage, among those that have not
+ * been deployed yet.
+ *
+ * @param since - when the freight arrived. A later commit cannot have brought it.
+ */
 export function findReleaseCommit(
   snapshot: PipelineSnapshot,
   stage: Stage,
   freight: Freight,
+  since: string,
 ): ExternalRelease['commit'] {
   return desiredStatesOf(snapshot, stage.name)
-    .flatMap(({ repository, branch, undeployed = [] }) =>
-      undeployed
-        // A commit can have been read before the origin found its version.
-        .filter(
-          ({ freight: ids, value }) =>
-            ids.includes(freight.id) ||
-            (value && versionScorer(value)(freight)),
-        )
-        .map(({ commit, author, changeRequest }) => ({
-          repository,
-          branch,
-          commit,
-          author,
-          ...(changeRequest && { changeRequest }),
-        })),
-    )
+    .flatMap(({ repository, branch, undeployed = [] }) => {
+      // A commit can have been read before the origin found its version.
+      const having = undeployed.map(
+        ({ freight: ids, value }) =>
+          ids.includes(freight.id) || (value && versionScorer(value)(freight)),
+      );
+      return (
+        undeployed
+          // A commit for another origin has the freight too, but did not set it.
+          .filter((_, n) => having[n] && !having[n - 1])
+          .filter(it => compareInstants(it.committedAt, since) <= 0)
+          .map(({ commit, author, changeRequest }) => ({
+            repository,
+            branch,
+            commit,
+            author,
+            ...(changeRequest && { changeRequest }),
+          }))
+      );
+    })
     .at(-1);
 }
 
-/**
- * Adds its commit to a release that arrived before git was read. A commit that
- * has been deployed is forgotten, so that a later return to its version without
- * a commit does not name it.
- */
-export function withReleaseCommits<S extends PipelineSnapshot>(
+/** Adds their commits to the releases that arrived before git was read. */
+export function withLateCommits<S extends PipelineSnapshot>(
   snapshot: S,
   stage: Stage,
 ): S {
-  if (!desiredStatesOf(snapshot, stage.name).some(it => it.undeployed)) {
-    return snapshot;
-  }
-  const index = snapshotIndex(snapshot);
-  const deployed: string[] = [];
-  const current = snapshot.current.map(entry => {
-    const freight = entry.stage === stage.name && index.freight(entry.freight);
-    const commit = freight && findReleaseCommit(snapshot, stage, freight);
+  return snapshot.current.reduce((next, entry) => {
+    const { external, since } = entry;
+    const freight =
+      entry.stage === stage.name &&
+      external &&
+      !external.commit &&
+      snapshotIndex(next).freight(entry.freight);
+    const commit = freight && findReleaseCommit(next, stage, freight, since);
     if (!commit) {
-      return entry;
+      return next;
     }
-    deployed.push(commit.commit);
-    const { external } = entry;
-    return external && !external.commit
-      ? { ...entry, external: { ...external, commit } }
-      : entry;
-  });
-  if (deployed.length === 0) {
-    return snapshot;
-  }
+    const completed = { ...entry, external: { ...external, commit } };
+    const current = next.current.map(it => (it === entry ? completed : it));
+    return withReleaseRecords({ ...next, current }, stage, completed);
+  }, snapshot);
+}
+
+/**
+ * Marks the version that a release has rolled back, and forgets its commit, so
+ * that a later return without a commit does not name it.
+ *
+ * @param target - the target that reported the release, if it has no commit
+ */
+export function withReleaseRecords<S extends PipelineSnapshot>(
+  snapshot: S,
+  stage: Stage,
+  { freight, since, external = {} }: CurrentFreight,
+  target = '',
+): S {
+  const { rolledBack, commit } = external;
+  const version = versionIn(snapshot, freight);
+  const marked = withMark(
+    snapshot,
+    rolledBack ? [rolledBack] : [],
+    stage.name,
+    {
+      kind: commit ? 'git' : 'cluster',
+      at: since,
+      by: commit?.author ?? `target:${target}`,
+      promotionId: '',
+      reason: commit
+        ? `Commit ${commit.commit.slice(0, 8)} changed it to ${version}.`
+        : `Target ${target} was changed to ${version}.`,
+    },
+  );
+  // The commit may also announce the release of another origin.
+  return commit && mainOrigins(stage.freight).length === 1
+    ? withoutCommitsUntil(marked, stage, commit.commit)
+    : marked;
+}
+
+function withoutCommitsUntil<S extends PipelineSnapshot>(
+  snapshot: S,
+  { name }: Stage,
+  commit: string,
+): S {
   const desiredStates = snapshot.desiredStates?.map(state => {
-    const { stage: name, undeployed = [] } = state;
-    // With several origins, each commit also names the versions that it kept.
-    const last = undeployed.findLastIndex(
-      ({ commit, freight, value }) =>
-        deployed.includes(commit) &&
-        (freight.length === 0 || value === undefined) &&
-        freight.every(id =>
-          current.some(it => it.stage === name && it.freight === id),
-        ),
-    );
-    const rest = undeployed.slice(last + 1);
-    return name === stage.name && last >= 0
+    const { stage, undeployed = [] } = state;
+    const index = undeployed.findIndex(it => it.commit === commit);
+    const rest = undeployed.slice(index + 1);
+    return stage === name && index >= 0
       ? { ...state, undeployed: rest.length > 0 ? rest : undefined }
       : state;
   });
-  const isSame =
-    current.every((it, n) => it === snapshot.current[n]) &&
-    desiredStates?.every((it, n) => it === snapshot.desiredStates![n]);
-  return isSame ? snapshot : { ...snapshot, current, desiredStates };
+  return { ...snapshot, desiredStates };
 }

@@ -111,9 +111,10 @@ function withUndeployed<S extends PipelineSnapshot>(
   commits: OutsideCommit[],
 ): S {
   const added = commits.map(
-    ({ commit, author, changeRequest, freight, value }) => ({
+    ({ commit, author, committedAt, changeRequest, freight, value }) => ({
       commit,
       author,
+      committedAt,
       changeRequest,
       freight,
       value,

@@ -176,6 +176,15 @@ describeAnyDatabase('a stage that another tool deploys', databases => {
     expect(await world.marks('1.2.0')).toEqual([]);
   });
 
+  it('marks a version that is rolled back by way of an unknown one', async () => {
+    const world = await setUp([external('dev')]);
+    for (const version of ['1.1.0', '1.2.0', '9.0.0', '1.1.0']) {
+      await world.deploy('dev', version);
+    }
+
+    expect(await world.marks('1.2.0')).toEqual(['dev']);
+  });
+
   it('marks nothing for an older version that the stage never ran', async () => {
     const world = await setUp([external('dev')]);
     await world.deploy('dev', '1.2.0');
@@ -197,6 +206,7 @@ describeAnyDatabase('a stage that another tool deploys', databases => {
     expect(await world.current('prod')).toBe('1.2.0');
     expect(await world.findings('prod')).toEqual(['verified']);
     await world.deploy('prod/eu', '1.3.0');
+    await world.deploy('prod/us', '1.1.0', 'Started');
 
     expect(await world.current('prod')).toBeUndefined();
     expect(await world.marks('1.2.0')).toEqual([]);
