@@ -31,7 +31,10 @@ export function possibleAction(
   const about = (ids: string[]) =>
     ids.length > 0 ? { kind, freight: ids } : undefined;
   // An external stage has no way back for the dry run to replace.
-  if (facts.external && ['rollBack', 'chooseVersion'].includes(kind)) {
+  if (
+    facts.external &&
+    ['rollBack', 'chooseVersion', 'releaseFixOrRepeat'].includes(kind)
+  ) {
     return { kind: 'changeAtSource', freight: [] };
   }
   switch (kind) {

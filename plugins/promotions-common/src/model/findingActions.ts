@@ -127,6 +127,8 @@ export const ACTIONS = {
   watchRollout:
     'Wait for the rollout. If this lasts, find the cause in the logs of {{stage}}.',
   wait: 'Wait until the release in {{stage}} has finished.',
+  waitForTool:
+    'Wait for that tool, or set {{freight}} where it reads the version of {{stage}}.',
   waitForWindow:
     'Wait until the sync window opens. The release then continues.',
   waitForMergeBlock:

@@ -599,6 +599,14 @@ export const FINDINGS = {
     actions: 'promotion',
     cause: 'notPromoted',
   },
+  versionNotDeployed: {
+    ...NOTE,
+    label: 'Not deployed',
+    sentence: '{{freight}} is not in {{stage}}, which another tool deploys',
+    tone: 'neutral',
+    actions: ['waitForTool'],
+    cause: 'notPromoted',
+  },
 } as const satisfies Record<string, FindingTraits>;
 
 export type FindingKind = keyof typeof FINDINGS;

@@ -6,12 +6,14 @@ import {
   ACTIONS,
   Condition,
   Decision,
+  describeExternal,
   fillIn,
   FreightWithStatus,
   isLiveRequest,
   isProblem,
   KnownFinding,
 } from '../../model';
+import { isAtRest } from '../../model/findingKinds';
 import { CauseKind, ExplanationStatus } from '../../model/findingTraits';
 import { isOpen } from '../../pass/gates';
 import { memberDecisions } from '../../rules/decision';
@@ -25,6 +27,7 @@ import { failingCondition, rootCauses } from './rootCauses';
 import {
   attemptIn,
   causeFrom,
+  explainAbsence,
   newerVersionIn,
   versionFinding,
 } from './versionCause';
@@ -70,7 +73,7 @@ export interface ExplainStageOptions {
   /** The caller's board. */
   board: Pick<Board, 'stages' | 'freight'> & FindingsBoard;
   stage: BoardStage;
-  /** Defaults to the decision for the version that the stage suggests. */
+  /** Defaults to the version that the stage suggests, or that an external stage runs. */
   decision?: Decision;
   /** The freight of `decision`, if it is too old to be on the board. */
   freight?: FreightWithStatus[];
@@ -81,10 +84,13 @@ interface Subject {
   /** Its `freight` is all known freight. */
   board: ExplainStageOptions['board'];
   stage: BoardStage;
-  decision: Decision;
+  /** Absent in an external stage, which enforces no requirements. */
+  decision?: Decision;
   ids: string[];
   version: string;
 }
+
+type DecidedSubject = Required<Subject>;
 
 type Located = Pick<ExplainedCause, 'stage' | 'via' | 'requirement'> & {
   finding: KnownFinding;
@@ -108,16 +114,15 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
     ...(options.freight ?? []),
   ];
   const board = { ...rest, freight };
-  const ids = decision ? memberDecisions(decision).map(it => it.freight) : [];
+  const running = stage.external ? stage.current : [];
+  const members = decision ? memberDecisions(decision) : running;
+  const ids = members.map(it => it.freight);
   const version = nameInStage(stage, freight, ids);
-  const outcome: Outcome = decision
-    ? explainVersion({ board, stage, decision, ids, version })
-    : {
-        status: 'NoVersion',
-        summary: `There is no version for ${stage.name} yet.`,
-        action: ACTIONS.createVersion,
-        causes: [],
-      };
+  const enforced = stage.external ? undefined : decision;
+  const outcome =
+    ids.length > 0
+      ? explainVersion({ board, stage, decision: enforced, ids, version })
+      : explainEmptyStage(stage);
   const others = otherCauses(board, stage, outcome.causes);
   const next = outcome.causes.length === 0 ? others.at(0) : undefined;
   // A version that is ready can be the fix for a problem of the stage.
@@ -147,7 +152,7 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
   const inGit = stage.current.length === 0 && unpromotedInGit(stage);
   return {
     stage: stage.name,
-    ...(decision && { version: setNameIn(board, ids) }),
+    ...(ids.length > 0 && { version: setNameIn(board, ids) }),
     status: outcome.status,
     summary: joined(
       // A version that is on its way can lack a suggestion, such as one that was removed at source.
@@ -160,6 +165,19 @@ export function explainStage(options: ExplainStageOptions): StageExplanation {
     causes: [...outcome.causes, ...others].map(it =>
       explainCause(board, stage, it),
     ),
+  };
+}
+
+function explainEmptyStage(stage: BoardStage): Outcome {
+  const outcome = { status: 'NoVersion' as const, causes: [] };
+  if (stage.external) {
+    const state = findingsOf(stage).find(isAtRest)?.summary;
+    return { ...outcome, summary: joined(state, describeExternal(stage)) };
+  }
+  return {
+    ...outcome,
+    summary: `There is no version for ${stage.name} yet.`,
+    action: ACTIONS.createVersion,
   };
 }
 
@@ -177,7 +195,10 @@ function explainVersion(subject: Subject): Outcome {
   const hasEntered = ids.every(id => isIn(subject, id));
   // After the start, a finding reports the requirements that still apply.
   const hasStarted = ids.every(id => stage.promotion?.freight.includes(id));
-  const open = hasEntered || hasStarted ? [] : openCauses(subject);
+  const open =
+    hasEntered || hasStarted || !decision
+      ? []
+      : openCauses({ ...subject, decision });
   const attempts = ids.flatMap(id => attemptIn(board, stage, id) ?? []);
   // The board of an earlier backend has only the newest run.
   if (hasEntered && !ids.every(id => isVerified(subject, id))) {
@@ -205,6 +226,9 @@ function explainVersion(subject: Subject): Outcome {
     const summary = withCause(text, note?.cause.message);
     return { status: 'Released', summary, causes: [] };
   }
+  if (!decision) {
+    return explainNotDeployed(subject);
+  }
   const isBlocked = decision.verdict === 'Blocked';
   const stuck = stuckRequest(subject);
   if (stuck) {
@@ -216,7 +240,7 @@ function explainVersion(subject: Subject): Outcome {
     };
   }
   if (open.length === 0) {
-    return { ...explainEligible(subject), causes: [] };
+    return { ...explainEligible({ ...subject, decision }), causes: [] };
   }
   const causes = open.map(it => explainCause(board, stage, it));
   const verb =
@@ -231,6 +255,20 @@ function explainVersion(subject: Subject): Outcome {
   };
 }
 
+/** Explains a version that an external stage does not run. */
+function explainNotDeployed(subject: Subject): Outcome {
+  const { board, stage, ids } = subject;
+  const id = ids.find(it => !isIn(subject, it))!;
+  const cause = explainAbsence(board, stage, id, isVerified(subject, id));
+  const isBehind = newerVersionIn(board, stage, id) !== undefined;
+  return {
+    status: isBehind ? 'Blocked' : 'Waiting',
+    summary: cause.finding.summary,
+    action: actionOf(cause.finding),
+    causes: [{ ...cause, stage: stage.name, via: [] }],
+  };
+}
+
 /** Meeting its requirements would not start a request that is not live. */
 function stuckRequest({ stage, ids }: Subject) {
   const request = stage.queue.find(it => it.freight.includes(ids[0]));
@@ -240,7 +278,7 @@ function stuckRequest({ stage, ids }: Subject) {
 }
 
 /** Replaces each open requirement with its causes upstream, if it has any. */
-function openCauses(subject: Subject): Located[] {
+function openCauses(subject: DecidedSubject): Located[] {
   const { board, stage, decision } = subject;
   return memberDecisions(decision).flatMap(member => {
     const freight = board.freight.find(({ id }) => id === member.freight);
@@ -366,7 +404,7 @@ function actionOf({ actions }: KnownFinding): string {
   return actions.at(0)?.text ?? '';
 }
 
-function explainEligible(subject: Subject): Omit<Outcome, 'causes'> {
+function explainEligible(subject: DecidedSubject): Omit<Outcome, 'causes'> {
   const { board, stage, decision, ids, version } = subject;
   const queued = stage.queue.find(({ freight }) =>
     freight.includes(decision.freight),

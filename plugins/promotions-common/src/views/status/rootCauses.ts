@@ -15,6 +15,7 @@ import {
   attemptIn,
   causeFrom,
   earlierFailure,
+  explainAbsence,
   newerVersionIn,
   VersionCause,
   versionFinding,
@@ -97,6 +98,9 @@ class CauseSearch {
     }
     if (Object.hasOwn(status.verifiedIn, stage.name)) {
       return [];
+    }
+    if (stage.external) {
+      return located(explainAbsence(this.#board, stage, id), stage);
     }
     // The board has a decision only for the freight that it suggests.
     const requirements = suggestedDecision(stage, id)?.requirements;

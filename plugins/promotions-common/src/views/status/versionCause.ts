@@ -116,6 +116,18 @@ export function earlierFailure(
   return unfinished ? { ...cause, finding: unfinished } : cause;
 }
 
+/** Explains why an external stage does not run the freight. No requirement is a cause there. */
+export function explainAbsence(
+  board: FindingsBoard,
+  stage: BoardStage,
+  id: string,
+  isVerified = false,
+): VersionCause {
+  const isPassedOver = !isVerified && newerVersionIn(board, stage, id);
+  const kind = isPassedOver ? 'versionPassedOver' : 'versionNotDeployed';
+  return causeFrom(versionFinding(board, stage, kind, { freight: [id] }));
+}
+
 /** Returns the newer version that a promotion of the freight would replace. */
 export function newerVersionIn(
   { freight: listed = [], namedFreight = [] }: FindingsBoard,
