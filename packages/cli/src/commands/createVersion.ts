@@ -8,6 +8,7 @@ import { Io } from '../io';
 import { promotionTargets, releaseStages } from '../release/releaseStages';
 import {
   CommonOptions,
+  findPromotableStage,
   findStage,
   runSession,
   versionSummary,
@@ -37,7 +38,9 @@ export async function run(
     // Check the stages first, because a policy may promote the version at once.
     if (targets.length > 0) {
       const board = await client.getBoard(pipeline);
-      targets.forEach(({ stage }) => findStage(board, stage));
+      for (const { stage, mode } of targets) {
+        (mode === 'observe' ? findStage : findPromotableStage)(board, stage);
+      }
     }
     const freight = await client.createFreight(pipeline, request);
     Object.assign(result, versionSummary(freight));

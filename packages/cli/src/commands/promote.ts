@@ -1,7 +1,7 @@
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { promotionTargets, releaseStages } from '../release/releaseStages';
-import { CommonOptions, findStage, runSession } from './session';
+import { CommonOptions, findPromotableStage, runSession } from './session';
 
 interface Options extends CommonOptions {
   with?: string[];
@@ -28,7 +28,7 @@ export function run(
   return runSession(pipeline, options, io, async session => {
     const { client } = session;
     const board = await client.getBoard(pipeline);
-    targets.forEach(({ stage }) => findStage(board, stage));
+    targets.forEach(({ stage }) => findPromotableStage(board, stage));
     const members = await Promise.all(
       [version, ...(options.with ?? [])].map(name =>
         client.getFreight(pipeline, name),

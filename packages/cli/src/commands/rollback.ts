@@ -21,7 +21,7 @@ import { releaseStages } from '../release/releaseStages';
 import {
   boardFreight,
   CommonOptions,
-  findStage,
+  findPromotableStage,
   runSession,
   Session,
   versionArgument,
@@ -43,7 +43,7 @@ export function run(
   return runSession(pipeline, options, io, async session => {
     const { client } = session;
     const board = await client.getBoard(pipeline);
-    const stage = findStage(board, name);
+    const stage = findPromotableStage(board, name);
     const names = version ? [version] : findWayBack(session, board, stage);
     const members = await Promise.all(
       names.map(each => client.getFreight(pipeline, each)),

@@ -6,6 +6,7 @@ import {
   PromotionsClient,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  describeExternal,
   didYouMean,
   parseDuration,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -86,6 +87,15 @@ export function findStage({ stages }: Board, name: string): BoardStage {
       ? ' No stage is visible. Check the pipeline document and the permission promotions.stage.read.'
       : didYouMean(name, names) || ` Stages: ${names.join(', ')}.`;
   throw new CliError('usage', `Unknown stage \`${name}\`.${hint}`);
+}
+
+/** Like {@link findStage}, but refuses a stage that another tool deploys. */
+export function findPromotableStage(board: Board, name: string): BoardStage {
+  const stage = findStage(board, name);
+  if (stage.external) {
+    throw new CliError('refused', describeExternal(stage));
+  }
+  return stage;
 }
 
 /** The freight that the board lists or that its stages refer to. */

@@ -7,6 +7,7 @@ import {
   AUTOMATION_PAUSED,
   actualVersion,
   adviceOf,
+  describeExternal,
   explainStage,
   findingsOf,
   namedFacts,
@@ -79,6 +80,7 @@ function stageSummary(board: Board, stage: BoardStage) {
   const facts = namedFacts({ freight: boardFreight(board) }, stage);
   return {
     name: stage.name,
+    ...(stage.external && { external: true }),
     state,
     message,
     label: first.label,
@@ -109,11 +111,16 @@ function versionColumn(board: Board, stages: StageSummary[]): string[] {
 }
 
 /** Describes the first finding, or the next version if the stage is at rest. */
-function details({ findings: [first], explanation }: StageSummary): string {
+function details(stage: StageSummary): string {
+  const {
+    findings: [first],
+    explanation,
+  } = stage;
   if (!isSettled(first)) {
     return findingText(first);
   }
-  const next = explanation.status === 'Released' ? '' : explanation.summary;
+  const atRest = stage.external ? describeExternal(stage) : '';
+  const next = explanation.status === 'Released' ? atRest : explanation.summary;
   return first.cause.message && !next.includes(first.summary)
     ? `${first.summary} ${next}`
     : next;

@@ -165,6 +165,7 @@ function deadEnd(
   }
   const isAutomatic =
     stage.controlFlow ||
+    stage.external ||
     (autoPromotion.enabled &&
       cause.kind !== 'paused' &&
       !(

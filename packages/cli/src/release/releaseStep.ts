@@ -198,6 +198,13 @@ function findObstacle(situation: ReleaseSituation): CliError | undefined {
   if (view.explanation.status === 'Failed' && !mayRetry) {
     return toFailure(view);
   }
+  // Another tool ignores the requirements, but its versions must be of an origin of the stage.
+  if (view.stage.external) {
+    const isForeign = view.decision.requirements.some(
+      it => it.kind === 'origin' && isOpen(it),
+    );
+    return isForeign ? finalRefusal(view) : findSuperseded(situation);
+  }
   const deadEnd = () =>
     options.wait && needsUpstream(view)
       ? upstreamDeadEnd(view, options.mode === 'observe')

@@ -69,8 +69,12 @@ export function freightNamed(
   );
 }
 
-/** @throws InputError for a control-flow or external stage */
-export function assertTakesPromotions(stage: Stage): void {
+/**
+ * Pauses, overrides and skipped upstream stages only affect promotions.
+ *
+ * @throws InputError for an external stage
+ */
+export function assertNotExternal(stage: Stage): void {
   if (stage.external) {
     throw new InputError(
       `stage: ${describeExternal(
@@ -78,6 +82,11 @@ export function assertTakesPromotions(stage: Stage): void {
       )} Change the version where that tool reads it, or take the stage over by changing its \`strategy\`.`,
     );
   }
+}
+
+/** @throws InputError for a control-flow or external stage */
+export function assertTakesPromotions(stage: Stage): void {
+  assertNotExternal(stage);
   if (isControlFlow(stage)) {
     throw new InputError(
       `stage: ${stage.name} is a control-flow stage. Versions pass through it automatically.`,

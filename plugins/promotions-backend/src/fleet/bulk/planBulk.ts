@@ -7,6 +7,7 @@ import {
   promotionCreatePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  describeExternal,
   fleetEnvironment,
   formatList,
   isControlFlow,
@@ -170,7 +171,13 @@ async function propose(
     );
   }
   if (promotes) {
-    return all.map(action === 'promote' ? proposePromotion : proposeRollback);
+    const proposeMove =
+      action === 'promote' ? proposePromotion : proposeRollback;
+    return all.map(target =>
+      target.stage.external
+        ? nothing(target, describeExternal(target.stage))
+        : proposeMove(target),
+    );
   }
   const inbox =
     caller.actor.kind === 'service'

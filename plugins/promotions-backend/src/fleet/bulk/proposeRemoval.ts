@@ -1,6 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   actualVersionIn,
+  describeExternal,
   isReplacedOutside,
   memberDecisions,
   reportAbout,
@@ -41,6 +42,13 @@ export function proposeRemoval(
     if (!message || !isBad(freight)) {
       return [];
     }
+    const replaces = { id, version: versionIn(snapshot, id) };
+    if (context.stage.external) {
+      const reason = `${describeExternal(
+        context.stage,
+      )} Change the version where that tool reads it.`;
+      return [{ stage, offer: 'refused', replaces, message: reason }];
+    }
     const rollback =
       isPromoted && suggestRollback({ ...context, from: id, avoid: isBad });
     if (rollback) {
@@ -51,7 +59,6 @@ export function proposeRemoval(
       memberDecisions(rollback).forEach(own => offered.add(own.freight));
       return [promotion(context, rollback)];
     }
-    const replaces = { id, version: versionIn(snapshot, id) };
     return [{ stage, offer: 'refused', replaces, message }];
   });
 }

@@ -68,6 +68,34 @@ describeSqlite('actions', databases => {
     expect(stages[0].next.summary).toContain('All automation is paused.');
   });
 
+  it('describe a stage that another tool deploys, and refuse to change it', async () => {
+    const dev = { ...declared('dev', []), external: { steps: [] } };
+    const api = await createTestApi(await databases.create(), {
+      pipeline: {
+        name: 'podinfo',
+        origins: [{ name: 'app', subscriptions: [], creation: 'Automatic' }],
+        stages: [dev],
+      },
+    });
+    const { id: freight } = await api.freight('1.0.0');
+    const { act } = registered(api);
+    const place = { pipeline: api.id, stage: 'dev' };
+    const reason = 'Another tool deploys dev.';
+
+    const { stages } = await act('get-status', { pipeline: api.id });
+    const { items } = await act('explain-decision', { ...place, freight });
+
+    expect(stages).toMatchObject([{ external: true, noRollback: reason }]);
+    expect(stages[0].next.action).toBeUndefined();
+    expect(items[0].explanation).toMatchObject({
+      status: 'Waiting',
+      summary: '1.0.0 is not in dev, which another tool deploys.',
+    });
+    await expect(act('promote', { ...place, freight })).rejects.toThrow(reason);
+    await expect(act('rollback', place)).rejects.toThrow(reason);
+    await expect(act('verify', place)).rejects.toThrow(reason);
+  });
+
   async function withReleases(stage: { healthy?: string[] } = {}) {
     const api = await createTestApi(await databases.create(), {
       pipeline: singleStagePipeline({

@@ -7,6 +7,7 @@ import {
   adviceOf,
   AUTOMATION_PAUSED,
   describeDeparture,
+  describeExternal,
   findingsOf,
   listDepartures,
   isRollbackPromotion,
@@ -99,6 +100,24 @@ function stageSchema(z: ActionsZod) {
     name: z.string(),
     environment: text,
     upstreams: z.array(z.string()),
+    external: z
+      .boolean()
+      .optional()
+      .describe(
+        'Another tool deploys the stage, so promote and rollback are refused, whatever the permissions',
+      ),
+    releaseCommits: z
+      .array(
+        z.object({
+          repository: z.string(),
+          commit: z.string(),
+          author: z.string(),
+        }),
+      )
+      .optional()
+      .describe(
+        'The commits that set the versions of an external stage, if known',
+      ),
     actual: z
       .object({
         version: z.string(),
@@ -110,7 +129,9 @@ function stageSchema(z: ActionsZod) {
       })
       .optional()
       .describe('What the stage runs. Absent if unknown'),
-    version: text.describe('The version that was promoted last. See actual'),
+    version: text.describe(
+      'The version that was promoted last, or that another tool deployed last. See actual',
+    ),
     desired: z
       .array(
         z.object({
@@ -176,6 +197,7 @@ function describeStage(view: BoardView, stage: BoardStage) {
   const findings = findingsOf(stage);
   const [state, message] = stageState(findings);
   const [first] = findings;
+  const releaseCommits = current.flatMap(it => it.external?.commit ?? []);
   const withVersion = (it: Promotion) => ({
     ...it,
     version: view.version(it.freight),
@@ -188,6 +210,7 @@ function describeStage(view: BoardView, stage: BoardStage) {
     ...(current.length > 0 && {
       version: view.version(current.map(({ freight }) => freight)),
     }),
+    ...(releaseCommits.length > 0 && { releaseCommits }),
     state,
     message,
     label: first.label,
@@ -197,7 +220,9 @@ function describeStage(view: BoardView, stage: BoardStage) {
     promotions: [...(promotion ? [promotion] : []), ...queue].map(withVersion),
     lastPromotion: lastPromotion && withVersion(lastPromotion),
     automatic: stage.autoPromotion.message,
-    noRollback: stage.noWayBack?.message,
+    noRollback: stage.external
+      ? describeExternal(stage)
+      : stage.noWayBack?.message,
     earlierVersions: listDepartures(stage, view.board.freight).map(
       it => `${view.version([it.freight.id])} ${describeDeparture(it)}.`,
     ),

@@ -1,5 +1,8 @@
 import { ConflictError } from '@backstage/errors';
-import { whyNameVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  describeExternal,
+  whyNameVersion,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { freightOf } from './BoardView';
 import { Invocation } from './Invocation';
 import { loadStage } from './loadStage';
@@ -58,6 +61,9 @@ async function defaultTarget(
   input: { pipeline: string; stage: string },
 ) {
   const { stage } = await loadStage(api, input);
+  if (stage.external) {
+    throw new ConflictError(describeExternal(stage));
+  }
   const { rollback, noWayBack } = stage;
   const doubt = whyNameVersion(stage);
   if (doubt) {

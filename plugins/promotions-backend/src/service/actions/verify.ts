@@ -1,5 +1,8 @@
 import { ConflictError } from '@backstage/errors';
-import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  describeExternal,
+  operations,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { loadStage } from './loadStage';
 import { defineAction } from './defineAction';
 import { pipelineName, stageName } from './schemas';
@@ -36,8 +39,11 @@ export const verifyAction = defineAction({
   run: async (input, api) => {
     const { view, stage } = await loadStage(api, input);
     if (!stage.run) {
+      const next = stage.external
+        ? describeExternal(stage)
+        : 'Promote one first.';
       throw new ConflictError(
-        `${stage.name} has no version to verify. Promote one first.`,
+        `${stage.name} has no version to verify. ${next}`,
       );
     }
     const { body: run } = await api.call(operations.rerun, {

@@ -6,7 +6,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { findFreight, findPermittedStage } from '../../lookup';
+import {
+  assertNotExternal,
+  findFreight,
+  findPermittedStage,
+} from '../../lookup';
 
 /**
  * Exempts freight from a stage's upstream and soak requirements, but not from
@@ -23,7 +27,9 @@ export async function clearFreight(
     access,
     pipelineId,
     (snapshot, now) => {
-      const stage = findPermittedStage(snapshot, request.stage, actor).name;
+      const found = findPermittedStage(snapshot, request.stage, actor);
+      assertNotExternal(found);
+      const stage = found.name;
       const freight = findFreight(snapshot, request.freight);
       const at = now.toISOString();
       const where = { stage, freight: freight.id };

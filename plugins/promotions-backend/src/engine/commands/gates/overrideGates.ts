@@ -26,6 +26,7 @@ import { PipelineEdit } from '../../planChange';
 import { Actor } from '../../callers';
 import {
   assertActive,
+  assertNotExternal,
   assertRequested,
   findGate,
   findMembers,
@@ -115,6 +116,7 @@ export function withGatesOverridden(
     options.request.stage,
     options.actor,
   );
+  assertNotExternal(stage);
   const members = findMembers(snapshot, stage, options.request);
   const together = members.length > 1 ? members.map(({ id }) => id) : undefined;
   return members.reduce<PipelineEdit<Override[]>>(

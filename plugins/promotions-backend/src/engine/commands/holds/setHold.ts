@@ -9,7 +9,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { Actor } from '../../callers';
-import { assertActive, findStage } from '../../lookup';
+import { assertActive, assertNotExternal, findStage } from '../../lookup';
 import { hold } from './holds';
 
 /**
@@ -27,6 +27,7 @@ export async function setHold(
   return changePipeline(access, pipelineId, (snapshot, now) => {
     const stage = findStage(snapshot, request.stage);
     assertActive(snapshot);
+    assertNotExternal(stage);
     const origins = mainOrigins(stage.freight);
     const { origin } = originKey(snapshot.pipeline, request.origin);
     if (!origins.includes(origin)) {
