@@ -403,6 +403,85 @@ function gallery(page: number, isFrozen: boolean) {
   });
 }
 
+/** Replaces the stages with an external dev before an owned prod, and the findings of external stages. */
+const externalStages = simulate<Board>(/\/board$/, board => {
+  const prod = board.stages.find(({ name }) => name === 'prod')!;
+  const [next] = board.freight;
+  const { since: at } = prod.current[0];
+  const owned: BoardStage = {
+    ...prod,
+    actual: undefined,
+    findings: undefined,
+    investigation: undefined,
+    conditions: [],
+    freezes: [],
+    upstreams: ['dev'],
+    rollback: undefined,
+    suggestion: withoutFreeze(prod.suggestion),
+  };
+  const external = (
+    name: string,
+    report?: Partial<TargetState>,
+  ): BoardStage => ({
+    ...owned,
+    name,
+    external: true,
+    environment: undefined,
+    upstreams: [],
+    current: [],
+    run: undefined,
+    tasks: [],
+    suggestion: undefined,
+    lastPromotion: undefined,
+    autoPromotion: { enabled: false, message: '' },
+    requiredTargets: 1,
+    targets: [
+      {
+        name: 'eu',
+        labels: {},
+        state: report && {
+          stage: name,
+          target: 'eu',
+          at,
+          receivedAt: at,
+          revision: '4.0.0',
+          value: '4.0.0',
+          phase: 'Succeeded',
+          drift: true,
+          ...report,
+        },
+        facts: report && { running: { freight: [], value: '4.0.0' } },
+      },
+    ],
+  });
+  const commit = {
+    repository: 'https://github.com/acme/deploy.git',
+    branch: 'main',
+    commit: '4e1c0aa7'.padEnd(40, '0'),
+    author: 'fluxcdbot',
+  };
+  const dev = {
+    ...external('dev'),
+    targets: [],
+    run: { ...prod.run!, freight: next.id },
+    current: [{ ...prod.current[0], freight: next.id, external: { commit } }],
+  };
+  const stages: BoardStage[] = [
+    dev,
+    owned,
+    external('notReported'),
+    { ...external('unknownVersion', {}), upstreams: ['notReported'] },
+    {
+      ...external('unknownVersionFailed', {
+        phase: 'Failed',
+        message: 'The migration hook failed.',
+      }),
+      upstreams: ['unknownVersion'],
+    },
+  ];
+  return { ...board, stages };
+});
+
 const IN_FLEET: FindingKind[] = [
   'notReady',
   'verificationFailed',
@@ -446,6 +525,12 @@ export const situationScreens: Screen[] = [
     path: incident('/catalog/default/component/lookbook'),
     mockApi: gallery(2, false),
     ready: 'text=Not responding',
+  },
+  {
+    name: 'situations external stages',
+    path: incident(TAB),
+    mockApi: externalStages,
+    ready: '[data-stage=dev] >> text=Deployed by another tool',
   },
   {
     name: 'situations removed stage',

@@ -18,6 +18,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOlder } from './artifactChanges';
 import { isDecisionFor } from './freightSets';
+import { takesPromotions } from './stageRole';
 
 export {
   isRollbackPromotion,
@@ -65,9 +66,9 @@ export function skippedVersion(
   stage: BoardStage,
   freightById: ReadonlyMap<string, FreightWithStatus>,
 ): FreightWithStatus | undefined {
-  const { suggestion, current, requests, controlFlow } = stage;
+  const { suggestion, current, requests } = stage;
   if (
-    controlFlow ||
+    !takesPromotions(stage) ||
     (suggestion &&
       !current.some(({ freight }) => freight === suggestion.freight))
   ) {

@@ -265,6 +265,7 @@ export const boardTexts = {
   facts: {
     title: 'Versions',
     promoted: 'Promoted',
+    released: 'Released',
     desired: 'In git',
     running: 'Running',
     none: 'None',
@@ -406,6 +407,7 @@ export const boardTexts = {
     rollbackFailed: 'Rollback failed',
     failedHere: 'Failed here',
     upToDate: 'Up to date',
+    external: 'Deployed by another tool',
     next: 'Next',
     rollbackTo: 'Rollback to',
     selected: 'Selected',
@@ -447,6 +449,7 @@ export const boardTexts = {
     blocked: 'Waiting in {{stage}}',
     paused: 'Automation is paused in {{stage}}',
     notPromoted: 'Not promoted to {{stage}} yet',
+    notDeployed: 'Not in {{stage}}, which another tool deploys',
     passedOver: '{{stage}} runs a newer version',
     inProgress: 'In progress in {{stage}}',
     more_one: 'and {{count}} more stage',

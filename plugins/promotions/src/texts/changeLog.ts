@@ -27,6 +27,9 @@ export const changeLogTexts = {
       rollback: 'Rollback of {{stage}} to {{versions}}',
       task: 'Task {{name}} for {{versions}} in {{stage}}',
       outside: '{{stage}} changed outside Promotions to {{versions}}',
+      external: '{{versions}} to {{stage}}, deployed by another tool',
+      externalRollback:
+        'Rollback of {{stage}} to {{versions}}, deployed by another tool',
       adopted: '{{versions}} adopted in {{stage}} after a restore',
       document: 'Document of {{pipelineName}}',
       policy: 'Policy {{name}}',
@@ -53,6 +56,11 @@ export const changeLogTexts = {
     allEnvironments: 'All',
     unknownActor: 'Unknown',
     noApproval: 'No approval',
+    unmet: {
+      approval: 'Approval missing',
+      freeze: 'During a freeze',
+      rejected: 'Version rejected',
+    },
     overrideBy: 'Override by {{people}}',
     reason: 'Reason: {{reason}}',
     requirement: {

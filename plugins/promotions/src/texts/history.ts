@@ -36,6 +36,9 @@ export const historyTexts = {
     asOf: 'as of',
     overriddenBy: '{{rules}} overridden by',
     requestedBy: 'requested by',
+    external: 'deployed by another tool',
+    firstSighting: 'already running when first seen',
+    setBy: 'set by {{author}} in',
   },
   /** States and outcomes of a release. */
   release: {

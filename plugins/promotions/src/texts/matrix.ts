@@ -27,6 +27,7 @@ export const matrixTexts = {
     override: 'Needs override:',
     incoming: 'Incoming:',
     promoted: 'Promoted {{freight}}',
+    expected: 'Expected {{freight}}',
     after: {
       promotionFailed: 'Still on {{freight}}',
       deployFailed: '{{freight}} not deployed',

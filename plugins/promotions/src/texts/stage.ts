@@ -168,6 +168,8 @@ export const stageTexts = {
       rollback: 'Rolled back',
     },
     whyNothing: 'No version to promote.',
+    whyExternal:
+      'Another tool deploys {{stage}}, so Promotions enforces no requirements there. To change the version, set it where that tool reads it.',
     aboutOther: 'Reported for {{freight}}, not for the promoted version.',
     observed: 'Last reported',
     changed: 'Changed',

@@ -96,6 +96,7 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
     rolledBackFrom,
     // Compare with every earlier stage, because the first may run a hotfix.
     ...withBehind(stage, visible.slice(0, visible.indexOf(stage))),
+    ...(stage.external && { external: true }),
     inGit,
     incoming,
     waiting,

@@ -197,6 +197,7 @@ function projectStage(
     labels,
     environment,
     formerNames,
+    ...(stage.external && { external: true }),
     ...fields,
     findings: findings
       .filter(

@@ -147,6 +147,7 @@ export const matrixStageFields = {
     .object({ version: text, behind: matrixCurrentFields.behind })
     .optional()
     .describe('What the stage runs, if that is known and is not `current`.'),
+  external: z.boolean().optional().describe('Whether another tool deploys it.'),
   inGit: text
     .optional()
     .describe(

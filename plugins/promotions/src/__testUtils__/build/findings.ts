@@ -125,7 +125,7 @@ function toRecords(board: Board): PipelineSnapshot {
 }
 
 function toStage(stage: BoardStage): Stage {
-  const { name, labels, requiredTargets, controlFlow } = stage;
+  const { name, labels, requiredTargets, controlFlow, external } = stage;
   return {
     name,
     labels,
@@ -139,7 +139,12 @@ function toStage(stage: BoardStage): Stage {
       ({ type, target }) => ({ type, target } as ConditionWatch),
     ),
     gates: stage.gates.map(({ gate }) => gate),
-    promotion: { vars: {}, steps: controlFlow ? [] : [PUSH], manual: false },
+    promotion: {
+      vars: {},
+      steps: controlFlow || external ? [] : [PUSH],
+      manual: false,
+    },
+    ...(external && { external: { steps: [] } }),
   };
 }
 

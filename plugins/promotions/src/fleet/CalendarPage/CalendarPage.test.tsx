@@ -95,7 +95,7 @@ describe('CalendarPage', () => {
     expect(await details()).toHaveTextContent(/^Closed: officeAll day/);
   });
 
-  it('links an archived release to its version', async () => {
+  it('links an archived or external release to its version', async () => {
     const release: Deployment = {
       ...request,
       at: iso('2026-10-02T08:00Z'),
@@ -108,10 +108,12 @@ describe('CalendarPage', () => {
     open('day=2026-10-02', [
       release,
       { ...release, promotionId: 'P0', archived: true },
+      { ...release, promotionId: 'external-1', external: true },
     ]);
     const links = await screen.findAllByText('shop 2.0.0 to prod');
     expect(links.map(link => link.getAttribute('href'))).toEqual([
       '/promotions/runs/P1',
+      '/catalog/default/component/shop/promotions?pipeline=p&freight=f1',
       '/catalog/default/component/shop/promotions?pipeline=p&freight=f1',
     ]);
   });

@@ -188,7 +188,7 @@ describe('ChangeLogPage', () => {
     const [header, ...rows] = (await files[0].text()).trim().split('\r\n');
     expect(header).toMatch(/^at,kind,environments,/);
     expect(header).toMatch(/,id,rollback,release\.state,/);
-    expect(header).toMatch(/,status$/);
+    expect(header).toMatch(/,status,external,unmet$/);
     expect(rows[0]).toMatch(/,P1,,RolledBack,.*,Rolled back$/);
     expect(rows).toEqual([
       expect.stringContaining(

@@ -15,15 +15,14 @@ interface Props {
 export function ChangeCell({ entry }: Props) {
   const t = useTexts();
   const entityName = useEntityName();
-  const { kind, entityRef, name = '', stage = '', pipelineName = '' } = entry;
+  const { entityRef, name = '', stage = '', pipelineName = '' } = entry;
   const versions = entry.versions?.join(', ') ?? '';
   const values = { name, stage, pipelineName, versions };
-  const change = kind === 'outside' && entry.actor ? 'adopted' : kind;
   return (
     <div className={styles.change}>
       <span>
         {entityRef && <strong>{entityName(entityRef)}: </strong>}
-        {t(`changeLog.kind.${entry.rollback ? 'rollback' : change}`, values)}
+        {t(`changeLog.kind.${classifyChange(entry)}`, values)}
       </span>
       {entry.changeRequests?.map(request => (
         <ChangeRequestLink key={request.url} {...request} />
@@ -37,12 +36,40 @@ export function ChangeCell({ entry }: Props) {
   );
 }
 
+function classifyChange({ kind, actor, external, rollback }: ChangeLogEntry) {
+  if (external) {
+    return rollback ? 'externalRollback' : 'external';
+  }
+  if (rollback) {
+    return 'rollback';
+  }
+  return kind === 'outside' && actor ? 'adopted' : kind;
+}
+
+const UNMET_KINDS = ['approval', 'freeze', 'rejected'] as const;
+
 export function AllowedBy({ entry }: Props) {
   const t = useTexts();
   const { kind, approvals = [], overrides = [], blockedMerges = [] } = entry;
   const people = (all: Array<{ by: string }>) => (
     <Actors actors={[...new Set(all.map(({ by }) => by))]} />
   );
+  const unmet = UNMET_KINDS.filter(it =>
+    entry.unmet?.some(gate => gate.kind === it),
+  );
+  if (unmet.length > 0) {
+    return (
+      <div>
+        {unmet.map(it => (
+          <div key={it}>
+            <StatusBadge plain tone="warning">
+              {t(`changeLog.unmet.${it}`)}
+            </StatusBadge>
+          </div>
+        ))}
+      </div>
+    );
+  }
   if (approvals.length + overrides.length + blockedMerges.length === 0) {
     const isWrite = ['promotion', 'task', 'outside'].includes(kind);
     return isWrite ? <small>{t('changeLog.noApproval')}</small> : null;

@@ -58,6 +58,8 @@ const COLUMNS: Record<
     ),
   // As on the page. `outcome` covers only the steps of a promotion.
   status: (entry, t) => statusOf(t, entry).label,
+  external: entry => entry.external?.toString(),
+  unmet: entry => entry.unmet?.map(it => withNote(it.gate, it.message)),
 };
 
 export function csvRows(t: Texts, entries: ChangeLogEntry[]): CsvRows {

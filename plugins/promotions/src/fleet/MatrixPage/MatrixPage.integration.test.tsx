@@ -71,6 +71,18 @@ describe('MatrixPage', () => {
     },
   );
 
+  it('does not call the version of an external stage promoted', async () => {
+    const live = makeMatrixStage('live', {
+      state: 'deploying',
+      situation: 'deploying',
+      external: true,
+      actual: { version: '0.9.0', behind: 0 },
+    });
+    await open([makeRow('shop', { cells: [makeCell('prod', [live])] })]);
+    const name = '0.9.0 Deploying Expected 1.0.0';
+    expect(screen.getByRole('link', { name })).toBeVisible();
+  });
+
   it.each([
     [
       'drifted',

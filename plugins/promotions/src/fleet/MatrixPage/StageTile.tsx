@@ -202,9 +202,10 @@ function versionLinesOf(
   if (!freight || state === 'promoting' || inGit === freight) {
     return [running];
   }
+  const label = stage.external ? 'matrix.expected' : 'matrix.promoted';
   return state === 'deployFailed' || state === 'drifted'
     ? [actual && running, t(`matrix.after.${state}`, { freight })]
-    : [running, actual && t('matrix.promoted', { freight })];
+    : [running, actual && t(label, { freight })];
 }
 
 function pendingVersionsText(

@@ -43,6 +43,7 @@ export function EventEntry(props: {
   const { at, actor, stage, freight, promotionId, message } = entry;
   const decision = decisionOf(entry);
   const reason = reasonOf(entry);
+  const commit = findCommit(entry);
   const entryFreight = freight ? freightById.get(freight) : undefined;
   const name = freight && version(entryFreight, freight);
   return (
@@ -65,11 +66,11 @@ export function EventEntry(props: {
               {name}
             </span>
           )}
-          {entry.kind === 'stage.changedOutside' ? (
+          {commit ? (
             <span>
               <CommitHash
-                repository={entry.data.repository}
-                commit={entry.data.commit}
+                repository={commit.repository}
+                commit={commit.commit}
               />
             </span>
           ) : (
@@ -92,6 +93,14 @@ export function EventEntry(props: {
       </div>
     </li>
   );
+}
+
+/** Returns the commit that changed the stage without a promotion. */
+function findCommit(entry: TypedTimelineEntry) {
+  if (entry.kind === 'stage.released') {
+    return entry.data.commit;
+  }
+  return entry.kind === 'stage.changedOutside' ? entry.data : undefined;
 }
 
 /** Collapsible view of the decision recorded with an entry. */

@@ -1,6 +1,9 @@
 import { LiveBoard } from '../board/useBoard';
 import { useLanguage } from '../../texts/useLanguage';
 import { useNamedFreight } from './useNamedFreight';
+import { ExternalReleaseEntry } from './ExternalReleaseEntry';
+import { listExternalReleases } from './externalReleases';
+import { useExternalReleases } from './useExternalReleases';
 import { useReleases } from './useReleases';
 import { useTexts } from '../../texts/useTexts';
 import { byDay, dayName } from './days';
@@ -31,24 +34,77 @@ export function ReleaseList(props: {
   const { freightById } = live;
   const searching = filter.outcome !== undefined || filter.text.trim() !== '';
   const releases = useReleases(pipelineId, { stage, searching });
-  const { data, loadMore } = releases;
+  const { data } = releases;
   const stages = (live.board?.stages ?? []).filter(
     ({ name }) => stage === undefined || name === stage,
   );
   const all = data ? inShippingOrder(data, stages) : [];
-  useNamedFreight(
-    live,
-    all.flatMap(({ promotion }) => [
+  const runs = useExternalReleases(pipelineId, {
+    stage,
+    searching,
+    enabled: releases.hasExternal,
+  });
+  const external = listExternalReleases(
+    runs.data?.items ?? [],
+    stages,
+    freightById,
+  );
+  useNamedFreight(live, [
+    ...all.flatMap(({ promotion }) => [
       ...promotion.freight,
       ...(promotion.rollback?.from ?? []),
     ]),
-  );
-  if (!data) {
-    return <LoadState of={releases} heights={[44, 44, 44]} />;
+    ...external.map(({ run }) => run.freight),
+  ]);
+  if (!data || (releases.hasExternal && !runs.data)) {
+    return <LoadState of={data ? runs : releases} heights={[44, 44, 44]} />;
   }
-  const visible = all.filter(release =>
-    matchesRelease(release, filter, freightById),
-  );
+  const entryProps = { showStage: props.showStage, freightById };
+  // Both lists are paged. Show only the period that both cover, so that it has no gaps.
+  const [loadedSince = ''] = [
+    releases.hasExternal && data.more && data.items.at(-1)?.promotion.createdAt,
+    runs.data?.more && runs.data.items.at(-1)?.run.startedAt,
+  ]
+    .flatMap(at => at || [])
+    .sort()
+    .reverse();
+  const visible = [
+    ...all.map(release => ({
+      at: releaseTime(release),
+      ids: release.promotion.freight,
+      outcome: release.outcome,
+      entry: (
+        <ReleaseEntry
+          key={release.promotion.id}
+          release={release}
+          from={rolledBackFrom(release, all, freightById)}
+          {...entryProps}
+        />
+      ),
+    })),
+    ...external.map(release => ({
+      at: release.run.startedAt,
+      ids: [release.run.freight],
+      outcome: release.outcome,
+      entry: (
+        <ExternalReleaseEntry
+          key={release.run.id}
+          release={release}
+          {...entryProps}
+        />
+      ),
+    })),
+  ]
+    .filter(
+      it => it.at >= loadedSince && matchesRelease(it, filter, freightById),
+    )
+    .sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
+  const loadMore =
+    (releases.loadMore ?? runs.loadMore) &&
+    (() => {
+      releases.loadMore?.();
+      runs.loadMore?.();
+    });
   return (
     <>
       {!searching && (
@@ -59,7 +115,7 @@ export function ReleaseList(props: {
           <Hint>{t(searching ? 'history.noMatch' : 'history.noReleases')}</Hint>
         </div>
       )}
-      {byDay(visible, releaseTime).map(({ day, items }) => {
+      {byDay(visible, it => it.at).map(({ day, items }) => {
         const name = dayName(day, new Date(), language);
         return (
           <div key={day} className={shared.tightStack}>
@@ -70,15 +126,7 @@ export function ReleaseList(props: {
               className={shared.plainList}
               aria-label={t('history.releasesOf', { day: name })}
             >
-              {items.map(release => (
-                <ReleaseEntry
-                  key={release.promotion.id}
-                  release={release}
-                  from={rolledBackFrom(release, all, freightById)}
-                  showStage={props.showStage}
-                  freightById={freightById}
-                />
-              ))}
+              {items.map(({ entry }) => entry)}
             </ol>
           </div>
         );

@@ -1,9 +1,10 @@
 import {
   Freight,
+  ReleaseOutcome,
   ReleaseState,
 } from '@promotions/backstage-plugin-promotions-common';
 import { matchesFreight } from '../FreightStrip/freightSearch';
-import { isInProgress, PromotionWithOutcome } from '../../model/release';
+import { isInProgress } from '../../model/release';
 
 /** Outcomes that releases can be filtered by. */
 export const OUTCOMES = [
@@ -22,7 +23,7 @@ export interface ReleaseFilter {
 }
 
 export function matchesRelease(
-  { promotion, outcome }: PromotionWithOutcome,
+  { ids, outcome }: { ids: string[]; outcome: ReleaseOutcome },
   filter: ReleaseFilter,
   freightById: ReadonlyMap<string, Freight>,
 ): boolean {
@@ -34,7 +35,7 @@ export function matchesRelease(
   return (
     matchesOutcome &&
     (filter.text.trim() === '' ||
-      promotion.freight.some(id => {
+      ids.some(id => {
         const freight = freightById.get(id);
         return freight !== undefined && matchesFreight(freight, filter.text);
       }))

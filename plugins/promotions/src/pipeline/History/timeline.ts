@@ -18,6 +18,9 @@ const TONES: Partial<Record<TimelineKind, Tone>> = {
   'stage.verified': 'success',
   'stage.failed': 'danger',
   'stage.warned': 'warning',
+  // Like a promotion that has succeeded, it says nothing about health yet.
+  'stage.released': 'met',
+  'stage.madeExternal': 'info',
   'stage.changedOutside': 'warning',
   'stage.revertedOutside': 'warning',
   'task.failed': 'danger',
@@ -35,7 +38,17 @@ const TONES: Partial<Record<TimelineKind, Tone>> = {
   'rollback.refused': 'danger',
 };
 
-export function historyTone({ kind }: Pick<TypedTimelineEntry, 'kind'>): Tone {
+export function historyTone({
+  kind,
+  data,
+}: Pick<TypedTimelineEntry, 'kind'> & { data?: object }): Tone {
+  if (
+    kind === 'stage.released' &&
+    data &&
+    ('rolledBack' in data || 'unmet' in data)
+  ) {
+    return 'warning';
+  }
   return (Object.hasOwn(TONES, kind) && TONES[kind]) || 'neutral';
 }
 

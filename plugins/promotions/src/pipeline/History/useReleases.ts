@@ -1,4 +1,4 @@
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import {
   Page,
@@ -20,10 +20,14 @@ export function useReleases(
     /** Loads larger pages, because matches may be far down the list. */
     searching: boolean;
   },
-): Pages<PromotionWithOutcome> {
+): Pages<PromotionWithOutcome> & {
+  /** Whether a recent version arrived without a promotion, as before a takeover. */
+  hasExternal: boolean;
+} {
   const api = useApi(promotionsApiRef);
   const { stage, searching } = options;
   const runs = useRef<Promise<Page<StageRun>>>();
+  const [hasExternal, setHasExternal] = useState(false);
   const pages = usePages(
     async query => {
       // Request the stage runs once for all pages.
@@ -37,6 +41,7 @@ export function useReleases(
         api.listPromotions(pipelineId, { ...query, stage }),
         runs.current,
       ]);
+      setHasExternal(runPage.items.some(run => !run.promotionId));
       const byPromotion = new Map(
         runPage.items.map(run => [run.promotionId, run]),
       );
@@ -53,5 +58,5 @@ export function useReleases(
     },
   );
   useSignalledRefresh(pipelineId, pages.refresh);
-  return pages;
+  return { ...pages, hasExternal };
 }

@@ -18,6 +18,9 @@ const VIEWS: Record<RootCause['kind'], StagePanelView> = {
 };
 
 function labelOf({ kind, finding }: RootCause) {
+  if (finding.kind === 'versionNotDeployed') {
+    return 'notDeployed';
+  }
   return finding.kind === 'versionPassedOver' ? 'passedOver' : kind;
 }
 

@@ -16,6 +16,7 @@ import { RunningMark } from './DoNotShip';
 import { RunLogLink } from './LogLink';
 import { CardPartProps } from './props';
 import { StageLinks } from './StageLinks';
+import { ReleaseCommits } from './ReleaseCommits';
 import { VersionNote } from './VersionNote';
 import { cardFindings } from '../board/cardFindings';
 import { FindingLines, FindingMessage } from './Findings';
@@ -37,6 +38,9 @@ export function CurrentVersion(props: CardPartProps) {
     <div className={styles.part} data-testid="current-version">
       <ActualVersions {...props} />
       {!isIncident && <VersionNote {...props} />}
+      {!isIncident && (
+        <ReleaseCommits {...props} className={styles.secondary} />
+      )}
       {stage.controlFlow && (
         <p className={styles.secondary} title={t('graph.controlFlowHelp')}>
           {t('stageStatus.passesOn')}

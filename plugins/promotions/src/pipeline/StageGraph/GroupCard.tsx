@@ -115,7 +115,9 @@ function Verdicts(props: { stages: BoardStage[]; decisions: StageDecisions }) {
   const verdicts = props.stages.flatMap(stage => {
     const decision = props.decisions.byStage.get(stage.name);
     const { kind } = promoteState({ stage, decision });
-    return decision && kind !== 'current' ? decision.verdict : [];
+    return decision && kind !== 'current' && kind !== 'external'
+      ? decision.verdict
+      : [];
   });
   return verdicts.length > 0 ? (
     <div className={styles.inline}>

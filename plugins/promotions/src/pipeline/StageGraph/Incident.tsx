@@ -33,7 +33,7 @@ export function Incident(props: CardPartProps & { offer: CardOffer }) {
       ? it.targets
       : [],
   );
-  const { next } = props.offer;
+  const { next, note } = props.offer;
   return (
     <div className={styles.upcoming} data-testid="incident">
       <div className={styles.check}>
@@ -60,6 +60,9 @@ export function Incident(props: CardPartProps & { offer: CardOffer }) {
             </li>
           ))}
         </ul>
+      )}
+      {note === 'external' && (
+        <p className={styles.secondary}>{t('stageCard.external')}</p>
       )}
       {selected && next ? (
         <NextVersion {...props} {...next} flags={null} />

@@ -24,6 +24,7 @@ const NOTES = {
   nothing: 'action.nothing',
   checking: 'action.checking',
   current: 'action.current',
+  external: 'stageCard.external',
 } as const;
 
 /** The lower half of a card: what is promoted, has failed or is next. */

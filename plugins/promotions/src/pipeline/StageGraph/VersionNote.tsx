@@ -3,6 +3,7 @@ import {
   findingsOf,
   outsideChangeIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { takesPromotions } from '../../model/stageRole';
 import { useTexts } from '../../texts/useTexts';
 import { heldText, includesHeld } from '../../model/heldVersions';
 import { CommitHash } from '../../ui';
@@ -22,9 +23,13 @@ export function VersionNote({ stage, nameOf }: CardPartProps) {
   // A target can report a version before its promotion has ended.
   const isMissing = freight && (outside || !promotion);
   const isExpected =
-    outside || findingsOf(stage).some(it => it.kind === 'drifted');
+    outside ||
+    stage.external ||
+    findingsOf(stage).some(it => it.kind === 'drifted');
   const sentences = [
-    current.length === 0 && !stage.controlFlow && t('facts.nothingPromoted'),
+    current.length === 0 &&
+      takesPromotions(stage) &&
+      t('facts.nothingPromoted'),
     actual?.unconfirmed && t('facts.unconfirmed'),
     isMissing &&
       t(isExpected ? 'facts.expected' : 'facts.promotedVersion', { freight }),

@@ -2,6 +2,7 @@ import FlashAutoIcon from '@material-ui/icons/FlashAuto';
 import RestoreIcon from '@material-ui/icons/Restore';
 import TouchAppIcon from '@material-ui/icons/TouchApp';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
+import { takesPromotions } from '../../model/stageRole';
 import { useTexts } from '../../texts/useTexts';
 import { Sentence } from '../../ui';
 import styles from './Now.module.css';
@@ -13,7 +14,7 @@ export function AutomationLines(props: { stage: BoardStage }) {
   const { enabled, policy, paused, message, maxAutoChange } =
     stage.autoPromotion;
   const { autoRollback } = stage;
-  if (stage.controlFlow) {
+  if (!takesPromotions(stage)) {
     return null;
   }
   return (

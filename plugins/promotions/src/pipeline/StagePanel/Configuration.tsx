@@ -68,7 +68,7 @@ export function Configuration(props: { stage: BoardStage }) {
         )}
         {stage.targets.length === 0 && t('configuration.none')}
       </Fact>
-      {!autoRollback.enabled && (
+      {!autoRollback.enabled && !stage.external && (
         <Fact title={t('configuration.rollback')}>
           {t('configuration.disabled')}
           {autoRollback.policy &&

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react';
+import { takesPromotions } from '../../model/stageRole';
 import { useTexts } from '../../texts/useTexts';
 import { stageChecks } from '../board/stageChecks';
 import { Fold, Section, useVersionIn } from '../../ui';
@@ -73,7 +74,7 @@ export function NowTab(
           <TargetList stage={stage} freightById={freightById} />
         </Section>
       )}
-      {(!stage.controlFlow ||
+      {(takesPromotions(stage) ||
         stage.freezes.length + stage.overrides.length > 0) && (
         <Section title={t('panel.rules')} level="h3">
           <FreezeLines stage={stage} />

@@ -34,11 +34,11 @@ export function StageActions(props: StageActionsProps) {
   const { stage, decision, members, name } = props;
   const { clear, reject, override } = stage.permissions;
   const origins = automationActions(stage).pause;
-  const actions = decision && availableActions(decision);
+  const actions = decision && availableActions(stage, decision);
   const hasActions =
     origins.length > 0 ||
     members
-      .map(member => availableActions(member.decision))
+      .map(member => availableActions(stage, member.decision))
       .some(own => (clear && own.clear) || (reject && own.reject)) ||
     (override && (actions?.breakGlass || actions?.isUnavailable));
   if (!hasActions) {
@@ -90,13 +90,22 @@ interface AvailableActions {
   isUnavailable: boolean;
 }
 
-function availableActions(decision: Decision): AvailableActions {
+function availableActions(
+  stage: BoardStage,
+  decision: Decision,
+): AvailableActions {
   const open = decision.requirements.filter(isOpen);
+  // A stage never takes freight from another origin.
+  const reject = !open.some(
+    ({ kind }) => kind === 'rejected' || kind === 'origin',
+  );
+  if (stage.external) {
+    return { reject, clear: false, breakGlass: false, isUnavailable: false };
+  }
   const { choices, availability } = overrideOptions(decision);
   return {
     clear: open.some(({ kind }) => kind === 'upstream' || kind === 'soak'),
-    // A stage never takes freight from another origin.
-    reject: !open.some(({ kind }) => kind === 'rejected' || kind === 'origin'),
+    reject,
     breakGlass: canBreakGlass(decision),
     isUnavailable: choices.length > 0 && availability.length > 0,
   };
@@ -107,7 +116,7 @@ function FreightActions(props: StageActionsProps & Member) {
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const { pipelineId, stage, decision, name } = props;
-  const actions = availableActions(decision);
+  const actions = availableActions(stage, decision);
   const inSet = props.members.length > 1;
   const { clear, reject } = stage.permissions;
   const about = { stage: stage.name, freight: decision.freight };

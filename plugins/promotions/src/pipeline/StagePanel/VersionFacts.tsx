@@ -9,6 +9,7 @@ import {
 import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';
 import { CommitHash, Section, useVersionIn } from '../../ui';
+import { ReleaseCommits } from '../StageGraph/ReleaseCommits';
 import styles from './Now.module.css';
 
 /** Compares the promoted version with what git has and what the targets run. */
@@ -36,8 +37,14 @@ export function VersionFacts(props: {
   return (
     <Section title={t('facts.title')} level="h3">
       <dl className={styles.facts}>
-        <dt>{t('facts.promoted')}</dt>
-        <dd>{promoted.join(', ') || t('facts.none')}</dd>
+        <dt>{t(stage.external ? 'facts.released' : 'facts.promoted')}</dt>
+        <dd>
+          {promoted.join(', ') || t('facts.none')}
+          {stage.external && (
+            <span className={styles.block}>{t('stageCard.external')}</span>
+          )}
+          <ReleaseCommits stage={stage} className={styles.block} />
+        </dd>
         {states.length > 0 && <dt>{t('facts.desired')}</dt>}
         {(agree ? states.slice(0, 1) : states).map(
           ({ target, repository, branch, change, text }) => (

@@ -64,6 +64,14 @@ export interface WhyTabProps {
 export function WhyTab(props: WhyTabProps) {
   const t = useTexts();
   const { stage, decision, name } = props;
+  if (stage.external) {
+    return (
+      <>
+        <Hint>{t('panel.whyExternal', { stage: stage.name })}</Hint>
+        <StageActions {...props} />
+      </>
+    );
+  }
   const skipped = skippedVersion(stage, props.freightById);
   return (
     <>

@@ -33,7 +33,7 @@ export interface NextOffer {
 /** The next version of a card, or a note on why it has none. */
 export interface CardOffer {
   next?: NextOffer;
-  note?: 'upToDate' | 'nothing' | 'checking' | 'current';
+  note?: 'upToDate' | 'nothing' | 'checking' | 'current' | 'external';
 }
 
 export function nextOffer(options: {
@@ -55,6 +55,9 @@ export function nextOffer(options: {
     decision,
     checking: selection?.checking,
   });
+  if (kind === 'external') {
+    return { note: kind };
+  }
   const failed = findingsOf(stage)
     .filter(it => released(it).state === 'promotionFailed')
     .flatMap(it => it.freight);

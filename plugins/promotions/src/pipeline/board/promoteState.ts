@@ -11,6 +11,7 @@ import { hasDrift } from '@promotions/backstage-plugin-promotions-common/engine'
  */
 export type PromoteState =
   | { kind: 'passesOn' }
+  | { kind: 'external' }
   | { kind: 'checking' }
   | { kind: 'nothing' }
   | { kind: 'current' }
@@ -30,6 +31,9 @@ export function promoteState(options: {
   const { stage, decision, checking } = options;
   if (stage.controlFlow) {
     return { kind: 'passesOn' };
+  }
+  if (stage.external) {
+    return { kind: 'external' };
   }
   if (!decision) {
     return { kind: checking ? 'checking' : 'nothing' };
