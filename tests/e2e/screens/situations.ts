@@ -414,10 +414,11 @@ const externalStages = simulate<Board>(/\/board$/, board => {
     findings: undefined,
     investigation: undefined,
     conditions: [],
+    healthy: [],
     freezes: [],
     upstreams: ['dev'],
     rollback: undefined,
-    suggestion: withoutFreeze(prod.suggestion),
+    suggestion: { ...prod.suggestion!, verdict: 'Eligible', requirements: [] },
   };
   const external = (
     name: string,

@@ -90,6 +90,17 @@ describe('a stage that another tool deploys', () => {
     expect(card).not.toHaveTextContent(ABOUT_PROMOTIONS);
   });
 
+  it('says why it has none of the versions', async () => {
+    const [target] = makeStage('dev', 'old').targets;
+    const unknown = { freight: undefined, value: '4.0.0', drift: true };
+    const targets = [{ ...target, state: { ...target.state!, ...unknown } }];
+    const card = await findCard(
+      apiWith({ current: [], run: undefined, targets }),
+    );
+
+    expect(card).toHaveTextContent('No other stage can take 4.0.0');
+  });
+
   it('offers no rollback when it is unhealthy', async () => {
     const conditions = [makeCondition('dev', 'Healthy', { status: 'False' })];
     const card = await findCard(apiWith({ conditions }));

@@ -6,7 +6,7 @@ import {
 import { takesPromotions } from '../../model/stageRole';
 import { useTexts } from '../../texts/useTexts';
 import { heldText, includesHeld } from '../../model/heldVersions';
-import { CommitHash } from '../../ui';
+import { CommitHash, Sentence } from '../../ui';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
 
@@ -26,7 +26,13 @@ export function VersionNote({ stage, nameOf }: CardPartProps) {
     outside ||
     stage.external ||
     findingsOf(stage).some(it => it.kind === 'drifted');
+  // Only such a finding says why an external stage has none of the pipeline's versions.
+  const unmatched = findingsOf(stage).find(
+    ({ kind, cause }) =>
+      (kind === 'unknownVersion' || kind === 'notReported') && cause.message,
+  );
   const sentences = [
+    unmatched?.summary,
     current.length === 0 &&
       takesPromotions(stage) &&
       t('facts.nothingPromoted'),
@@ -43,7 +49,7 @@ export function VersionNote({ stage, nameOf }: CardPartProps) {
   ].filter(Boolean);
   return sentences.length === 0 ? null : (
     <p className={styles.secondary}>
-      {sentences.join(' ')}{' '}
+      <Sentence text={sentences.join(' ')} />{' '}
       {outside && (
         <CommitHash
           repository={outside.repository}
