@@ -451,7 +451,10 @@ const externalStages = simulate<Board>(/\/board$/, board => {
           drift: true,
           ...report,
         },
-        facts: report && { running: { freight: [], value: '4.0.0' } },
+        facts: report && {
+          promoted: { freight: [] },
+          running: { freight: [], value: '4.0.0' },
+        },
       },
     ],
   });

@@ -5,6 +5,7 @@ import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { ADA, createTestEngine } from '@promotions/testkit/engine';
 import { pipeline, stage } from '@promotions/testkit/fixtures';
 import { z } from 'zod';
+import { readSnapshot } from '../../engine/changePipeline';
 import { createFreight } from '../../engine/commands/freight/createFreight';
 import { image } from './__testUtils__/setUp';
 import { MissingArtifactPoller } from './MissingArtifactPoller';
@@ -45,7 +46,9 @@ describeAnyDatabase('an image that does not exist yet', databases => {
         return (await createFreight(access, id, draft, ADA)).freight;
       },
       async poll() {
-        await new MissingArtifactPoller(context).poll(await engine.snapshot());
+        await new MissingArtifactPoller(context).poll(
+          await readSnapshot(access, id),
+        );
         return (await engine.snapshot()).freight[0];
       },
     };
@@ -98,7 +101,7 @@ describeAnyDatabase('an image that does not exist yet', databases => {
     }));
     const { create, promotions } = await setUp({
       ...stage('dev'),
-      promotion: { vars: {}, steps },
+      promotion: { vars: {}, steps, manual: false },
     });
 
     expect((await create()).missing).toBeDefined();

@@ -52,7 +52,7 @@ export function isNews(
 }
 
 /** See `PendingEvent.isManifestCommit`. */
-export function isManifestCommit(revision: string, images: string[] = []) {
+export function isManifestCommit(revision = '', images: string[] = []) {
   const commit = commitOf(revision);
   return (
     commit !== undefined && !images.some(it => splitImage(it).tag === commit)

@@ -25,7 +25,10 @@ it.each([
         retry: {},
       },
     ];
-    const stage = { ...aStage('dev'), promotion: { vars: {}, steps } };
+    const stage = {
+      ...aStage('dev'),
+      promotion: { vars: {}, steps, manual: false },
+    };
     expect(deploysCommits(stage, artifacts)).toBe(result);
   },
 );
