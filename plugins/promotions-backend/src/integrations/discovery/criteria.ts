@@ -1,6 +1,7 @@
 import {
   Artifact,
   artifactVersion,
+  Origin,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   artifactsContext,
@@ -119,6 +120,10 @@ function* withPositionSum(
       yield [list[at], ...others];
     }
   }
+}
+
+export function meetsCriteria({ criteria }: Origin, set: Artifact[]): boolean {
+  return criteria === undefined || evaluate(criteria, set) === true;
 }
 
 /** Returns the result, or the message of an error. */

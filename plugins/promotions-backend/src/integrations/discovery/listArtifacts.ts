@@ -6,7 +6,7 @@ import {
 import { readSnapshot } from '../../engine/changePipeline';
 import { findOrigin } from '../../engine/commands/freight/createFreight';
 import { stagesOf } from '../../outbound';
-import { DiscoveryContext, pollSubscription } from './pollSubscription';
+import { DiscoveryContext, listSubscription } from './pollSubscription';
 import { TIMEOUT_MS } from './queryRegistry';
 import { readStates } from './readStates';
 import { withSourceCommits } from './sourceCommits';
@@ -24,19 +24,9 @@ export async function listArtifacts(
   const snapshot = await readSnapshot(access, pipelineId, { partial: true });
   findOrigin(snapshot, name);
   const declared = snapshot.pipeline.origins.find(it => it.name === name)!;
-  // New criteria make a source list its older artifacts too.
-  const origin = { ...declared, criteria: 'true' };
   const states = await readStates(access.store, pipelineId, declared);
   const results = await Promise.all(
-    states.map(state =>
-      pollSubscription(
-        context,
-        snapshot,
-        origin,
-        { ...state, criteria: undefined },
-        async result => result,
-      ),
-    ),
+    states.map(state => listSubscription(context, snapshot, declared, state)),
   );
   const outbound = context.outboundFor(snapshot.entity, {
     for: stagesOf(snapshot),

@@ -174,6 +174,23 @@ export async function pollSubscription(
   }
 }
 
+/** Polls a subscription without its cursor, so that it lists older artifacts too. */
+export function listSubscription(
+  context: DiscoveryContext,
+  snapshot: DiscoveringPipeline,
+  origin: Origin,
+  state: TrackingState,
+): Promise<PollResult> {
+  // A source lists them when the origin has new criteria.
+  return pollSubscription(
+    context,
+    snapshot,
+    { ...origin, criteria: 'true' },
+    { ...state, criteria: undefined },
+    async result => result,
+  );
+}
+
 /** Artifacts are not masked: changing their text would change their version. */
 function masked(found: Discovery, mask: Mask): Discovery {
   const text = (value: string) =>

@@ -78,15 +78,7 @@ export async function discoverOnce(
     await createAllFreight(
       access,
       snapshot.pipelineId,
-      sets.map(artifacts => ({
-        origin: origin.name,
-        artifacts,
-        lookups: { found: artifacts, missing: [] },
-        // The commits of a git subscription are versions of their own.
-        confirmed: artifacts.filter(
-          item => item.kind !== 'commit' || !(item.branch ?? item.tag),
-        ),
-      })),
+      sets.map(artifacts => discoveredDraft(origin.name, artifacts)),
       { ref },
       (current, at) =>
         markWithdrawals(
@@ -126,6 +118,19 @@ export async function discoverOnce(
     access.now(),
   );
   return results.every(({ state }) => state.error === undefined);
+}
+
+/** Builds the request to create freight from what subscriptions have found. */
+export function discoveredDraft(origin: string, artifacts: Artifact[]) {
+  return {
+    origin,
+    artifacts,
+    lookups: { found: artifacts, missing: [] },
+    // The commits of a git subscription are versions of their own.
+    confirmed: artifacts.filter(
+      item => item.kind !== 'commit' || !(item.branch ?? item.tag),
+    ),
+  };
 }
 
 /** Shows on the board why the artifacts cannot become freight. */

@@ -2,7 +2,10 @@ import {
   Origin,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
-import { CheckRequest } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  CheckRequest,
+  PipelineSnapshot,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import DataLoader from 'dataloader';
 import { LRUCache } from 'lru-cache';
 import pLimit from 'p-limit';
@@ -15,6 +18,7 @@ import { ProbeInputs } from '../probes/ProbeInputs';
 import { Probe, ProbeContext } from '../probes/probes';
 import { withReporters } from '../probes/reporters';
 import { PollCoordinator } from '../probes/PollCoordinator';
+import { DeployedVersionFinder } from '../discovery/DeployedVersionFinder';
 import { DiscoveryContext, discoverOnce } from '../discovery/subscriptions';
 import { LEASE_MARGIN_MS, ProbeRunner } from './ProbeRunner';
 import { RequestLimiter } from './RequestLimiter';
@@ -48,6 +52,7 @@ export class Watcher {
   readonly #limiter: RequestLimiter;
   readonly #inputs: ProbeInputs;
   readonly #runner: ProbeRunner;
+  readonly #deployed: DeployedVersionFinder;
 
   constructor(
     private readonly options: {
@@ -67,6 +72,7 @@ export class Watcher {
     this.#coordinator = new PollCoordinator({ ...probes, batcher });
     this.#limiter = new RequestLimiter(concurrency, batcher);
     this.#inputs = new ProbeInputs(store);
+    this.#deployed = new DeployedVersionFinder(options.discovery);
     const extended = new DataLoader<Observation, boolean>(
       found => store.extendConditions([...found]),
       { cache: false, batchScheduleFn: batcher.schedule },
@@ -174,6 +180,13 @@ export class Watcher {
     }
     await this.#coordinator.wake(pipelineId, '');
     this.#scheduler.kick(`${pipelineId}/origin/`);
+  }
+
+  /** Polls the origins once for each unknown version that an external stage runs. */
+  async discoverDeployed(snapshot: PipelineSnapshot): Promise<void> {
+    if (this.#deployed.claimPoll(snapshot)) {
+      await this.discover(snapshot.pipelineId);
+    }
   }
 
   /**
@@ -292,9 +305,11 @@ export class Watcher {
             ({ name }) => name === origin.name,
           );
           if (snapshot && fresh) {
-            await this.#withConcurrencyLimit(() =>
-              discoverOnce(discovery, snapshot, fresh),
-            );
+            await this.#withConcurrencyLimit(async () => {
+              if (await discoverOnce(discovery, snapshot, fresh)) {
+                await this.#deployed.createOlder(snapshot, fresh);
+              }
+            });
           }
         } catch (error) {
           discovery.logger.warn(

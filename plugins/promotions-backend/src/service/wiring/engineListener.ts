@@ -38,6 +38,7 @@ export function createEngineListener(
         void parts.changeReader.read(pipelineId, stage);
       }
       void parts.missingArtifacts.poll(planned.snapshot);
+      void watcher.discoverDeployed(planned.snapshot);
       outbox.wake();
       void recordSourceChanges(parts, planned);
     },

@@ -133,14 +133,7 @@ export async function createAllFreight(
         if (created) {
           next = appendTimeline(
             withNewFreight(next, freight),
-            newFreightEntry(freight),
-            ...(request.notes ?? []).map(message => ({
-              at,
-              kind: 'origin.noted' as const,
-              actor: `origin:${declaredOrigin(freight)}`,
-              freight: freight.id,
-              message,
-            })),
+            ...describeCreation(freight, request, at),
           );
         } else if (isRestored) {
           next = appendTimeline(changeFreight(next, freight.id, freight), {
@@ -177,6 +170,61 @@ export async function createAllFreight(
     // withdrawn by `prepare`.
     { partial: false },
   );
+}
+
+/**
+ * Creates freight that its origin has found later than newer freight.
+ *
+ * @param findTime - returns the time that orders it, unless its version does
+ */
+export function createEarlierFreight(
+  access: PipelineAccess,
+  pipelineId: string,
+  draft: FreightDraft & { origin: string },
+  findTime: (freight: readonly Freight[], now: Date) => string,
+): Promise<void> {
+  return changePipeline(
+    access,
+    pipelineId,
+    async (snapshot, now) => {
+      const { freight, created } = await findOrBackdateFreight(
+        access,
+        snapshot,
+        draft,
+        {
+          createdAt: findTime(snapshot.freight, now),
+          createdBy: `origin:${draft.origin}`,
+        },
+        now,
+      );
+      const next = created
+        ? appendTimeline(
+            withNewFreight(snapshot, freight),
+            ...describeCreation(freight, draft, now.toISOString()),
+          )
+        : snapshot;
+      return { next, result: undefined };
+    },
+    { partial: false },
+  );
+}
+
+/** Returns the timeline entries for new freight. */
+function describeCreation(
+  freight: Freight,
+  { notes = [] }: FreightDraft,
+  at: string,
+) {
+  return [
+    newFreightEntry(freight),
+    ...notes.map(message => ({
+      at,
+      kind: 'origin.noted' as const,
+      actor: `origin:${declaredOrigin(freight)}`,
+      freight: freight.id,
+      message,
+    })),
+  ];
 }
 
 /** Records what the request says about missing artifacts. */
@@ -264,13 +312,31 @@ export async function withUnlistedFreight(
     .sort();
   const createdAt = writtenAt ?? new Date(Date.parse(oldest) - 1).toISOString();
   const creation = { createdAt, createdBy: ENGINE_ACTOR };
-  const found = await findOrBuildFreight(access, snapshot, draft, creation);
-  const { id, madeAt = createdAt } = found.freight;
-  const freight = { ...found.freight, madeAt, createdAt: now.toISOString() };
+  const { freight, created } = await findOrBackdateFreight(
+    access,
+    snapshot,
+    draft,
+    creation,
+    now,
+  );
   return {
-    id,
-    snapshot: found.created ? withNewFreight(snapshot, freight) : snapshot,
+    id: freight.id,
+    snapshot: created ? withNewFreight(snapshot, freight) : snapshot,
   };
+}
+
+/** Builds freight that is created now, and ordered as if created at `creation.createdAt`. */
+async function findOrBackdateFreight(
+  access: PipelineAccess,
+  snapshot: PipelineSnapshot,
+  draft: FreightDraft,
+  creation: Pick<Freight, 'createdAt' | 'createdBy'>,
+  now: Date,
+): Promise<CreateFreightResult> {
+  const found = await findOrBuildFreight(access, snapshot, draft, creation);
+  const { madeAt = creation.createdAt } = found.freight;
+  const freight = { ...found.freight, madeAt, createdAt: now.toISOString() };
+  return found.created ? { freight, created: true } : found;
 }
 
 /** Adds freight, and qualifies the names of the freight that shares its version. */
