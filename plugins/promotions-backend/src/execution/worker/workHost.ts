@@ -165,6 +165,7 @@ export function workHost(
         stage,
         environment: known && (known.find(environment)?.name ?? environment),
       },
+      work.ref.kind,
     );
     if (cause) {
       // An earlier pass may have let the previous step finish.

@@ -10,10 +10,13 @@ export const MISSING_RULES = 'rules:missing';
 
 export const PIPELINE_ARCHIVED = 'The catalog no longer declares the pipeline.';
 
-/** Explains why a stage takes no work any more, if that is so. */
+type WorkKind = 'promotion' | 'task';
+
+/** Explains why a stage takes no such work any more. An external stage still runs tasks. */
 export function describeRemoval(
   { pipeline, archivedAt }: { pipeline?: Pipeline; archivedAt?: string },
   name: string,
+  kind: WorkKind = 'promotion',
 ): string | undefined {
   if (archivedAt || !pipeline) {
     return PIPELINE_ARCHIVED;
@@ -22,7 +25,7 @@ export function describeRemoval(
   if (!stage) {
     return `${name} was removed from the pipeline.`;
   }
-  if (stage.external) {
+  if (stage.external && kind === 'promotion') {
     return describeExternal(stage);
   }
   return isControlFlow(stage)
@@ -40,6 +43,7 @@ export function describeRemoval(
 export function whyRulesAreMissing(
   declared: { pipeline?: Pipeline; archivedAt?: string },
   { stage: name, environment }: Pick<Promotion, 'stage' | 'environment'>,
+  kind?: WorkKind,
 ): string | undefined {
   const hasLeft =
     environment !== undefined &&
@@ -47,7 +51,7 @@ export function whyRulesAreMissing(
       it => it.name === name && it.environment !== environment,
     );
   return (
-    describeRemoval(declared, name) ??
+    describeRemoval(declared, name, kind) ??
     (hasLeft
       ? `${name} has left the environment ${environment} since the request.`
       : undefined)
