@@ -14,6 +14,7 @@ import {
 } from './clearance';
 import { Condition } from './condition';
 import { CommitReading, StoredDesiredState } from './desiredState';
+import { ClusterPart } from './environment';
 import { Incident } from './finding';
 import { FreightWithStatus } from './freight';
 import { OriginNote } from './originNote';
@@ -190,11 +191,18 @@ export interface PipelineSnapshot {
   /** Applicable freezes, by stage name. */
   freezes: Record<string, Freeze[]>;
   /**
-   * Patterns of the senders and targets that each environment owns, by name.
+   * Patterns of the senders, targets and cluster objects that each environment
+   * owns, by name. `files` are those that it owns among the files that external
+   * stages read.
    */
   environmentReporters?: Record<
     string,
-    { senders: string[]; targets: string[] }
+    {
+      senders: string[];
+      targets: string[];
+      clusters?: ClusterPart[];
+      files?: Array<{ repository: string; branch: string; path: string }>;
+    }
   >;
   /** Names of the registered steps that are `passive`. */
   passiveSteps?: string[];

@@ -145,3 +145,83 @@ describe('a write reaches an environment only if it names the version', () => {
     expect(hasReachedEnvironment(snapshot, run)).toBe(expected);
   });
 });
+
+describe('an external stage reaches an environment', () => {
+  const OWNED = 'argocd:arn:aws:eks:cluster/main/argocd/shop-qa';
+  const OTHER = 'argocd:arn:aws:eks:cluster/main/argocd/shop-lab';
+  const place = { repository: 'shop', branch: 'main' };
+  const environmentReporters = {
+    staging: {
+      senders: [],
+      targets: ['eu'],
+      clusters: [{ cluster: '*/main', names: ['*-qa'] }],
+      files: [{ ...place, path: 'qa.yaml' }],
+    },
+  };
+  const artifacts = [
+    { kind: 'generic' as const, name: 'app', version: '1.0.0' },
+  ];
+  const freight = [{ ...someFreight('f1', 10), artifacts }];
+  const inGit = (path: string, value: string, revision = 'a'.repeat(40)) => ({
+    targets: reported(OTHER).targets!.map(it => ({ ...it, revision })),
+    desiredStates: [
+      {
+        ...place,
+        stage: 'qa',
+        freight: [],
+        fields: [{ path, key: ['tag'], value }],
+      },
+    ],
+  });
+
+  it.each<[string, Partial<PipelineSnapshot>, boolean]>([
+    ['by a report from its object', reported(OWNED, 'lab'), true],
+    [
+      'not by another object under the name of its target',
+      reported(OTHER),
+      false,
+    ],
+    [
+      'not by another sender under the name of its target',
+      reported('ci'),
+      false,
+    ],
+    ['not by an earlier promotion', { ...reported(OTHER), ...wrote() }, false],
+    [
+      'by a commit, if its file has the version',
+      inGit('qa.yaml', '1.0.0'),
+      true,
+    ],
+    ['not by a commit that the branch lacks', inGit('qa.yaml', '0.9.0'), false],
+    ['not by another file', inGit('lab.yaml', '1.0.0'), false],
+    [
+      'not by its file, without a commit',
+      inGit('qa.yaml', '1.0.0', '1.0.0'),
+      false,
+    ],
+  ])('%s', (_, facts, expected) => {
+    const qa = { ...aStage('qa'), external: { steps: [] } };
+    qa.promotion.steps = [];
+    const snapshot = aSnapshot([qa], {
+      ...facts,
+      freight,
+      environmentReporters,
+    });
+    expect(hasReachedEnvironment(snapshot, run)).toBe(expected);
+  });
+
+  it('not by a takeover before its verification ends', () => {
+    const stay = {
+      stage: 'qa',
+      origin: 'app',
+      freight: 'f1',
+      since: minutesAgo(1),
+    };
+    const snapshot = aSnapshot([], {
+      ...reported(OTHER),
+      current: [{ ...stay, external: {} }],
+      environmentReporters,
+    });
+    expect(hasReachedEnvironment(snapshot, run)).toBe(false);
+  });
+});

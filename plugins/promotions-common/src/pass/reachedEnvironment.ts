@@ -2,10 +2,19 @@ import { matchesGlob } from '../rules/administration/glob';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { reportAbout } from '../execution/lifecycle/targetReports';
 import { desiredStatesOf, variablesIn } from '../rules/desired';
-import { versionScorer } from '../versions';
-import { PipelineSnapshot, StageRun, StepDefinition } from '../model';
+import { commitOf, versionScorer } from '../versions';
+import {
+  ClusterPart,
+  PipelineSnapshot,
+  StageRun,
+  StepDefinition,
+} from '../model';
 import { own } from '../lib/own';
 import { GIT_STEP } from '../document/gitSteps';
+import { isExternalRun } from './isExternalRun';
+
+/** The sender of a probe's report: `<uses>:<cluster>/<namespace>/<name>`. */
+const PROBED_OBJECT = /^[^:]+:(.+)\/([^/]+)\/([^/]+)$/;
 
 /**
  * Whether the freight of a run was shown to have reached the run's environment.
@@ -78,22 +87,30 @@ function namesVersion(snapshot: PipelineSnapshot, run: StageRun): boolean {
 
 function hasChangedEnvironment(
   snapshot: PipelineSnapshot,
-  { stage, freight, environment }: StageRun,
+  run: StageRun,
 ): boolean {
+  const { stage, freight, environment } = run;
   const owns = own(snapshot.environmentReporters ?? {}, environment ?? '');
   if (!owns) {
     return false;
   }
-  const matches = (patterns: string[], name: string) =>
-    patterns.some(pattern => matchesGlob(pattern, name));
   const reports = snapshot.targets.flatMap(state => {
     const report = state.stage === stage && reportAbout(state, freight);
     return report && report.phase === 'Succeeded' && report.sender !== undefined
-      ? [{ target: state.target, sender: report.sender }]
+      ? [{ ...report, target: state.target, sender: report.sender }]
       : [];
   });
   if (owns.senders.length > 0) {
     return reports.some(({ sender }) => matches(owns.senders, sender));
+  }
+  // The document chooses the names of its targets, and no promotion has checked them.
+  if (isExternalRun(snapshot, run)) {
+    return reports.some(
+      ({ sender, revision, target }) =>
+        isOwnedObject(owns.clusters ?? [], sender) ||
+        (commitOf(revision) !== undefined &&
+          isInOwnedFile(snapshot, run, target)),
+    );
   }
   return (
     reports.some(({ target }) => matches(owns.targets, target)) ||
@@ -105,4 +122,53 @@ function hasChangedEnvironment(
         promotion.freight.includes(freight),
     )
   );
+}
+
+function isOwnedObject(owned: ClusterPart[], sender: string): boolean {
+  const [, cluster, namespace, name] = PROBED_OBJECT.exec(sender) ?? [];
+  return (
+    cluster !== undefined &&
+    owned.some(
+      ({ cluster: pattern, namespaces = ['*'], names = ['*'] }) =>
+        matchesGlob(pattern, cluster) &&
+        matches(namespaces, namespace) &&
+        matches(names, name),
+    )
+  );
+}
+
+/**
+ * Whether a file of the environment has the version at the head of the stage's
+ * branch. The reported commit is no proof, because it may never have been merged.
+ */
+function isInOwnedFile(
+  snapshot: PipelineSnapshot,
+  { stage, freight: id, environment = '' }: StageRun,
+  target: string,
+): boolean {
+  const { files = [] } =
+    own(snapshot.environmentReporters ?? {}, environment) ?? {};
+  const freight = snapshotIndex(snapshot).freight(id);
+  const namesFreight = (value: string) =>
+    freight && versionScorer(value, { known: snapshot.freight })(freight) > 0;
+  return desiredStatesOf(snapshot, stage)
+    .filter(it => (it.target ?? target) === target)
+    .some(({ repository, branch, fields }) =>
+      fields.some(
+        ({ path, value, ineffective }) =>
+          value !== undefined &&
+          !ineffective &&
+          namesFreight(value) &&
+          files.some(
+            it =>
+              it.repository === repository &&
+              it.branch === branch &&
+              it.path === path,
+          ),
+      ),
+    );
+}
+
+function matches(patterns: readonly string[], name: string): boolean {
+  return patterns.some(pattern => matchesGlob(pattern, name));
 }

@@ -17,6 +17,7 @@ import { readsEditableFreight } from '../rules/releasePlan/inputs';
 import { currentFacts, planDefinition } from '../rules/releasePlan/releasePlan';
 import { put } from './state/lists';
 import { isOpen } from './gates';
+import { isExternalRun } from './isExternalRun';
 import { inputDigests } from './taskInputs';
 
 const HOW_TO_AUTHORIZE =
@@ -221,6 +222,16 @@ function restrict(
   ) {
     return unauthorized(
       'it reads the metadata, labels or alias of a version that does not meet the requirements of the stage',
+    );
+  }
+  // An editor can point an external stage at an object that runs any version.
+  if (
+    !isSameFreight &&
+    isExternalRun(snapshot, run) &&
+    unmet.some(it => it.policy !== undefined && !stopsWrites(it))
+  ) {
+    return unauthorized(
+      'another tool has deployed a version that does not meet the requirements of a policy',
     );
   }
   const obstacle = unmet.find(stopsWrites);

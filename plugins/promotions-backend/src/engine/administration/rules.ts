@@ -25,6 +25,7 @@ import {
   NO_ENVIRONMENTS,
 } from '../../outbound/environments/Environments';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
+import { ownsPart, urlOf } from '../../outbound/environments/ownership';
 import { StoredSnapshot } from '../../database/Store';
 import { SnapshotOptions } from '../../database/snapshots/snapshot';
 import { Registry } from '../registry';
@@ -157,10 +158,11 @@ export async function withRules(
     ...snapshot,
     memberships,
     environmentReporters: Object.fromEntries(
-      environments.all.map(({ name, owns: { senders, targets } }) => [
-        name,
-        { senders, targets },
-      ]),
+      environments.all.map(({ name, owns }) => {
+        const { senders, targets, clusters } = owns;
+        const files = listOwnedFiles({ owns }, stored);
+        return [name, { senders, targets, clusters, files }];
+      }),
     ),
     passiveSteps: [...(registry?.steps.values() ?? [])]
       .filter(step => step.passive)
@@ -183,6 +185,27 @@ export async function withRules(
         ? { owners: [], members: {}, unknownUsers: [] }
         : await people.directoryFor(stored.entity, approvals),
   };
+}
+
+/** Lists the files that external stages read, and that the environment owns. */
+function listOwnedFiles(
+  environment: Pick<Environment, 'owns'>,
+  {
+    pipeline,
+    desiredStates = [],
+  }: Pick<StoredSnapshot, 'pipeline' | 'desiredStates'>,
+) {
+  return pipeline.stages
+    .filter(it => it.external)
+    .flatMap(({ name }) => desiredStates.filter(it => it.stage === name))
+    .flatMap(({ repository, branch, fields }) => {
+      const url = urlOf(repository);
+      return fields
+        .filter(
+          ({ path }) => url && ownsPart(environment, { url, branch, path }),
+        )
+        .map(({ path }) => ({ repository, branch, path }));
+    });
 }
 
 function isApproval(gate: Gate): gate is ApprovalGate {

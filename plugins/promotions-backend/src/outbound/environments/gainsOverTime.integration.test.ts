@@ -189,7 +189,7 @@ describe('an editor ships only what was approved', () => {
 
   beforeAll(async () => {
     pipelines = await startEditedPipelines(
-      CELLS.map(({ name }) => name),
+      [...CELLS.map(({ name }) => name), 'external'],
       CELLS.filter(({ moment }) => MOMENTS[moment].ungated).map(
         ({ name }) => name,
       ),
@@ -213,4 +213,28 @@ describe('an editor ships only what was approved', () => {
       );
     },
   );
+
+  it('with an external stage, whose task was authorized for another version', async () => {
+    const pipeline = await pipelines.open('external');
+    const announce: Change = it => {
+      it.prod.targets = [{ name: 'eu' }];
+      it.prod.promotionTasks = [it.write('announce ${{ freight.version }}')];
+    };
+    await pipeline.edit(announce);
+    await release(pipeline);
+    await pipeline.report('1.0.0');
+    const approved = await pipeline.writes();
+    expect(approved).toContain('announce 1.0.0');
+
+    await pipeline.edit(announce, it =>
+      Object.assign(it.prod.promotion, {
+        strategy: 'external',
+        steps: undefined,
+      }),
+    );
+    const { readOnly } = await pipeline.report('2.0.0');
+
+    expect(readOnly).toContain('does not meet the requirements of a policy');
+    expect(await pipeline.writes()).toEqual(approved);
+  });
 });

@@ -1,7 +1,10 @@
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import { pipelineComponent, startBackend } from '@promotions/testkit/backend';
 import { until } from '@promotions/testkit/engine';
+import { reportDeployment } from '@promotions/testkit/http';
 import { TestServer } from '@promotions/testkit/net';
+
+const BOT = { name: 'bot', secret: 'the-secret-of-the-deploying-bot' };
 
 type Step = { id?: string; name?: string; uses: string; with: object };
 
@@ -13,6 +16,7 @@ export interface Editable {
     environment?: string;
     labels: Record<string, string>;
     healthy?: string[];
+    targets?: Array<{ name: string }>;
     promotion: { vars: Record<string, string>; steps: Step[] };
     verification: { tasks: Step[] };
     promotionTasks: Step[];
@@ -144,6 +148,7 @@ export async function startEditedPipelines(names: string[], ungated: string[]) {
             rollbackGracePeriod: '0s',
           },
         ],
+        senders: [{ name: BOT.name, secrets: [BOT.secret] }],
         limits: { drain: '1s' },
       },
     },
@@ -204,6 +209,26 @@ export async function startEditedPipelines(names: string[], ungated: string[]) {
           artifacts: [{ kind: 'generic', name: 'app', version: '2.0.0' }],
         });
         await client.createPromotion(id, { ...about(), freight: next.id });
+      },
+      /** Reports a version from the target `eu`, and returns its promotion task. */
+      async report(version: string) {
+        const { id: reported } = await client.createFreight(id, {
+          artifacts: [{ kind: 'generic', name: 'app', version }],
+        });
+        await reportDeployment(backend.url, BOT, {
+          pipeline: id,
+          stage: 'prod',
+          target: 'eu',
+          revision: version,
+        });
+        return until(async () => {
+          const run = await latestRun();
+          const tasks =
+            run?.freight === reported
+              ? (await client.getRun(run.id)).tasks
+              : [];
+          return tasks.find(it => it.phase === 'promotionTasks');
+        });
       },
       reportUnhealthy: () =>
         client.reportCondition(id, 'prod', 'Up', { status: 'False' }),
