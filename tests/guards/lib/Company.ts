@@ -7,6 +7,10 @@ import {
 } from '@backstage/backend-plugin-api';
 import { mockServices } from '@backstage/backend-test-utils';
 import { Entity } from '@backstage/catalog-model';
+import {
+  NotificationSendOptions,
+  notificationService,
+} from '@backstage/plugin-notifications-node';
 import permissionPlugin from '@backstage/plugin-permission-backend';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import githubModule from '@promotions/backstage-plugin-promotions-backend-module-github';
@@ -68,6 +72,7 @@ export class Company {
   /** The documents of the set-up, by component. */
   generated!: Record<string, Yaml>;
   readonly logger = mockServices.logger.mock({ child: () => this.logger });
+  readonly notifications: NotificationSendOptions[] = [];
   readonly #documents: Record<string, string> = {};
   readonly #started: Array<{ stop(): Promise<void> }> = [];
   #registryUrl!: string;
@@ -201,6 +206,9 @@ export class Company {
         permissionsRegistryServiceFactory,
         provideService(coreServices.userInfo, userInfo),
         provideService(coreServices.logger, this.logger),
+        provideService(notificationService, {
+          send: async sent => void this.notifications.push(sent),
+        }),
         provideService(
           coreServices.urlReader,
           documentReader(this.#documents, documentUrl),

@@ -114,7 +114,8 @@ export interface TimelineData {
     repeated?: boolean;
   };
   'stage.failed': RunData & SetData & { state?: StageStatus };
-  'stage.madeExternal': undefined;
+  /** `environment` is the one that the stage belonged to before. */
+  'stage.madeExternal': { environment?: string };
   'stage.passed': undefined;
   /** `restricted` is set if a freeze or a rejection applied. */
   'stage.released': NonNullable<CurrentFreight['external']> & {

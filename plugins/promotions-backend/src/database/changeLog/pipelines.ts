@@ -11,6 +11,7 @@ import { Knex } from 'knex';
 import { createHash } from 'node:crypto';
 import { Environments } from '../../outbound/environments/Environments';
 import { isTemplateRef } from '../identityMatching/locations';
+import { describeMadeExternal, listMadeExternal } from './madeExternal';
 import { newId } from '../sql/ids';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 import { environmentsIn } from '../transactionContext';
@@ -107,10 +108,15 @@ function documentChange(before?: PipelineRow, after?: PipelineRow) {
     entity: entityFields(fromJson(row.entity)),
   }));
   const change = describeChange(old, current);
-  const message = 'Continues an earlier pipeline, and keeps its history.';
+  const message = [
+    ...(isRestored
+      ? ['Continues an earlier pipeline, and keeps its history.']
+      : []),
+    ...listMadeExternal(before, after).map(describeMadeExternal),
+  ].join(' ');
   return isRestored
     ? { ...change, outcome: 'Created' as const, message }
-    : change;
+    : change && { ...change, ...(message && { message }) };
 }
 
 function entityFields({ metadata, spec }: Partial<Entity>) {

@@ -19,6 +19,7 @@ import { writeOutbox } from '../outbox/outbox';
 import { lockEntityLinks, lockPipelines, wakePipelines } from './pipelineLinks';
 import { toSummary } from './pipelines';
 import { saveStages } from './pipelineStages';
+import { buildMadeExternalEntries } from '../changeLog/madeExternal';
 import { followStageRename } from './stageRenames';
 import { fromOptionalJson } from '../sql/rows';
 import { PipelineDocumentUpdate } from '../types';
@@ -79,7 +80,11 @@ export async function saveOnlyDocuments(
   const timelines = [];
   for (const { update, known: existing, row } of readings) {
     const renamed = await followStageRename(tx, existing, row, now);
-    const entries = [...entriesOf(update, existing, row, now), ...renamed];
+    const entries = [
+      ...entriesOf(update, existing, row, now),
+      ...renamed,
+      ...(await buildMadeExternalEntries(tx, existing, row, now)),
+    ];
     if (entries.length > 0) {
       timelines.push({ pipelineId: row.id, entries });
     }

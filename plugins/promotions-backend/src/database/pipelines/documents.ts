@@ -21,6 +21,7 @@ import { IN_FLIGHT } from '../tables/promotions';
 import { identityColumns, isContinuable, releaseRef } from './identityColumns';
 import { newId } from '../sql/ids';
 import { writeOutbox } from '../outbox/outbox';
+import { buildMadeExternalEntries } from '../changeLog/madeExternal';
 import { toSummary } from './pipelines';
 import {
   fromJson,
@@ -89,7 +90,11 @@ export async function savePipelineDocument(
   await appendAndPublish(
     tx,
     row.id,
-    [...entriesOf(update, existing, row, now), ...renamed],
+    [
+      ...entriesOf(update, existing, row, now),
+      ...renamed,
+      ...(await buildMadeExternalEntries(tx, existing, row, now)),
+    ],
     now,
   );
   if (hasNewRevision(existing, row)) {

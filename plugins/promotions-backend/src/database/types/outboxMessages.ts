@@ -20,6 +20,8 @@ const FORWARDED_FIELDS = {
   'rollback.refused': ['members'],
   'stage.changedOutside': ['replaced', 'repeated', 'ineffective', 'paused'],
   'stage.failed': ['members', 'state'],
+  'stage.madeExternal': ['environment'],
+  'stage.released': ['restricted'],
   'step.notified': ['key', 'to', 'severity', 'set'],
   'step.published': ['topic', 'payload', 'idKey'],
 } as const satisfies { [K in TimelineKind]?: Array<keyof TimelineData[K]> };

@@ -26,6 +26,10 @@ export interface NotifierOptions {
     pipelineId: string,
     stage?: string,
   ): Promise<MessageContext | undefined>;
+  findStageContacts(
+    pipelineId: string,
+    place: { stage: string; environment?: string },
+  ): Promise<string[]>;
   store: Store;
   loadUserNames?(refs: string[]): Promise<(ref: string) => string>;
   findPendingApproval: (
@@ -104,8 +108,15 @@ export class Notifier {
     ]);
     const message = messageFor({
       environmentOwners:
-        kind === 'stage-unhealthy'
+        kind === 'stage-unhealthy' || entry.kind === 'stage.released'
           ? (await placeOf(pipelineId, entry.stage))?.owners
+          : undefined,
+      contacts:
+        entry.kind === 'stage.madeExternal'
+          ? await this.options.findStageContacts(pipelineId, {
+              stage: entry.stage!,
+              environment: entry.data?.environment,
+            })
           : undefined,
       kind,
       entry,

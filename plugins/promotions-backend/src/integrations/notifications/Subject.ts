@@ -32,6 +32,8 @@ export interface Subject {
   run?: StageRun;
   approval?: PendingApproval;
   environmentOwners?: string[];
+  /** The contacts of a stage that was made external, if it had mandatory requirements. */
+  contacts?: string[];
   /** Gives the display name of the requester, and of the user who caused a finding. */
   nameOf?: (ref: string) => string;
 }

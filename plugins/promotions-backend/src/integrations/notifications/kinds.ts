@@ -25,6 +25,7 @@ const EVENT_KINDS: ByMessage<NotificationKind> = {
   'release.superseded': 'promotion-ended',
   'step.notified': 'pipeline-message',
   'document.broken': 'document-broken',
+  'stage.madeExternal': 'changed-outside',
 };
 
 /** The messages with which versions before 1.2 notified of a finding. */
@@ -57,6 +58,9 @@ export function notificationKind(
   }
   if (kind === 'promotion.created' && data?.rollbackOf !== undefined) {
     return 'rolled-back';
+  }
+  if (kind === 'stage.released' && data?.restricted) {
+    return 'changed-outside';
   }
   return EVENT_KINDS[kind];
 }

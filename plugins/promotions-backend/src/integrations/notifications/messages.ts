@@ -39,6 +39,10 @@ const EVENT_DRAFTS: Partial<
       ? releaseSuperseded(subject)
       : promotionEnded(subject),
   'rolled-back': autoRollbackRequested,
+  'changed-outside': subject =>
+    subject.entry.kind === 'stage.madeExternal'
+      ? madeExternal(subject)
+      : restrictedRelease(subject),
   'pipeline-message': stepMessage,
   'document-broken': documentBroken,
 };
@@ -89,6 +93,35 @@ function autoRollbackRequested(subject: Subject): MessageDraft {
     title: titleFor(autoRollbackTitle(promotion), subject),
     body: [entry.message, !promotion?.startedAt && promotion?.message],
     severity: 'high',
+  };
+}
+
+/** Another tool has deployed a version during a freeze, or after its rejection. */
+function restrictedRelease(subject: Subject): MessageDraft {
+  const { entry, environmentOwners = [] } = subject;
+  const owners = toOwners(subject);
+  return {
+    ...owners,
+    to: [...owners.to, ...environmentOwners],
+    title: `Another tool deployed ${versionOf(subject)} to ${
+      entry.stage
+    }, although it was blocked.`,
+    severity: 'high',
+  };
+}
+
+function madeExternal(subject: Subject): MessageDraft {
+  const { entry, pipeline, contacts = [] } = subject;
+  return {
+    ...toOwners(subject),
+    to: contacts,
+    title: `${entry.stage} was made external.`,
+    body: [
+      'Another tool deploys it now, so the requirements of policies are no longer enforced there.',
+      'Review the change of the pipeline document.',
+    ],
+    severity: 'high',
+    scope: [pipeline.id, `${entry.stage}`, 'external'],
   };
 }
 

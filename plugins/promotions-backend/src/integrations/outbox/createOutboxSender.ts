@@ -18,6 +18,7 @@ import { ChatChannel, ChatChannelConfig } from '../notifications/ChatChannel';
 import { NotificationKind } from '../notifications/kinds';
 import { Notifier } from '../notifications/Notifier';
 import { OptionalNotifications } from '../notifications/OptionalNotifications';
+import { findStageContacts } from '../notifications/findStageContacts';
 import { placeOf } from '../notifications/placeOf';
 import { loadUserNames } from '../notifications/userNames';
 import {
@@ -89,6 +90,7 @@ export function createOutboxSender(
   const notifier = new Notifier({
     audiences,
     placeOf: (id, stage) => placeOf(access, id, stage),
+    findStageContacts: (...args) => findStageContacts(access, ...args),
     store,
     loadUserNames:
       auth && catalog && (refs => loadUserNames({ auth, catalog }, refs)),
