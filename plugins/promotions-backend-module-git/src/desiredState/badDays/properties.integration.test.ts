@@ -38,12 +38,46 @@ const EPISODES: Action[][] = [
   ['upgrade'],
 ];
 
+/** The episodes of a day on which a bot deploys some stages. */
+const BOT_EPISODES: Action[][] = [
+  ['handBack', 'release', 'setNewestTag', 'deploy'],
+  ['handBack', 'setAnyTag', 'deploy'],
+  ['handBack', 'setAnyTag', 'poll', 'setAnyTag', 'deploy'],
+  ['handBack', 'setUnknownTag', 'deploy'],
+  ['handBack', 'release', 'setNewestTag', 'failToDeploy'],
+  ['setOlderTag', 'deploy', 'handBack'],
+  ['takeOver'],
+  ['takeOver', 'release', 'deploy'],
+  ['release', 'deploy'],
+  ['revert', 'deploy'],
+  ['editOtherKeys'],
+  ['promoteManually'],
+  ['resume'],
+];
+
+/** The bot rolls a version back in staging before prod has taken it. */
+const BOT_ROLLBACK: Action[] = [
+  'handBack',
+  'release',
+  'setNewestTag',
+  'deploy',
+  'pauseProd',
+  'release',
+  'setNewestTag',
+  'deploy',
+  'revert',
+  'deploy',
+  'resumeProd',
+];
+
 /** Kinds of events without which the invariants would hold trivially. */
 const COMMON = [
   'verified',
   'policySucceeded',
   'personSucceeded',
   'policyRollbackSucceeded',
+  'deployedExternally',
+  'rolledBackExternally',
 ];
 const RARE = [
   'policyAborted',
@@ -55,6 +89,7 @@ const RARE = [
   'restored',
   'upgraded',
   'raced',
+  'takenOver',
 ];
 const SITUATIONS = IS_FULL ? [...COMMON, ...RARE] : COMMON;
 
@@ -68,8 +103,10 @@ describeSqlite('random bad days in a real repository', databases => {
       const pick = seededPicker(`${SEED}${number}`);
       // Later in a day, a hold usually prevents an automatic rollback.
       const failsEarly = number % 10 === 2;
+      const hasBot = number % 5 === 4;
       const setup = {
-        rendered: number % 2 === 1,
+        // An external stage must name its field.
+        rendered: number % 2 === 1 && !hasBot,
         autoRollback: pick([true, false]) || failsEarly,
       };
       const count = (situation: string) => seen.add(situation);
@@ -79,9 +116,14 @@ describeSqlite('random bad days in a real repository', databases => {
           await day.act('release');
           await day.act('failToDeploy');
         }
-        for (let episode = 0; episode < EPISODES_PER_DAY; episode++) {
+        for (const action of hasBot ? BOT_ROLLBACK : []) {
+          await day.act(action);
+        }
+        // The bot's episodes are longer.
+        const episodes = hasBot ? EPISODES_PER_DAY / 2 : EPISODES_PER_DAY;
+        for (let episode = 0; episode < episodes; episode++) {
           const stage = pick(STAGES);
-          for (const action of pick(EPISODES)) {
+          for (const action of pick(hasBot ? BOT_EPISODES : EPISODES)) {
             await day.act(action, stage);
           }
         }

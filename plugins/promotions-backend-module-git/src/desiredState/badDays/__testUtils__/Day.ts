@@ -27,6 +27,12 @@ export type Action =
   | 'promoteOtherTeam'
   | 'promoteManually'
   | 'promoteTagInGit'
+  | 'handBack'
+  | 'takeOver'
+  | 'setNewestTag'
+  | 'setAnyTag'
+  | 'pauseProd'
+  | 'resumeProd'
   | 'resume'
   | 'poll'
   | 'backUp'
@@ -95,7 +101,7 @@ export class Day implements Record<Action, (stage: StageName) => unknown> {
   /** The target deploys the head of the branch. */
   async deploy(stage: StageName) {
     const commit = await this.#head();
-    this.referee.ledger.deployed[stage] = commit;
+    await this.referee.recordDeployment(stage, commit);
     await this.world.shop.report(stage, commit);
     // Earlier drift is shown while the commit is being read.
     await this.world.shop.stageWhen(
@@ -111,6 +117,45 @@ export class Day implements Record<Action, (stage: StageName) => unknown> {
   async setOlderTag(stage: StageName) {
     const tag = this.options.pick(['0.1.0', ...this.#tags.slice(-3, -1)]);
     await this.#edit(stage, text => withTag(text, tag));
+  }
+
+  /** A bot's commit, which follows each build. */
+  async setNewestTag(stage: StageName) {
+    await this.#setTag(stage, this.#tags.at(-1)!);
+  }
+
+  /** A bot's commit, which may go forward, back, or past another stage. */
+  async setAnyTag(stage: StageName) {
+    await this.#setTag(stage, this.options.pick(this.#tags));
+  }
+
+  /** Makes the stage external. */
+  async handBack(stage: StageName) {
+    const { sightings, written } = this.referee.ledger;
+    sightings[stage] ??= [];
+    // The first promotion after a takeover replaces whatever the bot has left.
+    written[stage] = undefined;
+    await this.world.setExternal(stage, true);
+  }
+
+  async takeOver(stage: StageName) {
+    if (this.world.external.has(stage)) {
+      this.referee.ledger.sightings[stage] = undefined;
+      await this.world.setExternal(stage, false);
+      this.options.count('takenOver');
+    }
+  }
+
+  /** Keeps a version in staging, until the bot has had time to roll it back. */
+  async pauseProd() {
+    const { shop, external } = this.world;
+    if (!external.has('prod')) {
+      await shop.client.setHold(shop.id, { stage: 'prod', origin: 'default' });
+    }
+  }
+
+  resumeProd() {
+    return this.resume('prod');
   }
 
   async setUnknownTag(stage: StageName) {
@@ -270,6 +315,12 @@ export class Day implements Record<Action, (stage: StageName) => unknown> {
     this.options.count(situation);
   }
 
+  async #setTag(stage: StageName, tag: string) {
+    if ((await this.referee.tagAt(stage)) !== tag) {
+      await this.#edit(stage, text => withTag(text, tag));
+    }
+  }
+
   async #edit(stage: StageName, edit: (text: string) => string) {
     const { remote } = this.world;
     const text = edit(await remote.file(fileOf(stage)));
@@ -282,9 +333,12 @@ export class Day implements Record<Action, (stage: StageName) => unknown> {
     const { shop } = this.world;
     // Creating a version again returns it, unless a restore has lost it.
     const freight = await shop.release(tag);
-    await shop.client
-      .createPromotion(shop.id, { stage, freight })
-      .catch(ignoreRefusal);
+    const request = shop.client.createPromotion(shop.id, { stage, freight });
+    if (this.world.external.has(stage)) {
+      await expect(request).rejects.toThrow('Another tool deploys');
+    } else {
+      await request.catch(ignoreRefusal);
+    }
   }
 
   #head() {

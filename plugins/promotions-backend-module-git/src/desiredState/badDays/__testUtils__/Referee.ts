@@ -20,9 +20,23 @@ export interface Ledger {
   accepted: Partial<Record<StageName, string>>;
   /** The last commit that the target reported as deployed. */
   deployed: Partial<Record<StageName, string>>;
+  /** The tags that the target of each external stage has deployed since it became external. */
+  sightings: Partial<Record<StageName, string[]>>;
+  /** The tags that another tool has rolled back in staging, and not deployed again. */
+  rolledBack: Set<string>;
   /** IDs of promotions, and verifications, that have been judged. */
   judged: Set<string>;
 }
+
+const OUTSIDE_FINDINGS = [
+  'allPaused',
+  'changedOutside',
+  'changeIneffective',
+  'drifted',
+  'paused',
+  'unknownPromotion',
+];
+const OUTSIDE_NOTIFICATIONS = ['changed-outside', 'drift'];
 
 /** Orders the tags of a day, which differ in their major version. */
 const rank = (tag: string) => parseInt(tag, 10);
@@ -45,6 +59,8 @@ export class Referee {
     commits: { staging: [], prod: [] },
     accepted: {},
     deployed: {},
+    sightings: {},
+    rolledBack: new Set(),
     judged: new Set(),
   };
 
@@ -94,6 +110,32 @@ export class Referee {
         );
       }
     }
+    for (const stage of this.world.external) {
+      await this.#checkExternal(stage, freight);
+    }
+  }
+
+  /** Records that a target has deployed a commit. Call it before reporting that. */
+  async recordDeployment(stage: StageName, commit: string): Promise<void> {
+    const { deployed, sightings, rolledBack } = this.ledger;
+    const tag = await this.tagAt(stage, commit);
+    const earlier = sightings[stage] ?? [];
+    const left = earlier.at(-1);
+    deployed[stage] = commit;
+    if (stage === 'staging') {
+      rolledBack.delete(tag);
+      const known = (await this.#freight()).map(it => it.tag);
+      if (
+        left &&
+        [left, tag].every(it => known.includes(it)) &&
+        earlier.includes(tag) &&
+        rank(tag) < rank(left)
+      ) {
+        rolledBack.add(left);
+        this.count('rolledBackExternally');
+      }
+    }
+    sightings[stage]?.push(tag);
   }
 
   /** After a poll, the backend shows the tag that git has. */
@@ -124,6 +166,34 @@ export class Referee {
         drift: stage.targets[0].state?.drift,
       })),
     };
+  }
+
+  /** An external stage has the version that its target runs, and no change there is an alarm. */
+  async #checkExternal(
+    name: StageName,
+    freight: Array<{ id: string; tag: string }>,
+  ) {
+    await this.world.drainOutbox();
+    const stage = await this.world.shop.stage(name);
+    const { holds, findings = [], targets, current } = stage;
+    const alarms = await this.world.listAlarms(name);
+    expect({
+      name,
+      holds,
+      findings: findings.filter(it => OUTSIDE_FINDINGS.includes(it.kind)),
+      alarms: alarms.filter(it => OUTSIDE_NOTIFICATIONS.includes(it)),
+    }).toEqual({ name, holds: [], findings: [], alarms: [] });
+    const tag = this.ledger.sightings[name]?.at(-1);
+    if (tag && targets[0].state?.phase === 'Succeeded') {
+      const shown = freight.filter(it =>
+        current.some(of => of.freight === it.id),
+      );
+      expect({ name, shown }).toEqual({
+        name,
+        shown: freight.filter(it => it.tag === tag),
+      });
+      this.count('deployedExternally');
+    }
   }
 
   /** Nothing is verified, or shown as running, that the target's commit lacks. */
@@ -158,7 +228,11 @@ export class Referee {
   async #checkPromotion(promotion: Promotion, tag: string) {
     const { id, phase, trigger, rollback } = promotion;
     const stage = promotion.stage as StageName;
-    const { written, commits, accepted } = this.ledger;
+    const { written, commits, accepted, rolledBack } = this.ledger;
+    expect([...this.world.external]).not.toContain(stage);
+    if (stage === 'prod' && trigger === 'policy' && !rollback) {
+      expect([...rolledBack]).not.toContain(tag);
+    }
     const commit = await this.world.remote.served(
       'log',
       '--format=%H',

@@ -1,3 +1,5 @@
+import { notificationService } from '@backstage/plugin-notifications-node';
+import { provideService } from '@promotions/testkit/backend';
 import { TestDatabase, TestDatabases } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import { openStore } from '@promotions/testkit/fixtures';
@@ -31,6 +33,9 @@ export const withTag = (text: string, tag: string) => text.replace(TAG, tag);
 export class World {
   shop!: PipelineDriver;
   billing!: PipelineDriver;
+  /** The stages of `shop` that another tool deploys. */
+  readonly external = new Set<StageName>();
+  readonly #externalSince = new Map<StageName, string>();
   #running!: Awaited<ReturnType<typeof startOnBranch>>;
   #database!: TestDatabase;
   #store!: Awaited<ReturnType<typeof openStore>>;
@@ -110,21 +115,65 @@ export class World {
     await this.#start(this.#database);
   }
 
-  async #start(database: TestDatabase) {
+  /** Edits the document of `shop`, to hand a stage to another tool or take it over. */
+  async setExternal(name: StageName, isExternal: boolean): Promise<void> {
+    const { documents, backend } = this.#running;
+    if (!this.external.has(name)) {
+      this.#externalSince.set(name, new Date().toISOString());
+    }
+    this.external[isExternal ? 'add' : 'delete'](name);
+    const document = JSON.parse(documents.shop);
+    document.spec.stages = STAGES.map(it => this.#declare(it));
+    documents.shop = JSON.stringify(document);
+    await backend.client.refreshPipeline(this.shop.id);
+  }
+
+  /** Lists the kinds of the alarms that a stage has raised since it became external. */
+  async listAlarms(stage: StageName): Promise<string[]> {
+    const alarms = await this.#store.listAlarms(this.shop.id);
+    return alarms
+      .filter(
+        it => it.stage === stage && it.at >= this.#externalSince.get(stage)!,
+      )
+      .map(it => `${it.notification.payload.topic}`);
+  }
+
+  /** Waits until all notifications have been sent. */
+  async drainOutbox(): Promise<void> {
+    const { knex } = this.#database;
+    await until(
+      async () => !(await knex('outbox').where({ is_quiet: false }).first()),
+    );
+  }
+
+  #declare(name: string) {
     const { remote, setup } = this;
     const extra = { targets: [{ name: 'eu' }] };
+    const path = '${{ pipeline.name }}/${{ stage.name }}.yaml';
+    if (this.external.has(name as StageName)) {
+      const update = { path, set: { 'image.tag': '${{ freight.version }}' } };
+      const promotion = {
+        strategy: 'external',
+        repository: remote.url,
+        update,
+      };
+      return { name, ...extra, promotion };
+    }
     const content = contents(setup, '${{ freight.version }}');
-    const stage = (name: string) => {
-      const path = '${{ pipeline.name }}/${{ stage.name }}.yaml';
-      const write = { uses: 'file-write', with: { path, content } };
-      return setup.rendered
-        ? pushingStage(remote.url, name, [write], extra)
-        : valuesStage(remote.url, name, extra);
-    };
+    const write = { uses: 'file-write', with: { path, content } };
+    return setup.rendered
+      ? pushingStage(remote.url, name, [write], extra)
+      : valuesStage(remote.url, name, extra);
+  }
+
+  async #start(database: TestDatabase) {
+    const { remote, setup } = this;
+    const stage = (name: string) => this.#declare(name);
     this.#database = database;
     this.#store = await openStore(database.knex);
     this.#running = await startOnBranch(remote, {
       database: database.database,
+      features: [provideService(notificationService, { async send() {} })],
       pipelines: { shop: STAGES.map(stage), billing: [stage('live')] },
       policies: [
         {
