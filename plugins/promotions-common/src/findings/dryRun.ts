@@ -1,6 +1,6 @@
 import { allReports } from '../execution/lifecycle';
 import { findSuperseded } from '../execution/steps/superseding';
-import { entityName, formatList } from '../lib/sentences';
+import { entityName, formatList, sentence } from '../lib/sentences';
 import { ActionKind, Decision } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { isSetupProblem } from '../rules/gates/setup';
@@ -72,7 +72,10 @@ export function evaluateAction(
   }
   const isRollback = kind === 'rollBack';
   const decision = isRollback ? facts.rollback : dryRun?.decide(freight);
-  const first = decision && clearRefusal(decision, facts);
+  const first =
+    decision &&
+    (clearRefusal(decision, facts) ??
+      (isRollback ? undefined : avoidWithdrawn(decision, facts)));
   if (first) {
     return first;
   }
@@ -114,6 +117,25 @@ function isBehindPullRequest(ids: string[], facts: StageFacts): boolean {
       it => it.origin === next.origin && compareFreight(next, it) < 0,
     ),
   );
+}
+
+/** A version that its source no longer has may not start, so the way back leads instead. */
+function avoidWithdrawn(
+  decision: Decision,
+  { rollback }: StageFacts,
+): Advice | undefined {
+  const members = memberDecisions(decision);
+  const warning = members
+    .flatMap(({ warnings = [] }) => warnings)
+    .find(({ kind }) => kind === 'withdrawn');
+  if (!warning) {
+    return undefined;
+  }
+  const values = { withdrawal: `${sentence(warning.message)} ` };
+  const back = rollback ? memberDecisions(rollback).map(it => it.freight) : [];
+  return back.length > 0 && !members.some(it => back.includes(it.freight))
+    ? { kind: 'rollBack', freight: back, values }
+    : { kind: 'replaceWithdrawn', freight: [], values };
 }
 
 /** The API accepts a request that only waits, or that asks for an override. */

@@ -1083,6 +1083,28 @@ describe('advice follows the cause', () => {
     ]);
   });
 
+  it.each([
+    [{}, 'Tag 2.0.0 was deleted. Roll back prod to 1.0.0.'],
+    [
+      { rollback: undefined },
+      'Tag 2.0.0 was deleted. Push it again, or release another version to prod.',
+    ],
+  ])('does not advise restoring a deleted tag', (more, text) => {
+    const warnings = [{ kind: 'withdrawn', message: 'Tag 2.0.0 was deleted' }];
+    const dryRun = {
+      decide: ([freight]: string[]) => ({
+        freight,
+        requirements: [],
+        ...(freight === 'v2' && { warnings }),
+      }),
+    };
+    const facts = prod({ ...reverted, ...unhealthy, dryRun, ...more });
+    const { actions } = stageFindings(facts, new Date(at(61))).find(
+      ({ kind }) => kind === 'changedOutside',
+    )!;
+    expect(actions[0].text).toBe(text);
+  });
+
   it('does not offer a rollback that is already requested', () => {
     const facts = { ...unhealthy, ...CASES.rollbackRequested[0] };
     expect(actionsOf(facts)).toEqual(['waitForRollback v1']);

@@ -1,7 +1,10 @@
 /** The text of every action that a finding can advise. */
 export const ACTIONS = {
-  rollBack: 'Roll back {{stage}} to {{freight}}{{obstacle}}.{{doubt}}',
+  rollBack:
+    '{{withdrawal}}Roll back {{stage}} to {{freight}}{{obstacle}}.{{doubt}}',
   noWayBack: '{{noWayBack}}',
+  replaceWithdrawn:
+    '{{withdrawal}}Push it again, or release another version to {{stage}}.',
   awaitRollback:
     'A policy rolls {{stage}} back at {{until}} if it still fails. A user with the permission promotions.hold.manage can prevent that by pausing automation.',
   chooseVersion:
