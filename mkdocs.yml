@@ -14,6 +14,7 @@ nav:
       - glossary.md
   - Set up a pipeline:
       - Generate a first pipeline: guides/init.md
+      - Keep the tool that deploys a stage: guides/external-stages.md
       - Import from Kargo, Weave GitOps or Keptn: guides/import.md
       - Declare a pipeline by hand: guides/declare-a-pipeline.md
       - Match your repository layout: guides/repository-layouts.md

@@ -130,10 +130,9 @@ export function planPass<S extends PipelineSnapshot>(options: {
     }
   };
   // The limit guards against planners that never settle. A round moves freight at
-  // least one stage, reports one member of a set as deployed, or resolves the report
-  // of an external stage, so it is high enough.
+  // least one stage, or reports one member of a set as deployed, so it is high enough.
   const { stages, origins } = snapshot.pipeline;
-  const rounds = stages.length + Math.max(1, origins.length) + 2;
+  const rounds = stages.length + Math.max(1, origins.length) + 1;
   const settle = () => {
     for (let round = 0; round < rounds; round++) {
       const before = snapshot;

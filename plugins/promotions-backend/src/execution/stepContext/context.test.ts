@@ -204,6 +204,7 @@ describe('a runner', () => {
       earlierOutput: expect.any(Function),
       earlierRevisions: expect.any(Function),
       replacedRevisions: expect.any(Function),
+      previousOutputs: expect.any(Function),
       beforeEffect: expect.any(Function),
       outbound: expect.objectContaining({ fetch: expect.any(Function) }),
     });

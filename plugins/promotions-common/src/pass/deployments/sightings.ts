@@ -99,9 +99,7 @@ function isFromController({ revision, isManifestCommit }: Sighting): boolean {
 }
 
 function writesImage({ promotion }: Stage): boolean {
-  return promotion.steps.some(
-    step => step.uses === 'kustomize-set-image' || hasImageKey(step.with),
-  );
+  return promotion.steps.some(step => hasImageKey(step.with));
 }
 
 /** Whether a key that names an image has a value that reads the version. */

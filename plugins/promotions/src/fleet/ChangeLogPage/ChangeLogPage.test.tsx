@@ -189,7 +189,7 @@ describe('ChangeLogPage', () => {
     expect(header).toMatch(/^at,kind,environments,/);
     expect(header).toMatch(/,id,rollback,release\.state,/);
     expect(header).toMatch(/,status,external,unmet$/);
-    expect(rows[0]).toMatch(/,P1,,RolledBack,.*,Rolled back$/);
+    expect(rows[0]).toMatch(/,P1,,RolledBack,.*,Rolled back,,$/);
     expect(rows).toEqual([
       expect.stringContaining(
         `"'=HYPERLINK(""https://example.com"")",user:default/ben (payments/release),user:default/sam (freeze/winter): Outage,Succeeded`,

@@ -10,7 +10,7 @@ import {
 } from '../__testUtils__/bodies';
 import { EventRefusedError } from '../errors';
 import { EVENT_FORMATS, EventMapping } from '../Sender';
-import { readFormat } from '.';
+import { readFormat, SentEvent } from '.';
 
 const COMMIT = '6b1f9cde35a3d7a2dd6d2f0a9c4e4c8f0a1b2c3d';
 
@@ -287,7 +287,8 @@ describe('an Argo CD notification', () => {
       url: 'https://argocd.example.com/applications/argocd/podinfo-prod',
       message: 'successfully synced (all tasks run)',
     });
-    expect(isEvent(event)).toBe(true);
+    const { isManifestCommit: _internal, ...sent } = event as SentEvent;
+    expect(isEvent(sent)).toBe(true);
   });
 
   it.each([
