@@ -16,7 +16,11 @@ beforeAll(async () => {
   shop = await startShop({
     pipelines(given) {
       addresses = given;
-      return { arrival: { stages: STAGES }, picky: { stages: STAGES } };
+      return {
+        arrival: { stages: STAGES },
+        picky: { stages: STAGES },
+        bot: { stages: STAGES },
+      };
     },
     config: () => ({
       // Only a report can cause a poll during the tests.
@@ -78,6 +82,37 @@ it('creates the older versions that external stages run, in their order', async 
   await shop.push('arrival', '1.4.0');
   await deploy('arrival', 'staging', '1.4.0');
   expect((await listVersions('arrival'))[0]).toBe('1.4.0');
+});
+
+it('names the commit of each release, also if git was not polled in between', async () => {
+  const commit = (tag: string) =>
+    shop.remote.commit({ 'bot/prod.yaml': `tag: ${tag}\n` });
+  await commit('1.0.0');
+  await shop.declare('bot', {
+    promotion: {
+      strategy: 'external',
+      repository: addresses.git,
+      update: { path: 'bot/prod.yaml', set: { tag: '${{ freight.version }}' } },
+    },
+    stages: [{ name: 'prod' }],
+  });
+  await shop.stageWhen('bot', 'prod', it => it.desired?.[0].value);
+  await deploy('bot', 'prod', '1.0.0');
+
+  for (const tag of ['1.1.0', '1.2.0']) {
+    const hash = await commit(tag);
+    await deploy('bot', 'prod', tag);
+    const entry = await until(async () => {
+      const { items } = await shop.client.listChangeLog!({
+        category: 'writes',
+      });
+      return items.find(
+        it =>
+          it.pipelineName === 'bot' && it.versions?.[0] === tag && it.commits,
+      );
+    });
+    expect(entry.commits).toMatchObject([{ commit: hash }]);
+  }
 });
 
 it('does not create a version that the origin excludes', async () => {

@@ -93,7 +93,10 @@ export function findStage({ stages }: Board, name: string): BoardStage {
 export function findPromotableStage(board: Board, name: string): BoardStage {
   const stage = findStage(board, name);
   if (stage.external) {
-    throw new CliError('refused', describeExternal(stage));
+    throw new CliError(
+      'refused',
+      `${describeExternal(stage)} Change the version where that tool reads it.`,
+    );
   }
   return stage;
 }

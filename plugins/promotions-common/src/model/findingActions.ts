@@ -42,7 +42,7 @@ export const ACTIONS = {
   promoteAgain:
     'Read the log and fix the problem. Then promote {{freight}} to {{stage}} again{{obstacle}}.',
   retryInCluster:
-    'Fix the problem. Then run `{{command}}`, because promoting again starts no new attempt.',
+    'Fix the problem. Then run `{{command}}`, which starts a new attempt.',
   retryDeployment:
     'Fix the problem. Then retry the deployment in your deployment tool, because git already has {{freight}}.',
   changeAtSource:

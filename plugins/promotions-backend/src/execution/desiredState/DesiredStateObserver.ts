@@ -190,7 +190,7 @@ export class DesiredStateObserver {
       const isStored = ({ freight, fields }: CommitFields) =>
         stored.some(
           it =>
-            isDeepStrictEqual(it.freight, freight) ||
+            (freight.length > 0 && isDeepStrictEqual(it.freight, freight)) ||
             // A stored value can name a version that was created later.
             (it.value !== undefined &&
               fields.every(field => hasValue(it.fields, field))),

@@ -1,9 +1,11 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import {
+  PipelineSnapshot,
   placeKey,
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import pLimit from 'p-limit';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
@@ -38,6 +40,7 @@ export class DesiredStatePoller {
   readonly #postponed = new Set<string>();
   /** The pipelines that had a stored state when this process started. */
   #observedEarlier?: Promise<Set<string>>;
+  readonly #searchedReleases = new Cache<true>();
   #firstObservations = 0;
   #round = 0;
   #isStopped = false;
@@ -94,6 +97,25 @@ export class DesiredStatePoller {
       await this.#poll(rows.filter(it => repositoryKey(it.repository) === key));
       return true;
     });
+  }
+
+  /**
+   * Reads git once for each external release that was reported without its commit.
+   * The next poll could come after the next release. Never throws.
+   */
+  async findReleaseCommits(snapshot: PipelineSnapshot): Promise<void> {
+    const { pipelineId, current, desiredStates = [] } = snapshot;
+    const keys = current
+      .filter(({ external: it }) => it && !it.commit && !it.firstSighting)
+      .filter(({ stage }) => desiredStates.some(it => it.stage === stage))
+      .map(({ stage, since }) => JSON.stringify([pipelineId, stage, since]))
+      .filter(key => !this.#searchedReleases.has(key));
+    keys.forEach(key => this.#searchedReleases.set(key, true));
+    if (keys.length > 0) {
+      await this.#once(`releases of ${pipelineId}`, this.#observations, () =>
+        this.observer.observe(pipelineId),
+      );
+    }
   }
 
   async #poll(rows: Row[]): Promise<void> {

@@ -39,6 +39,7 @@ export function createEngineListener(
       }
       void parts.missingArtifacts.poll(planned.snapshot);
       void watcher.discoverDeployed(planned.snapshot);
+      void parts.desiredStates.findReleaseCommits(planned.snapshot);
       outbox.wake();
       void recordSourceChanges(parts, planned);
     },

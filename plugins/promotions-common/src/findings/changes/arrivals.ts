@@ -167,18 +167,26 @@ function adopt(arrival: Arrival, deployedAt: string | undefined) {
   }
 }
 
+/** Whether another tool has released a current version with this commit. */
+export function isReleaseCommit({ current }: StageFacts, commit?: string) {
+  return (
+    commit !== undefined &&
+    current.some(({ external }) => external?.commit?.commit === commit)
+  );
+}
+
 /** The statement of the deployment tool decides. Without one, the commits do. */
 function findEffect(
-  { promotions }: StageFacts,
+  facts: StageFacts,
   change: AppliedChange & ChangeDetails,
 ): Arrival['effect'] {
   const { sameVersion, promotionId, changedResources, writer, commits } =
     change;
   if (
     sameVersion === false ||
-    promotions.some(({ id }) => id === promotionId) ||
+    facts.promotions.some(({ id }) => id === promotionId) ||
     writer?.isOwn ||
-    commits?.some(it => it.writer?.isOwn)
+    commits?.some(it => it.writer?.isOwn || isReleaseCommit(facts, it.commit))
   ) {
     return 'release';
   }

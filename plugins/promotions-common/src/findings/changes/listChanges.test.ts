@@ -24,6 +24,16 @@ function show(facts: StageFacts, minute = 61) {
   return { ...findings[0], ...investigate(facts, findings) };
 }
 
+it('takes the commit of an external release for that release', () => {
+  const bump = aCommit('Set prod to 2.0.0', 9);
+  const facts = afterSyncs([{ at: at(10), read: { commits: [bump] } }]);
+  const commit = { ...bump, repository: 'gitops', branch: 'main' };
+  const current = [{ ...facts.current[0], external: { commit } }];
+  const { changes, answers } = show({ ...facts, current });
+  expect(changes?.map(({ title }) => title)).not.toContain(bump.subject);
+  expect(JSON.stringify(answers)).not.toContain('Another change');
+});
+
 it('lists the failing check, commits, promotions and the release, newest first', () => {
   const check = health({
     ...UNHEALTHY,

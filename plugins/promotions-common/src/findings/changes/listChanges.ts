@@ -18,6 +18,7 @@ import {
   Arrival,
   CLOCK_SKEW_MS,
   History,
+  isReleaseCommit,
   listHistories,
   usesGit,
 } from './arrivals';
@@ -123,6 +124,7 @@ function listOtherEntries(
   const keyOf = ({ promotionId, commit, title, at }: StageChange) =>
     promotionId ?? commit ?? `${title} ${at}`;
   return all
+    .filter(it => !isReleaseCommit(facts, it.commit))
     .filter(it => it === all.find(other => keyOf(other) === keyOf(it)))
     .sort(newestFirst);
 }
@@ -142,6 +144,8 @@ function describeRelease(
   histories: History[],
 ): StageChange {
   const name = setNameIn(facts, subject.freight);
+  const { external } =
+    facts.current.find(it => it.freight === subject.freight[0]) ?? {};
   const arrival = histories
     .flatMap(it => it.arrivals)
     .find(({ commits = [] }) =>
@@ -152,7 +156,7 @@ function describeRelease(
     at: arrival?.at ?? landing!.at,
     event: arrival?.at ? 'deployed' : 'released',
     title: isRollback ? `Rollback to ${name}` : `Release of ${name}`,
-    by: promotion?.requestedBy,
+    by: promotion?.requestedBy ?? external?.commit?.author,
     promotionId: promotion?.id,
   };
 }
