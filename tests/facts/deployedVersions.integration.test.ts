@@ -86,7 +86,7 @@ it('creates the older versions that external stages run, in their order', async 
 
 it('names the commit of each release, also if git was not polled in between', async () => {
   const commit = (tag: string) =>
-    shop.remote.commit({ 'bot/prod.yaml': `tag: ${tag}\n` });
+    shop.remote.commit(`Set ${tag}`, { 'bot/prod.yaml': `tag: ${tag}\n` });
   await commit('1.0.0');
   await shop.declare('bot', {
     promotion: {
