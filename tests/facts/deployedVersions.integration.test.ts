@@ -99,19 +99,17 @@ it('names the commit of each release, also if git was not polled in between', as
   await shop.stageWhen('bot', 'prod', it => it.desired?.[0].value);
   await deploy('bot', 'prod', '1.0.0');
 
-  for (const tag of ['1.1.0', '1.2.0']) {
-    const hash = await commit(tag);
-    await deploy('bot', 'prod', tag);
-    const entry = await until(async () => {
+  const findLogged = (tag: string) =>
+    until(async () => {
       const { items } = await shop.client.listChangeLog!({
         category: 'writes',
       });
-      return items.find(
-        it =>
-          it.pipelineName === 'bot' && it.versions?.[0] === tag && it.commits,
-      );
+      return items.find(it => it.versions?.[0] === tag && it.commits);
     });
-    expect(entry.commits).toMatchObject([{ commit: hash }]);
+  for (const tag of ['1.1.0', '1.2.0']) {
+    const hash = await commit(tag);
+    await deploy('bot', 'prod', tag);
+    expect((await findLogged(tag)).commits).toMatchObject([{ commit: hash }]);
   }
 });
 

@@ -2,44 +2,19 @@ import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
 import {
   describeExternalRelease,
   freightVersions,
-  NewTimelineEntry,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import {
+  externalReleaseId,
+  listExternalReleases,
+} from '../delivery/externalReleases';
 import { toFreight } from '../freight/freight';
 import { keyIn } from '../sql/dialect';
 import { PipelineRow } from '../tables/pipelines';
 import { environmentsIn } from '../transactionContext';
 import { PipelineChanges } from '../types';
-import { addEntries, digestOf, getEntries, updateEntry } from './entries';
+import { addEntries, getEntries, updateEntry } from './entries';
 import { namesOf, stageEnvironments } from './pipelines';
-
-const ID_PREFIX = 'external-';
-
-/**
- * Identifies a release without a promotion, in the change log and among
- * deployments. It omits the stage, whose name can change.
- */
-export function externalReleaseId(
-  pipelineId: string,
-  freight: string,
-  since: string,
-): string {
-  return ID_PREFIX + digestOf(pipelineId, freight, since);
-}
-
-export function isExternalReleaseId(id: string): boolean {
-  return id.startsWith(ID_PREFIX);
-}
-
-/** Lists the releases among the new timeline entries. A first sighting is none. */
-export function listExternalReleases({ appended }: PipelineChanges) {
-  const timeline = (appended?.timeline ?? []) as NewTimelineEntry[];
-  return timeline.flatMap(entry =>
-    entry.kind === 'stage.released' && !entry.data.firstSighting
-      ? { ...entry.data, stage: entry.stage!, freight: entry.freight! }
-      : [],
-  );
-}
 
 /** Records the releases of external stages, and the commits that are found later. */
 export async function recordExternalReleases(

@@ -5,7 +5,7 @@ import {
   DeploymentRecord,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { isExternalReleaseId } from '../changeLog/externalReleases';
+import { isExternalReleaseId } from './externalReleases';
 import { Database } from '../database';
 import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
 import { fromCursor, SortKey } from '../sql/paging';

@@ -15,10 +15,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { isDeepStrictEqual } from 'node:util';
-import {
-  externalReleaseId,
-  listExternalReleases,
-} from '../changeLog/externalReleases';
+import { externalReleaseId, listExternalReleases } from './externalReleases';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
 import { toMillis } from '../sql/rows';

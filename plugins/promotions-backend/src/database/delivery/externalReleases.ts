@@ -1,0 +1,32 @@
+import { NewTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
+import { hash } from 'node:crypto';
+import { PipelineChanges } from '../types';
+
+const ID_PREFIX = 'external-';
+
+/**
+ * Identifies a release without a promotion, in the change log and among
+ * deployments. It omits the stage, whose name can change.
+ */
+export function externalReleaseId(
+  pipelineId: string,
+  freight: string,
+  since: string,
+): string {
+  const key = JSON.stringify([pipelineId, freight, since]);
+  return ID_PREFIX + hash('sha256', key, 'base64url').slice(0, 22);
+}
+
+export function isExternalReleaseId(id: string): boolean {
+  return id.startsWith(ID_PREFIX);
+}
+
+/** Lists the releases among the new timeline entries. A first sighting is none. */
+export function listExternalReleases({ appended }: PipelineChanges) {
+  const timeline = (appended?.timeline ?? []) as NewTimelineEntry[];
+  return timeline.flatMap(entry =>
+    entry.kind === 'stage.released' && !entry.data.firstSighting
+      ? { ...entry.data, stage: entry.stage!, freight: entry.freight! }
+      : [],
+  );
+}
