@@ -235,6 +235,8 @@ function isPromotedSince(
   );
   const added = freight.filter(id => !before.includes(id));
   return (
+    // There, a version becomes current because of an outside commit.
+    !stage.external &&
     value === undefined &&
     added.length > 0 &&
     added.every(
