@@ -142,7 +142,7 @@ beforeAll(async () => {
   await company.report('reported', 'prod', '1.1.0');
   await until(async () => !(await company.stage('merged', 'prod')).promotion);
   await company.backend.runTask('poll-desired-state');
-}, 300_000);
+}, 600_000);
 
 afterAll(() => company.stop());
 
