@@ -91,6 +91,10 @@ describe('a stage that another tool deploys', () => {
     expect(await output(`why ${name} dev`)).toMatch(
       /^1.0.0 is released in dev/,
     );
+    expect(await cli.start(`logs ${name} dev 1.0.0`).result).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('Release in dev: Succeeded.'),
+    });
     expect(await output(`status ${name}`)).toMatch(
       /^dev +1.0.0 .*Another tool deploys dev.$/m,
     );

@@ -1,4 +1,5 @@
 import {
+  BoardStage,
   LogLine,
   LogPage,
   StepRecord,
@@ -24,7 +25,6 @@ export function run(
 ): Promise<number> {
   return runSession(pipeline, options, io, async session => {
     const { client, progress } = session;
-    const promotionId = await findPromotion(session, stage, version);
     const cursors = new Map<string, string | undefined>();
     const finished = new Set<string>();
 
@@ -46,6 +46,30 @@ export function run(
       }
     };
 
+    const printTasks = async (tasks: Array<{ id: string; name: string }>) => {
+      for (const { id, name } of tasks) {
+        const read = (query: object) => client.getTaskLog(id, query);
+        await printNewLines(id, read, () => name);
+      }
+    };
+
+    let view = await readStage(session, stage);
+    // An external release has no promotion, so only its tasks have logs.
+    const external = await findExternalRun(session, view, version);
+    while (external && view.run?.id === external.id) {
+      await printTasks(view.tasks);
+      const { state, message } = view.run;
+      if (!options.follow || state !== 'Progressing') {
+        progress.note(`Release in ${stage}: ${state}. ${message}`.trim());
+        break;
+      }
+      await io.sleep(POLL_INTERVAL_MS);
+      view = await readStage(session, stage);
+    }
+    if (external) {
+      return undefined;
+    }
+    const promotionId = await findPromotion(session, view, version);
     for (;;) {
       // Read the state first, so that no line is written after the last poll.
       const promotion = await client.getPromotion(promotionId);
@@ -54,10 +78,7 @@ export function run(
         query => client.getPromotionLog(promotionId, query),
         line => stepName(promotion.steps[line.step]),
       );
-      for (const { id, name } of promotion.tasks) {
-        const read = (query: object) => client.getTaskLog(id, query);
-        await printNewLines(id, read, () => name);
-      }
+      await printTasks(promotion.tasks);
       const { state = 'Waiting', message = '' } = promotion.outcome ?? {};
       if (!options.follow || !isReleaseInProgress(state)) {
         const noun = isRollbackPromotion(promotion) ? 'Rollback' : 'Promotion';
@@ -69,16 +90,29 @@ export function run(
   });
 }
 
+async function readStage({ client, pipeline }: Session, name: string) {
+  return findStage(await client.getBoard(pipeline), name);
+}
+
+/** Returns the run of an external stage, unless it is that of another version. */
+async function findExternalRun(
+  { client, pipeline }: Session,
+  { external, run: latest }: BoardStage,
+  version: string | undefined,
+) {
+  const wanted =
+    external && version && (await client.getFreight(pipeline, version));
+  return external && (!wanted || wanted.id === latest?.freight)
+    ? latest
+    : undefined;
+}
+
 /** Finds the version's latest promotion, or else the stage's. */
 async function findPromotion(
   { client, pipeline }: Session,
-  stage: string,
+  { name: stage, promotion, lastPromotion, queue }: BoardStage,
   version: string | undefined,
 ): Promise<string> {
-  const { promotion, lastPromotion, queue } = findStage(
-    await client.getBoard(pipeline),
-    stage,
-  );
   const latest = promotion ?? lastPromotion ?? queue[0];
   if (!version && latest) {
     return latest.id;

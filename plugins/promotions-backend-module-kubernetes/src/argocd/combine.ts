@@ -69,18 +69,26 @@ function deploymentOf(matches: Match[]): SeenDeployment | undefined {
   const unfinished =
     all.find(item => item?.phase === 'Failed') ??
     all.find(item => item?.phase === 'Started');
+  const external = all.flatMap(it => (it?.givenImages ? it : []));
+  const revisions = new Set(external.map(it => it.revisions.join()));
+  // In an external stage, the newest image of any match is the release.
+  if (external.length === all.length && revisions.size > 1) {
+    const { place, phase, applied } = unfinished ?? external[0];
+    const givenImages = external.flatMap(it => it.givenImages!);
+    return { place, phase, applied, revisions: [], givenImages };
+  }
   if (unfinished) {
     return unfinished;
   }
   const byOrigin = new Map<string, string>();
   for (const [index, { origin }] of matches.entries()) {
-    const revisions = revisionsOf(all[index])
+    const joined = revisionsOf(all[index])
       .map(({ revision }) => revision)
       .join();
-    if (!all[index] || (byOrigin.get(origin) ?? revisions) !== revisions) {
+    if (!all[index] || (byOrigin.get(origin) ?? joined) !== joined) {
       return undefined;
     }
-    byOrigin.set(origin, revisions);
+    byOrigin.set(origin, joined);
   }
   return byOrigin.size === 1
     ? all[0]

@@ -17,6 +17,7 @@ import { isOutage } from './outage';
 import {
   leftoverWorkloads,
   listGivenImages,
+  listStillGiven,
   unexpectedImages,
   workloadsOf,
 } from './argocdWorkloads';
@@ -381,7 +382,9 @@ function deploymentOf(
           isBehind: !isDeepStrictEqual(comparedRevisions(facts), revisions),
         })
       : undefined,
-    givenImages: isApplied || isIncomplete ? listGivenImages(facts) : [],
+    givenImages: isIncomplete
+      ? listGivenImages(facts)
+      : listStillGiven(facts, { isApplied, isHealthy: phase === 'Succeeded' }),
     // The live image may have been changed since the sync.
     syncedImages: [...new Set(syncedImages)].filter(
       image =>

@@ -1,9 +1,34 @@
-import { listGivenImages } from './argocdWorkloads';
+import { listGivenImages, listStillGiven } from './argocdWorkloads';
 
 const deployment = { kind: 'Deployment', images: ['shop:2'] };
 const cronJob = { kind: 'CronJob', images: ['shop:1'] };
 const hook = { kind: 'Job', hookType: 'PreSync', images: ['shop:3'] };
 const pruned = { kind: 'Deployment', status: 'Pruned', images: ['shop:0'] };
+
+describe('listStillGiven', () => {
+  const edited = { results: [deployment], images: ['shop:3', 'proxy:1'] };
+
+  it('follows an edit that a later commit has made permanent', () => {
+    const facts = { ...edited, sync: 'Synced' };
+    expect(listStillGiven(facts, { isApplied: true, isHealthy: true })).toEqual(
+      ['shop:3'],
+    );
+  });
+
+  it('lists nothing while edited workloads are not healthy', () => {
+    const facts = { ...edited, sync: 'OutOfSync' };
+    expect(
+      listStillGiven(facts, { isApplied: true, isHealthy: false }),
+    ).toEqual([]);
+  });
+
+  it('keeps the image of a sync whose pods have not started', () => {
+    const facts = { ...edited, sync: 'Synced' };
+    expect(
+      listStillGiven(facts, { isApplied: true, isHealthy: false }),
+    ).toEqual(['shop:2']);
+  });
+});
 
 describe('listGivenImages', () => {
   it.each([

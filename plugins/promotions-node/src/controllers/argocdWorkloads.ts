@@ -22,15 +22,10 @@ export function workloadsOf(
   { applied, isBehind }: Pick<Workloads, 'applied' | 'isBehind'>,
 ): Workloads {
   const leftovers = leftoverWorkloads(facts);
-  const workloads = ofKind(facts, WORKLOAD).filter(
-    it => !leftovers.includes(it),
-  );
   return {
     applied,
     appliedAt: facts.finishedAt || undefined,
-    isOutOfSync:
-      facts.sync !== 'Synced' &&
-      (workloads.length === 0 || workloads.some(it => it.status !== 'Synced')),
+    isOutOfSync: isOutOfSync(facts),
     isBehind,
     ...olderPods(facts, applied),
     ...(leftovers.length > 0 && { hasFinishedPods: true }),
@@ -51,6 +46,39 @@ export function listGivenImages({ results, dryRun }: ArgoCdFacts): string[] {
     applied,
   ].map(group => [...new Set(group.flatMap(({ images }) => images ?? []))]);
   return groups.find(images => images.length > 0) ?? [];
+}
+
+/**
+ * Like `listGivenImages` after a sync has ended, when a user may have changed the
+ * workloads. Only those of a healthy Application can be told from their pods.
+ */
+export function listStillGiven(
+  facts: ArgoCdFacts,
+  { isApplied, isHealthy }: { isApplied: boolean; isHealthy: boolean },
+): string[] {
+  const given = isApplied ? listGivenImages(facts) : [];
+  if (!isHealthy) {
+    return isOutOfSync(facts) ? [] : given;
+  }
+  // A commit that only catches up with the cluster starts no sync.
+  return given.flatMap(image => {
+    const { repository } = splitImage(image);
+    const running = (facts.images ?? []).filter(
+      it => splitImage(it).repository === repository,
+    );
+    return running.length > 0 && !running.includes(image) ? running : image;
+  });
+}
+
+function isOutOfSync(facts: ArgoCdFacts): boolean {
+  const leftovers = leftoverWorkloads(facts);
+  const workloads = ofKind(facts, WORKLOAD).filter(
+    it => !leftovers.includes(it),
+  );
+  return (
+    facts.sync !== 'Synced' &&
+    (workloads.length === 0 || workloads.some(it => it.status !== 'Synced'))
+  );
 }
 
 /** Workloads that git no longer has. They keep their image until they are pruned. */
@@ -77,18 +105,14 @@ export function unexpectedImages(
   facts: ArgoCdFacts,
   deployment?: Pick<SeenDeployment, 'workloads'> & { isIncomplete?: boolean },
 ): string[] {
-  const {
-    applied = [],
-    isOutOfSync,
-    hasFinishedPods,
-  } = deployment?.workloads ?? {};
+  const { applied = [] } = deployment?.workloads ?? {};
   const isFailing = ['Degraded', 'Progressing'].includes(facts.health ?? '');
   const repositories = applied.map(image => splitImage(image).repository);
   const isExplained =
-    hasFinishedPods ||
+    deployment?.workloads?.hasFinishedPods ||
     deployment?.isIncomplete ||
     ofKind(facts, AUTOSCALER).length > 0;
-  return isFailing && isOutOfSync && !isExplained
+  return isFailing && deployment?.workloads?.isOutOfSync && !isExplained
     ? (facts.images ?? []).filter(
         image =>
           !applied.includes(image) &&

@@ -114,7 +114,12 @@ export function investigate(
     possible: `${name} can be rolled back to ${wayBack}.`,
   };
   // Without a way back, the last question has no subject.
-  const asked = QUESTIONS.filter(it => rollback || it !== 'possible');
+  const asked = QUESTIONS.filter(
+    it =>
+      (rollback || it !== 'possible') &&
+      // Promotions chooses no way back for an external stage.
+      !(facts.external && it === 'betterWayBack'),
+  );
   const answers = asked.map(question => {
     const doubt = assessment[question];
     const status = isPending(doubt) ? ('Waiting' as const) : ('Unmet' as const);
