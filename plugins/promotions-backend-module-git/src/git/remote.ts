@@ -352,7 +352,12 @@ function reasonOf(access: Access, stderr: string): string | undefined {
       : 'requires credentials, and there are none. Ask an administrator to add them to the grant or, for HTTPS, to the integration.';
   }
   if (FORBIDDEN.test(stderr)) {
-    return `denied access with ${credentials}. Ask an administrator for credentials with write access.`;
+    // The host may have another reason, such as an archived repository.
+    const said = /^remote: +(.{1,200}?)[.\s]*$/m.exec(stderr)?.[1];
+    const advice = said
+      ? `It says: ${said}. If rights are missing, ask`
+      : 'Ask';
+    return `denied access with ${credentials}. ${advice} an administrator for credentials with write access.`;
   }
   if (NOT_FOUND.test(stderr)) {
     return `does not exist, or ${credentials} cannot access it. Check the URL.`;
