@@ -175,7 +175,7 @@ describe('an external stage', () => {
       'group:default/release',
       'group:default/visitors',
     ]);
-    const { items } = await company.backend.serviceClient.listChangeLog({});
+    const { items } = await company.backend.serviceClient.listChangeLog!({});
     expect(items.find(it => it.kind === 'document')?.message).toContain(
       'prod was made external',
     );

@@ -161,7 +161,7 @@ describe('an external stage reaches an environment', () => {
   const artifacts = [
     { kind: 'generic' as const, name: 'app', version: '1.0.0' },
   ];
-  const freight = [{ ...someFreight('f1', 10), artifacts }];
+  const freight = [{ ...someFreight('f1'), artifacts }];
   const inGit = (path: string, value: string, revision = 'a'.repeat(40)) => ({
     targets: reported(OTHER).targets!.map(it => ({ ...it, revision })),
     desiredStates: [

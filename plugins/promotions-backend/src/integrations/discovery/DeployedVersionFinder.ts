@@ -158,7 +158,7 @@ function listUnknownValues(
 /** Returns the best match, and the newest among equals. */
 function findArtifact(listing: Artifact[], value: string) {
   const known = listing.map(artifact => ({ artifacts: [artifact] }));
-  const scores = known.map(versionScorer(value, { known }));
+  const scores: number[] = known.map(versionScorer(value, { known }));
   const best = Math.max(0, ...scores);
   return best > 0 ? listing[scores.lastIndexOf(best)] : undefined;
 }
