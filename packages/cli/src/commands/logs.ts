@@ -53,21 +53,17 @@ export function run(
       }
     };
 
-    let view = await readStage(session, stage);
+    const view = await readStage(session, stage);
     // An external release has no promotion, so only its tasks have logs.
     const external = await findExternalRun(session, view, version);
-    while (external && view.run?.id === external.id) {
-      await printTasks(view.tasks);
-      const { state, message } = view.run;
+    while (external) {
+      const { tasks, state, message } = await client.getRun(external.id);
+      await printTasks(tasks);
       if (!options.follow || state !== 'Progressing') {
         progress.note(`Release in ${stage}: ${state}. ${message}`.trim());
-        break;
+        return undefined;
       }
       await io.sleep(POLL_INTERVAL_MS);
-      view = await readStage(session, stage);
-    }
-    if (external) {
-      return undefined;
     }
     const promotionId = await findPromotion(session, view, version);
     for (;;) {
@@ -100,11 +96,12 @@ async function findExternalRun(
   { external, run: latest }: BoardStage,
   version: string | undefined,
 ) {
-  const wanted =
-    external && version && (await client.getFreight(pipeline, version));
-  return external && (!wanted || wanted.id === latest?.freight)
-    ? latest
-    : undefined;
+  // After a hand-back, the latest run can still be that of a promotion.
+  if (!external || !latest || latest.promotionId) {
+    return undefined;
+  }
+  const wanted = version && (await client.getFreight(pipeline, version));
+  return !wanted || wanted.id === latest.freight ? latest : undefined;
 }
 
 /** Finds the version's latest promotion, or else the stage's. */

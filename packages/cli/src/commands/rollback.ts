@@ -50,7 +50,8 @@ export function run(
     );
     noteDepartures(session, board, stage, members[0].id);
     if (!version) {
-      await noteSkipped(session, board, stage, members[0]);
+      // A failure to explain must not prevent the rollback.
+      await noteSkipped(session, board, stage, members[0]).catch(() => {});
     }
     const { promotion } = stage;
     if (promotion?.problem && !version && !isRollbackPromotion(promotion)) {

@@ -12,3 +12,6 @@ export const GIT_STEP = {
   waitForMerge: 'git-wait-for-pr',
   merge: 'git-merge-pr',
 };
+
+/** The step of the `kustomize` key, which sets the version's images by default. */
+export const SET_IMAGE_STEP = 'kustomize-set-image';

@@ -8,7 +8,7 @@ export { unknownKind } from './checks/resolveKind';
 export * from './controllerSteps';
 export * from './effectiveConfig';
 export * from './gates/condition/comparison';
-export * from './gitSteps';
+export { GIT_STEP } from './gitSteps';
 export * from './jsonSchema';
 export * from './names';
 export * from './normalize';

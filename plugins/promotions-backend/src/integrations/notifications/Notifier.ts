@@ -29,7 +29,7 @@ export interface NotifierOptions {
   findStageContacts(
     pipelineId: string,
     place: { stage: string; environment?: string },
-  ): Promise<string[]>;
+  ): Promise<string[] | undefined>;
   store: Store;
   loadUserNames?(refs: string[]): Promise<(ref: string) => string>;
   findPendingApproval: (

@@ -3,7 +3,7 @@ import { PipelineAccess } from '../../engine/changePipeline';
 
 /**
  * Returns the environment's owners and the configured contacts of a stage, or
- * none if no policy has requirements for it.
+ * undefined if no policy has requirements for it.
  *
  * @param environment - the stage's former environment. An external stage leaves
  * that if it no longer names the files that its steps wrote.
@@ -12,10 +12,10 @@ export async function findStageContacts(
   access: PipelineAccess,
   pipelineId: string,
   { stage, environment }: { stage: string; environment?: string },
-): Promise<string[]> {
+): Promise<string[] | undefined> {
   const stored = await access.store.readSnapshot(pipelineId, { partial: true });
   if (!stored) {
-    return [];
+    return undefined;
   }
   const stages = stored.pipeline.stages.map(it =>
     it.name === stage && environment ? { ...it, environment } : it,
@@ -29,5 +29,5 @@ export async function findStageContacts(
   const { promote = [], override = [] } = access.configured.contacts ?? {};
   return mandatoryGates[stage]?.length
     ? [...owners, ...promote, ...override]
-    : [];
+    : undefined;
 }

@@ -93,6 +93,20 @@ const ended = (phase: Promotion['phase'], options: Partial<Promotion> = {}) =>
     promotion: promotion({ phase, ...options }),
   });
 
+it.each([
+  [['group:default/release'], ['group:default/release']],
+  [[], [pipeline.entityRef]],
+  [undefined, undefined],
+])(
+  'a stage with the contacts %j that was made external is reported to %j',
+  (contacts, entityRef) => {
+    const message = notify(entry('stage.madeExternal'), { contacts });
+    expect(message?.recipients).toEqual(
+      entityRef && { type: 'entity', entityRef },
+    );
+  },
+);
+
 describe('the requester of a promotion', () => {
   it('is notified of a failure with its sentence, cause, first action and link', () => {
     const failure = found('promotionFailed', { needs: 'requester' });

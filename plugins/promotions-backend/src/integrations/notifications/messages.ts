@@ -111,10 +111,11 @@ function restrictedRelease(subject: Subject): MessageDraft {
 }
 
 function madeExternal(subject: Subject): MessageDraft {
-  const { entry, pipeline, contacts = [] } = subject;
+  const { entry, pipeline, contacts } = subject;
   return {
     ...toOwners(subject),
-    to: contacts,
+    // The pipeline's owners stand in if a protected stage has no contacts.
+    ...(contacts?.length !== 0 && { to: contacts ?? [] }),
     title: `${entry.stage} was made external.`,
     body: [
       'Another tool deploys it now, so the requirements of policies are no longer enforced there.',

@@ -1,3 +1,4 @@
+import { SET_IMAGE_STEP } from '../../document/gitSteps';
 import { isRecord } from '../../lib/isRecord';
 import { Artifact, PipelineSnapshot, Stage } from '../../model';
 import { variablesIn } from '../../rules/desired/declaredWrites';
@@ -99,7 +100,9 @@ function isFromController({ revision, isManifestCommit }: Sighting): boolean {
 }
 
 function writesImage({ promotion }: Stage): boolean {
-  return promotion.steps.some(step => hasImageKey(step.with));
+  return promotion.steps.some(
+    step => step.uses === SET_IMAGE_STEP || hasImageKey(step.with),
+  );
 }
 
 /** Whether a key that names an image has a value that reads the version. */

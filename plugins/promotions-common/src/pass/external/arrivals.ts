@@ -136,19 +136,7 @@ function withRelease<S extends PipelineSnapshot>(
   { freight, target, receivedAt }: GivenVersion,
   { last, now }: { last?: FreightWithStatus; now: Date },
 ): S {
-  // A release is identified by its freight and the start of its stay, which must
-  // therefore follow the earlier ones in this stage, and those in other stages.
-  const since = toInstant(
-    Math.max(
-      toMillis(receivedAt),
-      ...snapshot.runs
-        .filter(it => it.stage === stage.name)
-        .map(({ startedAt }) => toMillis(startedAt) + 1),
-      ...Object.values(freight.status.currentlyIn)
-        .filter(stay => stay.since === receivedAt)
-        .map(stay => toMillis(stay.since) + 1),
-    ),
-  );
+  const since = findStartOfStay(snapshot, stage, freight, receivedAt);
   const external = assessRelease(snapshot, stage, freight, {
     last,
     since,
@@ -174,6 +162,29 @@ function withRelease<S extends PipelineSnapshot>(
     ),
     data: { ...external, since, ...(isRestricted && { restricted: true }) },
   });
+}
+
+/**
+ * A release is identified by its freight and the start of its stay, which must
+ * therefore follow the earlier ones in this stage, and differ from those in others.
+ */
+function findStartOfStay(
+  { runs }: PipelineSnapshot,
+  stage: Stage,
+  { status }: FreightWithStatus,
+  receivedAt: string,
+): string {
+  const taken = Object.values(status.currentlyIn).map(it => toMillis(it.since));
+  let start = Math.max(
+    toMillis(receivedAt),
+    ...runs
+      .filter(it => it.stage === stage.name)
+      .map(({ startedAt }) => toMillis(startedAt) + 1),
+  );
+  while (taken.includes(start)) {
+    start += 1;
+  }
+  return toInstant(start);
 }
 
 function assessRelease(

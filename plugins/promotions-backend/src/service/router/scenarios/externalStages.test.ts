@@ -253,19 +253,23 @@ describeAnyDatabase('a stage that another tool deploys', databases => {
     expect(await world.current('dev')).toBe('1.1.0');
   });
 
+  const watched = { name: 'dev', targets: [{ name: 'dev' }] };
+  const update = {
+    path: 'staging/kustomization.yaml',
+    set: { 'images[0].newTag': '${{ freight.version }}' },
+  };
+
   it.each([
-    ['is external', external('dev')],
-    ['only has targets', { name: 'dev', targets: [{ name: 'dev' }] }],
-  ])('makes no tag of a commit if dev %s', async (_title, dev) => {
+    ['dev is external', external('dev'), { update }],
+    ['dev only has targets', watched, { update }],
+    ['Kustomize sets it', watched, { kustomize: { path: 'staging' } }],
+  ])('makes no tag of a commit if %s', async (_title, dev, edit) => {
     const staging: StageDocument = {
       name: 'staging',
       promotion: {
         strategy: 'commit',
         repository: 'https://git.example.com/gitops.git',
-        update: {
-          path: 'staging/kustomization.yaml',
-          set: { 'images[0].newTag': '${{ freight.version }}' },
-        },
+        ...edit,
       },
     };
     const world = await setUp([dev, staging], { versions: [] });
@@ -277,6 +281,21 @@ describeAnyDatabase('a stage that another tool deploys', databases => {
     await world.deploy('dev', COMMIT);
 
     expect(await world.current('dev')).toBe(COMMIT);
+  });
+
+  it('keeps the releases of three stages apart that report at the same instant', async () => {
+    const stages = ['dev', 'staging', 'prod'];
+    const world = await setUp(stages.map(name => external(name)));
+
+    for (const stage of stages) {
+      await world.deploy(stage, '1.0.0');
+    }
+
+    const releases = await world.timelineEntries('stage.released');
+    const starts = releases.map(
+      ({ data }) => (data as { since: string }).since,
+    );
+    expect(new Set(starts).size).toBe(3);
   });
 
   it('records the approvals and freezes that a release did not respect', async () => {
