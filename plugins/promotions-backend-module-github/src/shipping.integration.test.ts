@@ -66,11 +66,12 @@ afterEach(async () => {
   await github.stop();
 });
 
-const freightOf = async (commit: string) => {
+const freightOf = async (commit: string, allowMissing?: boolean) => {
   const repository = github.cloneUrl;
   const artifact = { kind: 'commit' as const, name: 'app', repository, commit };
   const { id: freight } = await backend.client.createFreight(id, {
     artifacts: [artifact],
+    allowMissing,
   });
   return freight;
 };
@@ -220,7 +221,7 @@ it('previews file changes without side effects', async () => {
 });
 
 it('explains why commits cannot be compared', async () => {
-  const missing = await freightOf('e'.repeat(40));
+  const missing = await freightOf('e'.repeat(40), true);
   await promote(missing);
   const next = await freightOf(await repo.commit({ a: '2' }));
 

@@ -131,6 +131,8 @@ async function createVersion(metadata: object, artifact?: ArtifactInput) {
       ...(artifact ? [artifact] : []),
     ],
     metadata: { overwrite: false, ...metadata },
+    // Otherwise, a version with a missing image waits and never reaches the step.
+    allowMissing: true,
   });
   return id;
 }
