@@ -39,7 +39,8 @@ async function deliver(demo: Demo): Promise<void> {
       demo,
       'rita',
       `/pipelines/${pipeline.id}/freight`,
-      { body: { artifacts: [commit] } },
+      // The commits are invented, so that they can have any age.
+      { body: { artifacts: [commit], allowMissing: true } },
     );
     versions.push(id);
   }
