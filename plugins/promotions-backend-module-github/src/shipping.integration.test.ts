@@ -66,7 +66,7 @@ afterEach(async () => {
   await github.stop();
 });
 
-const freightOf = async (commit: string, allowMissing?: boolean) => {
+const freightOf = async (commit: string, allowMissing?: true) => {
   const repository = github.cloneUrl;
   const artifact = { kind: 'commit' as const, name: 'app', repository, commit };
   const { id: freight } = await backend.client.createFreight(id, {
