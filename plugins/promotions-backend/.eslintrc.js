@@ -59,6 +59,7 @@ module.exports = layeredConfig(__dirname, {
       'lag.ts',
       'versions',
       'templates',
+      'generated',
       'identity',
       'forges',
       'fleet',

@@ -12,13 +12,20 @@ export function readList<T>(
   key: string,
   item: z.ZodType<T>,
 ): T[] {
-  const { data, error } = z
-    .array(item)
-    .safeParse(config.getOptional(key) ?? []);
+  return readSetting(config, key, z.array(item).default([]));
+}
+
+/** Like `readList`, for a value of any type. */
+export function readSetting<T>(
+  config: Config,
+  key: string,
+  schema: z.ZodType<T>,
+): T {
+  const { data, error } = schema.safeParse(config.getOptional(key));
   if (error) {
     throw new ConfigError(
       error.issues.map(({ path, message }) => ({
-        path: key + z.core.toDotPath(path),
+        path: z.core.toDotPath([...key.split('.'), ...path]),
         message,
       })),
     );

@@ -97,3 +97,4 @@ export * from './views/status/namedFacts';
 export * from './views/status/rootCauses';
 export * from './windows';
 export * from './versions/isUnlisted';
+export { entityPredicate } from './document/validation/entityPredicate';

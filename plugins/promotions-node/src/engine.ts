@@ -33,6 +33,7 @@ export * from './forgeRefusal';
 export type { CommitStatus, CommitStatuses } from './forges';
 export * from './forgeStatus';
 export * from './forgeUrls';
+export type * from './generation';
 export * from './inheritedEnvironment';
 export * from './markers';
 export * from './mergeAnswers';

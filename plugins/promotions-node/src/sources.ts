@@ -37,6 +37,12 @@ export interface SourceContext<TConfig> {
    * @internal
    */
   copies?: string[];
+  /**
+   * Whether the pipeline was generated from annotations, which anybody can write.
+   *
+   * @internal
+   */
+  isGenerated?: boolean;
   logger: LoggerService;
   signal: AbortSignal;
   outbound: Outbound;

@@ -2,6 +2,7 @@ import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   OTHER_CHANGE,
   ROLLOUT_PAUSED,
+  SYNC_WINDOW_CLOSED,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
@@ -18,6 +19,7 @@ import {
   revisionFromField,
   seenAt,
 } from '../watch/objects';
+import { findImageDeployment, isImageSource } from './imageVersion';
 import { versionNames } from './pin';
 import { ApplicationState } from './state';
 import { AppliedSync } from './syncHistory';
@@ -26,7 +28,7 @@ import { findOtherVersion, listFields } from './updatedFields';
 
 export const reportFields = {
   revisionFrom: revisionFromField(
-    /^(revision|revisions\.\d{1,2}|image:\S+)$/,
+    /^(revision|revisions\.\d{1,2}|image:\S+|images)$/,
     'must be revision, revisions.<number> or image:<repository>',
   ),
   synced: z
@@ -67,8 +69,22 @@ const MEANINGS: Partial<Record<string, string>> = {
     'Resume the resource. If it is meant to stay suspended, define a health check for its kind in argocd-cm.',
 };
 
+const SUMMARIES: Partial<Record<string, string>> = {
+  [ROLLOUT_PAUSED]: 'is paused',
+  [SYNC_WINDOW_CLOSED]: 'is waiting for its sync window',
+  ComparisonError: 'has a ComparisonError',
+  InvalidSpecError: 'has an InvalidSpecError',
+  UnknownError: 'has an UnknownError',
+  Deleting: 'is being deleted',
+  Settling: 'is Degraded right after a sync',
+  Syncing: 'is being synced',
+};
+
 export type ReportConfig = ObjectLocation &
-  z.output<z.ZodObject<typeof reportFields>>;
+  z.output<z.ZodObject<typeof reportFields>> & {
+    /** Set if the pipeline may not read Argo CD's messages. */
+    omitsMessages?: boolean;
+  };
 
 export function applicationReport(
   state: ApplicationState,
@@ -156,7 +172,11 @@ function reportOf(
       ? { status: 'False', reason: reason === 'Healthy' ? 'OutOfSync' : reason }
       : { status, reason }),
     message: [
-      controllerText(`Application ${name} ${state.description}`),
+      controllerText(
+        `Application ${name} ${
+          config.omitsMessages ? summarize(state) : state.description
+        }`,
+      ),
       MEANINGS[health],
     ]
       .filter(Boolean)
@@ -167,6 +187,10 @@ function reportOf(
   if (promoted?.reportAs && !promoted.revisions?.length) {
     const deployment = describeUpdate(state, config, promoted.reportAs);
     return { ...report, deployment };
+  }
+  const { external, revisionFrom } = config;
+  if (external && (isImageSource(revisionFrom) || revisionFrom.length === 0)) {
+    return withImageDeployment(report, state, config);
   }
   const { deployment, unclear } = argoCdDeployment(state, config.revisionFrom);
   if (unclear) {
@@ -190,6 +214,50 @@ function reportOf(
         },
       }
     : report;
+}
+
+/** With an empty `revisionFrom`, the Application adds only its health. */
+function withImageDeployment(
+  report: ConditionReport,
+  state: ApplicationState,
+  config: ReportConfig,
+): ConditionReport {
+  const { revisionFrom: from } = config;
+  const seen = isImageSource(from) && findImageDeployment(state, from);
+  if (seen) {
+    const deployment = { ...seenAt(config, seen.phase, []), ...seen };
+    return { ...report, deployment };
+  }
+  // The failure belongs to no version, as when a hook with another image fails.
+  return hasFailedSync(state)
+    ? { ...report, diagnosis: { ...report.diagnosis, notApplied: true } }
+    : report;
+}
+
+function hasFailedSync({ deployment }: ApplicationState) {
+  return deployment?.phase === 'Failed' && deployment.isIncomplete;
+}
+
+/** Like `description`, with only reasons and the names of resources. */
+function summarize(state: ApplicationState): string {
+  const { status, reason, diagnosis, deployment, isOutOfSync } = state;
+  const list = (names: string[] = []) =>
+    names.length > 0 ? ` (${names.join(', ')})` : '';
+  const health = `${SUMMARIES[reason] ?? `is ${reason}`}${list(
+    diagnosis?.resources,
+  )}.`;
+  const failure = hasFailedSync(state)
+    ? `failed to sync${list(deployment?.failedResources)}`
+    : diagnosis?.sourceError && 'cannot load its manifests';
+  if (failure) {
+    return `${failure}. It ${health} See Argo CD for the message.`;
+  }
+  if (status === 'False') {
+    return `${health} See Argo CD for the message.`;
+  }
+  return reason === 'Healthy' && isOutOfSync
+    ? 'is Healthy and OutOfSync.'
+    : health;
 }
 
 /**

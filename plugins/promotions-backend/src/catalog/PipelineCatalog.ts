@@ -4,6 +4,8 @@ import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
 import pLimit from 'p-limit';
 import { fileOf, isTemplateRef } from '../database/identityMatching/locations';
+import { GeneratedStore } from '../database/generated/GeneratedStore';
+import { preferDeclared } from '../database/generated/preferDeclared';
 import { PipelineIdentities } from './identity/PipelineIdentities';
 import {
   DocumentReading,
@@ -39,6 +41,8 @@ export interface PipelineCatalogOptions extends DocumentFilesOptions {
   rotates?: boolean;
   /** Handles entities that have no document of their own. */
   templated?: Pick<TemplatedPipelines, 'entityRefs' | 'sync' | 'release'>;
+  /** Lists the entities whose pipelines a separate job generates and archives. */
+  generated?: Pick<GeneratedStore, 'listEntities'>;
   identities: PipelineIdentities;
   /** Called after a pipeline is saved. Its active document may have changed. */
   saved(summary: PipelineSummary): Promise<void>;
@@ -135,12 +139,17 @@ export class PipelineCatalog {
       await store.markDocumentsRead(unchanged, now());
       await this.options.identities.resolveEdits();
     }
-    const templated = await this.options.templated?.entityRefs();
+    const { templated, generated } = this.options;
+    const managed = new Set([
+      ...declared,
+      ...((await templated?.entityRefs()) ?? []),
+      ...((await generated?.listEntities()) ?? []),
+    ]);
     for (const entityRef of await store.listPipelineEntities()) {
       if (signal?.aborted) {
         return;
       }
-      if (!declared.has(entityRef) && !templated?.has(entityRef)) {
+      if (!managed.has(entityRef)) {
         await this.#syncByRef(entityRef);
       }
     }
@@ -232,7 +241,10 @@ export class PipelineCatalog {
     const { store, now, resolveUrl, identities, templated } = this.options;
     const stored = toStoredEntity(entity);
     const references = documentReferences(entity, resolveUrl);
-    const pipelines = await identities.store.ofEntity(entityRef, entity);
+    const pipelines = preferDeclared(
+      await identities.store.ofEntity(entityRef, entity),
+      it => it.hasDocument,
+    );
     const active = pipelines.filter(({ state }) => state !== 'Archived');
     if (pipelines.some(({ ref }) => isTemplateRef(ref))) {
       await templated?.release(entityRef);

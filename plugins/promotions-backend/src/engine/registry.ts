@@ -8,12 +8,17 @@ import {
   PromotionsExtensionPoint,
   StepRunner,
 } from '@promotions/backstage-plugin-promotions-node';
+import {
+  GeneratorRegistry,
+  PipelineGenerator,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 
 /**
  * The extensions that pipelines can use, keyed by their names in documents.
  * Built-in ones are registered in the same way as those of modules.
  */
-export interface Registry extends PromotionsExtensionPoint {
+export interface Registry extends PromotionsExtensionPoint, GeneratorRegistry {
+  readonly generator?: PipelineGenerator;
   readonly steps: ReadonlyMap<string, StepRunner>;
   readonly conditionSources: ReadonlyMap<string, ConditionSource>;
   readonly freightSources: ReadonlyMap<string, FreightSource>;
@@ -34,7 +39,14 @@ export function createRegistry(
   const freightSources = new Map<string, FreightSource>();
   const commitHistories: CommitHistory[] = [];
   const forges: ForgeProvider[] = [];
+  let generator: PipelineGenerator | undefined;
   return {
+    get generator() {
+      return generator;
+    },
+    setPipelineGenerator: added => {
+      generator = added;
+    },
     steps,
     conditionSources,
     freightSources,

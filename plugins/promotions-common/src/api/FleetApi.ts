@@ -6,6 +6,7 @@ import {
   FreezePreview,
   PolicyPreview,
 } from './schemas/calendar';
+import { GeneratedDocument, GenerationReport } from './schemas/generated';
 import { CatchUpPage, CatchUpPlan } from './schemas/catchUp';
 import { ChangeLogEntry, ChangeLogQuery } from './schemas/changeLog';
 import { CommitHit, CommitQuery } from './schemas/commits';
@@ -63,9 +64,17 @@ export interface FleetApi {
   previewPolicy?(
     scope: Omit<FreezeScopeRequest, 'selection'>,
   ): Promise<PolicyPreview>;
+  // Pipelines from annotations
+  /** Optional for implementations. */
+  getGeneratedDocument?(id: string): Promise<GeneratedDocument>;
+  /** Optional for implementations. */
+  getGenerationReport?(): Promise<GenerationReport>;
   // Pipeline templates
   listTemplates(): Promise<{ items: TemplateSummary[] }>;
-  listTemplateAssignments(): Promise<{ items: TemplateAssignment[] }>;
+  listTemplateAssignments(): Promise<{
+    items: TemplateAssignment[];
+    generatedFor?: string[];
+  }>;
   publishTemplate(request: { document: string }): Promise<TemplateVersion>;
   previewTemplateRollout(
     template: string,

@@ -39,6 +39,8 @@ const namedSchemas: Record<string, z.ZodType> = {
   Finding: model.findingSchema,
   BulkPlan: schemas.bulkPlanSchema,
   Calendar: schemas.calendarSchema,
+  GeneratedDocument: schemas.generatedDocumentSchema,
+  GenerationReport: schemas.generationReportSchema,
   CatchUpPage: schemas.catchUpPageSchema,
   CatchUpPlan: schemas.catchUpPlanSchema,
   CatchUpRequest: catchUpRequestSchema,

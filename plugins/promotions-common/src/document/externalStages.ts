@@ -115,10 +115,9 @@ export function checkExternalObject(
     return;
   }
   const { value, path } = promotion.get(uses);
-  const { revisionFrom: _, ...object } = value as Record<string, unknown>;
   const [step] = strategySteps({
     strategy: 'external',
-    [uses]: object,
+    [uses]: value,
   } as PromotionDocument);
   const schema = registry.steps.get(step.uses)?.schema.config;
   if (schema) {
@@ -143,6 +142,7 @@ function inlineKnown(value: unknown, known: Record<string, unknown>): unknown {
     .join('');
 }
 
+/** The added items come first, because a target's first condition reports its deployments. */
 function withItems(stage: Cursor, key: string, added: Cursor[]): Cursor {
   const list = stage.get(key);
   // The schema reports a value that is not a list.
@@ -151,7 +151,7 @@ function withItems(stage: Cursor, key: string, added: Cursor[]): Cursor {
     : withMember(
         stage,
         key,
-        new Assembled([...list.items(), ...added], list.path),
+        new Assembled([...added, ...list.items()], list.path),
       );
 }
 

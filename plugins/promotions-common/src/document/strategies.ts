@@ -42,7 +42,8 @@ function changeSteps(promotion: PromotionDocument): StepDocument[] {
 
 /** The step also registers the health check that reports the deployment. */
 function syncSteps({ argocd, flux }: PromotionDocument): StepDocument[] {
-  const { timeout, ...object } = argocd ?? flux ?? {};
+  // Only an external stage needs `revisionFrom`. It may stay for a later hand-back.
+  const { timeout, revisionFrom: _, ...object } = argocd ?? flux ?? {};
   const limits = timeout !== undefined && { retry: { timeout } };
   if (argocd) {
     const config = { namespace: 'argocd', ...object };

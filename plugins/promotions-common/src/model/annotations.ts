@@ -35,3 +35,19 @@ export const TEMPLATE_PARAMETERS_ANNOTATION = 'promotions/parameters';
  * @public
  */
 export const TEMPLATE_REF_PREFIX = 'template:';
+
+/** The `document.ref` of a pipeline that is generated from its entity's annotations. */
+export const GENERATED_REF = 'generated:annotations';
+
+/** Annotation with the image whose tag is the version in a generated pipeline. */
+export const IMAGE_ANNOTATION = 'promotions/image';
+
+/** The annotations with which the community's Argo CD plugins select Applications. */
+export const ARGOCD_ANNOTATIONS = {
+  name: 'argocd/app-name',
+  selector: 'argocd/app-selector',
+  namespace: 'argocd/app-namespace',
+  project: 'argocd/project-name',
+  instances: 'argocd/instance-name',
+  proxyUrl: 'argocd/proxy-url',
+} as const;

@@ -340,6 +340,14 @@ export interface Pipeline {
   description?: string;
   origins: Origin[];
   stages: Stage[];
+  /**
+   * Set by the backend if it generated the document from the entity's
+   * annotations. Anybody can write those, so the pipeline only shows what runs.
+   */
+  generated?: {
+    /** Whether an administrator has turned on its notifications. */
+    notify: boolean;
+  };
 }
 
 /**

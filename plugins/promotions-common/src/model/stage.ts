@@ -85,6 +85,9 @@ export const targetReportFields = {
       assumed: flag.describe(
         'The target names no version, so the revision is the one that a step deployed.',
       ),
+      noVersion: text.describe(
+        'The revision only lists what runs: why it names no version.',
+      ),
       chartOnly: text.describe(
         'The revision names only a chart: how to report an image instead.',
       ),

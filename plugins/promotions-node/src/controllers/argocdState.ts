@@ -41,6 +41,8 @@ export interface ArgoCdState {
     isUnmapped?: boolean;
     /** The operation has not succeeded, so `images` may be the previous ones. */
     isIncomplete?: boolean;
+    /** The resources and hooks at which the operation failed, such as `Job migrate`. */
+    failedResources?: string[];
     images: string[];
     /** Images in the manifests of the operation. */
     syncedImages: string[];
@@ -370,7 +372,11 @@ function deploymentOf(
         : isApplied && !hookType && !status?.startsWith('Prune'),
     )
     .flatMap(({ images }) => images ?? []);
+  const failedResources = (isIncomplete ? results ?? [] : [])
+    .filter(it => it.status === 'SyncFailed' || isFailure(it.hookPhase))
+    .map(({ kind, name }) => `${kind} ${name}`);
   return {
+    ...(failedResources.length > 0 && { failedResources }),
     phase,
     sources,
     isUnmapped: Boolean(drySHA) && !dry.includes(sources[0]?.revision),

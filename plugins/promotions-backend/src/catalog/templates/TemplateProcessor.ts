@@ -1,5 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import { Entity } from '@backstage/catalog-model';
+import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import {
   CatalogProcessor,
   CatalogProcessorCache,
@@ -7,7 +7,6 @@ import {
 import {
   FleetApi,
   PIPELINE_REF_ANNOTATION,
-  TemplateAssignment,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   FROM_TEMPLATE,
@@ -19,14 +18,16 @@ import { toStoredEntity } from '../../database/pipelines/storedEntity';
 const CACHE_TTL_MS = 5_000;
 const ASSIGNED = 'assigned';
 
+type Assignments = Awaited<ReturnType<FleetApi['listTemplateAssignments']>>;
+
 /**
- * Annotates the entities that use a template. Backstage shows a tab or card
- * based on the entity alone, so an assignment must be visible in it.
+ * Annotates the entities that use a template or have a generated pipeline.
+ * Backstage shows a tab or card based on the entity alone, so that must be visible in it.
  */
 export class TemplateProcessor implements CatalogProcessor {
   #cached?: {
     at: number;
-    assignments: Promise<TemplateAssignment[] | undefined>;
+    assignments: Promise<Assignments | undefined>;
   };
 
   constructor(
@@ -70,7 +71,8 @@ export class TemplateProcessor implements CatalogProcessor {
     const assignments = await this.#assignments();
     // Fall back to the cached result while Promotions is unavailable.
     const isAssigned = assignments
-      ? templateOf(stored, assignments) !== undefined
+      ? templateOf(stored, assignments.items) !== undefined ||
+        assignments.generatedFor?.includes(stringifyEntityRef(entity)) === true
       : (await cache.get(ASSIGNED)) === true;
     await cache.set(ASSIGNED, isAssigned);
     return isAssigned;
@@ -78,16 +80,10 @@ export class TemplateProcessor implements CatalogProcessor {
 
   #assignments() {
     if (!this.#cached || Date.now() - this.#cached.at > CACHE_TTL_MS) {
-      const assignments = this.api.listTemplateAssignments().then(
-        ({ items }) => items,
-        error => {
-          this.logger.warn(
-            'Failed to read pipeline template assignments',
-            error,
-          );
-          return undefined;
-        },
-      );
+      const assignments = this.api.listTemplateAssignments().catch(error => {
+        this.logger.warn('Failed to read pipeline template assignments', error);
+        return undefined;
+      });
       this.#cached = { at: Date.now(), assignments };
     }
     return this.#cached.assignments;

@@ -5,7 +5,6 @@ import {
   PipelineSummary,
   TEMPLATE_REF_PREFIX,
 } from '@promotions/backstage-plugin-promotions-common';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { CatalogReader, declaresPipelines } from '../entities';
 import { PipelineIdentities } from '../identity/PipelineIdentities';
 import {
@@ -14,28 +13,13 @@ import {
   TemplateUses,
 } from '../../database/templates/TemplateUses';
 import { eachInSlices, runInSlices } from '../../lib/timeSlices';
+import { SavedPipeline, saveInBatches } from '../saveInBatches';
 import { Plan, Planner } from './Planner';
 import { LibraryTemplate, TemplateLibrary } from './TemplateLibrary';
 import { WakeThrottle } from './WakeThrottle';
 
-/**
- * Pipelines saved per transaction. Kept small, because it can block other
- * writers.
- */
-const SAVE_BATCH_SIZE = 25;
-/**
- * Pause between transactions. SQLite is synchronous, so without it, work that
- * needs many event loop turns, such as sending an event, would starve.
- */
-const BATCH_PAUSE_MS = 10;
 /** Entities fetched by ref per catalog request. */
 const FETCH_BATCH_SIZE = 500;
-
-interface Saved {
-  summary: PipelineSummary;
-  /** Absent if the template could not be rendered. */
-  pipeline?: Pipeline;
-}
 
 export interface TemplatedPipelinesOptions {
   library: TemplateLibrary;
@@ -180,51 +164,11 @@ export class TemplatedPipelines {
         wave,
       );
     }
-    const due = plans.filter(isDue);
-    const callbacks: Promise<void>[] = [];
-    while (due.length > 0 && !signal?.aborted) {
-      for (const { summary, pipeline } of await this.#saveSkippingFailures(
-        due.splice(0, SAVE_BATCH_SIZE),
-        usesByEntity,
-      )) {
-        callbacks.push(
-          saved(summary, pipeline).catch(error =>
-            logger.warn(
-              `Failed to read the subscriptions of ${summary.entityRef}`,
-              error,
-            ),
-          ),
-        );
-      }
-      await sleep(BATCH_PAUSE_MS);
-    }
-    await Promise.all(callbacks);
-  }
-
-  /**
-   * Retries a failed batch one by one, so that one failure does not block the
-   * rest. The next sync retries those that fail.
-   */
-  async #saveSkippingFailures(
-    plans: Plan[],
-    usesByEntity: Map<string, TemplateUse>,
-  ): Promise<Saved[]> {
-    try {
-      return await this.#save(plans, usesByEntity, this.#throttle);
-    } catch (error) {
-      if (plans.length === 1) {
-        this.options.logger.error(
-          `Failed to apply ${plans[0].wanted} to ${plans[0].entityRef}`,
-          error as Error,
-        );
-        return [];
-      }
-      const saved: Saved[] = [];
-      for (const plan of plans) {
-        saved.push(...(await this.#saveSkippingFailures([plan], usesByEntity)));
-      }
-      return saved;
-    }
+    await saveInBatches(
+      plans.filter(isDue),
+      batch => this.#save(batch, usesByEntity, this.#throttle),
+      { saved, logger, signal },
+    );
   }
 
   async #save(
@@ -244,7 +188,7 @@ export class TemplatedPipelines {
       dueAt?.(wakeAt.toISOString());
     }
     return saved.map(
-      (summary, index): Saved => ({
+      (summary, index): SavedPipeline => ({
         summary,
         pipeline: rendered[index].update.pipeline,
       }),

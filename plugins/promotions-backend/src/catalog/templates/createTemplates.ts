@@ -1,4 +1,8 @@
 import { HumanDuration } from '@backstage/types';
+import { assignmentsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineGenerator } from '@promotions/backstage-plugin-promotions-node/engine';
+import { GeneratedStore } from '../../database/generated/GeneratedStore';
+import { GeneratedPipelines } from '../generated/GeneratedPipelines';
 import { PipelineIdentities } from '../identity/PipelineIdentities';
 import { SharedJobs } from '../../queue/SharedJobs';
 import { Database } from '../../database/database';
@@ -14,11 +18,12 @@ import { TemplateLibrary } from './TemplateLibrary';
 
 const JOB = 'roll-out-templates';
 
-/** Creates and connects the services for pipeline templates. */
+/** Creates and connects the services for pipelines from templates and annotations. */
 export function createTemplates(
   options: PlannerOptions &
     Pick<TemplatedPipelinesOptions, 'logger' | 'now' | 'saved' | 'dueAt'> & {
       database: Database;
+      generator?: PipelineGenerator;
       /** Starts the rollout job as soon as a template changes. */
       jobs?: SharedJobs;
     },
@@ -43,6 +48,12 @@ export function createTemplates(
     ...parts,
     configured,
     pipelines,
+    generated: new GeneratedPipelines({
+      ...options,
+      identities: parts.identities,
+      store: new GeneratedStore(database),
+      listAssignments: async () => assignmentsOf(await library.all()),
+    }),
     /** Runs as a separate job, so that a wave does not delay document syncs. */
     async schedule(jobs: SharedJobs, frequency: HumanDuration) {
       await jobs.schedule({

@@ -1,17 +1,7 @@
 import { Entity } from '@backstage/catalog-model';
-import {
-  formerRefsOf,
-  STORED_PATHS,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { formerRefsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { fromJson } from '../sql/rows';
-
-/** Whether a filter on this path can match a stored entity. */
-export function isStoredPath(path: string): boolean {
-  return STORED_PATHS.some(
-    stored => path === stored || path.startsWith(`${stored}.`),
-  );
-}
 
 /**
  * Returns the part of an entity that is stored with its pipelines: the fields

@@ -2,9 +2,13 @@ import {
   DocumentError,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
-import { pipelineNamesOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  GENERATED_REF,
+  pipelineNamesOf,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { isTemplateRef } from '../identityMatching/locations';
 import { Database } from '../database';
+import { preferDeclared } from '../generated/preferDeclared';
 import { keyIn } from '../sql/dialect';
 import { archivePipelines } from '../pipelines/documents';
 import { saveOnlyDocuments } from '../pipelines/batchedDocuments';
@@ -144,10 +148,10 @@ export class TemplateUses {
     );
   }
 
-  /** Archives the pipelines of an entity that no longer declares any. */
+  /** Archives the pipelines of an entity that no longer declares any, except a generated one. */
   archive(entityRef: string, now: Date): Promise<void> {
     return this.database.write(async tx => {
-      await archivePipelines(tx, entityRef, [], now);
+      await archivePipelines(tx, entityRef, [GENERATED_REF], now);
       await tx<UseRow>(USES).where({ entity_ref: entityRef }).delete();
     });
   }
@@ -170,7 +174,8 @@ function continued(
   { entity }: PipelineDocumentUpdate,
 ): PipelineRow | undefined {
   const until = (row: PipelineRow) => Number(row.archived_at ?? Infinity);
-  const real = rows.filter(({ document }) => document !== null);
+  const hasDocument = ({ document }: PipelineRow) => document !== null;
+  const real = preferDeclared(rows, hasDocument).filter(hasDocument);
   const candidates = real.length > 0 ? real : rows;
   const last = Math.max(...candidates.map(until));
   const latest = candidates.filter(row => until(row) === last);

@@ -50,6 +50,7 @@ interface CachedPipeline {
   declared: number;
   hasWork: boolean;
   pipeline: PipelineIdentity;
+  isGenerated: boolean;
   entity: string;
   /** A {@link CachedStage} for each stage that has watches. */
   stages: Map<string, string>;
@@ -140,6 +141,7 @@ export class ProbeInputs {
       }),
       requester: {
         pipeline: cached.pipeline,
+        ...(cached.isGenerated && { isGenerated: true }),
         entity: JSON.parse(cached.entity),
         // A rendered address does not decide the environment of its stage, so
         // it gets no access to the environments of other stages.
@@ -188,6 +190,7 @@ function toCached(snapshot: WatchedSnapshot): CachedPipeline {
     declared: snapshot.declared,
     hasWork: snapshot.promotingTo.length > 0 || snapshot.runs.length > 0,
     pipeline: { id, name: pipeline.name, entityRef },
+    isGenerated: pipeline.generated !== undefined,
     entity: JSON.stringify(snapshot.entity),
     stages: new Map(
       pipeline.stages

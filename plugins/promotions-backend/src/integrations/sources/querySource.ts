@@ -50,7 +50,7 @@ export interface SourceQuery {
 export interface Requester
   extends Pick<
     SourceContext<unknown>,
-    'stage' | 'target' | 'freight' | 'candidate' | 'copies'
+    'stage' | 'target' | 'freight' | 'candidate' | 'copies' | 'isGenerated'
   > {
   pipeline: PipelineIdentity;
   entity: Record<string, unknown>;

@@ -37,6 +37,7 @@ const TOP_LEVEL = [
   'senders',
   'workingDirectory',
   // Read by modules.
+  'argocd',
   'git',
   'helm',
   'kubernetes',

@@ -14,6 +14,7 @@ import { administrationHandlers } from './routes/administration';
 import { approvalHandlers } from './routes/approvals';
 import { fleetHandlers } from './routes/fleet';
 import { freightHandlers } from './routes/freight';
+import { generatedHandlers } from './routes/generated';
 import { identityHandlers } from './routes/identity';
 import { logHandlers } from './routes/logs';
 import { pipelineHandlers } from './routes/pipelines';
@@ -42,6 +43,7 @@ export class OperationRunner {
       ...approvalHandlers(sources),
       ...fleetHandlers(sources),
       ...freightHandlers(sources),
+      ...generatedHandlers(sources),
       ...identityHandlers(sources),
       ...logHandlers(sources),
       ...pipelineHandlers(sources),

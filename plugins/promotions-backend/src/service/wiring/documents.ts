@@ -25,6 +25,7 @@ export function createDocuments(parts: Core & Watching) {
     logger,
     now,
     jobs: parts.jobs,
+    generator: registry.generator,
     config: services.config,
     database: store.database,
     reachFor: outbounds.reachFor,
@@ -33,6 +34,7 @@ export function createDocuments(parts: Core & Watching) {
   });
   const pipelines = new PipelineCatalog({
     templated: templates.pipelines,
+    generated: templates.generated.store,
     identities: templates.identities,
     catalog,
     auth,

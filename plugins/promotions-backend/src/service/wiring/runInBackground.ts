@@ -62,6 +62,7 @@ export function runInBackground(
       fn: signal => pipelines.syncAll(signal),
     });
     await templates.schedule(jobs, refresh);
+    await templates.generated.schedule(jobs, refresh);
     await jobs.schedule({
       id: 'poll-desired-state',
       frequency: { milliseconds: config.discovery.intervalMs },

@@ -6,6 +6,7 @@ import { calendarOperations } from './calendar';
 import { catchUpOperations } from './catchUp';
 import { changeLogOperations } from './changeLog';
 import { freightOperations } from './freight';
+import { generatedOperations } from './generated';
 import { logOperations } from './logs';
 import { matrixOperations } from './matrix';
 import { pipelineOperations } from './pipelines';
@@ -41,5 +42,6 @@ export const operations = {
   ...catchUpOperations,
   ...administrationOperations,
   ...templateOperations,
+  ...generatedOperations,
   ...serviceOperations,
 };

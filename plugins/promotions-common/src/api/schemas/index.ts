@@ -11,6 +11,7 @@ export * from './delivery';
 export * from './deploymentEvent';
 export * from './fleetFilter';
 export * from './freight';
+export * from './generated';
 export * from './identity';
 export * from './log';
 export * from './matrix';

@@ -163,4 +163,11 @@ export const templateListSchema: Schema<{ items: TemplateSummary[] }> =
 /** @public */
 export const templateAssignmentsSchema: Schema<{
   items: TemplateAssignment[];
-}> = z.object({ items: z.array(z.object(templateAssignmentFields)) });
+  generatedFor?: string[];
+}> = z.object({
+  items: z.array(z.object(templateAssignmentFields)),
+  generatedFor: z
+    .array(z.string())
+    .optional()
+    .describe('The entities whose pipelines are generated from annotations.'),
+});

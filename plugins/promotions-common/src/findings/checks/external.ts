@@ -30,8 +30,13 @@ export function describeWithoutVersion(facts: StageFacts): Draft {
   }
   const values = [...new Set(unknown.flatMap(({ value }) => value ?? []))];
   const commit = commitOf(unknown[0].revision)?.slice(0, 8);
+  const { receivedAt: since, diagnosis } = unknown[0];
+  if (diagnosis?.noVersion) {
+    const message = `It runs ${formatList(values)}. ${diagnosis.noVersion}`;
+    return draft('unknownVersion', { since, cause: { message } });
+  }
   return draft('unknownVersion', {
-    since: unknown[0].receivedAt,
+    since,
     cause: {
       message:
         values.length > 0

@@ -64,9 +64,12 @@ export function resolveReport(
   previous: TargetState | undefined,
   { reading, isManifestCommit }: EventDetails = {},
 ): ResolvedReport {
-  const resolved = resolveRevision(snapshot, place, raw.revision, reading);
+  const { noVersion } = raw.diagnosis ?? {};
+  const resolved: ResolvedRevision = noVersion
+    ? { kind: 'unknown', value: raw.revision }
+    : resolveRevision(snapshot, place, raw.revision, reading);
   const creates =
-    resolved.kind === 'unknown'
+    resolved.kind === 'unknown' && !noVersion
       ? freightOfUnknown(snapshot, place.stage, {
           revision: raw.revision,
           version: resolved.version,

@@ -4,7 +4,9 @@ import { Artifact, PipelineSnapshot, Stage } from '../../model';
 import { variablesIn } from '../../rules/desired/declaredWrites';
 import {
   commitOf,
+  defaultArtifactName,
   freightId,
+  parseReference,
   requireAllFreight,
   shortHash,
 } from '../../versions';
@@ -56,16 +58,36 @@ export function freightOfUnknown(
   ) {
     return undefined;
   }
-  const version = findVersion(snapshot, stage, sighting);
-  if (version === undefined) {
+  const artifact = findArtifact(snapshot, stage, sighting);
+  if (!artifact) {
     return undefined;
   }
   // New freight is placed among all others.
   requireAllFreight(snapshot);
-  const artifacts: Artifact[] = [
-    { kind: 'generic', name: pipeline.name, version },
-  ];
+  const artifacts = [artifact];
   return { id: freightId(origin, artifacts), origin, artifacts };
+}
+
+/** An image stays an image, so that steps can write it, and a registry can complete it. */
+function findArtifact(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  sighting: Sighting,
+): Artifact | undefined {
+  const { repository, tag, digest } = parseReference(sighting.revision);
+  if (stage.external && repository && (tag || digest)) {
+    const image = {
+      kind: 'image' as const,
+      repository,
+      ...(tag && { tag }),
+      ...(digest && { digest }),
+    };
+    return { ...image, name: defaultArtifactName(image) };
+  }
+  const version = findVersion(snapshot, stage, sighting);
+  return version === undefined
+    ? undefined
+    : { kind: 'generic', name: snapshot.pipeline.name, version };
 }
 
 /** The commit of a stage's manifests is a version only if nothing else can be meant. */

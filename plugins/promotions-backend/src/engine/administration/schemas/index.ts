@@ -1,5 +1,5 @@
 export * from './check';
-export * from './entities';
+export { entityPredicate as entities } from '@promotions/backstage-plugin-promotions-common/engine';
 export * from './environment';
 export * from './host';
 export * from './parse';

@@ -14,9 +14,9 @@ import {
   ParseGatesOptions,
   parseTimeWindows,
   ROLLBACK_TRIGGERS,
+  entityPredicate as entities,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
-import { entities } from './entities';
 
 export type PolicyFields = Pick<
   Policy,

@@ -13,9 +13,13 @@ export function templateHandlers({ templates }: HandlerSources): Handlers {
       items: await listTemplates(templates, caller),
     }),
 
-    listTemplateAssignments: async () => ({
-      items: assignmentsOf(await library.all()),
-    }),
+    listTemplateAssignments: async () => {
+      const generatedFor = await templates.generated.store.listEntities();
+      return {
+        items: assignmentsOf(await library.all()),
+        ...(generatedFor.length > 0 && { generatedFor }),
+      };
+    },
 
     async publishTemplate({ actor, body }) {
       const { version, isNew } = await library.publish(

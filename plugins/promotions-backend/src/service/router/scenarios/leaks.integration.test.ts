@@ -279,6 +279,7 @@ function requestsFor({
     deletePolicy: [{ params: { policyId: 'config:ours' } }],
     listTemplates: [{}],
     listTemplateAssignments: [{}],
+    getGenerationReport: [{}],
     publishTemplate: [{ body: { document: 'kind: PipelineTemplate' } }],
     previewTemplateRollout: [
       { params: { template: 'service' }, body: { version: 1 } },

@@ -1,0 +1,104 @@
+import { matchesGlob } from '@promotions/backstage-plugin-promotions-common/engine';
+import { matchesLabels } from '../watch/labelSelector';
+import { Member } from './member';
+import { StageRow } from './settings';
+
+/** The stage of a component's only Application, if it matches no row. */
+export const ONLY_STAGE = 'live';
+
+const STAGE_LABEL = /(^|\/)(env|environment|stage)$/;
+
+type Field = (member: Member) => string | undefined;
+
+/** The fields that describe the Application itself, most explicit first. */
+const OWN_FIELDS: Field[] = [
+  ({ labels }) =>
+    Object.keys(labels)
+      .filter(key => STAGE_LABEL.test(key))
+      .map(key => labels[key])
+      .join(' '),
+  ({ name }) => name,
+  ({ destination }) => destination.namespace,
+];
+
+/** The fields that it shares with unrelated Applications. */
+const SHARED_FIELDS: Field[] = [
+  ({ destination }) => destination.name,
+  ({ project }) => project,
+  ({ instance }) => instance,
+];
+
+/**
+ * Assigns each of a component's Applications to the first row that it matches.
+ *
+ * Words in a shared field count only if the field differs between the Applications,
+ * and only for a stage that is still empty. Otherwise, `shop-ci` would be production
+ * because the company's only Argo CD is called `prod`.
+ *
+ * @param members - with the stages of the last generation
+ */
+export function assignStages(
+  members: Member[],
+  rows: StageRow[],
+  component: string,
+): Member[] {
+  const find = (member: Member, fields: Field[]) =>
+    findStage(member, rows, fields, component);
+  const own = members.map(member => find(member, OWN_FIELDS));
+  const differing = SHARED_FIELDS.filter(
+    field => new Set(members.map(field)).size > 1,
+  );
+  return members.map((member, index) => {
+    const shared = find(member, [...OWN_FIELDS, ...differing]);
+    // A second Application, such as a preview, does not take the first one's stage away.
+    const isOnly = members.length === 1 || member.stage === ONLY_STAGE;
+    const stage = own[index] ?? (own.includes(shared) ? undefined : shared);
+    return { ...member, stage: stage ?? (isOnly ? ONLY_STAGE : undefined) };
+  });
+}
+
+function findStage(
+  member: Member,
+  rows: StageRow[],
+  fields: Field[],
+  component: string,
+): string | undefined {
+  const eligible = rows.filter(row => meetsKeys(row, member));
+  let named: StageRow[] = [];
+  for (const field of fields) {
+    // The component `dev-portal` does not make `dev-portal-prod` a dev stage.
+    const text = toWords(field(member)).replace(toWords(component), ' ');
+    // If one field names two stages, a later one can decide between them.
+    const found = (named.length > 0 ? named : eligible).filter(row =>
+      row.words?.some(word => text.includes(toWords(word))),
+    );
+    named = found.length > 0 ? found : named;
+  }
+  const isClear = new Set(named.map(({ name }) => name)).size === 1;
+  return eligible.find(row => !row.words || (isClear && named.includes(row)))
+    ?.name;
+}
+
+function meetsKeys(row: StageRow, member: Member): boolean {
+  const { instance, project, destination, labels } = member;
+  const allows = (
+    patterns: string[] | undefined,
+    ...values: Array<string | undefined>
+  ) =>
+    patterns?.some(glob => values.some(it => it && matchesGlob(glob, it))) ??
+    true;
+  return (
+    (!row.selector || matchesLabels(row.selector, labels)) &&
+    allows(row.instances, instance) &&
+    allows(row.projects, project) &&
+    allows(row.clusters, destination.name, destination.server) &&
+    allows(row.namespaces, destination.namespace)
+  );
+}
+
+/** Surrounds each word with spaces. `pre-prod` and `non-prod` are one word each. */
+function toWords(text = ''): string {
+  return ` ${text.toLowerCase()} `
+    .replace(/[^a-z0-9]+/g, ' ')
+    .replace(/ (pre|non) (?=\S)/g, ' $1');
+}

@@ -1,0 +1,92 @@
+import { ALL_IMAGES } from '../argocd/imageVersion';
+import { digest } from '../gitops/healthCheck';
+import { keyOf, Member } from './member';
+
+/** Leaves room for a prefix in the 63 characters of a condition's type. */
+const MAX_NAME_LENGTH = 55;
+const HASH_LENGTH = 6;
+
+/**
+ * Builds an external stage as a team would write it. The Applications that run the
+ * component's image are its targets, and the others add only their health.
+ */
+export function buildStage(
+  name: string,
+  members: Member[],
+  repositories: Map<Member, string>,
+): object {
+  const targets = [
+    members.filter(it => repositories.has(it)),
+    members.filter(it => it.repositories?.length !== 0),
+    members,
+  ].find(group => group.length > 0)!;
+  const [anyRepository] = repositories.values();
+  const objects = targets.map(target => {
+    const repository = repositories.get(target) ?? anyRepository;
+    return {
+      ...locate(target),
+      revisionFrom: repository ? `image:${repository}` : ALL_IMAGES,
+    };
+  });
+  const varying = (
+    ['cluster', 'namespace', 'name', 'revisionFrom'] as const
+  ).filter(key => objects.some(it => it[key] !== objects[0][key]));
+  const mapVarying = (valueOf: (key: (typeof varying)[number]) => string) =>
+    Object.fromEntries(varying.map(key => [key, valueOf(key)]));
+  const conditions = members
+    .filter(member => !targets.includes(member))
+    .map(member => ({
+      type: `Healthy.${chooseName(member, members)}`,
+      uses: 'argocd',
+      with: { ...locate(member), external: true, revisionFrom: [] },
+    }));
+  const hasSeveral = targets.length > 1;
+  return {
+    name,
+    targets: targets.map((target, index) => ({
+      name: chooseName(target, members),
+      ...(hasSeveral && { labels: mapVarying(key => objects[index][key]) }),
+    })),
+    ...(hasSeveral && { requiredTargets: 'all' }),
+    promotion: {
+      strategy: 'external',
+      ...(hasSeveral && { forEachTarget: true }),
+      argocd: {
+        ...objects[0],
+        ...mapVarying(key => `\${{ target.labels.${key} }}`),
+      },
+    },
+    ...(conditions.length > 0 && {
+      conditions,
+      healthy: conditions.map(({ type }) => type),
+    }),
+  };
+}
+
+function locate({ cluster, namespace, name }: Member) {
+  return { cluster, namespace, name };
+}
+
+/** Returns the shortest valid name that no other Application of the stage gets. */
+function chooseName(member: Member, all: Member[]): string {
+  const others = all.filter(it => it !== member).flatMap(listNames);
+  return listNames(member).find(
+    name => name.length <= MAX_NAME_LENGTH && !others.includes(name),
+  )!;
+}
+
+function listNames(member: Member): string[] {
+  const { name, instance, namespace } = member;
+  const start = name.slice(0, MAX_NAME_LENGTH - HASH_LENGTH - 1);
+  return [
+    name,
+    `${name}-${instance}`,
+    `${name}-${namespace}`,
+    `${start}-${digest(keyOf(member)).slice(0, HASH_LENGTH)}`,
+  ].map(it =>
+    it
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/-$/, ''),
+  );
+}

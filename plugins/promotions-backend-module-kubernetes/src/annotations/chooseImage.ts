@@ -1,0 +1,68 @@
+import {
+  formatList,
+  IMAGE_ANNOTATION,
+  splitImage,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { baseName, selectImages } from '../argocd/imageVersion';
+import { Member } from './member';
+
+export interface ImageChoice {
+  /** The repository whose tag is the version, for each Application that runs it. */
+  repositories: Map<Member, string>;
+  /** Why there is none. */
+  problem?: string;
+}
+
+/**
+ * Chooses the image whose tag is a component's version.
+ *
+ * @param annotation - the value of `promotions/image`
+ */
+export function chooseImage(
+  members: Member[],
+  component: string,
+  annotation: string | undefined,
+): ImageChoice {
+  const running = members.filter(it => it.repositories?.length);
+  const repositories = annotation
+    ? findNamed(running, splitImage(annotation).repository)
+    : findNamed(running, component.toLowerCase()) ?? findOnly(running);
+  if (repositories || running.length === 0) {
+    return { repositories: repositories ?? new Map() };
+  }
+  const all = [...new Set(running.flatMap(it => it.repositories!))];
+  const cause = annotation
+    ? `${annotation} does not name one of its images`
+    : 'It runs several images';
+  return {
+    repositories: new Map(),
+    problem: `The version is unknown. ${cause}. Set the annotation ${IMAGE_ANNOTATION} to ${formatList(
+      all,
+      'or',
+    )}.`,
+  };
+}
+
+function findNamed(members: Member[], name: string) {
+  const found = members
+    .map(it => [it, selectImages(it.repositories!, name)] as const)
+    .filter(([, matches]) => matches.length > 0);
+  return found.length > 0 && found.every(([, all]) => all.length === 1)
+    ? new Map(found.map(([member, [repository]]) => [member, repository]))
+    : undefined;
+}
+
+/** Stages may use different names for the image, but the Applications of one stage may not. */
+function findOnly(members: Member[]) {
+  const nameOf = ({ repositories }: Member) => baseName(repositories![0]);
+  const isClear = members.every(
+    member =>
+      (member.repositories!.length === 1 || member.hasOneTag) &&
+      members.every(
+        it => it.stage !== member.stage || nameOf(it) === nameOf(member),
+      ),
+  );
+  return isClear
+    ? new Map(members.map(it => [it, it.repositories![0]]))
+    : undefined;
+}

@@ -1,0 +1,79 @@
+import {
+  fullImageName,
+  IMAGE_ANNOTATION,
+  splitImage,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
+import { ArgoCdState } from '@promotions/backstage-plugin-promotions-node/engine';
+
+/** The value of `revisionFrom` that shows all images, and takes none for the version. */
+export const ALL_IMAGES = 'images';
+
+const MAX_REVISION_LENGTH = 255;
+
+export function isImageSource(from: string | string[]): from is string {
+  return (
+    typeof from === 'string' &&
+    (from === ALL_IMAGES || from.startsWith('image:'))
+  );
+}
+
+/**
+ * Returns the deployment of an external stage whose version is an image. The whole
+ * image is the revision, so that it can become a version without a registry.
+ *
+ * @returns undefined if Argo CD does not say which images the workloads were given
+ */
+export function findImageDeployment(
+  { deployment }: ArgoCdState,
+  from: string,
+): Omit<SeenDeployment, 'place'> | undefined {
+  if (!deployment?.givenImages?.length) {
+    return undefined;
+  }
+  const { phase, givenImages: all, isIncomplete } = deployment;
+  const seen = {
+    phase,
+    ...(phase === 'Failed' && !isIncomplete && { applied: true }),
+  };
+  const wanted = from === ALL_IMAGES ? '' : from.replace('image:', '');
+  const givenImages = (wanted ? selectImages(all, wanted) : [])
+    .map(withTag)
+    .sort((a, b) => b.localeCompare(a, 'en', { numeric: true }));
+  if (givenImages.length > 0) {
+    return { ...seen, revisions: [givenImages[0]], givenImages };
+  }
+  // An unfinished sync may not have reached the workload.
+  if (isIncomplete) {
+    return undefined;
+  }
+  const list = all.map(it => baseName(it.split('@')[0])).sort();
+  const noVersion = wanted
+    ? `None of its images is ${wanted}`
+    : `Name the image that has the version in the component's annotation ${IMAGE_ANNOTATION}`;
+  return {
+    ...seen,
+    revisions: [list.join(', ').slice(0, MAX_REVISION_LENGTH)],
+    diagnosis: { noVersion },
+  };
+}
+
+/** Selects the images of a repository, or else those with its name in other registries. */
+export function selectImages(images: string[], repository: string): string[] {
+  const select = (normalize: (name: string) => string) =>
+    images.filter(
+      it => normalize(splitImage(it).repository) === normalize(repository),
+    );
+  // A plain name means any registry, and not Docker Hub.
+  const exact = repository.includes('/') ? select(fullImageName) : [];
+  return exact.length > 0 ? exact : select(baseName);
+}
+
+export function baseName(repository: string): string {
+  return repository.slice(repository.lastIndexOf('/') + 1);
+}
+
+function withTag(image: string): string {
+  const { tag, digest } = splitImage(image);
+  return tag || digest ? image : `${image}:latest`;
+}

@@ -1,0 +1,200 @@
+import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
+import { CATALOG_FILTER_EXISTS } from '@backstage/catalog-client';
+import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
+import { HumanDuration } from '@backstage/types';
+import {
+  DocumentRegistry,
+  GenerationReport,
+  Pipeline,
+  PipelineSummary,
+  TemplateAssignment,
+} from '@promotions/backstage-plugin-promotions-common';
+import { templateOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  GeneratedSpec,
+  Generation,
+  PipelineGenerator,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { GeneratedStore } from '../../database/generated/GeneratedStore';
+import { toStoredEntity } from '../../database/pipelines/storedEntity';
+import { eachInSlices, runInSlices } from '../../lib/timeSlices';
+import { SharedJobs } from '../../queue/SharedJobs';
+import {
+  CatalogReader,
+  declaresPipelines,
+  entitiesOf,
+  findEntity,
+} from '../entities';
+import { PipelineIdentities } from '../identity/PipelineIdentities';
+import { saveInBatches } from '../saveInBatches';
+import { digest } from '../templates/digest';
+import { WakeThrottle } from '../templates/WakeThrottle';
+import { renderDocument } from './renderDocument';
+
+const JOB = 'generate-pipelines';
+/** Changes often come in bursts, such as when a team creates all its stages. */
+const CHANGE_DELAY_MS = 1_000;
+
+export interface GeneratedPipelinesOptions {
+  /** Absent while generation is turned off. A sync then archives its pipelines. */
+  generator?: PipelineGenerator;
+  store: GeneratedStore;
+  identities: Pick<PipelineIdentities, 'resolve'>;
+  listAssignments(): Promise<TemplateAssignment[]>;
+  catalog: CatalogReader;
+  auth: AuthService;
+  registry: DocumentRegistry;
+  logger: LoggerService;
+  now(): Date;
+  saved(summary: PipelineSummary, pipeline?: Pipeline): Promise<void>;
+  /** Called with the time at which the saved pipelines become due. */
+  dueAt?(at: string): void;
+}
+
+interface Plan extends GeneratedSpec {
+  entityRef: string;
+  entity: Record<string, unknown>;
+  inputs: string;
+  isStored: boolean;
+}
+
+/** Syncs the pipelines that a module generates from the annotations of components. */
+export class GeneratedPipelines {
+  readonly store: GeneratedStore;
+
+  constructor(private readonly options: GeneratedPipelinesOptions) {
+    this.store = options.store;
+  }
+
+  async schedule(jobs: SharedJobs, frequency: HumanDuration): Promise<void> {
+    const { generator } = this.options;
+    if (!generator && (await this.store.listEntities()).length === 0) {
+      return;
+    }
+    await jobs.schedule({
+      id: JOB,
+      frequency,
+      timeout: { minutes: 30 },
+      fn: signal => this.syncAll(signal),
+    });
+    let timer: NodeJS.Timeout | undefined;
+    generator?.onChange(() => {
+      timer ??= setTimeout(() => {
+        timer = undefined;
+        void jobs.announceWork(JOB);
+      }, CHANGE_DELAY_MS).unref();
+    });
+    // The configuration may have changed since the last run.
+    await jobs.trigger(JOB);
+  }
+
+  async syncAll(signal?: AbortSignal): Promise<void> {
+    const { generator, catalog, auth, now, identities } = this.options;
+    const generation = await generator?.read();
+    const unseen = new Set(await this.store.listEntities());
+    const throttle = new WakeThrottle();
+    for await (const entities of this.#listCandidates()) {
+      const plans = await this.#plan(generation, entities);
+      const wanted = plans.filter(({ spec }) => spec);
+      wanted.forEach(({ entityRef }) => unseen.delete(entityRef));
+      await saveInBatches(
+        wanted.filter(({ isStored }) => !isStored),
+        batch => this.#save(batch, throttle),
+        { ...this.options, signal },
+      );
+    }
+    for (const entityRef of signal?.aborted ? [] : unseen) {
+      // A paged listing can miss an entity that changes meanwhile.
+      const entity = await findEntity(catalog, auth, entityRef);
+      const [plan] = entity ? await this.#plan(generation, [entity]) : [];
+      // Without a plan, its new document or template will continue the pipeline.
+      if (!entity || (plan && !plan.spec)) {
+        await this.store.archive(entityRef, now());
+      }
+    }
+    await identities.resolve();
+  }
+
+  /** Matches all entities again, and stores nothing. */
+  async report(): Promise<GenerationReport> {
+    const generation = await this.options.generator?.read();
+    const annotated: Entity[] = [];
+    for await (const entities of this.#listCandidates()) {
+      annotated.push(...entities);
+    }
+    const plans = await this.#plan(generation, annotated);
+    return {
+      instances: generation?.instances ?? [],
+      pipelines: (await this.store.listEntities()).length,
+      entities: plans
+        .filter(it => it.problems.length > 0 || it.unmatched.length > 0)
+        .map(({ entityRef, spec, problems, unmatched }) => ({
+          entityRef,
+          hasPipeline: spec !== undefined,
+          problems,
+          unmatched,
+        }))
+        .sort((a, b) => a.entityRef.localeCompare(b.entityRef)),
+      unselected:
+        generation?.listUnselected(annotated.map(toStoredEntity)) ?? [],
+    };
+  }
+
+  async *#listCandidates(): AsyncGenerator<Entity[]> {
+    const { generator, catalog, auth } = this.options;
+    if (generator) {
+      const filter = generator.annotations.map(name => ({
+        kind: 'component',
+        [`metadata.annotations.${name}`]: CATALOG_FILTER_EXISTS,
+      }));
+      yield* entitiesOf(catalog, auth, filter);
+    }
+  }
+
+  /** Returns a plan for each entity that has neither a document nor a template. */
+  async #plan(generation: Generation | undefined, entities: Entity[]) {
+    const { generator, listAssignments } = this.options;
+    const assignments = await listAssignments();
+    const records = await this.store.read(entities.map(stringifyEntityRef));
+    const plans: Plan[] = [];
+    for (const listed of entities.filter(it => !declaresPipelines(it))) {
+      const entity = toStoredEntity(listed);
+      if (templateOf(entity, assignments) === undefined) {
+        const entityRef = stringifyEntityRef(listed);
+        const record = records.get(entityRef);
+        const result = generation
+          ? await generation.generate(entity, record?.result.state)
+          : { problems: [], unmatched: [] };
+        const inputs = digest(
+          entity,
+          { ...result, problems: [] },
+          generator?.notify,
+        );
+        const isStored = record?.inputs === inputs;
+        plans.push({ ...result, entityRef, entity, inputs, isStored });
+      }
+    }
+    return plans;
+  }
+
+  async #save(plans: Plan[], throttle: WakeThrottle) {
+    const { generator, registry, now, dueAt } = this.options;
+    const settings = { registry, notify: generator?.notify ?? false };
+    const updates = await runInSlices(
+      eachInSlices(plans, plan => renderDocument(plan, plan.spec!, settings)),
+    );
+    const records = plans.map(({ inputs, state, unmatched }, index) => ({
+      inputs,
+      result: { state, unmatched },
+      update: updates[index],
+    }));
+    const wakeAt = throttle.reserve(plans.length, now()) ?? now();
+    const summaries = await this.store.save(records, now(), wakeAt);
+    dueAt?.(wakeAt.toISOString());
+    return summaries.map(summary => ({
+      summary,
+      pipeline: updates.find(it => it.entityRef === summary.entityRef)
+        ?.pipeline,
+    }));
+  }
+}

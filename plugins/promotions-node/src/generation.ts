@@ -1,0 +1,43 @@
+import { GenerationReport } from '@promotions/backstage-plugin-promotions-common';
+
+type EntityReport = GenerationReport['entities'][number];
+
+/** The result of matching one entity's annotations. */
+export interface GeneratedSpec<State = unknown>
+  extends Pick<EntityReport, 'problems' | 'unmatched'> {
+  /** The `spec` of its document. Absent if the entity gets no pipeline. */
+  spec?: object;
+  /** JSON that is stored with the pipeline, and passed to the next generation. */
+  state?: State;
+}
+
+/** Matches entities with one reading of the deployment tool. */
+export interface Generation<State = unknown> {
+  instances: GenerationReport['instances'];
+  /** @param entity - the stored fields of the entity */
+  generate(
+    entity: Record<string, unknown>,
+    previous?: State,
+  ): Promise<GeneratedSpec<State>>;
+  /** Lists the objects that none of the entities selects. */
+  listUnselected(
+    entities: Array<Record<string, unknown>>,
+  ): GenerationReport['unselected'];
+}
+
+/** Generates documents for the components that have neither a document nor a template. */
+export interface PipelineGenerator<State = unknown> {
+  /** A component is a candidate if it has any of these annotations. */
+  annotations: string[];
+  /** Whether generated pipelines send notifications. */
+  notify: boolean;
+  /** Does not reject during an outage, which `instances` reports instead. */
+  read(): Promise<Generation<State>>;
+  /** Calls the listener when a document may have changed. */
+  onChange(listener: () => void): void;
+}
+
+/** The part of the extension point that is not in the stable API. */
+export interface GeneratorRegistry {
+  setPipelineGenerator(generator: PipelineGenerator): void;
+}
