@@ -33,6 +33,13 @@ const plain: Entity = {
   ...podinfo,
   metadata: { ...podinfo.metadata, name: 'plain', annotations: {} },
 };
+const annotated: Entity = {
+  ...podinfo,
+  metadata: {
+    ...podinfo.metadata,
+    annotations: { 'argocd/app-name': 'podinfo' },
+  },
+};
 const mountedRoutes = {
   '/catalog/:namespace/:kind/:name': entityRouteRef,
 };
@@ -90,19 +97,22 @@ describe('promotionsPlugin', () => {
     ).toBeVisible();
   });
 
-  it('adds the card to the entity overview', async () => {
-    renderTestApp({
-      extensions: [
-        createTestEntityPage({ entity: podinfo }),
-        promotionsEntityCard,
-      ],
-      apis: [...apis(new FakePromotionsApi(straightBoard()))],
-      mountedRoutes,
-    });
-    expect(
-      await screen.findByRole('list', { name: 'Stages of podinfo' }),
-    ).toBeVisible();
-  });
+  it.each([
+    ['a document', podinfo],
+    ['only Argo CD annotations', annotated],
+  ])(
+    'adds the card to the overview of an entity with %s',
+    async (_, entity) => {
+      renderTestApp({
+        extensions: [createTestEntityPage({ entity }), promotionsEntityCard],
+        apis: [...apis(new FakePromotionsApi(straightBoard()))],
+        mountedRoutes,
+      });
+      expect(
+        await screen.findByRole('list', { name: 'Stages of podinfo' }),
+      ).toBeVisible();
+    },
+  );
 
   it('adds a filter to the catalog page', async () => {
     renderTestApp({

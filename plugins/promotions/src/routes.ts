@@ -55,6 +55,12 @@ export const templatesRouteRef = createSubRouteRef({
   path: '/templates',
 });
 
+/** The report on pipelines from Argo CD annotations. */
+export const generationRouteRef = createSubRouteRef({
+  parent: rootRouteRef,
+  path: '/argo-cd',
+});
+
 export const environmentsRouteRef = createSubRouteRef({
   parent: rootRouteRef,
   path: '/environments',

@@ -9,6 +9,7 @@ import { deliveryTexts } from './texts/delivery';
 import { dialogTexts } from './texts/dialog';
 import { fleetTexts } from './texts/fleet';
 import { formTexts } from './texts/forms';
+import { generatedTexts } from './texts/generated';
 import { historyTexts } from './texts/history';
 import { inboxTexts } from './texts/inbox';
 import { matrixTexts } from './texts/matrix';
@@ -42,6 +43,7 @@ export const promotionsTranslationRef = createTextsRef({
     ...filterTexts,
     ...fleetTexts,
     ...formTexts,
+    ...generatedTexts,
     ...historyTexts,
     ...inboxTexts,
   },

@@ -1,8 +1,12 @@
+import { lazy, Suspense } from 'react';
 import {
   EntityCardBlueprint,
   EntityContentBlueprint,
 } from '@backstage/plugin-catalog-react/alpha';
-import { isPromotionsAvailable } from '../pipeline/HasPipelinePicker/hasPipeline';
+import {
+  isPromotionsAvailable,
+  mayHavePipeline,
+} from '../pipeline/HasPipelinePicker/hasPipeline';
 import { ENTITY_TAB_PATH } from '../routes';
 
 export const promotionsEntityContent = EntityContentBlueprint.make({
@@ -18,13 +22,21 @@ export const promotionsEntityContent = EntityContentBlueprint.make({
   },
 });
 
+const OverviewCard = lazy(() =>
+  import('../pipeline/OverviewCard').then(m => ({ default: m.OverviewCard })),
+);
+
 export const promotionsEntityCard = EntityCardBlueprint.make({
   name: 'overview',
   params: {
     type: 'content',
-    filter: isPromotionsAvailable,
-    loader: () =>
-      import('../pipeline/OverviewCard').then(m => <m.OverviewCard />),
+    filter: mayHavePipeline,
+    // No progress bar, because the card may turn out to render nothing.
+    loader: async () => (
+      <Suspense fallback={null}>
+        <OverviewCard />
+      </Suspense>
+    ),
   },
 });
 

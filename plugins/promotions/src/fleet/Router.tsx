@@ -6,6 +6,7 @@ import {
   changeLogRouteRef,
   environmentsRouteRef,
   freezesRouteRef,
+  generationRouteRef,
   metricsRouteRef,
   policiesRouteRef,
   runRouteRef,
@@ -19,6 +20,7 @@ import { ChangeLogPage } from './ChangeLogPage';
 import { EnvironmentsPage } from '../admin/EnvironmentsPage';
 import { FleetPage, Overview } from './FleetPage';
 import { FreezesPage } from '../admin/FreezesPage';
+import { GenerationPage } from '../admin/GenerationPage';
 import { PoliciesPage } from '../admin/PoliciesPage';
 import { PromotionPage } from '../promotion/PromotionPage';
 import { TemplatesPage } from '../admin/TemplatesPage';
@@ -38,6 +40,7 @@ export function Router() {
         <Route path={metricsRouteRef.path} element={<MetricsPage />} />
         <Route path={policiesRouteRef.path} element={<PoliciesPage />} />
         <Route path={templatesRouteRef.path} element={<TemplatesPage />} />
+        <Route path={generationRouteRef.path} element={<GenerationPage />} />
         <Route
           path={environmentsRouteRef.path}
           element={<EnvironmentsPage />}

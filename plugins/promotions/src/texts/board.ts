@@ -408,6 +408,8 @@ export const boardTexts = {
     failedHere: 'Failed here',
     upToDate: 'Up to date',
     external: 'Deployed by another tool',
+    latest:
+      'Cannot tell builds of `latest` apart. Deploy a unique tag or a digest.',
     next: 'Next',
     rollbackTo: 'Rollback to',
     selected: 'Selected',

@@ -1,4 +1,5 @@
 import { useLocation } from 'react-router-dom';
+import { useApi } from '@backstage/core-plugin-api';
 import {
   RouteRef,
   SubRouteRef,
@@ -13,6 +14,7 @@ import {
   policyManagePermission,
   templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { promotionsFleetApiRef } from '../../api';
 import { Inbox } from '../../promotion/ApprovalsPage/useInbox';
 import { useTexts } from '../../texts/useTexts';
 import { FILTER_KEYS, queryOf } from '../../model/fleetFilter';
@@ -22,6 +24,7 @@ import {
   changeLogRouteRef,
   environmentsRouteRef,
   freezesRouteRef,
+  generationRouteRef,
   metricsRouteRef,
   policiesRouteRef,
   rootRouteRef,
@@ -33,6 +36,7 @@ import styles from './FleetPage.module.css';
 /** Navigation that links only to the pages the user is permitted to see. */
 export function FleetNav({ inbox }: { inbox: Inbox | undefined }) {
   const t = useTexts();
+  const api = useApi(promotionsFleetApiRef);
   const count = inbox?.items.length ?? 0;
   const approvals =
     count > 0
@@ -73,6 +77,9 @@ export function FleetNav({ inbox }: { inbox: Inbox | undefined }) {
         )}
         {maySetTemplates.allowed && maySetPolicies.allowed && (
           <NavLink to={templatesRouteRef} label={t('templates.title')} />
+        )}
+        {maySetTemplates.allowed && api.getGenerationReport && (
+          <NavLink to={generationRouteRef} label={t('generationReport.nav')} />
         )}
       </ul>
     </nav>

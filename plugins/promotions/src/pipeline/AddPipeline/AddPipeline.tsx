@@ -1,15 +1,14 @@
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
-import { CopyTextButton } from '@backstage/core-components';
 import { useApi } from '@backstage/core-plugin-api';
 import { useRouteRef } from '@backstage/frontend-plugin-api';
 import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import { ButtonLink, Card, CardBody, Text } from '@backstage/ui';
-import { PIPELINE_REF_ANNOTATION } from '@promotions/backstage-plugin-promotions-common';
 import { usePolling } from '../../data/usePolling';
 import { useTexts } from '../../texts/useTexts';
 import { toName } from '../../model/toName';
 import { softwareTemplateRouteRef } from '../../routes';
-import { Hint, Sentence } from '../../ui';
+import { Hint, Sentence, Snippet } from '../../ui';
+import { DocumentSteps } from './DocumentSteps';
 import styles from './AddPipeline.module.css';
 
 /** The software template that ships with the plugin. */
@@ -18,13 +17,10 @@ const TEMPLATE = {
   templateName: 'add-promotions-pipeline',
 };
 
-const ANNOTATION = `metadata:
-  annotations:
-    ${PIPELINE_REF_ANNOTATION}: dir:.`;
-
 const TEMPLATE_ANNOTATION = `metadata:
   annotations:
-    promotions/pipeline: service`;
+    promotions/pipeline: service
+`;
 
 const recipe = (name: string) => `apiVersion: promotions/v1alpha1
 kind: Pipeline
@@ -43,7 +39,8 @@ spec:
   stages:
     - name: dev
     - name: staging
-    - name: prod`;
+    - name: prod
+`;
 
 /** Explains how to add a pipeline to an entity that declares none. */
 export function AddPipeline({ entity }: { entity: Entity }) {
@@ -65,7 +62,8 @@ export function AddPipeline({ entity }: { entity: Entity }) {
           <Hint>{t('addPipeline.intro')}</Hint>
           {heading('generate')}
           <Snippet
-            id="command"
+            instruction={t('addPipeline.command')}
+            copyLabel={t('addPipeline.commandCopy')}
             code={`yarn promotions init ${name} ../gitops`}
           />
           {heading('templates')}
@@ -76,43 +74,22 @@ export function AddPipeline({ entity }: { entity: Entity }) {
               </ButtonLink>
             </div>
           )}
-          <Snippet id="pipelineTemplate" code={TEMPLATE_ANNOTATION} />
+          <Snippet
+            instruction={t('addPipeline.pipelineTemplate')}
+            copyLabel={t('addPipeline.pipelineTemplateCopy')}
+            code={TEMPLATE_ANNOTATION}
+          />
           {heading('recipe')}
           <Hint>
             <Sentence text={t('addPipeline.recipeIntro')} />
           </Hint>
-          <ol>
-            <li>
-              <Snippet id="document" code={recipe(toName(name) || 'main')} />
-            </li>
-            <li>
-              <Snippet id="annotation" code={ANNOTATION} />
-            </li>
-            <li>{t('addPipeline.commit')}</li>
-          </ol>
+          <DocumentSteps
+            document={recipe(toName(name) || 'main')}
+            lastStep={t('addPipeline.commit')}
+          />
         </div>
       </CardBody>
     </Card>
-  );
-}
-
-function Snippet(props: {
-  id: 'command' | 'pipelineTemplate' | 'document' | 'annotation';
-  code: string;
-}) {
-  const { id, code } = props;
-  const t = useTexts();
-  return (
-    <div>
-      <Sentence text={t(`addPipeline.${id}`)} />
-      <div className={styles.snippet}>
-        <pre>{code}</pre>
-        <CopyTextButton
-          text={id === 'command' ? code : `${code}\n`}
-          aria-label={t(`addPipeline.${id}Copy`)}
-        />
-      </div>
-    </div>
   );
 }
 

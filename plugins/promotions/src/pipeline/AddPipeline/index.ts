@@ -1,1 +1,2 @@
 export { AddPipeline } from './AddPipeline';
+export { DocumentSteps } from './DocumentSteps';

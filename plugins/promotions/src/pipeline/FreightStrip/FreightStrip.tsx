@@ -10,6 +10,7 @@ import {
 import { Board } from '@promotions/backstage-plugin-promotions-common';
 import { LiveBoard } from '../board/useBoard';
 import { useFreightSearch } from './useFreightSearch';
+import { isGenerated } from '../../model/generated';
 import { useTexts } from '../../texts/useTexts';
 import { exactFirst, matchesFreight } from './freightSearch';
 import { Hint, Section } from '../../ui';
@@ -104,7 +105,11 @@ export function FreightStrip(props: FreightStripProps) {
               onEnd={live.loadOlder}
             />
           ) : (
-            <NoFreight any={live.freight.length > 0} searching={searching} />
+            <NoFreight
+              isGenerated={isGenerated(board.pipeline)}
+              any={live.freight.length > 0}
+              searching={searching}
+            />
           )}
           <div className={styles.foot}>
             {selectedFreight ? (
@@ -137,7 +142,11 @@ export function FreightStrip(props: FreightStripProps) {
   );
 }
 
-function NoFreight(props: { any: boolean; searching: boolean }) {
+function NoFreight(props: {
+  isGenerated: boolean;
+  any: boolean;
+  searching: boolean;
+}) {
   const t = useTexts();
   if (props.any) {
     return (
@@ -153,7 +162,9 @@ function NoFreight(props: { any: boolean; searching: boolean }) {
       <Text as="p" weight="bold">
         {t('freight.empty')}
       </Text>
-      <Hint>{t('freight.emptyHint')}</Hint>
+      <Hint>
+        {t(props.isGenerated ? 'generated.noVersions' : 'freight.emptyHint')}
+      </Hint>
     </div>
   );
 }

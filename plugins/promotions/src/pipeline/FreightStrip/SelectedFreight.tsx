@@ -20,6 +20,7 @@ import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { useActionAnalytics } from '../../data/useActionAnalytics';
 import { LiveBoard } from '../board/useBoard';
+import { isGenerated } from '../../model/generated';
 import { rollbackStateIn } from '../../model/rollback';
 import { AllowMissingButton } from '../../promotion/Decision';
 import { RetractForm } from '../../promotion/FindingActions';
@@ -101,24 +102,26 @@ export function SelectedFreight(props: SelectedFreightProps) {
       ))}
       <div className={styles.chosenActions}>
         {api.compareFreight && <CompareButton {...props} />}
-        {board.permissions.reject && !rejected && (
-          <ReasonForm
-            label={t('freight.reject')}
-            name={t('freight.rejectOf', { freight: displayVersion(freight) })}
-            help={t('freight.rejectHelp')}
-            confirm={t('freight.rejectConfirm')}
-            required
-            destructive
-            onSubmit={async reason => {
-              await api.rejectFreight(board.pipeline.id, {
-                freight: freight.id,
-                reason: reason ?? '',
-              });
-              track('reject', { pipelineId: board.pipeline.id });
-            }}
-            onSettled={props.onChanged}
-          />
-        )}
+        {board.permissions.reject &&
+          !rejected &&
+          !isGenerated(board.pipeline) && (
+            <ReasonForm
+              label={t('freight.reject')}
+              name={t('freight.rejectOf', { freight: displayVersion(freight) })}
+              help={t('freight.rejectHelp')}
+              confirm={t('freight.rejectConfirm')}
+              required
+              destructive
+              onSubmit={async reason => {
+                await api.rejectFreight(board.pipeline.id, {
+                  freight: freight.id,
+                  reason: reason ?? '',
+                });
+                track('reject', { pipelineId: board.pipeline.id });
+              }}
+              onSettled={props.onChanged}
+            />
+          )}
         {mayRetract(board, freight) && (
           <RetractForm
             pipelineId={board.pipeline.id}
@@ -156,12 +159,13 @@ function MissingArtifacts({ board, freight, onChanged }: SelectedFreightProps) {
 }
 
 function mayRetract(
-  { permissions, stages }: Board,
+  { permissions, pipeline, stages }: Board,
   freight: FreightWithStatus,
 ) {
   const final = stages.filter(it => it.final).map(({ name }) => name);
   return (
     permissions.createFreight &&
+    !isGenerated(pipeline) &&
     !freight.withdrawn?.retractedBy &&
     !final.some(name => Object.hasOwn(freight.status.currentlyIn, name)) &&
     !isReleasedIn(final, freight)

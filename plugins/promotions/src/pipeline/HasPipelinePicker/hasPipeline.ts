@@ -4,6 +4,7 @@ import {
   PIPELINE_REF_ANNOTATION,
   PIPELINE_TEMPLATE_ANNOTATION,
 } from '@promotions/backstage-plugin-promotions-common';
+import { ARGOCD_ANNOTATIONS } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Returns whether an entity declares a pipeline.
@@ -23,3 +24,14 @@ export function isPromotionsAvailable(entity: Entity): boolean {
 export const WITH_PIPELINE = {
   [`metadata.annotations.${PIPELINE_REF_ANNOTATION}`]: CATALOG_FILTER_EXISTS,
 };
+
+/** Whether the entity declares a pipeline, or the backend may have generated one. */
+export function mayHavePipeline(entity: Entity): boolean {
+  return (
+    isPromotionsAvailable(entity) ||
+    (entity.kind === 'Component' &&
+      [ARGOCD_ANNOTATIONS.name, ARGOCD_ANNOTATIONS.selector].some(
+        name => entity.metadata.annotations?.[name] !== undefined,
+      ))
+  );
+}

@@ -17,6 +17,11 @@ import {
   InboxItem,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
+import { Polled } from '../../data/usePolling';
+import {
+  isPromotionsAvailable,
+  mayHavePipeline,
+} from '../HasPipelinePicker/hasPipeline';
 import { useBoard } from '../board/useBoard';
 import { useInbox } from '../../promotion/ApprovalsPage/useInbox';
 import { usePipelines } from '../board/usePipelines';
@@ -33,10 +38,23 @@ const MAX_PIPELINES = 3;
 
 /** Entity overview card with the status of each stage. */
 export function OverviewCard() {
+  const { entity } = useEntity();
+  const pipelines = usePipelines(stringifyEntityRef(entity));
+  // Argo CD annotations promise no pipeline, so the card waits until there is one.
+  const isOptional = mayHavePipeline(entity) && !isPromotionsAvailable(entity);
+  return isOptional && !pipelines.data?.length ? null : (
+    <PipelinesCard pipelines={pipelines} />
+  );
+}
+
+function PipelinesCard({
+  pipelines,
+}: {
+  pipelines: Polled<PipelineSummary[]>;
+}) {
   const t = useTexts();
   const { entity } = useEntity();
   const entityRoute = useRouteRef(entityRouteRef);
-  const pipelines = usePipelines(stringifyEntityRef(entity));
   const { data } = pipelines;
   // Errors are ignored, so that the card also works without access to the
   // inbox.

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { Button } from '@backstage/ui';
 import AddIcon from '@material-ui/icons/Add';
 import { EntityDelivery } from '../../metrics/Summary';
+import { isGenerated } from '../../model/generated';
 import { useTexts } from '../../texts/useTexts';
 import { FreightStrip } from '../FreightStrip';
 import { NewFreightDialog } from '../NewFreightDialog';
@@ -24,7 +25,8 @@ export function PipelineSections(
         onSelect={freight => change({ freight })}
         onChanged={props.onChanged}
         actions={
-          board.permissions.createFreight && (
+          board.permissions.createFreight &&
+          !isGenerated(board.pipeline) && (
             <Button
               size="small"
               variant="secondary"

@@ -16,6 +16,7 @@ import { StageSnapshot } from '../../model/stageSnapshot';
 import { AutomationPausedAlert, Loading, Problem, useVersion } from '../../ui';
 import { DraftDialog, PromotionDraft } from '../../promotion/PromoteDialog';
 import { RequestDialog } from '../../promotion/RequestView';
+import { UnmatchedApplications, useGeneratedDocument } from '../Generated';
 import { StageGraph } from '../StageGraph';
 import { StagePanel } from '../StagePanel';
 import { DocumentErrors } from './DocumentErrors';
@@ -67,6 +68,7 @@ export function PipelineView(props: PipelineViewProps) {
   >();
 
   const pipeline = board?.pipeline ?? props.pipeline;
+  const generated = useGeneratedDocument(pipeline);
   const hasStages = board !== undefined && board.stages.length > 0;
   const stageNamed = (name: string | undefined) =>
     board && name ? findStage(board, name) : undefined;
@@ -121,6 +123,7 @@ export function PipelineView(props: PipelineViewProps) {
         pipelines={props.pipelines}
         pipeline={pipeline}
         board={board}
+        generatedDocument={generated?.document}
         onChoose={id => change({ ...EMPTY_SELECTION, pipeline: id })}
         onRefreshed={() => {
           props.onRefreshed();
@@ -167,6 +170,9 @@ export function PipelineView(props: PipelineViewProps) {
             onChanged={changed}
           />
         </>
+      )}
+      {board && generated && (
+        <UnmatchedApplications unmatched={generated.unmatched} />
       )}
       {/* The stages are painted first, without waiting for these sections. */}
       <Deferred>

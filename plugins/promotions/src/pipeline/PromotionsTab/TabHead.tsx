@@ -12,14 +12,18 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../texts/useTexts';
+import { isGenerated } from '../../model/generated';
 import { pipelineTitle } from '../../model/pipelineTitle';
 import { StatusBadge } from '../../ui';
+import { CustomizeButton } from '../Generated';
 import styles from './PromotionsTab.module.css';
 
 export interface TabHeadProps {
   pipelines: PipelineSummary[];
   pipeline: PipelineSummary;
   board: Board | undefined;
+  /** The YAML of a generated pipeline. */
+  generatedDocument: string | undefined;
   onChoose(pipelineId: string): void;
   onRefreshed(): void;
 }
@@ -30,6 +34,9 @@ export function TabHead(props: TabHeadProps) {
   const { pipelines, pipeline, board } = props;
   const { document } = pipeline;
   const title = pipelineTitle(pipeline);
+  const description = isGenerated(pipeline)
+    ? t('generated.help')
+    : pipeline.description;
   const { metadata } = useEntity().entity;
   const repeatsEntity = [metadata.name, metadata.title].some(
     name => name?.toLowerCase() === title.toLowerCase(),
@@ -63,17 +70,23 @@ export function TabHead(props: TabHeadProps) {
               })}
             </StatusBadge>
           )}
+          {isGenerated(pipeline) && (
+            <StatusBadge tone="neutral">{t('generated.badge')}</StatusBadge>
+          )}
           {document.state === 'Broken' && (
             <StatusBadge tone="danger">{t('tab.document.Broken')}</StatusBadge>
           )}
         </div>
-        {pipeline.description && (
+        {description && (
           <Text as="p" variant="body-small" color="secondary">
-            {pipeline.description}
+            {description}
           </Text>
         )}
       </div>
       <div className={styles.headActions}>
+        {props.generatedDocument && (
+          <CustomizeButton document={props.generatedDocument} />
+        )}
         {document.url && (
           <ButtonLink
             href={document.url}

@@ -1,3 +1,4 @@
+import { Artifact } from '@promotions/backstage-plugin-promotions-common';
 import {
   authorAfterBy,
   findingsOf,
@@ -11,7 +12,7 @@ import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
 
 /** Names the promoted version and the one in git, if the stage runs another. */
-export function VersionNote({ stage, nameOf }: CardPartProps) {
+export function VersionNote({ stage, live, nameOf }: CardPartProps) {
   const t = useTexts();
   const { actual, current, promotion, overwritten = [] } = stage;
   const outside = outsideChangeIn(stage);
@@ -31,8 +32,12 @@ export function VersionNote({ stage, nameOf }: CardPartProps) {
     ({ kind, cause }) =>
       (kind === 'unknownVersion' || kind === 'notReported') && cause.message,
   );
+  const runsLatest = actual?.freight.some(id =>
+    live.freightById.get(id)?.artifacts.some(isUnpinnedLatest),
+  );
   const sentences = [
     unmatched?.summary,
+    stage.external && runsLatest && t('stageCard.latest'),
     current.length === 0 &&
       takesPromotions(stage) &&
       t('facts.nothingPromoted'),
@@ -57,5 +62,14 @@ export function VersionNote({ stage, nameOf }: CardPartProps) {
         />
       )}
     </p>
+  );
+}
+
+/** An image without a tag is pulled as `latest`. */
+function isUnpinnedLatest(artifact: Artifact): boolean {
+  return (
+    artifact.kind === 'image' &&
+    !artifact.digest &&
+    (artifact.tag ?? 'latest') === 'latest'
   );
 }

@@ -19,6 +19,7 @@ import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engin
 import { LiveBoard } from '../board/useBoard';
 import { EnvironmentsContext } from '../../data/environmentTitles';
 import { useCardLabel } from '../StageGraph/Findings';
+import { isGenerated } from '../../model/generated';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge, useVersionIn } from '../../ui';
 import { useMembers } from '../../promotion/Decision';
@@ -160,6 +161,7 @@ function PanelBody(
             decision={decision}
             name={members.map(({ name }) => name).join(', ')}
             permissions={board.permissions}
+            isGenerated={isGenerated(board.pipeline)}
             onBreakGlass={() =>
               decision &&
               props.onDraft({

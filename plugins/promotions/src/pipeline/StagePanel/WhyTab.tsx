@@ -56,6 +56,8 @@ export interface WhyTabProps {
   name: string;
   /** The user's permissions for the whole pipeline. */
   permissions: Board['permissions'];
+  /** Whether the pipeline is generated, so that a rejection would stop nothing. */
+  isGenerated: boolean;
   onChanged(): void;
   onBreakGlass(): void;
 }
@@ -68,7 +70,7 @@ export function WhyTab(props: WhyTabProps) {
     return (
       <>
         <Hint>{t('panel.whyExternal', { stage: stage.name })}</Hint>
-        <StageActions {...props} />
+        {!props.isGenerated && <StageActions {...props} />}
       </>
     );
   }

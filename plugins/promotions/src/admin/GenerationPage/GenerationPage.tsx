@@ -1,0 +1,116 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { NotFoundErrorPage } from '@backstage/frontend-plugin-api';
+import { Card, CardBody } from '@backstage/ui';
+import { GenerationReport } from '@promotions/backstage-plugin-promotions-common';
+import { promotionsFleetApiRef } from '../../api';
+import { usePolling } from '../../data/usePolling';
+import { useTexts } from '../../texts/useTexts';
+import {
+  Hint,
+  LoadState,
+  Rows,
+  Section,
+  Sentence,
+  Snippet,
+  StatusBadge,
+} from '../../ui';
+import { Unmatched } from './Unmatched';
+
+const POLL_INTERVAL_MS = 30_000;
+
+const CONFIGURATION = `promotions:
+  argocd:
+    instances:
+      - name: main
+    annotations:
+      instances: [main]
+      projects: ['*']
+`;
+
+/** Shows which entities and Applications the generated pipelines do not cover. */
+export function GenerationPage() {
+  const t = useTexts();
+  const api = useApi(promotionsFleetApiRef);
+  const enabled = api.getGenerationReport !== undefined;
+  const report = usePolling({
+    key: 'generation',
+    enabled,
+    load: () => api.getGenerationReport!(),
+    interval: POLL_INTERVAL_MS,
+  });
+  const { data } = report;
+  if (!data) {
+    return enabled ? (
+      <LoadState of={report} heights={[120, 120]} />
+    ) : (
+      <NotFoundErrorPage />
+    );
+  }
+  const isOn = data.instances.length > 0;
+  return (
+    <>
+      <Section
+        title={t('generationReport.title')}
+        note={
+          isOn
+            ? t('generationReport.pipelines', { count: data.pipelines })
+            : t('generationReport.off')
+        }
+      >
+        <Hint>
+          <Sentence text={t('generationReport.help')} />
+        </Hint>
+        {isOn ? (
+          <Instances instances={data.instances} />
+        ) : (
+          <Card>
+            <CardBody>
+              <Snippet
+                instruction={t('generationReport.turnOn')}
+                code={CONFIGURATION}
+                copyLabel={t('generationReport.copy')}
+              />
+            </CardBody>
+          </Card>
+        )}
+      </Section>
+      {isOn && <Unmatched report={data} />}
+    </>
+  );
+}
+
+function Instances({ instances }: Pick<GenerationReport, 'instances'>) {
+  const t = useTexts();
+  return (
+    <Rows
+      rows={instances}
+      keyOf={it => it.name}
+      columns={[
+        { heading: t('generated.instance'), cell: it => it.name },
+        {
+          heading: t('generationReport.applications'),
+          cell: it => (it.problem ? undefined : it.applications),
+        },
+        {
+          heading: t('generationReport.status'),
+          cell: ({ problem }) => (
+            <div>
+              <StatusBadge plain tone={problem ? 'warning' : 'success'}>
+                {t(
+                  problem
+                    ? 'generationReport.unavailable'
+                    : 'generationReport.connected',
+                )}
+              </StatusBadge>
+              {problem && (
+                <Hint>
+                  <Sentence text={problem} />
+                </Hint>
+              )}
+            </div>
+          ),
+        },
+      ]}
+    />
+  );
+}

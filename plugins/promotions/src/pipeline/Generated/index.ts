@@ -1,0 +1,3 @@
+export { CustomizeButton } from './CustomizeButton';
+export { UnmatchedApplications } from './UnmatchedApplications';
+export { useGeneratedDocument } from './useGeneratedDocument';

@@ -1,0 +1,45 @@
+/** Messages for pipelines that are generated from Argo CD annotations. */
+export const generatedTexts = {
+  generated: {
+    badge: 'From Argo CD annotations',
+    help: 'This board shows what runs, and deploys nothing.',
+    noVersions: 'Versions appear here when Argo CD reports them.',
+    open: 'Customize',
+    title: 'Customize this pipeline',
+    intro:
+      'Start your own pipeline from this document, to change its stages or to promote from here. The history is kept.',
+    commit:
+      'Commit both files. Your document replaces the generated one after the next catalog refresh.',
+    download: 'Download',
+    close: 'Close',
+    unmatched: 'Applications in no stage',
+    application: 'Application',
+    instance: 'Instance',
+    namespace: 'Namespace',
+    reason: 'Reason',
+    more: 'Show more',
+  },
+  generationReport: {
+    nav: 'Argo CD',
+    title: 'Pipelines from Argo CD annotations',
+    pipelines_one: '{{count}} pipeline',
+    pipelines_other: '{{count}} pipelines',
+    help: 'A component with `argocd/app-name` or `argocd/app-selector`, and no pipeline of its own, gets a board of what runs where.',
+    off: 'Turned off',
+    turnOn:
+      'To turn it on, install the Kubernetes module of Promotions, add this to `app-config.yaml`, and restart the backend. Replace `main` with the name of an instance in `argocd.appLocatorMethods`.',
+    copy: 'Copy configuration',
+    applications: 'Applications',
+    status: 'Status',
+    connected: 'Connected',
+    unavailable: 'Unavailable',
+    search: 'Search entities and Applications',
+    noMatch: 'No results',
+    entities: 'Entities that are not fully matched',
+    none: 'None',
+    entity: 'Entity',
+    hasPipeline: 'Partly matched',
+    noPipeline: 'No pipeline',
+    unselected: 'Applications that no entity selects',
+  },
+} as const;
