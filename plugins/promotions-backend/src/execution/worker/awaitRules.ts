@@ -11,7 +11,8 @@ const POLL_MS = 15_000;
 
 /**
  * Keeps a step from changing anything while its stage or pipeline is missing, or
- * its stage has left the environment that the steps write to. The pass that ends the work may be late, and a renamed pipeline returns.
+ * its stage has left the environment that the steps write to.
+ * The pass that ends the work may be late, and a renamed pipeline returns.
  *
  * @returns whether the step must wait
  */
@@ -39,7 +40,8 @@ export async function awaitRules(
     return false;
   }
   const message = await host.whyUndeclared?.(!session.task && !followsWrite);
-  const wasWaiting = step.state === 'Pending' && step.message !== undefined;
+  // A step that has requested a rerun is also pending with a message, but has no `wakeAt`.
+  const wasWaiting = step.state === 'Pending' && step.message && step.wakeAt;
   if (message || wasWaiting || step.message === PIPELINE_ARCHIVED) {
     const wakeAt =
       message && new Date(host.now().getTime() + POLL_MS).toISOString();
