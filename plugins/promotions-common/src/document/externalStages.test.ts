@@ -234,8 +234,8 @@ describe('an external stage', () => {
       withDev({ argocd }, { conditions, healthy: ['Up'] }),
     );
 
-    expect(dev.conditions.map(it => it.uses)).toEqual(['http', 'argocd']);
-    expect(dev.conditions[0].config.expect).toBe(200);
+    expect(dev.conditions.map(it => it.uses)).toEqual(['argocd', 'http']);
+    expect(dev.conditions[1].config.expect).toBe(200);
     expect(dev.healthy).toEqual(dev.conditions.map(it => it.type));
   });
 });

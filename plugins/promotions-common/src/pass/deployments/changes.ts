@@ -15,6 +15,7 @@ import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { noChanges, UntypedPassChanges } from '../changes';
 import { DeploymentOutcome, onlyImagesDiffer } from './accept';
 import { hasSameStatus, isRepeat } from './repeats';
+import { placeFirstSighting } from './sightings';
 
 /**
  * Returns the changes that an accepted event writes. Freight that the event
@@ -94,7 +95,8 @@ export function deploymentChanges(options: {
       ({ name }) => name === origin,
     );
     changes.freightCreated.push(
-      withMadeAt(freight, snapshot.freight, originOrder(declared)),
+      placeFirstSighting(snapshot, event.stage, freight) ??
+        withMadeAt(freight, snapshot.freight, originOrder(declared)),
     );
     changes.timeline.push({ ...newFreightEntry(freight), at });
     // See `trackExternalStages`.

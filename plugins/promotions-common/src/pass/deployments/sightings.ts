@@ -1,16 +1,19 @@
 import { SET_IMAGE_STEP } from '../../document/gitSteps';
 import { isRecord } from '../../lib/isRecord';
-import { Artifact, PipelineSnapshot, Stage } from '../../model';
+import { toInstant, toMillis } from '../../lib/time/instant';
+import { Artifact, Freight, PipelineSnapshot, Stage } from '../../model';
 import { variablesIn } from '../../rules/desired/declaredWrites';
 import {
   commitOf,
   defaultArtifactName,
   freightId,
+  freightMadeAt,
   parseReference,
   requireAllFreight,
   shortHash,
 } from '../../versions';
 import { isUnlisted } from '../../versions/isUnlisted';
+import { rankOf } from '../../versions/ranks';
 
 /** A report that matches no version. */
 interface Sighting {
@@ -66,6 +69,33 @@ export function freightOfUnknown(
   requireAllFreight(snapshot);
   const artifacts = [artifact];
   return { id: freightId(origin, artifacts), origin, artifacts };
+}
+
+/**
+ * Places the first version of an external stage behind those of the earlier stages,
+ * if its tag has no order, as with a commit hash. The stages of a new pipeline report
+ * in any order, so the time of the report could make production the newest.
+ *
+ * @returns undefined if the usual order applies
+ */
+export function placeFirstSighting(
+  { pipeline: { stages }, targets, freight: all }: PipelineSnapshot,
+  stage: string,
+  freight: Freight,
+): Freight | undefined {
+  const listRunning = (name: string) =>
+    all.filter(({ id }) =>
+      targets.some(it => it.stage === name && it.freight === id),
+    );
+  const index = stages.findIndex(({ name }) => name === stage);
+  const times = stages
+    .slice(0, index)
+    .flatMap(({ name }) => listRunning(name))
+    .map(it => toMillis(it.madeAt ?? freightMadeAt(it)));
+  const isFirst = stages[index]?.external && listRunning(stage).length === 0;
+  return isFirst && times.length > 0 && !freight.artifacts.some(rankOf)
+    ? { ...freight, madeAt: toInstant(Math.min(...times) - 1) }
+    : undefined;
 }
 
 /** An image stays an image, so that steps can write it, and a registry can complete it. */

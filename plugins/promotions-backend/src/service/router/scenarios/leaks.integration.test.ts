@@ -61,6 +61,7 @@ function requestsFor({
       { params: { id: brokenId } },
     ],
     refreshPipeline: [{ params: pipeline }, { params: { id: brokenId } }],
+    getGeneratedDocument: [{ params: pipeline }],
     getDocumentWarnings: [{ params: pipeline }, { params: { id: brokenId } }],
     validateDocument: [
       { body: { entityRef: 'component:default/podinfo', document: '{}' } },
