@@ -27,5 +27,6 @@ export {
   conditionName,
   type Controller,
   controllerCheckType,
+  EXTERNAL_CHECK_TYPES,
 } from './checkTypes';
 export * from './controllerChecks';

@@ -1,5 +1,9 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { ConditionWatch } from '@promotions/backstage-plugin-promotions-common';
+import {
+  ConditionWatch,
+  Pipeline,
+} from '@promotions/backstage-plugin-promotions-common';
+import { EXTERNAL_CHECK_TYPES } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   ConditionReport,
   ConditionSource,
@@ -19,19 +23,30 @@ import { ProbeInputs } from '../probes/ProbeInputs';
 import { Probe, ProbeContext } from '../probes/probes';
 import { ProbeRunner } from './ProbeRunner';
 
-const watch: ConditionWatch = {
+const WATCH: ConditionWatch = {
   type: 'Healthy',
   uses: 'watched',
   config: {},
-  every: 600_000,
+  every: 300_000,
   timeout: 60_000,
   ttl: 3_600_000,
 };
 
 /** A probe that has seen the same result twice. Its lease is always granted. */
-async function probeTwice(databases: TestDatabases, { isLive = true } = {}) {
+async function probeTwice(
+  databases: TestDatabases,
+  {
+    isLive = true,
+    type = WATCH.type,
+    generated,
+  }: { isLive?: boolean; type?: string } & Pick<Pipeline, 'generated'> = {},
+) {
+  const watch = { ...WATCH, type };
   const { id, store, access } = await createTestEngine(databases, {
-    pipeline: pipeline({ stages: [{ ...stage('dev'), conditions: [watch] }] }),
+    pipeline: pipeline({
+      generated,
+      stages: [{ ...stage('dev'), conditions: [watch] }],
+    }),
   });
   const cluster: { report: ConditionReport } = { report: { status: 'True' } };
   const source: ConditionSource = {
@@ -86,6 +101,15 @@ describeSqlite('a probe whose result has not changed', databases => {
     await run();
 
     [poll, extend, probeStage].forEach(it => expect(it).not.toHaveBeenCalled());
+  });
+
+  it.each([
+    [5, 'a user has declared it', {}],
+    [10, 'an external stage implies it', { type: EXTERNAL_CHECK_TYPES.argocd }],
+    [10, 'it is generated', { generated: { notify: false } }],
+  ])('is renewed after %d minutes if %s', async (minutes, _title, options) => {
+    const { run } = await probeTwice(databases, options);
+    expect((await run())!.nextInMs / 60_000).toBeCloseTo(minutes, 0);
   });
 
   it('keeps its lease without a live watch', async () => {

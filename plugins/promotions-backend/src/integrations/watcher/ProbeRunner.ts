@@ -1,4 +1,5 @@
 import { Condition } from '@promotions/backstage-plugin-promotions-common';
+import { EXTERNAL_CHECK_TYPES } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
 import { PollCoordinator } from '../probes/PollCoordinator';
@@ -203,9 +204,13 @@ export class ProbeRunner {
   }
 }
 
-/** A condition in the document is observed at its declared interval. */
+/** A condition that a user has declared is observed at its interval. */
 function findRenewalDelay({ watch, askedBy }: Probe, input: ProbeInput) {
-  return askedBy === 'step' && !input.hasWork
+  const isImplied =
+    askedBy === 'step' ||
+    input.requester.isGenerated ||
+    Object.values(EXTERNAL_CHECK_TYPES).includes(watch.type);
+  return isImplied && !input.hasWork
     ? Math.min(watch.ttl / 3, MAX_RENEWAL_MS)
     : nextProbeIn(watch, 0);
 }
