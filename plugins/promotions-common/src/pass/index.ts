@@ -26,3 +26,4 @@ export * from './wake';
 export * from './stageRename';
 export { followOrigins } from './state/origins';
 export * from './artifactLookups';
+export { PROBED_OBJECT } from './reachedEnvironment';

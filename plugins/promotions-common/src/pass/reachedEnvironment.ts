@@ -14,7 +14,7 @@ import { GIT_STEP } from '../document/gitSteps';
 import { isExternalRun } from './isExternalRun';
 
 /** The sender of a probe's report: `<uses>:<cluster>/<namespace>/<name>`. */
-const PROBED_OBJECT = /^[^:]+:(.+)\/([^/]+)\/([^/]+)$/;
+export const PROBED_OBJECT = /^[^:]+:(.+)\/([^/]+)\/([^/]+)$/;
 
 /**
  * Whether the freight of a run was shown to have reached the run's environment.

@@ -11,6 +11,7 @@ import { isPostgres, keyIn, tableOfRows } from '../sql/dialect';
 import { fromCursor, SortKey } from '../sql/paging';
 import { optional } from '../sql/rows';
 import { Row } from '../tables/Table';
+import { SUBJECTS_TABLE } from './subjects';
 import { deployments } from './table';
 
 export interface DeploymentFilter
@@ -28,6 +29,12 @@ export interface Place {
   stage: string;
   /** The environment that was recorded for a deployment. */
   environment?: string;
+}
+
+export interface StageTally extends DeliveryTally, Place {
+  period: number;
+  /** Set for a single deployment that has subjects in common with another pipeline. */
+  shared?: { subjects: string[]; isExternal: boolean };
 }
 
 /** Visible stages, and those of them that are now in a selected environment. */
@@ -63,16 +70,26 @@ export class DeploymentStore {
     selection: DeploymentFilter,
     pipelineIds: string[],
     periodMs: number,
-  ): Promise<Array<DeliveryTally & Place & { period: number }>> {
+  ): Promise<StageTally[]> {
+    const shared = await this.#findShared(selection, pipelineIds);
     const rows: Row[] = await this.database.single(knex => {
       const list = isPostgres(knex) ? 'string_agg' : 'group_concat';
       return selected(knex, selection)
         .where(keyIn(knex, 'd.pipeline_id', pipelineIds))
-        .groupBy('d.pipeline_id', 'd.stage', 'd.environment', 'period')
+        .groupBy(
+          'd.pipeline_id',
+          'd.stage',
+          'd.environment',
+          'period',
+          'shared_id',
+        )
         .select(
           'd.pipeline_id',
           'd.stage',
           'd.environment',
+          knex.raw('case when ? then d.promotion_id end as shared_id', [
+            keyIn(knex, 'd.promotion_id', [...shared.keys()]),
+          ]),
           knex.raw(
             `(d.at - cast(? as bigint)) / cast(? as bigint) as period,
             count(*) filter (where kind <> 'rollback') as deployments,
@@ -96,7 +113,32 @@ export class DeploymentStore {
       delivered: Number(row.delivered),
       leadTimes: numbers(row.leads),
       restoreTimes: numbers(row.restores),
+      shared: shared.get(row.shared_id as string),
     }));
+  }
+
+  /** Returns the deployments that share subjects with another pipeline, by ID. */
+  async #findShared(selection: DeploymentFilter, pipelineIds: string[]) {
+    const rows: Array<{ id: string; subject: string }> =
+      await this.database.single(knex =>
+        selected(knex, selection)
+          .where(keyIn(knex, 'd.pipeline_id', pipelineIds))
+          .join(`${SUBJECTS_TABLE} as s`, 's.promotion_id', 'd.promotion_id')
+          .whereExists(
+            knex(`${SUBJECTS_TABLE} as other`).whereRaw(
+              'other.subject = s.subject and other.pipeline_id <> s.pipeline_id',
+            ),
+          )
+          .select('s.promotion_id as id', 's.subject'),
+      );
+    const shared = new Map<string, StageTally['shared']>();
+    for (const { id, subject } of rows) {
+      shared.set(id, {
+        subjects: [...(shared.get(id)?.subjects ?? []), subject],
+        isExternal: isExternalReleaseId(id),
+      });
+    }
+    return shared;
   }
 
   /**

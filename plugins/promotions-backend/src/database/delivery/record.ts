@@ -20,6 +20,7 @@ import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
 import { toMillis } from '../sql/rows';
 import { PipelineChanges } from '../types';
+import { saveSubjects } from './subjects';
 import { deployments, saveDeployments } from './table';
 import { unhealthySince } from './unhealthySince';
 
@@ -53,6 +54,7 @@ export async function recordDeployments(
     const stored = rows.map(row => deployments.fromRow(row));
     const final = finalStages.includes(stage);
     let records = stored;
+    const deployed = [];
     for (const run of runs.filter(item => item.stage === stage)) {
       const { freight, environment, startedAt: at } = run;
       const { promotionId = externalReleaseId(pipelineId, freight, at) } = run;
@@ -96,6 +98,9 @@ export async function recordDeployments(
           promotion?.createdAt ?? at,
         );
       }
+      if (records.some(it => it.promotionId === promotionId)) {
+        deployed.push({ promotionId, subjects: changes.runSubjects?.[run.id] });
+      }
       const time = now.toISOString();
       const updated = withProgress(records, promotionId, progressOf(run), time);
       // A run that never succeeded has failed since its deployment.
@@ -114,6 +119,7 @@ export async function recordDeployments(
       pipelineId,
       records.filter(record => !stored.includes(record)),
     );
+    await saveSubjects(tx, pipelineId, deployed);
   }
 }
 

@@ -8,6 +8,7 @@ import {
   PipelineSnapshot,
   Wait,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { listSubjects } from '../delivery/subjects';
 import { PipelineChanges } from '../types';
 import {
   Changed,
@@ -71,6 +72,11 @@ export function changesBetween(
     }),
     ...(changes.runs && {
       finalStages: finalStages(after.pipeline),
+      runSubjects: Object.fromEntries(
+        changes.runs
+          .flatMap(it => it.after ?? [])
+          .map(run => [run.id, listSubjects(after, run)]),
+      ),
     }),
     ...(after.appended && { appended: after.appended }),
   };

@@ -34,6 +34,8 @@ export interface PipelineChanges extends TableChanges {
   moved?: { entityRef: string; stages: string[] };
   /** The pipeline's final stages. Set together with `runs`. */
   finalStages?: string[];
+  /** The result of `listSubjects` for each of `runs`, by its ID. */
+  runSubjects?: Record<string, string[]>;
   /** The findings that newly need a person. */
   notifications?: FindingNotification[];
   resolutions?: Resolution[];

@@ -12,7 +12,6 @@ import {
   deliveryFigures,
   DeliveryRange,
   deliveryRange,
-  DeliveryTally,
   emptyTally,
   periodsOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -21,10 +20,12 @@ import {
   DeploymentStore,
   ListedDeployment,
   Place,
+  StageTally,
 } from '../../database/delivery/DeploymentStore';
 import { toPage } from '../../database/sql/paging';
 import { inBatches, toIso } from '../../database/sql/rows';
 import { Fleet, ScopedPipeline } from '../scope';
+import { compareShared, DistinctTally } from './DistinctTally';
 
 /**
  * Multiple of the page size that is fetched, because some rows may be hidden
@@ -67,9 +68,27 @@ export class Delivery {
       ? await scope.visible([pipelineId])
       : byId(await scope.all());
 
-    const total = emptyTally();
+    const total = new DistinctTally();
     const byPeriod = periods.map(emptyTally);
-    const byGroup = new Map<string | undefined, DeliveryTally>();
+    const byGroup = new Map<string | undefined, DistinctTally>();
+    const add = (tally: StageTally) => {
+      const pipeline = pipelines.get(tally.pipelineId);
+      const environment = environmentOf(pipeline, tally);
+      if (!pipeline || environment === undefined) {
+        return;
+      }
+      if (total.add(tally)) {
+        addTally(byPeriod[tally.period], tally);
+      }
+      const { owners: owner, systems: system } = pipeline;
+      const keys = { environment: [environment], owner, system }[groupBy];
+      for (const key of keys.length > 0 ? keys : [undefined]) {
+        const group = byGroup.get(key) ?? new DistinctTally();
+        byGroup.set(key, group);
+        group.add(tally);
+      }
+    };
+    const shared: StageTally[] = [];
     // Use small batches, because SQLite queries block the event loop.
     for (const ids of inBatches([...pipelines.keys()])) {
       const tallies = await this.#store.tally(
@@ -77,32 +96,20 @@ export class Delivery {
         ids,
         periodMs,
       );
-      for (const tally of tallies) {
-        const pipeline = pipelines.get(tally.pipelineId);
-        const environment = environmentOf(pipeline, tally);
-        if (!pipeline || environment === undefined) {
-          continue;
-        }
-        addTally(total, tally);
-        addTally(byPeriod[tally.period], tally);
-        const { owners: owner, systems: system } = pipeline;
-        const keys = { environment: [environment], owner, system }[groupBy];
-        for (const key of keys.length > 0 ? keys : [undefined]) {
-          byGroup.set(key, addTally(byGroup.get(key) ?? emptyTally(), tally));
-        }
-      }
+      tallies.forEach(it => (it.shared ? shared.push(it) : add(it)));
     }
+    shared.sort(compareShared).forEach(add);
 
     const now = this.now();
     return {
       ...toIsoRange(range),
-      total: deliveryFigures(total, range, now),
+      total: deliveryFigures(total.sum, range, now),
       periods: periods.map((period, n) => ({
         ...toIsoRange(period),
         ...deliveryFigures(byPeriod[n], period, now),
       })),
       groups: [...byGroup]
-        .map(([key, tally]) => ({ key, ...deliveryFigures(tally, range, now) }))
+        .map(([key, { sum }]) => ({ key, ...deliveryFigures(sum, range, now) }))
         .sort(
           (a, b) =>
             b.deployments - a.deployments ||

@@ -1,0 +1,54 @@
+import { StageRun } from '@promotions/backstage-plugin-promotions-common';
+import {
+  imagesIn,
+  PipelineSnapshot,
+  PROBED_OBJECT,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { Knex } from 'knex';
+import { hash } from 'node:crypto';
+import { posix } from 'node:path';
+import { queueInsert } from '../sql/batchedInserts';
+import { inBatches } from '../sql/rows';
+
+export const SUBJECTS_TABLE = 'deployment_subjects';
+
+/**
+ * Lists what a run deploys, in terms that are equal in every pipeline. A subject is
+ * one version of one image in one watched object, such as an Argo CD Application.
+ */
+export function listSubjects(
+  { targets, freight }: PipelineSnapshot,
+  run: StageRun,
+): string[] {
+  const objects = targets.flatMap(({ stage, sender = '' }) =>
+    stage === run.stage && PROBED_OBJECT.test(sender) ? sender : [],
+  );
+  const images = imagesIn(freight.filter(({ id }) => id === run.freight));
+  return objects.flatMap(object =>
+    images.map(({ repository, tag, digest }) => {
+      // The cluster may pull from a mirror, which changes the start of the name.
+      const key = [object, posix.basename(repository), tag ?? digest];
+      return hash('sha256', JSON.stringify(key), 'base64url').slice(0, 22);
+    }),
+  );
+}
+
+export async function saveSubjects(
+  tx: Knex,
+  pipelineId: string,
+  deployments: Array<{ promotionId: string; subjects?: string[] }>,
+): Promise<void> {
+  const rows = deployments.flatMap(({ promotionId, subjects = [] }) =>
+    subjects.map(subject => ({
+      promotion_id: promotionId,
+      subject,
+      pipeline_id: pipelineId,
+    })),
+  );
+  for (const batch of inBatches(rows)) {
+    await queueInsert(
+      tx,
+      tx(SUBJECTS_TABLE).insert(batch).onConflict().ignore(),
+    );
+  }
+}

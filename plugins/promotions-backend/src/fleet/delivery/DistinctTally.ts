@@ -1,0 +1,36 @@
+import {
+  addTally,
+  emptyTally,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { StageTally } from '../../database/delivery/DeploymentStore';
+
+/**
+ * A sum that counts a release once, although several pipelines have observed it.
+ * Each subject counts in the first pipeline that adds it, as often as that released it.
+ */
+export class DistinctTally {
+  readonly sum = emptyTally();
+  /** Pipeline IDs by subject. */
+  readonly #countedIn = new Map<string, string>();
+
+  /** @returns false for a duplicate. A promotion is never one. */
+  add(tally: StageTally): boolean {
+    const { pipelineId, shared } = tally;
+    const isCounted = (subject: string) =>
+      (this.#countedIn.get(subject) ?? pipelineId) !== pipelineId;
+    if (shared?.isExternal && shared.subjects.some(isCounted)) {
+      return false;
+    }
+    shared?.subjects.forEach(it => this.#countedIn.set(it, pipelineId));
+    addTally(this.sum, tally);
+    return true;
+  }
+}
+
+/** Orders shared deployments for adding: promotions first, then older pipelines. */
+export function compareShared(a: StageTally, b: StageTally): number {
+  return (
+    Number(a.shared?.isExternal) - Number(b.shared?.isExternal) ||
+    a.pipelineId.localeCompare(b.pipelineId, 'en')
+  );
+}
