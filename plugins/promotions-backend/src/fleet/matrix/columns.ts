@@ -4,8 +4,8 @@ import { Environments } from '../../outbound/environments/Environments';
 import { ScopedPipeline } from '../scope';
 
 /**
- * Orders the pipelines' environments by their average position in a pipeline.
- * Declared environments keep their configured relative order.
+ * Orders the pipelines' environments as most pipelines do, and otherwise by their
+ * average position. Declared environments keep their configured relative order.
  */
 export function columnsOf(
   pipelines: ScopedPipeline[],
@@ -21,13 +21,49 @@ export function columnsOf(
     }
   }
   const declared = environments.all.filter(({ name }) => positions.has(name));
-  return [...positions]
+  const byPosition = [...positions]
     .map(([name, { sum, count }]) => ({ name, place: sum / count }))
     .sort((a, b) => a.place - b.place || a.name.localeCompare(b.name, 'en'))
-    .map(({ name }) => {
-      const next = environments.find(name) && declared.shift();
-      return next
-        ? { name: next.name, title: next.title, color: next.color }
-        : { name };
-    });
+    .map(({ name }) => name);
+  return sortUpstreamFirst(byPosition, pipelines).map(name => {
+    const next = environments.find(name) && declared.shift();
+    return next
+      ? { name: next.name, title: next.title, color: next.color }
+      : { name };
+  });
+}
+
+/**
+ * Moves each environment behind those that usually precede it. The average is not
+ * enough: `dev` is halfway through `dev, prod`, and so later than the second of five stages.
+ */
+function sortUpstreamFirst(
+  names: string[],
+  pipelines: ScopedPipeline[],
+): string[] {
+  const predecessors = new Map(
+    names.map(name => [name, new Map<string, number>()]),
+  );
+  const count = (first: string, second: string) =>
+    predecessors.get(second)!.get(first) ?? 0;
+  for (const { stages } of pipelines) {
+    const path = [...new Set(stages.map(fleetEnvironment))];
+    path
+      .slice(1)
+      .forEach((name, n) =>
+        predecessors.get(name)!.set(path[n], count(path[n], name) + 1),
+      );
+  }
+  const remaining = new Set(names);
+  const isReady = (name: string) =>
+    [...predecessors.get(name)!].every(
+      ([other, times]) => !remaining.has(other) || times <= count(name, other),
+    );
+  return names.map(() => {
+    const candidates = [...remaining];
+    // In a cycle, none is ready.
+    const next = candidates.find(isReady) ?? candidates[0];
+    remaining.delete(next);
+    return next;
+  });
 }
