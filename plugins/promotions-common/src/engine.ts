@@ -75,6 +75,7 @@ export * from './rules/finalStages';
 export { isRejection } from './rules/gates/approval/obstacle';
 export * from './rules/gates/freeze';
 export * from './rules/gates/window';
+export * from './rules/isMuted';
 export * from './rules/objections';
 export * from './rules/releasePlan';
 export * from './rules/rollbackMarks';

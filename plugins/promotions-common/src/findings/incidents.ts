@@ -22,6 +22,10 @@ export interface IncidentOptions {
   upSince?: string;
   /** Whether git is being read for the changes around a failure. */
   isReadingChanges?: boolean;
+  /** Records the incidents without notifications. */
+  isMuted?: boolean;
+  /** Whether the stored incidents were recorded while muted. */
+  wasMuted?: boolean;
   now: Date;
 }
 
@@ -30,10 +34,13 @@ export interface IncidentOptions {
  * Returns the incidents to store, and when to evaluate the stage again.
  */
 export function nextIncidents(options: IncidentOptions) {
-  const { facts, findings, upgradedAt, upSince, now } = options;
+  const { facts, findings, upgradedAt, upSince, isMuted, wasMuted, now } =
+    options;
   const at = now.toISOString();
+  // A problem that began while muted is new to the recipients.
+  const known = wasMuted && !isMuted ? [] : options.incidents;
   const open = new Map(
-    options.incidents
+    known
       .filter(it => !it.endedAt && continues(it, options))
       .map(it => [it.key, it]),
   );
@@ -109,7 +116,7 @@ export function nextIncidents(options: IncidentOptions) {
   )) {
     record(occurrenceOf(finding, options).key, finding);
   }
-  const alarms = nextAlarms(options, notify);
+  const alarms = nextAlarms(options, isMuted ? [] : notify);
   dueTimes.push(...alarms.dueTimes);
   // These incidents last for a whole release, but a relapse after their end is news.
   alarms.resolved

@@ -12,6 +12,7 @@ import {
   Wait,
 } from '../model';
 import { describeRemoval } from '../rules/decision';
+import { isMuted } from '../rules/isMuted';
 import { collectAdviceFacts } from './adviceFacts';
 import { planChangeReading } from './changeReadings';
 import { datedWaits, nextApprovalIncidents } from './approvers';
@@ -46,6 +47,8 @@ export type Resolution = {
 
 /** The key of the incident that a migration stores, to mark the time of the upgrade. */
 const UPGRADE = 'upgrade';
+/** The key of the incident that marks the others as not notified. */
+const MUTED = 'muted';
 
 /** Finds the findings that newly need a person, and records them as incidents. */
 export function planIncidents<S extends CompleteSnapshot>(
@@ -64,6 +67,11 @@ export function planIncidents<S extends CompleteSnapshot>(
   }
   const upgrade = stored.find(({ key }) => key === UPGRADE);
   const incidents: Incident[] = upgrade ? [upgrade] : [];
+  const muted = stored.find(({ key }) => key === MUTED);
+  if (isMuted(pipeline)) {
+    const startedAt = now.toISOString();
+    incidents.push(muted ?? { stage: '', key: MUTED, freight: [], startedAt });
+  }
   const source = { ...snapshot, waits: datedWaits(snapshot, waits, now) };
   for (const stage of pipeline.stages) {
     const facts = stageFacts(source, stage);
@@ -79,6 +87,8 @@ export function planIncidents<S extends CompleteSnapshot>(
       upgradedAt: upgrade?.startedAt,
       upSince,
       isReadingChanges: changes.isDue,
+      isMuted: isMuted(pipeline),
+      wasMuted: muted !== undefined,
       now,
     });
     const asked = nextApprovalIncidents(

@@ -36,6 +36,10 @@ import { noChanges, PassChanges } from './changes';
 import { stageConditions } from './conditions';
 import { PassContext } from './context';
 import { withoutDeferredFailures } from './deferredFailures';
+import {
+  findVerifiedEnvironment,
+  planLateVerification,
+} from './environmentVerification';
 import { isRunOf } from '../execution/lifecycle/isRunOf';
 import { hasReachedEnvironment } from './reachedEnvironment';
 import { RunProgress, advanceRun } from './advanceRun';
@@ -159,6 +163,13 @@ function planSet(
       changes.runs.push(run);
     }
     verify(context, entry, { ...progress, run }, changes);
+    changes.verified.push(
+      ...planLateVerification(context, entry, {
+        stage,
+        targets,
+        run: stored[n],
+      }),
+    );
     changes.timeline.push(
       ...timelineEntries(context, members, stored[n], { ...progress, run }),
     );
@@ -323,7 +334,7 @@ function verify(
     return;
   }
   const again = isVerifiedIn(freight.status, stage);
-  const { environment } = run;
+  const environment = findVerifiedEnvironment(snapshot, run);
   const stored = own(freight.status.verifiedIn, stage);
   const isSamePlace = environment === stored?.environment;
   const deployed =

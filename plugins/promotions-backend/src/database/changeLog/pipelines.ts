@@ -12,6 +12,7 @@ import { createHash } from 'node:crypto';
 import { Environments } from '../../outbound/environments/Environments';
 import { isTemplateRef } from '../identityMatching/locations';
 import { describeMadeExternal, listMadeExternal } from './madeExternal';
+import { hasDeclaredDocument } from '../pipelines/generatedMark';
 import { newId } from '../sql/ids';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 import { environmentsIn } from '../transactionContext';
@@ -57,7 +58,10 @@ interface ChangedPipeline {
   actor?: string;
 }
 
-/** Records the changes of valid documents, and of the entities that have them. */
+/**
+ * Records the changes of valid documents, and of the entities that have them.
+ * Omits generated documents, which control no deployment.
+ */
 export async function recordDocuments(
   tx: Knex,
   changed: ChangedPipeline[],
@@ -67,7 +71,7 @@ export async function recordDocuments(
   let environments: Environments | undefined;
   for (const rows of changed) {
     const [before, after] = [rows.before, rows.after].map(row =>
-      row?.document ? row : undefined,
+      hasDeclaredDocument(row) ? row : undefined,
     );
     const row = after ?? before;
     const change = row && documentChange(before, after);

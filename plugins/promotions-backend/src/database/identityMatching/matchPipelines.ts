@@ -1,3 +1,4 @@
+import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/engine';
 import { fileOf, isTemplateRef } from './locations';
 
 /** A pipeline in a document that was just read. */
@@ -52,7 +53,8 @@ export function matchPipelines<S extends Stored>(
       ? active
       : archived.filter(s => s.archivedAt === archived[0].archivedAt);
   const isOnly: Rule = (_, { ref }) =>
-    latest.length === 1 && (declared.length === 1 || isTemplateRef(ref));
+    latest.length === 1 &&
+    (declared.length === 1 || isTemplateRef(ref) || ref === GENERATED_REF);
   const isRenamed: Rule = (item, candidate) =>
     sameFile(item, candidate) &&
     latest.filter(s => !used.has(s) && sameFile(item, s)).length === 1;

@@ -2,10 +2,12 @@ import {
   Condition,
   Pipeline,
 } from '@promotions/backstage-plugin-promotions-common';
+import { isMuted } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { resolutionAlert, writeOutbox } from '../outbox/outbox';
+import { selectGeneratedMark } from '../pipelines/generatedMark';
 import { isSubscribed } from '../pipelines/originNotes';
-import { fromJson, Millis } from '../sql/rows';
+import { fromJson, fromOptionalJson, Millis } from '../sql/rows';
 import { Alert } from '../types/outboxMessages';
 
 /** A stage or an origin that cannot read a shared system. Times are in milliseconds. */
@@ -21,7 +23,7 @@ export interface OutageFact {
   confirmedAt?: number;
 }
 
-/** Lists the facts of all active pipelines, ordered by pipeline for each source. */
+/** Lists the facts of the active pipelines that notify, ordered by pipeline for each source. */
 export async function listOutageFacts(tx: Knex): Promise<OutageFact[]> {
   const active = (table: string, column: string) =>
     tx(`${table} as fact`)
@@ -39,6 +41,7 @@ export async function listOutageFacts(tx: Knex): Promise<OutageFact[]> {
       .select('s.stage');
   const conditions = await ofStages('conditions', 'diagnosis')
     .where('fact.diagnosis', 'like', '%"outage"%')
+    .select(tx.raw(`${selectGeneratedMark(tx)} as mark`))
     .select('fact.message', 'fact.last_transition_at', 'fact.observed_at');
   const branches = await ofStages('desired_states', 'outage')
     .whereNotNull('fact.error')
@@ -48,14 +51,16 @@ export async function listOutageFacts(tx: Knex): Promise<OutageFact[]> {
     .select('fact.error', 'fact.failing_since', 'fact.checked_at')
     .select('fact.origin', 'fact.position as index', 'p.document');
   return [
-    ...conditions.map(row => ({
-      system: fromJson<Condition['diagnosis']>(row.diagnosis)?.outage ?? '',
-      pipelineId: row.id,
-      stage: row.stage,
-      message: row.message ?? '',
-      since: Number(row.last_transition_at),
-      confirmedAt: Number(row.observed_at),
-    })),
+    ...conditions
+      .filter(row => !isMuted({ generated: fromOptionalJson(row.mark) }))
+      .map(row => ({
+        system: fromJson<Condition['diagnosis']>(row.diagnosis)?.outage ?? '',
+        pipelineId: row.id,
+        stage: row.stage,
+        message: row.message ?? '',
+        since: Number(row.last_transition_at),
+        confirmedAt: Number(row.observed_at),
+      })),
     ...branches.map(row => {
       const { system, since } = fromJson<Record<string, string>>(row.outage);
       const { id: pipelineId, stage, error: message } = row;

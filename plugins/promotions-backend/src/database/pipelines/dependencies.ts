@@ -6,10 +6,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   DependencyState,
+  GENERATED_REF,
   Landing,
   replacedIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import { selectGeneratedMark } from './generatedMark';
 import { readVersionRecords } from './versionRecords';
 import { HAS_RENAMED_STAGE } from './stageRenames';
 import { keyIn } from '../sql/dialect';
@@ -97,14 +99,16 @@ export async function readMissingDependencies(
     const rows = await tx('pipelines as p')
       .where(keyIn(tx, 'entity_ref', unique(wanted.map(a => a.entityRef))))
       .whereNull('replaced_by')
+      .whereNot('ref', GENERATED_REF)
       .where(any =>
         any
-          .where({ document: null, archived_at: null })
+          .whereRaw(`archived_at is null and not ${isDeclared(tx)}`)
           .orWhereExists(
             tx('promotions').whereRaw('pipeline_id = p.id').where({ stage }),
           ),
       )
-      .select('id', 'name', 'entity_ref', 'in_force_since');
+      .select('id', 'name', 'entity_ref')
+      .select(tx.raw(`not ${isDeclared(tx)} as lacks_document`));
     rows.push(
       ...(await readRenamed(
         tx,
@@ -117,7 +121,7 @@ export async function readMissingDependencies(
         state => state.entityRef === item.entityRef && state.stage === stage,
       );
       for (const row of rows.filter(r => r.entity_ref === item.entityRef)) {
-        const missing = row.in_force_since === null ? 'NoDocument' : 'Removed';
+        const missing = row.lacks_document ? 'NoDocument' : 'Removed';
         // The stage may have moved to another pipeline of the entity.
         if (missing === 'NoDocument' || !hasStage) {
           const pipeline = { pipelineId: row.id, pipelineName: row.name };
@@ -129,13 +133,19 @@ export async function readMissingDependencies(
   return states;
 }
 
+/** SQL condition. A generated document counts as none, because anybody can cause one. */
+function isDeclared(tx: Knex): string {
+  return `(p.document is not null and ${selectGeneratedMark(tx)} is null)`;
+}
+
 /** The promotions of a renamed stage have its new name. */
 async function readRenamed(tx: Knex, entityRefs: string[], stage: string) {
-  const rows = await tx('pipelines')
+  const rows = await tx('pipelines as p')
     .where(keyIn(tx, 'entity_ref', unique(entityRefs)))
     .whereNull('replaced_by')
     .whereRaw(HAS_RENAMED_STAGE)
-    .select('id', 'name', 'entity_ref', 'in_force_since', 'document');
+    .whereRaw(isDeclared(tx))
+    .select('id', 'name', 'entity_ref', 'document');
   return rows.filter(({ document }) =>
     fromJson<Pipeline>(document).stages.some(it =>
       it.formerNames?.includes(stage),
@@ -187,6 +197,7 @@ async function readStages(
   const rows = await tx('pipelines as p')
     .join('pipeline_stages as s', 's.pipeline_id', 'p.id')
     .whereNull('p.archived_at')
+    .whereRaw(isDeclared(tx))
     .where(
       keyIn(tx, 'p.entity_ref', unique(dependencies.map(a => a.entityRef))),
     )

@@ -12,6 +12,7 @@ import { fileOf, hasSameHome } from '../identityMatching/locations';
 import { isWritten, Unchecked } from '../identityMatching/resemblance';
 import { fromJson, fromOptionalJson, toJson } from '../sql/rows';
 import { PipelineRow } from '../tables/pipelines';
+import { hasDeclaredDocument } from './generatedMark';
 
 type IdentityColumns = Pick<
   PipelineRow,
@@ -42,6 +43,9 @@ export function identify(
  * Adds the marks of a changed pipeline to its earlier ones, so that emptying a
  * document before deleting it hides nothing.
  *
+ * A generated pipeline has no marks, so it neither resembles nor continues another.
+ * The team's first document is then compared like that of a new pipeline.
+ *
  * @param check - pause automation until new marks are compared with other pipelines
  */
 export function identityColumns(
@@ -49,6 +53,9 @@ export function identityColumns(
   row: PipelineRow,
   check: boolean,
 ): IdentityColumns {
+  if (!hasDeclaredDocument(row)) {
+    return { fingerprint: toJson([]), declaration: null, unchecked: null };
+  }
   const { marks, declaration } = identify(row);
   const before = new Set(
     stored?.document
@@ -57,7 +64,7 @@ export function identityColumns(
   );
   const pending = fromOptionalJson<Unchecked>(stored?.unchecked ?? null);
   const unchecked: Unchecked = {
-    isNew: pending?.isNew || !stored?.document,
+    isNew: pending?.isNew || !hasDeclaredDocument(stored),
     marks: [
       ...marks.filter(mark => !before.has(mark) && isWritten(kindOf(mark))),
       ...(pending?.marks ?? []),

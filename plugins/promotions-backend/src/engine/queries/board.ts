@@ -124,6 +124,8 @@ export function* buildBoard(options: {
   viewer: Pick<Viewer, 'ref' | 'hidden'>;
 }): Generator<void, Board> {
   const { snapshot, freight, discovery, permissions, now } = options;
+  const createFreight =
+    permissions.createFreight && !snapshot.pipeline.generated;
   const stages = yield* mapInSlices(snapshot.pipeline.stages, stage =>
     buildStage({ ...options, stage }),
   );
@@ -131,7 +133,7 @@ export function* buildBoard(options: {
     isStale(snapshot, approval) ? { ...approval, stale: true } : approval,
   );
   return {
-    ...emptyBoard(snapshot.summary, permissions, now),
+    ...emptyBoard(snapshot.summary, { ...permissions, createFreight }, now),
     ...(snapshot.pausedSince && { automationPaused: true }),
     origins: snapshot.pipeline.origins.map(origin => origin.name),
     ...discovery,

@@ -1,6 +1,11 @@
-import { PipelineName } from '@promotions/backstage-plugin-promotions-common';
+import {
+  PipelineName,
+  PipelineSummary,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   displayVersion,
+  GENERATED_REF,
+  isMuted,
   promotionOfRun,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
@@ -98,7 +103,7 @@ export class Notifier {
       };
     }
     const pipeline = kind && (await store.getPipeline(pipelineId));
-    if (!pipeline) {
+    if (!pipeline || (await this.#isMuted(pipeline))) {
       return undefined;
     }
     const subject = await this.#loadSubject(pipeline, kind, entry);
@@ -141,6 +146,15 @@ export class Notifier {
       audience => !audience.follows || (context && audience.follows(context)),
     );
     return { notification: message, audiences: following };
+  }
+
+  /** Checks the reference first, so that the errors of a team's first file are notified. */
+  async #isMuted({ id, document }: PipelineSummary): Promise<boolean> {
+    if (document.ref !== GENERATED_REF) {
+      return false;
+    }
+    const stored = await this.options.store.getPipelineDocument(id);
+    return !stored?.pipeline || isMuted(stored.pipeline);
   }
 
   async #loadSubject(

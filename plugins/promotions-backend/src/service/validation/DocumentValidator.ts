@@ -84,7 +84,8 @@ export class DocumentValidator {
   }: PipelineSummary): Promise<DocumentError[]> {
     const { store, registry, maxBytes } = this.options;
     const { source, pipeline } = (await store.getPipelineDocument(id)) ?? {};
-    if (source === undefined || !pipeline) {
+    // Users cannot edit a generated document.
+    if (source === undefined || !pipeline || pipeline.generated) {
       return [];
     }
     const unowned = unownedStageWarnings(

@@ -72,7 +72,7 @@ export interface CreateFreightResult {
  *
  * @throws InputError for an unknown origin, an artifact without a name, or a
  * digest that is not that of its tag
- * @throws ConflictError if the alias is taken
+ * @throws ConflictError if the alias is taken, or the pipeline is generated
  */
 export async function createFreight(
   access: PipelineAccess,
@@ -355,7 +355,13 @@ export async function findOrBuildFreight(
   request: FreightDraft,
   creation: Pick<Freight, 'createdAt' | 'createdBy'>,
 ): Promise<CreateFreightResult & { isCompleted?: boolean }> {
-  const { pipelineId } = snapshot;
+  const { pipelineId, pipeline } = snapshot;
+  // After a caller's first version, sightings would create no more.
+  if (pipeline.generated) {
+    throw new ConflictError(
+      'Cannot create a version: this pipeline is generated from annotations, and only shows what is deployed. Add a pipeline document first.',
+    );
+  }
   const origin = findOrigin(snapshot, request.origin);
   const artifacts = nameArtifacts(request.artifacts);
   const id = freightId(origin, artifacts);
