@@ -1,5 +1,30 @@
 export interface Config {
   promotions?: {
+    argocd?: {
+      /** The Argo CD instances that Promotions reaches through their API. */
+      instances?: Array<{
+        /**
+         * Without `url`, the name of an instance in `argocd.appLocatorMethods`.
+         * Promotions uses its URL, and its credentials only for reading.
+         */
+        name: string;
+        /**
+         * The cluster name that documents and grants use for its Applications.
+         * Default: `name`.
+         */
+        cluster?: string;
+        /** Base URL, with any path prefix. Requires `token`. */
+        url?: string;
+        /**
+         * Token of Promotions' own account. Required for `argocd-sync`.
+         *
+         * @visibility secret
+         */
+        token?: string;
+        /** The value of the annotation `argocd/proxy-url` that means this instance. */
+        proxyUrl?: string;
+      }>;
+    };
     kubernetes?: {
       /**
        * The address of Argo CD's web interface for each cluster that has

@@ -19,6 +19,7 @@ import { ControlPlane } from './__testUtils__/ControlPlane';
 import { until } from './__testUtils__/until';
 import { Application, APPLICATIONS, REFRESH } from './argocd/application';
 import { buildHealthChecks } from './argocd/healthCheck';
+import { overKubernetes } from './__testUtils__/overKubernetes';
 import { argoCdCondition } from './argocd/condition';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
 import { Cluster } from './cluster';
@@ -109,7 +110,7 @@ function stepOf(runner: StepRunner, config = {}) {
 }
 
 describe('argocd-sync', () => {
-  const step = () => stepOf(argoCdSync(plane.clusters));
+  const step = () => stepOf(argoCdSync(overKubernetes(plane.clusters)));
 
   it('waits for a concurrent operation, then syncs once', async () => {
     const app = await create('Application', 'shop', {
@@ -218,7 +219,7 @@ describe('argocd-update', () => {
       spec: { source: { repoURL: 'charts.example.com', chart: 'shop' } },
     });
   const step = (more = {}) =>
-    stepOf(argoCdUpdate(plane.clusters), {
+    stepOf(argoCdUpdate(overKubernetes(plane.clusters)), {
       name: undefined,
       selector: 'app=shop',
       sources: [{ targetRevision: '2.0.0' }],
@@ -285,7 +286,7 @@ describe('the argocd condition', () => {
   function probing(config: object) {
     const watches = new Watches(plane.clusters, mockServices.logger.mock());
     running.push(watches);
-    const source = argoCdCondition(watches);
+    const source = argoCdCondition(overKubernetes(watches));
     const place = { cluster: 'test', namespace };
     const context = createMockSourceContext(source, {
       config: { ...place, ...config },
@@ -343,7 +344,7 @@ describe('the argocd condition', () => {
       { ...context, stage: { ...context.stage, targets } },
     ).filter(it => it.blocking);
     const source = argoCdCondition(
-      new Watches(plane.clusters, mockServices.logger.mock()),
+      overKubernetes(new Watches(plane.clusters, mockServices.logger.mock())),
     );
     const read = () =>
       Promise.all(

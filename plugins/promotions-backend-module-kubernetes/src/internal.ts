@@ -7,6 +7,7 @@
 import { argoCdCondition } from './argocd/condition';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
 import { readArgoCdAddresses } from './argocd/urls';
+import { readInstanceEntries } from './argocdApi/settings';
 import { readAuthSettings } from './cluster/ClusterAuth';
 import { fluxCondition } from './flux/condition';
 import { fluxReconcile } from './flux/reconcile';
@@ -25,4 +26,5 @@ export const kubernetesConfigReaders = [
   readAuthSettings,
   readAllowances,
   readArgoCdAddresses,
+  readInstanceEntries,
 ];

@@ -5,8 +5,12 @@ import {
 import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
 import { assertSameVersion } from '@promotions/backstage-plugin-promotions-node/engine';
 import { argoCdCondition } from './argocd/condition';
+import { kubernetesTransport } from './argocd/kubernetesTransport';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
 import { readArgoCdAddresses } from './argocd/urls';
+import { ArgoCdInstance } from './argocdApi/ArgoCdInstance';
+import { routeTransports } from './argocdApi/routing';
+import { readInstances } from './argocdApi/settings';
 import { Clusters, readAuthSettings } from './cluster';
 import { readAllowances } from './jobs/allowances';
 import { kubernetesJob } from './jobs/kubernetesJob';
@@ -58,14 +62,23 @@ export const promotionsModuleKubernetes = createBackendModule({
 
         const watches = new Watches(clusters, logger);
         lifecycle.addShutdownHook(() => watches.stop());
+        const instances = readInstances(config).map(
+          it => new ArgoCdInstance(it, logger),
+        );
+        instances.forEach(it => lifecycle.addShutdownHook(() => it.stop()));
+        const transports = routeTransports(
+          kubernetesTransport(watches),
+          clusters,
+          instances,
+        );
         promotions.addConditionSource(
-          argoCdCondition(watches, readArgoCdAddresses(config)),
+          argoCdCondition(transports.preferred, readArgoCdAddresses(config)),
           fluxCondition(watches),
         );
         promotions.addStepRunner(
           kubernetesJob(clusters, readAllowances(config)),
-          argoCdSync(clusters, watches),
-          argoCdUpdate(clusters, watches),
+          argoCdSync(transports.preferred),
+          argoCdUpdate(transports.preferred),
           fluxReconcile(clusters, watches),
         );
       },

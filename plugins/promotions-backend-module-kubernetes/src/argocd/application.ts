@@ -33,6 +33,16 @@ export interface Source {
 
 export interface Initiated {
   initiatedBy?: { username?: string; automated?: boolean };
+  info?: Array<{ name: string; value: string }>;
+}
+
+/** Identifies a resource that an Application manages. */
+export interface ResourceRef {
+  group?: string;
+  version?: string;
+  kind?: string;
+  namespace?: string;
+  name?: string;
 }
 
 interface Operation extends Initiated {
@@ -86,13 +96,22 @@ export interface Application extends KubeObject {
     health?: { status?: string; lastTransitionTime?: string };
     summary?: { images?: string[] };
     conditions?: Array<{ type: string; message?: string }>;
-    resources?: Array<{ hook?: boolean; requiresPruning?: boolean }>;
+    resources?: Array<
+      ResourceRef & {
+        status?: string;
+        health?: { status?: string };
+        hook?: boolean;
+        requiresPruning?: boolean;
+      }
+    >;
     controllerNamespace?: string;
     reconciledAt?: string;
     operationState?: OperationState;
     /** Complete syncs that succeeded, oldest first. */
     history?: Array<
-      Revisions & Sources & Initiated & { deployStartedAt?: string }
+      Revisions &
+        Sources &
+        Initiated & { id?: number; deployStartedAt?: string }
     >;
     sourceHydrator?: {
       currentOperation?: { phase?: string; message?: string };
@@ -111,8 +130,14 @@ export function hasRunningHook({ status }: Application): boolean {
   return resources.some(it => it.hookType && it.hookPhase === 'Running');
 }
 
-export function isRefreshing({ metadata }: Application): boolean {
-  return [REFRESH, HYDRATE].some(key => metadata.annotations?.[key]);
+export function isRefreshing({ metadata, spec }: Application): boolean {
+  // Argo CD's API also requests a hydration for Applications without a hydrator.
+  const keys = spec && !spec.sourceHydrator ? [REFRESH] : [REFRESH, HYDRATE];
+  return keys.some(key => metadata.annotations?.[key]);
+}
+
+export function projectOf({ spec }: Application): string {
+  return spec?.project || 'default';
 }
 
 /** The settings of the automated sync, if it is enabled. */

@@ -1,6 +1,5 @@
 import {
   createConditionSource,
-  isTerminal,
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import {
@@ -9,14 +8,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { ClusterError } from '../cluster';
 import { clusterName } from '../cluster/errors';
 import { assertMovedCheckOwned, checkReport } from '../gitops/healthCheck';
 import { notFound, ObjectLocation } from '../watch/objects';
-import { Watches } from '../watch/Watches';
-import { APPLICATIONS, REFRESH } from './application';
 import { combine, Match } from './combine';
-import { reminder, REMINDER_INTERVAL_MS } from './reminder';
+import { REMINDER_INTERVAL_MS } from './reminder';
 import { applicationReport, ReportConfig, reportFields } from './report';
 import {
   assertMatches,
@@ -25,15 +21,15 @@ import {
   selectionFields,
 } from './selection';
 import { probeSelected } from './selectorCheck';
-import { ApplicationState, WATCHED_APPLICATIONS } from './state';
-import { isWindowClosed } from './syncWindows';
-import { applicationUrl, ArgoCdAddress } from './urls';
+import { ApplicationState } from './state';
+import { ArgoCdTransport, FindTransport } from './transport';
+import { ArgoCdAddress, linkToApplication } from './urls';
 
 /** A refresh that is due later is left to a later probe. */
 const MAX_WAIT_MS = 1000;
 
 export function argoCdCondition(
-  watches: Watches,
+  findTransport: FindTransport,
   addresses: ArgoCdAddress[] = [],
 ) {
   const source = createConditionSource({
@@ -46,26 +42,30 @@ export function argoCdCondition(
     reportsDeployments: true,
     async probe(context) {
       const { name, selector = '', ...config } = context.config;
+      const transport = await findTransport(config.cluster);
+      const base =
+        addresses.find(it => it.cluster === config.cluster)?.url ??
+        transport.url;
       const probe = async (
         item: string,
         promoted = config.promoted,
       ): Promise<Match> => {
         const one = { ...config, name: item, promoted };
-        const match = await probeOne(watches, { ...context, config: one });
+        const match = await probeOne(transport, { ...context, config: one });
         if (promoted?.isMember) {
           delete match.report.deployment;
         }
-        const url = applicationUrl(addresses, one);
+        const url = base && linkToApplication(base, one);
         return url ? { ...match, report: { ...match.report, url } } : match;
       };
       if (name) {
         const { report } = await probe(name);
         return config.promoted ? checkReport(report) : report;
       }
-      const names = await watches.select(
-        { ...context, config: { ...config, selector } },
-        WATCHED_APPLICATIONS,
-      );
+      const names = await transport.select({
+        ...context,
+        config: { ...config, selector },
+      });
       assertMatches(context.config, names.length);
       return config.promoted
         ? probeSelected(names, config.promoted, context.target?.name, probe)
@@ -76,22 +76,19 @@ export function argoCdCondition(
 }
 
 async function probeOne(
-  watches: Watches,
+  transport: ArgoCdTransport,
   context: SourceContext<ReportConfig>,
 ): Promise<Match> {
-  await assertMovedCheckOwned(
-    watches.clusters,
-    context,
-    'Application',
-    APPLICATIONS,
+  const { config, freight } = context;
+  await assertMovedCheckOwned(context, 'Application', async () =>
+    (await transport.connect(context, config)).get(config.name),
   );
-  const seen = await watches.read(context, WATCHED_APPLICATIONS);
+  const seen = await transport.read(context);
   if (!seen) {
     return { report: notFound('Application', context.config), origin: '' };
   }
-  await refreshIfUndecided(watches, context, seen);
-  const state = await withSyncWindow(watches, context, seen);
-  const { config, freight } = context;
+  await refreshIfUndecided(transport, context, seen);
+  const state = await withSyncWindow(transport, context, seen);
   return {
     report: applicationReport(state, config, freight),
     target: state.target,
@@ -103,7 +100,7 @@ async function probeOne(
 
 /** Names a closed window that blocks the automated sync. */
 async function withSyncWindow(
-  { clusters }: Watches,
+  transport: ArgoCdTransport,
   context: SourceContext<ReportConfig>,
   state: ApplicationState,
 ): Promise<ApplicationState> {
@@ -112,29 +109,26 @@ async function withSyncWindow(
   if (!state.unsynced || config.promoted) {
     return state;
   }
-  // Reading the Application needed a grant. Argo CD's own namespace needs none,
-  // because the report reveals only whether that Application's window is closed.
-  const namespace = state.unsynced.controllerNamespace || config.namespace;
-  const cluster = clusters.configured({ ...config, namespace }, context.signal);
-  const isClosed = await isWindowClosed(cluster, state.unsynced).catch(
-    error => {
+  const isClosed = await transport
+    .isWindowClosed(context, { ...state, unsynced: state.unsynced })
+    .catch(error => {
       // Conditions must also work with a role that cannot read AppProjects.
       logger.debug(`Cannot check the sync windows of ${config.name}. ${error}`);
-    },
-  );
+    });
   return isClosed ? withClosedWindow(state) : state;
 }
 
 /** Saves waiting for Argo CD's next periodic comparison, which takes minutes. */
 async function refreshIfUndecided(
-  { clusters }: Watches,
+  transport: ArgoCdTransport,
   context: SourceContext<ObjectLocation>,
-  { undecidedUntil, isRefreshing }: ApplicationState,
+  state: ApplicationState,
 ) {
+  const { undecidedUntil, isRefreshing } = state;
   if (!undecidedUntil) {
     return;
   }
-  const { config, signal, logger } = context;
+  const { signal } = context;
   const dueAt =
     Date.parse(undecidedUntil) + (isRefreshing ? REMINDER_INTERVAL_MS : 0);
   const waitMs = dueAt - Date.now();
@@ -142,18 +136,5 @@ async function refreshIfUndecided(
     return;
   }
   await sleep(Math.max(0, waitMs), undefined, { signal });
-  const cluster = await clusters.connect(context, config);
-  try {
-    await cluster.patch(APPLICATIONS, config.name, {
-      metadata: {
-        annotations: isRefreshing ? reminder() : { [REFRESH]: 'normal' },
-      },
-    });
-  } catch (error) {
-    // Conditions must also work with a read-only role or grant.
-    if (!(error instanceof ClusterError || isTerminal(error))) {
-      throw error;
-    }
-    logger.debug(`Cannot refresh Application ${config.name}. ${error}`);
-  }
+  await transport.requestComparison(context, state);
 }

@@ -98,6 +98,34 @@ export async function inspect(
     : undefined;
 }
 
+/** Checks the synced revisions, because the branch may have moved after its inspection. */
+export async function describeWrongHead(
+  application: Application,
+  context: SyncContext,
+  synced: string[],
+): Promise<string | undefined> {
+  const { metadata, spec, status } = application;
+  const { drySHA = '', hydratedSHA } =
+    status?.sourceHydrator?.lastSuccessfulOperation ?? {};
+  // Argo CD names the dry commit only of its last hydration.
+  if (spec?.sourceHydrator && synced[0] !== hydratedSHA) {
+    return undefined;
+  }
+  const revisions = spec?.sourceHydrator ? [drySHA] : synced;
+  const missing = await findMissing(
+    expectationsOf(application, context),
+    revisions,
+    context.commitsIn,
+  );
+  return (
+    missing &&
+    `${metadata.name} was synced, but its source ${describeMissing(
+      revisions.join(' and '),
+      missing,
+    )} ${IF_VERSION_CHANGED}`
+  );
+}
+
 async function inspectHydration(
   { spec, status = {} }: Application,
   context: SyncContext,

@@ -8,7 +8,8 @@ import { Application, REFRESH } from './application';
 import { SyncContext } from './context';
 import { buildHealthChecks } from './healthCheck';
 import { Attempt, cancellation, nextAction } from './operation';
-import { isSyncingPromoted, termination } from './termination';
+import { toPatch } from './patches';
+import { isSyncingPromoted } from './termination';
 
 const [OLD, OURS, LATER] = ['a', 'b', 'c'].map(digit => digit.repeat(40));
 const source = {
@@ -42,6 +43,13 @@ function step(config: Partial<SyncContext['config']> = {}, more = {}) {
   });
 }
 
+/** Returns the next action, with its request as a patch for Kubernetes. */
+async function nextPatch(...args: Parameters<typeof nextAction>) {
+  const progress = await nextAction(...args);
+  const request = progress.status === 'Running' ? progress.request : undefined;
+  return { ...progress, ...(request && { patch: toPatch(args[0], request) }) };
+}
+
 const syncs = (sync: object) => ({ patch: { operation: { sync } } });
 const fails = (text: string) =>
   expect.objectContaining({
@@ -64,7 +72,7 @@ describe.each([
     let attempt: Attempt = REFRESHED;
     const patches = [];
     for (let poll = 0; poll < 5; poll++) {
-      const progress = await nextAction(application, step(), attempt);
+      const progress = await nextPatch(application, step(), attempt);
       assert(progress.status === 'Running');
       patches.push(progress.patch);
       attempt = progress.attempt;
@@ -92,7 +100,7 @@ it('does not change an Application whose sync is running', async () => {
   const operationState = { phase: 'Running', operation: own };
   const application = { ...app({}, { operationState }), operation: own };
   const attempt = { ...REFRESHED, pendingSince: 0 };
-  expect(await nextAction(application, step(), attempt)).toEqual({
+  expect(await nextPatch(application, step(), attempt)).toEqual({
     status: 'Running',
     message: 'Waiting for Argo CD to sync shop.',
     attempt: REFRESHED,
@@ -112,7 +120,7 @@ describe('pruning', () => {
     async (automated, set, prune) => {
       const application = app({ syncPolicy: { automated } });
       expect(
-        await nextAction(application, step({ prune: set }), REFRESHED),
+        await nextPatch(application, step({ prune: set }), REFRESHED),
       ).toMatchObject(syncs({ prune }));
     },
   );
@@ -121,15 +129,15 @@ describe('pruning', () => {
     const retry = { limit: 2, refresh: true };
     const application = app({ syncPolicy: { ...PRUNING.syncPolicy, retry } });
     const annotations = { [REFRESH]: 'normal' };
-    expect(await nextAction(application, step(), undefined)).toMatchObject({
+    expect(await nextPatch(application, step(), undefined)).toMatchObject({
       patch: { metadata: { annotations } },
       attempt: REFRESHED,
     });
     const refreshing = { ...application, metadata: { name: 'a', annotations } };
-    expect(await nextAction(refreshing, step(), REFRESHED)).not.toHaveProperty(
+    expect(await nextPatch(refreshing, step(), REFRESHED)).not.toHaveProperty(
       'patch',
     );
-    expect(await nextAction(application, step(), REFRESHED)).toMatchObject({
+    expect(await nextPatch(application, step(), REFRESHED)).toMatchObject({
       patch: {
         operation: {
           sync: { revision: OURS, source },
@@ -143,7 +151,7 @@ describe('pruning', () => {
     const status = { resources: [{ requiresPruning: true }, { hook: true }] };
     const allowing = { syncPolicy: { automated: { allowEmpty: true } } };
     const move = (spec: object, config: object) =>
-      nextAction(app(spec, status), step(config), REFRESHED);
+      nextPatch(app(spec, status), step(config), REFRESHED);
     expect(await move(PRUNING, {})).toEqual(fails('wipe out all resources'));
     expect(await move(PRUNING, { allowEmpty: true })).toMatchObject(syncs({}));
     expect(await move(allowing, { prune: true })).toMatchObject(syncs({}));
@@ -153,7 +161,7 @@ describe('pruning', () => {
     const syncResult = { resources: [{ status: 'PruneSkipped' }] };
     const operationState = { phase: 'Succeeded', operation: own, syncResult };
     expect(
-      await nextAction(app({}, { operationState }), step(), undefined),
+      await nextPatch(app({}, { operationState }), step(), undefined),
     ).toEqual(fails('Nothing was applied'));
   });
 
@@ -162,7 +170,7 @@ describe('pruning', () => {
       sync: { status: 'Unknown' },
       conditions: [{ type: 'ComparisonError', message: 'no such path' }],
     });
-    expect(await nextAction(application, step(), EXHAUSTED)).toEqual(
+    expect(await nextPatch(application, step(), EXHAUSTED)).toEqual(
       fails('no such path'),
     );
   });
@@ -177,11 +185,7 @@ describe('a sync window', () => {
     'treats a promotion by a %s as automated: %s',
     async (trigger, automated) => {
       expect(
-        await nextAction(
-          app(),
-          step({}, { promotion: { trigger } }),
-          undefined,
-        ),
+        await nextPatch(app(), step({}, { promotion: { trigger } }), undefined),
       ).toMatchObject({ patch: { operation: { initiatedBy: { automated } } } });
     },
   );
@@ -196,12 +200,14 @@ describe('a sync window', () => {
         ...app({}, { operationState, health }),
         operation: own,
       };
-      expect(await nextAction(blocked, step(), undefined)).toMatchObject({
+      expect(await nextPatch(blocked, step(), undefined)).toMatchObject({
         status: 'Running',
         message: 'Waiting for the sync window of shop to open.',
         waitingFor: 'window',
       });
-      expect(cancellation(blocked, step())).toMatchObject({ operation: null });
+      expect(toPatch(blocked, cancellation(blocked, step())!)).toMatchObject({
+        operation: null,
+      });
     },
   );
 });
@@ -218,7 +224,7 @@ it.each([
     const operationState = { phase: 'Running', operation: own, message };
     const syncing = app({}, { operationState, health: { status } });
     expect(
-      await nextAction({ ...syncing, operation: own }, step(), undefined),
+      await nextPatch({ ...syncing, operation: own }, step(), undefined),
     ).toMatchObject({
       message: expect.stringContaining(message),
       waitingFor: wait,
@@ -239,7 +245,7 @@ it.each([
       const operationState = { phase: 'Running', operation, message };
       const retrying = { ...app({}, { operationState }), operation };
       expect(
-        await nextAction(retrying, step({}, pushed), undefined),
+        await nextPatch(retrying, step({}, pushed), undefined),
       ).toMatchObject({ isRollingOut: expected });
     }
   },
@@ -291,7 +297,7 @@ describe('the promoted revision', () => {
     const commitsIn: SyncContext['commitsIn'] = async ({ commit, among }) =>
       commit === LATER ? among : [];
     const context = step({}, { ...pushed, commitsIn });
-    expect(await nextAction(application, context, EXHAUSTED)).toMatchObject(
+    expect(await nextPatch(application, context, EXHAUSTED)).toMatchObject(
       expected,
     );
   });
@@ -322,7 +328,7 @@ describe('the promoted revision', () => {
         { source: { ...source, targetRevision } },
         at(OLD),
       );
-      expect(await nextAction(application, context, EXHAUSTED)).toMatchObject(
+      expect(await nextPatch(application, context, EXHAUSTED)).toMatchObject(
         expected,
       );
     },
@@ -331,14 +337,14 @@ describe('the promoted revision', () => {
   it('is not expected of an update if it is on another branch', async () => {
     const left = [{ revision: OURS, repository, branch: 'audit' }];
     const context = step({ sources: [{ images: ['shop:2'] }] }, { left });
-    expect(
-      await nextAction(app({}, at(OLD)), context, EXHAUSTED),
-    ).toMatchObject(syncs({}));
+    expect(await nextPatch(app({}, at(OLD)), context, EXHAUSTED)).toMatchObject(
+      syncs({}),
+    );
   });
 
   it('can be set explicitly or disabled', async () => {
     const move = (revision: string | false) =>
-      nextAction(app({}, at(OLD)), step({ revision }, pushed), EXHAUSTED);
+      nextPatch(app({}, at(OLD)), step({ revision }, pushed), EXHAUSTED);
     expect(await move('1.2.0')).toEqual(fails('promoted revision 1.2.0'));
     expect(await move(OLD)).toMatchObject(syncs({ revision: OLD }));
     expect(await move(false)).toMatchObject(syncs({}));
@@ -349,7 +355,7 @@ describe('the promoted revision', () => {
     const syncResult = { revision: OURS };
     const operationState = { phase: 'Succeeded', finishedAt, syncResult };
     const move = (previousSync?: string) =>
-      nextAction(app({}, { operationState }), step({}, pushed), {
+      nextPatch(app({}, { operationState }), step({}, pushed), {
         ...REFRESHED,
         previousSync,
       });
@@ -391,7 +397,7 @@ describe('the health check', () => {
 
 describe('a pinned Application', () => {
   const next = (pinned: object, config = {}) =>
-    nextAction(
+    nextPatch(
       app({ source: { ...source, ...pinned } }, at(OLD)),
       step(config, {
         ...pushed,
@@ -441,7 +447,7 @@ describe("Argo CD's reason", () => {
   const after = (phase: string, message: string) =>
     app({}, { operationState: { phase, message, operation: own } });
   const next = (application: Application) =>
-    nextAction(application, step(), REFRESHED);
+    nextPatch(application, step(), REFRESHED);
 
   it.each([
     ['Go syntax', GO],
@@ -516,10 +522,10 @@ describe('an outage', () => {
       sync: { status: 'Unknown' },
       conditions: [{ type: 'ComparisonError', message: message + suffix }],
     });
-    const first = await nextAction(application, step(), EXHAUSTED);
+    const first = await nextPatch(application, step(), EXHAUSTED);
     expect(first).toMatchObject(waits);
     expect(first).not.toHaveProperty('patch');
-    expect(await nextAction(application, step(), due)).toMatchObject({
+    expect(await nextPatch(application, step(), due)).toMatchObject({
       ...waits,
       patch: { metadata: { annotations: { [REFRESH]: type } } },
     });
@@ -527,11 +533,11 @@ describe('an outage', () => {
 
   it('repeats its own or an automated sync', async () => {
     const context = step({}, pushed);
-    expect(await nextAction(ended(own), context, REFRESHED)).toMatchObject(
+    expect(await nextPatch(ended(own), context, REFRESHED)).toMatchObject(
       waits,
     );
     for (const operation of [own, {}]) {
-      expect(await nextAction(ended(operation), context, due)).toMatchObject(
+      expect(await nextPatch(ended(operation), context, due)).toMatchObject(
         syncs({ revision: OURS }),
       );
     }
@@ -539,7 +545,7 @@ describe('an outage', () => {
 
   it('does not repeat a hook that failed with such a message', async () => {
     const hook = { hookType: 'PreSync', hookPhase: 'Failed', status: 'Synced' };
-    expect(await nextAction(ended(own, [hook]), step(), due)).toEqual(
+    expect(await nextPatch(ended(own, [hook]), step(), due)).toEqual(
       fails(message),
     );
   });
@@ -580,7 +586,7 @@ describe('a sync that the step did not start', () => {
     context.replacedRevisions = async () => [
       { ...pushed.left[0], revision: OLD },
     ];
-    const progress = await nextAction(
+    const progress = await nextPatch(
       syncing({ revision }, history[0]),
       context,
       undefined,
@@ -600,7 +606,7 @@ describe('a sync that the step did not start', () => {
       const application = syncing({ source }, OLD);
       const resources = [{ hookType: 'PreSync', hookPhase }];
       application.status!.operationState!.syncResult = { source, resources };
-      const progress = await nextAction(application, context, undefined);
+      const progress = await nextPatch(application, context, undefined);
       assert(progress.status === 'Running');
       expect(progress.patch).toEqual(patch);
     },
@@ -608,7 +614,9 @@ describe('a sync that the step did not start', () => {
 
   it('is recorded as failed if it has not started, so that automation does not repeat it', () => {
     const operation = { sync: { revision: OURS } };
-    expect(termination({ ...app(PRUNING), operation })).toMatchObject({
+    expect(
+      toPatch({ ...app(PRUNING), operation }, { kind: 'terminate' }),
+    ).toMatchObject({
       operation: null,
       status: {
         operationState: {
@@ -623,7 +631,7 @@ describe('a sync that the step did not start', () => {
     const context = step({ sources: [{ targetRevision: '1.0.0' }] });
     context.replacedRevisions = async () => [{ revision: 'main' }];
     expect(
-      await nextAction(syncing({ source }, OLD), context, undefined),
+      await nextPatch(syncing({ source }, OLD), context, undefined),
     ).toMatchObject({ patch: terminated });
   });
 });
@@ -637,7 +645,7 @@ it('fails if an ApplicationSet has reset an update', async () => {
     { kind: 'ApplicationSet', name: 'shops' },
   ];
   const context = step({ sources: [{ targetRevision: '2.0.0' }] });
-  expect(await nextAction(application, context, undefined)).toEqual(
+  expect(await nextPatch(application, context, undefined)).toEqual(
     fails('ApplicationSet shops has reset'),
   );
 });

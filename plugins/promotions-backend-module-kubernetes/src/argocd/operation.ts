@@ -15,24 +15,35 @@ import { controllerText } from '../watch/objects';
 import {
   Application,
   hasRunningHook,
-  HYDRATE,
-  Initiated,
   isRefreshing,
   isRunning,
   OperationState,
-  REFRESH,
   revisionsOf,
   sourcesOf,
 } from './application';
 import { SyncContext } from './context';
-import { emptyMessage, inspect, needsInspection, pruningOf } from './inspect';
+import {
+  findOwnHistoryEntry,
+  initiator,
+  isOwn,
+  receiptSchema,
+} from './initiator';
+import {
+  emptyMessage,
+  describeWrongHead,
+  inspect,
+  needsInspection,
+  pruningOf,
+} from './inspect';
 import { describePin } from './pin';
-import { reminder, REMINDER_INTERVAL_MS } from './reminder';
+import { REMINDER_INTERVAL_MS } from './reminder';
+import { ApplicationRequest, SyncRequest } from './requests';
 import {
   isSyncingPromoted,
   isSyncingReplaced,
   termination,
 } from './termination';
+import { SyncLimits } from './transport';
 import { findReset, hasUpdates, updatedSpec } from './update';
 
 /** Covers a comparison that overlaps a hydration, and a mirror that lags. */
@@ -51,6 +62,9 @@ export const attemptSchema = z.object({
   previousSync: z.string().optional(),
   /** Epoch milliseconds since which a request has been unanswered or postponed. */
   pendingSince: z.number().optional(),
+  /** Whether the step is postponing its sync until a window opens. */
+  isPostponed: z.boolean().optional(),
+  receipt: receiptSchema.optional(),
 });
 
 export type Attempt = z.output<typeof attemptSchema>;
@@ -62,7 +76,7 @@ export type SyncProgress =
       status: 'Running';
       message: string;
       attempt: Attempt;
-      patch?: object;
+      request?: ApplicationRequest;
       waitingFor?: StepRecord['waitingFor'];
       /** Whether Argo CD is deploying the step's version, and waits for nothing else. */
       isRollingOut?: boolean;
@@ -75,6 +89,7 @@ interface SyncPoll {
   /** The stored state without `pendingSince`, so that a result resets that timer by default. */
   attempt: Attempt;
   pendingSince: number;
+  limits: SyncLimits;
 }
 
 /**
@@ -85,8 +100,21 @@ export async function nextAction(
   application: Application,
   context: SyncContext,
   last: Attempt | undefined,
+  limits: SyncLimits = {},
 ): Promise<SyncProgress> {
-  const poll = startPoll(application, context, last);
+  const progress = await decide({
+    ...startPoll(application, context, last),
+    limits,
+  });
+  const problem =
+    limits.syncsHead &&
+    progress.status === 'Succeeded' &&
+    (await describeWrongHead(application, context, progress.revisions));
+  return problem ? failed(problem) : progress;
+}
+
+async function decide(poll: SyncPoll): Promise<SyncProgress> {
+  const { application, context } = poll;
   const reset = findUndoneUpdate(poll);
   if (reset) {
     return failed(reset);
@@ -114,10 +142,7 @@ export async function nextAction(
     return { status: 'Running', message: pin, attempt: poll.attempt };
   }
   if (!needsInspection(application, context)) {
-    return {
-      ...awaitSync(poll),
-      patch: { spec: specPatch(poll), ...syncRequest(application, context) },
-    };
+    return requestSync(poll, { spec: specPatch(poll) });
   }
   // Let a running refresh end first. It may have begun before the promotion's push.
   if (isRefreshing(application)) {
@@ -132,7 +157,7 @@ function startPoll(
   application: Application,
   context: SyncContext,
   last: Attempt | undefined,
-): SyncPoll {
+) {
   const { operation, status } = application;
   const { pendingSince = Date.now(), ...attempt }: Attempt = last ?? {
     refreshes: 0,
@@ -146,10 +171,6 @@ function findOwnEndedSync({ application, context }: SyncPoll) {
   return isOwn(state?.operation, context) && !isRunning(state)
     ? state
     : undefined;
-}
-
-function findOwnHistoryEntry({ application, context }: SyncPoll) {
-  return application.status?.history?.find(entry => isOwn(entry, context));
 }
 
 /**
@@ -187,9 +208,9 @@ async function awaitOtherOperation(poll: SyncPoll): Promise<SyncProgress> {
   const { application, context } = poll;
   const { name } = application.metadata;
   // A sync of the version that this promotion replaces may never end, so stop it.
-  const patch =
+  const request =
     (await isSyncingReplaced(application, context)) && termination(application);
-  if (patch && hasRunningHook(application)) {
+  if (request && hasRunningHook(application)) {
     // Terminating the sync would kill the hook, which may be a migration.
     return waitFor(
       poll,
@@ -197,9 +218,9 @@ async function awaitOtherOperation(poll: SyncPoll): Promise<SyncProgress> {
       'To stop the hook, terminate the sync in Argo CD.',
     );
   }
-  if (patch) {
+  if (request) {
     const subject = 'the sync of the replaced version to stop';
-    return { ...waitFor(poll, subject), patch };
+    return { ...waitFor(poll, subject), request };
   }
   const subject = `another operation on ${name} to finish`;
   const state = application.status?.operationState;
@@ -221,8 +242,7 @@ function describeOperation(poll: SyncPoll, subject: string) {
   const { reason } = argoCdState(argoCdFacts(poll.application));
   const waitingFor = expectedWaitOf(reason);
   if (waitingFor === 'window') {
-    const window = `the sync window of ${metadata.name} to open`;
-    return { ...waitFor(poll, window), waitingFor };
+    return awaitWindow(poll);
   }
   const awaited = waitingFor
     ? `the paused rollout of ${metadata.name} to be resumed`
@@ -260,10 +280,37 @@ async function syncIfReady(poll: SyncPoll): Promise<SyncProgress> {
   ) {
     return outcomeOf(state, application, context);
   }
-  return {
-    ...awaitSync(poll),
-    patch: syncRequest(application, context, application.status?.sync),
+  return requestSync(poll, { compared: application.status?.sync });
+}
+
+async function requestSync(
+  poll: SyncPoll,
+  details: Pick<SyncRequest, 'compared' | 'spec'>,
+): Promise<SyncProgress> {
+  const { application, context, limits } = poll;
+  const { retry } = application.spec?.syncPolicy ?? {};
+  const request: SyncRequest = {
+    ...details,
+    kind: 'sync',
+    initiator: initiator(context),
+    automated: context.promotion?.trigger !== 'person',
+    prune: pruningOf(application, context).prune,
+    // With `refresh`, a retry would sync a revision that was not inspected.
+    retry: retry && details.compared ? { ...retry, refresh: false } : retry,
   };
+  const { isPostponed, ...attempt } = poll.attempt;
+  if (await limits.mustAwaitWindow?.(application, request)) {
+    return { ...awaitWindow(poll), attempt: { ...attempt, isPostponed: true } };
+  }
+  // The branch may have moved during the wait, so inspect it again.
+  return isPostponed && details.compared
+    ? requestRefresh({ ...poll, attempt })
+    : { ...awaitSync(poll), attempt, request };
+}
+
+function awaitWindow(poll: SyncPoll) {
+  const subject = `the sync window of ${poll.application.metadata.name} to open`;
+  return { ...waitFor(poll, subject), waitingFor: 'window' as const };
 }
 
 function retryComparison(poll: SyncPoll, error: string): SyncProgress {
@@ -272,8 +319,7 @@ function retryComparison(poll: SyncPoll, error: string): SyncProgress {
   }
   // Argo CD caches a repeated error for an hour. Only a hard refresh bypasses that.
   const type = error.includes('(cached)') ? 'hard' : 'normal';
-  const annotations = refreshRequest(poll.application, type);
-  return { ...awaitSync(poll, error), patch: { metadata: { annotations } } };
+  return { ...awaitSync(poll, error), request: { kind: 'refresh', type } };
 }
 
 function requestRefresh(poll: SyncPoll): SyncProgress {
@@ -281,10 +327,7 @@ function requestRefresh(poll: SyncPoll): SyncProgress {
   return {
     ...waitFor(poll, refreshSubject(application)),
     attempt: { ...attempt, refreshes: attempt.refreshes + 1 },
-    patch: {
-      spec: specPatch(poll),
-      metadata: { annotations: refreshRequest(application) },
-    },
+    request: { kind: 'refresh', type: 'normal', spec: specPatch(poll) },
   };
 }
 
@@ -319,7 +362,7 @@ function awaitPickup(poll: SyncPoll, subject: string): SyncProgress {
     ...waitFor(poll, subject),
     attempt: { ...attempt, pendingSince },
     ...(Date.now() - pendingSince >= REMINDER_INTERVAL_MS && {
-      patch: { metadata: { annotations: reminder() } },
+      request: { kind: 'remind' },
     }),
   };
 }
@@ -341,11 +384,11 @@ function isRetryingAfterOutage(state: OperationState | undefined): boolean {
   return isRetrying(state) && hasFailedByOutage({ ...state, phase: 'Failed' });
 }
 
-/** Returns the patch that cancels the step's own sync, if there is one. */
+/** Returns the request that cancels the step's own sync, if there is one. */
 export function cancellation(
   application: Application,
   context: SyncContext,
-): object | undefined {
+): ApplicationRequest | undefined {
   return isOwn(application.operation, context)
     ? termination(application)
     : undefined;
@@ -353,44 +396,6 @@ export function cancellation(
 
 function hasFailedByOutage({ phase, message, syncResult }: OperationState) {
   return isSyncOutage({ phase, message, results: syncResult?.resources });
-}
-
-function refreshRequest({ spec }: Application, type = 'normal') {
-  return {
-    [REFRESH]: type,
-    ...(spec?.sourceHydrator && { [HYDRATE]: 'normal' }),
-  };
-}
-
-/** @param compared - without it, Argo CD resolves the newest revisions */
-function syncRequest(
-  application: Application,
-  context: SyncContext,
-  compared?: NonNullable<Application['status']>['sync'],
-) {
-  const { syncOptions, retry } = application.spec?.syncPolicy ?? {};
-  const {
-    revision,
-    revisions,
-    comparedTo: { source, sources } = {},
-  } = compared ?? {};
-  return {
-    operation: {
-      initiatedBy: {
-        username: initiator(context),
-        // Sync windows with `manualSync` exempt only manual syncs.
-        automated: context.promotion?.trigger !== 'person',
-      },
-      sync: {
-        prune: pruningOf(application, context).prune,
-        syncOptions,
-        ...(revisions?.length ? { revisions, sources } : { revision, source }),
-      },
-      // With `refresh`, a retry would sync a revision that was not inspected.
-      retry: retry && compared ? { ...retry, refresh: false } : retry,
-    },
-    status: { operationState: null },
-  };
 }
 
 /** Whether a finished operation was the sync that the step would request. */
@@ -455,17 +460,4 @@ function notSynced(
 
 function failed(message: string) {
   return { status: 'Failed' as const, message: controllerText(message) };
-}
-
-function initiator({ idempotencyKey }: SyncContext): string {
-  return `promotions/${idempotencyKey}`;
-}
-
-/** Returns the ID of the promotion whose step has this user name, if any. */
-export function promotionOfInitiator(username = ''): string | undefined {
-  return /^promotions\/([^/]+)\//.exec(username)?.[1];
-}
-
-function isOwn(operation: Initiated | undefined, context: SyncContext) {
-  return operation?.initiatedBy?.username === initiator(context);
 }

@@ -15,6 +15,7 @@ import {
   APPLICATIONS,
   automationOf,
   isRefreshing,
+  projectOf,
   revisionsOf,
 } from './application';
 import { AppliedSync, lastApplied, listSyncs } from './syncHistory';
@@ -47,7 +48,10 @@ export const WATCHED_APPLICATIONS: WatchedKind<ApplicationState> = {
   listsImages: true,
 };
 
-export function applicationState(application: Application): ApplicationState {
+export function applicationState(
+  application: Application,
+  facts = argoCdFacts(application),
+): ApplicationState {
   if (application.metadata.deletionTimestamp) {
     return {
       status: 'False',
@@ -55,7 +59,6 @@ export function applicationState(application: Application): ApplicationState {
       description: 'is being deleted.',
     };
   }
-  const facts = argoCdFacts(application);
   const state = argoCdState(facts);
   const { status } = application;
   const applied = lastApplied(application);
@@ -84,15 +87,14 @@ export function applicationState(application: Application): ApplicationState {
 
 function unsyncedSubject(application: Application, applied?: AppliedSync) {
   const { metadata, spec, operation, status } = application;
-  const { project = 'default', destination } = spec ?? {};
   return automationOf(application) &&
     !operation &&
     status?.sync?.status === 'OutOfSync' &&
     !isDeepStrictEqual(revisionsOf(status.sync), applied?.revisions)
     ? {
         name: metadata.name,
-        project,
-        destination,
+        project: projectOf(application),
+        destination: spec?.destination,
         controllerNamespace: status.controllerNamespace,
       }
     : undefined;

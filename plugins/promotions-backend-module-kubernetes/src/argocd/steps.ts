@@ -1,16 +1,15 @@
 import { createStepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { Clusters } from '../cluster';
 import { describeRefusal } from '../gitops/preflight';
-import { Watches } from '../watch/Watches';
 import { syncFields } from './context';
 import { NAME_OR_SELECTOR, needsSelection } from './selection';
 import { preflight, stopSync, sync, syncOutput as output } from './sync';
+import { FindTransport } from './transport';
 import { sourceUpdate } from './update';
 
 const defaults = { timeout: 30 * 60_000 };
 
-export function argoCdSync(clusters: Clusters, watches?: Watches) {
+export function argoCdSync(findTransport: FindTransport) {
   return createStepRunner({
     uses: 'argocd-sync',
     description: 'Syncs Argo CD Applications.',
@@ -21,14 +20,15 @@ export function argoCdSync(clusters: Clusters, watches?: Watches) {
     },
     defaults,
     needs: config => needsSelection(config),
-    preflight: context => preflight(clusters, context).catch(describeRefusal),
-    run: context => sync(clusters, context, watches),
+    preflight: context =>
+      preflight(findTransport, context).catch(describeRefusal),
+    run: context => sync(findTransport, context),
     finalOnSuccess: true,
-    withdraw: (context, reason) => stopSync(clusters, context, reason),
+    withdraw: (context, reason) => stopSync(findTransport, context, reason),
   });
 }
 
-export function argoCdUpdate(clusters: Clusters, watches?: Watches) {
+export function argoCdUpdate(findTransport: FindTransport) {
   return createStepRunner({
     uses: 'argocd-update',
     description: 'Updates the sources of Argo CD Applications and syncs them.',
@@ -48,9 +48,10 @@ export function argoCdUpdate(clusters: Clusters, watches?: Watches) {
     },
     defaults,
     needs: config => needsSelection(config),
-    preflight: context => preflight(clusters, context).catch(describeRefusal),
-    run: context => sync(clusters, context, watches),
+    preflight: context =>
+      preflight(findTransport, context).catch(describeRefusal),
+    run: context => sync(findTransport, context),
     finalOnSuccess: true,
-    withdraw: (context, reason) => stopSync(clusters, context, reason),
+    withdraw: (context, reason) => stopSync(findTransport, context, reason),
   });
 }

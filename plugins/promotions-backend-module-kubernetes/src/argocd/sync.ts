@@ -2,6 +2,7 @@ import { rolloutState } from '@promotions/backstage-plugin-promotions-common/eng
 import {
   isTerminal,
   StepResult,
+  TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import {
   EngineWithdrawal,
@@ -9,18 +10,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import {
-  Cluster,
-  ClusterError,
-  Clusters,
-  retryWhileUnavailable,
-} from '../cluster';
+import { ClusterError, retryWhileUnavailable } from '../cluster';
 import { PreflightContext } from '../gitops/preflight';
 import { assertOwnedByStage, findUnassigned } from '../watch/objects';
-import { WATCHED_POLL_MS, Watches } from '../watch/Watches';
+import { WATCHED_POLL_MS } from '../watch/Watches';
 import {
   Application,
-  APPLICATIONS,
   automationOf,
   hasRunningHook,
   isRefreshing,
@@ -28,6 +23,7 @@ import {
 } from './application';
 import { SyncContext } from './context';
 import { buildHealthChecks, updateRevision } from './healthCheck';
+import { findReceipt } from './initiator';
 import {
   attemptSchema,
   cancellation,
@@ -35,9 +31,10 @@ import {
   SyncProgress,
 } from './operation';
 import { REMINDER_INTERVAL_MS } from './reminder';
-import { WATCHED_APPLICATIONS } from './state';
+import { ApplicationRequest } from './requests';
 import { assertMatches, findMismatch, Selection } from './selection';
 import { isSyncingPromoted, termination } from './termination';
+import { Applications, ArgoCdTransport, FindTransport } from './transport';
 import { findUpdateRefusal, hasUpdates, updatedSpec } from './update';
 
 export const syncOutput = z.object({
@@ -66,9 +63,8 @@ const MAX_STOP_CHECKS = 20;
 
 /** Syncs each selected Application exactly once, across retries and workers. */
 export async function sync(
-  clusters: Clusters,
+  findTransport: FindTransport,
   context: SyncContext,
-  watches?: Watches,
 ): Promise<Result> {
   let isUpdated = false;
   const withPublished = (result: Result): Result =>
@@ -80,7 +76,7 @@ export async function sync(
       await retryWhileUnavailable<z.output<typeof syncOutput>>(
         context,
         () =>
-          syncAll(clusters, context, watches, () => {
+          syncAll(findTransport, context, () => {
             isUpdated = true;
           }),
         { revisions: [], ...context.lastOutput, rollout: 'pending' },
@@ -105,10 +101,15 @@ export async function sync(
  * can overwrite the request, and a refresh can start an automated sync.
  */
 export async function stopSync(
-  clusters: Clusters,
+  findTransport: FindTransport,
   context: SyncContext,
   { isSuperseded }: EngineWithdrawal,
 ) {
+  const kind = toWriteKind(context.config);
+  const transport = await findTransport(context.config.cluster, kind);
+  if (transport.findWriteRefusal?.(kind)) {
+    return;
+  }
   const stop = async (application: Application) => {
     // A newer promotion may replace this one only while no hook runs, because
     // terminating the sync kills the hook. One may have started since that check.
@@ -117,17 +118,17 @@ export async function stopSync(
     }
     const own = cancellation(application, context);
     if (own || !(await isSyncingPromoted(application, context))) {
-      return { patch: own };
+      return { request: own };
     }
     await assertWritable(application, context);
-    return { patch: termination(application) };
+    return { request: termination(application) };
   };
   for (let check = 0; check < MAX_STOP_CHECKS; check++) {
-    const { cluster, applications } = await select(clusters, context);
+    const { client, applications } = await select(transport, context);
     let isSettled = true;
     for (const selected of applications) {
-      const { application, patch } = await change(cluster, selected, stop);
-      if (patch || (automationOf(application) && isRefreshing(application))) {
+      const { application, request } = await change(client, selected, stop);
+      if (request || (automationOf(application) && isRefreshing(application))) {
         isSettled = false;
       }
     }
@@ -147,14 +148,14 @@ async function assertWritable(application: Application, context: SyncContext) {
 
 /** @param onUpdated - called once an Application has the step's source changes */
 async function syncAll(
-  clusters: Clusters,
+  findTransport: FindTransport,
   context: SyncContext,
-  watches: Watches | undefined,
   onUpdated: () => void,
 ): Promise<Result> {
   const { config } = context;
-  watches?.cancelWake(context);
-  const { cluster, applications } = await select(clusters, context);
+  const transport = await findWriter(findTransport, config);
+  transport.cancelWake(context);
+  const { client, applications } = await select(transport, context);
   assertMatches(config, applications.length);
   const assertAllowed = async (application: Application) => {
     await assertWritable(application, context);
@@ -180,15 +181,15 @@ async function syncAll(
   for (const selected of applications) {
     const { name } = selected.metadata;
     const { application, progress } = await change(
-      cluster,
+      client,
       selected,
       async current => {
         if (current !== selected) {
           await assertAllowed(current);
         }
-        const move = await nextAction(current, context, attempts[name]);
-        const patch = move.status === 'Running' ? move.patch : undefined;
-        return { progress: move, patch };
+        const move = await nextAction(current, context, attempts[name], client);
+        const request = move.status === 'Running' ? move.request : undefined;
+        return { progress: move, request };
       },
     );
     if (
@@ -210,13 +211,11 @@ async function syncAll(
       };
     }
     if (progress.status === 'Running') {
-      attempts[name] = progress.attempt;
+      const receipt =
+        progress.request?.kind === 'sync' && findReceipt(application, context);
+      attempts[name] = { ...progress.attempt, ...(receipt && { receipt }) };
       waiting.push(progress);
-      const isWatched = await watches?.wakeOnChange(
-        context,
-        WATCHED_APPLICATIONS,
-        application,
-      );
+      const isWatched = await transport.wakeOnChange(context, application);
       delays.push(isWatched ? findWatchedDelay(progress) : POLL_MS);
       isHookRunning ||= hasRunningHook(application);
     } else {
@@ -257,11 +256,11 @@ async function syncAll(
 }
 
 /** Returns when to poll an Application that does not change in the meantime. */
-function findWatchedDelay({ attempt: { pendingSince }, patch }: Waiting) {
+function findWatchedDelay({ attempt: { pendingSince }, request }: Waiting) {
   if (pendingSince === undefined) {
-    // After a patch, poll soon: that poll starts the timer for a reminder, in case
+    // After a request, poll soon: that poll starts the timer for a reminder, in case
     // Argo CD does not react.
-    return patch ? POLL_MS : WATCHED_POLL_MS;
+    return request ? POLL_MS : WATCHED_POLL_MS;
   }
   const untilReminder = pendingSince + REMINDER_INTERVAL_MS - Date.now();
   return untilReminder > 0 ? untilReminder : WATCHED_POLL_MS;
@@ -269,11 +268,12 @@ function findWatchedDelay({ attempt: { pendingSince }, patch }: Waiting) {
 
 /** Checks that the selected Applications exist, and that the stage may change them. */
 export async function preflight(
-  clusters: Clusters,
+  findTransport: FindTransport,
   context: PreflightContext<SyncContext['config']>,
 ) {
   const { config } = context;
-  const { applications } = await select(clusters, context);
+  const transport = await findWriter(findTransport, config);
+  const { applications } = await select(transport, context);
   const problem =
     findMismatch(config, applications.length) ??
     applications
@@ -283,61 +283,68 @@ export async function preflight(
           (config.sources && findUpdateRefusal(it)),
       )
       .find(Boolean);
-  for (const { metadata } of problem ? [] : applications) {
-    const { name } = metadata;
+  for (const application of problem ? [] : applications) {
+    const { name } = application.metadata;
     const place = { ...config, name, selector: undefined };
-    const cluster = await clusters.connect(context, place);
-    await cluster.assertPatchable(APPLICATIONS, name);
+    const client = await transport.connect(context, place);
+    await client.assertSyncable(application);
   }
   return problem;
 }
 
+/** @throws TerminalError if the cluster's transport cannot run the step */
+async function findWriter(
+  findTransport: FindTransport,
+  config: SyncContext['config'],
+) {
+  const transport = await findTransport(config.cluster, toWriteKind(config));
+  const refusal = transport.findWriteRefusal?.(toWriteKind(config));
+  if (refusal) {
+    throw new TerminalError(refusal);
+  }
+  return transport;
+}
+
+function toWriteKind({ sources }: SyncContext['config']) {
+  return sources ? 'update' : 'sync';
+}
+
 async function select(
-  clusters: Clusters,
+  transport: ArgoCdTransport,
   context: PreflightContext<Selection>,
 ) {
   const { name, selector } = context.config;
-  const cluster = await clusters.connect(context, context.config);
-  const found = name
-    ? [await cluster.get<Application>(APPLICATIONS, name)]
-    : (
-        await cluster.list<Application>(APPLICATIONS, {
-          labelSelector: selector,
-        })
-      ).items;
+  const client = await transport.connect(context, context.config);
+  const found = name ? [await client.get(name)] : await client.list(selector);
   const applications = found.flatMap(item =>
     item && !item.metadata.deletionTimestamp ? [item] : [],
   );
-  return { cluster, applications };
+  return { client, applications };
 }
 
-/** Applies the patch that `decide` returns, and decides again after a conflict. */
-async function change<T extends { patch?: { metadata?: object } }>(
-  cluster: Cluster,
+/** Performs the request that `decide` returns, and decides again after a conflict. */
+async function change<T extends { request?: ApplicationRequest }>(
+  client: Applications,
   first: Application,
   decide: (application: Application) => Promise<T>,
 ): Promise<T & { application: Application }> {
   let application: Application | undefined = first;
   for (let conflicts = 0; ; conflicts++) {
-    const { name, resourceVersion }: Application['metadata'] =
-      application.metadata;
+    const { name }: Application['metadata'] = application.metadata;
     const decision = await decide(application);
-    const { patch } = decision;
+    const { request } = decision;
     try {
       return {
         ...decision,
-        application: patch
-          ? await cluster.patch<Application>(APPLICATIONS, name, {
-              ...patch,
-              metadata: { ...patch.metadata, resourceVersion },
-            })
+        application: request
+          ? await client.perform(application, request)
           : application,
       };
     } catch (error) {
       const isConflict = error instanceof ClusterError && error.status === 409;
       application =
         isConflict && conflicts < MAX_CONFLICTS
-          ? await cluster.get<Application>(APPLICATIONS, name)
+          ? await client.get(name)
           : undefined;
       if (!application) {
         throw error;

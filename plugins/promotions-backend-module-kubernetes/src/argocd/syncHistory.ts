@@ -13,7 +13,7 @@ import {
   Sources,
   sourcesOf,
 } from './application';
-import { promotionOfInitiator } from './operation';
+import { findPromotion } from './initiator';
 
 export interface AppliedSync {
   revisions: string[];
@@ -48,7 +48,9 @@ export function listSyncs({ status = {} }: Application): AppliedChange[] {
     .filter((_, n) => !isDeepStrictEqual(contents[n], contents[n - 1]))
     .map((sync, n, all) => {
       const { summary, deployStartedAt: at, initiatedBy = {} } = sync;
-      const promotionId = promotionOfInitiator(initiatedBy.username);
+      const promotionId =
+        findPromotion(sync) ??
+        (at === state?.startedAt && findPromotion(state?.operation));
       // Only the last operation has results. Argo CD syncs automatically only if resources differ.
       const changedResources =
         state && at === state.startedAt

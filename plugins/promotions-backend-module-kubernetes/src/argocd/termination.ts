@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { findMissing } from '../gitops/promoted';
 import {
   Application,
-  automationOf,
   isRunning,
+  OperationState,
   Revisions,
   revisionsOf,
   Sources,
@@ -11,6 +11,7 @@ import {
 } from './application';
 import { SyncContext } from './context';
 import { expectationsOf } from './promoted';
+import { ApplicationRequest } from './requests';
 import { hasUpdates } from './update';
 
 type Sync = Revisions & Sources;
@@ -18,41 +19,22 @@ type Sync = Revisions & Sources;
 /** Whether a sync contains a certain version. */
 type VersionTest = (sync: Sync) => Promise<boolean>;
 
-/** Returns the patch that stops the current operation, unless it is stopping. */
-export function termination(application: Application): object | undefined {
-  const { operation, spec = {}, status } = application;
+/** Returns the request that stops the current operation, unless it is stopping. */
+export function termination({
+  status,
+}: Application): ApplicationRequest | undefined {
   const state = status?.operationState;
-  // Argo CD does not terminate an operation that a sync window blocks, and that
-  // operation would block manual syncs.
-  const isBlocked =
+  return state?.phase === 'Terminating' && !isBlockedByWindow(state)
+    ? undefined
+    : { kind: 'terminate' };
+}
+
+/** Argo CD does not terminate such an operation, and it would block manual syncs. */
+export function isBlockedByWindow(state: OperationState | undefined) {
+  return (
     state?.message?.includes('blocked by sync window') &&
-    !state.syncResult?.resources?.length;
-  if (isRunning(state) && !isBlocked) {
-    return state?.phase === 'Terminating'
-      ? undefined
-      : { status: { operationState: { phase: 'Terminating' } } };
-  }
-  if (!automationOf(application)) {
-    return {
-      operation: null,
-      ...(isRunning(state) && { status: { operationState: null } }),
-    };
-  }
-  // The automated sync would start it again, unless it is recorded as failed.
-  const { revision = '', revisions } =
-    [operation?.sync, status?.sync].find(item => revisionsOf(item).length) ??
-    {};
-  const { source, sources } = spec;
-  const now = new Date().toISOString().replace(/\.\d+/, '');
-  const operationState = {
-    phase: 'Failed',
-    message: 'Operation terminated',
-    operation,
-    startedAt: now,
-    finishedAt: now,
-    syncResult: { revision, revisions, source, sources, resources: null },
-  };
-  return { operation: null, status: { operationState } };
+    !state.syncResult?.resources?.length
+  );
 }
 
 /** Whether the current operation, from any initiator, deploys the step's version. */

@@ -1,13 +1,15 @@
 import { Config } from '@backstage/config';
 import { z } from 'zod';
 import { readList } from '../readList';
-import { ObjectLocation } from '../watch/objects';
+import { ObjectName } from '../watch/ObjectIndex';
+
+export const baseUrl = z.string().regex(/^https?:\/\/[^\s@?#/][^\s@?#]*$/, {
+  error: 'Expected an http or https URL without credentials or a query',
+});
 
 const addressSchema = z.strictObject({
   cluster: z.string().min(1),
-  url: z.string().regex(/^https?:\/\/[^\s@?#/][^\s@?#]*$/, {
-    error: 'Expected an http or https URL without credentials or a query',
-  }),
+  url: baseUrl,
 });
 
 export type ArgoCdAddress = z.output<typeof addressSchema>;
@@ -18,10 +20,9 @@ export function readArgoCdAddresses(config: Config): ArgoCdAddress[] {
 }
 
 /** The path with a namespace also works for Applications in Argo CD's own. */
-export function applicationUrl(
-  addresses: ArgoCdAddress[],
-  { cluster, namespace, name }: ObjectLocation,
-): string | undefined {
-  const base = addresses.find(it => it.cluster === cluster)?.url;
-  return base && `${base.replace(/\/$/, '')}/applications/${namespace}/${name}`;
+export function linkToApplication(
+  base: string,
+  { namespace, name }: ObjectName,
+): string {
+  return `${base.replace(/\/$/, '')}/applications/${namespace}/${name}`;
 }

@@ -6,11 +6,44 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { Cluster } from './Cluster';
 import { AuthSettings, ClusterAuth } from './ClusterAuth';
+import { ClusterNames } from './ClusterNames';
 import { listClusters, ProxyServices } from './proxy';
+
+export interface GrantContext {
+  outbound: Outbound;
+  signal: AbortSignal;
+  beforeEffect?(): Promise<void>;
+}
+
+/**
+ * Checks the grant for reading, and returns the check to run before each write.
+ *
+ * @throws TerminalError if no grant covers the location
+ */
+export async function authorize(
+  context: GrantContext,
+  { cluster, namespace, name, selector }: ClusterPlace,
+): Promise<() => Promise<void>> {
+  const { outbound } = context;
+  if (!outbound.cluster) {
+    throw new TerminalError(
+      'This version of the Promotions backend does not support cluster grants. Ask an administrator to update it.',
+    );
+  }
+  const location = { cluster, namespace, name, selector };
+  await outbound.cluster(location);
+  return async () => {
+    await outbound.cluster?.(location, { write: true });
+    await context.beforeEffect?.();
+  };
+}
 
 /** Creates clients for the clusters of Backstage's Kubernetes plugin. */
 export class Clusters {
   private readonly services: ProxyServices & { clusterAuth: ClusterAuth };
+  readonly #names = new ClusterNames(() =>
+    listClusters({ ...this.services, cluster: '' }),
+  );
 
   constructor(
     { logger, ...services }: ProxyServices & { logger?: LoggerService },
@@ -35,27 +68,16 @@ export class Clusters {
     }
   }
 
+  /** Whether the Kubernetes plugin lists a cluster, or undefined if that is unknown. */
+  isListed(cluster: string): Promise<boolean | undefined> {
+    return this.#names.has(cluster);
+  }
+
   /** @throws TerminalError if no grant covers the location */
-  async connect(
-    context: {
-      outbound: Outbound;
-      signal: AbortSignal;
-      beforeEffect?(): Promise<void>;
-    },
-    { cluster, namespace, name, selector }: ClusterPlace,
-  ): Promise<Cluster> {
-    const { outbound, signal } = context;
-    if (!outbound.cluster) {
-      throw new TerminalError(
-        'This version of the Promotions backend does not support cluster grants. Ask an administrator to update it.',
-      );
-    }
-    const location = { cluster, namespace, name, selector };
-    await outbound.cluster(location);
-    const beforeEffect = async () => {
-      await outbound.cluster?.(location, { write: true });
-      await context.beforeEffect?.();
-    };
+  async connect(context: GrantContext, place: ClusterPlace): Promise<Cluster> {
+    const { signal } = context;
+    const { cluster, namespace } = place;
+    const beforeEffect = await authorize(context, place);
     return new Cluster(
       { ...this.services, cluster, signal, beforeEffect },
       namespace,

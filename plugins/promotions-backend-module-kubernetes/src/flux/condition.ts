@@ -73,12 +73,10 @@ export function fluxCondition(watches: Watches) {
     reportsDeployments: true,
     async probe(context) {
       const { kind } = context.config;
-      await assertMovedCheckOwned(
-        watches.clusters,
-        context,
-        kind,
-        FLUX_KINDS[kind],
-      );
+      await assertMovedCheckOwned(context, kind, async () => {
+        const cluster = await watches.clusters.connect(context, context.config);
+        return cluster.get(FLUX_KINDS[kind], context.config.name);
+      });
       const { config } = context;
       const read = (place: object = {}) =>
         watches.read(

@@ -9,6 +9,7 @@ import {
   createMockStepContext,
 } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { ready, released, synced } from '../__testUtils__/controllers';
+import { overKubernetes } from '../__testUtils__/overKubernetes';
 import { argoCdCondition } from '../argocd/condition';
 import { Cluster, Clusters } from '../cluster';
 import { fluxCondition } from '../flux/condition';
@@ -19,6 +20,7 @@ import { Watches } from '../watch/Watches';
 const place = { cluster: 'main', namespace: 'apps', name: 'shop' };
 const metadata = { name: 'shop' };
 const promoted = {};
+const argoCd = (watches: Watches) => argoCdCondition(overKubernetes(watches));
 
 /** Probes a simulated cluster that has only this object and refuses writes. */
 function probe<T>(
@@ -56,7 +58,7 @@ describe.each([
   ])('is %s for %s', async (status, __, config) => {
     const kind = 'Kustomization';
     const reports = [
-      await probe(argoCdCondition, config, object),
+      await probe(argoCd, config, object),
       await probe(fluxCondition, { ...config, kind }, object),
     ];
     expect(reports).toMatchObject([{ status }, { status }]);
@@ -72,7 +74,7 @@ it.each([
   async (cluster, url) => {
     const addresses = [{ cluster, url: 'https://example.com/argo/' }];
     const report = await probe(
-      watches => argoCdCondition(watches, addresses),
+      watches => argoCdCondition(overKubernetes(watches), addresses),
       { promoted },
       { metadata, status: synced('a', 'Degraded') },
     );
@@ -83,7 +85,7 @@ it.each([
 it('a check that followed the document reads only an object of its stage', async () => {
   const config = { promoted: { isMoved: true } };
   const foreign = { metadata, status: synced('a', 'Healthy') };
-  await expect(probe(argoCdCondition, config, foreign)).rejects.toThrow(
+  await expect(probe(argoCd, config, foreign)).rejects.toThrow(
     'does not belong to this stage',
   );
   await expect(
@@ -96,7 +98,7 @@ it('a check that followed the document reads only an object of its stage', async
     'promotions.stage': stage.name,
   };
   const owned = { ...foreign, metadata: { ...metadata, annotations } };
-  expect(await probe(argoCdCondition, config, owned)).toMatchObject({
+  expect(await probe(argoCd, config, owned)).toMatchObject({
     status: 'True',
   });
 });
@@ -118,7 +120,7 @@ it('marks the commit that it reports for a HelmRelease as assumed', async () => 
 
 it('explains how to continue with a Suspended Application', async () => {
   const object = { metadata, status: synced('a', 'Suspended') };
-  expect(await probe(argoCdCondition, { promoted }, object)).toMatchObject({
+  expect(await probe(argoCd, { promoted }, object)).toMatchObject({
     status: 'Unknown',
     reason: 'Suspended',
     message: expect.stringMatching(/Resume the resource.*argocd-cm\.$/),
@@ -168,19 +170,19 @@ describe('a revision that the automated sync has not deployed', () => {
       'True Healthy',
     ],
   ])('%s', async (_, object, config, expected) => {
-    const { status, reason } = await probe(argoCdCondition, config, object);
+    const { status, reason } = await probe(argoCd, config, object);
     expect(`${status} ${reason}`).toBe(expected);
   });
 
   it('is not reported as deployed', async () => {
-    const { deployment } = await probe(argoCdCondition, {}, behind('Healthy'));
+    const { deployment } = await probe(argoCd, {}, behind('Healthy'));
     expect(deployment).toMatchObject({ phase: 'Succeeded', revisions: ['a'] });
   });
 });
 
 it('reports the state if it may not request a refresh', async () => {
   const status = { ...synced('a'), reconciledAt: '2026-01-10T11:59:59Z' };
-  expect(await probe(argoCdCondition, {}, { metadata, status })).toMatchObject({
+  expect(await probe(argoCd, {}, { metadata, status })).toMatchObject({
     reason: 'Syncing',
   });
 });
@@ -198,7 +200,7 @@ describe('a Degraded Application', () => {
     const status = synced('b', 'Degraded');
     const syncResult = { revision: 'b', resources: workloads };
     return probe(
-      argoCdCondition,
+      argoCd,
       config,
       {
         metadata,
@@ -286,7 +288,7 @@ it.each([
     syncResult: { revision: 'b' },
   };
   const status = { ...synced('b'), operationState };
-  expect(await probe(argoCdCondition, {}, { metadata, status })).toMatchObject({
+  expect(await probe(argoCd, {}, { metadata, status })).toMatchObject({
     deployment: { phase },
   });
 });
@@ -345,7 +347,7 @@ describe('the diagnosis', () => {
   ])(
     'of an Application with the reason %s',
     async (reason, object, expected) => {
-      const report = await probe(argoCdCondition, {}, object);
+      const report = await probe(argoCd, {}, object);
       const { changes: _changes, ...diagnosis } = report.diagnosis ?? {};
       expect([report.reason, diagnosis]).toEqual([reason, expected ?? {}]);
     },
@@ -359,14 +361,12 @@ describe('the diagnosis', () => {
     'has the health of another revision that is %s',
     async (actual, health) => {
       const config = { promoted: { sources: [{ parameters: { tag: '2' } }] } };
-      expect(await probe(argoCdCondition, config, application(actual))).toEqual(
-        {
-          status: 'Unknown',
-          reason: 'OtherRevision',
-          message: expect.stringMatching(`promoted revision.*is ${actual}`),
-          diagnosis: expect.objectContaining({ health }),
-        },
-      );
+      expect(await probe(argoCd, config, application(actual))).toEqual({
+        status: 'Unknown',
+        reason: 'OtherRevision',
+        message: expect.stringMatching(`promoted revision.*is ${actual}`),
+        diagnosis: expect.objectContaining({ health }),
+      });
     },
   );
 
@@ -377,7 +377,7 @@ describe('the diagnosis', () => {
       application('Progressing'),
     ]) {
       matches.push({
-        report: await probe(argoCdCondition, {}, object),
+        report: await probe(argoCd, {}, object),
         origin: '',
       });
     }
@@ -416,7 +416,7 @@ describe('the diagnosis', () => {
           syncResult: { revision: 'a', resources: [{ message }] },
         },
       });
-      const { diagnosis } = await probe(argoCdCondition, {}, object);
+      const { diagnosis } = await probe(argoCd, {}, object);
       expect(diagnosis?.changes?.at(-1)).toEqual({
         from: ['z'],
         to: ['a'],

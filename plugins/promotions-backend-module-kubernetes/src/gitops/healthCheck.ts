@@ -9,7 +9,7 @@ import {
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import { createHash } from 'node:crypto';
-import { Clusters, Kind, KubeObject } from '../cluster';
+import { KubeObject } from '../cluster';
 import {
   annotationOf,
   assertOwnedByStage,
@@ -52,15 +52,13 @@ export function isGone({ reason }: ConditionReport): boolean {
  * @throws TerminalError if the object belongs to another stage
  */
 export async function assertMovedCheckOwned(
-  clusters: Pick<Clusters, 'connect'>,
   context: SourceContext<ObjectLocation & { promoted?: { isMoved?: boolean } }>,
   kindName: string,
-  kind: Kind,
+  get: () => Promise<KubeObject | undefined>,
 ): Promise<void> {
   const { config, pipeline, stage } = context;
   if (config.promoted?.isMoved && stage) {
-    const cluster = await clusters.connect(context, config);
-    const object = await cluster.get<KubeObject>(kind, config.name);
+    const object = await get();
     if (object) {
       assertOwnedByStage(kindName, object, { pipeline, stage });
     }

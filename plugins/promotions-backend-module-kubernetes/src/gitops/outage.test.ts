@@ -1,5 +1,6 @@
 import { StepRunner } from '@promotions/backstage-plugin-promotions-node';
 import { createMockStepContext } from '@promotions/backstage-plugin-promotions-node/testUtils';
+import { overKubernetes } from '../__testUtils__/overKubernetes';
 import { argoCdSync, argoCdUpdate } from '../argocd/steps';
 import { ClusterError, Clusters } from '../cluster';
 import { fluxReconcile } from '../flux/reconcile';
@@ -9,10 +10,10 @@ const unreachable = {
 } as unknown as Clusters;
 
 it.each<[string, StepRunner, object]>([
-  ['argocd-sync', argoCdSync(unreachable), {}],
+  ['argocd-sync', argoCdSync(overKubernetes(unreachable)), {}],
   [
     'argocd-update',
-    argoCdUpdate(unreachable),
+    argoCdUpdate(overKubernetes(unreachable)),
     { sources: [{ targetRevision: '2' }] },
   ],
   ['flux-reconcile', fluxReconcile(unreachable), { kind: 'Kustomization' }],

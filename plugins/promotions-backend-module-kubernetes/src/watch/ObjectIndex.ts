@@ -233,6 +233,6 @@ function exceptCommits(state: unknown): string {
   return JSON.stringify(state).replace(/(?<![\w:.-])[0-9a-f]{40}\b/g, '');
 }
 
-function keyOf({ namespace, name }: ObjectName): string {
+export function keyOf({ namespace, name }: ObjectName): string {
   return `${namespace}/${name}`;
 }

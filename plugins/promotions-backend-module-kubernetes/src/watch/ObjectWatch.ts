@@ -11,7 +11,7 @@ const RELIST_MS = 5 * 60_000;
 const CONNECTION_SECONDS = 30;
 /** After this time, callers read directly instead of waiting for the first list. */
 const MAX_CONNECT_WAIT_MS = 5_000;
-const IDLE_TIMEOUT_MS = 60 * 60_000;
+export const IDLE_TIMEOUT_MS = 60 * 60_000;
 const MIN_BACKOFF_MS = 500;
 const MAX_BACKOFF_MS = 30_000;
 /** Long, because roles rarely change, and the cluster audits each denied request. */

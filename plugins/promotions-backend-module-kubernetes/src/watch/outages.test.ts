@@ -7,6 +7,7 @@ import { createMockSourceContext } from '@promotions/backstage-plugin-promotions
 import { TestResponse, TestServer } from '@promotions/testkit/net';
 import { setTimeout as timersSleep } from 'node:timers/promises';
 import { synced } from '../__testUtils__/controllers';
+import { overKubernetes } from '../__testUtils__/overKubernetes';
 import { argoCdCondition } from '../argocd/condition';
 import { Clusters } from '../cluster';
 import { Watches } from './Watches';
@@ -58,7 +59,7 @@ afterEach(async () => {
 
 /** Returns the status, or the outage, or `error`. */
 function probe(changed?: () => Promise<void>) {
-  const source = argoCdCondition(watches);
+  const source = argoCdCondition(overKubernetes(watches));
   const context = createMockSourceContext(source, { config });
   return source
     .probe({ ...context, watch: changed && { key: 'a', changed } })

@@ -70,6 +70,13 @@ export function listStillGiven(
   });
 }
 
+/** Lists the long-running workloads that git has, or else the scheduled ones. */
+export function listVersionedWorkloads(facts: ArgoCdFacts) {
+  const leftovers = leftoverWorkloads(facts);
+  const running = ofKind(facts, WORKLOAD).filter(it => !leftovers.includes(it));
+  return running.length > 0 ? running : ofKind(facts, SCHEDULED);
+}
+
 function isOutOfSync(facts: ArgoCdFacts): boolean {
   const leftovers = leftoverWorkloads(facts);
   const workloads = ofKind(facts, WORKLOAD).filter(

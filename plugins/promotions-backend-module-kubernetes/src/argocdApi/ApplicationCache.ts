@@ -1,0 +1,115 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isDeepStrictEqual } from 'node:util';
+import { Application } from '../argocd/application';
+import { WATCHED_APPLICATIONS } from '../argocd/state';
+import { keyOf, ObjectIndex, ObjectName } from '../watch/ObjectIndex';
+import { IDLE_TIMEOUT_MS } from '../watch/ObjectWatch';
+import { ArgoCdClient } from './ArgoCdClient';
+import { ApplicationInventory, ApplicationSummary } from './inventory';
+import { toApiState, toSummary } from './projection';
+import { WorkloadImages } from './WorkloadImages';
+
+export type SummaryListener = Parameters<ApplicationInventory['onChange']>[0];
+
+/** The projections of an instance's Applications. */
+export class ApplicationCache {
+  readonly index = new ObjectIndex({
+    ...WATCHED_APPLICATIONS,
+    stateOf: toApiState,
+  });
+  readonly images: WorkloadImages;
+  readonly #summaries = new Map<string, ApplicationSummary>();
+  readonly #listeners: SummaryListener[] = [];
+  /** Applications that were deleted, or that the account may no longer read. */
+  readonly #removed = new Cache<{ project: string; isDeleted?: boolean }>();
+  #loadsImages = false;
+
+  constructor(private readonly client: ArgoCdClient, logger: LoggerService) {
+    this.images = new WorkloadImages(client, logger);
+  }
+
+  list(): ApplicationSummary[] {
+    return [...this.#summaries.values()];
+  }
+
+  find(object: ObjectName): ApplicationSummary | undefined {
+    return this.#summaries.get(keyOf(object));
+  }
+
+  onChange(listener: SummaryListener): void {
+    this.#listeners.push(listener);
+  }
+
+  /** Adds the images that need a request to all summaries, now and after each change. */
+  async loadImages(): Promise<void> {
+    this.#loadsImages = true;
+    await Promise.all(this.list().map(it => this.#loadImages(it)));
+  }
+
+  update(application: Application): void {
+    const summary = toSummary(application);
+    this.index.update(application, { isListed: true });
+    this.#removed.delete(keyOf(summary));
+    const images =
+      this.index.find(summary)?.state?.images ?? this.find(summary)?.images;
+    this.#store({ ...summary, images });
+    // The result of a running sync will probably name the images.
+    if (this.#loadsImages && !application.operation) {
+      void this.#loadImages(summary);
+    }
+  }
+
+  delete(object: ObjectName): void {
+    const summary = this.find(object);
+    if (summary) {
+      this.#remove(summary, true);
+    }
+  }
+
+  /** Removes the Applications that a complete list lacks, and unused subscriptions. */
+  keepOnly(keys: Set<string>): void {
+    this.list()
+      .filter(it => !keys.has(keyOf(it)))
+      .forEach(it => this.#remove(it));
+    this.index.evict(performance.now() - IDLE_TIMEOUT_MS);
+  }
+
+  /** Whether Argo CD confirms the deletion of an Application that was cached. */
+  async wasDeleted(object: ObjectName): Promise<boolean> {
+    const removed = this.#removed.get(keyOf(object));
+    if (removed) {
+      removed.isDeleted ??= await this.client.isDeleted({
+        ...object,
+        project: removed.project,
+      });
+    }
+    return removed?.isDeleted ?? false;
+  }
+
+  async #loadImages(object: ObjectName) {
+    const findQuery = () => this.index.find(object)?.state?.imageQuery;
+    const query = findQuery();
+    const images = query && (await this.images.get(object, query));
+    const summary = this.find(object);
+    if (images && summary && findQuery()?.key === query.key) {
+      this.#store({ ...summary, images });
+    }
+  }
+
+  #store(after: ApplicationSummary) {
+    const before = this.find(after);
+    if (!isDeepStrictEqual(before, after)) {
+      this.#summaries.set(keyOf(after), after);
+      this.#listeners.forEach(listener => listener(before, after));
+    }
+  }
+
+  #remove(summary: ApplicationSummary, isDeleted?: boolean) {
+    this.#removed.set(keyOf(summary), { project: summary.project, isDeleted });
+    this.#summaries.delete(keyOf(summary));
+    this.images.delete(summary);
+    this.index.remove(summary);
+    this.#listeners.forEach(listener => listener(summary, undefined));
+  }
+}

@@ -1,0 +1,216 @@
+import {
+  Application,
+  isRefreshing,
+  projectOf,
+  ResourceRef,
+} from '../argocd/application';
+import { RefreshType } from '../argocd/requests';
+import { ClusterError, KubeObject, objectName } from '../cluster';
+import { keyOf, ObjectName } from '../watch/ObjectIndex';
+import { ApiConnection, ApiRequest } from './ApiConnection';
+import { isRefusal, notArgoCd, TIMEOUT } from './errors';
+
+/** Argo CD responds only when the refresh has ended, but continues without the caller. */
+const REFRESH_WAIT_MS = 3_000;
+
+export interface ApplicationEvent {
+  type: string;
+  application: Application;
+}
+
+interface SyncWindows {
+  assignedWindows?: Array<{ kind: string }> | null;
+  activeWindows?: Array<{ kind: string }> | null;
+  /** Applies only to manual syncs. */
+  canSync?: boolean;
+}
+
+/** The operations of Argo CD's API for one caller. It checks no grants. */
+export class ArgoCdClient {
+  constructor(
+    private readonly connection: ApiConnection,
+    private readonly signal?: AbortSignal,
+  ) {}
+
+  /** @returns undefined if the Application is missing, or the account may not read it */
+  async get(object: ObjectName): Promise<Application | undefined> {
+    try {
+      return await this.#requestApplication(object);
+    } catch (error) {
+      if (isRefusal(error, 403)) {
+        return undefined;
+      }
+      throw error;
+    }
+  }
+
+  /** Argo CD responds with 404 only if the request names a project that the account may read. */
+  async isDeleted(object: ObjectName & { project: string }): Promise<boolean> {
+    try {
+      await this.#request(object, { query: { projects: object.project } });
+      return false;
+    } catch (error) {
+      if (isRefusal(error, 403) || isRefusal(error, 404)) {
+        return isRefusal(error, 404);
+      }
+      throw error;
+    }
+  }
+
+  /** Returns only names, because a list can be stale and lacks the health of resources. */
+  async listNames({
+    namespace,
+    selector,
+  }: { namespace?: string; selector?: string } = {}): Promise<ObjectName[]> {
+    const fields = 'items.metadata.name,items.metadata.namespace';
+    const { items, metadata } = await this.connection.json<{
+      items?: KubeObject[] | null;
+      metadata?: object;
+    }>({
+      path: '/applications',
+      query: { fields, selector, appNamespace: namespace },
+      signal: this.signal,
+    });
+    if (items === undefined && !metadata) {
+      throw notArgoCd(this.connection.instance.name, 200);
+    }
+    return (items ?? [])
+      .map(it => it.metadata)
+      .filter(it => !namespace || it.namespace === namespace);
+  }
+
+  /** @param from - with `start`, the stream begins with every Application */
+  stream(from: 'start' | 'now', maxSilenceMs: number) {
+    return this.connection.events<ApplicationEvent>({
+      path: '/stream/applications',
+      // Argo CD replays nothing for a version. It only drops the events of lower ones.
+      query: { resourceVersion: from === 'now' ? '1' : undefined },
+      timeoutMs: maxSilenceMs,
+      signal: this.signal,
+    });
+  }
+
+  /** Returns the Application after the refresh, or during a slow one. */
+  async refresh(
+    metadata: KubeObject['metadata'],
+    refresh: RefreshType,
+  ): Promise<Application> {
+    try {
+      return await this.#requestApplication(metadata, {
+        query: { refresh },
+        timeoutMs: REFRESH_WAIT_MS,
+      });
+    } catch (error) {
+      const isSlow = error instanceof ClusterError && error.reason === TIMEOUT;
+      const current = isSlow && (await this.get(metadata));
+      if (
+        current &&
+        (isRefreshing(current) ||
+          current.metadata.resourceVersion !== metadata.resourceVersion)
+      ) {
+        return current;
+      }
+      throw error;
+    }
+  }
+
+  sync(object: ObjectName, options: object): Promise<Application> {
+    const body = { ...options, appNamespace: object.namespace };
+    return this.#requestApplication(object, {
+      method: 'POST',
+      path: '/sync',
+      body,
+    });
+  }
+
+  async terminate(object: ObjectName): Promise<void> {
+    await this.#request(object, { method: 'DELETE', path: '/operation' });
+  }
+
+  async isWindowClosed(
+    object: ObjectName,
+    { automated }: { automated: boolean },
+  ): Promise<boolean> {
+    const { assignedWindows, activeWindows, canSync } =
+      await this.#request<SyncWindows>(object, { path: '/syncwindows' });
+    const [assigned, active] = [assignedWindows, activeWindows].map(windows =>
+      (windows ?? []).map(it => it.kind),
+    );
+    const isClosed =
+      active.includes('deny') ||
+      (assigned.includes('allow') && !active.includes('allow'));
+    return automated ? isClosed : !canSync;
+  }
+
+  /** Returns the live manifest of one of the Application's resources. */
+  async getResource<T>(
+    object: ObjectName,
+    { group = '', version, kind, namespace, name }: ResourceRef,
+  ): Promise<T> {
+    const { manifest } = await this.#request<{ manifest: string }>(object, {
+      path: '/resource',
+      query: { group, version, kind, namespace, resourceName: name },
+    });
+    return JSON.parse(manifest);
+  }
+
+  async maySync(application: Application): Promise<boolean> {
+    const { namespace = '', name } = application.metadata;
+    // Roles name the namespace only if it is not Argo CD's own.
+    const own = application.status?.controllerNamespace ?? namespace;
+    const parts = [
+      projectOf(application),
+      ...(own === namespace ? [] : [namespace]),
+      name,
+    ];
+    const { value } = await this.connection.json<{ value?: string }>({
+      path: `/account/can-i/applications/sync/${parts
+        .map(toSegment)
+        .join('/')}`,
+      signal: this.signal,
+    });
+    return value === 'yes';
+  }
+
+  /** Grants name a namespace, which a server that ignores `appNamespace` must not bypass. */
+  async #requestApplication(object: ObjectName, request?: Partial<ApiRequest>) {
+    const application = await this.#request<Application>(object, request);
+    if (
+      !application.metadata ||
+      keyOf(application.metadata) !== keyOf(object)
+    ) {
+      throw new ClusterError(
+        `Argo CD ${
+          this.connection.instance.name
+        } returned a different object for Application ${keyOf(
+          object,
+        )}. Check the namespace.`,
+        { terminal: true },
+      );
+    }
+    return application;
+  }
+
+  #request<T>(
+    { namespace, name }: ObjectName,
+    { path = '', query, ...request }: Partial<ApiRequest> = {},
+  ): Promise<T> {
+    return this.connection.json<T>({
+      ...request,
+      path: `/applications/${toSegment(name)}${path}`,
+      query: { ...query, appNamespace: namespace },
+      signal: this.signal,
+    });
+  }
+}
+
+/** Encoding is not enough, because `..` would still change the path. */
+function toSegment(name: string): string {
+  if (!objectName.safeParse(name).success) {
+    throw new ClusterError(
+      `${JSON.stringify(name)} is not a valid name in Argo CD.`,
+      { terminal: true },
+    );
+  }
+  return name;
+}

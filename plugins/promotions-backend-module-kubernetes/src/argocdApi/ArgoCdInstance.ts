@@ -1,0 +1,95 @@
+import { LoggerService } from '@backstage/backend-plugin-api';
+import { setMaxListeners } from 'node:events';
+import { linkToApplication } from '../argocd/urls';
+import { ObjectName } from '../watch/ObjectIndex';
+import { ApiConnection } from './ApiConnection';
+import { ApplicationCache, SummaryListener } from './ApplicationCache';
+import { ApplicationStream, STREAM_TIMING } from './ApplicationStream';
+import { ArgoCdClient } from './ArgoCdClient';
+import { notVisible } from './errors';
+import { ApplicationInventory } from './inventory';
+import { InstanceSettings } from './settings';
+import { waitAtMost } from './waitAtMost';
+
+/** Images that take longer are reported as changes. */
+const MAX_IMAGES_WAIT_MS = 10_000;
+
+/** One Argo CD, with its accounts and its cache. It connects on first use. */
+export class ArgoCdInstance implements ApplicationInventory {
+  readonly name: string;
+  readonly cluster: string;
+  readonly url: string;
+  readonly proxyUrl?: string;
+  readonly reader: ApiConnection;
+  readonly writer?: ApiConnection;
+  /** For reads that callers share, and that therefore must not end with one of them. */
+  readonly client: ArgoCdClient;
+  readonly cache: ApplicationCache;
+  readonly stream: ApplicationStream;
+  readonly #stopped = new AbortController();
+
+  constructor(
+    settings: InstanceSettings,
+    logger: LoggerService,
+    timing = STREAM_TIMING,
+  ) {
+    this.name = settings.name;
+    this.cluster = settings.cluster;
+    this.url = settings.url;
+    this.proxyUrl = settings.proxyUrl;
+    this.reader = new ApiConnection(settings, settings.reader);
+    this.writer =
+      settings.writer && new ApiConnection(settings, settings.writer);
+    setMaxListeners(0, this.#stopped.signal);
+    this.client = new ArgoCdClient(this.reader, this.#stopped.signal);
+    this.cache = new ApplicationCache(this.client, logger);
+    this.stream = new ApplicationStream(
+      this.reader,
+      this.cache,
+      logger,
+      timing,
+    );
+  }
+
+  urlOf(application: ObjectName): string {
+    return linkToApplication(this.url, application);
+  }
+
+  async list() {
+    await this.stream.ready();
+    await waitAtMost(MAX_IMAGES_WAIT_MS, this.cache.loadImages());
+    return this.cache.list();
+  }
+
+  async find(application: ObjectName) {
+    await this.stream.ready();
+    return this.cache.find(application);
+  }
+
+  isDeleted(application: ObjectName & { project: string }): Promise<boolean> {
+    return this.client.isDeleted(application);
+  }
+
+  onChange(listener: SummaryListener): void {
+    this.cache.onChange(listener);
+  }
+
+  /** @throws ClusterError if an Application that the account does not see may still exist */
+  async assertDeleted(
+    object: ObjectName,
+    { account } = this.reader,
+  ): Promise<undefined> {
+    if (!(await this.cache.wasDeleted(object))) {
+      throw notVisible(this.name, account, object);
+    }
+  }
+
+  /** Wakes the waiting steps, so that another replica or the next start takes them over. */
+  async stop(): Promise<void> {
+    this.#stopped.abort();
+    this.stream.stop();
+    this.reader.close();
+    this.writer?.close();
+    await this.cache.index.wakeAll();
+  }
+}

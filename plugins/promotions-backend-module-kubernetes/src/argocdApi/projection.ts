@@ -1,0 +1,89 @@
+import {
+  argoCdFacts,
+  listVersionedWorkloads,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { Application, projectOf, ResourceRef } from '../argocd/application';
+import { ApplicationState, applicationState } from '../argocd/state';
+import { digest } from '../gitops/healthCheck';
+import { annotationOf } from '../watch/objects';
+import { ApplicationSummary } from './inventory';
+
+/** The workloads whose manifests must be read to find their images. */
+export interface ImageQuery {
+  /** Changes if the images may have changed, but not with a periodic comparison. */
+  key: string;
+  workloads: ResourceRef[];
+}
+
+/** The cached part of an Application. Without `images` and `imageQuery`, no workload exists yet. */
+export interface ApiState extends ApplicationState {
+  /** Set if the last sync names the images of all workloads. */
+  images?: string[];
+  imageQuery?: ImageQuery;
+}
+
+export function toApiState(application: Application): ApiState {
+  const facts = argoCdFacts(application);
+  const state = applicationState(application, facts);
+  const { resources = [] } = application.status ?? {};
+  const versioned = listVersionedWorkloads(facts);
+  const workloads = resources.filter(
+    it => !it.hook && versioned.some(other => isSame(it, other)),
+  );
+  if (workloads.length === 0) {
+    const isCompared = facts.sync === 'Synced' || facts.sync === 'OutOfSync';
+    return { ...state, images: isCompared ? [] : undefined };
+  }
+  const isListed = workloads.every(it =>
+    facts.results?.some(
+      result =>
+        isSame(it, result) &&
+        result.status === 'Synced' &&
+        result.images?.length,
+    ),
+  );
+  if (isListed && state.deployment?.givenImages?.length) {
+    return { ...state, images: state.deployment.givenImages };
+  }
+  const existing = workloads
+    .filter(it => it.health?.status !== 'Missing')
+    .map(({ group, version, kind, namespace, name }) => ({
+      group,
+      version,
+      kind,
+      namespace,
+      name,
+    }));
+  const statuses = workloads.map(it => it.status);
+  const key = digest(
+    JSON.stringify([
+      existing,
+      statuses,
+      facts.finishedAt,
+      facts.health,
+      facts.images,
+    ]),
+  );
+  return existing.length > 0
+    ? { ...state, imageQuery: { key, workloads: existing } }
+    : state;
+}
+
+export function toSummary(application: Application): ApplicationSummary {
+  const { namespace = '', name, labels = {} } = application.metadata;
+  return {
+    namespace,
+    name,
+    project: projectOf(application),
+    labels,
+    destination: application.spec?.destination ?? {},
+    entityRef: annotationOf(application, 'entityRef'),
+  };
+}
+
+function isSame(
+  a: ResourceRef,
+  b: { kind?: string | null; name?: string | null },
+) {
+  return a.kind === b.kind && a.name === b.name;
+}
