@@ -24,6 +24,40 @@ export interface Config {
         /** The value of the annotation `argocd/proxy-url` that means this instance. */
         proxyUrl?: string;
       }>;
+      /**
+       * Generates a read-only pipeline for each component that has Argo CD
+       * annotations, and no document or template.
+       */
+      annotations?: {
+        /** Names of the instances to read. */
+        instances: string[];
+        /** The Argo CD projects to read, with the wildcards * and ?. */
+        projects: string[];
+        /** Filter of the components. Default: all. */
+        entities?: object;
+        /** Whether generated pipelines send notifications. Default: false. */
+        notify?: boolean;
+        /**
+         * The stages in order. An Application gets the first row whose keys it all
+         * meets. Default: dev, test, qa, uat, staging, preprod and prod, by words.
+         */
+        stages?: Array<{
+          /** Name of the stage. */
+          name: string;
+          /** Whole words in its name, environment label, destination, project or instance. */
+          words?: string[];
+          /** Label selector. */
+          selector?: string;
+          /** Patterns of its instance. */
+          instances?: string[];
+          /** Patterns of its project. */
+          projects?: string[];
+          /** Patterns of its destination's name or server. */
+          clusters?: string[];
+          /** Patterns of its destination's namespace. */
+          namespaces?: string[];
+        }>;
+      };
     };
     kubernetes?: {
       /**

@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+import { readAnnotationSettings } from './annotations/settings';
 import { argoCdCondition } from './argocd/condition';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
 import { readArgoCdAddresses } from './argocd/urls';
@@ -27,4 +28,5 @@ export const kubernetesConfigReaders = [
   readAllowances,
   readArgoCdAddresses,
   readInstanceEntries,
+  readAnnotationSettings,
 ];

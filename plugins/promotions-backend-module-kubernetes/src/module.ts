@@ -2,8 +2,17 @@ import {
   coreServices,
   createBackendModule,
 } from '@backstage/backend-plugin-api';
-import { promotionsExtensionPoint } from '@promotions/backstage-plugin-promotions-node';
-import { assertSameVersion } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  ConditionSource,
+  promotionsExtensionPoint,
+} from '@promotions/backstage-plugin-promotions-node';
+import {
+  assertSameVersion,
+  GeneratorRegistry,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { AnnotationGenerator } from './annotations/AnnotationGenerator';
+import { readAnnotationSettings } from './annotations/settings';
+import { withAnnotationGrant } from './annotations/withAnnotationGrant';
 import { argoCdCondition } from './argocd/condition';
 import { kubernetesTransport } from './argocd/kubernetesTransport';
 import { argoCdSync, argoCdUpdate } from './argocd/steps';
@@ -71,10 +80,27 @@ export const promotionsModuleKubernetes = createBackendModule({
           clusters,
           instances,
         );
-        promotions.addConditionSource(
-          argoCdCondition(transports.preferred, readArgoCdAddresses(config)),
-          fluxCondition(watches),
+        const addresses = readArgoCdAddresses(config);
+        let argoCd: ConditionSource = argoCdCondition(
+          transports.preferred,
+          addresses,
         );
+        const annotations = readAnnotationSettings(config);
+        if (annotations) {
+          const allowed = instances.filter(({ name }) =>
+            annotations.instances.includes(name),
+          );
+          const api = argoCdCondition(transports.api, addresses);
+          argoCd = withAnnotationGrant(
+            { granted: argoCd, api },
+            annotations,
+            allowed,
+          );
+          (
+            promotions as typeof promotions & GeneratorRegistry
+          ).setPipelineGenerator(new AnnotationGenerator(annotations, allowed));
+        }
+        promotions.addConditionSource(argoCd, fluxCondition(watches));
         promotions.addStepRunner(
           kubernetesJob(clusters, readAllowances(config)),
           argoCdSync(transports.preferred),
