@@ -16,14 +16,19 @@ import { playTakeover } from './stories/takeover';
 jest.setTimeout(JOURNEY_TIMEOUT_MS);
 
 let argoCd: ArgoCd;
+let api: { url: string; token: string };
 
 beforeAll(async () => {
   argoCd = await ArgoCd.start();
+  const { url, tokens } = await argoCd.startSecureApi();
+  api = { url, token: tokens.promotions };
 });
 afterAll(() => argoCd?.stop());
 
 const target: StartTarget<ArgoCdTarget> = (component, git) =>
   ArgoCdTarget.start(argoCd, component, git);
+const overApi: typeof target = (component, git) =>
+  ArgoCdTarget.start(argoCd, component, git, api);
 
 const STAGING = { stage: 'staging', origin: 'default' };
 
@@ -37,10 +42,10 @@ function undoneInDev(promoted: string, runs: string) {
 }
 
 it.concurrent(
-  'adoption: rolls the first release back to an unlisted version',
+  'adoption without the Kubernetes plugin: rolls the first release back to an unlisted version',
   () =>
     runJourney(
-      { name: 'adoption', target, overlays: { staging: null } },
+      { name: 'adoption', target: overApi, overlays: { staging: null } },
       playAdoption,
     ),
 );

@@ -34,13 +34,21 @@ export class ArgoCdTarget implements Target {
     readonly connection: Target['connection'],
   ) {}
 
-  static async start(argoCd: ArgoCd, component: string, gitOps: GitOps) {
+  /** @param api - replaces the Kubernetes plugin */
+  static async start(
+    argoCd: ArgoCd,
+    component: string,
+    gitOps: GitOps,
+    api?: { url: string; token: string },
+  ) {
     const { plane } = argoCd;
     const { cloneUrl: repoURL, grant } = gitOps.github;
     const name = `${component}-\${{ stage.name }}`;
     const target = new ArgoCdTarget(argoCd, component, gitOps, {
       promotion: { argocd: { cluster: 'test', name } },
-      kubernetesUrl: await plane.discovery.getBaseUrl('kubernetes'),
+      ...(api
+        ? { argocd: { instances: [{ name: 'test', ...api }] } }
+        : { kubernetesUrl: await plane.discovery.getBaseUrl('kubernetes') }),
     });
     const labels = { 'argocd.argoproj.io/secret-type': 'repository' };
     await plane.admin(ARGOCD_NAMESPACE).create(

@@ -18,6 +18,8 @@ export interface Target {
     stage?(name: StageName): object;
     senders?: object[];
     kubernetesUrl?: string;
+    /** The setting `promotions.argocd`. */
+    argocd?: object;
     /** The `clusters` of the grant and of production. Defaults to Argo CD's namespace. */
     clusters?: { granted: object[]; production: object[] };
   };

@@ -113,6 +113,7 @@ function configuration({ service, github, connection }: RecipeOptions) {
       limits: { drain: '1s' },
       git: { pullRequests: { interval: '1s' } },
       senders: connection.senders,
+      argocd: connection.argocd,
       grants: [
         {
           name: 'all',

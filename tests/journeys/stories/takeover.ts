@@ -94,7 +94,14 @@ export async function playTakeover(journey: Journey, world: World) {
       await world.publish('1.4.0');
       await deploy('1.4.0', 'prod');
     },
-    { prod: verified('1.4.0') },
+    {
+      prod: verified('1.4.0'),
+      // A policy's approval is no longer enforced.
+      notified: [
+        /^owner changed-outside: .*prod was made external/,
+        /^developer changed-outside: .*prod was made external/,
+      ],
+    },
   );
   expect((await deployments()).sort()).toEqual([
     'dev 1.1.0 change',

@@ -1,8 +1,9 @@
 import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Comparison } from './Comparison';
 
-/** The kinds of notification that are always a finding of a stage. */
-const OF_FINDING = /^\w+ (stage-\w+|changed-outside|drift): /;
+/** The kinds of notification that are a finding of a stage, unless they announce an edit. */
+const OF_FINDING =
+  /^\w+ (stage-\w+|changed-outside|drift): (?!.* was made external\.)/;
 
 /** `status`, `why` and the matrix lead with the board's first finding and action. */
 export async function checkFirstFinding(comparison: Comparison) {
