@@ -13,6 +13,7 @@ nav:
       - concepts.md
       - glossary.md
   - Set up a pipeline:
+      - See what Argo CD runs: guides/argo-cd-boards.md
       - Generate a first pipeline: guides/init.md
       - Keep the tool that deploys a stage: guides/external-stages.md
       - Import from Kargo, Weave GitOps or Keptn: guides/import.md
@@ -52,6 +53,7 @@ nav:
       - Image and chart registries: integrations/registries.md
       - Kubernetes: integrations/kubernetes.md
       - Argo CD and Flux: integrations/argo-cd-and-flux.md
+      - Connect through Argo CD's API: integrations/argo-cd-api.md
       - Other deployment tools: integrations/deployment-events.md
       - Notifications, email and chat: integrations/notifications.md
       - Agents: integrations/agents.md

@@ -9,6 +9,7 @@ module.exports = packageConfig(__dirname, {
     {
       // These scenarios combine the test helpers of several packages.
       files: [
+        'annotations/**',
         'flux/**',
         'guards/**',
         'import/**',
@@ -23,7 +24,11 @@ module.exports = packageConfig(__dirname, {
     },
     {
       // Tests call these helpers and scenarios.
-      files: ['flux/{lib,scenarios}/**', 'journeys/lib/FluxTarget.ts'],
+      files: [
+        'flux/{lib,scenarios}/**',
+        'annotations/Portal.ts',
+        'journeys/lib/FluxTarget.ts',
+      ],
       rules: { 'jest/no-standalone-expect': 'off' },
     },
   ],

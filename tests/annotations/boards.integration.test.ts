@@ -1,0 +1,243 @@
+/* eslint jest/expect-expect: ['warn', { assertFunctionNames: ['expect', 'portal.expectCards'] }] */
+import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { until } from '@promotions/testkit/engine';
+import { SimulatedArgoCdApi } from '@promotions/testkit/kubernetes';
+import { Portal, startPortal } from './Portal';
+
+const labels = { app: 'shop' };
+const SHOP = { 'argocd/app-selector': 'app in (shop)' };
+const AT_REST = ['dev 1.1.0 verified', 'prod 1.0.0 verified'];
+let argoCd: SimulatedArgoCdApi;
+let portal: Portal;
+
+async function start(options?: Partial<Parameters<typeof startPortal>[0]>) {
+  portal = await startPortal({
+    argoCd,
+    components: { shop: SHOP },
+    ...options,
+  });
+}
+const readBoard = async (name = 'shop') =>
+  JSON.stringify(await portal.board(name));
+const readDocument = () => portal.client.getGeneratedDocument!('shop');
+
+beforeEach(async () => {
+  argoCd = await SimulatedArgoCdApi.start();
+  argoCd.put({ name: 'shop-dev', labels, images: ['acme/shop:1.1.0'] });
+  argoCd.put({ name: 'shop-prod', labels, images: ['mirror/shop:1.0.0'] });
+});
+afterEach(async () => {
+  await portal.stop();
+  await argoCd.stop();
+});
+
+it('shows what runs where, and follows releases', async () => {
+  argoCd.put({
+    name: 'shop-prod-us',
+    labels,
+    images: ['acme/shop:1.0.0', 'envoy:3'],
+  });
+  argoCd.put({ name: 'redis-dev', labels, images: ['redis:7'] });
+  argoCd.put({ name: 'shop-ci', labels, images: ['runner:1'] });
+  await start();
+  await portal.expectCards('shop', ...AT_REST);
+  const { stages } = await portal.board('shop');
+  expect(stages.map(it => it.targets.map(({ name }) => name))).toEqual([
+    ['shop-dev'],
+    ['shop-prod', 'shop-prod-us'],
+  ]);
+  const before = await readDocument();
+  expect(before.unmatched).toMatchObject([{ name: 'shop-ci' }]);
+
+  argoCd.release('shop-prod', ['mirror/shop:1.1.0']);
+  argoCd.release('shop-prod-us', ['acme/shop:1.1.0', 'envoy:3']);
+  await portal.expectCards('shop', 'dev 1.1.0 verified', 'prod 1.1.0 verified');
+  await portal.sync();
+
+  expect((await portal.board('shop')).freight).toHaveLength(2);
+  expect(await readDocument()).toEqual(before);
+  expect(await portal.client.listTemplateAssignments()).toMatchObject({
+    generatedFor: ['component:default/shop'],
+  });
+  expect(portal.log).toEqual([]);
+});
+
+it("names a failure's resource without its message, whatever the grants", async () => {
+  argoCd.put({ name: 'redis-prod', labels, images: ['redis:7'] });
+  const clusters = [{ cluster: 'main', namespaces: ['argocd'] }];
+  await start({ promotions: { grants: [{ name: 'all', clusters }] } });
+  await portal.expectCards('shop', ...AT_REST);
+
+  argoCd.update('redis-prod', {
+    health: 'Degraded',
+    message: 'password=hunter2',
+  });
+  await until(async () => (await readBoard()).includes('(Deployment redis)'));
+
+  expect(await readBoard()).not.toContain('hunter2');
+  expect(await readBoard()).toContain(
+    `${argoCd.url}/applications/argocd/redis-prod`,
+  );
+});
+
+it('orders tags without an order by their stages', async () => {
+  argoCd.release('shop-dev', ['acme/shop:sha-aaaaaab']);
+  argoCd.delete('shop-prod');
+  await start();
+  await portal.expectCards('shop', 'dev sha-aaaaaab verified');
+
+  argoCd.put({ name: 'shop-prod', labels, images: ['acme/shop:sha-fffffff'] });
+  await portal.expectCards(
+    'shop',
+    'dev sha-aaaaaab verified',
+    'prod sha-fffffff verified',
+  );
+
+  const { freight } = await portal.board('shop');
+  expect(freight.map(it => displayVersion(it))).toEqual([
+    'sha-aaaaaab',
+    'sha-fffffff',
+  ]);
+});
+
+it('asks which of several images is the version', async () => {
+  argoCd.put({ name: 'blog', images: ['acme/web:2.0.0', 'redis:7'] });
+  await start({ components: { blog: { 'argocd/app-name': 'blog' } } });
+  await portal.expectCards('blog', 'live - unknownVersion');
+  expect(await readBoard('blog')).toMatch(
+    /It runs redis:7, web:2.0.0.*promotions\/image/,
+  );
+
+  await portal.annotate('blog', 'promotions/image', 'acme/web');
+
+  await portal.expectCards('blog', 'live 2.0.0 verified');
+});
+
+it('removes a stage only when Argo CD reports its deletion', async () => {
+  await start();
+  await portal.expectCards('shop', ...AT_REST);
+  const before = await readDocument();
+  const expectKept = async (problem: RegExp) => {
+    await until(async () => {
+      const { instances } = await portal.client.getGenerationReport!();
+      return problem.test(instances[0].problem ?? '');
+    });
+    await portal.sync();
+    expect(await readDocument()).toEqual(before);
+  };
+
+  argoCd.setOutage(true);
+  await expectKept(/503/);
+  argoCd.setReadableProjects([]);
+  argoCd.setOutage(false);
+  await expectKept(/right/);
+  argoCd.setReadableProjects(['*']);
+  argoCd.dropStreams();
+  await portal.expectCards('shop', ...AT_REST);
+
+  argoCd.delete('shop-dev');
+  await portal.expectCards('shop', 'prod 1.0.0 verified');
+  argoCd.delete('shop-prod');
+  await until(async () => !(await portal.findId('shop')));
+});
+
+it('tells administrators what was not matched, and why', async () => {
+  const images = ['acme/x:1'];
+  argoCd.put({ name: 'vault', project: 'security', images });
+  argoCd.put({ name: 'orphan', images });
+  argoCd.put({
+    name: 'owned',
+    images,
+    annotations: { 'promotions.entityRef': 'component:default/other' },
+  });
+  const cases: Record<string, [Record<string, string>, string]> = {
+    a: [{ 'argocd/project-name': 'default' }, 'A project alone selects no'],
+    b: [{ 'argocd/app-selector': 'app: shop' }, 'not a valid label selector'],
+    c: [{ 'argocd/app-name': 'typo' }, 'lists no Application named typo'],
+    d: [{ 'argocd/app-name': 'vault' }, 'project security is not in'],
+    e: [
+      { 'argocd/app-name': 'owned' },
+      'annotated for component:default/other',
+    ],
+    f: [{ ...SHOP, 'argocd/instance-name': 'eu, us' }, 'names eu and us'],
+    g: [{ ...SHOP, 'argocd/app-namespace': 'apps' }, 'Its namespace is argocd'],
+    h: [{ ...SHOP, 'argocd/project-name': 'apps' }, 'Its project is default'],
+    i: [
+      { ...SHOP, 'argocd/proxy-url': '/argocd/us' },
+      'No instance stands for',
+    ],
+    j: [SHOP, 'entities excludes it'],
+  };
+  await start({
+    components: {
+      ...Object.fromEntries(
+        Object.entries(cases).map(([name, [it]]) => [name, it]),
+      ),
+      shop: { ...SHOP, 'argocd/proxy-url': '/argocd/eu' },
+    },
+    instance: { proxyUrl: '/argocd/eu' },
+    settings: {
+      projects: ['def*'],
+      entities: { $not: { 'metadata.name': 'j' } },
+    },
+  });
+
+  const report = await portal.client.getGenerationReport!();
+
+  expect(report.entities.map(it => it.problems[0])).toEqual(
+    Object.values(cases).map(([, text]) => expect.stringContaining(text)),
+  );
+  expect(report).toMatchObject({
+    pipelines: 1,
+    unselected: [{ name: 'orphan' }],
+  });
+});
+
+describe("a team's own document", () => {
+  it('continues the pipeline, also after a mistake and after a removal', async () => {
+    await start();
+    await portal.expectCards('shop', ...AT_REST);
+    const id = await portal.findId('shop');
+    const { document } = await readDocument();
+
+    await portal.declare('shop', 'kind: Pipelin');
+    await portal.annotate('shop', 'promotions/pipeline-ref');
+    expect(await portal.findId('shop')).toBe(id);
+
+    await portal.declare('shop', document);
+    expect(await portal.findId('shop')).toBe(id);
+    await expect(readDocument()).rejects.toMatchObject({ statusCode: 404 });
+    argoCd.release('shop-dev', ['acme/shop:1.2.0']);
+    await portal.expectCards(
+      'shop',
+      'dev 1.2.0 verified',
+      'prod 1.0.0 verified',
+    );
+
+    await portal.annotate('shop', 'promotions/pipeline-ref');
+    await portal.declare('shop', document);
+    expect(await portal.findId('shop')).toBe(id);
+  });
+
+  it('reads only what the annotations select, and writes nothing', async () => {
+    argoCd.put({ name: 'vault', images: ['mirror/shop:9.9.9'] });
+    await start();
+    const { document } = await readDocument();
+
+    await portal.declare('shop', document.replaceAll('shop-prod', 'vault'));
+    await until(async () =>
+      (await readBoard()).includes('Cannot read Application vault'),
+    );
+    expect(await readBoard()).not.toContain('9.9.9');
+
+    const sync =
+      'steps: [{ uses: argocd-sync, with: { cluster: main, namespace: argocd, name: shop-prod } }]';
+    await portal.declare(
+      'shop',
+      `${document}    - { name: more, promotion: { ${sync} } }`,
+    );
+    await expect(portal.pipeline()).rejects.toThrow(
+      /reach the object shop-prod/,
+    );
+  });
+});
