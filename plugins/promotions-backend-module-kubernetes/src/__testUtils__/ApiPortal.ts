@@ -45,6 +45,7 @@ export class ApiPortal {
     this.instance = new ArgoCdInstance(settings, this.logger, {
       ...STREAM_TIMING,
       maxBackoffMs: 100,
+      overlapMs: 200,
       ...timing,
     });
     const transport = new ApiTransport(this.instance);

@@ -79,6 +79,15 @@ export class ApiConnection {
     }
   }
 
+  /** The fault that has ended a stream may have left these open but dead. */
+  closeIdleConnections(): void {
+    for (const { freeSockets } of this.#agents.values()) {
+      Object.values(freeSockets)
+        .flat()
+        .forEach(socket => socket?.destroy());
+    }
+  }
+
   close(): void {
     this.#agents.forEach(agent => agent.destroy());
   }

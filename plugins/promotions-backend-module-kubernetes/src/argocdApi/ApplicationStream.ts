@@ -6,23 +6,27 @@ import { ApiConnection } from './ApiConnection';
 import { ApplicationCache } from './ApplicationCache';
 import { ApplicationEvent, ArgoCdClient } from './ArgoCdClient';
 import { streamStalled, toConnectionError } from './errors';
+import { Handover } from './Handover';
+import { waitAtMost } from './waitAtMost';
 
 export const STREAM_TIMING = {
-  /** Argo CD sends a keep-alive every 15 seconds. */
+  /** Argo CD sends a keep-alive every 15 seconds, but only after a stream's first event. */
   maxSilenceMs: 40_000,
   /** Argo CD drops events if its buffer is full, and sends none if a role changes. */
   catchUpMs: 5 * 60_000,
+  /** Time for a replaced stream to deliver its last events. */
+  overlapMs: 5_000,
   maxBackoffMs: 15_000,
 };
 
 const MIN_BACKOFF_MS = 250;
 
 /**
- * Keeps a cache up to date with one stream of changes.
+ * Keeps a cache up to date with one stream, which is replaced at each catch-up.
  *
- * A stream that begins with every Application misses the changes that happen while
- * Argo CD sends them. So the lasting stream has only changes, and a second one
- * supplies the existing Applications and is then closed.
+ * A stream begins with every Application, and misses the changes that happen while
+ * Argo CD sends them. So the previous stream stays open for that time. After
+ * connecting, a stream of only changes takes that part.
  */
 export class ApplicationStream {
   readonly #stopped = new AbortController();
@@ -31,8 +35,9 @@ export class ApplicationStream {
   #onLoaded?: () => void;
   #isLive = false;
   #error?: Error;
-  /** The Applications that changed since the last catch-up began. */
-  readonly #changed = new Set<string>();
+  /** The open streams, oldest first. */
+  readonly #streams: AbortController[] = [];
+  #handover?: Handover;
 
   constructor(
     private readonly api: ApiConnection,
@@ -97,63 +102,70 @@ export class ApplicationStream {
 
   /** Ends only with an error. */
   async #connect() {
-    this.#connection = new AbortController();
-    const { signal } = this.#connection;
-    const client = new ArgoCdClient(this.api, signal);
-    const tasks = [this.#follow(client), this.#repeatCatchUp(client, signal)];
+    const connection = new AbortController();
+    const { signal } = connection;
+    this.#connection = connection;
     try {
-      await Promise.all(tasks);
+      void this.#follow('now', connection);
+      for (;;) {
+        await this.#catchUp(connection);
+        this.#isLive = true;
+        this.#setError(undefined);
+        await sleep(this.timing.overlapMs, undefined, { signal });
+        this.#streams.shift()?.abort();
+        this.#handover = undefined;
+        await sleep(this.timing.catchUpMs, undefined, { signal });
+      }
+    } catch (error) {
+      throw signal.aborted ? signal.reason : error;
     } finally {
-      this.#connection.abort();
-      await Promise.allSettled(tasks);
+      this.#streams.splice(0).forEach(stream => stream.abort());
+      this.api.closeIdleConnections();
     }
   }
 
-  async #follow(client: ArgoCdClient) {
-    for await (const event of client.stream('now', this.timing.maxSilenceMs)) {
-      if (event) {
-        this.#changed.add(keyOf(event.application.metadata));
-        this.#apply(event);
-      }
-    }
-  }
-
-  async #repeatCatchUp(client: ArgoCdClient, signal: AbortSignal) {
-    for (;;) {
-      this.#changed.clear();
-      const listed = (await client.listNames()).map(keyOf);
-      this.cache.keepOnly(new Set([...listed, ...this.#changed]));
-      if (listed.length > 0) {
-        await this.#load(client, new Set(listed));
-      }
-      signal.throwIfAborted();
-      this.#isLive = true;
-      this.#setError(undefined);
-      await sleep(this.timing.catchUpMs, undefined, { signal });
-    }
-  }
-
-  /** Argo CD does not mark the end of the existing Applications, so this counts them off. */
-  async #load(client: ArgoCdClient, pending: Set<string>) {
-    const { maxSilenceMs } = this.timing;
-    let progressAt = performance.now();
-    for await (const event of client.stream('start', maxSilenceMs)) {
-      const key = event && keyOf(event.application.metadata);
-      if (key && !this.#changed.has(key)) {
-        this.#apply(event);
-      }
-      if (key && pending.delete(key)) {
-        progressAt = performance.now();
-      }
-      // An Application that was deleted after the list arrives only as a change.
-      if (
-        pending.size <= this.#changed.size &&
-        [...pending].every(it => this.#changed.has(it))
-      ) {
-        return;
-      }
-      if (performance.now() - progressAt > maxSilenceMs) {
+  async #catchUp(connection: AbortController) {
+    const { signal } = connection;
+    const handover = new Handover();
+    this.#handover = handover;
+    const listed = (await new ArgoCdClient(this.api, signal).listNames()).map(
+      keyOf,
+    );
+    this.cache.keepOnly(new Set([...listed, ...handover.changed]));
+    const loaded = handover.waitFor(listed);
+    const ended = this.#follow('start', connection);
+    for (let before = Infinity; handover.pendingCount > 0; ) {
+      if (handover.pendingCount === before) {
         throw streamStalled(this.api.instance.name);
+      }
+      before = handover.pendingCount;
+      await waitAtMost(this.timing.maxSilenceMs, Promise.race([loaded, ended]));
+      signal.throwIfAborted();
+    }
+  }
+
+  /** Applies the events of a new stream. Its failure aborts the connection. */
+  async #follow(from: 'start' | 'now', connection: AbortController) {
+    const stream = new AbortController();
+    this.#streams.push(stream);
+    const signal = AbortSignal.any([stream.signal, connection.signal]);
+    // A stream of only changes may have no event, and then has no keep-alives.
+    const maxSilenceMs =
+      from === 'now' ? STREAM_TIMING.catchUpMs : this.timing.maxSilenceMs;
+    try {
+      for await (const event of new ArgoCdClient(this.api, signal).stream(
+        from,
+        maxSilenceMs,
+      )) {
+        signal.throwIfAborted();
+        const age = stream === this.#streams[0] ? 'old' : 'new';
+        if (event && (this.#handover?.accept(event, age) ?? true)) {
+          this.#apply(event);
+        }
+      }
+    } catch (error) {
+      if (!signal.aborted) {
+        connection.abort(error);
       }
     }
   }

@@ -130,6 +130,20 @@ it('catches up on an event that Argo CD has dropped', async () => {
   expect(listener.mock.calls).toMatchObject([[{ name: 'shop' }, { labels }]]);
 });
 
+it('closes the streams that it has replaced', async () => {
+  let open = 0;
+  serve = (req, res) => {
+    open++;
+    res.on('close', () => open--);
+    api.serve(req, res);
+  };
+  const portal = connect({ catchUpMs: 100, overlapMs: 10 });
+  await portal.instance.list();
+
+  await until(() => api.requests.length >= 5 && open === 1);
+  expect(portal.logger.warn).not.toHaveBeenCalled();
+});
+
 it('does not take a lost right for a deletion', async () => {
   const portal = connect({ catchUpMs: 20 });
   await portal.probe('shop');
