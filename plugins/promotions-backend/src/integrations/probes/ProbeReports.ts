@@ -6,12 +6,12 @@ import {
   EngineSnapshot,
   PipelineAccess,
   querySnapshot,
-  readSnapshotIfDeclared,
 } from '../../engine/changePipeline';
 import { EventSender } from '../../engine/callers';
 import { EventReceiver } from '../events/EventReceiver';
 import { SentEvent } from '../events/formats';
 import { pendingEvent } from '../reportResolver/EventIntake';
+import { ProbeBatches } from './ProbeBatches';
 
 /**
  * The one snapshot of a probe, and the reports that its write will apply. A watch
@@ -23,6 +23,7 @@ export class ProbeReports {
 
   constructor(
     private readonly access: PipelineAccess,
+    private readonly batches: ProbeBatches,
     private readonly receiver: Pick<EventReceiver, 'authorize' | 'observe'>,
     private readonly pipelineId: string,
   ) {}
@@ -42,10 +43,7 @@ export class ProbeReports {
     query: (snapshot: EngineSnapshot) => T | Promise<T>,
   ): Promise<T | undefined> {
     const { access, pipelineId } = this;
-    this.#snapshot ??= readSnapshotIfDeclared(access, pipelineId, {
-      partial: true,
-      withPublished: true,
-    });
+    this.#snapshot ??= this.batches.readSnapshot(pipelineId);
     const snapshot = await this.#snapshot;
     return snapshot && querySnapshot(access, snapshot, query);
   }

@@ -246,7 +246,12 @@ async function interpret(
     return first;
   }
   const { observed, receiver, matcher } = context.deployments;
-  const reports = new ProbeReports(context.access, receiver, probe.pipelineId);
+  const reports = new ProbeReports(
+    context.access,
+    context.batches,
+    receiver,
+    probe.pipelineId,
+  );
   const session: ProbeSession = {
     probe,
     version: input.version,

@@ -12,20 +12,18 @@ import {
   withConditions,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
-import {
-  changePipeline,
-  EngineSnapshot,
-  PipelineAccess,
-} from '../../engine/changePipeline';
+import { EngineSnapshot, PipelineAccess } from '../../engine/changePipeline';
 import { isOver } from '../../engine/healthChecks';
 import { WatchedSnapshot } from '../../database/Store';
 import { StageWatch } from '../../database/conditions/stageWatches';
 import { matches } from '../reportResolver/observations';
+import { ProbeBatches } from './ProbeBatches';
 import { ProbeReports } from './ProbeReports';
 import { isStillWatched } from './healthChecks';
 
 export interface WriteContext {
   access: PipelineAccess;
+  batches: ProbeBatches;
   logger: LoggerService;
   /** Evicts the cached probe input of a pipeline, which has proved outdated. */
   forgetInput(pipelineId: string): void;
@@ -49,7 +47,7 @@ const REFRESH_MS = 60_000;
  * @param reports - applied by the same pass
  */
 export async function writeResult(
-  { access, logger, forgetInput }: WriteContext,
+  { access, batches, logger, forgetInput }: WriteContext,
   probe: StageWatch & { pipelineId: string },
   version: string | undefined,
   conditionFrom: (stored: Condition | undefined) => Condition | undefined,
@@ -80,18 +78,16 @@ export async function writeResult(
   };
   const { events = [] } = reports ?? {};
   const initial = await reports?.snapshot;
-  const snapshot = initial ?? (await access.store.readWatched(pipelineId));
+  const snapshot = initial ?? (await batches.readWatched(pipelineId));
   if (!snapshot || (events.length === 0 && !toWrite(snapshot, access.now()))) {
     return;
   }
   const write = (isFirst: boolean) =>
-    changePipeline<Condition | 'skipped' | undefined>(
-      access,
-      pipelineId,
-      (read, now) => {
+    batches.change<Condition | 'skipped' | undefined>(pipelineId, {
+      apply: (read, { stored: before, now }) => {
         const fresh = isFirst ? withEvents(read, events, snapshot) : read;
         // The version of a step's check does not follow its target.
-        const pending = probe.askedBy === 'step' ? read.events : fresh.events;
+        const pending = probe.askedBy === 'step' ? before.events : fresh.events;
         if (isFirst && pending.length > 0) {
           return { next: fresh, result: 'skipped' };
         }
@@ -102,8 +98,8 @@ export async function writeResult(
           result: stored?.status === condition?.status ? undefined : condition,
         };
       },
-      isFirst ? { initial, withPublished: events.length > 0 } : {},
-    );
+      ...(isFirst && { initial, withPublished: events.length > 0 }),
+    });
   // Pending events may change the version. A skipped write applies them.
   const first = await write(true);
   const changed = first === 'skipped' ? await write(false) : first;

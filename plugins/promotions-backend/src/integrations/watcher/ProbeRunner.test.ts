@@ -19,6 +19,7 @@ import {
   writeChanges,
 } from '@promotions/testkit/fixtures';
 import { z } from 'zod';
+import { ProbeBatches } from '../probes/ProbeBatches';
 import { ProbeInputs } from '../probes/ProbeInputs';
 import { Probe, ProbeContext } from '../probes/probes';
 import { ProbeRunner } from './ProbeRunner';
@@ -67,6 +68,7 @@ async function probeTwice(
     source: () => source,
     withConcurrencyLimit: work => work(),
     extend: async found => (await store.extendConditions([found]))[0],
+    batches: new ProbeBatches(access),
     forgetInput: () => inputs.forget(id),
   };
   const poll = jest.fn(async (_poll, work) => {

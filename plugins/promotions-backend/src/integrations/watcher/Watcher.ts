@@ -14,6 +14,7 @@ import { KeyedScheduler } from '../../lib/KeyedScheduler';
 import { runCheck, CheckContext } from '../probes/checks';
 import { WriteBatcher } from '../../lib/WriteBatcher';
 import { stageWatches } from '../../database/conditions/stageWatches';
+import { ProbeBatches } from '../probes/ProbeBatches';
 import { ProbeInputs } from '../probes/ProbeInputs';
 import { Probe, ProbeContext } from '../probes/probes';
 import { withReporters } from '../probes/reporters';
@@ -71,7 +72,8 @@ export class Watcher {
     this.#scheduler = new KeyedScheduler(concurrency);
     this.#coordinator = new PollCoordinator({ ...probes, batcher });
     this.#limiter = new RequestLimiter(concurrency, batcher);
-    this.#inputs = new ProbeInputs(store);
+    const batches = new ProbeBatches(probes.access);
+    this.#inputs = new ProbeInputs(batches);
     this.#deployed = new DeployedVersionFinder(options.discovery);
     const extended = new DataLoader<Observation, boolean>(
       found => store.extendConditions([...found]),
@@ -79,6 +81,7 @@ export class Watcher {
     );
     const context: ProbeContext = {
       ...probes,
+      batches,
       withConcurrencyLimit: run => this.#withConcurrencyLimit(run),
       extend: found => extended.load(found),
       forgetInput: pipelineId => this.#inputs.forget(pipelineId),

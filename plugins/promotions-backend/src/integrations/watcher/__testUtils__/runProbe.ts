@@ -1,4 +1,5 @@
 import { CheckContext } from '../../probes/checks';
+import { ProbeBatches } from '../../probes/ProbeBatches';
 import { ProbeInputs } from '../../probes/ProbeInputs';
 import { Probe, ProbeContext, probeOnce } from '../../probes/probes';
 
@@ -18,6 +19,7 @@ export async function runProbe(
       ...context,
       withConcurrencyLimit: ask => ask(),
       extend: async found => (await store.extendConditions([found]))[0],
+      batches: new ProbeBatches(context.access),
       forgetInput: id => inputs.forget(id),
     },
     probe,
