@@ -1,4 +1,5 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
+import { IncomingMessage } from 'node:http';
 import { GROUP, OWNER, USERS } from './recipe';
 
 const VALID_SECONDS = 24 * 3600;
@@ -33,4 +34,14 @@ export function issueTokens() {
     users,
     keySet: { keys: [{ ...keys.publicKey.export({ format: 'jwk' }), ...key }] },
   };
+}
+
+/** Returns the response of the auth plugin's `userinfo` endpoint. */
+export function describeUser(
+  { headers }: IncomingMessage,
+  users: Record<string, string[]>,
+): string {
+  const [, payload] = headers.authorization!.split('.');
+  const { sub } = JSON.parse(Buffer.from(payload, 'base64url').toString());
+  return JSON.stringify({ claims: { sub, ent: users[sub] } });
 }

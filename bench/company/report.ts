@@ -44,8 +44,12 @@ export function aim(
 ): void {
   const verdict = value <= max ? 'met' : 'MISSED';
   const result = format(value, unit).padStart(13);
+  const share = Number.isFinite(value / max) ? ` (${ratio(value, max)})` : '';
   aims.push(
-    `  ${name.padEnd(64)}${result}   at most ${format(max, unit)}: ${verdict}`,
+    `  ${name.padEnd(64)}${result}   at most ${format(
+      max,
+      unit,
+    )}: ${verdict}${share}`,
   );
 }
 

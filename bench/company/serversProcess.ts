@@ -6,6 +6,7 @@ import { GitServer } from '@promotions/testkit/git';
 import { forward } from '@promotions/testkit/http';
 import { hash } from 'node:crypto';
 import { serve } from './Child';
+import { describeUser } from './identity';
 
 const files = new Map<string, string>();
 const registryRequests: Record<string, number> = {};
@@ -30,11 +31,7 @@ export const commands = serve({
       },
       async forge(req, res) {
         if (req.url === '/auth/v1/userinfo') {
-          const [, payload] = req.headers.authorization!.split('.');
-          const { sub } = JSON.parse(
-            Buffer.from(payload, 'base64url').toString(),
-          );
-          res.end(JSON.stringify({ claims: { sub, ent: options.users[sub] } }));
+          res.end(describeUser(req, options.users));
           return true;
         }
         const file = files.get(req.url!);
