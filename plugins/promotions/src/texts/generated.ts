@@ -9,7 +9,7 @@ export const generatedTexts = {
     intro:
       'Start your own pipeline from this document, to change its stages or to promote from here. The history is kept.',
     commit:
-      'Commit both files. Your document replaces the generated one after the next catalog refresh.',
+      'Keep the Argo CD annotations, and commit both files. Your document replaces the generated one after the next catalog refresh.',
     download: 'Download',
     close: 'Close',
     unmatched: 'Applications in no stage',

@@ -135,6 +135,7 @@ export const pageTexts = {
     by: 'by {{name}}',
     policy: 'policy {{name}}',
     origin: 'origin {{name}}',
+    application: 'Argo CD ({{name}})',
     sender: 'sender {{name}}',
     service: 'service {{name}}',
     permission: 'users who can {{what}}',

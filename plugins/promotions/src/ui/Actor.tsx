@@ -4,6 +4,9 @@ import { useTexts } from '../texts/useTexts';
 import { parseActor } from '../model/actors';
 import { permissionText } from './permissionText';
 
+/** An Application that Promotions watches reports as `argocd:<cluster>/<namespace>/<name>`. */
+const APPLICATION_SENDER = /^argocd:.+\/([^/]+)$/;
+
 export interface ActorProps {
   actor: string;
   /** Omits the link, for long lists and for controls. */
@@ -23,6 +26,12 @@ export function useActorName(): (actor: string) => string {
         const label = permissionText(actor.name);
         const what: string = label ? t(label) : actor.name;
         return t('actor.permission', { what });
+      }
+      case 'sender': {
+        const [, application] = APPLICATION_SENDER.exec(actor.name) ?? [];
+        return application
+          ? t('actor.application', { name: application })
+          : t('actor.sender', { name: actor.name });
       }
       case 'system':
         return t('actor.system');

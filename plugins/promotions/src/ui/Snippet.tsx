@@ -12,7 +12,8 @@ export function Snippet(props: {
     <div>
       <Sentence text={props.instruction} />
       <div className={styles.snippet}>
-        <pre>{props.code.trimEnd()}</pre>
+        {/* eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- Long code scrolls by keyboard. */}
+        <pre tabIndex={0}>{props.code.trimEnd()}</pre>
         <CopyTextButton text={props.code} aria-label={props.copyLabel} />
       </div>
     </div>

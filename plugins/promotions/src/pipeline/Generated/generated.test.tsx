@@ -50,6 +50,7 @@ function apiWith(
     ...stage,
   });
   const freight = makeFreight('old', '', {
+    createdBy: 'sender:argocd:main/argocd/shop-dev',
     artifacts: [
       { kind: 'image', name: 'shop', repository: 'acme/shop', ...image },
     ],
@@ -90,6 +91,14 @@ describe('a generated pipeline', () => {
     );
   });
 
+  it('requests no warnings, because nobody edits its document', async () => {
+    const api = Object.assign(apiWith(), { getDocumentWarnings: jest.fn() });
+    renderOnEntity(<Stages />, api);
+    await findCard();
+
+    expect(api.getDocumentWarnings).not.toHaveBeenCalled();
+  });
+
   it('shows no error to a user who may not read the document', async () => {
     const getGeneratedDocument = () => Promise.reject(new NotFoundError());
     renderOnEntity(<Stages />, apiWith(), { fleet: { getGeneratedDocument } });
@@ -99,12 +108,13 @@ describe('a generated pipeline', () => {
     expect(screen.queryByRole('alert')).toBeNull();
   });
 
-  it('offers no way to add, reject or withdraw a version', async () => {
+  it('credits versions to Argo CD, and offers no way to change them', async () => {
     renderOnEntity(<PromotionsTab />, apiWith(), {
       search: '?freight=id-of-old',
     });
     await screen.findByText('Clear selection');
 
+    expect(screen.getByText('by Argo CD (shop-dev)')).toBeVisible();
     expect(
       screen.queryAllByRole('button', {
         name: /^(New version|Reject|Retract|Withdraw|Promote)/,

@@ -12,6 +12,7 @@ import { usePanelDecision } from './usePanelDecision';
 import { CLOSED_PANEL, TabState } from '../../navigation/useTabState';
 import { useTexts } from '../../texts/useTexts';
 import { findStage } from '../../model/findStage';
+import { isGenerated } from '../../model/generated';
 import { StageSnapshot } from '../../model/stageSnapshot';
 import { AutomationPausedAlert, Loading, Problem, useVersion } from '../../ui';
 import { DraftDialog, PromotionDraft } from '../../promotion/PromoteDialog';
@@ -133,7 +134,7 @@ export function PipelineView(props: PipelineViewProps) {
       {board?.automationPaused && <AutomationPausedAlert />}
       {board && <RemovedStages board={board} />}
       <DocumentErrors pipeline={pipeline} />
-      <DocumentWarnings pipeline={pipeline} />
+      {!isGenerated(pipeline) && <DocumentWarnings pipeline={pipeline} />}
       {pipeline.unconfirmed && (
         <IdentityNotice
           pipeline={pipeline}
