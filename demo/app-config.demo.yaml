@@ -26,6 +26,8 @@ catalog:
       target: ../../demo/catalog/handbook.yaml
     - type: file
       target: ../../demo/catalog/fleet.yaml
+    - type: file
+      target: ../../demo/catalog/annotated.yaml
     - type: url
       target: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/raw/podinfo/main/catalog-info.yaml
     - type: url
@@ -74,6 +76,15 @@ promotions:
     argocd:
       - cluster: main
         url: http://localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}
+  # A second simulated Argo CD, for the components that have only its annotations.
+  argocd:
+    instances:
+      - name: hosted
+        url: http://localhost:${PROMOTIONS_DEMO_CLUSTER_PORT:-7009}/argocd
+        token: not-a-real-token
+    annotations:
+      instances: [hosted]
+      projects: ['*']
   grants:
     - name: demo-components
       entities: { kind: Component }
@@ -112,6 +123,8 @@ promotions:
             paths: [dev]
           - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
             paths: [dev]
+        clusters:
+          - { cluster: hosted, namespaces: [argocd], names: ['*-dev'] }
     - name: staging
       title: Staging
       color: '#1565c0'
@@ -121,6 +134,8 @@ promotions:
             paths: ['staging*']
           - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
             paths: ['staging*']
+        clusters:
+          - { cluster: hosted, namespaces: [argocd], names: ['*-staging'] }
     - name: production
       title: Production
       color: '#c62828'
@@ -133,6 +148,9 @@ promotions:
             paths: [prod, eu, us, base]
         clusters:
           - { cluster: main, namespaces: [argocd], names: ['*-prod'] }
+          - cluster: hosted
+            namespaces: [argocd]
+            names: ['*-prod*', status-page]
     - name: payments
       title: Payments
       description: Component owners request a promotion, and two release managers approve it.

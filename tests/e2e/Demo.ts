@@ -209,6 +209,11 @@ export class Demo {
     await post(`${this.gitUrl}/admin/release`, { component });
   }
 
+  /** Deploys the next version to an Application of the hosted Argo CD. */
+  async deployHosted(application: string) {
+    await post(`${this.clusterUrl}/argocd/admin/release`, { application });
+  }
+
   async setHealth(component: string, target: string, healthy: boolean) {
     await post(`${this.clusterUrl}/admin/health`, {
       component,

@@ -49,6 +49,13 @@ export const pictures: Picture[] = [
     },
   },
   {
+    name: 'generated-light',
+    async open(rita) {
+      await rita.openPromotions('reviews');
+      await rita.page.getByText('Applications in no stage').waitFor();
+    },
+  },
+  {
     name: 'approvals',
     async open(rita) {
       await rita.open('/promotions/approvals');

@@ -13,6 +13,7 @@ import {
   DemoTarget,
   findComponent,
 } from '../components';
+import { HostedArgoCd } from '../hosted/HostedArgoCd';
 import { release } from '../releases/release';
 import { revertInGit } from '../releases/revert';
 import { ApplicationApi } from './ApplicationApi';
@@ -50,6 +51,7 @@ export interface SimulatedClusterOptions {
  */
 export class SimulatedCluster {
   readonly state: ClusterState;
+  readonly hosted: HostedArgoCd;
   private readonly poller: GitPoller;
   private readonly sender: EventSender;
   private readonly smokeTests: SmokeTests;
@@ -65,6 +67,7 @@ export class SimulatedCluster {
   constructor(private readonly options: SimulatedClusterOptions) {
     this.state = new ClusterState(options.stateFile);
     this.api = new ApplicationApi(this.state);
+    this.hosted = new HostedArgoCd(this.state);
     this.poller = new GitPoller(options.repositories);
     this.smokeTests = new SmokeTests(options.smokeMs ?? 3_000);
     this.sender = new EventSender({
@@ -167,6 +170,8 @@ export class SimulatedCluster {
         state: this.state,
         component: findComponent(first).name,
       });
+    } else if (kind === 'argocd') {
+      await this.hosted.serve(req, res);
     } else if (kind === 'apis') {
       await this.api.serve(req, res);
     } else if (req.method !== 'GET' && req.method !== 'HEAD') {

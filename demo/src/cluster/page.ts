@@ -36,7 +36,9 @@ export function sendClusterPage(
         second, simulates each rollout, serves health checks, and sends signed
         events to <a href="${backendUrl}">Backstage</a>. It also simulates Argo
         CD, smoke tests, a change calendar and a chat. The
-        <a href="${gitUrl}">repositories</a> are real.
+        <a href="${gitUrl}">repositories</a> are real. A
+        <a href="/argocd">second simulated Argo CD</a> has the components with
+        generated boards.
       </p>
       ${notice ? html`<p role="status"><strong>${notice}</strong></p>` : html``}
       ${deployed.map(component => componentTable(component, state, gitUrl))}
@@ -259,7 +261,7 @@ function versionOf({ version, revision }: Running): Html {
 }
 
 /** @param subject - completes the accessible name for screen readers */
-function button(
+export function button(
   action: string,
   fields: Record<string, string>,
   label: string,

@@ -1,5 +1,8 @@
 import { writeJson } from '@promotions/testkit/files';
-import { Application } from '@promotions/testkit/kubernetes';
+import {
+  Application,
+  SimulatedApplication,
+} from '@promotions/testkit/kubernetes';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 
@@ -83,6 +86,8 @@ export type Announcement = z.infer<typeof announcementSchema>;
 const stateSchema = z.object({
   targets: z.record(z.string(), targetSchema),
   applications: z.array(z.custom<Application>()).default([]),
+  /** Applications of the hosted Argo CD. */
+  hosted: z.array(z.custom<SimulatedApplication>()).default([]),
   /** Components that the change calendar blocks. */
   stopped: z.array(z.string()).default([]),
   /** Components for which the chat is available. */
@@ -131,6 +136,14 @@ export class ClusterState {
     const previous = this.findApplication(application.metadata.name);
     const others = this.applications.filter(it => it !== previous);
     this.state.applications = [...others, application];
+  }
+
+  get hosted(): SimulatedApplication[] {
+    return this.state.hosted;
+  }
+
+  set hosted(applications: SimulatedApplication[]) {
+    this.state.hosted = applications;
   }
 
   isStopped(component: string): boolean {

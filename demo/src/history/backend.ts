@@ -101,6 +101,7 @@ export async function startBackend(port: number) {
     async readDocuments() {
       await scheduler.triggerTask('read-documents');
       await scheduler.triggerTask('roll-out-templates');
+      await scheduler.triggerTask('generate-pipelines');
     },
     /** Resolves at the pipeline's next signal. Polling instead would take most of the CPU. */
     changed: (pipelineId: string) =>

@@ -10,6 +10,7 @@ import { startServices } from '../services';
 import { addresses, readSettings } from '../shared/settings';
 import { HistoryBackend, startBackend } from './backend';
 import { workday, WORKDAYS } from './calendar';
+import { deployReviews } from './hostedStory';
 import { SimulatedClock } from './SimulatedClock';
 import { planFreeze, stories } from './stories';
 import { Team } from './Team';
@@ -31,7 +32,10 @@ async function main(): Promise<void> {
   const backend = await startBackend(port);
   const company = { backend, services, clock, gitUrl: addresses(settings).git };
 
-  const ids = await readPipelines(backend, components.length);
+  const ids = await readPipelines(backend, [
+    ...components.map(({ name }) => name),
+    'reviews',
+  ]);
   await clock.run([
     ...Object.entries({ ...stories, ...templatedStories }).map(
       ([name, story]) => {
@@ -39,6 +43,7 @@ async function main(): Promise<void> {
         return () => story(new Team(company, name, id));
       },
     ),
+    () => deployReviews(company, ids.get('component:default/reviews')!),
     () => planFreeze(company),
   ]);
 
@@ -55,14 +60,12 @@ async function main(): Promise<void> {
 }
 
 /** Waits for the catalog, and returns the pipeline IDs by entity ref. */
-async function readPipelines(backend: HistoryBackend, count: number) {
+async function readPipelines(backend: HistoryBackend, names: string[]) {
   return until('the pipelines', async () => {
     await backend.readDocuments();
     const { items } = await backend.as('guest').listPipelines({ limit: 100 });
-    return (
-      items.length >= count &&
-      new Map(items.map(({ entityRef, id }) => [entityRef, id]))
-    );
+    const ids = new Map(items.map(({ entityRef, id }) => [entityRef, id]));
+    return names.every(name => ids.has(`component:default/${name}`)) && ids;
   });
 }
 

@@ -92,7 +92,8 @@ async function expectHistory(demo: Demo) {
   const busyDays = periods.filter(({ deployments }) => deployments > 0);
   expectTrue(busyDays.length >= 10, `${busyDays.length} days with deployments`);
   expectEqual([total.failures, total.rollbacks], [4, 4], 'failures, rollbacks');
-  expectEqual(total.leadTime.unknown, 0, 'unknown lead times');
+  // Argo CD reports no commit for the image of reviews.
+  expectEqual(total.leadTime.unknown, 1, 'unknown lead times');
 
   const { freezes } = await new Versions(demo, 'podinfo').stage('prod');
   expectEqual(freezes.length, 1, 'upcoming freezes');

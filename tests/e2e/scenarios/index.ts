@@ -9,6 +9,7 @@ import { crashes } from './crashes';
 import { diamond } from './diamond';
 import { documents } from './documents';
 import { environments } from './environments';
+import { generated } from './generated';
 import { duringFreeze, rollback, losingHealth, suspect } from './rollback';
 import { lastMonth } from './lastMonth';
 import { legacy } from './legacy';
@@ -35,6 +36,7 @@ export const scenarios: Scenario[] = [
   ...withEachInput(approving),
   ...tasks,
   recipe,
+  generated,
   // The second story reuses the version that the first one unblocks.
   ...withEachInput(refused, rollback),
   losingHealth,

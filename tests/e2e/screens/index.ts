@@ -1,5 +1,6 @@
 import { entityScreens } from './entity';
 import { extremeScreens } from './extremes';
+import { generatedScreens } from './generated';
 import { identityScreens } from './identity';
 import { measurementScreens } from './measurements';
 import { outsideChangeScreens } from './outsideChanges';
@@ -20,6 +21,7 @@ export const screens: Screen[] = [
   ...stateScreens,
   ...entityScreens,
   ...identityScreens,
+  ...generatedScreens,
   ...pageScreens,
   ...versionScreens,
   ...extremeScreens,

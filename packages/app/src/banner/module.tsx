@@ -9,18 +9,18 @@ import { DemoBanner } from './DemoBanner';
 
 const { reactElement } = coreExtensionData;
 
-/** The component that the demo opens on, as `app/routes` in app-config.yaml redirects. */
-const FIRST_COMPONENT = '/component/orders/';
+/** The component that the demo opens on, and those whose whole board comes from a simulated Argo CD. */
+const WITH_BANNER = /\/component\/(orders|reviews|status-page)\//;
 
-function FirstTabBanner() {
-  return useLocation().pathname.includes(FIRST_COMPONENT) ? (
+function TabBanner() {
+  return WITH_BANNER.test(useLocation().pathname) ? (
     <Box mb="3">
       <DemoBanner />
     </Box>
   ) : null;
 }
 
-/** Adds the demo's banner above the pages of Promotions, and to the tab that the demo opens on. */
+/** Adds the demo's banner above the pages of Promotions, and to some tabs. */
 export const bannerModule = createFrontendModule({
   pluginId: 'promotions',
   extensions: [
@@ -45,7 +45,7 @@ export const bannerModule = createFrontendModule({
           ...tab,
           reactElement(
             <>
-              <FirstTabBanner />
+              <TabBanner />
               {tab.get(reactElement)}
             </>,
           ),
