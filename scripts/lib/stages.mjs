@@ -61,6 +61,29 @@ const e2e = (...args) => ({
   programs: ['chromium', 'docker-registry', 'git'],
 });
 
+const argoCdScenarios = (name, cases) => ({
+  ...jest(
+    name,
+    {
+      PROMOTIONS_TEST_SUITE: 'integration',
+      PROMOTIONS_ARGOCD_CASES: cases,
+    },
+    'src/argocd.integration',
+  ),
+  programs: [
+    'etcd',
+    'kube-apiserver',
+    'kube-controller-manager',
+    'openssl',
+    'argocd',
+    'redis-server',
+    'ip',
+    'unshare',
+    'git',
+    'helm',
+  ],
+});
+
 const INTEGRATION_PROGRAMS = [
   'curl',
   'docker-registry',
@@ -239,28 +262,8 @@ export const suites = {
     mcp: { command: typescript('tests/installation/mcp.ts') },
     'from-git': installation('--git'),
     'more-e2e': e2e(),
-    argocd: {
-      ...jest(
-        'argocd',
-        {
-          PROMOTIONS_TEST_SUITE: 'integration',
-          PROMOTIONS_ARGOCD_CASES: 'release',
-        },
-        'src/argocd.integration',
-      ),
-      programs: [
-        'etcd',
-        'kube-apiserver',
-        'kube-controller-manager',
-        'openssl',
-        'argocd',
-        'redis-server',
-        'ip',
-        'unshare',
-        'git',
-        'helm',
-      ],
-    },
+    argocd: argoCdScenarios('argocd', 'release'),
+    'argocd-api': argoCdScenarios('argocd-api', 'api'),
     // Also requires the folder that PROMOTIONS_FLUX_DIR names.
     flux: {
       ...jest(

@@ -1,6 +1,12 @@
-import { HYDRATE, isRefreshing, REFRESH } from '../argocd/application';
+import {
+  Application,
+  HYDRATE,
+  isRefreshing,
+  REFRESH,
+} from '../argocd/application';
 import { reminder, REMINDER_INTERVAL_MS } from '../argocd/reminder';
 import { Kind, KubeObject } from '../cluster';
+import { ArgoCdApi, CONFIG_MAPS, SECRETS } from './ArgoCdApi';
 import { ArgoCdPrograms } from './ArgoCdPrograms';
 import { ControlPlane } from './ControlPlane';
 import { SimulatedWorkloads } from './SimulatedWorkloads';
@@ -8,9 +14,6 @@ import { until } from './until';
 
 export const ARGOCD_NAMESPACE = 'argocd';
 const IN_CLUSTER = 'https://kubernetes.default.svc';
-
-const CONFIG_MAPS: Kind = { apiVersion: 'v1', plural: 'configmaps' };
-const SECRETS: Kind = { apiVersion: 'v1', plural: 'secrets' };
 
 const argoKind = (kind: string): Kind => ({
   apiVersion: 'argoproj.io/v1alpha1',
@@ -54,6 +57,7 @@ export interface ArgoApplication extends KubeObject {
 export class ArgoCd {
   readonly workloads: SimulatedWorkloads;
   readonly #programs: ArgoCdPrograms;
+  #api?: ArgoCdApi;
 
   private constructor(
     readonly plane: ControlPlane,
@@ -84,6 +88,16 @@ export class ArgoCd {
     return this.#programs.startApi();
   }
 
+  async startSecureApi(): Promise<ArgoCdApi> {
+    await ArgoCdApi.configure(this.#cluster, this.plane.tls);
+    this.#api = new ArgoCdApi(
+      await this.#programs.startSecureApi(),
+      this.plane,
+    );
+    await this.#api.createTokens();
+    return this.#api;
+  }
+
   /** Starts the notifications controller, which can reach only `port` on loopback. */
   async startNotifications(options: {
     port: number;
@@ -99,6 +113,7 @@ export class ArgoCd {
   }
 
   async stop(): Promise<void> {
+    this.#api?.stop();
     await this.workloads.stop();
     await this.#programs.stop();
     await this.plane.stop();
@@ -163,7 +178,11 @@ export class ArgoCd {
   }
 
   withoutRepoServer(during: () => Promise<void>): Promise<void> {
-    return this.#programs.withoutRepoServer(during);
+    return this.#programs.without('repo-server', during);
+  }
+
+  withoutApi(during: () => Promise<void>): Promise<void> {
+    return this.#programs.without('server', during);
   }
 
   async patchApplication(name: string, patch: object): Promise<void> {
@@ -192,7 +211,8 @@ export class ArgoCd {
         await this.patchApplication(name, { metadata: { annotations } });
       }
       const application = await this.application(name);
-      return !isRefreshing({ metadata: application.metadata }) && application;
+      const { metadata, spec } = application as Application;
+      return !isRefreshing({ metadata, spec }) && application;
     });
   }
 

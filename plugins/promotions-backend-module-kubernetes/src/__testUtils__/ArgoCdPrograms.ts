@@ -16,7 +16,11 @@ export class ArgoCdPrograms {
   readonly #folder = mkdtempSync(join(tmpdir(), 'argocd-'));
   readonly #network = new IsolatedNetwork(this.#folder);
   readonly #programs: Program[] = [];
-  #repoServer!: { program: Program; args: ProgramArguments };
+  /** The last server of each name. */
+  readonly #servers = new Map<
+    string,
+    { program: Program; args: ProgramArguments }
+  >();
   #ports!: { redis: number; repoServer: number };
 
   constructor(
@@ -65,6 +69,16 @@ export class ArgoCdPrograms {
     return `http://${HOST}:${port}`;
   }
 
+  /** Starts the API server with TLS, authentication and a path prefix, and returns its URL. */
+  async startSecureApi(): Promise<string> {
+    const rootpath = '/argo';
+    const port = await this.#startServer('server', {
+      ...this.#clientFlags,
+      rootpath,
+    });
+    return `https://${HOST}:${port}${rootpath}`;
+  }
+
   /** @param port - the loopback port that notifications go to */
   startNotifications(port: number): Promise<void> {
     return this.#startController('notifications', [port], {
@@ -82,16 +96,20 @@ export class ArgoCdPrograms {
     });
   }
 
-  /** Stops the repo server, and starts it again on its port after `during`. */
-  async withoutRepoServer(during: () => Promise<void>): Promise<void> {
-    const { program, args } = this.#repoServer;
+  /** Stops a server, and starts it again on its port after `during`. */
+  async without(
+    name: 'repo-server' | 'server',
+    during: () => Promise<void>,
+  ): Promise<void> {
+    const server = this.#servers.get(name)!;
+    const { program, args } = server;
     this.#programs.splice(this.#programs.indexOf(program), 1);
     await program.stop();
     try {
       await during();
     } finally {
-      this.#repoServer.program = new Program(...args);
-      this.#programs.push(this.#repoServer.program);
+      server.program = new Program(...args);
+      this.#programs.push(server.program);
     }
   }
 
@@ -126,9 +144,7 @@ export class ArgoCdPrograms {
     });
     const program = new Program(...component);
     this.#programs.push(program);
-    if (name === 'repo-server') {
-      this.#repoServer = { program, args: component };
-    }
+    this.#servers.set(name, { program, args: component });
     await until(() => {
       this.assertRunning();
       return fetch(`http://${HOST}:${metricsPort}/metrics`, {
@@ -155,7 +171,7 @@ export class ArgoCdPrograms {
   /** One binary contains all components. */
   #component(name: string, flags: ProgramArguments[1]): ProgramArguments {
     const home = join(this.#folder, name);
-    mkdirSync(home);
+    mkdirSync(home, { recursive: true });
     const env = {
       HOME: home,
       TMPDIR: home,

@@ -78,6 +78,10 @@ export class ControlPlane {
     };
   }
 
+  get certificateFile(): string {
+    return this.#server.file('cert');
+  }
+
   /** Path of an administrator's kubeconfig file. */
   get kubeconfig(): string {
     return this.#server.file('kubeconfig');

@@ -19,6 +19,9 @@ export const [example, { promotions }, role, binding, ownAccount] = blocksOf(
 export const gitopsRole = blocksOf('integrations/argo-cd-and-flux.md').find(
   ({ kind }) => kind === 'ClusterRole',
 );
+export const [, argoCdAccount, argoCdRole] = blocksOf(
+  'integrations/argo-cd-api.md',
+);
 
 export const job = (namespace: string, more = {}) => ({
   uses: 'kubernetes-job',

@@ -132,7 +132,7 @@ export function hasRunningHook({ status }: Application): boolean {
 
 export function isRefreshing({ metadata, spec }: Application): boolean {
   // Argo CD's API also requests a hydration for Applications without a hydrator.
-  const keys = spec && !spec.sourceHydrator ? [REFRESH] : [REFRESH, HYDRATE];
+  const keys = spec?.sourceHydrator ? [REFRESH, HYDRATE] : [REFRESH];
   return keys.some(key => metadata.annotations?.[key]);
 }
 

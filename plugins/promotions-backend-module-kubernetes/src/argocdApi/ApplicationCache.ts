@@ -51,11 +51,11 @@ export class ApplicationCache {
     const summary = toSummary(application);
     this.index.update(application, { isListed: true });
     this.#removed.delete(keyOf(summary));
-    const images =
-      this.index.find(summary)?.state?.images ?? this.find(summary)?.images;
+    const state = this.index.find(summary)?.state;
+    const images = state?.images ?? this.find(summary)?.images;
     this.#store({ ...summary, images });
     // The result of a running sync will probably name the images.
-    if (this.#loadsImages && !application.operation) {
+    if (this.#loadsImages && state?.reason !== 'Syncing') {
       void this.#loadImages(summary);
     }
   }

@@ -15,10 +15,17 @@ export type Integration =
   /** A user syncs; Promotions polls Argo CD's API. */
   | 'polling';
 
+/** The cluster name of each transport. The Kubernetes plugin lists only the first. */
+export const CLUSTERS = { kubernetes: 'test', api: 'hosted' };
+
+export type Transport = keyof typeof CLUSTERS;
+
 export interface Scenario {
   title: string;
   /** The scenario runs once with each. */
   integrations: Integration[];
+  /** CI also runs it with this integration over Argo CD's API. */
+  overApi?: Integration;
   /** Added to the repository, next to the chart. */
   files?: Record<string, string>;
   /** Sets the version with `argocd-update`, instead of committing it. */

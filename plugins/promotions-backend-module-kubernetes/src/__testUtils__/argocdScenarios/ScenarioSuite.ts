@@ -14,7 +14,7 @@ import kubernetesModule from '../..';
 import { ArgoCd, ARGOCD_NAMESPACE } from '../ArgoCd';
 import { CHART } from './chart';
 import { pipelineDocument } from './pipeline';
-import { Integration, Scenario } from './Scenario';
+import { CLUSTERS, Integration, Scenario, Transport } from './Scenario';
 import { Shop } from './Shop';
 
 const SENDER = { name: 'argocd-eu', secret: 'the-secret-of-argo-cd' };
@@ -24,6 +24,7 @@ export interface ScenarioCase {
   name: string;
   scenario: Scenario;
   integration: Integration;
+  transport: Transport;
 }
 
 /** One Argo CD and one backend, with a component and a git repository for each case. */
@@ -38,6 +39,8 @@ export class ScenarioSuite {
 
   async start(...options: Parameters<typeof ArgoCd.start>): Promise<void> {
     this.#argoCd = await ArgoCd.start(...options);
+    const { url, tokens } = await this.#argoCd.startSecureApi();
+    const instances = [{ name: CLUSTERS.api, url, token: tokens.promotions }];
     const documents: Record<string, string> = {};
     for (const item of this.cases) {
       const remote = await this.#startRemote(item);
@@ -54,7 +57,12 @@ export class ScenarioSuite {
         provideService(coreServices.discovery, this.#argoCd.plane.discovery),
       ],
       documents,
-      config: { promotions: this.#config(await this.#argoCd.startApi()) },
+      config: {
+        promotions: {
+          ...this.#config(await this.#argoCd.startApi()),
+          argocd: { instances },
+        },
+      },
     });
     // Backstage's test backend listens on all interfaces.
     const { server } = this.#backend;
@@ -77,7 +85,12 @@ export class ScenarioSuite {
     return result;
   }
 
-  async #run({ name, scenario, integration }: ScenarioCase): Promise<void> {
+  async #run({
+    name,
+    scenario,
+    integration,
+    transport,
+  }: ScenarioCase): Promise<void> {
     const client = this.#backend.as('ada');
     const entityRef = `component:default/${name}`;
     const [pipeline] = (await client.listPipelines({ entityRef })).items;
@@ -86,6 +99,7 @@ export class ScenarioSuite {
     const shop = new Shop(name, integration, remote, this.#argoCd, {
       client,
       pipelineId: pipeline.id,
+      transport,
       poll: () => this.#backend.runTask(`ask-${SENDER.name}`),
     });
     try {
@@ -116,7 +130,10 @@ export class ScenarioSuite {
       url,
       allowLoopback: true,
     }));
-    const clusters = [{ cluster: 'test', namespaces: [ARGOCD_NAMESPACE] }];
+    const clusters = Object.values(CLUSTERS).map(cluster => ({
+      cluster,
+      namespaces: [ARGOCD_NAMESPACE],
+    }));
     return {
       limits: { drain: '1s' },
       grants: [{ name: 'shops', repositories, clusters }],

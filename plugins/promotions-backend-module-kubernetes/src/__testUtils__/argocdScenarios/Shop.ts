@@ -13,7 +13,7 @@ import { PodState, WorkloadPod } from '../SimulatedWorkloads';
 import { until } from '../until';
 import { APP_IMAGE, VALUES_FILE } from './chart';
 import { STAGE } from './pipeline';
-import { Integration } from './Scenario';
+import { Integration, Transport } from './Scenario';
 
 export const DEPLOYMENTS: Kind = {
   apiVersion: 'apps/v1',
@@ -43,6 +43,7 @@ export class Shop {
     readonly backend: {
       client: PromotionsClient;
       pipelineId: string;
+      transport: Transport;
       /** Polls Argo CD now, instead of at the sender's interval. */
       poll(): Promise<void>;
     },

@@ -25,6 +25,7 @@ export const deploymentScenarios: Scenario[] = [
   {
     title: 'waits for every Application that a label selects',
     integrations: ['argocd-sync', 'argocd-sync-and-condition'],
+    overApi: 'argocd-sync-and-condition',
     byLabel: true,
     async run(shop) {
       const slow = `${shop.name}-slow`;

@@ -1,6 +1,6 @@
 import { ARGOCD_NAMESPACE } from '../ArgoCd';
 import { VALUES_FILE } from './chart';
-import { Integration, Scenario } from './Scenario';
+import { CLUSTERS, Integration, Scenario, Transport } from './Scenario';
 
 export const STAGE = 'prod';
 
@@ -20,10 +20,11 @@ export function pipelineDocument(options: {
   repository: string;
   integration: Integration;
   scenario: Scenario;
+  transport: Transport;
 }): string {
   const { name, repository, integration, scenario } = options;
   const applications = {
-    cluster: 'test',
+    cluster: CLUSTERS[options.transport],
     namespace: ARGOCD_NAMESPACE,
     ...(scenario.byLabel ? { selector: `shop=${name}` } : { name }),
   };

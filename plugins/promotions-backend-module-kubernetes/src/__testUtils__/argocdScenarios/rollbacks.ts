@@ -153,6 +153,7 @@ export const rollbackScenarios: Scenario[] = [
   },
   {
     title: 'terminates the sync of a version that is rolled back',
+    overApi: 'argocd-sync-and-auto-sync',
     integrations: ['argocd-sync-and-auto-sync'],
     files: SMOKE_TEST_HOOK,
     async run(shop) {

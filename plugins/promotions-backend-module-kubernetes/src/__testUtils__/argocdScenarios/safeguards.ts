@@ -76,7 +76,10 @@ export const safeguardScenarios: Scenario[] = [
             message: `Waiting for the sync window of ${name} to open.`,
           });
         }
-        if (integration !== 'argocd-sync-and-auto-sync') {
+        // Over the API, the step postpones its sync, so the Application shows no blocked one.
+        const isQueued =
+          !shop.hasAutoSync && shop.backend.transport === 'kubernetes';
+        if (integration === 'auto-sync' || isQueued) {
           await shop.waitFor(async () =>
             (
               await shop.stage()
