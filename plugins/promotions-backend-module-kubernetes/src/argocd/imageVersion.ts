@@ -18,6 +18,11 @@ export function isImageSource(from: string | string[]): from is string {
   );
 }
 
+type GivenImages = Pick<
+  NonNullable<ArgoCdState['deployment']>,
+  'phase' | 'givenImages' | 'isIncomplete'
+>;
+
 /**
  * Returns the deployment of an external stage whose version is an image. The whole
  * image is the revision, so that it can become a version without a registry.
@@ -25,7 +30,7 @@ export function isImageSource(from: string | string[]): from is string {
  * @returns undefined if Argo CD does not say which images the workloads were given
  */
 export function findImageDeployment(
-  { deployment }: ArgoCdState,
+  deployment: GivenImages | undefined,
   from: string,
 ): Omit<SeenDeployment, 'place'> | undefined {
   if (!deployment?.givenImages?.length) {

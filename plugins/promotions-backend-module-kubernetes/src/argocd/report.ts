@@ -69,6 +69,12 @@ const MEANINGS: Partial<Record<string, string>> = {
     'Resume the resource. If it is meant to stay suspended, define a health check for its kind in argocd-cm.',
 };
 
+const PHASES = {
+  True: 'Succeeded',
+  False: 'Failed',
+  Unknown: 'Started',
+} as const;
+
 const SUMMARIES: Partial<Record<string, string>> = {
   [ROLLOUT_PAUSED]: 'is paused',
   [SYNC_WINDOW_CLOSED]: 'is waiting for its sync window',
@@ -223,15 +229,21 @@ function withImageDeployment(
   config: ReportConfig,
 ): ConditionReport {
   const { revisionFrom: from } = config;
-  const seen = isImageSource(from) && findImageDeployment(state, from);
-  if (seen) {
-    const deployment = { ...seenAt(config, seen.phase, []), ...seen };
-    return { ...report, deployment };
-  }
-  // The failure belongs to no version, as when a hook with another image fails.
-  return hasFailedSync(state)
-    ? { ...report, diagnosis: { ...report.diagnosis, notApplied: true } }
-    : report;
+  const find = (given: Parameters<typeof findImageDeployment>[0]) =>
+    isImageSource(from) ? findImageDeployment(given, from) : undefined;
+  const synced = find(state.deployment);
+  // After a partial or failed sync, only the workloads show what runs.
+  const seen =
+    synced ?? find({ phase: PHASES[state.status], givenImages: state.images });
+  return {
+    ...report,
+    ...(seen && { deployment: { ...seenAt(config, seen.phase, []), ...seen } }),
+    // The failure belongs to no version, as when a hook with another image fails.
+    ...(!synced &&
+      hasFailedSync(state) && {
+        diagnosis: { ...report.diagnosis, notApplied: true },
+      }),
+  };
 }
 
 function hasFailedSync({ deployment }: ApplicationState) {

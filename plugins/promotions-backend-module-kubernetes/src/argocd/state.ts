@@ -37,6 +37,8 @@ export interface ApplicationState extends ArgoCdState {
   /** Set while the automated sync has not started to deploy a new revision. */
   unsynced?: WindowSubject;
   applied?: AppliedSync;
+  /** The images that the workloads have now. Only Argo CD's API provides them. */
+  images?: string[];
   /** The unhealthy resources that Argo CD names. */
   unhealthy?: Array<{ kind: string; images: string[] }>;
 }

@@ -158,13 +158,7 @@ export class ApiTransport implements ArgoCdTransport {
     state: ApiState,
   ): Promise<ApplicationState> {
     const { imageQuery, deployment } = state;
-    // The workloads may still have the previous version, which a failed sync must not be blamed on.
-    if (
-      !config.external ||
-      !imageQuery ||
-      !deployment ||
-      deployment.isIncomplete
-    ) {
+    if (!config.external || !imageQuery || state.reason === 'Syncing') {
       return state;
     }
     const lookup = this.instance.cache.images.get(config, imageQuery);
@@ -175,7 +169,12 @@ export class ApiTransport implements ArgoCdTransport {
     }
     return {
       ...state,
-      deployment: { ...deployment, givenImages: images ?? [] },
+      images,
+      // The workloads may still have the previous version, which a failed sync must not be blamed on.
+      ...(deployment &&
+        !deployment.isIncomplete && {
+          deployment: { ...deployment, givenImages: images ?? [] },
+        }),
     };
   }
 }

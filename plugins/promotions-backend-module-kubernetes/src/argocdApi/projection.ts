@@ -17,8 +17,6 @@ export interface ImageQuery {
 
 /** The cached part of an Application. Without `images` and `imageQuery`, no workload exists yet. */
 export interface ApiState extends ApplicationState {
-  /** Set if the last sync names the images of all workloads. */
-  images?: string[];
   imageQuery?: ImageQuery;
 }
 
