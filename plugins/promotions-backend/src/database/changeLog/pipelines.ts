@@ -12,7 +12,7 @@ import { createHash } from 'node:crypto';
 import { Environments } from '../../outbound/environments/Environments';
 import { isTemplateRef } from '../identityMatching/locations';
 import { describeMadeExternal, listMadeExternal } from './madeExternal';
-import { hasDeclaredDocument } from '../pipelines/generatedMark';
+import { hasDeclaredDocument } from '../tables/generatedMark';
 import { newId } from '../sql/ids';
 import { fromJson, fromOptionalJson } from '../sql/rows';
 import { environmentsIn } from '../transactionContext';

@@ -5,7 +5,7 @@ import {
 import { isMuted } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { resolutionAlert, writeOutbox } from '../outbox/outbox';
-import { selectGeneratedMark } from '../pipelines/generatedMark';
+import { selectGeneratedMark } from '../tables/generatedMark';
 import { isSubscribed } from '../pipelines/originNotes';
 import { fromJson, fromOptionalJson, Millis } from '../sql/rows';
 import { Alert } from '../types/outboxMessages';

@@ -11,7 +11,7 @@ import {
   replacedIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { selectGeneratedMark } from './generatedMark';
+import { selectGeneratedMark } from '../tables/generatedMark';
 import { readVersionRecords } from './versionRecords';
 import { HAS_RENAMED_STAGE } from './stageRenames';
 import { keyIn } from '../sql/dialect';

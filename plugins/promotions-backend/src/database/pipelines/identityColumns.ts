@@ -12,7 +12,7 @@ import { fileOf, hasSameHome } from '../identityMatching/locations';
 import { isWritten, Unchecked } from '../identityMatching/resemblance';
 import { fromJson, fromOptionalJson, toJson } from '../sql/rows';
 import { PipelineRow } from '../tables/pipelines';
-import { hasDeclaredDocument } from './generatedMark';
+import { hasDeclaredDocument } from '../tables/generatedMark';
 
 type IdentityColumns = Pick<
   PipelineRow,

@@ -2,7 +2,7 @@ import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { asJson } from '../sql/dialect';
 import { fromJson } from '../sql/rows';
-import { PipelineRow } from '../tables/pipelines';
+import { PipelineRow } from './pipelines';
 
 /*
  * The reference does not tell whether a pipeline is generated: while a team's
