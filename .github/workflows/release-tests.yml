@@ -17,7 +17,7 @@ jobs:
       matrix:
         stages:
           - installation other-apps from-git mcp
-          - yarn-test more-e2e argocd
+          - yarn-test more-e2e argocd argocd-api
           - upgrade slow postgres bad-days all-faults
     uses: ./.github/workflows/suite.yml
     with:
