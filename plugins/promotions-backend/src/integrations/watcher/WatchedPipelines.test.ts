@@ -37,6 +37,21 @@ describeSqlite('WatchedPipelines', databases => {
     expect(watch).toHaveBeenCalledTimes(2);
   });
 
+  it('reads the documents of several pipelines in one query', async () => {
+    const { store } = await storeWithPipeline(databases);
+    await store.savePipelineDocument(
+      goodDocument({ entityRef: 'component:default/blog' }),
+      NOW,
+    );
+    const read = jest.spyOn(store, 'readDeclared');
+    const watch = jest.fn();
+
+    await new WatchedPipelines(store, { watch, forget: () => {} }).sync();
+
+    expect(read).toHaveBeenCalledTimes(1);
+    expect(watch).toHaveBeenCalledTimes(2);
+  });
+
   it('renews watches when freight returns with the same health checks', async () => {
     const { store, id, change } = await storeWithPipeline(databases);
     await change({ freightCreated: [freight(1), freight(2)] });

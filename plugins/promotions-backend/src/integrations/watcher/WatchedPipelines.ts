@@ -8,6 +8,8 @@ import { Coalescer } from '../../lib/Coalescer';
 import { Watcher } from './Watcher';
 
 const PAGE_SIZE = 500;
+/** Documents are large. */
+const DOCUMENT_BATCH_SIZE = 25;
 const BATCH_WINDOW_MS = 100;
 
 interface Watched {
@@ -36,14 +38,22 @@ export class WatchedPipelines {
       batchScheduleFn: read => setTimeout(read, BATCH_WINDOW_MS),
     },
   );
+  /** Pipelines that are loaded in one batch also claim and extend their probes in one. */
+  readonly #documents = new DataLoader<string, Pipeline | undefined>(
+    async ids => {
+      const all = await this.store.readDeclared([...ids]);
+      return ids.map(id => all.find(it => it.id === id)?.pipeline);
+    },
+    { cache: false },
+  );
 
   constructor(
     private readonly store: Pick<
       Store,
       | 'getPipeline'
-      | 'getPipelineDocument'
       | 'listHealthChecks'
       | 'listPipelines'
+      | 'readDeclared'
       | 'readDocumentsRevision'
     >,
     private readonly watcher: Pick<Watcher, 'watch' | 'forget'>,
@@ -70,11 +80,13 @@ export class WatchedPipelines {
     let cursor: string | undefined;
     do {
       const page = await this.store.listPipelines({ limit: PAGE_SIZE, cursor });
-      for (const summary of page.items) {
-        if (summary.state !== 'Archived') {
-          seen.add(summary.id);
-          await this.#follow(summary, checks.get(summary.id) ?? []);
-        }
+      const active = page.items.filter(({ state }) => state !== 'Archived');
+      active.forEach(({ id }) => seen.add(id));
+      while (active.length > 0) {
+        const batch = active.splice(0, DOCUMENT_BATCH_SIZE);
+        await Promise.all(
+          batch.map(it => this.#follow(it, checks.get(it.id) ?? [])),
+        );
       }
       cursor = page.nextCursor;
     } while (cursor !== undefined);
@@ -124,8 +136,7 @@ export class WatchedPipelines {
     ) {
       return;
     }
-    const pipeline =
-      written ?? (await this.store.getPipelineDocument(id))?.pipeline;
+    const pipeline = written ?? (await this.#documents.load(id));
     if (!pipeline) {
       return;
     }
