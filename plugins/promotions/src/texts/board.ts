@@ -408,6 +408,7 @@ export const boardTexts = {
     failedHere: 'Failed here',
     upToDate: 'Up to date',
     external: 'Deployed by another tool',
+    unknownVersion: 'Unknown version. {{advice}}.',
     latest:
       'Cannot tell builds of `latest` apart. Deploy a unique tag or a digest.',
     next: 'Next',

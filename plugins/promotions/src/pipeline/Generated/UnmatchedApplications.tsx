@@ -17,7 +17,7 @@ export function UnmatchedApplications({
     <Section title={t('generated.unmatched')} note={unmatched.length}>
       <PagedRows
         rows={unmatched}
-        keyOf={applicationKey}
+        keyOf={it => applicationKey(it)}
         columns={[
           {
             heading: t('generated.application'),

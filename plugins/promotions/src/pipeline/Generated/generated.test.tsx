@@ -10,6 +10,7 @@ import { GENERATED_REF } from '@promotions/backstage-plugin-promotions-common/en
 import {
   ago,
   makeBoard,
+  makeCondition,
   makeDecision,
   makeFreight,
   makeStage,
@@ -114,7 +115,7 @@ describe('a generated pipeline', () => {
     });
     await screen.findByText('Clear selection');
 
-    expect(screen.getByText('by Argo CD (shop-dev)')).toBeVisible();
+    expect(screen.getByText(/^by Argo CD \(shop-dev\)/)).toBeVisible();
     expect(
       screen.queryAllByRole('button', {
         name: /^(New version|Reject|Retract|Withdraw|Promote)/,
@@ -130,7 +131,15 @@ describe('a generated pipeline', () => {
     expect(panel.queryByRole('button', { name: /^Reject/ })).toBeNull();
   });
 
-  it('shows the images if the version is ambiguous', async () => {
+  it('links to Argo CD from the card of an unhealthy stage', async () => {
+    const conditions = [makeCondition('dev', 'Healthy', { status: 'False' })];
+    const links = [{ title: 'Argo CD', url: URL }];
+    renderOnEntity(<Stages />, apiWith({ conditions, links }));
+
+    expect(await screen.findByTestId('incident')).toHaveTextContent('Argo CD');
+  });
+
+  it('shows the images and health if the version is ambiguous', async () => {
     const [target] = makeStage('dev', 'old').targets;
     const state = {
       ...target.state!,
@@ -142,11 +151,17 @@ describe('a generated pipeline', () => {
     const targets = [{ ...target, state }];
     renderOnEntity(
       <Stages />,
-      apiWith({ current: [], run: undefined, targets }),
+      apiWith({
+        current: [],
+        run: undefined,
+        actual: { freight: [], value: state.value, source: 'running' },
+        targets,
+        conditions: [makeCondition('dev', 'Healthy')],
+      }),
     );
 
     expect(await findCard()).toHaveTextContent(
-      /api:1.2.0, redis:7.*Set promotions\/image/,
+      /api:1.2.0, redis:7.*Unknown version. Set promotions\/image.*Healthy/,
     );
   });
 });

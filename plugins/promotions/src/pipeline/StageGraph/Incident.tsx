@@ -1,4 +1,5 @@
 import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isGenerated } from '../../model/generated';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge } from '../../ui';
 import { useShortList } from '../../ui/useShortList';
@@ -12,6 +13,7 @@ import { IncidentSentence, needsTitle } from './IncidentSentence';
 import { Message } from './Message';
 import { NextVersion } from './NextVersion';
 import { CardPartProps } from './props';
+import { StageLinks } from './StageLinks';
 import styles from './StageCard.module.css';
 
 /**
@@ -61,6 +63,8 @@ export function Incident(props: CardPartProps & { offer: CardOffer }) {
           ))}
         </ul>
       )}
+      {/* Only Argo CD shows the failure's message. */}
+      {isGenerated(props.board.pipeline) && <StageLinks stage={stage} />}
       {note === 'external' && (
         <p className={styles.secondary}>{t('stageCard.external')}</p>
       )}

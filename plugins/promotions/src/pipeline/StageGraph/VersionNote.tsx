@@ -32,11 +32,16 @@ export function VersionNote({ stage, live, nameOf }: CardPartProps) {
     ({ kind, cause }) =>
       (kind === 'unknownVersion' || kind === 'notReported') && cause.message,
   );
+  // The headline already lists the images that the summary would repeat.
+  const [advice] = stage.targets.flatMap(
+    ({ state }) => state?.diagnosis?.noVersion ?? [],
+  );
   const runsLatest = actual?.freight.some(id =>
     live.freightById.get(id)?.artifacts.some(isUnpinnedLatest),
   );
   const sentences = [
-    unmatched?.summary,
+    unmatched &&
+      (advice ? t('stageCard.unknownVersion', { advice }) : unmatched.summary),
     stage.external && runsLatest && t('stageCard.latest'),
     current.length === 0 &&
       takesPromotions(stage) &&

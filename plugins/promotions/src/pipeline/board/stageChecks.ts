@@ -78,7 +78,9 @@ const DERIVED_TYPES = new Set([
 export function stageChecks(stage: BoardStage): StageCheck[] {
   const { run, controlFlow, current } = stage;
   const hasVersion = !controlFlow && current.length > 0;
-  const reported = (hasVersion ? reportedChecks(stage) : []).map(check => ({
+  // An external stage can run something that is none of the pipeline's versions.
+  const isRunning = hasVersion || (stage.external && stage.actual);
+  const reported = (isRunning ? reportedChecks(stage) : []).map(check => ({
     ...check,
     hasPassed: check.tone === 'success',
   }));
