@@ -100,6 +100,15 @@ it('orders tags without an order by their stages', async () => {
   ]);
 });
 
+it('keeps a board beside many previews', async () => {
+  for (let n = 0; n < 110; n++) {
+    argoCd.put({ name: `shop-pr-${n}`, labels, images: [`acme/shop:pr-${n}`] });
+  }
+  await start();
+
+  await portal.expectCards('shop', ...AT_REST);
+});
+
 it('asks which of several images is the version', async () => {
   argoCd.put({ name: 'blog', images: ['acme/web:2.0.0', 'redis:7'] });
   await start({ components: { blog: { 'argocd/app-name': 'blog' } } });
@@ -217,6 +226,59 @@ describe("a team's own document", () => {
     await portal.annotate('shop', 'promotions/pipeline-ref');
     await portal.declare('shop', document);
     expect(await portal.findId('shop')).toBe(id);
+  });
+
+  it('gains nothing from handwritten conditions', async () => {
+    argoCd.put({
+      name: 'vault',
+      labels: { tier: 'secret' },
+      images: ['vault:1'],
+    });
+    await start();
+    const { document } = await readDocument();
+    const condition = (type: string, keys: object) => ({
+      type,
+      uses: 'argocd',
+      with: { cluster: 'main', namespace: 'argocd', external: true, ...keys },
+    });
+    const promoted = { sources: [{ parameters: { password: '1.0.0' } }] };
+    const stages = [
+      {
+        name: 'own',
+        targets: [{ name: 'eu' }],
+        conditions: [condition('Own', { name: 'shop-prod' })],
+      },
+      {
+        name: 'watched',
+        promotion: { strategy: 'external' },
+        conditions: [
+          condition('Labels', { selector: 'tier=secret' }),
+          condition('Values', { name: 'shop-prod', promoted }),
+        ],
+      },
+    ];
+    await portal.declare(
+      'shop',
+      document + stages.map(it => `    - ${JSON.stringify(it)}\n`).join(''),
+    );
+
+    const readMessage = (type: string) =>
+      until(
+        async () =>
+          (await portal.board('shop')).stages
+            .flatMap(it => it.conditions)
+            .find(
+              it =>
+                it.type === type &&
+                it.source === 'probe:argocd' &&
+                /pplication|object/.test(it.message ?? ''),
+            )?.message,
+      );
+    expect(await readMessage('Own')).toContain('reach the object shop-prod');
+    expect(await readMessage('Labels')).toContain('No Application in');
+    expect(await readMessage('Values')).toBe(
+      'Application shop-prod is Healthy.',
+    );
   });
 
   it('reads only what the annotations select, and writes nothing', async () => {

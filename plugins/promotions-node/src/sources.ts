@@ -43,6 +43,12 @@ export interface SourceContext<TConfig> {
    * @internal
    */
   isGenerated?: boolean;
+  /**
+   * Whether it is a condition of a stage that another tool deploys.
+   *
+   * @internal
+   */
+  isExternal?: boolean;
   logger: LoggerService;
   signal: AbortSignal;
   outbound: Outbound;

@@ -51,8 +51,10 @@ export class AnnotationGenerator implements PipelineGenerator<Member[]> {
   onChange(listener: () => void): void {
     for (const instance of this.instances) {
       instance.onChange((...summaries) => {
-        const [before, after] = summaries.map(
-          it => it && toMember(instance, it),
+        const [before, after] = summaries.map(it =>
+          it && isAllowedProject(this.settings, it)
+            ? toMember(instance, it)
+            : undefined,
         );
         if (!isDeepStrictEqual(before, after)) {
           this.#hidden.delete(keyOf((before ?? after)!));
@@ -113,15 +115,16 @@ export class AnnotationGenerator implements PipelineGenerator<Member[]> {
       ...selection.problems,
       ...explainOmissions(searched, selection, found.length),
     ];
-    if (found.length > MAX_APPLICATIONS) {
-      const problem = `It selects ${found.length} Applications, and the limit is ${MAX_APPLICATIONS}. Use a narrower ${KEYS.selector}.`;
-      return { problems: [problem], unmatched: [] };
-    }
     found.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
     const component = refOf(entity).split('/')[1];
     const members = assignStages(found, this.settings.stages, component);
+    const staged = members.filter(({ stage }) => stage);
+    if (staged.length > MAX_APPLICATIONS) {
+      const problem = `Its stages have ${staged.length} Applications, and the limit is ${MAX_APPLICATIONS}. Use a narrower ${KEYS.selector}.`;
+      return { problems: [problem], unmatched: [] };
+    }
     const { repositories, problem } = chooseImage(
-      members.filter(({ stage }) => stage),
+      staged,
       component,
       annotationOf(entity, IMAGE_ANNOTATION)?.trim(),
     );
@@ -131,13 +134,14 @@ export class AnnotationGenerator implements PipelineGenerator<Member[]> {
       return own.length > 0 ? buildStage(name, own, repositories) : [];
     });
     return {
-      ...(stages.length > 0 && { spec: { stages }, state: members }),
+      ...(stages.length > 0 && { spec: { stages }, state: staged }),
       problems: problems.concat(problem ?? []),
       unmatched: members
         .filter(({ stage }) => !stage)
+        .slice(0, MAX_APPLICATIONS)
         .map(member => ({
           ...this.#describe(member.instance, member),
-          reason: `It matches no single stage. If it is one, an administrator can add a row to ${SETTINGS_KEY}.stages.`,
+          reason: `Its name, labels and destination match no single stage. An administrator can extend ${SETTINGS_KEY}.stages to match it.`,
         })),
     };
   }

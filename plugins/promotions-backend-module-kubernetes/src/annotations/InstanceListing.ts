@@ -50,7 +50,7 @@ export class InstanceListing {
       )
       .sort((a, b) => a.length - b.length);
     return [...new Set([...this.#find(name), ...fewest])].filter(
-      selection.names,
+      selection.matches,
     );
   }
 

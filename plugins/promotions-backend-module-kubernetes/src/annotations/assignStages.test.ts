@@ -59,6 +59,7 @@ it.each<[string, Described[], string]>([
     ],
     '- prod',
   ],
+  ['the same instance after the other is gone', [{ stage: 'prod' }], 'prod'],
   ['one stage for one Application', ['shop'], 'live'],
   [
     'the same stage after a preview is added',

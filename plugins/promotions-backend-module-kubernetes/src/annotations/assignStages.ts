@@ -49,7 +49,13 @@ export function assignStages(
     field => new Set(members.map(field)).size > 1,
   );
   return members.map((member, index) => {
-    const shared = find(member, [...OWN_FIELDS, ...differing]);
+    // A field still counts after the Applications that differed in it are deleted.
+    const isStill =
+      member.stage &&
+      find(member, [...OWN_FIELDS, ...SHARED_FIELDS]) === member.stage;
+    const shared = isStill
+      ? member.stage
+      : find(member, [...OWN_FIELDS, ...differing]);
     // A second Application, such as a preview, does not take the first one's stage away.
     const isOnly = members.length === 1 || member.stage === ONLY_STAGE;
     const stage = own[index] ?? (own.includes(shared) ? undefined : shared);

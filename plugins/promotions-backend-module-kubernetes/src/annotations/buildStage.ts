@@ -17,6 +17,7 @@ export function buildStage(
 ): object {
   const targets = [
     members.filter(it => repositories.has(it)),
+    members.filter(it => repositories.size > 0 && !it.repositories),
     members.filter(it => it.repositories?.length !== 0),
     members,
   ].find(group => group.length > 0)!;

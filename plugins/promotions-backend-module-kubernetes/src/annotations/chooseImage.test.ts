@@ -10,7 +10,8 @@ function choose(applications: string[], annotation?: string) {
     destination: {},
   };
   const members = applications.map(text => {
-    const [stage, ...images] = text.split(' ');
+    const [stage, ...listed] = text.split(' ');
+    const images = listed[0] === 'unknown' ? undefined : listed;
     const instance = { name: 'main', cluster: 'main' };
     return { ...toMember(instance, { ...place, name: text, images }), stage };
   });
@@ -21,12 +22,13 @@ function choose(applications: string[], annotation?: string) {
 it.each([
   [['dev a/web:1', 'prod b/web-prod:1', 'prod'], 'a/web b/web-prod -'],
   [['dev a/shop:1 envoy:3', 'dev redis:7', 'prod b/shop:1'], 'a/shop - b/shop'],
+  [['dev a/web:1', 'prod redis:7', 'prod unknown'], 'a/web - -'],
   [['dev a/worker:2 a/api:2'], 'a/api'],
   [
     ['dev a/api:2', 'dev redis:7'],
     'Set the annotation promotions/image to a/api or redis.',
   ],
-  [['dev a/shop:2 b/shop:3'], 'It runs several images.'],
+  [['dev a/shop:2 b/shop:3'], 'do not run a single image.'],
 ])('chooses among %j', (applications, expected) => {
   expect(choose(applications)).toContain(expected);
 });

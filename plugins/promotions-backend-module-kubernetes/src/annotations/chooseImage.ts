@@ -26,14 +26,14 @@ export function chooseImage(
   const running = members.filter(it => it.repositories?.length);
   const repositories = annotation
     ? findNamed(running, splitImage(annotation).repository)
-    : findNamed(running, component.toLowerCase()) ?? findOnly(running);
+    : findNamed(running, component.toLowerCase()) ?? findOnly(members);
   if (repositories || running.length === 0) {
     return { repositories: repositories ?? new Map() };
   }
   const all = [...new Set(running.flatMap(it => it.repositories!))];
   const cause = annotation
     ? `${annotation} does not name one of its images`
-    : 'It runs several images';
+    : 'Its Applications do not run a single image';
   return {
     repositories: new Map(),
     problem: `The version is unknown. ${cause}. Set the annotation ${IMAGE_ANNOTATION} to ${formatList(
@@ -55,14 +55,20 @@ function findNamed(members: Member[], name: string) {
 /** Stages may use different names for the image, but the Applications of one stage may not. */
 function findOnly(members: Member[]) {
   const nameOf = ({ repositories }: Member) => baseName(repositories![0]);
-  const isClear = members.every(
+  const running = members.filter(it => it.repositories?.length);
+  // In a new stage, Redis may have been synced before the component itself.
+  const decided = running.filter(({ stage }) =>
+    members.every(it => it.stage !== stage || it.repositories),
+  );
+  const isClear = decided.every(
     member =>
       (member.repositories!.length === 1 || member.hasOneTag) &&
-      members.every(
+      decided.every(
         it => it.stage !== member.stage || nameOf(it) === nameOf(member),
       ),
   );
-  return isClear
-    ? new Map(members.map(it => [it, it.repositories![0]]))
+  const chosen = running.filter(it => decided.map(nameOf).includes(nameOf(it)));
+  return isClear && chosen.length > 0
+    ? new Map(chosen.map(it => [it, it.repositories![0]]))
     : undefined;
 }

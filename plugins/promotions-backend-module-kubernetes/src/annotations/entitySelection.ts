@@ -29,7 +29,7 @@ export interface EntitySelection {
   /** Mistakes in the annotations. */
   problems: string[];
   /** Whether the name or the selector matches. */
-  names(application: ApplicationSummary): boolean;
+  matches(application: ApplicationSummary): boolean;
   /** Explains why the entity does not get an Application that it names. */
   findRefusal(application: ApplicationSummary): string | undefined;
 }
@@ -60,7 +60,7 @@ export function readSelection(
       : chooseInstances(read(KEYS.instances), read(KEYS.proxyUrl), allowed)),
     name,
     requirements,
-    names: application =>
+    matches: application =>
       application.name === name ||
       (requirements !== undefined &&
         matchesLabels(requirements, application.labels)),
@@ -86,7 +86,7 @@ export function isSelected(
   selection: EntitySelection,
   application: ApplicationSummary,
 ): boolean {
-  return selection.names(application) && !selection.findRefusal(application);
+  return selection.matches(application) && !selection.findRefusal(application);
 }
 
 export function isAllowedProject(

@@ -35,7 +35,7 @@ export function withAnnotationGrant(
     const selection = readSelection(entity, settings, instances);
     const instance = selection.instances.find(it => it.cluster === cluster);
     const found = name && (await instance?.find({ namespace, name }));
-    // The matches of a selector are checked when they are read.
+    // The matches of a selector are checked one by one.
     if (!instance || (name && !(found && isSelected(selection, found)))) {
       // One message for all causes, so that it does not reveal which names exist.
       throw new TerminalError(
@@ -52,8 +52,9 @@ export function withAnnotationGrant(
     needs: (config: Config) =>
       isCovered(config) ? {} : granted.needs!(config),
     async probe(context: SourceContext<Config>) {
-      const { config, outbound, isGenerated } = context;
-      if (!isGenerated && (!isCovered(config) || (await hasGrant(context)))) {
+      const { config, outbound, isGenerated, isExternal } = context;
+      const applies = isExternal && isCovered(config);
+      if (!isGenerated && (!applies || (await hasGrant(context)))) {
         return granted.probe(context);
       }
       const cluster: typeof outbound.cluster = async (place, options) => {
@@ -64,7 +65,8 @@ export function withAnnotationGrant(
       };
       const report = await api.probe({
         ...context,
-        config: { ...config, omitsMessages: true },
+        // `promoted` could ask for the value of any Helm parameter.
+        config: { ...config, promoted: undefined, isRestricted: true },
         outbound: { ...outbound, cluster },
       });
       // The next generation removes the target of a deleted Application.

@@ -22,7 +22,7 @@ import {
 } from './selection';
 import { probeSelected } from './selectorCheck';
 import { ApplicationState } from './state';
-import { ArgoCdTransport, FindTransport } from './transport';
+import { ArgoCdTransport, FindTransport, SelectContext } from './transport';
 import { ArgoCdAddress, linkToApplication } from './urls';
 
 /** A refresh that is due later is left to a later probe. */
@@ -62,7 +62,7 @@ export function argoCdCondition(
         const { report } = await probe(name);
         return config.promoted ? checkReport(report) : report;
       }
-      const names = await transport.select({
+      const names = await selectNames(transport, {
         ...context,
         config: { ...config, selector },
       });
@@ -73,6 +73,22 @@ export function argoCdCondition(
     },
   });
   return withSharedSystem(clusterName, source);
+}
+
+/** A restricted pipeline must not learn of the matches that it may not read. */
+async function selectNames(
+  transport: ArgoCdTransport,
+  context: SelectContext & { config: Pick<ReportConfig, 'isRestricted'> },
+): Promise<string[]> {
+  const { cluster, namespace, isRestricted } = context.config;
+  const names = await transport.select(context);
+  if (!isRestricted) {
+    return names;
+  }
+  const checks = await Promise.allSettled(
+    names.map(name => context.outbound.cluster?.({ cluster, namespace, name })),
+  );
+  return names.filter((_, n) => checks[n].status === 'fulfilled');
 }
 
 async function probeOne(

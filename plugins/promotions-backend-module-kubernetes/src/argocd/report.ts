@@ -88,8 +88,8 @@ const SUMMARIES: Partial<Record<string, string>> = {
 
 export type ReportConfig = ObjectLocation &
   z.output<z.ZodObject<typeof reportFields>> & {
-    /** Set if the pipeline may not read Argo CD's messages. */
-    omitsMessages?: boolean;
+    /** Set if only annotations grant the read. The report then omits messages, users and paths. */
+    isRestricted?: boolean;
   };
 
 export function applicationReport(
@@ -167,7 +167,11 @@ function reportOf(
   freight: Freight[] = [],
 ): ConditionReport {
   const { name, synced, promoted } = config;
-  const { status, provisional, diagnosis } = state;
+  const { status, provisional } = state;
+  const changes =
+    config.isRestricted &&
+    state.diagnosis?.changes?.map(({ by, paths, ...change }) => change);
+  const diagnosis = changes ? { ...state.diagnosis, changes } : state.diagnosis;
   const reason =
     status === 'False' && failsInOtherResources(state, freight)
       ? OTHER_CHANGE
@@ -180,7 +184,7 @@ function reportOf(
     message: [
       controllerText(
         `Application ${name} ${
-          config.omitsMessages ? summarize(state) : state.description
+          config.isRestricted ? summarize(state) : state.description
         }`,
       ),
       MEANINGS[health],

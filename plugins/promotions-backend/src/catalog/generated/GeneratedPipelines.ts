@@ -71,16 +71,23 @@ export class GeneratedPipelines {
     if (!generator && (await this.store.listEntities()).length === 0) {
       return;
     }
+    let hasChanged = false;
     await jobs.schedule({
       id: JOB,
       frequency,
       timeout: { minutes: 30 },
-      fn: signal => this.syncAll(signal),
+      fn: async signal => {
+        do {
+          hasChanged = false;
+          await this.syncAll(signal);
+        } while (hasChanged && !signal.aborted);
+      },
     });
     let timer: NodeJS.Timeout | undefined;
     generator?.onChange(() => {
       timer ??= setTimeout(() => {
         timer = undefined;
+        hasChanged = true;
         void jobs.announceWork(JOB);
       }, CHANGE_DELAY_MS).unref();
     });

@@ -45,7 +45,7 @@ export class TemplateProcessor implements CatalogProcessor {
     _emit: unknown,
     cache: CatalogProcessorCache,
   ): Promise<Entity> {
-    if (!(await this.#usesTemplate(entity, cache))) {
+    if (!(await this.#hasRenderedPipeline(entity, cache))) {
       return entity;
     }
     const annotations = {
@@ -55,7 +55,7 @@ export class TemplateProcessor implements CatalogProcessor {
     return { ...entity, metadata: { ...entity.metadata, annotations } };
   }
 
-  async #usesTemplate(
+  async #hasRenderedPipeline(
     entity: Entity,
     cache: CatalogProcessorCache,
   ): Promise<boolean> {

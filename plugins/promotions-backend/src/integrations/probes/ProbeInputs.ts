@@ -42,6 +42,7 @@ interface CachedStage {
   stage: Pick<Stage, 'name' | 'description' | 'labels' | 'targets' | 'freight'>;
   versions: ReportedVersions;
   stepWatches: ConditionWatch[];
+  isExternal?: true;
 }
 
 /** Exists for every watched pipeline, so it uses JSON: a third of the memory. */
@@ -121,7 +122,8 @@ export class ProbeInputs {
     if (json === undefined) {
       return byStep ? 'over' : undefined;
     }
-    const { stage, versions, stepWatches }: CachedStage = JSON.parse(json);
+    const { stage, versions, stepWatches, isExternal }: CachedStage =
+      JSON.parse(json);
     const isSame = (other: ConditionWatch) =>
       JSON.stringify(other) === JSON.stringify(watch);
     if (byStep && !stepWatches.some(isSame)) {
@@ -142,6 +144,7 @@ export class ProbeInputs {
       requester: {
         pipeline: cached.pipeline,
         ...(cached.isGenerated && { isGenerated: true }),
+        ...(isExternal && { isExternal }),
         entity: JSON.parse(cached.entity),
         // A rendered address does not decide the environment of its stage, so
         // it gets no access to the environments of other stages.
@@ -211,6 +214,7 @@ function toCachedStage(
   const { name, description, labels, targets, freight } = stage;
   return {
     stage: { name, description, labels, targets, freight },
+    isExternal: stage.external && true,
     versions: selectStageVersions(snapshot, name),
     stepWatches: watches
       .filter(item => item.stage === name && item.askedBy === 'step')

@@ -50,7 +50,13 @@ export interface SourceQuery {
 export interface Requester
   extends Pick<
     SourceContext<unknown>,
-    'stage' | 'target' | 'freight' | 'candidate' | 'copies' | 'isGenerated'
+    | 'stage'
+    | 'target'
+    | 'freight'
+    | 'candidate'
+    | 'copies'
+    | 'isGenerated'
+    | 'isExternal'
   > {
   pipeline: PipelineIdentity;
   entity: Record<string, unknown>;
