@@ -51,17 +51,18 @@ function buildUpdate(
   const ref = generated
     ? GENERATED_REF
     : `url:https://git.example.com/${name}.yaml`;
-  const document = { metadata: { name }, spec: { stages } } as PipelineDocument;
+  const document = {
+    apiVersion: 'promotions/v1alpha1',
+    kind: 'Pipeline',
+    metadata: { name },
+    spec: { stages },
+  } as PipelineDocument;
   const errors = [{ message: 'Unknown field.', path: '', line: 1, column: 1 }];
   return goodDocument({
     entityRef: `component:default/${name}`,
     entity: toStoredEntity(entities.find(it => it.metadata.name === name)!),
     ref,
-    source: JSON.stringify({
-      apiVersion: 'promotions/v1alpha1',
-      kind: 'Pipeline',
-      ...document,
-    }),
+    source: JSON.stringify(document),
     pipeline: stages && { ...normalizePipeline(document), generated },
     checkIdentity: true,
     ...(!stages && { status: { ref, state: 'Broken', errors } }),
