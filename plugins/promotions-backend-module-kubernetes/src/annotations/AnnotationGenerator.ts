@@ -65,11 +65,12 @@ export class AnnotationGenerator implements PipelineGenerator<Member[]> {
   }
 
   async read(): Promise<Generation<Member[]>> {
+    const isAllowed = (it: ApplicationSummary) =>
+      isAllowedProject(this.settings, it);
     const listings = await Promise.all(
-      this.instances.map(InstanceListing.read),
+      this.instances.map(it => InstanceListing.read(it, isAllowed)),
     );
-    const listAllowed = ({ all }: InstanceListing) =>
-      all.filter(it => isAllowedProject(this.settings, it));
+    const listAllowed = ({ all }: InstanceListing) => all.filter(isAllowed);
     return {
       instances: listings.map(listing => ({
         name: listing.instance.name,

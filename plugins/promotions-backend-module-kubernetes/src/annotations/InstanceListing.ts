@@ -1,6 +1,7 @@
 import {
   ApplicationInventory,
   ApplicationSummary,
+  SummaryFilter,
 } from '../argocdApi/inventory';
 import { EntitySelection } from './entitySelection';
 
@@ -25,8 +26,11 @@ export class InstanceListing {
     }
   }
 
-  static read(instance: ApplicationInventory): Promise<InstanceListing> {
-    return instance.list().then(
+  static read(
+    instance: ApplicationInventory,
+    needsImages: SummaryFilter,
+  ): Promise<InstanceListing> {
+    return instance.list(needsImages).then(
       all => new InstanceListing(instance, all),
       error => new InstanceListing(instance, [], error.message),
     );

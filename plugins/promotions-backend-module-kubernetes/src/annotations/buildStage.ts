@@ -1,9 +1,9 @@
+import { controllerCheckType } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ALL_IMAGES } from '../argocd/imageVersion';
 import { digest } from '../gitops/healthCheck';
 import { keyOf, Member } from './member';
 
-/** Leaves room for a prefix in the 63 characters of a condition's type. */
-const MAX_NAME_LENGTH = 55;
+const MAX_NAME_LENGTH = 63;
 const HASH_LENGTH = 6;
 
 /**
@@ -37,7 +37,7 @@ export function buildStage(
   const conditions = members
     .filter(member => !targets.includes(member))
     .map(member => ({
-      type: `Healthy.${chooseName(member, members)}`,
+      type: controllerCheckType('argocd', locate(member)),
       uses: 'argocd',
       with: { ...locate(member), external: true, revisionFrom: [] },
     }));

@@ -6,7 +6,11 @@ import { WATCHED_APPLICATIONS } from '../argocd/state';
 import { keyOf, ObjectIndex, ObjectName } from '../watch/ObjectIndex';
 import { IDLE_TIMEOUT_MS } from '../watch/ObjectWatch';
 import { ArgoCdClient } from './ArgoCdClient';
-import { ApplicationInventory, ApplicationSummary } from './inventory';
+import {
+  ApplicationInventory,
+  ApplicationSummary,
+  SummaryFilter,
+} from './inventory';
 import { toApiState, toSummary } from './projection';
 import { WorkloadImages } from './WorkloadImages';
 
@@ -23,7 +27,7 @@ export class ApplicationCache {
   readonly #listeners: SummaryListener[] = [];
   /** Applications that were deleted, or that the account may no longer read. */
   readonly #removed = new Cache<{ project: string; isDeleted?: boolean }>();
-  #loadsImages = false;
+  #needsImages?: SummaryFilter;
 
   constructor(private readonly client: ArgoCdClient, logger: LoggerService) {
     this.images = new WorkloadImages(client, logger);
@@ -41,10 +45,14 @@ export class ApplicationCache {
     this.#listeners.push(listener);
   }
 
-  /** Adds the images that need a request to all summaries, now and after each change. */
-  async loadImages(): Promise<void> {
-    this.#loadsImages = true;
-    await Promise.all(this.list().map(it => this.#loadImages(it)));
+  /** Adds the images that need a request to the selected summaries, now and after each change. */
+  async loadImages(needsImages: SummaryFilter): Promise<void> {
+    this.#needsImages = needsImages;
+    await Promise.all(
+      this.list()
+        .filter(needsImages)
+        .map(it => this.#loadImages(it)),
+    );
   }
 
   update(application: Application): void {
@@ -55,7 +63,7 @@ export class ApplicationCache {
     const images = state?.images ?? this.find(summary)?.images;
     this.#store({ ...summary, images });
     // The result of a running sync will probably name the images.
-    if (this.#loadsImages && state?.reason !== 'Syncing') {
+    if (this.#needsImages?.(summary) && state?.reason !== 'Syncing') {
       void this.#loadImages(summary);
     }
   }

@@ -7,7 +7,7 @@ import { ApplicationCache, SummaryListener } from './ApplicationCache';
 import { ApplicationStream, STREAM_TIMING } from './ApplicationStream';
 import { ArgoCdClient } from './ArgoCdClient';
 import { notVisible } from './errors';
-import { ApplicationInventory } from './inventory';
+import { ApplicationInventory, SummaryFilter } from './inventory';
 import { InstanceSettings } from './settings';
 import { waitAtMost } from './waitAtMost';
 
@@ -55,9 +55,9 @@ export class ArgoCdInstance implements ApplicationInventory {
     return linkToApplication(this.url, application);
   }
 
-  async list() {
+  async list(needsImages: SummaryFilter = () => true) {
     await this.stream.ready();
-    await waitAtMost(MAX_IMAGES_WAIT_MS, this.cache.loadImages());
+    await waitAtMost(MAX_IMAGES_WAIT_MS, this.cache.loadImages(needsImages));
     return this.cache.list();
   }
 

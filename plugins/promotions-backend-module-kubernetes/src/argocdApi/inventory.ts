@@ -15,6 +15,8 @@ export interface ApplicationSummary {
   images?: string[];
 }
 
+export type SummaryFilter = (application: ApplicationSummary) => boolean;
+
 /** The Applications of one Argo CD instance, cached from its stream. */
 export interface ApplicationInventory {
   /** Name of the instance. */
@@ -28,9 +30,10 @@ export interface ApplicationInventory {
   /**
    * Returns the Applications that the account may read, once the stream has caught up.
    *
+   * @param needsImages - selects those whose images are worth a request. Defaults to all.
    * @throws ClusterError that names the cause, while the instance cannot be read
    */
-  list(): Promise<ApplicationSummary[]>;
+  list(needsImages?: SummaryFilter): Promise<ApplicationSummary[]>;
   /**
    * Returns one Application, from the cache while the stream is live.
    *

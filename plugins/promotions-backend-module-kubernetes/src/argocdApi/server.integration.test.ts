@@ -41,6 +41,21 @@ describe('with a running server', () => {
     expect(relay.connections).toBe(3);
   });
 
+  it.concurrent('needs only `get` for all but the project', async () => {
+    const { status } = await world.argoCd.application('shop');
+    const paths = [
+      '/applications/shop?refresh=normal',
+      '/applications/shop/syncwindows',
+      '/applications/shop/resource-tree',
+      `/applications/shop/revisions/${status?.sync?.revision}/metadata`,
+      '/projects/default',
+    ];
+    const responses = await Promise.all(
+      paths.map(path => world.api.request(world.api.tokens.reader, path)),
+    );
+    expect(responses.map(it => it.status)).toEqual([200, 200, 200, 200, 403]);
+  });
+
   it.concurrent('replaces a dead stream', async () => {
     await world.create('frozen');
     const relay = await world.relay();

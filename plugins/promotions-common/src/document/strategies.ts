@@ -43,7 +43,11 @@ function changeSteps(promotion: PromotionDocument): StepDocument[] {
 /** The step also registers the health check that reports the deployment. */
 function syncSteps({ argocd, flux }: PromotionDocument): StepDocument[] {
   // Only an external stage needs `revisionFrom`. It may stay for a later hand-back.
-  const { timeout, revisionFrom: _, ...object } = argocd ?? flux ?? {};
+  const {
+    timeout,
+    revisionFrom: _,
+    ...object
+  } = { revisionFrom: undefined, ...(argocd ?? flux) };
   const limits = timeout !== undefined && { retry: { timeout } };
   if (argocd) {
     const config = { namespace: 'argocd', ...object };

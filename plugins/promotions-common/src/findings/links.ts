@@ -30,7 +30,8 @@ function applicationLinks({ conditions }: PipelineSnapshot, { name }: Stage) {
   // A step and a condition can watch the same Application.
   const distinct = [...new Map(all.map(it => [it.url, it])).values()];
   return distinct.map(({ target, url }) => {
-    const isOnly = distinct.filter(it => it.target === target).length === 1;
+    const isOnly =
+      distinct.filter(it => !target || it.target === target).length === 1;
     const title = isOnly ? 'Argo CD' : `Argo CD: ${url.split('/').at(-1)}`;
     return { title, target, url };
   });

@@ -433,11 +433,11 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   unknownVersion: [
     unknownVersion({ phase: 'Succeeded' }),
-    'prod has a version that the pipeline does not have: No other stage can take 4.0.0 until the origin has found it.',
+    'prod has an unknown version: No other stage can take 4.0.0 until the origin has found it.',
   ],
   unknownVersionFailed: [
     unknownVersion({ phase: 'Failed', message: 'The hook failed' }),
-    'A version that the pipeline does not have failed in prod: 4.0.0: The hook failed.',
+    'An unknown version failed in prod: 4.0.0: The hook failed.',
     'changeAtSource',
   ],
   passesOn: [

@@ -96,7 +96,7 @@ export const FINDINGS = {
   unknownVersionFailed: {
     ...FAILED_RUN,
     label: 'Deployment failed',
-    sentence: 'A version that the pipeline does not have failed in {{stage}}',
+    sentence: 'An unknown version failed in {{stage}}',
     actions: ['changeAtSource'],
     state: 'deployFailed',
   },
@@ -368,7 +368,7 @@ export const FINDINGS = {
   unknownVersion: {
     ...AT_REST,
     label: 'Unknown version',
-    sentence: '{{stage}} has a version that the pipeline does not have',
+    sentence: '{{stage}} has an unknown version',
     tone: 'neutral',
     state: 'running',
   },

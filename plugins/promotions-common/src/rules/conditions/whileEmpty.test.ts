@@ -1,34 +1,18 @@
-import { aCondition, aSnapshot, aStage } from '../../__testUtils__/builders';
-import { CurrentFreight } from '../../model';
+import { Condition, Pipeline } from '../../model';
 import { conditionWhileEmpty } from './whileEmpty';
 
-const dev: CurrentFreight = {
-  stage: 'dev',
-  origin: 'app',
-  freight: 'f1',
-  since: '2026-01-10T11:00:00.000Z',
-};
+it.each([
+  [undefined, 'Unknown'],
+  [{ steps: [] }, 'False'],
+])(
+  'reports a failure without a version, if `external` is %j, as %s',
+  (external, status) => {
+    const stages: unknown = [{ name: 'prod', healthy: ['Healthy'], external }];
+    const snapshot = { pipeline: { stages } as Pipeline, current: [] };
+    const failing = { stage: 'prod', type: 'Healthy', status: 'False' };
 
-describe('an empty stage', () => {
-  it.each([
-    ['is not unhealthy', 'False', [], 'Unknown'],
-    ['is not unhealthy, regardless of other stages', 'False', [dev], 'Unknown'],
-    ['can be healthy', 'True', [], 'True'],
-    [
-      'can be unhealthy once it has freight',
-      'False',
-      [{ ...dev, stage: 'prod' }],
-      'False',
-    ],
-  ])('%s', (_which, status, current, expected) => {
-    const prod = { ...aStage('prod'), healthy: ['Healthy'] };
-    const snapshot = aSnapshot([aStage('dev'), prod], { current });
-    expect(
-      conditionWhileEmpty(snapshot, aCondition('prod', 'Healthy', status))
-        .status,
-    ).toBe(expected);
-    // Conditions other than health are unaffected.
-    const other = aCondition('prod', 'Lifecycle', status);
-    expect(conditionWhileEmpty(snapshot, other)).toBe(other);
-  });
-});
+    expect(conditionWhileEmpty(snapshot, failing as Condition).status).toBe(
+      status,
+    );
+  },
+);

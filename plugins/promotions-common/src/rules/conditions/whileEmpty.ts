@@ -3,7 +3,8 @@ import { nothingDeployed } from './nothingDeployed';
 
 /**
  * Returns the effective condition of a stage that may be empty. A health
- * condition cannot be `False` while nothing is deployed.
+ * condition cannot be `False` while nothing is deployed. An external stage can run
+ * an unknown version, so it never counts as empty.
  *
  * @public
  */
@@ -13,8 +14,8 @@ export function conditionWhileEmpty(
 ): Condition {
   const { expiresAt: _expires, diagnosis: _diagnosis, ...rest } = condition;
   const isHealth = pipeline.stages.some(
-    ({ name, healthy }) =>
-      name === condition.stage && healthy.includes(condition.type),
+    ({ name, healthy, external }) =>
+      !external && name === condition.stage && healthy.includes(condition.type),
   );
   return condition.status === 'False' &&
     isHealth &&
