@@ -21,6 +21,7 @@ const LANGUAGES = ['cel', 'http', 'json', 'sh', 'ts', 'tsx', 'yaml'];
 const PAGE_LANGUAGES: Record<string, string | undefined> = {
   'docs/getting-started.md': 'diff', // tests/installation
   'docs/operations/install.md': 'diff', // tests/installation
+  'docs/guides/argo-cd-boards.md': 'diff', // tests/annotations
   'ARCHITECTURE.md': 'mermaid', // a diagram, not code
   'docs/concepts.md': 'mermaid',
   'docs/guides/gitops-recipe.md': 'mermaid',

@@ -7,15 +7,12 @@ import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
 import { ArgoCdState } from '@promotions/backstage-plugin-promotions-node/engine';
 
 /** The value of `revisionFrom` that shows all images, and takes none for the version. */
-export const ALL_IMAGES = 'images';
+export const ALL_IMAGES = 'image:*';
 
 const MAX_REVISION_LENGTH = 255;
 
 export function isImageSource(from: string | string[]): from is string {
-  return (
-    typeof from === 'string' &&
-    (from === ALL_IMAGES || from.startsWith('image:'))
-  );
+  return typeof from === 'string' && from.startsWith('image:');
 }
 
 type GivenImages = Pick<
@@ -55,7 +52,7 @@ export function findImageDeployment(
   const list = all.map(it => baseName(it.split('@')[0])).sort();
   const noVersion = wanted
     ? `None of its images is ${wanted}`
-    : `Name the image that has the version in the component's annotation ${IMAGE_ANNOTATION}`;
+    : `Name the image that has the version in the component's annotation ${IMAGE_ANNOTATION}, or in revisionFrom if it has a document`;
   return {
     ...seen,
     revisions: [list.join(', ').slice(0, MAX_REVISION_LENGTH)],

@@ -28,7 +28,7 @@ import { findOtherVersion, listFields } from './updatedFields';
 
 export const reportFields = {
   revisionFrom: revisionFromField(
-    /^(revision|revisions\.\d{1,2}|image:\S+|images)$/,
+    /^(revision|revisions\.\d{1,2}|image:\S+)$/,
     'must be revision, revisions.<number> or image:<repository>',
   ),
   synced: z
