@@ -209,6 +209,7 @@ export interface DependencyState {
   running: boolean;
   /** The most recent finished promotion, if any. */
   last?: {
+    /** Empty for a release by another tool. */
     promotionId: string;
     phase: 'Succeeded' | 'Failed' | 'Errored' | 'Aborted';
     /** ISO 8601. */

@@ -12,6 +12,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { selectGeneratedMark } from '../tables/generatedMark';
+import { readExternalRelease } from './externalDependencies';
 import { readVersionRecords } from './versionRecords';
 import { HAS_RENAMED_STAGE } from './stageRenames';
 import { keyIn } from '../sql/dialect';
@@ -30,6 +31,8 @@ interface StageRow {
   stage: string;
   running: boolean | number;
   last_id: string | null;
+  /** When another tool last released a version to the stage. */
+  external_since: Millis | null;
 }
 
 interface LastRow {
@@ -47,7 +50,7 @@ interface LastRow {
 /**
  * Reads the input of dependency gates: the named stages in the pipelines of
  * related entities. Uses at most three queries, unless one was rolled back by
- * hand.
+ * hand or deployed by another tool.
  */
 export async function readDependencies(
   tx: Knex,
@@ -63,8 +66,8 @@ export async function readDependencies(
     tx,
     stages.flatMap(row => row.last_id ?? []),
   );
-  const stateOf = (relation: string, row: StageRow): DependencyState =>
-    compact({
+  const stateOf = async (relation: string, row: StageRow) => {
+    const state: DependencyState = compact({
       relation,
       entityRef: row.entity_ref,
       pipelineId: row.pipeline_id,
@@ -73,11 +76,22 @@ export async function readDependencies(
       running: Boolean(row.running),
       last: row.last_id === null ? undefined : last.get(row.last_id),
     });
-  return dependencies.flatMap(({ relation, entityRef, stage }) =>
-    stages
-      .filter(row => row.entity_ref === entityRef && row.stage === stage)
-      .map(row => stateOf(relation, row)),
-  );
+    const { external_since: since } = row;
+    return since &&
+      !state.running &&
+      toIso(since) > (state.last?.finishedAt ?? '')
+      ? { ...state, ...(await readExternalRelease(tx, state, since)) }
+      : state;
+  };
+  const states: DependencyState[] = [];
+  for (const { relation, entityRef, stage } of dependencies) {
+    for (const row of stages) {
+      if (row.entity_ref === entityRef && row.stage === stage) {
+        states.push(await stateOf(relation, row));
+      }
+    }
+  }
+  return states;
 }
 
 /**
@@ -189,8 +203,8 @@ async function readStages(
   tx: Knex,
   dependencies: Array<{ entityRef: string; stage: string }>,
 ): Promise<StageRow[]> {
-  const ofStage = (alias: string) =>
-    tx(`promotions as ${alias}`).whereRaw(
+  const ofStage = (alias: string, table = 'promotions') =>
+    tx(`${table} as ${alias}`).whereRaw(
       '??.pipeline_id = p.id and ??.stage = s.stage',
       [alias, alias],
     );
@@ -221,6 +235,10 @@ async function readStages(
         .limit(1)
         .select('e.id')
         .as('last_id'),
+      ofStage('x', 'stays')
+        .whereNotNull('x.external')
+        .max('x.since')
+        .as('external_since'),
     );
   const order = (row: StageRow) =>
     JSON.stringify([row.name, row.pipeline_id, row.stage]);

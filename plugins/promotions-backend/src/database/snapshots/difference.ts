@@ -55,11 +55,20 @@ export function changesBetween(
       ? run.stage
       : [],
   );
+  const released = (changes.runs ?? []).flatMap(({ before: old, after: run }) =>
+    run &&
+    run.deploy !== old?.deploy &&
+    !after.pipeline.generated &&
+    after.current.some(it => it.stage === run.stage && it.external)
+      ? run.stage
+      : [],
+  );
   const stages = [
     ...new Set([
       ...movedStages(changes.promotions ?? []),
       ...marked,
       ...recovered,
+      ...released,
     ]),
   ];
   const stored = new Set(before.planParts);

@@ -123,6 +123,31 @@ describeEachDatabase('a generated pipeline', databases => {
     expect(await listTopics()).toEqual(['document-broken']);
   });
 
+  it('becomes a dependency with its external releases after the adoption', async () => {
+    const web = await declareDependent();
+    const id = await world.declare(
+      'shop',
+      PROD,
+      await world.generate('shop', PROD),
+    );
+    expect(await evaluate(web)).toMatch(/^Unmet/);
+    await world.deploy(id, 'prod', 'acme/shop:1.0.0');
+    expect(await evaluate(web)).toMatch(/^Waiting/);
+    const [freight] = (await readSnapshot(world.access, web)).freight;
+    await world.engine.createPromotion(
+      web,
+      { stage: 'prod', freight: freight.id, request: true },
+      ADA,
+    );
+    await world.wait(0);
+
+    await world.setHealth(id, 'prod', 'True');
+
+    expect(await evaluate(web)).toBe('Met: shop is ready in prod.');
+    const { promotions } = await readSnapshot(world.access, web);
+    expect(promotions).toMatchObject([{ phase: 'Running' }]);
+  });
+
   it('is no way around a dependency, or the notice of an external stage', async () => {
     const id = await declareAndPromote('shop');
     const web = await declareDependent();
