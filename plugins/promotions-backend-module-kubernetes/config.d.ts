@@ -46,6 +46,8 @@ export interface Config {
           name: string;
           /** Whole words in its name, environment label, destination, project or instance. */
           words?: string[];
+          /** Whole words that its name must not have. */
+          exceptWords?: string[];
           /** Label selector. */
           selector?: string;
           /** Patterns of its instance. */

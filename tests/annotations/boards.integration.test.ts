@@ -109,6 +109,25 @@ it('keeps a board beside many previews', async () => {
   await portal.expectCards('shop', ...AT_REST);
 });
 
+it('records no rollback when the target with the newest version is deleted', async () => {
+  await start();
+  await portal.expectCards('shop', ...AT_REST);
+  argoCd.put({ name: 'shop-prod-us', labels, images: ['acme/shop:1.1.0'] });
+  await portal.expectCards(
+    'shop',
+    'dev 1.1.0 verified',
+    'prod 1.1.0 deploying',
+  );
+
+  argoCd.delete('shop-prod-us');
+
+  await portal.expectCards('shop', ...AT_REST);
+  const { freight } = await portal.board('shop');
+  expect(
+    freight.flatMap(it => Object.keys(it.status.rolledBackFrom ?? {})),
+  ).toEqual([]);
+});
+
 it('asks which of several images is the version', async () => {
   argoCd.put({ name: 'blog', images: ['acme/web:2.0.0', 'redis:7'] });
   await start({ components: { blog: { 'argocd/app-name': 'blog' } } });

@@ -60,6 +60,11 @@ it.each<[string, Described[], string]>([
     '- prod',
   ],
   ['the same instance after the other is gone', [{ stage: 'prod' }], 'prod'],
+  [
+    'no preview',
+    ['shop-dev', { name: 'shop-pr-7', labels: { env: 'dev' } }],
+    'dev -',
+  ],
   ['one stage for one Application', ['shop'], 'live'],
   [
     'the same stage after a preview is added',

@@ -69,14 +69,19 @@ function findStage(
   fields: Field[],
   component: string,
 ): string | undefined {
-  const eligible = rows.filter(row => meetsKeys(row, member));
+  // The component `dev-portal` does not make `dev-portal-prod` a dev stage.
+  const hasAny = (text: string | undefined, words: string[] = []) => {
+    const others = toWords(text).replace(toWords(component), ' ');
+    return words.some(word => others.includes(toWords(word)));
+  };
+  const eligible = rows.filter(
+    row => meetsKeys(row, member) && !hasAny(member.name, row.exceptWords),
+  );
   let named: StageRow[] = [];
   for (const field of fields) {
-    // The component `dev-portal` does not make `dev-portal-prod` a dev stage.
-    const text = toWords(field(member)).replace(toWords(component), ' ');
     // If one field names two stages, a later one can decide between them.
     const found = (named.length > 0 ? named : eligible).filter(row =>
-      row.words?.some(word => text.includes(toWords(word))),
+      hasAny(field(member), row.words),
     );
     named = found.length > 0 ? found : named;
   }

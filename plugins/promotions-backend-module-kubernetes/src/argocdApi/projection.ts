@@ -40,8 +40,13 @@ export function toApiState(application: Application): ApiState {
         result.images?.length,
     ),
   );
-  if (isListed && state.deployment?.givenImages?.length) {
-    return { ...state, images: state.deployment.givenImages };
+  const { givenImages = [], syncedImages } = state.deployment ?? {};
+  // After an edit in the cluster, only the manifests tell its pods from finished ones.
+  const isAsSynced =
+    workloads.every(it => it.status !== 'OutOfSync') &&
+    givenImages.every(it => syncedImages?.includes(it));
+  if (isListed && isAsSynced && givenImages.length > 0) {
+    return { ...state, images: givenImages };
   }
   const existing = workloads
     .filter(it => it.health?.status !== 'Missing')

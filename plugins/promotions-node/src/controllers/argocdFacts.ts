@@ -1,3 +1,4 @@
+import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { z } from 'zod';
 
 /**
@@ -137,7 +138,12 @@ export function argoCdFacts(application: unknown): ArgoCdFacts {
   const { spec, operation, status } = applicationSchema.parse(application);
   const state = status?.operationState;
   const request = state?.operation?.sync ?? operation?.sync;
-  const { revision, revisions } = state?.syncResult ?? request ?? {};
+  // A sync that is started with kubectl begins with the result of the previous one.
+  const commit =
+    state?.phase === 'Running' && commitOf(request?.revision ?? '');
+  const isStale = commit && commit !== (state.syncResult?.revision || commit);
+  const result = isStale ? undefined : state?.syncResult;
+  const { revision, revisions } = result ?? request ?? {};
   const compared = status?.sync;
   return {
     phase: state?.phase,
@@ -147,7 +153,7 @@ export function argoCdFacts(application: unknown): ArgoCdFacts {
     revisions,
     dryRun: Boolean(state?.operation?.sync?.dryRun),
     partial: Boolean(state?.operation?.sync?.resources?.length),
-    results: state?.syncResult?.resources,
+    results: result?.resources,
     requested: Boolean(operation),
     sync: compared?.status,
     comparedRevisions: compared?.revisions ?? [compared?.revision ?? ''],

@@ -60,6 +60,10 @@ export function listStillGiven(
   if (!isHealthy) {
     return isOutOfSync(facts) ? [] : given;
   }
+  // The pods of a CronJob keep the previous image until its next run.
+  if (!facts.results?.some(it => WORKLOAD.test(it.kind ?? ''))) {
+    return given;
+  }
   // A commit that only catches up with the cluster starts no sync.
   return given.flatMap(image => {
     const { repository } = splitImage(image);

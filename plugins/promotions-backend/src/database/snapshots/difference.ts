@@ -55,13 +55,14 @@ export function changesBetween(
       ? run.stage
       : [],
   );
-  const released = (changes.runs ?? []).flatMap(({ before: old, after: run }) =>
-    run &&
-    run.deploy !== old?.deploy &&
-    !after.pipeline.generated &&
-    after.current.some(it => it.stage === run.stage && it.external)
-      ? run.stage
-      : [],
+  const released = (changes.runs ?? []).flatMap(
+    ({ before: last, after: run }) =>
+      run &&
+      run.deploy !== last?.deploy &&
+      !after.pipeline.generated &&
+      after.current.some(it => it.stage === run.stage && it.external)
+        ? run.stage
+        : [],
   );
   const stages = [
     ...new Set([

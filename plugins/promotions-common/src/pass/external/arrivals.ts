@@ -75,7 +75,23 @@ export function withArrival<S extends PipelineSnapshot>(
   const mayLag =
     unknownAt && last && newest && compareFreight(newest.freight, last) >= 0;
   if (newest && !mayLag) {
-    return withRelease(snapshot, stage, newest, { last, now });
+    // The target that had the stage's version was removed, and the others have not changed.
+    const isRemainder =
+      snapshot.targets.some(
+        it =>
+          it.stage === stage.name &&
+          entry &&
+          it.freight === entry.freight &&
+          !states.includes(it),
+      ) && newest.receivedAt <= entry!.since;
+    return isRemainder
+      ? withRelease(
+          snapshot,
+          stage,
+          { ...newest, receivedAt: now.toISOString() },
+          { now },
+        )
+      : withRelease(snapshot, stage, newest, { last, now });
   }
   // With several origins, nothing says which of them the unknown version replaces.
   const hasLeft =
