@@ -1,6 +1,7 @@
 import { Entity } from '@backstage/catalog-model';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import { notificationService } from '@backstage/plugin-notifications-node';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import kubernetesModule from '@promotions/backstage-plugin-promotions-backend-module-kubernetes';
 import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -47,7 +48,12 @@ export async function startPortal(options: {
   );
   const instances = [{ name: 'main', url, token }];
   const backend = await startBackend({
-    features: [gitModule, kubernetesModule, catalog],
+    features: [
+      gitModule,
+      kubernetesModule,
+      catalog,
+      provideService(notificationService, { async send() {} }),
+    ],
     documents,
     config: {
       argocd: { appLocatorMethods: [{ type: 'config', instances }] },

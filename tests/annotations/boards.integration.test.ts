@@ -128,6 +128,36 @@ it('records no rollback when the target with the newest version is deleted', asy
   ).toEqual([]);
 });
 
+it('tells builds of latest apart once they have digests', async () => {
+  argoCd.put({ name: 'blog', images: ['acme/blog'] });
+  await start({ components: { blog: { 'argocd/app-name': 'blog' } } });
+  await portal.expectCards('blog', 'live latest verified');
+
+  for (const count of [2, 3]) {
+    argoCd.release('blog', [
+      `acme/blog:latest@sha256:${`${count}`.repeat(64)}`,
+    ]);
+    await until(
+      async () => (await portal.board('blog')).freight.length === count,
+    );
+  }
+});
+
+it('says that no pod confirms the version of a stage that is scaled to zero', async () => {
+  await start();
+  await portal.expectCards('shop', ...AT_REST);
+  const isUnconfirmed = async () =>
+    (await portal.board('shop')).stages[0].actual?.unconfirmed;
+  const [running] = argoCd.snapshot();
+  const scaled = structuredClone(running);
+  scaled.application.status.summary.images = [];
+
+  argoCd.restore(scaled);
+  await until(isUnconfirmed);
+  argoCd.restore(running);
+  await until(async () => !(await isUnconfirmed()));
+});
+
 it('asks which of several images is the version', async () => {
   argoCd.put({ name: 'blog', images: ['acme/web:2.0.0', 'redis:7'] });
   await start({ components: { blog: { 'argocd/app-name': 'blog' } } });

@@ -102,6 +102,24 @@ it('shows the version that still runs after a hook has failed', async () => {
   expect(board).not.toContain('backoff limit');
 });
 
+it('keeps a failed smoke test through a selective sync', async () => {
+  const smoke = HOOK.replace('migrate', 'smoke').replace('PreSync', 'PostSync');
+  await deploy('blog/prod', '3.0.0', `${DEPLOYMENT}---\n${smoke}`);
+  await portal.expectCards('blog', 'prod 3.0.0 deployFailed');
+
+  const resources = [{ group: 'apps', kind: 'Deployment', name: 'web' }];
+  await world.sync('blog-prod', { resources });
+  await until(async () => {
+    const [{ conditions }] = (await portal.board('blog')).stages;
+    return conditions.some(it =>
+      it.message?.startsWith('Application blog-prod is Healthy'),
+    );
+  });
+
+  const [{ targets }] = (await portal.board('blog')).stages;
+  expect(targets[0].state?.phase).toBe('Failed');
+});
+
 it('leads from the generated document to production and back', async () => {
   const { client } = portal;
   await portal.expectCards('shop', 'dev 1.0.0 verified', 'prod 1.0.0 verified');

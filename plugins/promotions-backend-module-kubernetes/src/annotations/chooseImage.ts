@@ -52,23 +52,30 @@ function findNamed(members: Member[], name: string) {
     : undefined;
 }
 
-/** Stages may use different names for the image, but the Applications of one stage may not. */
+/**
+ * Takes the only image of each stage. A stage with several, or with an Application
+ * that has not been synced yet, takes the one that the other stages have.
+ */
 function findOnly(members: Member[]) {
-  const nameOf = ({ repositories }: Member) => baseName(repositories![0]);
   const running = members.filter(it => it.repositories?.length);
-  // In a new stage, Redis may have been synced before the component itself.
-  const decided = running.filter(({ stage }) =>
-    members.every(it => it.stage !== stage || it.repositories),
+  const listNames = ({ repositories = [], hasOneTag }: Member) =>
+    repositories.slice(0, hasOneTag ? 1 : undefined).map(baseName);
+  const decided = running.flatMap(({ stage }) => {
+    const own = members.filter(it => it.stage === stage);
+    const names = [...new Set(own.flatMap(listNames))];
+    return names.length === 1 && own.every(it => it.repositories) ? names : [];
+  });
+  const chosen = running.flatMap(member =>
+    member
+      .repositories!.filter(it => decided.includes(baseName(it)))
+      .map(it => [member, it] as const),
   );
-  const isClear = decided.every(
-    member =>
-      (member.repositories!.length === 1 || member.hasOneTag) &&
-      decided.every(
-        it => it.stage !== member.stage || nameOf(it) === nameOf(member),
-      ),
+  const isClear = chosen.every(([a, first]) =>
+    chosen.every(([b, second]) =>
+      a === b
+        ? first === second
+        : a.stage !== b.stage || baseName(first) === baseName(second),
+    ),
   );
-  const chosen = running.filter(it => decided.map(nameOf).includes(nameOf(it)));
-  return isClear && chosen.length > 0
-    ? new Map(chosen.map(it => [it, it.repositories![0]]))
-    : undefined;
+  return isClear && chosen.length > 0 ? new Map(chosen) : undefined;
 }

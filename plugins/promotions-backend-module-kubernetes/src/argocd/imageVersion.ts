@@ -18,7 +18,8 @@ export function isImageSource(from: string | string[]): from is string {
 type GivenImages = Pick<
   NonNullable<ArgoCdState['deployment']>,
   'phase' | 'givenImages' | 'isIncomplete'
->;
+> &
+  Pick<SeenDeployment, 'images'>;
 
 /**
  * Returns the deployment of an external stage whose version is an image. The whole
@@ -43,7 +44,15 @@ export function findImageDeployment(
     .map(withTag)
     .sort((a, b) => b.localeCompare(a, 'en', { numeric: true }));
   if (givenImages.length > 0) {
-    return { ...seen, revisions: [givenImages[0]], givenImages };
+    // Without any pod, as in a stage that is scaled to zero, the version is unconfirmed.
+    const pods = phase === 'Succeeded' && deployment.images;
+    const hasNoPod = pods && selectImages(pods, wanted).length === 0;
+    return {
+      ...seen,
+      revisions: [givenImages[0]],
+      givenImages,
+      ...(hasNoPod && { images: [] }),
+    };
   }
   // An unfinished sync may not have reached the workload.
   if (isIncomplete) {

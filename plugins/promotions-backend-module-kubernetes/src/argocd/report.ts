@@ -11,6 +11,7 @@ import {
 import {
   aboutOtherVersion,
   argoCdDeployment,
+  pickSet,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import {
@@ -241,7 +242,13 @@ function withImageDeployment(
     synced ?? find({ phase: PHASES[state.status], givenImages: state.images });
   return {
     ...report,
-    ...(seen && { deployment: { ...seenAt(config, seen.phase, []), ...seen } }),
+    ...(seen && {
+      deployment: {
+        ...seenAt(config, seen.phase, []),
+        ...seen,
+        diagnosis: pickSet({ ...seen.diagnosis, hooks: state.hooks }),
+      },
+    }),
     // The failure belongs to no version, as when a hook with another image fails.
     ...(!synced &&
       hasFailedSync(state) && {

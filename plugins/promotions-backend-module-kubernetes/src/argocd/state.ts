@@ -3,6 +3,7 @@ import {
   argoCdFacts,
   ArgoCdState,
   argoCdState,
+  describeFailedHooks,
   Diagnosis,
   pickSet,
   unhealthyResources,
@@ -29,6 +30,8 @@ export interface ApplicationState extends ArgoCdState {
   /** The value of `promotions.target`. */
   target?: string;
   isOutOfSync?: boolean;
+  /** See the `diagnosis` of a target's report. */
+  hooks?: 'failed' | 'skipped';
   /**
    * Whether a requested comparison is pending. Set only while the state is
    * undecided, because every change of the state causes a probe.
@@ -74,6 +77,8 @@ export function applicationState(
     }),
     target: annotationOf(application, 'target'),
     provisional: state.reason === 'Syncing' && facts.health !== 'Degraded',
+    ...(describeFailedHooks(facts) && { hooks: 'failed' }),
+    ...(facts.partial && { hooks: 'skipped' }),
     isOutOfSync: facts.sync === 'OutOfSync',
     isRefreshing: Boolean(state.undecidedUntil) && isRefreshing(application),
     unsynced: unsyncedSubject(application, applied),

@@ -85,6 +85,11 @@ export const targetReportFields = {
       assumed: flag.describe(
         'The target names no version, so the revision is the one that a step deployed.',
       ),
+      hooks: z
+        .enum(['failed', 'skipped'])
+        .describe(
+          'Set if a hook of the sync has failed, or a partial sync has run none.',
+        ),
       noVersion: text.describe(
         'The revision only lists what runs: why it names no version.',
       ),

@@ -31,6 +31,15 @@ export function isNews(
   if (!stored) {
     return true;
   }
+  // Argo CD forgets a failed smoke test after a selective sync, which has not rerun it.
+  if (
+    stored.phase === 'Failed' &&
+    stored.diagnosis?.hooks === 'failed' &&
+    seen.diagnosis?.hooks === 'skipped' &&
+    seen.revision === stored.revision
+  ) {
+    return false;
+  }
   // A target cannot store every revision, so the one that it has stands for all.
   if (
     (wereReported ?? !stored.reports) &&

@@ -8,7 +8,9 @@ import {
   compareFreight,
   requestFor,
   outsideLikeness,
+  imagesIn,
   mainOrigins,
+  parseReference,
   requireFreight,
 } from '../../versions';
 import { likenessTo } from '../../versions/revision';
@@ -221,7 +223,11 @@ function byArtifact(
 ): ResolvedRevision | undefined {
   requireFreight(snapshot, { revisions: [revision] });
   const requested = new Set(stage.freight.map(request => request.origin));
-  const freight = snapshot.freight.filter(item => requested.has(item.origin));
+  const freight = snapshot.freight.filter(
+    item =>
+      requested.has(item.origin) &&
+      !(stage.external && isOtherBuild(item, revision)),
+  );
   const scores = freight.map(likenessTo(revision));
   const best = Math.max(0, ...scores);
   if (best === 0) {
@@ -232,6 +238,20 @@ function byArtifact(
   return others.length > 0 && !isOneSet(snapshot, stage, [one, ...others])
     ? { kind: 'ambiguous', freight: [one, ...others] }
     : { kind: 'freight', freight: one, also: others };
+}
+
+/**
+ * Whether a version that a report has created shares only the tag `latest` with the
+ * revision. No registry will add its digest, so it must not stand for every later build.
+ */
+function isOtherBuild(freight: FreightWithStatus, revision: string): boolean {
+  return (
+    freight.createdBy.startsWith('sender:') &&
+    imagesIn([freight]).some(
+      ({ tag, digest }) =>
+        tag === 'latest' && digest !== parseReference(revision).digest,
+    )
+  );
 }
 
 /** An image and its chart often have the same version. */
