@@ -128,6 +128,24 @@ it('records no rollback when the target with the newest version is deleted', asy
   ).toEqual([]);
 });
 
+it('keeps a failure after only the failed target was reverted', async () => {
+  argoCd.put({ name: 'shop-prod-us', labels, images: ['mirror/shop:1.0.0'] });
+  await start();
+  await portal.expectCards('shop', ...AT_REST);
+  const FAILED = ['dev 1.1.0 verified', 'prod 1.1.0 deployFailed'];
+  argoCd.release('shop-prod-us', ['mirror/shop:1.1.0']);
+  argoCd.release('shop-prod', ['mirror/shop:1.1.0'], 'Degraded');
+  await portal.expectCards('shop', ...FAILED);
+
+  argoCd.release('shop-prod', ['mirror/shop:1.0.0']);
+  await until(async () => {
+    const { targets } = (await portal.board('shop')).stages[1];
+    return targets.every(({ state }) => state?.phase === 'Succeeded');
+  });
+
+  await portal.expectCards('shop', ...FAILED);
+});
+
 it('tells builds of latest apart once they have digests', async () => {
   argoCd.put({ name: 'blog', images: ['acme/blog'] });
   await start({ components: { blog: { 'argocd/app-name': 'blog' } } });

@@ -84,12 +84,7 @@ export function evaluateRun(options: {
     phases.push({ name: 'deploy', state: run.deploy });
   } else {
     const deploy = evaluateRunDeploy(run, options, now);
-    // A controller that undoes a failed deployment has not begun a new one.
-    const isUndone =
-      run.deploy === 'Failed' &&
-      deploy.state === 'Progressing' &&
-      !options.targets.some(state => reportAbout(state, run.freight));
-    if (isUndone) {
+    if (deploy.state === 'Progressing' && isUndone(run, options.targets)) {
       return { run, messages: {} };
     }
     phases.push({ name: 'deploy', state: deploy.state });
@@ -145,6 +140,22 @@ export function evaluateRun(options: {
     next.finishedAt = since ?? now;
   }
   return { run: next, messages, verifiedAt, begins };
+}
+
+/**
+ * Whether the failed targets have returned to another version, which begins no new
+ * deployment. The targets that have succeeded may keep the version.
+ */
+function isUndone(run: StageRun, targets: TargetState[]): boolean {
+  const { deploy, freight, finishedAt = '' } = run;
+  const reports = targets.flatMap(it => reportAbout(it, freight) ?? []);
+  const others = targets.filter(it => !reportAbout(it, freight));
+  return (
+    deploy === 'Failed' &&
+    (reports.length === 0 ||
+      (reports.every(({ phase }) => phase === 'Succeeded') &&
+        others.some(({ receivedAt }) => receivedAt > finishedAt)))
+  );
 }
 
 /**

@@ -130,6 +130,14 @@ function classify(
       : undefined;
   const [first] = recent;
   if (first && !isFull && !recent.some(isRelease)) {
+    // Without its commit, another tool's release is the sync that first showed its version.
+    const isUntraced = facts.current.some(
+      ({ external, freight }) =>
+        external && !external.commit && freight === run?.freight,
+    );
+    if (isUntraced && first.at && isInOrder(first.at, landing.at)) {
+      first.effect = 'release';
+    }
     adopt(first, deployedAt);
   }
   // A release can take several upgrades, such as one of the chart and one of its values.

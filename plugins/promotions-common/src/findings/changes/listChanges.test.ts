@@ -4,6 +4,7 @@ import {
   OTHER_PROMOTION,
   OWN_SYNC,
   RELEASE_COMMIT,
+  Sync,
 } from '../__testUtils__/changes';
 import { at, health, prod, UNHEALTHY } from '../__testUtils__/facts';
 import { investigate } from '../assessment/describe';
@@ -32,6 +33,18 @@ it('takes the commit of an external release for that release', () => {
   const { changes, answers } = show({ ...facts, current });
   expect(changes?.map(({ title }) => title)).not.toContain(bump.subject);
   expect(JSON.stringify(answers)).not.toContain('Another change');
+});
+
+it('takes the first sync of an external release without a commit for that release', () => {
+  const read = { commits: [aCommit('Set prod to 2.0.0', 9)] };
+  const showAfter = (...syncs: Sync[]) => {
+    const facts = afterSyncs(syncs);
+    const current = [{ ...facts.current[0], external: {} }];
+    return JSON.stringify(show({ ...facts, current }).answers);
+  };
+  expect(showAfter({ at: at(10), read })).not.toContain('Another change');
+  expect(showAfter({ at: at(10), read }, LATER)).toContain(SETTING.subject);
+  expect(showAfter(LATER)).toContain(SETTING.subject);
 });
 
 it('lists the failing check, commits, promotions and the release, newest first', () => {
