@@ -16,6 +16,7 @@ nav:
       - See what Argo CD runs: guides/argo-cd-boards.md
       - Generate a first pipeline: guides/init.md
       - Keep the tool that deploys a stage: guides/external-stages.md
+      - Release with Argo Rollouts: guides/canaries.md
       - Import from Kargo, Weave GitOps or Keptn: guides/import.md
       - Declare a pipeline by hand: guides/declare-a-pipeline.md
       - Match your repository layout: guides/repository-layouts.md

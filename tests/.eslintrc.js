@@ -10,6 +10,8 @@ module.exports = packageConfig(__dirname, {
       // These scenarios combine the test helpers of several packages.
       files: [
         'annotations/**',
+        'canaries/**',
+        'e2e/screens/canaries.ts',
         'flux/**',
         'guards/**',
         'import/**',
@@ -27,6 +29,7 @@ module.exports = packageConfig(__dirname, {
       files: [
         'flux/{lib,scenarios}/**',
         'annotations/Portal.ts',
+        'canaries/{situations.ts,lib/**}',
         'journeys/lib/FluxTarget.ts',
       ],
       rules: { 'jest/no-standalone-expect': 'off' },

@@ -18,6 +18,7 @@ module.exports = layeredConfig(__dirname, {
   sublayers: {
     integrations: [
       'restore',
+      'canaries',
       'outbox',
       'outages',
       'forges',

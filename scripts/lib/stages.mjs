@@ -61,6 +61,18 @@ const e2e = (...args) => ({
   programs: ['chromium', 'docker-registry', 'git'],
 });
 
+const ARGOCD_PROGRAMS = [
+  'etcd',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'openssl',
+  'argocd',
+  'redis-server',
+  'ip',
+  'unshare',
+  'git',
+];
+
 const argoCdScenarios = (name, cases) => ({
   ...jest(
     name,
@@ -70,18 +82,7 @@ const argoCdScenarios = (name, cases) => ({
     },
     'src/argocd.integration',
   ),
-  programs: [
-    'etcd',
-    'kube-apiserver',
-    'kube-controller-manager',
-    'openssl',
-    'argocd',
-    'redis-server',
-    'ip',
-    'unshare',
-    'git',
-    'helm',
-  ],
+  programs: [...ARGOCD_PROGRAMS, 'helm'],
 });
 
 const INTEGRATION_PROGRAMS = [
@@ -117,11 +118,19 @@ const SLOW_PROPERTIES = [
 /** The tests that need Flux's controllers, which only the stage `flux` runs. */
 const FLUX_TESTS = ['tests/flux/realFlux.integration.test.ts'];
 
+/** The tests that need Argo Rollouts' controller, which only the stage `rollouts` runs. */
+const ROLLOUTS_TESTS = 'tests/canaries/realRollouts.integration.test.ts';
+
 /** Random days in a real repository, which only the stage `bad-days` runs. */
 const BAD_DAYS =
   'plugins/promotions-backend-module-git/src/desiredState/badDays/properties.integration.test.ts';
 
-const OMITTED_FROM_CI = [...SLOW_TESTS, ...FLUX_TESTS, BAD_DAYS].join();
+const OMITTED_FROM_CI = [
+  ...SLOW_TESTS,
+  ...FLUX_TESTS,
+  ROLLOUTS_TESTS,
+  BAD_DAYS,
+].join();
 
 const ALL_ON_POSTGRES = {
   PROMOTIONS_TEST_SUITE: 'integration',
@@ -282,6 +291,16 @@ export const suites = {
         'git',
         'helm',
       ],
+    },
+    // Also requires the folder that PROMOTIONS_ROLLOUTS_DIR names.
+    rollouts: {
+      ...jest(
+        'rollouts',
+        { PROMOTIONS_TEST_SUITE: 'integration' },
+        '--maxConcurrency=12',
+        ROLLOUTS_TESTS,
+      ),
+      programs: [...ARGOCD_PROGRAMS, 'kustomize'],
     },
     slow: {
       ...jest('slow', ALL_ON_POSTGRES, ...SLOW_TESTS),

@@ -100,7 +100,7 @@ test('the release suite runs every test that CI omits', () => {
   for (const file of omitted) {
     assert.ok(fs.existsSync(fromRoot(file)), file);
     assert.ok(
-      ['slow', 'flux', 'bad-days'].some(it =>
+      ['slow', 'flux', 'rollouts', 'bad-days'].some(it =>
         stages[it].command.includes(file),
       ),
       file,
@@ -171,7 +171,7 @@ test('release-tests.yml runs each release stage once, except the one that needs 
     matrix.match(/\w[\w-]*/g).sort(),
     stagesOf('release')
       .map(({ name }) => name)
-      .filter(name => name !== 'flux')
+      .filter(name => !['flux', 'rollouts'].includes(name))
       .sort(),
   );
 });

@@ -4,6 +4,7 @@ import { Browser, Person, UserName } from './Browser';
 import { Demo, until } from './Demo';
 import { expectTrue } from './expect';
 import { createIncident } from './incident';
+import { simulateCanaries } from './screens/canaries';
 import { callOrThrow, stageAfter, TestPipeline } from './TestPipeline';
 import { Versions } from './Versions';
 
@@ -53,6 +54,15 @@ export const pictures: Picture[] = [
     async open(rita) {
       await rita.openPromotions('reviews');
       await rita.page.getByText('Applications in no stage').waitFor();
+    },
+  },
+  {
+    name: 'canary-light',
+    async open(rita) {
+      await rita.page.route('**/board*', simulateCanaries);
+      await rita.openPromotions('orders');
+      await control(rita, /^Continue/).waitFor();
+      return rita.stage('prod');
     },
   },
   {

@@ -20,6 +20,7 @@ import { readArgoCdAddresses } from './argocd/urls';
 import { ArgoCdInstance } from './argocdApi/ArgoCdInstance';
 import { routeTransports } from './argocdApi/routing';
 import { readInstances } from './argocdApi/settings';
+import { Canaries } from './canaries/Canaries';
 import { Clusters, readAuthSettings } from './cluster';
 import { readAllowances } from './jobs/allowances';
 import { kubernetesJob } from './jobs/kubernetesJob';
@@ -81,16 +82,18 @@ export const promotionsModuleKubernetes = createBackendModule({
           instances,
         );
         const addresses = readArgoCdAddresses(config);
+        const canaries = new Canaries(instances);
         let argoCd: ConditionSource = argoCdCondition(
           transports.preferred,
           addresses,
+          canaries,
         );
         const annotations = readAnnotationSettings(config);
         if (annotations) {
           const allowed = instances.filter(({ name }) =>
             annotations.instances.includes(name),
           );
-          const api = argoCdCondition(transports.api, addresses);
+          const api = argoCdCondition(transports.api, addresses, canaries);
           argoCd = withAnnotationGrant(
             { granted: argoCd, api },
             annotations,

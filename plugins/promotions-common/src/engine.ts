@@ -45,6 +45,7 @@ export {
   ROLLBACK_TRIGGERS,
 } from './model/administration';
 export * from './model/annotations';
+export * from './model/canary';
 export { withDefaultFacts } from './model/completeSnapshot';
 export { MAX_APPLIED_CHANGES } from './model/change';
 export { conditionFields } from './model/condition';

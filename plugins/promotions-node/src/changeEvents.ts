@@ -92,6 +92,7 @@ export interface PromotionsEvent extends PromotionsEventPayload {
     | 'promotion.started'
     | 'promotion.succeeded'
     | 'rollback.refused'
+    | 'rollout.advanced'
     | 'run.aborted'
     | 'run.rerun'
     | 'stage.adopted'

@@ -32,7 +32,7 @@ export function gitHostName(url: string): string {
 
 /**
  * Replaces a report that is not about the stage's version with `Unknown`. Keeps
- * the health, which belongs to the target.
+ * the health and the canaries, which belong to the target.
  */
 export function aboutOtherVersion(
   report: ConditionReport,
@@ -42,8 +42,9 @@ export function aboutOtherVersion(
   const health = targetHealth(report);
   const { url } = report;
   const unknown = { status: 'Unknown', reason, message, ...(url && { url }) };
+  const canaries = report.diagnosis?.canaries;
   return health === 'unknown'
-    ? unknown
+    ? { ...unknown, ...(canaries && { diagnosis: { canaries } }) }
     : {
         ...unknown,
         message: `${message} ${report.message ?? ''}`.trim(),

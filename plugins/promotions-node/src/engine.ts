@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 export * from './Cache';
+export type * from './canaryActions';
 export * from './checkout';
 export * from './collectPages';
 export * from './commentOnce';

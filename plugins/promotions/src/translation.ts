@@ -1,6 +1,7 @@
 import { boardTexts } from './texts/board';
 import { bulkTexts } from './texts/bulk';
 import { calendarTexts } from './texts/calendar';
+import { canaryTexts } from './texts/canary';
 import { changeLogTexts } from './texts/changeLog';
 import { changesTexts } from './texts/changes';
 import { filterTexts } from './texts/filters';
@@ -34,6 +35,7 @@ export const promotionsTranslationRef = createTextsRef({
     ...promotionTexts,
     ...retryTexts,
     ...calendarTexts,
+    ...canaryTexts,
     ...changeLogTexts,
     ...changesTexts,
     ...deliveryTexts,

@@ -1,3 +1,4 @@
+import { canaryScreens } from './canaries';
 import { entityScreens } from './entity';
 import { extremeScreens } from './extremes';
 import { generatedScreens } from './generated';
@@ -28,6 +29,7 @@ export const screens: Screen[] = [
   ...setScreens,
   ...rollbackScreens,
   ...situationScreens,
+  ...canaryScreens,
   ...retryScreens,
   ...planScreens,
   ...requestScreens,

@@ -1,3 +1,4 @@
+import type { CanaryAction } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Command } from 'commander';
 import type { Lazy } from '../program';
 
@@ -104,6 +105,32 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .argument('<stage>', 'stage')
     .argument('[version]', 'fail if another version is being promoted')
     .action(lazy(() => import('./abort')));
+
+  const declareCanary = (
+    name: string,
+    action: CanaryAction,
+    description: string,
+  ) =>
+    declare(name, description)
+      .argument('<stage>', 'stage')
+      .argument('<version>', 'the version that it rolls out')
+      .option('--rollout <name>', 'Rollout, if several are waiting')
+      .option('--application <name>', 'its Argo CD Application')
+      .option('--target <name>', 'its target')
+      .action(
+        lazy(async () => (await import('./canary')).canaryCommand(action)),
+      );
+  declareCanary(
+    'continue',
+    'continue',
+    'Continue a paused Argo Rollout.',
+  ).option('--step <number>', 'the step that a canary is paused at');
+  declareCanary('retry-rollout', 'retry', 'Retry an aborted Argo Rollout.');
+  declareCanary(
+    'finish-rollback',
+    'finish',
+    "Skip the remaining steps of a rollback's Argo Rollout.",
+  );
 
   declare('logs', 'Print the log of a promotion and its tasks.')
     .argument('<stage>', 'stage')

@@ -47,6 +47,7 @@ export function createRouterServices(
       access,
       new DesiredStateObserver({ ...git, access }),
     ),
+    canaries: { access, outboundFor, async probeStage() {} },
     validator: new DocumentValidator({
       auth,
       catalog,

@@ -112,6 +112,11 @@ export class ArgoCd {
     await this.#programs.startNotifications(options.port);
   }
 
+  /** Starts Argo Rollouts' controller, whose analyses can reach only `port` on loopback. */
+  startRollouts(controller: string, port: number): Promise<void> {
+    return this.#programs.startRollouts(controller, port);
+  }
+
   async stop(): Promise<void> {
     this.#api?.stop();
     await this.workloads.stop();

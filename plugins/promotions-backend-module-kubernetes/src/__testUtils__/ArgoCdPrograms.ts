@@ -96,6 +96,15 @@ export class ArgoCdPrograms {
     });
   }
 
+  /** It binds its own ports to all interfaces too. */
+  async startRollouts(controller: string, port: number): Promise<void> {
+    const { apiPort, kubeconfig } = this.plane;
+    const flags = { kubeconfig, 'leader-elect': false, loglevel: 'warn' };
+    this.#programs.push(
+      await this.#network.run([apiPort, port], controller, flags),
+    );
+  }
+
   /** Stops a server, and starts it again on its port after `during`. */
   async without(
     name: 'repo-server' | 'server',

@@ -25,13 +25,23 @@ export function combine(matches: Match[]): ConditionReport {
     reports.find(({ reason }) => reason !== 'Healthy') ??
     reports[0];
   return {
-    ...withAllResources(withWorstHealth(worst, reports), reports),
+    ...withAllCanaries(
+      withAllResources(withWorstHealth(worst, reports), reports),
+      reports,
+    ),
     ...(worst.reason === 'Healthy' &&
       reports.length > 1 && {
         message: `All ${reports.length} Applications are Healthy.`,
       }),
     deployment: deploymentOf(matches),
   };
+}
+
+function withAllCanaries(worst: ConditionReport, all: ConditionReport[]) {
+  const canaries = all.flatMap(({ diagnosis }) => diagnosis?.canaries ?? []);
+  return canaries.length > 0
+    ? { ...worst, diagnosis: { ...worst.diagnosis, canaries } }
+    : worst;
 }
 
 /** One match that already failed must not hide that another begins to. */

@@ -3,11 +3,13 @@ import {
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
 import {
+  CanaryActions,
   withClosedWindow,
   withSharedSystem,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
+import { Canaries } from '../canaries/Canaries';
 import { clusterName } from '../cluster/errors';
 import { assertMovedCheckOwned, checkReport } from '../gitops/healthCheck';
 import { notFound, ObjectLocation } from '../watch/objects';
@@ -31,6 +33,7 @@ const MAX_WAIT_MS = 1000;
 export function argoCdCondition(
   findTransport: FindTransport,
   addresses: ArgoCdAddress[] = [],
+  canaries = new Canaries(),
 ) {
   const source = createConditionSource({
     uses: 'argocd',
@@ -45,13 +48,17 @@ export function argoCdCondition(
       const transport = await findTransport(config.cluster);
       const base =
         addresses.find(it => it.cluster === config.cluster)?.url ??
-        transport.url;
+        transport.url ??
+        canaries.findUrl(config.cluster);
       const probe = async (
         item: string,
         promoted = config.promoted,
       ): Promise<Match> => {
         const one = { ...config, name: item, promoted };
-        const match = await probeOne(transport, { ...context, config: one });
+        const match = await probeOne(transport, canaries, {
+          ...context,
+          config: one,
+        });
         if (promoted?.isMember) {
           delete match.report.deployment;
         }
@@ -72,7 +79,10 @@ export function argoCdCondition(
         : combine(await Promise.all(names.map(item => probe(item))));
     },
   });
-  return withSharedSystem(clusterName, source);
+  const actions: CanaryActions = {
+    runCanaryAction: context => canaries.runCanaryAction(context),
+  };
+  return withSharedSystem(clusterName, { ...source, ...actions });
 }
 
 /** A restricted pipeline must not learn of the matches that it may not read. */
@@ -93,6 +103,7 @@ async function selectNames(
 
 async function probeOne(
   transport: ArgoCdTransport,
+  canaries: Canaries,
   context: SourceContext<ReportConfig>,
 ): Promise<Match> {
   const { config, freight } = context;
@@ -104,7 +115,11 @@ async function probeOne(
     return { report: notFound('Application', context.config), origin: '' };
   }
   await refreshIfUndecided(transport, context, seen);
-  const state = await withSyncWindow(transport, context, seen);
+  const state = await withSyncWindow(
+    transport,
+    context,
+    await canaries.addTo(seen, config),
+  );
   return {
     report: applicationReport(state, config, freight),
     target: state.target,

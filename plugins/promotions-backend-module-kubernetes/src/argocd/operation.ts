@@ -245,7 +245,7 @@ function describeOperation(poll: SyncPoll, subject: string) {
     return awaitWindow(poll);
   }
   const awaited = waitingFor
-    ? `the paused rollout of ${metadata.name} to be resumed`
+    ? `the paused rollout of ${metadata.name} to continue`
     : subject;
   const detail = status?.operationState?.message;
   return { ...waitFor(poll, awaited, detail), waitingFor };

@@ -1,6 +1,7 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
   OTHER_CHANGE,
+  ROLLOUT_ANALYZING,
   ROLLOUT_PAUSED,
   SYNC_WINDOW_CLOSED,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -78,6 +79,7 @@ const PHASES = {
 
 const SUMMARIES: Partial<Record<string, string>> = {
   [ROLLOUT_PAUSED]: 'is paused',
+  [ROLLOUT_ANALYZING]: 'is running an analysis',
   [SYNC_WINDOW_CLOSED]: 'is waiting for its sync window',
   ComparisonError: 'has a ComparisonError',
   InvalidSpecError: 'has an InvalidSpecError',
@@ -177,7 +179,6 @@ function reportOf(
     status === 'False' && failsInOtherResources(state, freight)
       ? OTHER_CHANGE
       : state.reason;
-  const health = reason === ROLLOUT_PAUSED ? 'Suspended' : reason;
   const report = {
     ...(synced && status === 'True' && state.isOutOfSync
       ? { status: 'False', reason: reason === 'Healthy' ? 'OutOfSync' : reason }
@@ -188,7 +189,7 @@ function reportOf(
           config.isRestricted ? summarize(state) : state.description
         }`,
       ),
-      MEANINGS[health],
+      MEANINGS[reason],
     ]
       .filter(Boolean)
       .join(' '),

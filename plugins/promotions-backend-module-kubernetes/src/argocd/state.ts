@@ -9,6 +9,7 @@ import {
   unhealthyResources,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { isDeepStrictEqual } from 'node:util';
+import { findRollouts, Rollouts } from '../canaries/state';
 import { WatchedKind } from '../watch/ObjectIndex';
 import { annotationOf } from '../watch/objects';
 import {
@@ -42,6 +43,7 @@ export interface ApplicationState extends ArgoCdState {
   applied?: AppliedSync;
   /** The images that the workloads have now. Only Argo CD's API provides them. */
   images?: string[];
+  rollouts?: Rollouts;
   /** The unhealthy resources that Argo CD names. */
   unhealthy?: Array<{ kind: string; images: string[] }>;
 }
@@ -83,6 +85,7 @@ export function applicationState(
     isRefreshing: Boolean(state.undecidedUntil) && isRefreshing(application),
     unsynced: unsyncedSubject(application, applied),
     applied,
+    rollouts: findRollouts(application, facts, state.reason),
     unhealthy: unhealthyResources(facts).map(({ kind, name }) => ({
       kind,
       images:

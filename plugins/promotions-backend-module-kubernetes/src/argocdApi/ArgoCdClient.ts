@@ -154,6 +154,20 @@ export class ArgoCdClient {
     return JSON.parse(manifest);
   }
 
+  /** Runs a resource action. One that does not apply succeeds, and changes nothing. */
+  async runAction(
+    object: ObjectName,
+    { group, version, kind, namespace, name }: ResourceRef,
+    action: string,
+  ): Promise<void> {
+    const resource = { group, version, kind, namespace, resourceName: name };
+    await this.#request(object, {
+      method: 'POST',
+      path: '/resource/actions/v2',
+      body: { ...resource, action, appNamespace: object.namespace },
+    });
+  }
+
   async maySync(application: Application): Promise<boolean> {
     const { namespace = '', name } = application.metadata;
     // Roles name the namespace only if it is not Argo CD's own.

@@ -14,6 +14,8 @@ interface Spec {
   jobTargetRef?: Spec;
 }
 
+export type PodOwner = { spec?: Spec };
+
 interface Lookup {
   key: string;
   images: Promise<string[] | undefined>;
@@ -71,7 +73,7 @@ export class WorkloadImages {
     try {
       const images: string[] = [];
       for (const workload of workloads) {
-        const { spec } = await this.client.getResource<{ spec?: Spec }>(
+        const { spec } = await this.client.getResource<PodOwner>(
           object,
           workload,
         );
@@ -88,7 +90,7 @@ export class WorkloadImages {
   }
 }
 
-function listImages({ containers = [], ...spec }: Spec = {}): string[] {
+export function listImages({ containers = [], ...spec }: Spec = {}): string[] {
   const nested = (spec.template ?? spec.jobTemplate)?.spec ?? spec.jobTargetRef;
   return nested ? listImages(nested) : containers.flatMap(it => it.image ?? []);
 }

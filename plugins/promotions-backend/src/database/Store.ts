@@ -10,6 +10,7 @@ import * as reports from './events/reports';
 import * as senderPolls from './events/senderPolls';
 import * as appliedRules from './administration/appliedRules';
 import { recordConfiguration } from './administration/recordConfiguration';
+import * as canaryActions from './changeLog/canaryActions';
 import { getEntries } from './changeLog/entries';
 import { listChangeLog } from './changeLog/releases';
 import { recordWork } from './changeLog/work';
@@ -288,6 +289,8 @@ export class Store {
   // Change log
   listChangeLog = this.read(listChangeLog);
   getChangeLogEntries = this.read(getEntries);
+  claimCanaryAction = this.writeWithRetry(canaryActions.claimCanaryAction);
+  finishCanaryAction = this.writeWithRetry(canaryActions.finishCanaryAction);
   recordWork = this.writeWithRetry(recordWork);
   wakeIfRulesChanged = this.writeWithRetry(appliedRules.wakeIfRulesChanged);
   wakeIfRulesReplaced = this.writeWithRetry(appliedRules.wakeIfRulesReplaced);

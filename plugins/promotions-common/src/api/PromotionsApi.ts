@@ -19,6 +19,7 @@ import {
   ApproveRequest,
   ArchivedRecord,
   Board,
+  CanaryActionRequest,
   ClearFreightRequest,
   ConfirmPipelineRequest,
   CreateFreightRequest,
@@ -210,6 +211,12 @@ export interface PromotionsApi {
   liftHold(
     id: string,
     request: { stage: string; origin: string },
+  ): Promise<void>;
+  /** Continues or retries an Argo Rollout, or finishes a rollback. Optional for implementations. */
+  runCanaryAction?(
+    id: string,
+    stage: string,
+    request: CanaryActionRequest,
   ): Promise<void>;
   /** Reports a condition from an external system, and returns it as stored. */
   reportCondition(

@@ -115,6 +115,7 @@ const namedSchemas: Record<string, z.ZodType> = {
   RejectFreightRequest: schemas.rejectFreightSchema,
   ReportConditionRequest: schemas.reportConditionSchema,
   RerunRequest: schemas.rerunRequestSchema,
+  CanaryActionRequest: schemas.canaryActionSchema,
   SetHoldRequest: schemas.setHoldSchema,
   StageRun: model.stageRunSchema,
   StageRunDetails: schemas.stageRunDetailsSchema,

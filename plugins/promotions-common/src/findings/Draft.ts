@@ -16,6 +16,8 @@ export type Draft = Pick<
   detailOf?: FindingKind;
   /** When time alone makes it need a person, in epoch milliseconds. */
   dueAt?: number;
+  /** Tells repeated findings of one kind and release apart. */
+  occurrence?: string;
   /** The requirement that a version waits for. */
   requirement?: Requirement;
   /** The ID of the requirement that a request cannot meet. */

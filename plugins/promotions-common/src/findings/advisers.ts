@@ -12,6 +12,7 @@ import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isArtifactWait } from '../rules/availability';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { forCanary } from './canaryAdvice';
 import { runsInFinalStage } from './checks/heldBack';
 import { findReadError } from './checks/sources';
 import { findMissingRules, hasRecovered } from './checks/waits';
@@ -66,6 +67,7 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
       (finding.runId !== undefined || facts.yieldsToRollback) &&
       'rollBack',
   ],
+  canary: forCanary,
   commit: afterOutsideChange,
   drift: afterDrift,
   merge: ({ needs }, facts) => [

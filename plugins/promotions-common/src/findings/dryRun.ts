@@ -1,13 +1,19 @@
 import { allReports } from '../execution/lifecycle';
 import { findSuperseded } from '../execution/steps/superseding';
 import { entityName, formatList, sentence } from '../lib/sentences';
-import { ActionKind, Decision } from '../model';
+import { ActionKind, Decision, FINDINGS } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { isSetupProblem } from '../rules/gates/setup';
 import { compareFreight, setNameIn } from '../versions';
 import { forRequirement } from './advisers';
+import { findCanaryRetry } from './canaryAdvice';
 import { aboutPromotion, Draft } from './Draft';
-import { Advice, endRunning, mayBeStuck } from './possibleActions';
+import {
+  Advice,
+  endRunning,
+  mayBeStuck,
+  possibleAction,
+} from './possibleActions';
 import { StageFacts } from './stageFacts';
 
 /** The actions that request a promotion. */
@@ -33,15 +39,24 @@ const RERUNS: ActionKind[] = [
   'rerunTasks',
 ];
 
+/** The remaining actions that need the permission to promote. */
+const OTHER_REQUESTS: ActionKind[] = [
+  'chooseVersion',
+  'continueCanary',
+  'retryCanary',
+  'finishRollback',
+];
+
 /**
  * Evaluates a request with the rules that would act on it. If it would fail
  * again, be refused or only queue, returns the step that clears the way instead.
  */
 export function evaluateAction(
   action: Advice,
-  { cause, kind: problem }: Draft,
+  finding: Draft,
   facts: StageFacts,
 ): Advice | undefined {
+  const { cause, kind: problem } = finding;
   const { kind, freight, promotionId } = action;
   const { dryRun } = facts;
   const expression =
@@ -52,6 +67,13 @@ export function evaluateAction(
   }
   if (!PROMOTING_ACTIONS.includes(kind)) {
     return action;
+  }
+  const canaryRetry =
+    ['promoteAgain', 'retry'].includes(kind) &&
+    FINDINGS[problem].failure &&
+    findCanaryRetry(facts);
+  if (canaryRetry) {
+    return possibleAction(canaryRetry, finding, facts);
   }
   const command = kind === 'promoteAgain' && findRetryCommand(freight, facts);
   if (command) {
@@ -195,7 +217,7 @@ export function describePermission(
   const isAbort = ['abort', 'reconsiderRollback'].includes(kind);
   const isRequest =
     isAbort ||
-    [...PROMOTING_ACTIONS, ...RERUNS, 'chooseVersion'].includes(kind);
+    [...PROMOTING_ACTIONS, ...RERUNS, ...OTHER_REQUESTS].includes(kind);
   const who = formatList(promoteContacts.map(entityName), 'or') || 'an owner';
   return dryRun &&
     isRequest &&

@@ -28,8 +28,30 @@ const isAboutPromotion = ({ runId }: Draft) => runId === undefined;
 const precedesFailure = (failure: Draft, { since = '', cause }: Draft) =>
   !cause.system && compareInstants(since, failure.since ?? '') <= 0;
 
+/** Another health check can fail for its own reasons. */
+const hasSameChecks = (a: Draft, b: Draft) =>
+  (b.cause.conditions ?? []).every(({ type, target }) =>
+    a.cause.conditions?.some(it => it.type === type && it.target === target),
+  );
+
 /** The first row that applies to a finding makes it a detail of another. */
 const EXPLANATIONS: Explanation[] = [
+  {
+    by: ['canaryAborted'],
+    explains: ['down', 'notHealthyYet', 'deployFailed'],
+    when: hasSameChecks,
+  },
+  {
+    by: ['canaryAborted', 'rollbackPaused'],
+    explains: ['stall', 'partway'],
+    when: isSameRelease,
+  },
+  {
+    by: ['canaryRunning'],
+    explains: ['notReady'],
+    when: (canary, it) => it.needs === 'nobody' && hasSameChecks(canary, it),
+  },
+  { by: ['stall'], explains: ['canaryRunning'], when: isSameRelease },
   {
     by: ['unhealthy', 'unhealthyRollout', 'mergeConflict', 'mergeUnwanted'],
     explains: ['stall'],
@@ -41,7 +63,7 @@ const EXPLANATIONS: Explanation[] = [
     when: isSameRelease,
   },
   {
-    by: ['pullRequest', 'stall', 'unhealthy', 'unhealthyRollout'],
+    by: ['pullRequest', 'stall', 'canary', 'unhealthy', 'unhealthyRollout'],
     explains: ['promotion', 'run'],
     when: isSameRelease,
   },

@@ -61,8 +61,9 @@ export function nextIncidents(options: IncidentOptions) {
       [finding.since, releaseBehind(finding, facts)?.since].every(
         since => compareInstants(since ?? upgradedAt, upgradedAt) <= 0,
       );
-    // A restart begins the delay of a finding anew.
+    // A restart begins the delay of a finding anew, unless Argo CD has measured it.
     const isEarly =
+      !isInGroup(finding, 'canary') &&
       (finding.dueAt ?? 0) > toMillis(finding.since ?? at) &&
       observedUntil > now.getTime();
     if (isEarly && !isOld && !open.has(key)) {
@@ -162,6 +163,11 @@ function occurrenceOf(
     return facts.isFinal && release?.isRerun
       ? { key: DOWNTIME }
       : perRelease(DOWNTIME);
+  }
+  if (isInGroup(finding, 'canary')) {
+    return kind === 'rollbackPaused'
+      ? perRelease(kind)
+      : { key: `${kind}/${finding.occurrence}` };
   }
   if (isInGroup(finding, 'request')) {
     // A request can enter a state again without leaving it for a whole pass.

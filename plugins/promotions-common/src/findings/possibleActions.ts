@@ -51,6 +51,10 @@ export function possibleAction(
       const until = facts.rollbackDueAt && instantName(facts.rollbackDueAt);
       return until ? { kind, freight, values: { until } } : undefined;
     }
+    case 'leaveCanary': {
+      const blocker = facts.dryRun?.findCanaryBlocker();
+      return { kind, freight, values: { blocker } };
+    }
     case 'endRunning':
       return endRunning(facts);
     case 'keepRunning':

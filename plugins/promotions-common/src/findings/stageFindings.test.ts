@@ -98,6 +98,33 @@ const unknownVersion = (report: object) => ({
   ],
 });
 
+const canary = (state: string, changes: object = {}) => ({
+  conditions: [
+    {
+      type: 'Healthy',
+      observedAt: at(60),
+      diagnosis: {
+        canaries: [
+          {
+            application: 'shop',
+            name: 'web',
+            revision: '2',
+            step: 2,
+            steps: 4,
+            weight: 25,
+            version: '2.0.0',
+            stableVersion: '1.0.0',
+            since: at(60),
+            state,
+            ...changes,
+          },
+        ],
+      },
+    },
+  ],
+});
+const TRAFFIC = 'Traffic: 25% to 2.0.0, and 75% to 1.0.0.';
+
 type StageKind = Exclude<FindingKind, `version${string}`>;
 
 /** The facts, the summary and the actions of every kind. */
@@ -107,6 +134,31 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'prod is unhealthy: HTTP 503.',
     'rollBack v1',
     'investigate v2',
+  ],
+  rollbackPaused: [
+    {
+      ...canary('paused'),
+      ...run({ state: 'Progressing', deploy: 'Progressing' }),
+      lastSuccess: rolledBackTo2,
+    },
+    `The rollback of prod to 2.0.0 is paused: Rollout web of shop is waiting for a person at step 2 of 4. ${TRAFFIC}`,
+    'finishRollback v2',
+  ],
+  canaryAborted: [
+    canary('aborted', { weight: 0, message: 'Too many errors' }),
+    'A rollout in prod was aborted: Rollout web of shop was aborted (Too many errors). All traffic goes to 1.0.0, and none to 2.0.0.',
+    'retryCanary v2',
+    'rollBack v1',
+  ],
+  canaryPaused: [
+    canary('inconclusive'),
+    `A rollout in prod is paused: Rollout web of shop has an inconclusive analysis at step 2 of 4. ${TRAFFIC}`,
+    'continueCanary v2',
+  ],
+  canaryRunning: [
+    canary('analyzing'),
+    `A rollout in prod is in progress: Rollout web of shop is running its analysis at step 2 of 4. ${TRAFFIC}`,
+    'wait v2',
   ],
   notStopped: [
     {

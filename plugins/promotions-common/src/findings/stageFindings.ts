@@ -25,6 +25,7 @@ import {
   checkSetup,
   checkStarved,
 } from './checks/automation';
+import { checkCanaries } from './checks/canaries';
 import { checkUnknownFailure } from './checks/external';
 import { checkHealth, checkUncheckedWorkloads } from './checks/health';
 import { checkHeldBack } from './checks/heldBack';
@@ -63,6 +64,7 @@ import { StageFacts } from './stageFacts';
 /** The checks of the version in a stage. If they find nothing, that version needs no attention. */
 const VERSION_CHECKS: Check[] = [
   checkHealth,
+  checkCanaries,
   checkRuns,
   checkUnknownFailure,
   checkGit,
@@ -134,7 +136,7 @@ export function completeFinding(
   facts: StageFacts,
   all: Draft[] = [],
 ): KnownFinding {
-  const { requirement, gate, dueAt: _dueAt, ...fields } = finding;
+  const { requirement, gate, dueAt, occurrence, ...fields } = finding;
   const { kind, freight, cause } = fields;
   const { label, sentence: template } = FINDINGS[kind];
   const { name: stage, overrideContacts = [] } = facts;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { canarySchema } from './canary';
 import { appliedChangeSchema } from './change';
 import { Fields, flag, Schema, text, timestamp } from './fields';
 
@@ -34,6 +35,10 @@ const diagnosis = z.object({
     .array(text)
     .optional()
     .describe('The resources that fail, such as `CronJob report`.'),
+  canaries: z
+    .array(canarySchema)
+    .optional()
+    .describe('The Argo Rollouts that have not finished.'),
   missing: flag
     .optional()
     .describe('Whether a resource that was deployed no longer exists.'),

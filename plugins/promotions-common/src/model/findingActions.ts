@@ -43,6 +43,19 @@ export const ACTIONS = {
     'Read the log and fix the problem. Then promote {{freight}} to {{stage}} again{{obstacle}}.',
   retryInCluster:
     'Fix the problem. Then run `{{command}}`, which starts a new attempt.',
+  continueCanary:
+    'Select Continue on the Promotions tab, or run `promotions continue`.',
+  continueInArgoCd:
+    'Open the Rollout in Argo CD, and resume it there if it is waiting for a person and should continue.',
+  retryCanary:
+    'Fix the problem. Then select Retry on the Promotions tab, or run `promotions retry-rollout`.',
+  retryInArgoCd:
+    'Fix the problem. If Argo CD shows an aborted Rollout, retry it there. Promoting again does not restart it.',
+  finishRollback:
+    'Select Finish rollback on the Promotions tab, or run `promotions finish-rollback`. Until then, the replaced version keeps serving.',
+  finishInArgoCd:
+    'In Argo CD, check that the newest revision of the Rollout is {{freight}}, and select Promote-Full. Until then, the replaced version keeps serving.',
+  leaveCanary: 'Do not let the rollout continue now. {{blocker}}',
   retryDeployment:
     'Fix the problem. Then retry the deployment in your deployment tool, because git already has {{freight}}.',
   changeAtSource:

@@ -1,5 +1,6 @@
 import {
   AT_REST,
+  CANARY,
   CHANGED,
   DOWN,
   FAILED,
@@ -23,6 +24,25 @@ import {
  * and then this order decides. The names are also translation keys.
  */
 export const FINDINGS = {
+  rollbackPaused: {
+    ...CANARY,
+    label: 'Rollback paused',
+    sentence: 'The rollback of {{stage}} to {{freight}} is paused',
+    tone: 'danger',
+    needs: 'owners',
+    notification: 'stage-stalled',
+    endsWith: 'progress',
+  },
+  canaryAborted: {
+    ...FAILED,
+    label: 'Rollout aborted',
+    sentence: 'A rollout in {{stage}} was aborted',
+    group: 'canary',
+    actions: 'canary',
+    failure: 'health',
+    isOnTarget: true,
+    status: 'Failed',
+  },
   unhealthy: {
     ...DOWN,
     label: 'Unhealthy',
@@ -294,6 +314,20 @@ export const FINDINGS = {
     sentence: '{{freight}} enters {{stage}} when its pull request is merged',
     tone: 'waiting',
     actions: 'merge',
+  },
+  canaryPaused: {
+    ...CANARY,
+    label: 'Rollout paused',
+    sentence: 'A rollout in {{stage}} is paused',
+    tone: 'waiting',
+    needs: 'owners',
+    notification: 'approval-wanted',
+  },
+  canaryRunning: {
+    ...CANARY,
+    label: 'Rolling out',
+    sentence: 'A rollout in {{stage}} is in progress',
+    actions: ['wait'],
   },
   rollingBack: {
     ...PROMOTING,

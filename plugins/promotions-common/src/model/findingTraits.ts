@@ -85,6 +85,7 @@ export interface FindingTraits {
     | 'partway'
     | 'commit'
     | 'stall'
+    | 'canary'
     | 'pullRequest'
     | 'promotion'
     | 'run'
@@ -209,6 +210,13 @@ export const STALL = {
   notification: 'stage-stalled',
   endsWith: 'progress',
   actions: 'stall',
+  isOnTarget: true,
+} as const;
+
+export const CANARY = {
+  ...BUSY,
+  group: 'canary',
+  actions: 'canary',
   isOnTarget: true,
 } as const;
 

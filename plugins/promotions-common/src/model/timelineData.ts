@@ -94,6 +94,7 @@ export interface TimelineData {
   'promotion.started': { decision: Decision };
   'promotion.succeeded': undefined;
   'rollback.refused': SetData & { policy?: string; evidence: RollbackEvidence };
+  'rollout.advanced': { action: string; application: string; name?: string };
   'run.aborted': PhaseData;
   /** `allowedBy` has the approvals and overrides for the change log. */
   'run.rerun': PhaseData & { allowedBy?: object };

@@ -16,6 +16,7 @@ import {
   Stage,
 } from '../model';
 import { decideTogether } from '../rules/decision';
+import { findCanaryBlocker } from './canaries';
 import { whyNotRetryable } from './retry/retryable';
 import { findRollbackDue, rollbackOffer } from './rollback';
 
@@ -73,6 +74,7 @@ function createDryRun(options: Options): DryRun {
         },
         running,
       ),
+    findCanaryBlocker: () => findCanaryBlocker(options),
     findFailingExpression: (ids, error) =>
       attempt(() => findFailingExpression(options, ids, error)),
   };

@@ -27,3 +27,4 @@ export * from './stageRename';
 export { followOrigins } from './state/origins';
 export * from './artifactLookups';
 export { PROBED_OBJECT } from './reachedEnvironment';
+export { listBoardCanaries } from './canaries';

@@ -26,6 +26,7 @@ export const changeLogTexts = {
       promotion: '{{versions}} to {{stage}}',
       rollback: 'Rollback of {{stage}} to {{versions}}',
       task: 'Task {{name}} for {{versions}} in {{stage}}',
+      canaryAction: '{{name}}, with {{versions}} in {{stage}}',
       outside: '{{stage}} changed outside Promotions to {{versions}}',
       external: '{{versions}} to {{stage}}, deployed by another tool',
       externalRollback:

@@ -29,6 +29,7 @@ import {
   isRunOf,
   isOpen,
   isStarved,
+  listBoardCanaries,
   localRequirementMessage,
   memberDecisions,
   overridesInForce,
@@ -131,6 +132,7 @@ export function buildStage(options: {
   };
   const findings = stageFindings(shown, now);
   const investigation = investigate(shown, findings);
+  const canaries = listBoardCanaries({ snapshot, stage, now });
   return {
     name: stage.name,
     ...(stage.formerNames && { formerNames: stage.formerNames }),
@@ -143,6 +145,7 @@ export function buildStage(options: {
     ...(stage.external && { external: true }),
     findings,
     ...(investigation && { investigation }),
+    ...(canaries.length > 0 && { canaries }),
     requests: stage.freight,
     upstreams: [...new Set(stage.freight.flatMap(r => r.sources.stages))],
     targets: facts.targets.map(target => ({

@@ -184,6 +184,7 @@ async function renderConfig(
 const MAX_TEXT_LENGTH = 2_000;
 const MAX_NAME_LENGTH = 300;
 const MAX_COMMITS = 10;
+const MAX_CANARIES = 100;
 
 function textFields({
   status,
@@ -214,6 +215,7 @@ function boundedDiagnosis(reported: unknown): Diagnosis | undefined {
       ...(data.changes && {
         changes: data.changes.slice(-MAX_APPLIED_CHANGES),
       }),
+      ...(data.canaries && { canaries: data.canaries.slice(0, MAX_CANARIES) }),
       ...(data.commits && {
         commits: data.commits.slice(0, MAX_COMMITS).map(name),
       }),

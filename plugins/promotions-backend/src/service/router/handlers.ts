@@ -8,6 +8,7 @@ import { Engine } from '../../engine/createEngine';
 import { InputRefresher } from '../../engine/InputRefresher';
 import { Previewer } from '../../execution/preview/Previewer';
 import { Fleet } from '../../fleet/scope';
+import { CanaryServices } from '../../integrations/canaries/runCanaryAction';
 import { ChangesAccess } from '../../integrations/comparison/freightChanges';
 import { listArtifacts } from '../../integrations/discovery/listArtifacts';
 import { ArtifactResolver } from '../../integrations/discovery/resolveArtifacts';
@@ -30,6 +31,7 @@ export interface HandlerSources {
   grantAudit?: GrantAudit;
   refresher?: InputRefresher;
   catchUp: RestoreCatchUp;
+  canaries: CanaryServices;
   /** Adds digests to the images of new freight. */
   resolver?: ArtifactResolver;
   listOriginArtifacts?(

@@ -35,6 +35,11 @@ export async function serveApi(parts: Core & Workers & Watching & Documents) {
     grantAudit: parts.grantAudit,
     refresher: access.refresher,
     catchUp: new RestoreCatchUp(access, parts.observer),
+    canaries: {
+      access,
+      outboundFor: parts.outbounds.outboundFor,
+      probeStage: (id, stage) => parts.watcher.probeStage(id, stage),
+    },
     resolver,
     listOriginArtifacts: parts.listOriginArtifacts,
     auditor,

@@ -23,6 +23,8 @@ export const runParams = z.strictObject({ runId: id });
 
 export const taskParams = z.strictObject({ taskId: id });
 
+export const stageParams = z.strictObject({ id: pipelineRef, stage: name });
+
 export const holdParams = z.strictObject({
   id: pipelineRef,
   stage: name,

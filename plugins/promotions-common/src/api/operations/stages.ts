@@ -7,8 +7,10 @@ import {
 import {
   conditionReportPermission,
   holdManagePermission,
+  promotionCreatePermission,
 } from '../permissions';
 import {
+  canaryActionSchema,
   pageFields,
   pageOf,
   reportConditionSchema,
@@ -20,6 +22,7 @@ import {
   conditionParams,
   holdParams,
   reportedConditionParams,
+  stageParams,
 } from './parameters';
 
 const tag = 'stages';
@@ -54,6 +57,23 @@ export const stageOperations = {
     check: 'orPromoteIfNotDeliberate',
     params: holdParams,
     success: { 204: 'The hold is lifted.' },
+  }),
+  runCanaryAction: operation({
+    id: 'runCanaryAction',
+    method: 'post',
+    path: '/pipelines/{id}/stages/{stage}/canary-actions',
+    tag,
+    summary: 'Continue or retry an Argo Rollout, or finish a rollback',
+    description:
+      "Runs the `action` that one of the stage's `canaries` waits for. A repeated request does not run it again.",
+    permission: promotionCreatePermission,
+    params: stageParams,
+    body: canaryActionSchema,
+    success: { 204: 'Argo CD has run the action.' },
+    refusals: {
+      409: 'The Rollout has moved on, waits for something else or is blocked, or a grant, an annotation or a right in Argo CD is missing.',
+      503: 'Argo CD cannot be reached.',
+    },
   }),
   reportCondition: operation({
     id: 'reportCondition',

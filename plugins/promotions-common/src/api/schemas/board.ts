@@ -29,6 +29,7 @@ import {
   targetStateSchema,
   taskPhaseSchema,
 } from '../../model';
+import { boardCanarySchema } from '../../model/canary';
 import {
   Fields,
   flag,
@@ -209,6 +210,10 @@ export const boardStageFields = {
     .describe(
       'While the stage fails: what changed, and whether a rollback is justified.',
     ),
+  canaries: z
+    .array(boardCanarySchema)
+    .optional()
+    .describe('The Argo Rollouts that have not finished.'),
   requests: z.array(freightRequestSchema),
   upstreams: z.array(text).describe('Names of all upstream stages.'),
   targets: z.array(

@@ -46,6 +46,11 @@ export const changeLogEntryFields = {
     .boolean()
     .optional()
     .describe('Set if an outside change is the release of an external stage.'),
+  canaryAction: text
+    .optional()
+    .describe(
+      'Set if the task is an action on an Argo Rollout: `continue`, `retry` or `finish`.',
+    ),
   unmet: z
     .array(z.object({ gate: text, kind: text, message: text }))
     .optional()

@@ -24,3 +24,4 @@ export * from './service';
 export * from './stage';
 export * from './templates';
 export * from './validation';
+export * from './canary';

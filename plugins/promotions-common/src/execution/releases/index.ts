@@ -1,4 +1,5 @@
 export * from './blockers';
+export * from './canaries';
 export * from './failures';
 export * from './healthFailures';
 export * from './releases';

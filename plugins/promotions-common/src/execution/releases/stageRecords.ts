@@ -53,7 +53,9 @@ export function readStageRecords(
       state: states.find(state => state.target === target.name),
     })),
     requiredTargets: stage.requiredTargets,
-    conditions: inStage(source.conditions),
+    conditions: inStage(source.conditions).map(it =>
+      withoutStaleCanaries(it, stage, current),
+    ),
     health: healthConditions(source, stage),
     runs: source.runs
       .filter(run => current.some(entry => isRunOf(run, entry)))
@@ -64,4 +66,26 @@ export function readStageRecords(
     promotions: inStage(source.promotions),
     gracePeriod: healthGracePeriod(source, stage),
   };
+}
+
+/** A condition that is no longer watched keeps its last report for ever. */
+function withoutStaleCanaries(
+  condition: Condition,
+  stage: Stage,
+  current: CurrentFreight[],
+): Condition {
+  const { type, target, source, diagnosis } = condition;
+  if (!diagnosis?.canaries) {
+    return condition;
+  }
+  const checks = current.flatMap(({ healthChecks = [] }) => healthChecks);
+  const isWatched =
+    [...stage.conditions, ...checks].some(
+      it => it.type === type && it.target === target,
+    ) ||
+    // A step's Application is also watched before the first promotion.
+    (source.startsWith('step:') && !stage.external && checks.length === 0);
+  return isWatched
+    ? condition
+    : { ...condition, diagnosis: { ...diagnosis, canaries: undefined } };
 }

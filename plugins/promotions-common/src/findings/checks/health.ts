@@ -224,7 +224,9 @@ function findingOf(
   if (affected && health === 'unhealthy') {
     return { ...unhealthyRelease(affected), since, cause };
   }
-  if (health === 'healthy' || isPartOfRollout(facts, loss)) {
+  // A Rollout that waits hides the health, and has a finding of its own.
+  const isHidden = health === 'unknown' && condition.diagnosis?.canaries;
+  if (health === 'healthy' || isHidden || isPartOfRollout(facts, loss)) {
     return undefined;
   }
   const delay = delayOf(facts, loss);

@@ -143,11 +143,12 @@ function warningAbout(facts: StageFacts, { subject }: Release) {
     : objectionIn(facts, subject.freight)?.message;
 }
 
-/** Reports sync windows, paused canaries and steps that wait for a known time. */
+/** Reports sync windows, and steps that wait for a person or a known time. */
 export const checkExpectedWaits: Check = facts =>
   listOpenReleases(facts).flatMap(release => {
     const hasOwnFinding =
       release.pullRequests.length > 0 ||
+      facts.conditions.some(it => it.diagnosis?.canaries) ||
       release.subject.freight.some(id => facts.awaitingApproval.includes(id));
     const wait = waitsOf(facts, release).find(
       ({ waitingFor, uses = '' }) =>
@@ -184,7 +185,7 @@ function waitsOf(
       stage: facts,
       freight: subject.freight,
       targets: targets.flatMap(({ state }) => state ?? []),
-      conditions,
+      conditions: conditions.filter(it => !it.diagnosis?.canaries),
     });
   return wait ? [wait] : [];
 }

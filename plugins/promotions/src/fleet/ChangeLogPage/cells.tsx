@@ -36,7 +36,11 @@ export function ChangeCell({ entry }: Props) {
   );
 }
 
-function classifyChange({ kind, actor, external, rollback }: ChangeLogEntry) {
+function classifyChange(entry: ChangeLogEntry) {
+  const { kind, actor, external, rollback, canaryAction } = entry;
+  if (canaryAction) {
+    return 'canaryAction';
+  }
   if (external) {
     return rollback ? 'externalRollback' : 'external';
   }

@@ -24,6 +24,7 @@ const TONES: Partial<Record<TimelineKind, Tone>> = {
   'stage.changedOutside': 'warning',
   'stage.revertedOutside': 'warning',
   'task.failed': 'danger',
+  'rollout.advanced': 'info',
   'run.rerun': 'info',
   'run.aborted': 'warning',
   'freight.cleared': 'warning',

@@ -4,12 +4,14 @@ import {
   isInGroup,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useFindingLabel } from '../../ui/useFindingTexts';
+import { listShownCanaries } from '../../model/canaries';
 import { isHealthCheck } from '../../model/tones';
 import { useTexts } from '../../texts/useTexts';
 import { hasIncident } from '../board/incident';
 import { stageChecks } from '../board/stageChecks';
 import { StatusBadge } from '../../ui';
 import { ActualVersions } from './ActualVersions';
+import { Canaries } from './Canaries';
 import { ConditionCounts } from './ConditionCounts';
 import { ConditionList, openCheck } from './ConditionList';
 import { RunningMark } from './DoNotShip';
@@ -21,6 +23,8 @@ import { VersionNote } from './VersionNote';
 import { cardFindings } from '../board/cardFindings';
 import { FindingLines, FindingMessage } from './Findings';
 import styles from './StageCard.module.css';
+
+const MAX_CANARIES = 3;
 
 /** The upper half of a card: the actual versions and their conditions. */
 export function CurrentVersion(props: CardPartProps) {
@@ -47,6 +51,7 @@ export function CurrentVersion(props: CardPartProps) {
         </p>
       )}
       {isIncident ? <Health {...props} /> : <Conditions {...props} />}
+      {!props.isCompact && <Canaries {...props} limit={MAX_CANARIES} />}
       {[...runningOrArriving].map(id => (
         <RunningMark
           key={id}
@@ -76,6 +81,8 @@ function Conditions(props: CardPartProps) {
   const { stage, onOpen, isCompact } = props;
   const { lead, current, upper } = cardFindings(stage);
   const checks = stageChecks(stage);
+  const isShownBelow =
+    lead && isInGroup(lead, 'canary') && listShownCanaries(stage).length > 0;
   return (
     <>
       {isCompact && checks.length > 0 && (
@@ -94,7 +101,13 @@ function Conditions(props: CardPartProps) {
       {!isCompact && checks.length > 0 && (
         <ConditionList {...props} checks={checks} onOpen={openCheck(props)} />
       )}
-      {lead && <FindingMessage {...props} finding={lead} />}
+      {lead && (
+        <FindingMessage
+          {...props}
+          finding={lead}
+          text={isShownBelow ? '' : undefined}
+        />
+      )}
       <RunLogLink {...props} />
       <FindingLines {...props} findings={upper} />
       {!isCompact && <StageLinks stage={stage} />}

@@ -1,5 +1,6 @@
 import { Finding } from '@promotions/backstage-plugin-promotions-common';
 import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
+import { CANARY_ADVICE } from '../../model/canaries';
 import { adviceBesideButtons } from '../../model/findings';
 import { rolledBackBy } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
@@ -65,7 +66,11 @@ export function FindingMessage(
     ({ id }) =>
       id !== finding.promotionId && id === finding.actions.at(0)?.promotionId,
   );
-  const advice = !isCompact && !isRequested && adviceBesideButtons(finding);
+  const hasButton =
+    stage.permissions.promote &&
+    CANARY_ADVICE.includes(finding.actions.at(0)?.kind ?? '');
+  const advice =
+    !isCompact && !isRequested && !hasButton && adviceBesideButtons(finding);
   return (
     <>
       {text && (!isCompact || isProblem(finding)) && (

@@ -1,4 +1,5 @@
 import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import { listShownCanaries } from '../../model/canaries';
 import { isGenerated } from '../../model/generated';
 import { useTexts } from '../../texts/useTexts';
 import { StatusBadge } from '../../ui';
@@ -63,8 +64,11 @@ export function Incident(props: CardPartProps & { offer: CardOffer }) {
           ))}
         </ul>
       )}
-      {/* Only Argo CD shows the failure's message. */}
-      {isGenerated(props.board.pipeline) && <StageLinks stage={stage} />}
+      {/* Only Argo CD shows the failure's message, or the whole Rollout. */}
+      {(isGenerated(props.board.pipeline) ||
+        (stage.canaries && listShownCanaries(stage).length === 0)) && (
+        <StageLinks stage={stage} />
+      )}
       {note === 'external' && (
         <p className={styles.secondary}>{t('stageCard.external')}</p>
       )}

@@ -2,6 +2,7 @@ import {
   findingsOf,
   isLiveRequest,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isCanaryAdvised } from '../../model/canaries';
 import { buttonActions } from '../../model/findings';
 import { memberIds } from '../../model/freightSets';
 import { useOpenRequest } from '../../navigation/useOpenRequest';
@@ -71,12 +72,18 @@ export function IncidentButton(props: CardPartProps & { next?: NextOffer }) {
           }
         />
       ));
+  // The button of a Rollout is beside its traffic.
+  const hasButton =
+    button ||
+    (isCanaryAdvised(stage) && stage.permissions.promote && !props.isCompact);
   const blocked = deadEnd ?? (primary?.kind === 'rollBack' && stage.rollback);
   return (
     <>
       {blocked && <Obstacle stage={stage} decision={blocked} isBrief />}
       <div className={styles.inline}>
-        {button || (
+        {hasButton ? (
+          button
+        ) : (
           <ActionButton
             kind="investigate"
             freight=""
@@ -84,7 +91,7 @@ export function IncidentButton(props: CardPartProps & { next?: NextOffer }) {
             onPress={investigate}
           />
         )}
-        {button && (
+        {hasButton && (
           <button
             type="button"
             className={styles.textButton}

@@ -5,6 +5,7 @@ import { stageChecks } from '../board/stageChecks';
 import { Fold, Section, useVersionIn } from '../../ui';
 import { ConditionList } from '../StageGraph/ConditionList';
 import type { StageCardProps } from '../StageGraph/props';
+import { Canaries } from '../StageGraph/Canaries';
 import { CardActions } from '../StageGraph/CardActions';
 import { AutomationLines } from './AutomationLines';
 import { ChangeTimeline } from './ChangeTimeline';
@@ -47,6 +48,7 @@ export function NowTab(
   return (
     <>
       <FindingList {...part} />
+      <Canaries {...part} />
       <CardActions {...part} />
       <div className={styles.inline}>
         <RunLogLink {...part} />

@@ -64,6 +64,7 @@ export function validRequest(
       document: '{}',
     },
     setHold: { reason: 'Because.' },
+    runCanaryAction: { action: 'continue', freight, step: 2 },
     reportCondition: { status: 'True', message: 'Well.', ttl: '10m' },
     previewFreeze: { stages: ['prod'] },
     previewPolicy: { stages: ['prod'] },

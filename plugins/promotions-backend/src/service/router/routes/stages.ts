@@ -1,8 +1,13 @@
 import { withFreightIds } from '../../../engine/queries/resolveFreight';
+import { runCanaryAction } from '../../../integrations/canaries/runCanaryAction';
 import { DEFAULT_PAGE_SIZE, Handlers, HandlerSources } from '../handlers';
 
-/** Handlers for a stage's holds and conditions. */
-export function stageHandlers({ engine, store }: HandlerSources): Handlers {
+/** Handlers for a stage's holds, canaries and conditions. */
+export function stageHandlers({
+  engine,
+  store,
+  canaries,
+}: HandlerSources): Handlers {
   return {
     setHold: ({ pipeline, actor, params: { stage, origin }, body }) =>
       engine.setHold(pipeline.id, { ...body, stage, origin }, actor),
@@ -14,6 +19,14 @@ export function stageHandlers({ engine, store }: HandlerSources): Handlers {
       mayOnlyPromote,
     }) =>
       engine.liftHold(pipeline.id, { stage, origin, mayOnlyPromote }, actor),
+
+    runCanaryAction: async ({ pipeline, actor, params: { stage }, body }) =>
+      runCanaryAction(canaries, {
+        pipelineId: pipeline.id,
+        stage,
+        request: await withFreightIds(store, pipeline.id, body),
+        actor,
+      }),
 
     async reportCondition({ pipeline, actor, params: { stage, type }, body }) {
       const report = await withFreightIds(store, pipeline.id, body);

@@ -257,6 +257,9 @@ function requestsFor({
     revokeOverride: [{ params: { id, overrideId: 'unknown' } }],
     setHold: [{ params: { ...stageOf('late'), origin: 'app' }, body: {} }],
     liftHold: [{ params: { ...stageOf('late'), origin: 'app' } }],
+    runCanaryAction: [
+      { params: stageOf('late'), body: { action: 'retry', freight: '1.0.0' } },
+    ],
     reportCondition: [
       {
         params: { ...stageOf('late'), type: 'Healthy' },

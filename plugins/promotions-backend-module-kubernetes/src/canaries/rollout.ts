@@ -1,0 +1,202 @@
+import {
+  Canary,
+  parseDuration,
+  splitImage,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { KubeObject } from '../cluster';
+import { controllerText } from '../watch/objects';
+
+interface Step {
+  setWeight?: number;
+  pause?: { duration?: string | number };
+  analysis?: object;
+  experiment?: object;
+}
+
+type AnalysisStatus = { status?: string };
+
+/** The fields used here. The API server has validated them. */
+export interface Rollout extends KubeObject {
+  spec: {
+    paused?: boolean;
+    workloadRef?: object;
+    strategy?: {
+      canary?: {
+        steps?: Step[];
+        trafficRouting?: { maxTrafficWeight?: number };
+      };
+      blueGreen?: {
+        autoPromotionEnabled?: boolean;
+        autoPromotionSeconds?: number;
+      };
+    };
+  };
+  status?: {
+    observedGeneration?: string;
+    workloadObservedGeneration?: string;
+    currentPodHash?: string;
+    stableRS?: string;
+    currentStepIndex?: number;
+    message?: string;
+    abort?: boolean;
+    abortedAt?: string;
+    promoteFull?: boolean;
+    pauseConditions?: Array<{ reason: string; startTime: string }>;
+    conditions?: Array<{ type: string; lastTransitionTime?: string }>;
+    canary?: { weights?: { canary?: { weight?: number } } };
+    blueGreen?: {
+      activeSelector?: string;
+      prePromotionAnalysisRunStatus?: AnalysisStatus;
+      postPromotionAnalysisRunStatus?: AnalysisStatus;
+    };
+  };
+}
+
+type Progress = Omit<Canary, 'cluster' | 'namespace' | 'application'>;
+type Wait = Pick<Canary, 'state' | 'since' | 'until' | 'message'>;
+
+/** Returns how far a Rollout has come, or undefined if one revision has all traffic. */
+export function readProgress(rollout: Rollout): Progress | undefined {
+  const { metadata, spec, status = {} } = rollout;
+  const { stableRS, currentPodHash, currentStepIndex } = status;
+  if (!stableRS || (stableRS === currentPodHash && !spec.paused)) {
+    return undefined;
+  }
+  const { steps = [] } = spec.strategy?.canary ?? {};
+  const hasStep = (currentStepIndex ?? Infinity) < steps.length;
+  return {
+    name: metadata.name,
+    revision: metadata.annotations?.['rollout.argoproj.io/revision'] ?? '',
+    ...findWait(rollout),
+    ...(hasStep &&
+      !status.abort && { step: currentStepIndex! + 1, steps: steps.length }),
+    weight: findWeight(rollout),
+  };
+}
+
+/** Names the images that differ. Only one of several images needs its name. */
+export function nameVersions(
+  images: string[],
+  stableImages: string[],
+): Pick<Canary, 'version' | 'stableVersion'> {
+  const labelOf = (image: string) => {
+    const { repository, tag, digest = 'latest' } = splitImage(image);
+    const version = tag ?? digest.slice(0, 'sha256:'.length + 12);
+    return images.length > 1
+      ? `${repository.split('/').at(-1)}:${version}`
+      : version;
+  };
+  const [next, stable] = [images, stableImages].map(it => it.map(labelOf));
+  const without = (all: string[], others: string[]) =>
+    all.filter(it => !others.includes(it)).join(', ') || undefined;
+  return {
+    version: without(next, stable),
+    stableVersion: without(stable, next),
+  };
+}
+
+function findWait(rollout: Rollout): Wait {
+  const { spec, status = {} } = rollout;
+  if (!isObserved(rollout)) {
+    return { state: 'progressing' };
+  }
+  if (spec.paused) {
+    const paused = status.conditions?.find(({ type }) => type === 'Paused');
+    return { state: 'paused', since: paused?.lastTransitionTime };
+  }
+  if (status.promoteFull) {
+    return { state: 'progressing' };
+  }
+  if (status.abort) {
+    const message = status.message?.replace(
+      /^RolloutAborted: Rollout aborted update to revision \d+(: )?/,
+      '',
+    );
+    return {
+      state: 'aborted',
+      since: status.abortedAt,
+      message: controllerText(message) || undefined,
+    };
+  }
+  return (
+    findPause(rollout) ?? {
+      state: isAnalyzing(rollout) ? 'analyzing' : 'progressing',
+    }
+  );
+}
+
+function findPause(rollout: Rollout): Wait | undefined {
+  const pauses = rollout.status?.pauseConditions ?? [];
+  const inconclusive = pauses.find(it => it.reason.startsWith('Inconclusive'));
+  if (inconclusive) {
+    return { state: 'inconclusive', since: inconclusive.startTime };
+  }
+  const since = pauses.at(0)?.startTime;
+  const ms = findPauseDuration(rollout);
+  if (!since || ms === undefined) {
+    return since ? { state: 'paused', since } : undefined;
+  }
+  const until = new Date(Date.parse(since) + ms).toISOString();
+  return { state: 'timed', since, until };
+}
+
+/** In milliseconds. Undefined if the pause waits for a person. */
+function findPauseDuration(rollout: Rollout): number | undefined {
+  const { blueGreen } = rollout.spec.strategy ?? {};
+  const duration = blueGreen
+    ? blueGreen.autoPromotionEnabled !== false && blueGreen.autoPromotionSeconds
+    : findStep(rollout)?.pause?.duration;
+  if (duration === undefined || duration === false) {
+    return undefined;
+  }
+  // A number without a unit is in seconds.
+  return /^\d+$/.test(`${duration}`)
+    ? Number(duration) * 1000
+    : parseDuration(`${duration}`);
+}
+
+function isAnalyzing(rollout: Rollout): boolean {
+  const { analysis, experiment } = findStep(rollout) ?? {};
+  const { blueGreen = {} } = rollout.status ?? {};
+  return (
+    Boolean(analysis ?? experiment) ||
+    [
+      blueGreen.prePromotionAnalysisRunStatus,
+      blueGreen.postPromotionAnalysisRunStatus,
+    ].some(it => it?.status === 'Running')
+  );
+}
+
+function findStep({ spec, status }: Rollout): Step | undefined {
+  return spec.strategy?.canary?.steps?.[status?.currentStepIndex ?? -1];
+}
+
+/** Until the controller has seen the newest spec, the status is about an earlier one. */
+function isObserved({ metadata, spec, status }: Rollout): boolean {
+  const { generation, annotations = {} } = metadata;
+  return (
+    status?.observedGeneration === `${generation}` &&
+    (!spec.workloadRef ||
+      status.workloadObservedGeneration ===
+        annotations['rollout.argoproj.io/workload-generation'])
+  );
+}
+
+function findWeight({ spec, status = {} }: Rollout): number {
+  const { canary, blueGreen } = spec.strategy ?? {};
+  if (blueGreen) {
+    return status.blueGreen?.activeSelector === status.currentPodHash ? 100 : 0;
+  }
+  const { steps = [], trafficRouting } = canary ?? {};
+  const { maxTrafficWeight: max = 100 } = trafficRouting ?? {};
+  const { currentStepIndex: index = steps.length, abort } = status;
+  const planned =
+    index < steps.length
+      ? steps.slice(0, index + 1).findLast(it => it.setWeight !== undefined)
+          ?.setWeight ?? 0
+      : max;
+  // With a traffic router, the status has the weight that it was given.
+  const weight =
+    status.canary?.weights?.canary?.weight ?? (abort ? 0 : planned);
+  return Math.round((1000 * weight) / max) / 10;
+}

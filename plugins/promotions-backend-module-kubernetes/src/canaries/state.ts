@@ -1,0 +1,84 @@
+import {
+  Canary,
+  describeCanary,
+  hasCanaryDetails,
+  ROLLOUT_ANALYZING,
+  ROLLOUT_PAUSED,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  ArgoCdFacts,
+  unhealthyResources,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { Application } from '../argocd/application';
+import type { ApplicationState } from '../argocd/state';
+import type { RolloutRef } from './CanaryReader';
+
+/** The Rollouts of an Application that is not healthy. */
+export interface Rollouts {
+  refs: RolloutRef[];
+  /** What the Application alone says about them. */
+  apparent: Array<Pick<Canary, 'name' | 'state' | 'since' | 'message'>>;
+}
+
+/** The reasons that the state of the Rollouts explains better. */
+const UNFINISHED = [ROLLOUT_PAUSED, 'Suspended', 'Progressing', 'Syncing'];
+
+export function listRollouts({ status }: Application): RolloutRef[] {
+  return (status?.resources ?? [])
+    .filter(it => it.group === 'argoproj.io' && it.kind === 'Rollout')
+    .map(({ group, version, kind, namespace, name, status: sync }) => ({
+      ...{ group, version, kind, namespace, name },
+      status: sync,
+    }));
+}
+
+export function findRollouts(
+  application: Application,
+  facts: ArgoCdFacts,
+  reason: string,
+): Rollouts | undefined {
+  const refs = listRollouts(application);
+  if (refs.length === 0 || facts.health === 'Healthy') {
+    return undefined;
+  }
+  const isDegraded = facts.health === 'Degraded';
+  if (!isDegraded && reason !== ROLLOUT_PAUSED) {
+    return { refs, apparent: [] };
+  }
+  const shared = {
+    state: isDegraded ? ('degraded' as const) : ('suspended' as const),
+    since: facts.healthSince ?? undefined,
+  };
+  const named = unhealthyResources(facts);
+  const apparent = named
+    .filter(({ kind }) => kind === 'Rollout')
+    .map(({ name }) => ({ ...shared, name }));
+  return { refs, apparent: named.length > 0 ? apparent : [shared] };
+}
+
+/** Adds the Rollouts to the state of their Application. Its status stays Argo CD's. */
+export function withCanaries(
+  state: ApplicationState,
+  canaries: Canary[],
+): ApplicationState {
+  if (canaries.length === 0) {
+    // Another resource, such as a CronJob, is what is Suspended.
+    return state.reason === ROLLOUT_PAUSED
+      ? { ...state, reason: 'Suspended' }
+      : state;
+  }
+  const isAnalyzing =
+    UNFINISHED.includes(state.reason) &&
+    canaries.some(it => it.state === 'analyzing') &&
+    canaries.every(it => it.state !== 'progressing');
+  const { health, ...diagnosis } = state.diagnosis ?? {};
+  const details = canaries.filter(hasCanaryDetails).map(describeCanary);
+  return {
+    ...state,
+    // Argo CD calls a running analysis Progressing, although all pods are ready.
+    ...(isAnalyzing && { reason: ROLLOUT_ANALYZING }),
+    provisional: false,
+    description: [state.description, ...details].join(' '),
+    diagnosis: { ...diagnosis, ...(!isAnalyzing && { health }), canaries },
+  };
+}

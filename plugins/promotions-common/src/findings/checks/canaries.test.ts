@@ -1,0 +1,96 @@
+import { listCanaries } from '../../execution/releases';
+import { at, prod, run } from '../__testUtils__/facts';
+import { stageFindings } from '../stageFindings';
+
+const freight = [1, 2].map(n => ({
+  id: `v${n}`,
+  origin: 'app',
+  createdAt: at(n),
+  artifacts: [{ kind: 'image', repository: 'acme/shop', tag: `${n}.0.0` }],
+}));
+
+const paused = (target: string, changes: object = {}) => ({
+  type: 'Healthy',
+  target,
+  observedAt: at(60),
+  diagnosis: {
+    canaries: [
+      {
+        ...{ application: `shop-${target}`, name: 'web', revision: '2' },
+        ...{ state: 'paused', since: at(60), images: ['acme/shop:2.0.0'] },
+        ...changes,
+      },
+    ],
+  },
+});
+
+/** 2.0.0 has reached the first of two targets. */
+const deploying = (conditions: object[], changes: object = {}) =>
+  prod({
+    freight,
+    conditions,
+    targets: [
+      { name: 'eu', state: { freight: 'v2', phase: 'Started' } },
+      { name: 'us', state: { freight: 'v1', phase: 'Succeeded' } },
+    ],
+    ...run({ state: 'Progressing', deploy: 'Progressing' }),
+    ...changes,
+  });
+
+const rollback = {
+  lastSuccess: {
+    id: 'p2',
+    freight: ['v2'],
+    rollbackOf: 'v3',
+    startedAt: at(9),
+  },
+};
+
+it('names the one of several targets that waits', () => {
+  const facts = deploying([paused('eu'), paused('us', { state: 'timed' })]);
+
+  const [first] = stageFindings(facts, new Date(at(61)));
+
+  expect(first).toMatchObject({
+    kind: 'canaryPaused',
+    cause: { conditions: [{ target: 'eu' }] },
+  });
+  expect(first.summary).toContain('Rollout web of shop-eu');
+  expect(first.summary).not.toContain('shop-us');
+});
+
+it('lists a Rollout that two conditions report once, as it was last seen', () => {
+  const later = { ...paused('eu', { step: 4 }), observedAt: at(61) };
+
+  expect(listCanaries(deploying([paused('eu'), later]))).toMatchObject([
+    { step: 4 },
+  ]);
+});
+
+it.each<[string, object, object, Array<string | undefined>]>([
+  ['the release', {}, {}, ['continue']],
+  ['a rollback', { state: 'timed' }, rollback, ['finish']],
+  ['an aborted rollback', { state: 'aborted' }, rollback, ['finish']],
+  ['another version', { images: ['acme/shop:3.0.0'] }, rollback, [undefined]],
+  ['another image, as synced', { images: ['redis:7'] }, {}, ['continue']],
+  [
+    'another image, after an edit',
+    { images: ['redis:7'], isOutOfSync: true },
+    {},
+    [undefined],
+  ],
+  ['a read-only account', { isReadOnly: true }, {}, [undefined]],
+  ['an external stage', {}, { external: true }, [undefined]],
+])('offers the right action for %s', (_, canary, changes, actions) => {
+  const facts = deploying([paused('eu', canary)], changes);
+
+  expect(listCanaries(facts).map(it => it.action)).toEqual(actions);
+});
+
+it('does not take the canary that a rollback has yet to replace for the rollback', () => {
+  const bad = paused('us', { images: ['acme/shop:3.0.0'] });
+  const unread = { images: undefined, revision: undefined, state: 'suspended' };
+
+  expect(listCanaries(deploying([bad], rollback))).toEqual([]);
+  expect(listCanaries(deploying([paused('us', unread)], rollback))).toEqual([]);
+});

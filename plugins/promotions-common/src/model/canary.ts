@@ -1,0 +1,127 @@
+import { z } from 'zod';
+import { instantName, parenthetical } from '../lib/sentences';
+import { Fields, flag, Schema, text, timestamp } from './fields';
+
+export const CANARY_ACTIONS = ['continue', 'retry', 'finish'] as const;
+
+export type CanaryAction = (typeof CANARY_ACTIONS)[number];
+
+const canaryFields = {
+  cluster: text,
+  namespace: text.describe('The namespace of the Application.'),
+  application: text,
+  name: text.optional().describe('The name of the Rollout, if it is known.'),
+  state: z
+    .enum([
+      'progressing',
+      'analyzing',
+      'timed',
+      'paused',
+      'inconclusive',
+      'aborted',
+      'suspended',
+      'degraded',
+    ])
+    .describe(
+      '`paused` and `inconclusive` wait for a person. `suspended` and `degraded` are the health of an Application whose Rollouts cannot be read.',
+    ),
+  since: timestamp.optional().describe('When it paused or was aborted.'),
+  until: timestamp.optional().describe('When a timed pause ends.'),
+  revision: text
+    .optional()
+    .describe("The Rollout's newest revision. Absent if it cannot be read."),
+  step: z.number().optional().describe('Starts at 1. Absent for blue-green.'),
+  steps: z.number().optional(),
+  weight: z
+    .number()
+    .optional()
+    .describe('The percentage of traffic for the newest revision.'),
+  images: z.array(text).optional().describe('Of the newest revision.'),
+  version: text
+    .optional()
+    .describe('The new image tag. Absent if only other settings change.'),
+  stableVersion: text.optional().describe('The image tag that it replaces.'),
+  isOutOfSync: flag.optional().describe('Set if the Rollout differs from git.'),
+  isReadOnly: flag
+    .optional()
+    .describe('Set if Promotions has no Argo CD token for actions.'),
+  message: text
+    .optional()
+    .describe('Why it was aborted, or why it cannot be read.'),
+};
+
+/** An Argo Rollout, canary or blue-green, that has not finished. */
+export type Canary = Fields<typeof canaryFields>;
+
+export const canarySchema = z.object(canaryFields);
+
+const boardCanaryFields = {
+  ...canaryFields,
+  target: text.optional(),
+  freight: z
+    .array(text)
+    .optional()
+    .describe("IDs of the stage's latest release, if it rolls that out."),
+  action: z
+    .enum(CANARY_ACTIONS)
+    .optional()
+    .describe('The action that it waits for, if Promotions can run it.'),
+  blocker: text
+    .optional()
+    .describe('The freeze or objection that stops the action.'),
+};
+
+export type BoardCanary = Fields<typeof boardCanaryFields>;
+
+export const boardCanarySchema: Schema<BoardCanary> =
+  z.object(boardCanaryFields);
+
+/** Identifies a Rollout across clusters. */
+export function canaryKey(canary: Canary): string {
+  const { cluster, namespace, application, name = '' } = canary;
+  return [cluster, namespace, application, name].join('/');
+}
+
+/** Whether the Rollout itself was read, and not only its Application. */
+export function hasCanaryDetails({ revision }: Canary): boolean {
+  return revision !== undefined;
+}
+
+/** Identifies one wait of a Rollout, which one action ends. */
+export function canaryPosition(canary: Canary): string {
+  const { revision, step, state, since } = canary;
+  return JSON.stringify([canaryKey(canary), revision, step, state, since]);
+}
+
+/** Returns full sentences: the state, and which version gets the traffic. */
+export function describeCanary(canary: Canary): string {
+  const { application, name, state, step, steps, until, message } = canary;
+  const subject = name
+    ? `Rollout ${name} of ${application}`
+    : `Application ${application}`;
+  const place = step ? ` at step ${step} of ${steps}` : '';
+  const states: Record<Canary['state'], string> = {
+    progressing: `is in progress${place}`,
+    analyzing: `is running its analysis${place}`,
+    timed: `is paused${place} until ${until && instantName(until)}`,
+    paused: `is waiting for a person${place}`,
+    inconclusive: `has an inconclusive analysis${place}`,
+    aborted: 'was aborted',
+    suspended: 'is paused, so two versions may be running',
+    degraded: 'is Degraded',
+  };
+  const status = `${subject} ${states[state]}${parenthetical(message)}.`;
+  return hasCanaryDetails(canary)
+    ? `${status} ${describeTraffic(canary)}`
+    : status;
+}
+
+function describeTraffic({ weight = 0, version, stableVersion }: Canary) {
+  const next = version ?? 'the changed configuration';
+  const stable = stableVersion ?? 'the previous configuration';
+  return weight > 0 && weight < 100
+    ? `Traffic: ${weight}% to ${next}, and ${100 - weight}% to ${stable}.`
+    : `All traffic goes to ${
+        weight === 0 ? `${stable}, and none to ${next}` : next
+      }.`;
+}
