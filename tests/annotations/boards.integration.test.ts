@@ -240,7 +240,7 @@ it('tells administrators what was not matched, and why', async () => {
     h: [{ ...SHOP, 'argocd/project-name': 'apps' }, 'Its project is default'],
     i: [
       { ...SHOP, 'argocd/proxy-url': '/argocd/us' },
-      'No instance stands for',
+      'Unknown argocd/proxy-url',
     ],
     j: [SHOP, 'entities excludes it'],
   };

@@ -51,6 +51,15 @@ beforeAll(async () => {
     );
     await deploy(path, '1.0.0');
   }
+  await remote.commit('Add Redis', {
+    'redis/all.yaml': DEPLOYMENT.replace(IMAGE, 'redis:7'),
+  });
+  await world.argoCd.plane.namespace('redis-prod');
+  await world.argoCd.createApplication(
+    { name: 'redis-prod', labels: { app: 'shop' } },
+    { source: { repoURL: remote.url, targetRevision: 'main', path: 'redis' } },
+  );
+  await world.sync('redis-prod');
   world.argoCd.workloads.setRule('blog-prod', image =>
     image.startsWith('flyway') ? 'Failed' : undefined,
   );
@@ -71,7 +80,7 @@ beforeAll(async () => {
         {
           name: 'shop',
           repositories: [{ url: remote.url, allowLoopback: true }],
-          clusters: clusters('shop-prod'),
+          clusters: [...clusters('shop-prod'), ...clusters('redis-prod')],
         },
       ],
       environments: [

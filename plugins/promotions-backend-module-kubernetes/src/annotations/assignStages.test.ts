@@ -65,6 +65,19 @@ it.each<[string, Described[], string]>([
     ['shop-dev', { name: 'shop-pr-7', labels: { env: 'dev' } }],
     'dev -',
   ],
+  [
+    'the instance beside a helper that names the stage',
+    [{ instance: 'argo-dev' }, {}, 'redis-prod'],
+    'dev prod prod',
+  ],
+  [
+    'no stage for a runner that came first',
+    [
+      { name: 'shop-ci', stage: 'live', repositories: ['runner'] },
+      { name: 'shop-dev', repositories: ['acme/shop'] },
+    ],
+    '- dev',
+  ],
   ['one stage for one Application', ['shop'], 'live'],
   [
     'the same stage after a preview is added',

@@ -1,4 +1,7 @@
-import { matchesGlob } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  baseName,
+  matchesGlob,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { matchesLabels } from '../watch/labelSelector';
 import { Member } from './member';
 import { StageRow } from './settings';
@@ -50,17 +53,35 @@ export function assignStages(
   );
   return members.map((member, index) => {
     // A field still counts after the Applications that differed in it are deleted.
-    const isStill =
+    const keepsStage =
       member.stage &&
       find(member, [...OWN_FIELDS, ...SHARED_FIELDS]) === member.stage;
-    const shared = isStill
+    const shared = keepsStage
       ? member.stage
       : find(member, [...OWN_FIELDS, ...differing]);
-    // A second Application, such as a preview, does not take the first one's stage away.
-    const isOnly = members.length === 1 || member.stage === ONLY_STAGE;
-    const stage = own[index] ?? (own.includes(shared) ? undefined : shared);
+    // Only a shared field can tell Applications with one name apart.
+    const hasNamesake = members.some(
+      it => it !== member && it.name === member.name,
+    );
+    const isFree = keepsStage || hasNamesake || !own.includes(shared);
+    const stage = own[index] ?? (isFree ? shared : undefined);
+    const staged = members.filter((_, n) => own[n]);
+    const isOnly = members.length === 1 || keepsOnlyStage(member, staged);
     return { ...member, stage: stage ?? (isOnly ? ONLY_STAGE : undefined) };
   });
+}
+
+/**
+ * A second Application, such as a preview, does not take the first one's stage away.
+ * But `shop-ci`, which was only created first, leaves once others run the component.
+ */
+function keepsOnlyStage({ stage, repositories }: Member, staged: Member[]) {
+  const images = staged.flatMap(it => it.repositories ?? []).map(baseName);
+  return (
+    stage === ONLY_STAGE &&
+    (images.length === 0 ||
+      (repositories?.some(it => images.includes(baseName(it))) ?? true))
+  );
 }
 
 function findStage(

@@ -23,7 +23,8 @@ it.each([
   [['dev a/web:1', 'prod b/web-prod:1', 'prod'], 'a/web b/web-prod -'],
   [['dev a/shop:1 envoy:3', 'dev redis:7', 'prod b/shop:1'], 'a/shop - b/shop'],
   [['dev a/web:1', 'prod redis:7', 'prod unknown'], 'a/web - -'],
-  [['dev a/web:1', 'prod a/web:1 envoy:3', 'prod a/worker:5'], 'a/web a/web -'],
+  [['dev a/web:1', 'prod a/web:1 envoy:3'], 'a/web a/web'],
+  [['qa redis:7', 'prod a/api:1', 'prod redis:7'], 'The version is unknown.'],
   [['dev a/worker:2 a/api:2'], 'a/api'],
   [
     ['dev a/api:2', 'dev redis:7'],

@@ -1,9 +1,10 @@
 import {
+  baseName,
   formatList,
   IMAGE_ANNOTATION,
   splitImage,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { baseName, selectImages } from '../argocd/imageVersion';
+import { selectImages } from '../argocd/imageVersion';
 import { Member } from './member';
 
 export interface ImageChoice {
@@ -53,29 +54,37 @@ function findNamed(members: Member[], name: string) {
 }
 
 /**
- * Takes the only image of each stage. A stage with several, or with an Application
- * that has not been synced yet, takes the one that the other stages have.
+ * Takes the only image of each stage. An Application with a sidecar, or a stage that
+ * is not fully synced yet, takes the one that the other stages have.
  */
 function findOnly(members: Member[]) {
   const running = members.filter(it => it.repositories?.length);
   const listNames = ({ repositories = [], hasOneTag }: Member) =>
     repositories.slice(0, hasOneTag ? 1 : undefined).map(baseName);
-  const decided = running.flatMap(({ stage }) => {
+  const soleNames = running.flatMap(({ stage }) => {
     const own = members.filter(it => it.stage === stage);
     const names = [...new Set(own.flatMap(listNames))];
     return names.length === 1 && own.every(it => it.repositories) ? names : [];
   });
   const chosen = running.flatMap(member =>
     member
-      .repositories!.filter(it => decided.includes(baseName(it)))
+      .repositories!.filter(it => soleNames.includes(baseName(it)))
       .map(it => [member, it] as const),
   );
-  const isClear = chosen.every(([a, first]) =>
+  // With two Applications, either one could be the Redis that another stage has first.
+  const isComplete = running.every(
+    member =>
+      chosen.some(([it]) => it === member) ||
+      members.some(it => it.stage === member.stage && !it.repositories),
+  );
+  const isUnambiguous = chosen.every(([a, first]) =>
     chosen.every(([b, second]) =>
       a === b
         ? first === second
         : a.stage !== b.stage || baseName(first) === baseName(second),
     ),
   );
-  return isClear && chosen.length > 0 ? new Map(chosen) : undefined;
+  return isComplete && isUnambiguous && chosen.length > 0
+    ? new Map(chosen)
+    : undefined;
 }

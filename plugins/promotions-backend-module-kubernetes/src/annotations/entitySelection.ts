@@ -116,7 +116,7 @@ function chooseInstances(
   if (proxied.length > 0) {
     return { instances: proxied, problems: [] };
   }
-  const problem = `No instance stands for ${KEYS.proxyUrl} ${proxyUrl}. Set proxyUrl in promotions.argocd.instances.`;
+  const problem = `Unknown ${KEYS.proxyUrl} ${proxyUrl}. Set proxyUrl in promotions.argocd.instances.`;
   return !proxyUrl || proxyUrl === DEFAULT_PROXY_URL
     ? { instances: allowed, problems: [] }
     : { instances: [], problems: [problem] };

@@ -1,4 +1,5 @@
 import {
+  baseName,
   fullImageName,
   IMAGE_ANNOTATION,
   splitImage,
@@ -78,10 +79,6 @@ export function selectImages(images: string[], repository: string): string[] {
   // A plain name means any registry, and not Docker Hub.
   const exact = repository.includes('/') ? select(fullImageName) : [];
   return exact.length > 0 ? exact : select(baseName);
-}
-
-export function baseName(repository: string): string {
-  return repository.slice(repository.lastIndexOf('/') + 1);
 }
 
 function withTag(image: string): string {

@@ -25,8 +25,8 @@ const MIN_BACKOFF_MS = 250;
  * Keeps a cache up to date with one stream, which is replaced at each catch-up.
  *
  * A stream begins with every Application, and misses the changes that happen while
- * Argo CD sends them. So the previous stream stays open for that time. After
- * connecting, a stream of only changes takes that part.
+ * Argo CD sends them. So the previous stream stays open for that time. On the
+ * first connection, a stream that has only changes covers that gap.
  */
 export class ApplicationStream {
   readonly #stopped = new AbortController();

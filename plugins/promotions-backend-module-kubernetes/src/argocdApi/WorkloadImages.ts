@@ -32,6 +32,7 @@ export class WorkloadImages {
   readonly #queues: Promise<unknown>[] = Array(MAX_CONCURRENT_LOOKUPS).fill(
     Promise.resolve(),
   );
+  #hasWarned = false;
 
   constructor(
     private readonly client: ArgoCdClient,
@@ -82,9 +83,12 @@ export class WorkloadImages {
       return [...new Set(images)];
     } catch (error) {
       lookup.failedAt = performance.now();
-      this.logger.debug(
-        `Cannot read the workloads of Application ${keyOf(object)}. ${error}`,
+      this.logger[this.#hasWarned ? 'debug' : 'warn'](
+        `Cannot read the workloads of Application ${keyOf(
+          object,
+        )}, so its version is unknown. ${error}`,
       );
+      this.#hasWarned = true;
       return undefined;
     }
   }

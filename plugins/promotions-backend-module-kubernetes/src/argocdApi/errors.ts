@@ -64,7 +64,7 @@ export function toResponseError(
 /** Omits the response, which could contain anything. */
 export function notArgoCd(instance: string, status: number): ClusterError {
   const details = { status, hostFailure: 'unavailable' as const };
-  if (status >= 500) {
+  if (status >= 500 || status === 429) {
     return new ClusterError(
       `Argo CD ${instance} is unavailable (HTTP ${status}).`,
       details,

@@ -30,9 +30,13 @@ export function toApiState(application: Application): ApiState {
   );
   if (workloads.length === 0) {
     const isCompared = facts.sync === 'Synced' || facts.sync === 'OutOfSync';
-    return { ...state, images: isCompared ? [] : undefined };
+    // Other kinds, such as a Knative Service, can have images too.
+    const images = (facts.results ?? [])
+      .filter(it => !it.hookType && it.status === 'Synced')
+      .flatMap(it => it.images ?? []);
+    return { ...state, images: isCompared ? [...new Set(images)] : undefined };
   }
-  const isListed = workloads.every(it =>
+  const hasAllImages = workloads.every(it =>
     facts.results?.some(
       result =>
         isSame(it, result) &&
@@ -41,11 +45,11 @@ export function toApiState(application: Application): ApiState {
     ),
   );
   const { givenImages = [], syncedImages } = state.deployment ?? {};
-  // After an edit in the cluster, only the manifests tell its pods from finished ones.
+  // After an edit in the cluster, the sync result is outdated, so read the live manifests.
   const isAsSynced =
     workloads.every(it => it.status !== 'OutOfSync') &&
     givenImages.every(it => syncedImages?.includes(it));
-  if (isListed && isAsSynced && givenImages.length > 0) {
+  if (hasAllImages && isAsSynced && givenImages.length > 0) {
     return { ...state, images: givenImages };
   }
   const existing = workloads

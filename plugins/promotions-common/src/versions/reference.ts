@@ -124,6 +124,7 @@ function patternOf(tag = ''): string {
   return plainVersion(tag).replace(/[0-9a-f]{7,}|\d+/g, '0');
 }
 
-function baseName(repository: string): string | undefined {
-  return repository.split('/').at(-1);
+/** The last part of an image's name, which a mirror keeps. */
+export function baseName(repository: string): string {
+  return repository.slice(repository.lastIndexOf('/') + 1);
 }

@@ -1,12 +1,12 @@
 import { StageRun } from '@promotions/backstage-plugin-promotions-common';
 import {
+  baseName,
   imagesIn,
   PipelineSnapshot,
   PROBED_OBJECT,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { hash } from 'node:crypto';
-import { posix } from 'node:path';
 import { queueInsert } from '../sql/batchedInserts';
 import { inBatches } from '../sql/rows';
 
@@ -27,7 +27,7 @@ export function listSubjects(
   return objects.flatMap(object =>
     images.map(({ repository, tag, digest }) => {
       // The cluster may pull from a mirror, which changes the start of the name.
-      const key = [object, posix.basename(repository), tag ?? digest];
+      const key = [object, baseName(repository), tag ?? digest];
       return hash('sha256', JSON.stringify(key), 'base64url').slice(0, 22);
     }),
   );

@@ -1,4 +1,5 @@
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
+import { isDeepStrictEqual } from 'node:util';
 import { StageWatch } from '../../database/conditions/stageWatches';
 import { QueryContext } from '../sources/querySource';
 import type { Probe } from './probes';
@@ -16,7 +17,10 @@ export function withReporters(
   const candidates = (['probe', 'step'] as const).flatMap(by =>
     watches.filter(
       ({ askedBy, watch }) =>
-        askedBy === by && sources.source(watch.uses)?.reportsDeployments,
+        askedBy === by &&
+        sources.source(watch.uses)?.reportsDeployments &&
+        // An empty list adds only health, as for a stage's Redis.
+        !isDeepStrictEqual(watch.config.revisionFrom, []),
     ),
   );
   return watches.map(probe => {

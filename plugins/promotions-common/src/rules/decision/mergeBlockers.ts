@@ -1,17 +1,10 @@
-import {
-  CompleteSnapshot,
-  MergeBlocker,
-  Override,
-  Promotion,
-} from '../../model';
+import { CompleteSnapshot, MergeBlocker, Promotion } from '../../model';
 import { isRollbackPromotion } from '../rollbackMarks';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { nextChange } from './instants';
 import { MISSING_RULES, whyRulesAreMissing } from './missingRules';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { memberDecisions } from '../memberDecisions';
-
-type ClosedGates = { blockers: MergeBlocker[]; nextChangeAt: string | null };
 
 /**
  * Returns the freezes and closed windows that keep the pull requests of a
@@ -22,33 +15,10 @@ export function mergeBlockers(
   snapshot: CompleteSnapshot,
   promotion: Promotion,
   now: Date,
-): ClosedGates {
+): { blockers: MergeBlocker[]; nextChangeAt: string | null } {
   if (isRollbackPromotion(promotion)) {
     return { blockers: [], nextChangeAt: null };
   }
-  // The plan of a running promotion is fixed, whatever the document says now.
-  const usedAtStart = memberDecisions(promotion.decision).flatMap(member =>
-    member.requirements.map(({ override }) => override?.id),
-  );
-  return listClosedGates(
-    snapshot,
-    promotion,
-    now,
-    it => it.promotionId === promotion.id || usedAtStart.includes(it.id),
-  );
-}
-
-/**
- * Evaluates the freezes and windows of a promotion that has started.
- *
- * @param applies - selects the overrides that count
- */
-export function listClosedGates(
-  snapshot: CompleteSnapshot,
-  promotion: Promotion,
-  now: Date,
-  applies: (override: Override) => boolean,
-): ClosedGates {
   const index = snapshotIndex(snapshot);
   const missing = whyRulesAreMissing(snapshot, promotion);
   if (missing) {
@@ -58,6 +28,10 @@ export function listClosedGates(
     };
   }
   const stage = index.stage(promotion.stage)!;
+  // The plan of a running promotion is fixed, whatever the document says now.
+  const usedAtStart = memberDecisions(promotion.decision).flatMap(member =>
+    member.requirements.map(({ override }) => override?.id),
+  );
   const requirements = promotion.freight
     .map(id => index.freight(id)!)
     .flatMap(freight =>
@@ -65,7 +39,7 @@ export function listClosedGates(
         stageEvaluators(index, stage, freight),
         freight,
         promotion.requestedBy,
-        applies,
+        it => it.promotionId === promotion.id || usedAtStart.includes(it.id),
       ).requirementsOfKinds(['freeze', 'window'], now.getTime()),
     );
   // The members of a set share their gates.
