@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { TerminalError } from '@promotions/backstage-plugin-promotions-node';
 import {
+  Cache,
   CanaryActionContext,
   CanaryActions,
 } from '@promotions/backstage-plugin-promotions-node/engine';
@@ -14,12 +15,15 @@ import { describeMissingToken } from '../argocdApi/ApiApplications';
 import { ArgoCdClient } from '../argocdApi/ArgoCdClient';
 import { ArgoCdInstance } from '../argocdApi/ArgoCdInstance';
 import { authorize } from '../cluster/Clusters';
+import { keyOf } from '../watch/ObjectIndex';
 import { assertOwnedByStage, ObjectLocation } from '../watch/objects';
 import { CanaryReader } from './CanaryReader';
 import { listRollouts, withCanaries } from './state';
 
 /** After this time, a probe reports only what the Application shows. */
 const MAX_READ_MS = 5_000;
+
+const MAX_STALE_MS = 5 * 60_000;
 
 /** The names of Argo CD's resource actions. */
 const ACTIONS: Record<CanaryAction, string> = {
@@ -28,9 +32,11 @@ const ACTIONS: Record<CanaryAction, string> = {
   finish: 'promote-full',
 };
 
-/** Shows and steers Argo Rollouts, in the clusters that have an Argo CD instance. */
+/** Reads Argo Rollouts and runs their actions, in the clusters that have an Argo CD instance. */
 export class Canaries implements CanaryActions {
   readonly #reader = new CanaryReader();
+  /** Bridges a failed read, which would otherwise turn a timed pause into an unknown one. */
+  readonly #lastReads = new Cache<Canary[]>({ ttlMs: MAX_STALE_MS });
 
   constructor(private readonly instances: ArgoCdInstance[] = []) {}
 
@@ -48,12 +54,13 @@ export class Canaries implements CanaryActions {
       return state;
     }
     const { cluster, namespace, name: application, isRestricted } = config;
+    const syncedRevisions = state.deployment?.sources.map(it => it.revision);
     const canaries = await this.#read(state.rollouts, config);
     return withCanaries(
       state,
       canaries.map(it => ({
         ...it,
-        ...{ cluster, namespace, application },
+        ...{ cluster, namespace, application, syncedRevisions },
         // The message of an analysis can quote its parameters.
         ...(isRestricted && { message: undefined }),
       })),
@@ -96,28 +103,35 @@ export class Canaries implements CanaryActions {
   }
 
   async #read(
-    { refs, apparent }: NonNullable<ApplicationState['rollouts']>,
+    { refs, since, inferred }: NonNullable<ApplicationState['rollouts']>,
     place: ObjectLocation,
   ) {
     const instance = this.#findInstance(place.cluster);
     if (!instance) {
-      return apparent;
+      return inferred;
     }
+    const key = JSON.stringify([place.cluster, keyOf(place), since, refs]);
     const signal = AbortSignal.timeout(MAX_READ_MS);
     const client = new ArgoCdClient(instance.reader, signal);
     try {
       const all = await Promise.all(
         refs.map(ref => this.#reader.read(client, place, ref)),
       );
-      return all
+      const canaries = all
         .flatMap(({ canary }) => canary ?? [])
+        // The Rollout does not say when an analysis began.
+        .map(it => (it.state === 'analyzing' ? { ...it, since } : it))
         .map(it => (instance.writer ? it : { ...it, isReadOnly: true }));
+      this.#lastReads.set(key, canaries);
+      return canaries;
     } catch (error) {
       const cause = signal.aborted
         ? `Argo CD ${instance.name} did not respond in time.`
         : (error as Error).message;
       const message = `Cannot read its Rollouts: ${cause}`;
-      return apparent.map(it => ({ ...it, message }));
+      return (
+        this.#lastReads.get(key) ?? inferred.map(it => ({ ...it, message }))
+      );
     }
   }
 
@@ -130,6 +144,7 @@ export class Canaries implements CanaryActions {
 function isUnchanged(canary: Canary, seen: Canary, action: CanaryAction) {
   return (
     `${canary.images}` === `${seen.images}` &&
+    (seen.isOutOfSync || !canary.isOutOfSync) &&
     (action === 'finish'
       ? canary.revision === seen.revision && canary.state !== 'progressing'
       : canaryPosition(canary) === canaryPosition(seen))

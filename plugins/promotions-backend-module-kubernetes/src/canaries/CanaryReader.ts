@@ -6,7 +6,11 @@ import { listImages, PodOwner } from '../argocdApi/WorkloadImages';
 import { ObjectLocation } from '../watch/objects';
 import { nameVersions, readProgress, Rollout } from './rollout';
 
-export type RolloutRef = ResourceRef & { status?: string };
+export type RolloutRef = ResourceRef & {
+  isOutOfSync: boolean;
+  /** Matters if the Rollout takes its pods from a Deployment. */
+  hasUnsyncedDeployment: boolean;
+};
 
 /** Reads the live Rollouts of Applications through Argo CD's API. */
 export class CanaryReader {
@@ -35,10 +39,13 @@ export class CanaryReader {
         }),
       ),
     );
+    const isOutOfSync =
+      ref.isOutOfSync ||
+      (rollout.spec.workloadRef && ref.hasUnsyncedDeployment);
     const canary = {
       ...{ cluster, namespace, application, ...progress, images },
       ...nameVersions(images, stableImages),
-      ...(ref.status === 'OutOfSync' && { isOutOfSync: true }),
+      ...(isOutOfSync && { isOutOfSync: true }),
     };
     return { rollout, canary };
   }

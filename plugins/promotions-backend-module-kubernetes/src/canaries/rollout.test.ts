@@ -24,7 +24,7 @@ it.each<[string, object, object, object | undefined]>([
     'a spec that is not observed',
     PAUSE,
     { ...STEP_PAUSE, observedGeneration: '6' },
-    { state: 'progressing' },
+    { state: 'progressing', weight: undefined },
   ],
   [
     'a Deployment that is not observed',

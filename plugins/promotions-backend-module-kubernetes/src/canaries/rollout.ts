@@ -1,4 +1,5 @@
 import {
+  baseName,
   Canary,
   parseDuration,
   splitImage,
@@ -64,13 +65,14 @@ export function readProgress(rollout: Rollout): Progress | undefined {
   }
   const { steps = [] } = spec.strategy?.canary ?? {};
   const hasStep = (currentStepIndex ?? Infinity) < steps.length;
+  const wait = findWait(rollout);
   return {
     name: metadata.name,
     revision: metadata.annotations?.['rollout.argoproj.io/revision'] ?? '',
-    ...findWait(rollout),
+    ...wait,
     ...(hasStep &&
       !status.abort && { step: currentStepIndex! + 1, steps: steps.length }),
-    weight: findWeight(rollout),
+    weight: findWeight(rollout, wait),
   };
 }
 
@@ -82,9 +84,7 @@ export function nameVersions(
   const labelOf = (image: string) => {
     const { repository, tag, digest = 'latest' } = splitImage(image);
     const version = tag ?? digest.slice(0, 'sha256:'.length + 12);
-    return images.length > 1
-      ? `${repository.split('/').at(-1)}:${version}`
-      : version;
+    return images.length > 1 ? `${baseName(repository)}:${version}` : version;
   };
   const [next, stable] = [images, stableImages].map(it => it.map(labelOf));
   const without = (all: string[], others: string[]) =>
@@ -182,12 +182,19 @@ function isObserved({ metadata, spec, status }: Rollout): boolean {
   );
 }
 
-function findWeight({ spec, status = {} }: Rollout): number {
+function findWeight(
+  { spec, status = {} }: Rollout,
+  { state }: Wait,
+): number | undefined {
   const { canary, blueGreen } = spec.strategy ?? {};
   if (blueGreen) {
     return status.blueGreen?.activeSelector === status.currentPodHash ? 100 : 0;
   }
   const { steps = [], trafficRouting } = canary ?? {};
+  // Without a router, the traffic follows the pods, which may never start.
+  if (!trafficRouting && state === 'progressing') {
+    return undefined;
+  }
   const { maxTrafficWeight: max = 100 } = trafficRouting ?? {};
   const { currentStepIndex: index = steps.length, abort } = status;
   const planned =

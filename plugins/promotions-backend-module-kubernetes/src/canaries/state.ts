@@ -16,19 +16,26 @@ import type { RolloutRef } from './CanaryReader';
 /** The Rollouts of an Application that is not healthy. */
 export interface Rollouts {
   refs: RolloutRef[];
+  /** When the Application's health last changed. */
+  since?: string;
   /** What the Application alone says about them. */
-  apparent: Array<Pick<Canary, 'name' | 'state' | 'since' | 'message'>>;
+  inferred: Array<Pick<Canary, 'name' | 'state' | 'since' | 'message'>>;
 }
 
 /** The reasons that the state of the Rollouts explains better. */
 const UNFINISHED = [ROLLOUT_PAUSED, 'Suspended', 'Progressing', 'Syncing'];
 
 export function listRollouts({ status }: Application): RolloutRef[] {
-  return (status?.resources ?? [])
+  const { resources = [] } = status ?? {};
+  const hasUnsyncedDeployment = resources.some(
+    it => it.kind === 'Deployment' && it.status === 'OutOfSync',
+  );
+  return resources
     .filter(it => it.group === 'argoproj.io' && it.kind === 'Rollout')
     .map(({ group, version, kind, namespace, name, status: sync }) => ({
       ...{ group, version, kind, namespace, name },
-      status: sync,
+      isOutOfSync: sync === 'OutOfSync',
+      hasUnsyncedDeployment,
     }));
 }
 
@@ -41,19 +48,20 @@ export function findRollouts(
   if (refs.length === 0 || facts.health === 'Healthy') {
     return undefined;
   }
+  const since = facts.healthSince ?? undefined;
   const isDegraded = facts.health === 'Degraded';
   if (!isDegraded && reason !== ROLLOUT_PAUSED) {
-    return { refs, apparent: [] };
+    return { refs, since, inferred: [] };
   }
   const shared = {
     state: isDegraded ? ('degraded' as const) : ('suspended' as const),
-    since: facts.healthSince ?? undefined,
+    since,
   };
   const named = unhealthyResources(facts);
-  const apparent = named
+  const inferred = named
     .filter(({ kind }) => kind === 'Rollout')
     .map(({ name }) => ({ ...shared, name }));
-  return { refs, apparent: named.length > 0 ? apparent : [shared] };
+  return { refs, since, inferred: named.length > 0 ? inferred : [shared] };
 }
 
 /** Adds the Rollouts to the state of their Application. Its status stays Argo CD's. */

@@ -16,7 +16,7 @@ export type Draft = Pick<
   detailOf?: FindingKind;
   /** When time alone makes it need a person, in epoch milliseconds. */
   dueAt?: number;
-  /** Tells repeated findings of one kind and release apart. */
+  /** Deduplication key for the notifications of one kind. */
   occurrence?: string;
   /** The requirement that a version waits for. */
   requirement?: Requirement;

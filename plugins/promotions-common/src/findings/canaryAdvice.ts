@@ -1,16 +1,16 @@
 import { listCanaries, StageCanary } from '../execution/releases';
-import { ActionKind } from '../model';
-import { CanaryAction } from '../model/canary';
+import { ActionKind, CANARY_ADVICE } from '../model';
+import { CanaryAction, isStoppable } from '../model/canary';
 import { classifyCanary } from './checks/canaries';
 import { Draft } from './Draft';
 import { afterFailure, Candidates } from './failureAdvice';
 import { StageFacts } from './stageFacts';
 
-/** The advice if Promotions can run an action, and if only Argo CD can. */
-const ADVICE: Record<CanaryAction, [ActionKind, ActionKind]> = {
-  continue: ['continueCanary', 'continueInArgoCd'],
-  retry: ['retryCanary', 'retryInArgoCd'],
-  finish: ['finishRollback', 'finishInArgoCd'],
+/** The advice if only Argo CD can run an action. */
+const IN_ARGO_CD: Record<CanaryAction, ActionKind> = {
+  continue: 'continueInArgoCd',
+  retry: 'retryInArgoCd',
+  finish: 'finishInArgoCd',
 };
 
 export function forCanary(finding: Draft, facts: StageFacts): Candidates {
@@ -18,25 +18,29 @@ export function forCanary(finding: Draft, facts: StageFacts): Candidates {
     it => classifyCanary(it) === finding.kind,
   );
   const canary = all.find(it => it.action) ?? all[0];
-  const action = chooseAction(canary, facts);
-  if (canary.awaits === 'retry') {
+  const action = chooseAction(canary, finding, facts);
+  if (canary.requiredAction === 'retry') {
     return [...afterFailure(finding, facts, action), action];
   }
-  const mayGoBack = canary.awaits === 'continue' && canary.release;
+  const mayGoBack = canary.requiredAction === 'continue' && canary.release;
   return [action, mayGoBack && !facts.external && 'rollBack'];
 }
 
 /** Returns what to do instead of repeating a promotion, whose sync would not end an abort. */
-export function findCanaryRetry(facts: StageFacts): ActionKind | undefined {
-  const canary = listCanaries(facts).find(it => it.awaits === 'retry');
-  return canary && chooseAction(canary, facts);
+export function findCanaryRetry(
+  finding: Draft,
+  facts: StageFacts,
+): ActionKind | undefined {
+  const canary = listCanaries(facts).find(it => it.requiredAction === 'retry');
+  return canary && chooseAction(canary, finding, facts);
 }
 
 function chooseAction(
-  { awaits = 'continue', action }: StageCanary,
+  { requiredAction = 'continue', action }: StageCanary,
+  { freight }: Draft,
   { dryRun }: StageFacts,
 ): ActionKind {
-  return awaits !== 'finish' && dryRun?.findCanaryBlocker()
+  return isStoppable(requiredAction) && dryRun?.findCanaryBlocker(freight)
     ? 'leaveCanary'
-    : ADVICE[awaits][action ? 0 : 1];
+    : (action ? CANARY_ADVICE : IN_ARGO_CD)[requiredAction];
 }

@@ -1,7 +1,7 @@
 import { allReports } from '../execution/lifecycle';
 import { findSuperseded } from '../execution/steps/superseding';
 import { entityName, formatList, sentence } from '../lib/sentences';
-import { ActionKind, Decision, FINDINGS } from '../model';
+import { ActionKind, Decision, FINDINGS, isCanaryAdvice } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { isSetupProblem } from '../rules/gates/setup';
 import { compareFreight, setNameIn } from '../versions';
@@ -39,14 +39,6 @@ const RERUNS: ActionKind[] = [
   'rerunTasks',
 ];
 
-/** The remaining actions that need the permission to promote. */
-const OTHER_REQUESTS: ActionKind[] = [
-  'chooseVersion',
-  'continueCanary',
-  'retryCanary',
-  'finishRollback',
-];
-
 /**
  * Evaluates a request with the rules that would act on it. If it would fail
  * again, be refused or only queue, returns the step that clears the way instead.
@@ -71,7 +63,7 @@ export function evaluateAction(
   const canaryRetry =
     ['promoteAgain', 'retry'].includes(kind) &&
     FINDINGS[problem].failure &&
-    findCanaryRetry(facts);
+    findCanaryRetry(finding, facts);
   if (canaryRetry) {
     return possibleAction(canaryRetry, finding, facts);
   }
@@ -217,7 +209,8 @@ export function describePermission(
   const isAbort = ['abort', 'reconsiderRollback'].includes(kind);
   const isRequest =
     isAbort ||
-    [...PROMOTING_ACTIONS, ...RERUNS, ...OTHER_REQUESTS].includes(kind);
+    isCanaryAdvice(kind) ||
+    [...PROMOTING_ACTIONS, ...RERUNS, 'chooseVersion'].includes(kind);
   const who = formatList(promoteContacts.map(entityName), 'or') || 'an owner';
   return dryRun &&
     isRequest &&

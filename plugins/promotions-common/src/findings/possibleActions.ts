@@ -52,7 +52,7 @@ export function possibleAction(
       return until ? { kind, freight, values: { until } } : undefined;
     }
     case 'leaveCanary': {
-      const blocker = facts.dryRun?.findCanaryBlocker();
+      const blocker = facts.dryRun?.findCanaryBlocker(freight);
       return { kind, freight, values: { blocker } };
     }
     case 'endRunning':

@@ -128,7 +128,7 @@ export interface DryRun {
   whyNotRetryable(promotionId: string): string | undefined;
   /** Whether a user's request would wait for the running promotion. */
   wouldQueue(freight: string[], isRollback: boolean): boolean;
-  findCanaryBlocker(): string | undefined;
+  findCanaryBlocker(freight: string[]): string | undefined;
   /** Finds the expression that caused an error, if it still fails for the freight. */
   findFailingExpression(freight: string[], error: string): string | undefined;
 }

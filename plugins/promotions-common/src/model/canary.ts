@@ -25,7 +25,9 @@ const canaryFields = {
     .describe(
       '`paused` and `inconclusive` wait for a person. `suspended` and `degraded` are the health of an Application whose Rollouts cannot be read.',
     ),
-  since: timestamp.optional().describe('When it paused or was aborted.'),
+  since: timestamp
+    .optional()
+    .describe('When it entered that state, if it waits.'),
   until: timestamp.optional().describe('When a timed pause ends.'),
   revision: text
     .optional()
@@ -35,12 +37,18 @@ const canaryFields = {
   weight: z
     .number()
     .optional()
-    .describe('The percentage of traffic for the newest revision.'),
+    .describe(
+      'The percentage of traffic for the newest revision. Absent while pods without a traffic router are being replaced.',
+    ),
   images: z.array(text).optional().describe('Of the newest revision.'),
   version: text
     .optional()
     .describe('The new image tag. Absent if only other settings change.'),
   stableVersion: text.optional().describe('The image tag that it replaces.'),
+  syncedRevisions: z
+    .array(text)
+    .optional()
+    .describe('The revisions that the Application had synced.'),
   isOutOfSync: flag.optional().describe('Set if the Rollout differs from git.'),
   isReadOnly: flag
     .optional()
@@ -75,6 +83,11 @@ export type BoardCanary = Fields<typeof boardCanaryFields>;
 
 export const boardCanarySchema: Schema<BoardCanary> =
   z.object(boardCanaryFields);
+
+/** Whether a freeze or an objection stops an action. Nothing stops a rollback that has started. */
+export function isStoppable(action: CanaryAction | undefined): boolean {
+  return action !== undefined && action !== 'finish';
+}
 
 /** Identifies a Rollout across clusters. */
 export function canaryKey(canary: Canary): string {
@@ -116,9 +129,12 @@ export function describeCanary(canary: Canary): string {
     : status;
 }
 
-function describeTraffic({ weight = 0, version, stableVersion }: Canary) {
+function describeTraffic({ weight, version, stableVersion }: Canary) {
   const next = version ?? 'the changed configuration';
   const stable = stableVersion ?? 'the previous configuration';
+  if (weight === undefined) {
+    return `Pods with ${next} are replacing those with ${stable}.`;
+  }
   return weight > 0 && weight < 100
     ? `Traffic: ${weight}% to ${next}, and ${100 - weight}% to ${stable}.`
     : `All traffic goes to ${

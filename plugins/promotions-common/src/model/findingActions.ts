@@ -1,3 +1,5 @@
+import { CanaryAction } from './canary';
+
 /** The text of every action that a finding can advise. */
 export const ACTIONS = {
   rollBack:
@@ -155,6 +157,17 @@ export const ACTIONS = {
 } as const;
 
 export type ActionKind = keyof typeof ACTIONS;
+
+/** The advice to run an action on an Argo Rollout through Promotions. */
+export const CANARY_ADVICE = {
+  continue: 'continueCanary',
+  retry: 'retryCanary',
+  finish: 'finishRollback',
+} as const satisfies Record<CanaryAction, ActionKind>;
+
+export function isCanaryAdvice(kind: string | undefined): boolean {
+  return Object.values(CANARY_ADVICE).some(it => it === kind);
+}
 
 /** Fills in a sentence of `FINDINGS` or `ACTIONS`. */
 export function fillIn(

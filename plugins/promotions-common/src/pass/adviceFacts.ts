@@ -74,7 +74,7 @@ function createDryRun(options: Options): DryRun {
         },
         running,
       ),
-    findCanaryBlocker: () => findCanaryBlocker(options),
+    findCanaryBlocker: freight => findCanaryBlocker(options, freight),
     findFailingExpression: (ids, error) =>
       attempt(() => findFailingExpression(options, ids, error)),
   };

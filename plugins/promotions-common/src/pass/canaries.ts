@@ -1,12 +1,13 @@
 import {
-  findLatestRelease,
   listCanaries,
+  listReleases,
   readStageRecords,
 } from '../execution/releases';
 import { CompleteSnapshot, isLiveRequest, Stage } from '../model';
-import { BoardCanary } from '../model/canary';
+import { BoardCanary, isStoppable } from '../model/canary';
 import { listClosedGates } from '../rules/decision';
-import { firstObjection, stopReason } from '../rules/objections';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
+import { firstObjection, objectionsTo, stopReason } from '../rules/objections';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 
 interface Options {
@@ -22,19 +23,23 @@ export function listBoardCanaries(options: Options): BoardCanary[] {
     ...readStageRecords(snapshot, stage),
     external: Boolean(stage.external),
   });
-  const isStoppable = ({ action }: BoardCanary) =>
-    action !== undefined && action !== 'finish';
-  const blocker = all.some(isStoppable) && findCanaryBlocker(options);
-  return all.map(({ conditions, release, awaits, ...canary }) =>
-    blocker && isStoppable(canary) ? { ...canary, blocker } : canary,
-  );
+  return all.map(({ conditions, release, requiredAction, ...canary }) => {
+    const blocker =
+      isStoppable(canary.action) && findCanaryBlocker(options, canary.freight!);
+    return blocker ? { ...canary, blocker } : canary;
+  });
 }
 
-/** Explains why the latest release of a stage must get no more traffic now. */
-export function findCanaryBlocker(options: Options): string | undefined {
-  const { snapshot, stage, now } = options;
+/** Explains why freight that has been released must get no more traffic now. */
+export function findCanaryBlocker(
+  { snapshot, stage, now }: Options,
+  freight: string[],
+): string | undefined {
   const records = readStageRecords(snapshot, stage);
-  const { promotion } = findLatestRelease(records) ?? {};
+  const { promotion } =
+    listReleases(records).find(
+      it => it.landing && it.subject.freight.some(id => freight.includes(id)),
+    ) ?? {};
   const hasRollback = records.promotions.some(
     it =>
       it.id !== promotion?.id &&
@@ -44,14 +49,16 @@ export function findCanaryBlocker(options: Options): string | undefined {
   if (hasRollback) {
     return `A rollback of ${stage.name} has been requested.`;
   }
-  if (!promotion) {
-    return undefined;
-  }
-  const objection = firstObjection(snapshot, promotion);
+  const objection = promotion
+    ? firstObjection(snapshot, promotion)
+    : freight
+        .flatMap(id => snapshotIndex(snapshot).freight(id) ?? [])
+        .flatMap(it => objectionsTo(snapshot, stage, it))
+        .find(({ kind }) => kind === 'rejected');
   if (objection) {
     return stopReason(objection);
   }
-  // The promotion has ended, so an override cannot be bound to it.
-  const { blockers } = listClosedGates(snapshot, promotion, now, () => true);
+  const release = promotion ?? { stage: stage.name, freight };
+  const { blockers } = listClosedGates(snapshot, release, now);
   return blockers.map(it => it.message).join(' ') || undefined;
 }

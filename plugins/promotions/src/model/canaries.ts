@@ -2,14 +2,8 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
   findingsOf,
   hasCanaryDetails,
+  isCanaryAdvice,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-
-/** The advice that the button of a Rollout follows. */
-export const CANARY_ADVICE = [
-  'continueCanary',
-  'retryCanary',
-  'finishRollback',
-];
 
 /** Returns the Rollouts whose traffic is known, those with an action first. */
 export function listShownCanaries({ canaries = [] }: BoardStage) {
@@ -20,5 +14,5 @@ export function listShownCanaries({ canaries = [] }: BoardStage) {
 
 /** Whether the button of a Rollout is the first thing to do in a stage. */
 export function isCanaryAdvised(stage: BoardStage): boolean {
-  return CANARY_ADVICE.includes(findingsOf(stage)[0].actions.at(0)?.kind ?? '');
+  return isCanaryAdvice(findingsOf(stage)[0].actions.at(0)?.kind);
 }

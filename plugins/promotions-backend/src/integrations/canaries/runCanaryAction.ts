@@ -27,6 +27,7 @@ import {
 import {
   assertActive,
   assertNotExternal,
+  findFreight,
   findPermittedStage,
 } from '../../engine/lookup';
 import { messageOf } from '../../lib/messageOf';
@@ -79,7 +80,9 @@ export async function runCanaryAction(
       { key: canaryPosition(canary), expiresAfterMs: 2 * TIMEOUT_MS },
     );
     if (!claim) {
-      throw new ConflictError('Another request has already done that.');
+      throw new ConflictError(
+        'This action is already running or has finished.',
+      );
     }
   };
   try {
@@ -136,7 +139,8 @@ function planAction(snapshot: EngineSnapshot, call: CanaryCall, now: Date) {
     listBoardCanaries({ snapshot, stage, now }),
     request,
   );
-  const release = findLatestRelease(readStageRecords(snapshot, stage));
+  const { origin } = findFreight(snapshot, request.freight);
+  const release = findLatestRelease(readStageRecords(snapshot, stage), origin);
   return {
     stage,
     canary,

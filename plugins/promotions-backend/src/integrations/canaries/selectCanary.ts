@@ -4,6 +4,7 @@ import {
   CanaryActionRequest,
   describeCanary,
   hasCanaryDetails,
+  isStoppable,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 const VERBS = {
@@ -67,6 +68,7 @@ function assertAsSeen(canary: BoardCanary, request: CanaryActionRequest) {
   if (
     !canary.freight?.includes(freight) ||
     revision !== canary.revision ||
+    (isStoppable(action) && (request.state ?? canary.state) !== canary.state) ||
     (hasStep && step !== canary.step)
   ) {
     throw new ConflictError(
@@ -85,6 +87,7 @@ function explainNone([canary]: BoardCanary[]): string {
     canary.isReadOnly &&
       'Promotions has no Argo CD token of its own, so use Argo CD.',
     !canary.freight && "It does not roll out the stage's latest release.",
+    canary.isOutOfSync && 'It differs from git, so check it in Argo CD.',
   ];
   return [describeCanary(canary), reasons.find(Boolean)]
     .filter(Boolean)

@@ -65,7 +65,7 @@ export const stageOperations = {
     tag,
     summary: 'Continue or retry an Argo Rollout, or finish a rollback',
     description:
-      "Runs the `action` that one of the stage's `canaries` waits for. A repeated request does not run it again.",
+      "Runs the `action` that one of the stage's `canaries` waits for. Of several requests that name the same wait, only one runs it.",
     permission: promotionCreatePermission,
     params: stageParams,
     body: canaryActionSchema,

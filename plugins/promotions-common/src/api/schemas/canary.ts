@@ -18,6 +18,7 @@ export const canaryActionFields = {
   revision: objectName.describe(
     'The revision of the Rollout that you saw. Changed settings also start a new one.',
   ),
+  state: objectName.describe('The state that you saw.'),
   rollout: objectName.describe('Selects one of several Rollouts by name.'),
   application: objectName.describe('Selects it by its Application.'),
   target: name.optional().describe('Selects it by its target.'),

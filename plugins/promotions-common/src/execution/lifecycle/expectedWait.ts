@@ -21,11 +21,19 @@ export function findExpectedWait(options: {
     .filter(it => it.stage === stage.name)
     .flatMap(condition => {
       const { reason, message, target, freight: about } = condition;
+      const states = targets.filter(
+        it => it.stage === stage.name && it.target === (target ?? it.target),
+      );
       const isProposed =
         isOpenPullRequest(condition) &&
         freight.some(id => id === (about ?? id));
       const waitingFor = isProposed ? 'person' : expectedWaitOf(reason);
-      return waitingFor ? { waitingFor, message, target } : [];
+      // The pause of the previous version does not bring this one any closer.
+      const isOfOther =
+        condition.diagnosis?.canaries &&
+        states.length > 0 &&
+        !states.some(it => freight.some(id => reportAbout(it, id)));
+      return waitingFor && !isOfOther ? { waitingFor, message, target } : [];
     });
   const causes = stage.targets
     .filter(

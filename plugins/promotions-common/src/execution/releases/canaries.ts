@@ -1,4 +1,4 @@
-import { Condition } from '../../model';
+import { Condition, Freight, TargetReport } from '../../model';
 import {
   BoardCanary,
   Canary,
@@ -7,6 +7,7 @@ import {
   hasCanaryDetails,
 } from '../../model/canary';
 import {
+  commitOf,
   compareReference,
   imagesIn,
   parseReference,
@@ -16,17 +17,19 @@ import { hasPassed, reportAbout } from '../lifecycle';
 import { findLatestRelease, Release } from './releases';
 import { StageRecords } from './stageRecords';
 
-/** An unfinished Rollout, related to the latest release of its stage. */
+/** An unfinished Rollout, related to the latest release of its origin. */
 export interface StageCanary extends Omit<BoardCanary, 'blocker'> {
   /** The conditions that report it, the most recently observed first. */
   conditions: Condition[];
   /** The unfinished release that it belongs to. Absent for a later change. */
   release?: Release;
-  /** The action that it needs, even if only Argo CD can run it. */
-  awaits?: CanaryAction;
+  /** Set even if only Argo CD can run it. */
+  requiredAction?: CanaryAction;
 }
 
-const AWAITED: Partial<Record<Canary['state'], CanaryAction>> = {
+type Records = StageRecords & { external?: boolean };
+
+const REQUIRED_ACTIONS: Partial<Record<Canary['state'], CanaryAction>> = {
   paused: 'continue',
   inconclusive: 'continue',
   suspended: 'continue',
@@ -34,10 +37,8 @@ const AWAITED: Partial<Record<Canary['state'], CanaryAction>> = {
   degraded: 'retry',
 };
 
-/** Lists the unfinished Rollouts of a stage, except those that a release is replacing. */
-export function listCanaries(
-  records: StageRecords & { external?: boolean },
-): StageCanary[] {
+/** Lists the unfinished Rollouts of a stage, except those that a release is about to replace. */
+export function listCanaries(records: Records): StageCanary[] {
   const reported = records.conditions
     .filter(it => it.diagnosis?.canaries)
     .sort((a, b) => b.observedAt.localeCompare(a.observedAt))
@@ -56,34 +57,51 @@ export function listCanaries(
 }
 
 function relateToRelease(
-  records: StageRecords & { external?: boolean },
+  records: Records,
   canary: StageCanary,
 ): StageCanary | undefined {
-  const latest = findLatestRelease(records);
-  if (!latest || !rollsOut(records, canary, latest)) {
-    const isReplaced =
-      latest?.state === 'open' &&
-      latest.pullRequests.length === 0 &&
-      !latest.problem &&
-      !hasArrived(latest, canary) &&
-      !isReportedAbout(records, canary, latest);
-    return isReplaced
-      ? undefined
-      : { ...canary, awaits: AWAITED[canary.state] };
+  const { origin } =
+    records.freight.find(it => compareImages(canary, [it]) !== 'unrelated') ??
+    {};
+  const latest = findLatestRelease(records, origin);
+  const unrelated = {
+    ...canary,
+    requiredAction: REQUIRED_ACTIONS[canary.state],
+  };
+  if (!latest) {
+    return unrelated;
   }
   const release = hasArrived(latest, canary) ? undefined : latest;
+  const { isSynced, isMatch, isCertain } = compareRelease(
+    records,
+    canary,
+    latest,
+  );
+  const isReplaced =
+    release?.state === 'open' &&
+    release.pullRequests.length === 0 &&
+    !release.problem &&
+    !isSynced &&
+    (release.isRollback ? !isCertain : !isMatch);
+  if (isReplaced || !isMatch) {
+    return isReplaced ? undefined : unrelated;
+  }
   // While a rollback waits for anything, the bad version keeps serving.
   const mustFinish =
     release?.isRollback && !['progressing', 'degraded'].includes(canary.state);
-  const awaits = mustFinish ? 'finish' : AWAITED[canary.state];
-  const isSteerable =
-    hasCanaryDetails(canary) && !canary.isReadOnly && !records.external;
+  const requiredAction = mustFinish ? 'finish' : unrelated.requiredAction;
+  const canRunAction =
+    hasCanaryDetails(canary) &&
+    !canary.isReadOnly &&
+    !records.external &&
+    // A full promotion of the wrong revision would ship the bad version.
+    (isCertain || !mustFinish);
   return {
     ...canary,
     freight: latest.subject.freight,
     release,
-    awaits,
-    ...(isSteerable && { action: awaits }),
+    requiredAction,
+    ...(canRunAction && { action: requiredAction }),
   };
 }
 
@@ -93,35 +111,65 @@ function hasArrived({ run, arrived }: Release, { target }: StageCanary) {
   );
 }
 
-/** The images decide. Without one to compare, the Rollout must be as the release's sync left it. */
-function rollsOut(
+/**
+ * Whether the Rollout's newest revision is that of a release. Its images prove that
+ * only if no other version has them: versions can differ in just their chart.
+ */
+function compareRelease(
   records: StageRecords,
   canary: StageCanary,
   release: Release,
-): boolean {
-  const wanted = imagesIn(
-    records.freight.filter(({ id }) => release.subject.freight.includes(id)),
+) {
+  const isMember = ({ id }: Freight) => release.subject.freight.includes(id);
+  const images = compareImages(canary, records.freight.filter(isMember));
+  const isUnique = records.freight.every(
+    it => isMember(it) || compareImages(canary, [it]) !== 'same',
   );
-  const known = imagesIn(records.freight);
-  const matches = (canary.images ?? [])
-    .map(parseReference)
-    .flatMap(image => wanted.map(it => compareReference(image, it, { known })))
-    .filter(it => it !== 'unrelated');
-  return matches.length > 0
-    ? matches.some(selectsVersion)
-    : !canary.isOutOfSync && isReportedAbout(records, canary, release);
+  const reports = listReports(records, canary, release);
+  const isReported = reports?.every(Boolean) ?? release.run !== undefined;
+  // A target's report is stored just before the condition that it came with.
+  const isSynced =
+    isReported && (reports ?? []).every(it => isSameSync(canary, it!));
+  const isAsInGit = images !== 'other' && !canary.isOutOfSync;
+  return {
+    isSynced,
+    isMatch: images === 'same' || (isReported && isAsInGit),
+    isCertain: (images === 'same' && isUnique) || (isSynced && isAsInGit),
+  };
 }
 
-function isReportedAbout(
+/** The images are the same if the Rollout has each one of the freight that it uses at all. */
+function compareImages({ images = [] }: Canary, freight: readonly Freight[]) {
+  const used = imagesIn(freight)
+    .map(wanted =>
+      images
+        .map(image => compareReference(parseReference(image), wanted))
+        .filter(it => it !== 'unrelated'),
+    )
+    .filter(matches => matches.length > 0);
+  if (used.length === 0) {
+    return 'unrelated';
+  }
+  return used.every(it => it.some(selectsVersion)) ? 'same' : 'other';
+}
+
+/** Returns the report of each of its targets about the release, or undefined if it has no target. */
+function listReports(
   { targets }: StageRecords,
   { target }: StageCanary,
-  { run, subject }: Release,
-): boolean {
+  { subject }: Release,
+) {
   const own = targets.filter(({ name }) => (target ?? name) === name);
   return own.length === 0
-    ? run !== undefined
-    : own.every(
+    ? undefined
+    : own.map(
         ({ state }) =>
-          state && subject.freight.some(id => reportAbout(state, id)),
+          state &&
+          subject.freight.map(id => reportAbout(state, id)).find(Boolean),
       );
+}
+
+function isSameSync({ syncedRevisions }: Canary, { revision }: TargetReport) {
+  const commit = commitOf(revision ?? '');
+  return !commit || !syncedRevisions || syncedRevisions.includes(commit);
 }

@@ -1,4 +1,6 @@
+import { findExpectedWait } from '../../execution/lifecycle';
 import { listCanaries } from '../../execution/releases';
+import { Condition, TargetState } from '../../model';
 import { at, prod, run } from '../__testUtils__/facts';
 import { stageFindings } from '../stageFindings';
 
@@ -85,6 +87,96 @@ it.each<[string, object, object, Array<string | undefined>]>([
   const facts = deploying([paused('eu', canary)], changes);
 
   expect(listCanaries(facts).map(it => it.action)).toEqual(actions);
+});
+
+describe('while a rollback is in git, and the bad version is still paused', () => {
+  const image = (repository: string, tag: string) => ({
+    kind: 'image',
+    repository,
+    tag,
+  });
+  const list = (artifacts: object[][], images: string[]) =>
+    listCanaries(
+      deploying([paused('us', { images })], {
+        ...rollback,
+        freight: freight.map((it, n) => ({ ...it, artifacts: artifacts[n] })),
+      }),
+    );
+
+  it('does not finish because of an image that both versions have', () => {
+    const versions = ['1', '2'].map(tag => [
+      image('acme/shop', tag),
+      image('acme/proxy', '9'),
+    ]);
+    expect(list(versions, ['acme/shop:1', 'acme/proxy:9'])).toEqual([]);
+  });
+
+  it('does not finish if the versions differ only in their chart', () => {
+    const versions = ['1', '2'].map(version => [
+      image('acme/shop', '5'),
+      { kind: 'chart', version },
+    ]);
+    expect(list(versions, ['acme/shop:5'])).toEqual([]);
+  });
+});
+
+it("does not take the report of a rollback for the earlier condition's", () => {
+  const unread = { images: undefined, revision: undefined, state: 'suspended' };
+  const state = { freight: 'v2', phase: 'Started', revision: 'b'.repeat(40) };
+  const list = (commit: string) =>
+    listCanaries(
+      deploying(
+        [paused('eu', { ...unread, syncedRevisions: [commit.repeat(40)] })],
+        { ...rollback, targets: [{ name: 'eu', state }] },
+      ),
+    );
+
+  expect(list('a')).toEqual([]);
+  expect(list('b')).toMatchObject([{ requiredAction: 'finish' }]);
+});
+
+it("does not finish a canary with another origin's rollback", () => {
+  const artifacts = [{ kind: 'image', repository: 'acme/api', tag: '7' }];
+  const facts = deploying(
+    [paused('eu', { state: 'aborted', images: ['acme/api:7'] })],
+    {
+      ...rollback,
+      freight: [...freight, { id: 'a7', origin: 'api', artifacts }],
+    },
+  );
+
+  expect(listCanaries(facts)).toMatchObject([{ requiredAction: 'retry' }]);
+});
+
+it('reports an analysis that does not end', () => {
+  const facts = deploying([paused('eu', { state: 'analyzing' })]);
+  const kindAt = (minute: number) =>
+    stageFindings(facts, new Date(at(minute)))[0].kind;
+
+  expect([119, 120].map(kindAt)).toEqual(['canaryRunning', 'stalled']);
+});
+
+it('expects no pause of the previous version', () => {
+  const find = (reported: string) =>
+    findExpectedWait({
+      stage: { name: 'prod', targets: [{ name: 'eu' }] },
+      freight: ['v2'],
+      targets: [
+        { stage: 'prod', target: 'eu', freight: reported } as TargetState,
+      ],
+      conditions: [
+        {
+          ...paused('eu'),
+          stage: 'prod',
+          reason: 'RolloutPaused',
+        } as Condition,
+      ],
+    });
+
+  expect(['v2', 'v3'].map(it => find(it)?.waitingFor)).toEqual([
+    'person',
+    undefined,
+  ]);
 });
 
 it('does not take the canary that a rollback has yet to replace for the rollback', () => {

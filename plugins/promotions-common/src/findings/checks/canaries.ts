@@ -1,4 +1,5 @@
 import { listCanaries, StageCanary } from '../../execution/releases';
+import { formatDuration } from '../../lib/time';
 import { toMillis } from '../../lib/time/instant';
 import { FindingKind } from '../../model';
 import { describeCanary } from '../../model/canary';
@@ -7,18 +8,19 @@ import { StageFacts } from '../stageFacts';
 
 const MAX_DESCRIBED = 3;
 
-/** Reports the unfinished Argo Rollouts, with one finding for all that need the same. */
+/** An analysis is slow on purpose, but Argo Rollouts never times it out. */
+const DEADLINES_PER_ANALYSIS = 4;
+
+/** Reports the unfinished Argo Rollouts, with one finding per kind. */
 export const checkCanaries: Check = (facts, now) => {
   const all = listCanaries(facts);
   const kinds = new Set(all.flatMap(it => classifyCanary(it) ?? []));
   return [...kinds].map(kind => {
     const alike = all.filter(it => classifyCanary(it) === kind);
     const steps = alike.flatMap(({ step }) => step ?? []);
-    const [since] = alike
-      .map(it => it.since ?? it.conditions[0].lastTransitionAt)
-      .sort();
+    const since = findStart(alike);
     const { release } = alike.find(it => it.release) ?? {};
-    return draft(kind, {
+    const finding = draft(kind, {
       freight: currentIds(facts),
       ...release?.subject,
       since,
@@ -28,26 +30,30 @@ export const checkCanaries: Check = (facts, now) => {
         kind === 'canaryPaused' && steps.length > 0
           ? `${alike[0].revision}/${Math.min(...steps)}/${alike[0].state}`
           : since,
-      ...(kind === 'canaryPaused' &&
-        alike.every(({ state }) => state === 'suspended') &&
-        awaitDeadline(facts, since, now)),
     });
+    return withDeadline(finding, alike, facts, now);
   });
 };
 
-/** Returns the kind of finding that reports a Rollout, unless others say as much. */
+/** Returns the kind of finding for a Rollout, or undefined if another check reports it. */
 export function classifyCanary({
   state,
-  awaits,
+  requiredAction: action,
   release,
 }: StageCanary): FindingKind | undefined {
   if (state === 'aborted') {
     return 'canaryAborted';
   }
-  if (awaits === 'finish' || awaits === 'continue') {
-    return awaits === 'finish' ? 'rollbackPaused' : 'canaryPaused';
+  if (action === 'finish' || action === 'continue') {
+    return action === 'finish' ? 'rollbackPaused' : 'canaryPaused';
   }
-  return awaits || release?.isRollback ? undefined : 'canaryRunning';
+  return action || release?.isRollback ? undefined : 'canaryRunning';
+}
+
+function findStart(canaries: StageCanary[]): string {
+  return canaries
+    .map(it => it.since ?? it.conditions[0].lastTransitionAt)
+    .sort()[0];
 }
 
 function describeAll(canaries: StageCanary[]): Draft['cause'] {
@@ -63,12 +69,39 @@ function describeAll(canaries: StageCanary[]): Draft['cause'] {
   };
 }
 
-/** On an Application, a timed pause looks the same as one that waits for a person. */
-function awaitDeadline(
+/** Notifies of a wait that may end by itself only once it has lasted too long. */
+function withDeadline(
+  finding: Draft,
+  canaries: StageCanary[],
   { progressDeadline }: StageFacts,
-  since: string,
   now: number,
-): Pick<Draft, 'dueAt' | 'needs'> {
-  const dueAt = toMillis(since) + (progressDeadline ?? 0);
-  return { dueAt, needs: dueAt <= now ? 'owners' : 'nobody' };
+): Draft {
+  if (progressDeadline === undefined) {
+    return finding;
+  }
+  // On an Application, a timed pause looks the same as one that waits for a person.
+  const isUnknownPause =
+    finding.kind === 'canaryPaused' &&
+    canaries.every(({ state }) => state === 'suspended');
+  if (isUnknownPause) {
+    const dueAt = toMillis(finding.since!) + progressDeadline;
+    return { ...finding, dueAt, needs: dueAt <= now ? 'owners' : 'nobody' };
+  }
+  const analyzing = canaries.filter(({ state }) => state === 'analyzing');
+  if (finding.kind !== 'canaryRunning' || analyzing.length === 0) {
+    return finding;
+  }
+  const limit = DEADLINES_PER_ANALYSIS * progressDeadline;
+  const dueAt = toMillis(findStart(analyzing)) + limit;
+  const { freight, promotionId, runId, cause } = finding;
+  const message = `No progress for over ${formatDuration(limit)}. ${
+    cause.message
+  }`;
+  return dueAt > now
+    ? { ...finding, dueAt }
+    : draft('stalled', {
+        ...{ freight, promotionId, runId },
+        since: new Date(dueAt).toISOString(),
+        cause: { ...cause, message },
+      });
 }

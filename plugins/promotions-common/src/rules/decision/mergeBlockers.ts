@@ -6,6 +6,8 @@ import { MISSING_RULES, whyRulesAreMissing } from './missingRules';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { memberDecisions } from '../memberDecisions';
 
+type ClosedGates = { blockers: MergeBlocker[]; nextChangeAt: string | null };
+
 /**
  * Returns the freezes and closed windows that keep the pull requests of a
  * running promotion from being merged, and when that can change. Rules that
@@ -15,11 +17,10 @@ export function mergeBlockers(
   snapshot: CompleteSnapshot,
   promotion: Promotion,
   now: Date,
-): { blockers: MergeBlocker[]; nextChangeAt: string | null } {
+): ClosedGates {
   if (isRollbackPromotion(promotion)) {
     return { blockers: [], nextChangeAt: null };
   }
-  const index = snapshotIndex(snapshot);
   const missing = whyRulesAreMissing(snapshot, promotion);
   if (missing) {
     return {
@@ -27,19 +28,31 @@ export function mergeBlockers(
       nextChangeAt: null,
     };
   }
+  return listClosedGates(snapshot, promotion, now);
+}
+
+/** Evaluates the freezes and windows of a release that has started, with or without a promotion. */
+export function listClosedGates(
+  snapshot: CompleteSnapshot,
+  promotion: Pick<Promotion, 'stage' | 'freight'> & Partial<Promotion>,
+  now: Date,
+): ClosedGates {
+  const index = snapshotIndex(snapshot);
   const stage = index.stage(promotion.stage)!;
   // The plan of a running promotion is fixed, whatever the document says now.
-  const usedAtStart = memberDecisions(promotion.decision).flatMap(member =>
-    member.requirements.map(({ override }) => override?.id),
-  );
+  const usedAtStart = (
+    promotion.decision ? memberDecisions(promotion.decision) : []
+  ).flatMap(member => member.requirements.map(({ override }) => override?.id));
   const requirements = promotion.freight
-    .map(id => index.freight(id)!)
+    .flatMap(id => index.freight(id) ?? [])
     .flatMap(freight =>
       new FreightEvaluator(
         stageEvaluators(index, stage, freight),
         freight,
         promotion.requestedBy,
-        it => it.promotionId === promotion.id || usedAtStart.includes(it.id),
+        it =>
+          (promotion.id !== undefined && it.promotionId === promotion.id) ||
+          usedAtStart.includes(it.id),
       ).requirementsOfKinds(['freeze', 'window'], now.getTime()),
     );
   // The members of a set share their gates.

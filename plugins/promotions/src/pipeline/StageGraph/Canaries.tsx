@@ -50,7 +50,7 @@ function CanaryItem(props: Props & { canary: BoardCanary }) {
   const api = useApi(promotionsApiRef);
   const { busy, error, run } = useAction();
   const { board, stage, canary } = props;
-  const { name = '', application, target, step, steps, weight = 0 } = canary;
+  const { name = '', application, target, step, steps, state, weight } = canary;
   const hasNamesake = stage.canaries?.some(
     it =>
       it.name === name &&
@@ -65,7 +65,7 @@ function CanaryItem(props: Props & { canary: BoardCanary }) {
   const action = stage.permissions.promote && !canary.blocker && canary.action;
   const act = async () => {
     await api.runCanaryAction?.(board.pipeline.id, stage.name, {
-      ...{ application, target, step, rollout: name },
+      ...{ application, target, step, state, rollout: name },
       action: canary.action!,
       freight: canary.freight![0],
       revision: canary.revision || undefined,
@@ -81,19 +81,21 @@ function CanaryItem(props: Props & { canary: BoardCanary }) {
           </span>
         )}
       </div>
-      <div
-        className={styles.bar}
-        role="meter"
-        aria-label={t('canary.traffic', { name })}
-        aria-valuenow={weight}
-      >
-        <div style={{ width: `${weight}%` }} />
-      </div>
+      {weight !== undefined && (
+        <div
+          className={styles.bar}
+          role="meter"
+          aria-label={t('canary.traffic', { name })}
+          aria-valuenow={weight}
+        >
+          <div style={{ width: `${weight}%` }} />
+        </div>
+      )}
       <div className={styles.row}>
         <Share name={canary.version ?? t('canary.changed')} percent={weight} />
         <Share
           name={canary.stableVersion ?? t('canary.previous')}
-          percent={100 - weight}
+          percent={weight === undefined ? undefined : 100 - weight}
         />
       </div>
       <div className={styles.row}>
@@ -118,17 +120,18 @@ function CanaryItem(props: Props & { canary: BoardCanary }) {
   );
 }
 
-function Share({ name, percent }: { name: string; percent: number }) {
+function Share({ name, percent }: { name: string; percent?: number }) {
   const t = useTexts();
   return (
     <span className={cardStyles.secondary}>
       <span className={cardStyles.headingVersion}>{name}</span>{' '}
-      {t('canary.share', { percent: `${Number(percent.toFixed(1))}` })}
+      {percent !== undefined &&
+        t('canary.share', { percent: `${Number(percent.toFixed(1))}` })}
     </span>
   );
 }
 
-/** The finding of an abort has its cause. */
+/** Renders nothing for an abort, because its finding shows the cause. */
 function State({ canary: { state, until } }: { canary: BoardCanary }) {
   const t = useTexts();
   switch (state) {

@@ -1,6 +1,8 @@
 import { Finding } from '@promotions/backstage-plugin-promotions-common';
-import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
-import { CANARY_ADVICE } from '../../model/canaries';
+import {
+  isCanaryAdvice,
+  isProblem,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { adviceBesideButtons } from '../../model/findings';
 import { rolledBackBy } from '../../model/rollback';
 import { useTexts } from '../../texts/useTexts';
@@ -67,8 +69,7 @@ export function FindingMessage(
       id !== finding.promotionId && id === finding.actions.at(0)?.promotionId,
   );
   const hasButton =
-    stage.permissions.promote &&
-    CANARY_ADVICE.includes(finding.actions.at(0)?.kind ?? '');
+    stage.permissions.promote && isCanaryAdvice(finding.actions.at(0)?.kind);
   const advice =
     !isCompact && !isRequested && !hasButton && adviceBesideButtons(finding);
   return (

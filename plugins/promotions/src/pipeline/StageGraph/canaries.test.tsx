@@ -61,7 +61,7 @@ it('shows both versions, the step and the weight, and continues the step that it
       'prod',
       {
         ...{ action: 'continue', freight: 'f1', step: 2, revision: '7' },
-        ...{ application: 'shop-prod', rollout: 'web' },
+        ...{ application: 'shop-prod', rollout: 'web', state: 'paused' },
       },
     ],
   ]);
