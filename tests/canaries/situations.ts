@@ -116,12 +116,13 @@ export const situations: Situation[] = [
       const { needs } = await pause(shop, 2);
       expect(needs).toBe(shop.hasDetails ? 'owners' : 'nobody');
       await shop.expectNotified(PAUSED);
-      expect(shop.notifications.filter(it => PAUSED.test(it))).toHaveLength(1);
 
       // A return to the stable version skips the steps.
       await shop.promote('1.0.0');
       await expectRolledBack(shop);
-      expect(shop.notifications.join()).not.toMatch(ROLLBACK_PAUSED);
+      expect(shop.notifications.filter(it => /paused/.test(it))).toHaveLength(
+        1,
+      );
     },
   },
   {

@@ -57,15 +57,6 @@ export const pictures: Picture[] = [
     },
   },
   {
-    name: 'canary-light',
-    async open(rita) {
-      await rita.page.route('**/board*', simulateCanaries);
-      await rita.openPromotions('orders');
-      await control(rita, /^Continue/).waitFor();
-      return rita.stage('prod');
-    },
-  },
-  {
     name: 'approvals',
     async open(rita) {
       await rita.open('/promotions/approvals');
@@ -110,6 +101,15 @@ export const pictures: Picture[] = [
       await sam.press(control(sam, /^Roll back to 1\.0\.0/));
       await sam.button('Override and roll back').waitFor();
       return sam.page.getByRole('dialog');
+    },
+  },
+  {
+    name: 'canary-light',
+    async open(rita) {
+      await rita.page.route('**/board*', simulateCanaries);
+      await rita.openPromotions('favorites');
+      await control(rita, /^Continue/).waitFor();
+      return rita.stage('prod');
     },
   },
   {

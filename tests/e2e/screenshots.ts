@@ -44,6 +44,7 @@ async function take(picture: Picture, demo: Demo, browser: Browser) {
     await expectFonts(page);
     await savePicture(part ?? page, path.join(images, `${name}.png`));
   } finally {
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     await person.leave();
   }
 }

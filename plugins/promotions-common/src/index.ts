@@ -496,3 +496,4 @@ export {
   type versionPlaceFields,
   type versionQueryFields,
 } from './engine';
+export type { BoardCanary, boardCanaryFields } from './model/canary';

@@ -8,6 +8,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { withFindings } from '../../../plugins/promotions/src/__testUtils__/build/findings';
 import { Screen, simulate, tabOf } from './Screen';
+import { incident } from './situations';
 
 /** Replaces the stages with one for each state of an Argo Rollout, because the demo has none. */
 export const simulateCanaries = simulate<Board>(/\/board$/, board => {
@@ -16,13 +17,13 @@ export const simulateCanaries = simulate<Board>(/\/board$/, board => {
   const { freight } = prod.current[0];
   const index = board.freight.findIndex(({ id }) => id === freight);
   const [next, stable] = board.freight.slice(index);
-  const [{ name: target, labels }] = prod.targets;
+  const target = 'eu';
   const stage = (name: string, fields: Partial<BoardCanary>): BoardStage => {
     const canary: BoardCanary = {
       ...{
         cluster: 'main',
         namespace: 'argocd',
-        application: `orders-${name}`,
+        application: `shop-${name}`,
       },
       ...{ name: 'web', state: 'paused', revision: '7', since: at },
       ...{ step: 2, steps: 4, weight: 25, freight: [freight], target },
@@ -46,6 +47,8 @@ export const simulateCanaries = simulate<Board>(/\/board$/, board => {
       queue: [],
       suggestion: undefined,
       freezes: [],
+      rollback: { ...prod.rollback!, verdict: 'Eligible', requirements: [] },
+      links: [{ title: 'Argo CD', url: 'https://argocd.example.com' }],
       tasks: [],
       requiredTargets: 1,
       permissions: { ...prod.permissions, promote: true },
@@ -64,7 +67,7 @@ export const simulateCanaries = simulate<Board>(/\/board$/, board => {
       targets: [
         {
           name: target,
-          labels,
+          labels: {},
           state: {
             ...report,
             stage: name,
@@ -107,7 +110,7 @@ export const simulateCanaries = simulate<Board>(/\/board$/, board => {
 export const canaryScreens: Screen[] = [
   {
     name: 'canaries',
-    path: tabOf('orders'),
+    path: incident(tabOf('lookbook')),
     mockApi: simulateCanaries,
     ready: 'text=Finish rollback',
   },

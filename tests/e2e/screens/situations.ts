@@ -29,7 +29,7 @@ const FAILING = {
   message: 'The repository was not found.',
 };
 
-const incident = scene(async demo => {
+export const incident = scene(async demo => {
   const { pipeline, next } = await createIncident(
     demo,
     'lookbook',

@@ -124,7 +124,10 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     'continue',
     'continue',
     'Continue a paused Argo Rollout.',
-  ).option('--step <number>', 'the step that a canary is paused at');
+  ).option(
+    '--step <number>',
+    'required for a canary: the step that it is paused at',
+  );
   declareCanary('retry-rollout', 'retry', 'Retry an aborted Argo Rollout.');
   declareCanary(
     'finish-rollback',

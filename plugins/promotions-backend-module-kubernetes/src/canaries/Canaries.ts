@@ -55,12 +55,16 @@ export class Canaries implements CanaryActions {
     }
     const { cluster, namespace, name: application, isRestricted } = config;
     const syncedRevisions = state.deployment?.sources.map(it => it.revision);
+    const { phase, isIncomplete } = state.deployment ?? {};
+    const isSyncing =
+      state.reason === 'Syncing' || (phase === 'Started' && isIncomplete);
     const canaries = await this.#read(state.rollouts, config);
     return withCanaries(
       state,
       canaries.map(it => ({
         ...it,
         ...{ cluster, namespace, application, syncedRevisions },
+        ...(isSyncing && { isSyncing }),
         // The message of an analysis can quote its parameters.
         ...(isRestricted && { message: undefined }),
       })),

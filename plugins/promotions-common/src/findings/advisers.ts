@@ -12,7 +12,7 @@ import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isArtifactWait } from '../rules/availability';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
-import { forCanary } from './canaryAdvice';
+import { findCanaryRetry, forCanary } from './canaryAdvice';
 import { runsInFinalStage } from './checks/heldBack';
 import { findReadError } from './checks/sources';
 import { findMissingRules, hasRecovered } from './checks/waits';
@@ -35,7 +35,10 @@ type Adviser = (finding: Draft, facts: StageFacts, all: Draft[]) => Candidates;
 export const ADVISERS: Record<AdviserName, Adviser> = {
   health: whileDown,
   rollout: duringRollout,
-  startup: ({ runId }) => ['watchRollout', runId !== undefined && 'rollBack'],
+  startup: (finding, facts) => [
+    findCanaryRetry(finding, facts) ?? 'watchRollout',
+    finding.runId !== undefined && 'rollBack',
+  ],
   unknownHealth: afterUnknownHealth,
   deployment: (finding, facts) => afterFailure(finding, facts, 'promoteAgain'),
   lateDeployment: (_, { lastInterrupted }) => [

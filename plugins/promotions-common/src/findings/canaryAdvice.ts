@@ -36,10 +36,13 @@ export function findCanaryRetry(
 }
 
 function chooseAction(
-  { requiredAction = 'continue', action }: StageCanary,
+  { requiredAction = 'continue', action, isOtherVersion }: StageCanary,
   { freight }: Draft,
   { dryRun }: StageFacts,
 ): ActionKind {
+  if (isOtherVersion && requiredAction === 'continue') {
+    return 'checkCanaryVersion';
+  }
   return isStoppable(requiredAction) && dryRun?.findCanaryBlocker(freight)
     ? 'leaveCanary'
     : (action ? CANARY_ADVICE : IN_ARGO_CD)[requiredAction];

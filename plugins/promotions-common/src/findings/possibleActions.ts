@@ -1,4 +1,4 @@
-import { listHealthFailures } from '../execution/releases';
+import { listCanaries, listHealthFailures } from '../execution/releases';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../execution/steps';
 import { instantName } from '../lib/sentences';
 import { ActionKind, isLiveRequest } from '../model';
@@ -50,6 +50,12 @@ export function possibleAction(
     case 'awaitRollback': {
       const until = facts.rollbackDueAt && instantName(facts.rollbackDueAt);
       return until ? { kind, freight, values: { until } } : undefined;
+    }
+    case 'continueCanary': {
+      const { step } =
+        listCanaries(facts).find(it => it.action === 'continue') ?? {};
+      const values = { step: step ? ` with \`--step ${step}\`` : '' };
+      return { kind, freight, promotionId, runId, values };
     }
     case 'leaveCanary': {
       const blocker = facts.dryRun?.findCanaryBlocker(freight);

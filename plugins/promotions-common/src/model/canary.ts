@@ -49,6 +49,9 @@ const canaryFields = {
     .array(text)
     .optional()
     .describe('The revisions that the Application had synced.'),
+  isSyncing: flag
+    .optional()
+    .describe('Set while a sync may still change the Rollout.'),
   isOutOfSync: flag.optional().describe('Set if the Rollout differs from git.'),
   isReadOnly: flag
     .optional()
@@ -63,7 +66,8 @@ export type Canary = Fields<typeof canaryFields>;
 
 export const canarySchema = z.object(canaryFields);
 
-const boardCanaryFields = {
+/** @public */
+export const boardCanaryFields = {
   ...canaryFields,
   target: text.optional(),
   freight: z
@@ -79,6 +83,11 @@ const boardCanaryFields = {
     .describe('The freeze or objection that stops the action.'),
 };
 
+/**
+ * An unfinished Argo Rollout of a stage.
+ *
+ * @public
+ */
 export type BoardCanary = Fields<typeof boardCanaryFields>;
 
 export const boardCanarySchema: Schema<BoardCanary> =

@@ -46,7 +46,7 @@ export const ACTIONS = {
   retryInCluster:
     'Fix the problem. Then run `{{command}}`, which starts a new attempt.',
   continueCanary:
-    'Select Continue on the Promotions tab, or run `promotions continue`.',
+    'Select Continue on the Promotions tab, or run `promotions continue`{{step}}.',
   continueInArgoCd:
     'Open the Rollout in Argo CD, and resume it there if it is waiting for a person and should continue.',
   retryCanary:
@@ -57,6 +57,8 @@ export const ACTIONS = {
     'Select Finish rollback on the Promotions tab, or run `promotions finish-rollback`. Until then, the replaced version keeps serving.',
   finishInArgoCd:
     'In Argo CD, check that the newest revision of the Rollout is {{freight}}, and select Promote-Full. Until then, the replaced version keeps serving.',
+  checkCanaryVersion:
+    'The Rollout does not have the latest release of {{stage}}. Resume it in Argo CD only if its version is meant to run there.',
   leaveCanary: 'Do not let the rollout continue now. {{blocker}}',
   retryDeployment:
     'Fix the problem. Then retry the deployment in your deployment tool, because git already has {{freight}}.',

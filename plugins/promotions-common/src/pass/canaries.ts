@@ -23,7 +23,9 @@ export function listBoardCanaries(options: Options): BoardCanary[] {
     ...readStageRecords(snapshot, stage),
     external: Boolean(stage.external),
   });
-  return all.map(({ conditions, release, requiredAction, ...canary }) => {
+  return all.map(it => {
+    const { conditions, release, requiredAction, isOtherVersion, ...canary } =
+      it;
     const blocker =
       isStoppable(canary.action) && findCanaryBlocker(options, canary.freight!);
     return blocker ? { ...canary, blocker } : canary;

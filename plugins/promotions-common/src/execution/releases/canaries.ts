@@ -23,6 +23,8 @@ export interface StageCanary extends Omit<BoardCanary, 'blocker'> {
   conditions: Condition[];
   /** The unfinished release that it belongs to. Absent for a later change. */
   release?: Release;
+  /** Whether it rolls out something else than the latest release. */
+  isOtherVersion?: boolean;
   /** Set even if only Argo CD can run it. */
   requiredAction?: CanaryAction;
 }
@@ -81,10 +83,11 @@ function relateToRelease(
     release?.state === 'open' &&
     release.pullRequests.length === 0 &&
     !release.problem &&
-    !isSynced &&
-    (release.isRollback ? !isCertain : !isMatch);
+    (isSynced
+      ? canary.isSyncing && !isMatch
+      : !(release.isRollback ? isCertain : isMatch));
   if (isReplaced || !isMatch) {
-    return isReplaced ? undefined : unrelated;
+    return isReplaced ? undefined : { ...unrelated, isOtherVersion: true };
   }
   // While a rollback waits for anything, the bad version keeps serving.
   const mustFinish =

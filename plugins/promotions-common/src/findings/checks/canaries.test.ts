@@ -148,6 +148,20 @@ it("does not finish a canary with another origin's rollback", () => {
   expect(listCanaries(facts)).toMatchObject([{ requiredAction: 'retry' }]);
 });
 
+it('never advises resuming the version that a rollback replaces', () => {
+  const listAdvice = (isSyncing: boolean) =>
+    stageFindings(
+      deploying(
+        [paused('eu', { images: ['acme/shop:3.0.0'], isSyncing })],
+        rollback,
+      ),
+      new Date(at(61)),
+    ).map(({ kind, actions }) => `${kind} ${actions[0].kind}`);
+
+  expect(listAdvice(true)).toEqual(['rollingBack waitForRollback']);
+  expect(listAdvice(false)).toContain('canaryPaused checkCanaryVersion');
+});
+
 it('reports an analysis that does not end', () => {
   const facts = deploying([paused('eu', { state: 'analyzing' })]);
   const kindAt = (minute: number) =>

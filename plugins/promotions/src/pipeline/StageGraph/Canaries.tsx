@@ -123,7 +123,7 @@ function CanaryItem(props: Props & { canary: BoardCanary }) {
 function Share({ name, percent }: { name: string; percent?: number }) {
   const t = useTexts();
   return (
-    <span className={cardStyles.secondary}>
+    <span className={`${styles.share} ${cardStyles.secondary}`}>
       <span className={cardStyles.headingVersion}>{name}</span>{' '}
       {percent !== undefined &&
         t('canary.share', { percent: `${Number(percent.toFixed(1))}` })}

@@ -24,7 +24,9 @@ export function furtherFindings(stage: BoardStage): KnownFinding[] {
   const isNews = ({ kind, detailOf }: KnownFinding) =>
     !detailOf ||
     kind === 'paused' ||
-    (kind === 'rollingBack' && detailOf !== 'rollbackStalled');
+    (kind === 'rollingBack' &&
+      detailOf !== 'rollbackStalled' &&
+      detailOf !== 'rollbackPaused');
   return findingsOf(stage)
     .slice(1)
     .filter(it => !isAtRest(it) && isNews(it));

@@ -12,6 +12,7 @@ import {
   FindingKind,
   findingsOf,
   hasPassed,
+  isInGroup,
   isRollback,
   KnownFinding,
   standingOfRun,
@@ -169,6 +170,8 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
   const phase = (type: string, ...kinds: FindingKind[]): StageCheck[] =>
     findingsOf(stage)
       .filter(it => it.runId === run.id && hasKind(it, ...kinds))
+      // The badge of a Rollout says more.
+      .filter(({ detailOf = '' }) => !isInGroup({ kind: detailOf }, 'canary'))
       .map(it => ({ ...findingCheck(stage, it), kind: 'phase', type }));
   const passed = (type: string, status: FindingKind) =>
     ({ kind: 'phase', type, status, tone: 'success' } as const);
