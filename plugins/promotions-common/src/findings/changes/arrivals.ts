@@ -45,10 +45,23 @@ export function listHistories(facts: StageFacts): History[] {
       ? { target, url: state.url, changes: listReportedChanges(state) }
       : [],
   );
-  return [...ofChecks, ...ofTargets].map(({ changes, ...place }) => ({
-    ...place,
-    ...classify(facts, changes, place.target),
-  }));
+  const targetUrls = facts.targets.map(({ state }) => state?.url);
+  // Such as the stage's Redis, whose syncs do not bring the version.
+  const isOtherObject = ({ target, url }: Pick<History, 'target' | 'url'>) =>
+    !target &&
+    url !== undefined &&
+    targetUrls.length > 0 &&
+    targetUrls.every(it => it !== undefined && it !== url) &&
+    ofChecks.some(it => targetUrls.includes(it.url));
+  return [...ofChecks, ...ofTargets].map(({ changes, ...place }) => {
+    const arrivals = changes.map(it => toArrival(facts, it, place.target));
+    return {
+      ...place,
+      ...(isOtherObject(place)
+        ? { arrivals, isTruncated: false }
+        : findRelease(facts, arrivals)),
+    };
+  });
 }
 
 /** Whether the stage writes to a branch that Promotions may read. */
@@ -104,19 +117,21 @@ function findEarliestTime({ at, commits = [] }: Arrival): string | undefined {
   return [at ?? [], commits.map(it => it.committedAt)].flat().sort()[0];
 }
 
-function classify(
+function toArrival(
   facts: StageFacts,
-  changes: AppliedChange[],
+  change: AppliedChange,
   target: string | undefined,
-) {
-  const arrivals = changes.map((change): Arrival => {
-    const { at, from, to, promotionId } = change;
-    const key = JSON.stringify([target, at, from, to]);
-    const details = own(facts.changeReading?.details ?? {}, key);
-    const isUnread = !details && (usesGit(facts) || promotionId !== undefined);
-    const known = { ...change, ...details };
-    return { ...known, key, isUnread, effect: findEffect(facts, known) };
-  });
+): Arrival {
+  const { at, from, to, promotionId } = change;
+  const key = JSON.stringify([target, at, from, to]);
+  const details = own(facts.changeReading?.details ?? {}, key);
+  const isUnread = !details && (usesGit(facts) || promotionId !== undefined);
+  const known = { ...change, ...details };
+  return { ...known, key, isUnread, effect: findEffect(facts, known) };
+}
+
+/** Marks the changes that brought the latest release, where the tool does not say. */
+function findRelease(facts: StageFacts, arrivals: Arrival[]) {
   const { landing, run } = findLatestRelease(facts) ?? {};
   if (!landing) {
     return { arrivals, isTruncated: false };
