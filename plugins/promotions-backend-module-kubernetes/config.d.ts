@@ -46,7 +46,7 @@ export interface Config {
           name: string;
           /** Whole words in its name, environment label, destination, project or instance. */
           words?: string[];
-          /** Whole words that its name must not have. */
+          /** Whole words that its name must not have. Default: `pr`, `mr` and `preview`, unless the row has one of them. */
           exceptWords?: string[];
           /** Label selector. */
           selector?: string;

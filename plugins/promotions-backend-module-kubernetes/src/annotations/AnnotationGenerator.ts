@@ -142,7 +142,7 @@ export class AnnotationGenerator implements PipelineGenerator<Member[]> {
         .slice(0, MAX_APPLICATIONS)
         .map(member => ({
           ...this.#describe(member.instance, member),
-          reason: `Its name, labels and destination match no single stage. An administrator can extend ${SETTINGS_KEY}.stages to match it.`,
+          reason: `It is named like a preview, or its name, labels and destination match no single stage. If it belongs to a stage, an administrator can replace the default table with ${SETTINGS_KEY}.stages.`,
         })),
     };
   }

@@ -111,3 +111,11 @@ it('takes the first row of a table whose keys all match', () => {
 
   expect(assign(applications, rows)).toBe('a - b c d');
 });
+
+it.each<[StageRow, string]>([
+  [{ name: 'qa', words: ['qa'] }, 'qa -'],
+  [{ name: 'qa', words: ['qa'], exceptWords: [] }, 'qa qa'],
+  [{ name: 'preview', words: ['pr'] }, '- preview'],
+])('gives previews only to a row that asks for them: %j', (row, expected) => {
+  expect(assign(['shop-qa', 'shop-qa-pr-7'], [row])).toBe(expected);
+});

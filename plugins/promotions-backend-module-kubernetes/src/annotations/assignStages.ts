@@ -9,6 +9,9 @@ import { StageRow } from './settings';
 /** The stage of a component's only Application, if it matches no row. */
 export const ONLY_STAGE = 'live';
 
+/** Previews often have the label or the namespace of a stage. */
+const PREVIEW_WORDS = ['pr', 'mr', 'preview'];
+
 const STAGE_LABEL = /(^|\/)(env|environment|stage)$/;
 
 type Field = (member: Member) => string | undefined;
@@ -96,7 +99,7 @@ function findStage(
     return words.some(word => others.includes(toWords(word)));
   };
   const eligible = rows.filter(
-    row => meetsKeys(row, member) && !hasAny(member.name, row.exceptWords),
+    row => meetsKeys(row, member) && !hasAny(member.name, listExceptWords(row)),
   );
   let named: StageRow[] = [];
   for (const field of fields) {
@@ -109,6 +112,12 @@ function findStage(
   const isClear = new Set(named.map(({ name }) => name)).size === 1;
   return eligible.find(row => !row.words || (isClear && named.includes(row)))
     ?.name;
+}
+
+/** A row takes previews only if it asks for them. */
+function listExceptWords({ name, words = [], exceptWords }: StageRow) {
+  const isForPreviews = [name, ...words].some(it => PREVIEW_WORDS.includes(it));
+  return exceptWords ?? (isForPreviews ? [] : PREVIEW_WORDS);
 }
 
 function meetsKeys(row: StageRow, member: Member): boolean {

@@ -13,13 +13,13 @@ export const SETTINGS_KEY = 'promotions.argocd.annotations';
 
 const names = z.array(z.string().min(1)).min(1);
 
-const words = z
-  .array(z.string().regex(/[a-z0-9]/i, 'must contain a letter or a digit'))
-  .min(1);
+const words = z.array(
+  z.string().regex(/[a-z0-9]/i, 'must contain a letter or a digit'),
+);
 
 const stageRow = z.strictObject({
   name: z.string().regex(NAME_PATTERN, NAME_HELP),
-  words: words.optional(),
+  words: words.min(1).optional(),
   exceptWords: words.optional(),
   selector: labelSelector.optional(),
   instances: names.optional(),
@@ -39,8 +39,7 @@ export const DEFAULT_STAGES: StageRow[] = [
   { name: 'staging', words: ['staging', 'stage', 'stg'] },
   { name: 'preprod', words: ['preprod', 'preproduction'] },
   { name: 'prod', words: ['prod', 'production', 'prd'] },
-  // Previews often have the label or the namespace of a stage.
-].map(row => ({ ...row, exceptWords: ['pr', 'mr', 'preview'] }));
+];
 
 export type AnnotationSettings = NonNullable<
   ReturnType<typeof readAnnotationSettings>
