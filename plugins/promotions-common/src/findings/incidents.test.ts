@@ -21,6 +21,26 @@ function notified(...states: object[]): string[] {
   });
 }
 
+it('waits for git from when an abort was seen, not from when it happened', () => {
+  const canaries = [{ application: 'shop', state: 'aborted', since: at(59) }];
+  const seen = { observedAt: at(60), lastTransitionAt: at(60) };
+  const facts = prod({
+    conditions: [{ type: 'Healthy', ...seen, diagnosis: { canaries } }],
+  });
+  const notifiedAt = (minute: number) => {
+    const now = new Date(at(minute));
+    return nextIncidents({
+      facts,
+      findings: draftFindings(facts, now),
+      incidents: [],
+      isReadingChanges: true,
+      now,
+    }).notify.map(({ kind }) => kind);
+  };
+
+  expect([notifiedAt(60), notifiedAt(61)]).toEqual([[], ['canaryAborted']]);
+});
+
 describe('a finding is notified once per occurrence', () => {
   it('and again for a second failure of the same run', () => {
     const failed = run({ state: 'Failed', deploy: 'Failed' });

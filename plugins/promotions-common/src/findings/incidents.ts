@@ -71,9 +71,7 @@ export function nextIncidents(options: IncidentOptions) {
       continue;
     }
     // The alarm names the last change if git answers in time.
-    const readUntil =
-      Math.max(toMillis(finding.since ?? at), finding.dueAt ?? 0) +
-      MAX_GIT_WAIT_MS;
+    const readUntil = findNoticedAt(finding, facts, at) + MAX_GIT_WAIT_MS;
     if (
       options.isReadingChanges &&
       FINDINGS[finding.kind].failure &&
@@ -248,5 +246,21 @@ function isStillDown({ startedAt }: Incident, { health }: StageFacts): boolean {
     ({ downSince }) =>
       downSince &&
       toMillis(downSince) <= toMillis(startedAt) + MIN_ALERT_DELAY_MS,
+  );
+}
+
+/** A controller can date a failure some seconds before a check has seen it. */
+function findNoticedAt(
+  { since, dueAt = 0, cause }: Draft,
+  { conditions }: StageFacts,
+  now: string,
+): number {
+  const seen = conditions.filter(({ type, target }) =>
+    cause.conditions?.some(it => it.type === type && it.target === target),
+  );
+  return Math.max(
+    dueAt,
+    toMillis(since ?? now),
+    ...seen.map(it => toMillis(it.lastTransitionAt)),
   );
 }
