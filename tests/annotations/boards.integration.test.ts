@@ -151,13 +151,12 @@ it('tells builds of latest apart once they have digests', async () => {
   await start({ components: { blog: { 'argocd/app-name': 'blog' } } });
   await portal.expectCards('blog', 'live latest verified');
 
+  const countVersions = async () => (await portal.board('blog')).freight.length;
   for (const count of [2, 3]) {
     argoCd.release('blog', [
       `acme/blog:latest@sha256:${`${count}`.repeat(64)}`,
     ]);
-    await until(
-      async () => (await portal.board('blog')).freight.length === count,
-    );
+    await until(async () => (await countVersions()) === count);
   }
 });
 

@@ -1,4 +1,4 @@
-/* eslint jest/expect-expect: ['warn', { assertFunctionNames: ['suite.run'] }] */
+/* eslint jest/expect-expect: ['warn', { assertFunctionNames: ['expect', 'suite.run'] }] */
 import { readInstallation } from './lib/installation';
 import { ReplayWorld } from './lib/ReplayWorld';
 import { listCases, Suite } from './lib/Suite';

@@ -148,7 +148,7 @@ export const situations: Situation[] = [
     async run(shop) {
       const { summary } = await rollBackAfterPromotion(shop);
       expect(summary).toContain(
-        shop.hasDetails ? 'All traffic goes to 1.1.0' : 'is paused',
+        shop.hasDetails ? 'All of its traffic goes to 1.1.0' : 'is paused',
       );
       await shop.act('finish');
       await expectRolledBack(shop);
@@ -216,7 +216,7 @@ export const situations: Situation[] = [
       const { advice } = await (shop.hasDetails
         ? shop.expectFinding(
             'canaryAborted',
-            /was aborted \(.*success-rate.*All traffic goes to 1.0.0/,
+            /was aborted \(.*success-rate.*All of its traffic goes to 1.0.0/,
           )
         : shop.expectFinding('deployFailed'));
       expect(advice).toContain(

@@ -148,8 +148,12 @@ export class RealWorld implements World {
       (await this.#api.logIn('admin'))!,
       `/applications/${name}/resource/actions/v2`,
       {
-        ...{ group: 'argoproj.io', version: 'v1alpha1', kind: 'Rollout' },
-        ...{ namespace: name, resourceName: 'web', action },
+        group: 'argoproj.io',
+        version: 'v1alpha1',
+        kind: 'Rollout',
+        namespace: name,
+        resourceName: 'web',
+        action,
       },
     );
     expect(status).toBe(200);

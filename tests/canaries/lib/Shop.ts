@@ -1,4 +1,3 @@
-import { ResponseError } from '@backstage/errors';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
 import {
   CanaryAction,
@@ -113,6 +112,7 @@ export class Shop {
 export function readRefusal(request: Promise<unknown>): Promise<string> {
   return request.then(
     () => 'It has succeeded.',
-    ({ statusCode, cause }: ResponseError) => `${statusCode} ${cause?.message}`,
+    ({ statusCode, cause }: { statusCode?: number; cause?: Error }) =>
+      `${statusCode} ${cause?.message}`,
   );
 }

@@ -20,13 +20,18 @@ export const simulateCanaries = simulate<Board>(/\/board$/, board => {
   const target = 'eu';
   const stage = (name: string, fields: Partial<BoardCanary>): BoardStage => {
     const canary: BoardCanary = {
-      ...{
-        cluster: 'main',
-        namespace: 'argocd',
-        application: `shop-${name}`,
-      },
-      ...{ name: 'web', state: 'paused', revision: '7', since: at },
-      ...{ step: 2, steps: 4, weight: 25, freight: [freight], target },
+      cluster: 'main',
+      namespace: 'argocd',
+      application: `shop-${name}`,
+      name: 'web',
+      state: 'paused',
+      revision: '7',
+      since: at,
+      step: 2,
+      steps: 4,
+      weight: 25,
+      freight: [freight],
+      target,
       version: freightVersion(next),
       stableVersion: freightVersion(stable),
       ...fields,
@@ -81,8 +86,13 @@ export const simulateCanaries = simulate<Board>(/\/board$/, board => {
       healthy: ['Healthy'],
       conditions: [
         {
-          ...{ type: 'Healthy', stage: name, target, source: 'probe:argocd' },
-          ...{ status: 'Unknown', observedAt: at, lastTransitionAt: at },
+          type: 'Healthy',
+          stage: name,
+          target,
+          source: 'probe:argocd',
+          status: 'Unknown',
+          observedAt: at,
+          lastTransitionAt: at,
           diagnosis: { canaries: [canary] },
         },
       ],
@@ -93,7 +103,10 @@ export const simulateCanaries = simulate<Board>(/\/board$/, board => {
     stage('prod', { action: 'continue' }),
     stage('timed', { state: 'timed', until }),
     stage('aborted', {
-      ...{ state: 'aborted', action: 'retry', weight: 0, step: undefined },
+      state: 'aborted',
+      action: 'retry',
+      weight: 0,
+      step: undefined,
       message: 'Metric "success-rate" assessed Failed',
     }),
     stage('rollback', { action: 'finish' }),

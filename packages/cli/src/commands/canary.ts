@@ -26,7 +26,11 @@ export function canaryCommand(action: CanaryAction) {
       }
       const stage = findStage(await client.getBoard(pipeline), name).name;
       await client.runCanaryAction(pipeline, stage, {
-        ...{ action, freight, rollout, application, target },
+        action,
+        freight,
+        rollout,
+        application,
+        target,
         step: step === undefined ? undefined : Number(step),
       });
       return `${DONE[action]} ${freight} in ${stage}.`;

@@ -175,12 +175,17 @@ describe('an Application', () => {
       hook: false,
       health: { status },
     }));
-    expect(read({ health: { status: 'Suspended' }, resources })).toMatchObject({
+    const report = read({ health: { status: 'Suspended' }, resources });
+
+    expect(report).toMatchObject({
       status: 'Unknown',
       reason,
-      message: expect.stringContaining('Resume the resource'),
       deployment: { phase: 'Started' },
     });
+    // Only a finding knows whether the paused version should continue.
+    expect(report.message?.includes('Resume the resource')).toBe(
+      reason === 'Suspended',
+    );
   });
 
   it('names the revision that its health is about, unless it is the promoted one', () => {

@@ -24,7 +24,9 @@ const pausedAt = (currentStepIndex: number) => ({
   metadata: { name: 'web', generation: 1 },
   spec: { strategy: { canary: { steps: [{ pause: {} }, { pause: {} }] } } },
   status: {
-    ...{ observedGeneration: '1', stableRS: 'a', currentPodHash: 'b' },
+    observedGeneration: '1',
+    stableRS: 'a',
+    currentPodHash: 'b',
     currentStepIndex,
     pauseConditions: [{ reason: 'CanaryPauseStep', startTime: 'earlier' }],
   },

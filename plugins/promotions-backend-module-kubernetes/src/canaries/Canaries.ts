@@ -63,7 +63,10 @@ export class Canaries implements CanaryActions {
       state,
       canaries.map(it => ({
         ...it,
-        ...{ cluster, namespace, application, syncedRevisions },
+        cluster,
+        namespace,
+        application,
+        syncedRevisions,
         ...(isSyncing && { isSyncing }),
         // The message of an analysis can quote its parameters.
         ...(isRestricted && { message: undefined }),

@@ -43,7 +43,11 @@ export class CanaryReader {
       ref.isOutOfSync ||
       (rollout.spec.workloadRef && ref.hasUnsyncedDeployment);
     const canary = {
-      ...{ cluster, namespace, application, ...progress, images },
+      cluster,
+      namespace,
+      application,
+      ...progress,
+      images,
       ...nameVersions(images, stableImages),
       ...(isOutOfSync && { isOutOfSync: true }),
     };

@@ -73,6 +73,18 @@ it.each<[string, object, object, object | undefined]>([
     },
     { state: 'analyzing', weight: 100 },
   ],
+  [
+    'a failed analysis after the switch',
+    { strategy: { blueGreen: {} } },
+    {
+      abort: true,
+      blueGreen: {
+        activeSelector: 'old',
+        postPromotionAnalysisRunStatus: { status: 'Failed' },
+      },
+    },
+    { state: 'aborted', weight: 0, cannotRetry: true },
+  ],
 ])('reads %s', (_, spec, status, expected) => {
   const rollout: Rollout = {
     metadata: {
@@ -82,14 +94,17 @@ it.each<[string, object, object, object | undefined]>([
     },
     spec,
     status: {
-      ...{ observedGeneration: '7', currentStepIndex: 1 },
-      ...{ stableRS: 'old', currentPodHash: 'new', ...status },
+      observedGeneration: '7',
+      currentStepIndex: 1,
+      stableRS: 'old',
+      currentPodHash: 'new',
+      ...status,
     },
   };
 
-  expect(readProgress(rollout)).toEqual(
-    expected && expect.objectContaining(expected),
-  );
+  const progress = readProgress(rollout);
+
+  expect({ progress }).toMatchObject({ progress: expected });
 });
 
 it.each([

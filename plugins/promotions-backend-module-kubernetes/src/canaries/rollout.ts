@@ -54,7 +54,10 @@ export interface Rollout extends KubeObject {
 }
 
 type Progress = Omit<Canary, 'cluster' | 'namespace' | 'application'>;
-type Wait = Pick<Canary, 'state' | 'since' | 'until' | 'message'>;
+type Wait = Pick<
+  Canary,
+  'state' | 'since' | 'until' | 'message' | 'cannotRetry'
+>;
 
 /** Returns how far a Rollout has come, or undefined if one revision has all traffic. */
 export function readProgress(rollout: Rollout): Progress | undefined {
@@ -112,8 +115,12 @@ function findWait(rollout: Rollout): Wait {
       /^RolloutAborted: Rollout aborted update to revision \d+(: )?/,
       '',
     );
+    // The abort has undone the switch, so the controller keeps that result.
+    const afterSwitch =
+      status.blueGreen?.postPromotionAnalysisRunStatus?.status;
     return {
       state: 'aborted',
+      cannotRetry: ['Failed', 'Error'].includes(afterSwitch ?? '') || undefined,
       since: status.abortedAt,
       message: controllerText(message) || undefined,
     };

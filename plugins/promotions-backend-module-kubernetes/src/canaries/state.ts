@@ -33,7 +33,11 @@ export function listRollouts({ status }: Application): RolloutRef[] {
   return resources
     .filter(it => it.group === 'argoproj.io' && it.kind === 'Rollout')
     .map(({ group, version, kind, namespace, name, status: sync }) => ({
-      ...{ group, version, kind, namespace, name },
+      group,
+      version,
+      kind,
+      namespace,
+      name,
       isOutOfSync: sync === 'OutOfSync',
       hasUnsyncedDeployment,
     }));

@@ -36,10 +36,14 @@ export function findCanaryRetry(
 }
 
 function chooseAction(
-  { requiredAction = 'continue', action, isOtherVersion }: StageCanary,
+  canary: StageCanary,
   { freight }: Draft,
   { dryRun }: StageFacts,
 ): ActionKind {
+  const { requiredAction = 'continue', action, isOtherVersion } = canary;
+  if (canary.cannotRetry && requiredAction === 'retry') {
+    return 'investigate';
+  }
   if (isOtherVersion && requiredAction === 'continue') {
     return 'checkCanaryVersion';
   }

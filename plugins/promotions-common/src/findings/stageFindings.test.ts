@@ -146,7 +146,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   canaryAborted: [
     canary('aborted', { weight: 0, message: 'Too many errors' }),
-    'A rollout in prod was aborted: Rollout web of shop was aborted (Too many errors). All traffic goes to 1.0.0, and none to 2.0.0.',
+    'A rollout in prod was aborted: Rollout web of shop was aborted (Too many errors). All of its traffic goes to 1.0.0, and none to 2.0.0.',
     'retryCanary v2',
     'rollBack v1',
   ],

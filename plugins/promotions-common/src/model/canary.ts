@@ -53,6 +53,9 @@ const canaryFields = {
     .optional()
     .describe('Set while a sync may still change the Rollout.'),
   isOutOfSync: flag.optional().describe('Set if the Rollout differs from git.'),
+  cannotRetry: flag
+    .optional()
+    .describe('Set if a retry would be aborted again at once.'),
   isReadOnly: flag
     .optional()
     .describe('Set if Promotions has no Argo CD token for actions.'),
@@ -146,7 +149,7 @@ function describeTraffic({ weight, version, stableVersion }: Canary) {
   }
   return weight > 0 && weight < 100
     ? `Traffic: ${weight}% to ${next}, and ${100 - weight}% to ${stable}.`
-    : `All traffic goes to ${
+    : `All of its traffic goes to ${
         weight === 0 ? `${stable}, and none to ${next}` : next
       }.`;
 }

@@ -84,6 +84,8 @@ function explainNone([canary]: BoardCanary[]): string {
   const reasons = [
     !hasCanaryDetails(canary) &&
       'Promotions cannot read the Rollout, so use Argo CD.',
+    canary.cannotRetry &&
+      'Argo Rollouts does not repeat an analysis after the switch. Roll back, and promote the version again.',
     canary.isReadOnly &&
       'Promotions has no Argo CD token of its own, so use Argo CD.',
     !canary.freight && "It does not roll out the stage's latest release.",

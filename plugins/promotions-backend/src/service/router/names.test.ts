@@ -210,6 +210,7 @@ describeAnyDatabase('names in the REST API', databases => {
       gate: 'approval',
       gates: ['approval'],
       decision: 'approve',
+      action: 'continue',
       labels: {},
       expiresAt: '2026-12-02T12:00:00Z',
     };

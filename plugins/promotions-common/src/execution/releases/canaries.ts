@@ -97,6 +97,7 @@ function relateToRelease(
     hasCanaryDetails(canary) &&
     !canary.isReadOnly &&
     !records.external &&
+    !(canary.cannotRetry && requiredAction === 'retry') &&
     // A full promotion of the wrong revision would ship the bad version.
     (isCertain || !mustFinish);
   return {

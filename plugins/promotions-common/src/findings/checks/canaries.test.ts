@@ -18,8 +18,12 @@ const paused = (target: string, changes: object = {}) => ({
   diagnosis: {
     canaries: [
       {
-        ...{ application: `shop-${target}`, name: 'web', revision: '2' },
-        ...{ state: 'paused', since: at(60), images: ['acme/shop:2.0.0'] },
+        application: `shop-${target}`,
+        name: 'web',
+        revision: '2',
+        state: 'paused',
+        since: at(60),
+        images: ['acme/shop:2.0.0'],
         ...changes,
       },
     ],
@@ -160,6 +164,17 @@ it('never advises resuming the version that a rollback replaces', () => {
 
   expect(listAdvice(true)).toEqual(['rollingBack waitForRollback']);
   expect(listAdvice(false)).toContain('canaryPaused checkCanaryVersion');
+});
+
+it('offers no retry that the controller would abort again', () => {
+  const facts = deploying([
+    paused('eu', { state: 'aborted', cannotRetry: true }),
+  ]);
+
+  const [{ kind, actions }] = stageFindings(facts, new Date(at(61)));
+
+  expect([kind, actions[0].kind]).toEqual(['canaryAborted', 'investigate']);
+  expect(listCanaries(facts)[0].action).toBeUndefined();
 });
 
 it('reports an analysis that does not end', () => {

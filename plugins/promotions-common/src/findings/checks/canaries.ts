@@ -100,7 +100,9 @@ function withDeadline(
   return dueAt > now
     ? { ...finding, dueAt }
     : draft('stalled', {
-        ...{ freight, promotionId, runId },
+        freight,
+        promotionId,
+        runId,
         since: new Date(dueAt).toISOString(),
         cause: { ...cause, message },
       });

@@ -65,7 +65,11 @@ function CanaryItem(props: Props & { canary: BoardCanary }) {
   const action = stage.permissions.promote && !canary.blocker && canary.action;
   const act = async () => {
     await api.runCanaryAction?.(board.pipeline.id, stage.name, {
-      ...{ application, target, step, state, rollout: name },
+      application,
+      target,
+      step,
+      state,
+      rollout: name,
       action: canary.action!,
       freight: canary.freight![0],
       revision: canary.revision || undefined,

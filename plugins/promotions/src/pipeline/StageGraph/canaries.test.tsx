@@ -9,9 +9,17 @@ import { renderOnEntity } from '../../__testUtils__/render';
 import { Stages } from '../../__testUtils__/Stages';
 
 const PAUSED: BoardCanary = {
-  ...{ cluster: 'main', namespace: 'argocd', application: 'shop-prod' },
-  ...{ name: 'web', state: 'paused', revision: '7', step: 2, steps: 4 },
-  ...{ weight: 25, version: '6.5.1', stableVersion: '6.5.0' },
+  cluster: 'main',
+  namespace: 'argocd',
+  application: 'shop-prod',
+  name: 'web',
+  state: 'paused',
+  revision: '7',
+  step: 2,
+  steps: 4,
+  weight: 25,
+  version: '6.5.1',
+  stableVersion: '6.5.0',
   freight: ['f1'],
   action: 'continue',
 };
@@ -60,8 +68,13 @@ it('shows both versions, the step and the weight, and continues the step that it
       expect.any(String),
       'prod',
       {
-        ...{ action: 'continue', freight: 'f1', step: 2, revision: '7' },
-        ...{ application: 'shop-prod', rollout: 'web', state: 'paused' },
+        action: 'continue',
+        freight: 'f1',
+        step: 2,
+        revision: '7',
+        application: 'shop-prod',
+        rollout: 'web',
+        state: 'paused',
       },
     ],
   ]);
