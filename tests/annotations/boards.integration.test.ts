@@ -135,6 +135,14 @@ it('keeps a failure after only the failed target was reverted', async () => {
   const FAILED = ['dev 1.1.0 verified', 'prod 1.1.0 deployFailed'];
   argoCd.release('shop-prod-us', ['mirror/shop:1.1.0']);
   argoCd.release('shop-prod', ['mirror/shop:1.1.0'], 'Degraded');
+  // Degraded counts only once Argo CD has assessed it again, well after the sync.
+  const degraded = structuredClone(
+    argoCd.snapshot().find(it => it.options.name === 'shop-prod')!,
+  );
+  degraded.application.status.reconciledAt = new Date(
+    Date.now() + 60_000,
+  ).toISOString();
+  argoCd.restore(degraded);
   await portal.expectCards('shop', ...FAILED);
 
   argoCd.release('shop-prod', ['mirror/shop:1.0.0']);

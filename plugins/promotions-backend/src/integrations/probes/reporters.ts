@@ -19,8 +19,9 @@ export function withReporters(
       ({ askedBy, watch }) =>
         askedBy === by &&
         sources.source(watch.uses)?.reportsDeployments &&
-        // An empty list adds only health, as for a stage's Redis.
-        !isDeepStrictEqual(watch.config.revisionFrom, []),
+        // A declared empty list adds only health, as for a stage's Redis.
+        // A step's check reports the promoted version even without a revision.
+        (by === 'step' || !isDeepStrictEqual(watch.config.revisionFrom, [])),
     ),
   );
   return watches.map(probe => {

@@ -474,8 +474,10 @@ describeSqlite(
           .sort(),
       ).toEqual([
         'confirmPipeline',
+        'getGeneratedDocument',
         ...SKIPPED,
         'revokeOverride',
+        'runCanaryAction',
         'validateDocument',
       ]);
     });
