@@ -134,6 +134,11 @@ it('keeps a failure after only the failed target was reverted', async () => {
   await portal.expectCards('shop', ...AT_REST);
   const FAILED = ['dev 1.1.0 verified', 'prod 1.1.0 deployFailed'];
   argoCd.release('shop-prod-us', ['mirror/shop:1.1.0']);
+  await portal.expectCards(
+    'shop',
+    'dev 1.1.0 verified',
+    'prod 1.1.0 deploying',
+  );
   argoCd.release('shop-prod', ['mirror/shop:1.1.0'], 'Degraded');
   // Degraded counts only once Argo CD has assessed it again, well after the sync.
   const degraded = structuredClone(
