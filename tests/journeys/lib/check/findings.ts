@@ -1,3 +1,4 @@
+import { until } from '@promotions/testkit/engine';
 import { isProblem } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Comparison } from './Comparison';
 
@@ -9,7 +10,11 @@ const OF_FINDING =
 export async function checkFirstFinding(comparison: Comparison) {
   const { world } = comparison;
   const status = JSON.parse(await world.cli('status', '--json'));
-  const { items } = await world.client.getMatrix();
+  // On a busy machine, the matrix responds before its rows are rebuilt.
+  const { items } = await until(async () => {
+    const page = await world.client.getMatrix();
+    return !page.catchingUp && page;
+  });
   const cells = items.find(row => row.pipelineId === world.pipelineId)!.cells;
   const isStage = (name: string) => (it: { name: string }) => it.name === name;
   for (const { name, view } of comparison.stages) {
