@@ -2,7 +2,7 @@ import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Component, Moment } from './World';
 
-/** What Argo CD's API returned at one moment. */
+/** The responses of Argo CD's API at one moment. */
 export interface Recorded {
   moment: Moment;
   at: number;

@@ -54,6 +54,7 @@ export function assignStages(
   const differing = SHARED_FIELDS.filter(
     field => new Set(members.map(field)).size > 1,
   );
+  const staged = members.filter((_, n) => own[n]);
   return members.map((member, index) => {
     // A field still counts after the Applications that differed in it are deleted.
     const keepsStage =
@@ -68,7 +69,6 @@ export function assignStages(
     );
     const isFree = keepsStage || hasNamesake || !own.includes(shared);
     const stage = own[index] ?? (isFree ? shared : undefined);
-    const staged = members.filter((_, n) => own[n]);
     const isOnly = members.length === 1 || keepsOnlyStage(member, staged);
     return { ...member, stage: stage ?? (isOnly ? ONLY_STAGE : undefined) };
   });

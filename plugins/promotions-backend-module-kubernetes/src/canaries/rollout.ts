@@ -115,7 +115,8 @@ function findWait(rollout: Rollout): Wait {
       /^RolloutAborted: Rollout aborted update to revision \d+(: )?/,
       '',
     );
-    // The abort has undone the switch, so the controller keeps that result.
+    // After a failed analysis behind a blue-green switch, a retry starts no new one.
+    // The controller reads the old result, and aborts again.
     const afterSwitch =
       status.blueGreen?.postPromotionAnalysisRunStatus?.status;
     return {

@@ -18,7 +18,7 @@ export interface Rollouts {
   refs: RolloutRef[];
   /** When the Application's health last changed. */
   since?: string;
-  /** What the Application alone says about them. */
+  /** Their states as inferred from the Application, for when they cannot be read. */
   inferred: Array<Pick<Canary, 'name' | 'state' | 'since' | 'message'>>;
 }
 
@@ -74,7 +74,7 @@ export function withCanaries(
   canaries: Canary[],
 ): ApplicationState {
   if (canaries.length === 0) {
-    // Another resource, such as a CronJob, is what is Suspended.
+    // The suspended resource is another one, such as a CronJob.
     return state.reason === ROLLOUT_PAUSED
       ? { ...state, reason: 'Suspended' }
       : state;

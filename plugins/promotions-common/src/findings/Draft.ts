@@ -51,3 +51,13 @@ export function currentIds({ current }: Pick<StageFacts, 'current'>): string[] {
 export function aboutPromotion({ id, freight }: Promotion) {
   return { freight, promotionId: id };
 }
+
+/** Whether a check is among the causes of a finding. */
+export function namesCheck(
+  { cause }: Draft,
+  { type, target }: { type: string; target?: string },
+): boolean {
+  return (cause.conditions ?? []).some(
+    it => it.type === type && it.target === target,
+  );
+}

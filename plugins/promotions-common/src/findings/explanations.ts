@@ -2,7 +2,7 @@ import { compareInstants } from '../lib/time/instant';
 import { FindingKind } from '../model';
 import { FINDINGS } from '../model/findingKinds';
 import { FindingTraits } from '../model/findingTraits';
-import { Draft } from './Draft';
+import { Draft, namesCheck } from './Draft';
 
 /** A kind, or a group of kinds. */
 type Selector = FindingKind | NonNullable<FindingTraits['group']>;
@@ -30,9 +30,7 @@ const precedesFailure = (failure: Draft, { since = '', cause }: Draft) =>
 
 /** Another health check can fail for its own reasons. */
 const hasSameChecks = (a: Draft, b: Draft) =>
-  (b.cause.conditions ?? []).every(({ type, target }) =>
-    a.cause.conditions?.some(it => it.type === type && it.target === target),
-  );
+  (b.cause.conditions ?? []).every(it => namesCheck(a, it));
 
 /** The first row that applies to a finding makes it a detail of another. */
 const EXPLANATIONS: Explanation[] = [

@@ -5,7 +5,7 @@ import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { targetHealth } from '../model/targetHealth';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { nextAlarms, Occurrence } from './alarms';
-import { Draft } from './Draft';
+import { Draft, namesCheck } from './Draft';
 import { detailsOf } from './explanations';
 import { StageFacts } from './stageFacts';
 
@@ -251,13 +251,12 @@ function isStillDown({ startedAt }: Incident, { health }: StageFacts): boolean {
 
 /** A controller can date a failure some seconds before a check has seen it. */
 function findNoticedAt(
-  { since, dueAt = 0, cause }: Draft,
+  finding: Draft,
   { conditions }: StageFacts,
   now: string,
 ): number {
-  const seen = conditions.filter(({ type, target }) =>
-    cause.conditions?.some(it => it.type === type && it.target === target),
-  );
+  const { since, dueAt = 0 } = finding;
+  const seen = conditions.filter(it => namesCheck(finding, it));
   return Math.max(
     dueAt,
     toMillis(since ?? now),

@@ -46,7 +46,8 @@ export function listHistories(facts: StageFacts): History[] {
       : [],
   );
   const targetUrls = facts.targets.map(({ state }) => state?.url);
-  // Such as the stage's Redis, whose syncs do not bring the version.
+  // A check that links to none of the targets watches another Application. For
+  // example, a sync of `redis-prod` is not the release that `shop-prod` received.
   const isOtherObject = ({ target, url }: Pick<History, 'target' | 'url'>) =>
     !target &&
     url !== undefined &&

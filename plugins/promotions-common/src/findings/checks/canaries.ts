@@ -1,6 +1,6 @@
 import { listCanaries, StageCanary } from '../../execution/releases';
 import { formatDuration } from '../../lib/time';
-import { toMillis } from '../../lib/time/instant';
+import { toInstant, toMillis } from '../../lib/time/instant';
 import { FindingKind } from '../../model';
 import { describeCanary } from '../../model/canary';
 import { Check, currentIds, Draft, draft } from '../Draft';
@@ -103,7 +103,7 @@ function withDeadline(
         freight,
         promotionId,
         runId,
-        since: new Date(dueAt).toISOString(),
+        since: toInstant(dueAt),
         cause: { ...cause, message },
       });
 }
