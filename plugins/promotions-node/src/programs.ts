@@ -59,11 +59,10 @@ export async function runProgram(call: ProgramCall): Promise<ProgramResult> {
       throw new TerminalError(messages.tooMuch);
     default: {
       const { message, code } = result;
-      const error = Object.assign(new Error(message), { code });
       const isMissing = ['ENOENT', 'EACCES', 'ENOTDIR'].includes(code ?? '');
       throw isMissing && existsSync(cwd)
-        ? new TerminalError(messages.missing, { cause: error })
-        : error;
+        ? new TerminalError(messages.missing)
+        : Object.assign(new Error(message), { code });
     }
   }
 }

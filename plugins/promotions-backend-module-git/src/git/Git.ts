@@ -57,9 +57,9 @@ const MIN_VERSION = [2, 31];
 const MAX_OUTPUT = 32 * 1024 * 1024;
 
 const MESSAGES = {
-  missing: `git is not installed on the backend host. Install git ${MIN_VERSION.join(
+  missing: `git is not installed on the backend host. Ask an administrator to add git ${MIN_VERSION.join(
     '.',
-  )} or later.`,
+  )} or later to the backend's image.`,
   tooMuch: 'git output exceeds the size limit. The repository is too large.',
 };
 

@@ -98,7 +98,7 @@ export const ACTIONS = {
   checkWorkloads:
     'Make the deployment tool wait for the workloads of {{stage}}, or add a health check for them.',
   fixSource:
-    'Fix the manifests of {{stage}}, or the path and the branch that lead to them.',
+    'Fix the reported cause, so that the manifests of {{stage}} can be read.',
   fixApply:
     'Check what changed in {{stage}}, and fix what the deployment tool reports. Until then, a release may fail too.',
   fixOutage:
