@@ -13,4 +13,7 @@ export {
   PromotionsSidebarItem,
 } from './legacy/extensions';
 export { promotionsPlugin } from './legacy/plugin';
-export { isPromotionsAvailable } from './pipeline/HasPipelinePicker/hasPipeline';
+export {
+  isPromotionsAvailable,
+  mayHavePipeline,
+} from './pipeline/HasPipelinePicker/hasPipeline';

@@ -2,6 +2,10 @@ import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { Entity } from '@backstage/catalog-model';
 import {
+  coreExtensionData,
+  createExtension,
+} from '@backstage/frontend-plugin-api';
+import {
   createExtensionTester,
   renderTestApp,
 } from '@backstage/frontend-test-utils';
@@ -17,6 +21,7 @@ import {
   promotionsEntityCard,
   promotionsEntityContent,
 } from './extensions/entity';
+import { PromotionsSidebarItem } from './legacy';
 import { straightBoard } from './__testUtils__/boards';
 import { catalogRows } from './__testUtils__/catalogRows';
 import { podinfo } from './__testUtils__/entity';
@@ -67,6 +72,27 @@ describe('promotionsPlugin', () => {
     expect(filter?.(plain)).toBe(true);
     expect(filter?.({ ...podinfo, kind: 'Resource' })).toBe(true);
     expect(filter?.({ ...plain, kind: 'Resource' })).toBe(false);
+  });
+
+  it("has an entry for an app's own sidebar", async () => {
+    const sidebar = createExtension({
+      name: 'sidebar',
+      attachTo: { id: 'app/root', input: 'elements' },
+      output: [coreExtensionData.reactElement],
+      factory: () => [
+        coreExtensionData.reactElement(
+          <nav aria-label="Own">
+            <PromotionsSidebarItem />
+          </nav>,
+        ),
+      ],
+    });
+    renderTestApp({ extensions: [sidebar], features: [plugin] });
+
+    const own = within(await screen.findByRole('navigation', { name: 'Own' }));
+    expect(
+      await own.findByRole('link', { name: 'Promotions' }),
+    ).toHaveAttribute('href', '/promotions');
   });
 
   it('adds the tab to the entity page', async () => {

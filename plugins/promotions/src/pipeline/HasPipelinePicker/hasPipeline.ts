@@ -25,7 +25,12 @@ export const WITH_PIPELINE = {
   [`metadata.annotations.${PIPELINE_REF_ANNOTATION}`]: CATALOG_FILTER_EXISTS,
 };
 
-/** Whether the entity declares a pipeline, or the backend may have generated one. */
+/**
+ * Returns whether an entity declares a pipeline, or has the Argo CD annotations
+ * from which the backend can generate one.
+ *
+ * @public
+ */
 export function mayHavePipeline(entity: Entity): boolean {
   return (
     isPromotionsAvailable(entity) ||
