@@ -102,7 +102,7 @@ export class GettingStarted {
       'examples/org.yaml',
       this.#blocks('Add the approvers', 'yaml').join('\n'),
     );
-    this.app.patch('app-config.promotions.yaml', credentials);
+    this.app.patch(CONFIG, credentials);
     await this.app.shell(
       `yarn promotions validate --strict ${DOCUMENT} ${CONFIG}`,
     );

@@ -8,29 +8,14 @@ const OUR_IMPORT = /import \{[^}]*\} from '@promotions[^']*';/;
 /** A part of an example, and its position in the app's file. */
 type Edit = { take: RegExp } & ({ before: RegExp } | { insteadOf: RegExp });
 
-/** Adds the filter, tab and card, which the command leaves to the user. */
+/** Adds the catalog filter, which the command leaves to the user. */
 export function addToOldFrontend(app: NewApp) {
-  const [routes, entityPage] = blocksOf(
-    'docs/operations/install.md',
-    SECTION,
-    'tsx',
-  );
+  const [routes] = blocksOf('docs/operations/install.md', SECTION, 'tsx');
   copy(routes, app, 'packages/app/src/App.tsx', [
     { take: OUR_IMPORT, insteadOf: OUR_IMPORT },
     { take: /import \{ DefaultFilters.*/, before: FIRST_IMPORT },
     { take: /const catalogFilters[^;]*;/, before: /const routes/ },
     { take: /<CatalogIndexPage .*?\/>/, insteadOf: /<CatalogIndexPage \/>/ },
-  ]);
-  copy(entityPage, app, 'packages/app/src/components/catalog/EntityPage.tsx', [
-    { take: OUR_IMPORT, before: FIRST_IMPORT },
-    {
-      take: /<EntitySwitch>[^]*<\/EntitySwitch>/,
-      before: /\{entityWarningContent\}/,
-    },
-    {
-      take: /<EntityLayout\.Route\s+path="\/promotions"[^]*?<\/EntityLayout\.Route>/,
-      before: /<\/EntityLayout>/g,
-    },
   ]);
 }
 

@@ -113,7 +113,10 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
   program
     .command('install')
     .description('Install Promotions into the Backstage app in this folder.')
-    .argument('<folder>', 'folder with the packed files')
+    .argument(
+      '[folder]',
+      "folder with the packed files (default: the app's copy)",
+    )
     .option('--modules <names>', 'comma-separated modules to add, besides git')
     .option('--admins <refs>', 'groups that administer Promotions')
     .option('--release-managers <refs>', 'groups that can promote everywhere')

@@ -7,6 +7,10 @@ import { InputFile, readIfExists } from './readInputs';
 export const APP_CONFIG = 'app-config.yaml';
 export const OWN_CONFIG = 'app-config.promotions.yaml';
 
+/** The comment with which `install` marks the file that gets generated configuration. */
+export const GENERATED_HERE =
+  '# `promotions init` and `promotions import` add their configuration here.';
+
 export interface ConfigurationFile {
   file: string;
   /** The contents to merge into. Absent if the file is written anew. */
@@ -14,8 +18,8 @@ export interface ConfigurationFile {
 }
 
 /**
- * Chooses the file that gets generated configuration. A file that the app
- * includes is in use, so it is always merged into, and never overwritten.
+ * Chooses the file that gets generated configuration. A file that is marked for
+ * it, or that the app includes, is in use, so it is always merged into, and never overwritten.
  */
 export async function findConfigurationFile(
   { mergeInto, output = '.' }: { mergeInto?: string; output?: string },
@@ -23,7 +27,7 @@ export async function findConfigurationFile(
 ): Promise<ConfigurationFile> {
   const named = await readIfExists(mergeInto ?? join(output, APP_CONFIG), io);
   const included = named && includedFile(named);
-  if (mergeInto === undefined) {
+  if (mergeInto === undefined && !named?.text.includes(GENERATED_HERE)) {
     const file = join(output, OWN_CONFIG);
     return file === included
       ? { file, existing: await readIfExists(file, io) }
@@ -39,7 +43,7 @@ export async function findConfigurationFile(
   return { file: existing.file, existing };
 }
 
-/** Returns the file whose `promotions` key is included, as `install` sets it up. */
+/** Returns the file whose `promotions` key is included. */
 function includedFile({ file, text }: InputFile): string | undefined {
   const include = parseDocument(text).getIn(['promotions', '$include']);
   const [, path] = /^([^/].*)#promotions$/.exec(`${include}`) ?? [];

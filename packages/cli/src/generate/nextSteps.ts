@@ -1,4 +1,3 @@
-import { VENDOR } from '../install/manifests';
 import { FORGE_MODULES, Prerequisites } from './prerequisites';
 
 /** The steps that install the modules, other than those that the app has. */
@@ -9,7 +8,7 @@ export function moduleSteps(
   const missing = modules.filter(name => !isInstalled(name));
   return [
     missing.length > 0 &&
-      `Add the backend modules that the app lacks. In its folder, run:\n  yarn promotions install ${VENDOR} --modules ${missing.join()}`,
+      `Add the backend modules that the app lacks. In its folder, run:\n  yarn promotions install --modules ${missing.join()}`,
     hasUnknownForge &&
       !FORGE_MODULES.every(isInstalled) &&
       "Add the module of your repository's forge, which opens the pull requests.",

@@ -5,6 +5,7 @@ import { InputFile, readIfExists } from '../generate/readInputs';
 import { App } from '../install/App';
 import { isInBackend } from '../install/backend';
 import { BACKEND } from '../install/packages';
+import { Workspace } from '../install/Workspace';
 import { Io } from '../io';
 import { namesProduction } from '../generate/environmentNames';
 import { listAt, textAt, valueAt } from './Manifests';
@@ -99,6 +100,7 @@ async function readLocalApp(
     configs.some(config => valueAt(config, 'catalog', 'providers')) ||
     all('catalog', 'locations').some(it => textAt(it, 'type') !== 'file');
   const app = new App(resolve(io.cwd, root));
+  const backend = Workspace.find(app, 'backend');
   return {
     loadsConfiguration: Boolean(existing),
     clusters: locators.every(it => textAt(it, 'type') === 'config')
@@ -109,7 +111,9 @@ async function readLocalApp(
     entities: hasRemoteEntities
       ? undefined
       : (await read(catalogFiles)).flatMap(entityRefsIn),
-    hasModule: name => isInBackend(app, `${BACKEND}-module-${name}`),
+    hasModule: name =>
+      backend !== undefined &&
+      isInBackend(app, backend, `${BACKEND}-module-${name}`),
     integrationsFor: url =>
       configs.flatMap(config => integrationsFor(new URL(url), config)),
     unsetVariablesIn: value =>

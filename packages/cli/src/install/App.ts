@@ -3,18 +3,22 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 
-/** The app is not laid out as expected, so editing it would be a guess. */
-export class UnknownAppError extends Error {}
+/** Nothing can be installed in the app, so no file is changed. */
+export class UnsupportedAppError extends Error {}
+
+const SKIPPED_FOLDERS = /^(node_modules|dist|dist-types|\.git|\.yarn|\.venv)$/;
 
 export interface AppFileEdit {
   file: string;
   /** Undefined for a new file. */
   before?: Buffer;
-  after: Buffer;
+  /** Undefined for a removed file. */
+  after?: Buffer;
 }
 
 /**
@@ -24,7 +28,8 @@ export interface AppFileEdit {
 export class App {
   /** Steps that the user must do by hand. */
   readonly manualSteps: string[] = [];
-  readonly #written = new Map<string, Buffer>();
+  readonly #written = new Map<string, Buffer | undefined>();
+  #files?: string[];
 
   constructor(readonly root: string) {}
 
@@ -36,7 +41,7 @@ export class App {
   read(file: string): string {
     const content = this.#current(file);
     if (!content) {
-      throw new UnknownAppError(`${file} does not exist.`);
+      throw new UnsupportedAppError(`${file} does not exist.`);
     }
     return content.toString().replaceAll('\r\n', '\n');
   }
@@ -48,15 +53,24 @@ export class App {
       return parse(text);
     } catch (error) {
       const [cause] = (error as Error).message.split('\n');
-      throw new UnknownAppError(`${file} is invalid: ${cause}`);
+      throw new UnsupportedAppError(`${file} is invalid: ${cause}`);
     }
   }
 
-  /** Lists the TypeScript files in and below a folder, without tests. */
-  sources(folder: string): string[] {
-    return readdirSync(join(this.root, folder), { recursive: true })
-      .map(file => `${folder}/${file}`)
-      .filter(file => /(?<!\.test)\.tsx?$/.test(file));
+  /** Lists the stored files, without dependencies and build output. */
+  files(): string[] {
+    const list = (folder: string): string[] =>
+      readdirSync(join(this.root, folder), { withFileTypes: true })
+        .filter(({ name }) => !SKIPPED_FOLDERS.test(name))
+        .flatMap(entry => {
+          const path = posix.join(folder, entry.name);
+          if (entry.isDirectory()) {
+            return list(path);
+          }
+          return entry.isFile() ? path : [];
+        });
+    this.#files ??= list('').sort();
+    return this.#files;
   }
 
   /** Text keeps the line endings that the file has. */
@@ -70,22 +84,38 @@ export class App {
     );
   }
 
+  /** Adds lines to the end of a file, which may be new, after an empty line. */
+  append(file: string, lines: string): void {
+    const text = this.has(file) ? `${this.read(file).trimEnd()}\n\n` : '';
+    this.write(file, `${text}${lines}\n`);
+  }
+
+  remove(file: string): void {
+    this.#written.set(file, undefined);
+  }
+
   changes(): AppFileEdit[] {
     return [...this.#written]
       .map(([file, after]) => ({ file, before: this.#stored(file), after }))
-      .filter(({ before, after }) => !before?.equals(after));
+      .filter(({ before, after }) => !after || !before?.equals(after));
   }
 
   save(): void {
     for (const { file, after } of this.changes()) {
       const path = join(this.root, file);
-      mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, after);
+      if (after) {
+        mkdirSync(dirname(path), { recursive: true });
+        writeFileSync(path, after);
+      } else {
+        rmSync(path);
+      }
     }
   }
 
   #current(file: string): Buffer | undefined {
-    return this.#written.get(file) ?? this.#stored(file);
+    return this.#written.has(file)
+      ? this.#written.get(file)
+      : this.#stored(file);
   }
 
   #stored(file: string): Buffer | undefined {

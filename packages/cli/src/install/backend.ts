@@ -1,85 +1,104 @@
-import { App, UnknownAppError } from './App';
+import { App, UnsupportedAppError } from './App';
+import { readAppConfig } from './configuration';
 import { BACKEND, hostPlugin, PackedPackage } from './packages';
-import { findOnce, isImported, splice } from './source';
+import { indented } from './report';
+import { Insertion, only, Source } from './Source';
+import { Workspace } from './Workspace';
 
-const SOURCES = 'packages/backend/src';
-const INDEX = `${SOURCES}/index.ts`;
+const DEFAULTS = '@backstage/backend-defaults';
 
-export const POLICY_MODULE = `${BACKEND}/permission-policy`;
-const ALLOW_ALL =
-  /(?<=import\(\s*['"])@backstage\/plugin-permission-backend-module-allow-all-policy(?=['"])/;
-
-/** Whether the backend has the plugin or module. */
-export function isInBackend(app: App, name: string): boolean {
-  return app.has(INDEX) && isImported(app, SOURCES, name);
+/** Whether the backend imports the plugin or module, or discovers it among its dependencies. */
+export function isInBackend(app: App, backend: Workspace, name: string) {
+  return (
+    backend.imports(name) ||
+    (backend.dependsOn(name) && discoversAll(app, backend))
+  );
 }
 
-/** Adds the packages that the backend lacks, before it starts. */
-export function addToBackend(app: App, packages: PackedPackage[]): void {
-  const text = app.read(INDEX);
-  const [, backend] = findOnce(text, /^const (\w+) = createBackend\(/) ?? [];
-  const start =
-    backend &&
-    findOnce(text, new RegExp(`^(await |void )?${backend}\\.start\\(`));
-  if (!start) {
-    throw new UnknownAppError(
-      `${INDEX} does not create and start one backend at its top level.`,
-    );
-  }
-  if (findOnce(text, /\(\s*discoveryFeatureLoader/)) {
-    throw new UnknownAppError(
-      `${INDEX} discovers its plugins, so they would be added twice.`,
-    );
-  }
-  const missing = packages.filter(({ name }) => !isInBackend(app, name));
+/** Returns the insertions that add the missing packages before the backend starts. */
+export function addToBackend(
+  app: App,
+  backend: Workspace,
+  packages: PackedPackage[],
+): Insertion[] {
+  const missing = packages.filter(it => !isInBackend(app, backend, it.name));
   for (const module of missing) {
     const host = hostPlugin(module);
-    if (host && !isInBackend(app, host)) {
-      throw new UnknownAppError(`${module.name} needs ${host} in the backend.`);
+    if (host && !isInBackend(app, backend, host)) {
+      throw new UnsupportedAppError(
+        `${module.name} needs ${host} in the backend. Add that first, or leave the module out of --modules.`,
+      );
     }
   }
-  if (missing.length > 0) {
-    const heading = isInBackend(app, BACKEND) ? '' : '// promotions plugin\n';
-    const lines = missing.map(({ name }) => `${formatAdd(backend, name)}\n`);
-    app.write(
-      INDEX,
-      splice(text, start.index, `${heading}${lines.join('')}\n`),
-    );
+  if (missing.length === 0 || discoversAll(app, backend)) {
+    return [];
   }
-}
-
-/**
- * Replaces the allow-all policy. A backend has one policy, so any other stays.
- *
- * @returns whether the backend has the recommended policy, as module or function
- */
-export function addPolicy(app: App): boolean {
-  if (isInBackend(app, POLICY_MODULE)) {
-    return true;
+  const start = only(backend.sources.flatMap(findStarts));
+  const lines = missing
+    .map(({ name }) => formatAdd(name, start?.variable, start?.source))
+    .join('\n');
+  if (start && !hasDiscovery(backend)) {
+    const heading = backend.imports(BACKEND) ? '' : '// promotions plugin\n';
+    return [start.source.before(start.statement, heading + lines)];
   }
-  const text = app.read(INDEX);
-  const allowAll = findOnce(text, ALLOW_ALL);
-  if (!allowAll) {
-    app.manualSteps.push(
-      `Protect production in your permission policy, which was not changed. Call createPromotionsPolicy from ${POLICY_MODULE}, or see docs/operations/permissions.md.`,
-    );
-    return false;
-  }
-  app.write(
-    INDEX,
-    splice(text, allowAll.index, POLICY_MODULE, allowAll[0].length),
+  // A package that is both added and discovered stops the backend.
+  const condition = hasDiscovery(backend)
+    ? 'Unless backend.packages makes the backend discover these packages, add them'
+    : 'Add the packages to the backend';
+  const place = start?.source.file ?? `${backend.folder}/src`;
+  app.manualSteps.push(
+    `${condition} before it starts, in ${place}:\n${indented(lines)}`,
   );
-  return true;
+  return [];
 }
 
 /** Formats the statement as the Prettier of a new app does. */
-function formatAdd(backend: string, name: string): string {
+export function formatAdd(name: string, variable = 'backend', at?: Source) {
+  const module = at?.quote(name) ?? `'${name}'`;
   const fits = (text: string) =>
     text.split('\n').every(line => line.length <= 80);
   return (
     [
-      `${backend}.add(import('${name}'));`,
-      `${backend}.add(\n  import('${name}'),\n);`,
-    ].find(fits) ?? `${backend}.add(\n  import(\n    '${name}'\n  ),\n);`
+      `${variable}.add(import(${module}));`,
+      `${variable}.add(\n  import(${module}),\n);`,
+    ].find(fits) ?? `${variable}.add(\n  import(\n    ${module}\n  ),\n);`
   );
+}
+
+/** Finds the statements that start a backend in the block that creates it. */
+function findStarts(source: Source) {
+  return source.findCalls(DEFAULTS, 'createBackend').flatMap(call => {
+    const declarator = source.parentOf(call)!;
+    if (declarator.type !== 'VariableDeclarator') {
+      return [];
+    }
+    const variable = source.textOf(declarator.id);
+    const block = source.parentOf(source.parentOf(declarator)!);
+    return source
+      .all('ExpressionStatement')
+      .filter(statement => source.parentOf(statement) === block)
+      .filter(statement =>
+        source
+          .all('CallExpression', statement)
+          .some(({ callee }) => isStart(source.textOf(callee), variable)),
+      )
+      .map(statement => ({ source, statement, variable }));
+  });
+}
+
+function isStart(callee: string, variable: string): boolean {
+  return callee.replace(/\s/g, '') === `${variable}.start`;
+}
+
+function discoversAll(app: App, backend: Workspace): boolean {
+  return (
+    hasDiscovery(backend) && readAppConfig(app).backend?.packages === 'all'
+  );
+}
+
+function hasDiscovery(backend: Workspace): boolean {
+  return backend
+    .findImporters(DEFAULTS)
+    .flatMap(source => source.all('Identifier'))
+    .some(({ name }) => name === 'discoveryFeatureLoader');
 }

@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 import { name as CLI, version } from '../../package.json';
@@ -10,59 +9,26 @@ import {
   overlays,
   textsOf,
 } from '../init/__testUtils__/repositories';
-import { copyTemplate, packManifests, TEMPLATES } from './__testUtils__/newApp';
+import { TEMPLATES } from './__testUtils__/newApp';
+import {
+  ALLOW_ALL,
+  APP,
+  BACKEND,
+  CONFIG,
+  DOCKERFILE,
+  FRONTEND,
+  INDEX,
+  useApp,
+} from './__testUtils__/useApp';
 
 const PLUGINS = join(__dirname, '../../../../plugins');
-const BACKEND = '@promotions/backstage-plugin-promotions-backend';
-const FRONTEND = '@promotions/backstage-plugin-promotions';
-const ALLOW_ALL =
-  '@backstage/plugin-permission-backend-module-allow-all-policy';
-const INDEX = 'packages/backend/src/index.ts';
-const APP = 'packages/app/src/App.tsx';
-const CONFIG = 'app-config.yaml';
-const DOCKERFILE = 'packages/backend/Dockerfile';
 
-let parent: string;
-let root: string;
+const { folders, createApp, read, write, edit, snapshot, install } = useApp();
 
-beforeAll(() => {
-  parent = fs.mkdtempSync(join(tmpdir(), 'promotions-install-'));
-  packManifests(join(parent, 'release'));
-});
-afterAll(() => fs.rmSync(parent, { recursive: true }));
-
-function createApp(kind: keyof typeof TEMPLATES = 'current') {
-  root = fs.mkdtempSync(join(parent, 'app-'));
-  copyTemplate(kind, root);
-}
-
-const read = (file: string) => fs.readFileSync(join(root, file), 'utf8');
 const dependencies = (name: string) =>
   JSON.parse(read(`packages/${name}/package.json`)).dependencies;
 const imported = () =>
   Array.from(read(INDEX).matchAll(/'(@promotions\/.*)'/g), ([, name]) => name);
-
-function edit(
-  file: string,
-  from: string | RegExp,
-  to: string | ((match: string, group: string) => string),
-) {
-  fs.writeFileSync(join(root, file), read(file).replace(from, to as string));
-}
-
-function snapshot(): Record<string, string> {
-  return Object.fromEntries(
-    fs
-      .readdirSync(root, { recursive: true, encoding: 'utf8' })
-      .filter(file => fs.statSync(join(root, file)).isFile())
-      .map(file => [file, read(file)]),
-  );
-}
-
-const install = (...options: string[]) =>
-  runCli(['install', '../release', '--skip-install', ...options], {
-    cwd: root,
-  });
 
 it.each(Object.keys(TEMPLATES) as Array<keyof typeof TEMPLATES>)(
   'installs into a new app, and changes nothing the second time: %s',
@@ -92,9 +58,9 @@ it.each(Object.keys(TEMPLATES) as Array<keyof typeof TEMPLATES>)(
     expect(Object.keys(dependencies('backend'))).toEqual(
       expect.arrayContaining(modules),
     );
-    expect(dependencies('app')).toMatchObject({
+    expect(dependencies('app')).toEqual({
+      ...JSON.parse(original['packages/app/package.json']).dependencies,
       [FRONTEND]: `^${version}`,
-      '@backstage/ui': expect.stringMatching(/^\^0\.18\./),
     });
     expect(parse(read(CONFIG))).toEqual({
       ...parse(original[CONFIG]),
@@ -105,19 +71,24 @@ it.each(Object.keys(TEMPLATES) as Array<keyof typeof TEMPLATES>)(
           releaseManagers: [],
         },
       },
-      promotions: { $include: 'app-config.promotions.yaml#promotions' },
+      promotions: {},
     });
     expect(read(CONFIG).split('\n')).toEqual(
       expect.arrayContaining(original[CONFIG].split('\n')),
     );
-    expect(read(DOCKERFILE)).toMatch(
-      /libsqlite3-dev git [^]*^COPY .* vendor\/promotions [^]*yarn workspaces focus/m,
+    expect(read(DOCKERFILE)).toBe(
+      original[DOCKERFILE].replace(
+        'libsqlite3-dev &&',
+        'libsqlite3-dev git ca-certificates &&',
+      ),
     );
     const isOld = kind.includes('old frontend');
     expect(read(APP).includes('element={<PromotionsPage />}')).toBe(isOld);
-    expect(stdout.includes('<EntityPromotionsContent />')).toBe(isOld);
+    expect(stdout.split('Next steps:')[1]).not.toContain('packages/app');
     expect(stdout).toContain(`  -   import('${ALLOW_ALL}'),\n`);
-    expect(await runCli(['validate', CONFIG], { cwd: root })).toMatchObject({
+    expect(
+      await runCli(['validate', CONFIG], { cwd: folders.root }),
+    ).toMatchObject({
       stdout: 'Valid: 0 errors and 0 warnings in 1 file.\n',
     });
 
@@ -165,22 +136,16 @@ describe('in a current app', () => {
         '$1"^0.1.0"',
       );
     }
-    for (const file of fs.globSync('vendor/promotions/*', { cwd: root })) {
-      fs.writeFileSync(join(root, file), 'earlier');
+    for (const file of fs.globSync('.yarn/patches/promotions/*.tgz', {
+      cwd: folders.root,
+    })) {
+      fs.writeFileSync(join(folders.root, file), 'earlier');
     }
     expect(dependencies('backend')[`${BACKEND}-module-gitea`]).toBe('^0.1.0');
 
     await install();
 
     expect(snapshot()).toEqual(current);
-  });
-
-  it('never adds a second policy', async () => {
-    edit(INDEX, `'${ALLOW_ALL}'`, `'./policy' /* import('${ALLOW_ALL}') */`);
-    const { stdout } = await install();
-
-    expect(imported()).not.toContain(`${BACKEND}/permission-policy`);
-    expect(stdout).toContain('Call createPromotionsPolicy');
   });
 
   it('leaves the policy and the resolutions alone on request', async () => {
@@ -191,42 +156,7 @@ describe('in a current app', () => {
     expect(JSON.parse(read('package.json')).resolutions).toEqual(
       JSON.parse(original['package.json']).resolutions,
     );
-    expect(read(DOCKERFILE)).not.toContain('vendor');
-  });
-
-  it('edits each stage of a multi-stage Dockerfile that needs it', async () => {
-    const apt = 'RUN apt-get install -y libsqlite3-dev';
-    const dockerfile = (copy = '', git = '') => `FROM node:24-slim AS packages
-COPY backstage.json package.json yarn.lock ./
-COPY .yarn ./.yarn
-# Before yarn install
-FROM node:24-slim AS build
-${apt} git
-COPY --from=packages --chown=node:node /app/backstage.json  ./${copy}
-RUN corepack enable && yarn
-FROM node:24-slim
-${apt}${git}
-COPY --from=build --chown=node:node /app/backstage.json ./${copy}
-RUN yarn workspaces focus --all --production
-`;
-    fs.writeFileSync(join(root, 'Dockerfile'), dockerfile());
-
-    expect((await install()).stdout).not.toMatch(/In \S*Dockerfile/);
-    expect(read('Dockerfile')).toBe(
-      dockerfile(
-        '\nCOPY --chown=node:node vendor/promotions ./vendor/promotions',
-        ' git ca-certificates',
-      ),
-    );
-    expect((await install()).stdout).toMatch(/^No files need/);
-  });
-
-  it('lists what the image needs if it finds no Dockerfile', async () => {
-    fs.rmSync(join(root, DOCKERFILE));
-
-    expect((await install()).stdout).toMatch(
-      /Dockerfile, install git .*, and copy vendor\/promotions/,
-    );
+    expect(Object.keys(snapshot()).join()).not.toContain('.tgz');
   });
 
   it('never takes the command line from another source than the plugin', async () => {
@@ -247,7 +177,7 @@ RUN yarn workspaces focus --all --production
   });
 
   it('is completed by init, which finds its catalog and its groups', async () => {
-    const checkout = fs.mkdtempSync(join(parent, 'gitops-'));
+    const checkout = fs.mkdtempSync(join(folders.parent, 'gitops-'));
     for (const stage of ['dev', 'prod']) {
       const values = 'image: { repository: acme/web, tag: 1.0.0 }';
       fs.writeFileSync(join(checkout, `values-${stage}.yaml`), values);
@@ -266,22 +196,25 @@ RUN yarn workspaces focus --all --production
         ],
         { cwd },
       );
+    edit(CONFIG, /^organization:\n {2}/m, '$&      ');
     await install('--release-managers', 'leads');
+    const [ownKeys] = read(CONFIG).split('promotions: {}');
 
-    const known = await init('example-website', root);
-    const added = await init('web', root);
+    const known = await init('example-website', folders.root);
+    const added = await init('web', folders.root);
     const outside = await init(
       'api',
       checkout,
       '--merge-into',
-      join(root, CONFIG),
+      join(folders.root, CONFIG),
     );
 
     expect([known.code, added.code, outside.code]).toEqual([0, 0, 0]);
+    expect(read(CONFIG).slice(0, ownKeys.length)).toBe(ownKeys);
     expect(read('examples/entities.yaml')).toContain('pipeline-ref: dir:.\n');
     expect(known.stdout).not.toContain('catalog.locations');
     expect(added.stdout).toContain('"../../catalog/web/catalog-info.yaml"');
-    expect(parse(read('app-config.promotions.yaml')).promotions).toMatchObject({
+    expect(parse(read(CONFIG)).promotions).toMatchObject({
       grants: [{ name: 'example-website' }, { name: 'web' }, { name: 'api' }],
       policies: [
         { gates: [{ approval: { from: ['group:default/leads'] } }] },
@@ -294,7 +227,7 @@ RUN yarn workspaces focus --all --production
       'catalog/web/promotions.yaml',
     ];
     expect(
-      await runCli(['validate', '--strict', ...files], { cwd: root }),
+      await runCli(['validate', '--strict', ...files], { cwd: folders.root }),
     ).toMatchObject({ code: 0 });
   });
 
@@ -306,7 +239,7 @@ RUN yarn workspaces focus --all --production
     });
 
     async function nextSteps(url: string, options: string[] = [], env = {}) {
-      const cwd = fs.mkdtempSync(join(parent, 'gitops-'));
+      const cwd = fs.mkdtempSync(join(folders.parent, 'gitops-'));
       const files = textsOf({
         ...overlays(['dev', 'prod'], '', 'acme/example-website'),
         'argocd.yaml': ['dev', 'prod'].map(name => ({
@@ -331,7 +264,7 @@ RUN yarn workspaces focus --all --production
           '--force',
           ...options,
         ],
-        { cwd: root, env },
+        { cwd: folders.root, env },
       );
       return JSON.parse(stdout).nextSteps as string[];
     }
@@ -342,15 +275,15 @@ RUN yarn workspaces focus --all --production
       await install('--modules', 'git');
       const [modules, group, credentials, ...rest] = await steps();
 
-      expect(modules).toMatch(/yarn promotions install \S+ --modules oci$/);
+      expect(modules).toMatch(/yarn promotions install --modules oci$/);
       expect(group).toContain('Add group:default/release to the catalog');
       expect(rest).toEqual([START]);
 
       const command = modules.split('yarn promotions ')[1].split(' ');
-      await runCli([...command, '--skip-install'], { cwd: root });
+      await runCli([...command, '--skip-install'], { cwd: folders.root });
       edit('examples/org.yaml', 'name: guests', 'name: release');
       edit(
-        'app-config.promotions.yaml',
+        CONFIG,
         new RegExp(`^( +)- url: ${url}$(?![^]*${url})`, 'm'),
         (line, indent) => `${line}\n${indent}${credentials.split('\n')[1]}`,
       );
@@ -391,13 +324,87 @@ RUN yarn workspaces focus --all --production
     });
   });
 
-  it('adds the frontend to an app that does not discover it', async () => {
-    edit(CONFIG, 'packages: all', '');
-    await install();
+  it('keeps the folder and the included file of version 1.3', async () => {
+    edit(
+      'package.json',
+      '"resolutions": {',
+      `$& "${BACKEND}": "file:./vendor/promotions/a.tgz",`,
+    );
+    edit(
+      CONFIG,
+      /$/,
+      'promotions:\n  $include: app-config.promotions.yaml#promotions\n',
+    );
     await install();
 
-    expect(read(APP)).toContain('features: [promotionsPlugin, catalogPlugin');
-    expect(read(APP)).toContain(`import promotionsPlugin from '${FRONTEND}';`);
+    expect(read('package.json')).not.toContain('.yarn/patches');
+    expect(read('vendor/promotions/cli.tgz')).not.toBe('');
+    expect(parse(read(CONFIG)).promotions).toHaveProperty('$include');
+  });
+
+  it("takes vendor/promotions for the app's own copy of the files", async () => {
+    await install('--modules', 'git');
+    await runCli(
+      ['install', 'vendor/promotions', '--modules', 'oci', '--skip-install'],
+      { cwd: folders.root },
+    );
+
+    expect(imported()).toContain(`${BACKEND}-module-oci`);
+  });
+
+  it('adds the packages to a backend that a function creates', async () => {
+    write(
+      INDEX,
+      `import { createBackend as create } from "@backstage/backend-defaults";
+
+async function main() {
+  const server = create();
+
+  // Last.
+  await server.start().catch(console.error);
+}
+`,
+    );
+    await install('--modules', 'git');
+
+    expect(read(INDEX)).toContain(`  const server = create();
+
+  // promotions plugin
+  server.add(import("${BACKEND}"));
+  server.add(
+    import("${BACKEND}-module-git"),
+  );
+
+  // Last.
+`);
+  });
+
+  it.each([
+    ['all', false],
+    ['{ include: [a] }', true],
+  ])(
+    'adds no package twice if the backend discovers %s',
+    async (packages, hasStep) => {
+      edit(
+        INDEX,
+        '{ createBackend }',
+        '{ createBackend, discoveryFeatureLoader }',
+      );
+      edit(CONFIG, /^backend:/m, `$&\n  packages: ${packages}`);
+      const { stdout } = await install('--no-policy');
+
+      expect(imported()).toEqual([]);
+      expect(dependencies('backend')).toHaveProperty([BACKEND]);
+      expect(stdout.includes('Unless backend.packages')).toBe(hasStep);
+    },
+  );
+
+  it('ends with one numbered list, and reminds of other configuration', async () => {
+    const [, steps, ...others] = (await install()).stdout.split('Next steps:');
+
+    expect(others).toEqual([]);
+    expect(steps).toMatch(/^(\n {2}\d+\. .*(\n {5}.*)*)+\n$/);
+    expect(steps).toContain('If production does not load app-config.yaml');
   });
 
   it('keeps existing configuration and Windows line endings', async () => {
@@ -411,10 +418,21 @@ RUN yarn workspaces focus --all --production
   });
 
   it.each([
-    [CONFIG, '  enabled: true', '  enabled: false', 'Set permission.enabled'],
     [CONFIG, '  enabled: true', '  $include: a.yaml', 'Merge this into'],
     [CONFIG, '  enabled: true', '  { enabled: true }', 'Merge this into'],
-    [DOCKERFILE, 'libsqlite3-dev &&', 'curl &&', 'Dockerfile, install git'],
+    [
+      CONFIG,
+      'client: better-sqlite3',
+      '$&\n    ensureExists: false',
+      'create the database',
+    ],
+    [
+      CONFIG,
+      'client: better-sqlite3',
+      '$&\n    skipMigrations: true',
+      'promotions.skipMigrations to false',
+    ],
+    [INDEX, 'backend.start()', '// $&', `backend.add(import('${BACKEND}'));`],
   ])('prints a step if %s has not %j but %j', async (file, from, to, step) => {
     edit(file, from, to);
 
@@ -422,20 +440,13 @@ RUN yarn workspaces focus --all --production
   });
 
   it.each([
-    [INDEX, 'backend.start()', '// backend.start()', 'start one backend'],
-    [
-      INDEX,
-      /^backend.start/m,
-      'backend.add(discoveryFeatureLoader);\n$&',
-      'twice',
-    ],
     [
       INDEX,
       "'@backstage/plugin-search-backend'",
       "'a'",
       'plugin-search-backend in',
     ],
-    [APP, '@backstage/frontend-defaults', './own', 'uses neither'],
+    [CONFIG, 'client: better-sqlite3', 'client: mysql2', 'needs PostgreSQL'],
     [CONFIG, 'app:', 'app: [', 'app-config.yaml is invalid'],
     ['backstage.json', /1\.\d+/, '1.45', 'needs Backstage 1.46'],
   ])('changes nothing if %s lacks %s', async (file, from, to, cause) => {
@@ -444,7 +455,6 @@ RUN yarn workspaces focus --all --production
     const { code, stderr } = await install('--modules', 'search');
 
     expect(stderr).toContain(cause);
-    expect(stderr).toContain(`backend.add(import('${BACKEND}'));`);
     expect(code).toBe(1);
     expect(snapshot()).toEqual(original);
   });
@@ -455,9 +465,11 @@ RUN yarn workspaces focus --all --production
       ['../release', '--admins', 'api:ops'],
       '`api:ops` must be a group or user',
     ],
-    [['none'], 'that `yarn release:pack` wrote'],
+    [['none'], 'that `npm run release:pack` wrote'],
   ])('rejects %j', async (args, message) => {
-    const { code, stderr } = await runCli(['install', ...args], { cwd: root });
+    const { code, stderr } = await runCli(['install', ...args], {
+      cwd: folders.root,
+    });
 
     expect(stderr).toContain(message);
     expect(code).toBe(2);
@@ -465,18 +477,23 @@ RUN yarn workspaces focus --all --production
 
   it('runs Yarn, here a stand-in, and reports if it cannot', async () => {
     const run = () =>
-      runCli(['install', '../release'], { cwd: root, env: { PATH: root } });
+      runCli(['install', '../release'], {
+        cwd: folders.root,
+        env: { PATH: folders.root },
+      });
 
     expect(await run()).toMatchObject({
       code: 1,
       stdout: expect.stringContaining('Run `yarn install`.'),
     });
-    fs.writeFileSync(join(root, 'yarn'), '#!/bin/sh\necho "$@"', {
+    fs.writeFileSync(join(folders.root, 'yarn'), '#!/bin/sh\necho "$@"', {
       mode: 0o700,
     });
     expect(await run()).toMatchObject({
       code: 0,
       stderr: 'install --no-immutable\n',
     });
+    write('yarn.lock', '# yarn lockfile v1\n');
+    expect(await run()).toMatchObject({ code: 0, stderr: 'install\n' });
   });
 });

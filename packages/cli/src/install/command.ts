@@ -1,28 +1,18 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { CliError, ExitCode } from '../exitCodes';
-import { nextSteps, numbered } from '../generate/nextSteps';
+import { nextSteps } from '../generate/nextSteps';
 import { Io, print, sanitize } from '../io';
 import { parseMembers } from '../members';
-import { App, UnknownAppError } from './App';
-import { addPolicy, addToBackend, isInBackend } from './backend';
-import {
-  configurePolicy,
-  includeOwnConfig,
-  Roles,
-  ROLES,
-} from './configuration';
-import { updateDockerfiles } from './dockerfile';
-import { addToFrontend } from './frontend';
-import {
-  addCommandLine,
-  addDependencies,
-  checkApp,
-  vendorPackages,
-} from './manifests';
-import { BACKEND, readRelease, selectModules } from './packages';
-import { allManualSteps, describeChanges } from './report';
+import { App, UnsupportedAppError } from './App';
+import { Roles, ROLES } from './configuration';
+import { usesYarn1 } from './lockfile';
+import { readRelease } from './packages';
+import { planInstallation } from './planInstallation';
+import { describeChanges } from './report';
+import { findVendorFolder, VENDOR } from './vendor';
 
 /** Modules and the members of each role are comma-separated. */
 interface InstallOptions extends Partial<Record<keyof Roles, string>> {
@@ -34,49 +24,27 @@ interface InstallOptions extends Partial<Record<keyof Roles, string>> {
 }
 
 const FIRST_PIPELINE =
-  'Write the first pipeline, from a checkout of your GitOps repository:\n  yarn promotions init <component> <checkout>';
+  'Show what Argo CD runs, as docs/guides/argo-cd-boards.md describes. Or write the first pipeline, from a checkout of your GitOps repository:\n  yarn promotions init <component> <checkout>';
 
 export async function run(
-  [folder]: [string],
+  [folder]: string[],
   options: InstallOptions,
   io: Io,
 ): Promise<number> {
   const roles = rolesOf(options);
-  const release = readRelease(resolve(io.cwd, folder));
   const app = new App(io.cwd);
-  // An upgrade keeps the modules and the policy that were chosen before.
-  const isUpgrade = isInBackend(app, BACKEND);
-  const modules = options.modules?.split(',').map(name => name.trim());
-  const backendPackages = [
-    release.backend,
-    ...selectModules(release, modules ?? (isUpgrade ? [] : undefined)),
-  ];
-  const hasRoles = Object.keys(roles).length > 0;
-
+  let isUpgrade: boolean;
   try {
-    checkApp(app);
-    if (options.vendor) {
-      vendorPackages(app, release);
-    }
-    addDependencies(app, release, backendPackages);
-    addCommandLine(app, release);
-    addToBackend(app, backendPackages);
-    addToFrontend(app);
-    const wantsPolicy = options.policy && (!isUpgrade || hasRoles);
-    if (wantsPolicy && (addPolicy(app) || hasRoles)) {
-      configurePolicy(app, roles);
-    }
-    includeOwnConfig(app);
-    updateDockerfiles(app, options.vendor);
+    const release = readRelease(findRelease(app, folder));
+    ({ isUpgrade } = planInstallation(app, release, {
+      ...options,
+      roles,
+      modules: options.modules?.split(',').map(name => name.trim()),
+    }));
   } catch (error) {
-    if (!(error instanceof UnknownAppError)) {
-      throw error;
-    }
-    const steps = numbered(allManualSteps(backendPackages)).join('\n');
-    throw new CliError(
-      'failed',
-      `Nothing was changed. ${error.message}\n\nTo install by hand:\n${steps}`,
-    );
+    throw error instanceof UnsupportedAppError
+      ? new CliError('failed', `Nothing was changed. ${error.message}`)
+      : error;
   }
 
   const changes = app.changes();
@@ -85,15 +53,23 @@ export async function run(
     app.save();
   }
   const runsYarn = !options.dryRun && !options.skipInstall;
-  const hasFailed = runsYarn && !(await yarnInstall(io));
+  const hasFailed = runsYarn && !(await yarnInstall(app, io));
   const steps = [
-    ...app.manualSteps,
     ...(runsYarn && !hasFailed ? [] : ['Run `yarn install`.']),
+    ...app.manualSteps,
     isUpgrade ? 'Restart the app.' : FIRST_PIPELINE,
   ];
   print(io.stdout, summary(changes.length, options, hasFailed));
   print(io.stdout, ['', ...nextSteps(steps)].join('\n'));
   return hasFailed ? ExitCode.failed : ExitCode.ok;
+}
+
+/** Without a folder, and for `vendor/promotions`, returns the app's own copy of the files. */
+function findRelease(app: App, folder = VENDOR): string {
+  const given = resolve(app.root, folder);
+  return folder === VENDOR && !existsSync(given)
+    ? resolve(app.root, findVendorFolder(app))
+    : given;
 }
 
 function summary(count: number, options: InstallOptions, hasFailed: boolean) {
@@ -117,10 +93,11 @@ function rolesOf(options: InstallOptions): Roles {
 }
 
 /** Resolves to whether Yarn succeeded. */
-async function yarnInstall(io: Io): Promise<boolean> {
+async function yarnInstall(app: App, io: Io): Promise<boolean> {
   const log = (text: unknown) => io.stderr.write(sanitize(String(text)));
   // In CI, Yarn would otherwise refuse to change the lockfile.
-  const yarn = spawn('yarn', ['install', '--no-immutable'], {
+  const mutable = usesYarn1(app) ? [] : ['--no-immutable'];
+  const yarn = spawn('yarn', ['install', ...mutable], {
     cwd: io.cwd,
     env: io.env,
     signal: io.signal,

@@ -1,66 +1,70 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isMap, isNode, parse, parseDocument, stringify } from 'yaml';
-import { APP_CONFIG, OWN_CONFIG } from '../generate/appConfig';
+import { APP_CONFIG, GENERATED_HERE } from '../generate/appConfig';
 import { App } from './App';
-import { splice } from './source';
+import { indented } from './report';
+import { splice } from './Source';
 
 export const ROLES = ['admins', 'releaseManagers', 'auditors'] as const;
 export type Roles = Partial<Record<(typeof ROLES)[number], string[]>>;
+
+export interface DatabaseConfig {
+  client?: unknown;
+  ensureExists?: unknown;
+  pluginDivisionMode?: unknown;
+  skipMigrations?: unknown;
+  plugin?: { promotions?: DatabaseConfig };
+}
 
 /** The keys that the installation depends on. */
 interface AppConfig {
   app?: { packages?: unknown };
   auth?: { providers?: { guest?: { userEntityRef?: string } } };
+  backend?: { packages?: unknown; database?: DatabaseConfig };
   permission?: { enabled?: unknown; promotions?: Roles };
   promotions?: unknown;
 }
 
-export function readAppConfig(app: App): AppConfig {
-  return app.parse(APP_CONFIG, parse) ?? {};
+export function readAppConfig(app: App, file = APP_CONFIG): AppConfig {
+  return (app.has(file) && app.parse(file, parse)) || {};
 }
 
-/** Makes the app load the file that `init` and `import` write, however it starts. */
-export function includeOwnConfig(app: App): void {
-  if (readAppConfig(app).promotions !== undefined) {
-    return;
-  }
-  const promotions = { $include: `${OWN_CONFIG}#promotions` };
-  const comment = '# Add all keys of Promotions to the included file.';
-  const text = `${app.read(APP_CONFIG).trimEnd()}\n\n${comment}\n`;
-  editConfig(app, text + stringify({ promotions }), { promotions });
-  if (!app.has(OWN_CONFIG)) {
-    app.write(OWN_CONFIG, stringify({ promotions: {} }));
+/** Returns the two files that Backstage's own image loads. */
+export function readDeployedConfigs(app: App) {
+  return [APP_CONFIG, 'app-config.production.yaml'].map(file => ({
+    file,
+    config: readAppConfig(app, file),
+  }));
+}
+
+/**
+ * Adds the section that `init` and `import` fill. It is no separate file, because
+ * the backend does not start if an image or a chart omits an included file.
+ */
+export function addOwnSection(app: App): void {
+  if (app.has(APP_CONFIG) && readAppConfig(app).promotions === undefined) {
+    const section = { promotions: {} };
+    const text = `${app.read(APP_CONFIG).trimEnd()}\n\n${GENERATED_HERE}\n`;
+    editConfig(app, text + stringify(section), section);
   }
 }
 
-/** Writes the given roles of the permission policy, and keeps the others. */
-export function configurePolicy(app: App, roles: Roles): void {
-  const { permission, auth } = readAppConfig(app);
+/** Writes the given roles of the recommended policy, and keeps the others. */
+export function writeRoles(app: App, roles: Roles): void {
+  const { permission } = readAppConfig(app);
   const promotions = {
-    ...(permission?.promotions ?? {
-      admins: [],
-      releaseManagers: [],
-    }),
+    ...(permission?.promotions ?? { admins: [], releaseManagers: [] }),
     ...roles,
   };
   if (!isDeepStrictEqual(promotions, permission?.promotions)) {
-    const text = withPolicy(app.read(APP_CONFIG), stringify({ promotions }));
-    editConfig(app, text, { permission: { ...permission, promotions } });
-  }
-  if (permission?.enabled !== true) {
-    app.manualSteps.push(
-      `Set permission.enabled to true in ${APP_CONFIG}. Until then, every user can do everything.`,
-    );
+    const text = app.has(APP_CONFIG) ? app.read(APP_CONFIG) : '';
+    editConfig(app, withPolicy(text, stringify({ promotions })), {
+      permission: { ...permission, promotions },
+    });
   }
   if (!promotions.admins?.length && !promotions.releaseManagers?.length) {
     app.manualSteps.push(
-      `List groups under permission.promotions in ${APP_CONFIG}. Until then, nobody can manage freezes or override requirements.`,
-    );
-  }
-  const guest = auth?.providers?.guest;
-  if (guest && !guest.userEntityRef) {
-    app.manualSteps.push(
-      `To promote as the guest, set auth.providers.guest.userEntityRef in ${APP_CONFIG} to a user who owns the component, such as user:default/guest.`,
+      `List groups under permission.promotions in ${APP_CONFIG}. Without them, the recommended policy lets nobody manage freezes or override requirements.`,
     );
   }
 }
@@ -68,9 +72,8 @@ export function configurePolicy(app: App, roles: Roles): void {
 /** Edits the text, because printing the document would move its comments. */
 function withPolicy(text: string, block: string): string {
   const section = parseDocument(text).get('permission', true);
-  const indented = (indent: string) => block.replace(/^(?=.)/gm, indent);
   if (!isMap(section)) {
-    return `${text.trimEnd()}\n\npermission:\n${indented('  ')}`;
+    return `${text.trimEnd()}\n\npermission:\n${indented(block)}\n`;
   }
   const existing = section.items.find(({ key }) => `${key}` === 'promotions');
   const { key, value } = existing ?? section.items.at(-1) ?? {};
@@ -80,7 +83,7 @@ function withPolicy(text: string, block: string): string {
   const start = text.lastIndexOf('\n', key.range[0]) + 1;
   const ended = text.endsWith('\n') ? text : `${text}\n`;
   const end = ended.indexOf('\n', value.range[1] - 1) + 1;
-  const added = indented(' '.repeat(key.range[0] - start));
+  const added = `${indented(block, key.range[0] - start)}\n`;
   return existing
     ? splice(ended, start, added, end - start)
     : splice(ended, end, added);
@@ -92,6 +95,7 @@ function editConfig(app: App, text: string, sections: AppConfig): void {
   const isIncluded = (section: unknown) => '$include' in Object(section);
   const expected = { ...readAppConfig(app), ...sections };
   if (
+    app.has(APP_CONFIG) &&
     edited.errors.length === 0 &&
     isDeepStrictEqual(edited.toJS(), expected) &&
     // Backstage allows no key next to an include.
@@ -102,9 +106,7 @@ function editConfig(app: App, text: string, sections: AppConfig): void {
     app.write(APP_CONFIG, text);
   } else {
     app.manualSteps.push(
-      `Merge this into the configuration:\n${stringify(sections)
-        .trimEnd()
-        .replace(/^/gm, '  ')}`,
+      `Merge this into the configuration:\n${indented(stringify(sections))}`,
     );
   }
 }

@@ -1,60 +1,72 @@
-import { App, UnknownAppError } from './App';
+import { posix } from 'node:path';
+import { intersects, validRange } from 'semver';
+import { App, UnsupportedAppError } from './App';
+import { findLockedRange, isLocked, usesYarn1 } from './lockfile';
 import { BACKEND, CLI, PackedPackage, PackageSet } from './packages';
+import { Workspace } from './Workspace';
 
-export const VENDOR = 'vendor/promotions';
-
-const UI = '@backstage/ui';
-
-/** Minor versions of Backstage 1. */
+/** A minor version of Backstage 1. */
 const OLDEST_RELEASE = 46;
-const FIRST_RELEASE_WITH_CURRENT_UI = 55;
 
-/** @throws UnknownAppError unless this is the root of a supported app */
+/** @throws UnsupportedAppError unless this is the root of a supported app */
 export function checkApp(app: App): void {
   if (!app.has('backstage.json')) {
-    throw new UnknownAppError(
-      `${app.root} has no backstage.json. Run the command in the root folder of the app.`,
+    const below = app.files().filter(it => it.endsWith('/backstage.json'));
+    const hint = below.length === 1 ? `, ${posix.dirname(below[0])}` : '';
+    throw new UnsupportedAppError(
+      `${app.root} has no backstage.json. Run the command in the root folder of the app${hint}.`,
     );
   }
-  if (!(releaseOf(app) >= OLDEST_RELEASE)) {
-    throw new UnknownAppError(
-      `Promotions needs Backstage 1.${OLDEST_RELEASE} or later. Upgrade the app first.`,
+  const { version } = app.parse('backstage.json', JSON.parse);
+  const [major, minor] = String(version).split('.').map(Number);
+  if (!(major > 1 || minor >= OLDEST_RELEASE)) {
+    throw new UnsupportedAppError(
+      `Promotions needs Backstage 1.${OLDEST_RELEASE} or later, and the app has ${version}. Upgrade the app first.`,
     );
   }
-  if (!app.has('.yarnrc.yml')) {
-    throw new UnknownAppError('The app does not use Yarn 4.');
+  if (!app.has('.yarnrc.yml') && !app.has('yarn.lock')) {
+    throw new UnsupportedAppError(
+      'The app does not use Yarn. See "Install by hand" in docs/operations/install.md.',
+    );
   }
-}
-
-/** Copies the files into the app, and makes Yarn use them for their packages. */
-export function vendorPackages(app: App, { packages }: PackageSet): void {
-  for (const { file, content } of packages) {
-    app.write(`${VENDOR}/${file}`, content);
-  }
-  setEntries(
-    app,
-    'package.json',
-    'resolutions',
-    packages.map(({ name, file }) => [name, `file:./${VENDOR}/${file}`]),
-  );
 }
 
 /** Adds the packages, and updates those of the release that were added before. */
 export function addDependencies(
   app: App,
-  { packages, frontend }: PackageSet,
-  backendPackages: PackedPackage[],
+  workspace: Workspace,
+  { packages }: PackageSet,
+  added: PackedPackage[],
 ): void {
-  const add = (file: string, added: PackedPackage[]) => {
-    const { dependencies = {} } = app.parse(file, JSON.parse);
-    const wanted = packages
-      .filter(each => added.includes(each) || each.name in dependencies)
-      .map(({ name, version }) => [name, `^${version}`]);
-    setEntries(app, file, 'dependencies', wanted);
-  };
-  add('packages/backend/package.json', backendPackages);
-  add('packages/app/package.json', [frontend]);
-  upgradeUi(app, 'packages/app/package.json', frontend);
+  const wanted = packages
+    .filter(each => added.includes(each) || workspace.dependsOn(each.name))
+    .map(({ name, version }) => [name, `^${version}`]);
+  const peers = isLocked(app) ? listMissingPeers(app, workspace, added) : [];
+  setEntries(app, workspace.file, 'dependencies', [...wanted, ...peers]);
+}
+
+/**
+ * Yarn does not install peer dependencies. One that the workspace does not name
+ * is whichever copy Yarn hoists, which can be the old one of another plugin.
+ */
+function listMissingPeers(
+  app: App,
+  workspace: Workspace,
+  added: PackedPackage[],
+): string[][] {
+  return added.flatMap(({ peerDependencies = {}, peerDependenciesMeta = {} }) =>
+    Object.entries(peerDependencies)
+      .filter(
+        ([name]) =>
+          name.startsWith('@backstage/') &&
+          !peerDependenciesMeta[name]?.optional &&
+          !workspace.dependsOn(name),
+      )
+      .map(([name, range]) => [
+        name,
+        findLockedRange(app, name, range) ?? range,
+      ]),
+  );
 }
 
 /** Makes `yarn promotions` available in the app. */
@@ -68,44 +80,49 @@ export function addCommandLine(app: App, { packages }: PackageSet): void {
     );
     return;
   }
-  setEntries(app, 'package.json', 'devDependencies', [
-    [CLI, `^${cli.version}`],
-  ]);
+  // Yarn 1 does not apply resolutions to the root's own dependencies.
+  const range = (usesYarn1(app) && resolutions[CLI]) || `^${cli.version}`;
+  setEntries(app, 'package.json', 'devDependencies', [[CLI, range]]);
 }
 
-/** The pages need a newer `@backstage/ui` than older releases have. */
-function upgradeUi(app: App, file: string, frontend: PackedPackage): void {
-  const versionIn = (range = '') => /\d+\.\d+\.\d+/.exec(range)?.[0];
-  const minimum = versionIn(frontend.peerDependencies?.[UI]);
-  const range = app.parse(file, JSON.parse).dependencies[UI];
-  // Backstage's Yarn plugin writes `backstage:^` instead of a version.
-  const current = versionIn(range);
-  const isOutdated = current
-    ? current.localeCompare(minimum ?? '', 'en', { numeric: true }) < 0
-    : !range || releaseOf(app) < FIRST_RELEASE_WITH_CURRENT_UI;
-  if (minimum && isOutdated) {
-    setEntries(app, file, 'dependencies', [[UI, `^${minimum}`]]);
-  }
-}
-
-function releaseOf(app: App): number {
-  const { version } = app.parse('backstage.json', JSON.parse);
-  const [major, minor] = String(version).split('.').map(Number);
-  return major > 1 ? Infinity : minor;
+/**
+ * Exempts our packages from those of the app's resolutions that would give them
+ * an incompatible dependency, such as an older `@backstage/ui`. The app's own
+ * packages keep their versions. Yarn applies the first resolution that matches.
+ */
+export function keepOwnDependencies(app: App, { packages }: PackageSet): void {
+  const { resolutions = {} } = app.parse('package.json', JSON.parse);
+  const anywhere = usesYarn1(app) ? '**/' : '';
+  const exemptions = packages.flatMap(({ name, dependencies = {} }) =>
+    Object.entries(dependencies)
+      .filter(([dependency]) => !packages.some(it => it.name === dependency))
+      .filter(([dependency, range]) => {
+        const forced =
+          resolutions[dependency] ?? resolutions[`**/${dependency}`];
+        return forced && !(validRange(forced) && intersects(forced, range));
+      })
+      .map(([dependency, range]) => [
+        `${anywhere}${name}/${dependency}`,
+        range,
+      ]),
+  );
+  setEntries(app, 'package.json', 'resolutions', exemptions, { isFirst: true });
 }
 
 /** Keeps the file's indentation. Dependencies are sorted, as Yarn sorts them. */
-function setEntries(
+export function setEntries(
   app: App,
   file: string,
   key: 'dependencies' | 'devDependencies' | 'resolutions',
   entries: string[][],
+  { isFirst = false } = {},
 ): void {
   const manifest = app.parse(file, JSON.parse);
   if (entries.every(([name, value]) => manifest[key]?.[name] === value)) {
     return;
   }
-  const all = [...Object.entries(manifest[key] ?? {}), ...entries];
+  const existing = Object.entries(manifest[key] ?? {});
+  const all = [...(isFirst ? entries : []), ...existing, ...entries];
   if (key !== 'resolutions') {
     all.sort(([a], [b]) => Number(a > b) - Number(a < b));
   }

@@ -11,13 +11,14 @@ export const CLI = '@promotions/cli';
 /** Strategies and the modules for forges build on it. */
 const GIT_MODULE = `${BACKEND}-module-git`;
 
-/** A file of `yarn release:pack`, and fields of its package.json. */
+/** A file of `npm run release:pack`, and fields of its package.json. */
 export interface PackedPackage {
-  file: string;
   content: Buffer;
   name: string;
   version: string;
+  dependencies?: Record<string, string>;
   peerDependencies?: Record<string, string>;
+  peerDependenciesMeta?: Record<string, { optional?: boolean }>;
   backstage?: { role?: string; pluginId?: string; pluginPackage?: string };
 }
 
@@ -34,7 +35,7 @@ export interface PackageSet {
 /** @throws CliError unless the folder has the packed files */
 export function readRelease(folder: string): PackageSet {
   const packages = (existsSync(join(folder, '/')) ? readdirSync(folder) : [])
-    .filter(file => /^(backstage-plugin-.*|cli)\.tgz$/.test(file))
+    .filter(file => /^(backstage-plugin-.*|cli(\.\w+)?)\.tgz$/.test(file))
     .sort()
     .map(file => readPackage(folder, file));
   const required = (name: string) => {
@@ -42,7 +43,7 @@ export function readRelease(folder: string): PackageSet {
     if (!found) {
       throw new CliError(
         'usage',
-        `${folder} does not contain ${name}. Specify the folder that \`yarn release:pack\` wrote.`,
+        `${folder} does not contain ${name}. Specify the folder that \`npm run release:pack\` wrote.`,
       );
     }
     return found;
@@ -103,7 +104,7 @@ function readPackage(folder: string, file: string): PackedPackage {
       { cwd: folder, encoding: 'utf8', stdio: 'pipe' },
     );
     const content = readFileSync(join(folder, file));
-    return { ...JSON.parse(manifest), file, content };
+    return { ...JSON.parse(manifest), content };
   } catch (error) {
     const cause = (error as Error).message.trim();
     throw new CliError('usage', `Cannot read the package ${file}. ${cause}`);

@@ -1,16 +1,17 @@
+import { posix } from 'node:path';
 import { AppFileEdit } from './App';
-import { POLICY_MODULE } from './backend';
-import { VENDOR } from './manifests';
-import { BACKEND, FRONTEND, PackedPackage } from './packages';
+import type { Insertion } from './Source';
 
 /** Lists each file with its added and removed lines. */
 export function describeChanges(changes: AppFileEdit[]): string[] {
-  const edited = changes.filter(({ file }) => !file.startsWith(VENDOR));
-  const copied = changes.length - edited.length;
+  const edited = changes.filter(({ file }) => !file.endsWith('.tgz'));
+  const copied = changes.filter(it => it.after && !edited.includes(it));
   const linesOf = (content?: Buffer) =>
     content?.toString().trimEnd().split(/\r?\n/) ?? [];
   return [
-    ...(copied > 0 ? [`${VENDOR}: ${copied} packed files`, ''] : []),
+    ...(copied.length > 0
+      ? [`${posix.dirname(copied[0].file)}: ${copied.length} packed files`, '']
+      : []),
     ...edited.flatMap(({ file, before, after }) => [
       before ? file : `${file} (new)`,
       ...diff(linesOf(before), linesOf(after)),
@@ -35,18 +36,22 @@ function diff(before: string[], after: string[]): string[] {
   return [...result, ...rest.map(each => `  + ${each}`)];
 }
 
-/** The whole installation, for an app that the command cannot edit. */
-export function allManualSteps(backendPackages: PackedPackage[]): string[] {
-  const lines = backendPackages.map(
-    ({ name }) => `  backend.add(import('${name}'));`,
-  );
-  return [
-    `Copy the packed files to ${VENDOR}, and add a resolution for each to the root package.json, such as:\n  "${BACKEND}": "file:./${VENDOR}/${backendPackages[0].file}"`,
-    `Add these packages to the backend's dependencies, and these lines before it starts:\n${lines.join(
-      '\n',
-    )}`,
-    `Replace the allow-all policy with ${POLICY_MODULE}, and list groups under permission.promotions.`,
-    `Add ${FRONTEND} to the frontend's dependencies, and its default export to the features of createApp.`,
-    'Run `yarn install`. For older apps and Docker images, see docs/operations/install.md.',
-  ];
+/** Lists the insertions from the end of each file, so that the line numbers stay valid. */
+export function describeInsertions(insertions: Insertion[]): string {
+  return insertions
+    .toSorted(
+      (a, b) => a.source.file.localeCompare(b.source.file) || b.at - a.at,
+    )
+    .map(({ source, at, text }) => {
+      const line = source.text.slice(0, at).split('\n').length;
+      const position = text.startsWith('\n') ? 'after line' : 'in line';
+      return `In ${source.file}, ${position} ${line}:\n${indented(
+        text.replace(/^\n/, ''),
+      )}`;
+    })
+    .join('\n');
+}
+
+export function indented(lines: string, spaces = 2): string {
+  return lines.trimEnd().replace(/^(?=.)/gm, ' '.repeat(spaces));
 }

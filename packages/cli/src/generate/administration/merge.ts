@@ -1,5 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isMap, isScalar, isSeq, parseDocument, YAMLMap, YAMLSeq } from 'yaml';
+import {
+  Document,
+  isMap,
+  isScalar,
+  isSeq,
+  parseDocument,
+  visit,
+  YAMLMap,
+  YAMLSeq,
+} from 'yaml';
 import { CliError } from '../../exitCodes';
 import { namesProduction, wordsOf } from '../environmentNames';
 import { toName } from '../names';
@@ -24,16 +33,40 @@ export function mergeConfiguration(
   promotions: object,
   comment: string[],
 ): string {
-  const document = parseDocument(existing.text);
-  if (document.errors.length > 0) {
+  const whole = parseDocument(existing.text);
+  if (whole.errors.length > 0) {
     throw refusal(existing, 'it is not one valid YAML document');
   }
+  const [start, end] = findSection(whole, existing.text);
+  const document = parseDocument(existing.text.slice(start, end));
   document.contents ??= document.createNode({}) as never;
   const generated = parseDocument(toYaml({ promotions }, []));
   merge(document.contents, generated.contents, '', existing);
-  const text = document.toString({ lineWidth: 0, singleQuote: true });
+  const text =
+    existing.text.slice(0, start) +
+    document.toString({ lineWidth: 0, singleQuote: true }) +
+    existing.text.slice(end);
   const lines = toComment(comment).filter(line => !text.includes(line));
   return text.replace(/^(?=['"]?promotions['"]?:)/m, () => lines.join(''));
+}
+
+/**
+ * Returns the offsets of the key `promotions`, so that the rest of an app's file
+ * keeps its formatting. If the key needs the rest, returns those of the whole text.
+ */
+function findSection({ contents }: Document.Parsed, text: string) {
+  const pairs =
+    isMap(contents) && !contents.flow && !isIndirect(contents)
+      ? contents.items
+      : [];
+  const { key, value } = pairs.find(it => `${it.key}` === 'promotions') ?? {};
+  let hasAlias = false;
+  visit(value ?? null, { Alias: () => void (hasAlias = true) });
+  if (!key || !value || hasAlias) {
+    return [0, text.length];
+  }
+  const lineEnd = text.indexOf('\n', value.range[1] - 1);
+  return [key.range[0], lineEnd < 0 ? text.length : lineEnd + 1];
 }
 
 function refusal({ file }: InputFile, reason: string): CliError {

@@ -1,0 +1,103 @@
+import { only, Source } from '../Source';
+import {
+  attributeOf,
+  childrenOf,
+  findElements,
+  findReachable,
+  Found,
+  nameOf,
+} from './jsx';
+import { describePlace, Part } from './parts';
+
+const TAB = 'EntityLayout.Route';
+
+/** Whether the app lays out its entity pages in JSX, as the old frontend system does. */
+export function hasOwnEntityPage(sources: Source[]): boolean {
+  return findElements(sources, TAB).length > 0;
+}
+
+/** Returns the tab and the card for the pages of components. */
+export function entityPageParts(sources: Source[], folder: string): Part[] {
+  const layouts = findComponentLayouts(sources);
+  const allTabs = findElements(sources, TAB);
+  const cards = layouts.flatMap(it => findLastCard(it, sources) ?? []);
+  const withoutCard =
+    layouts.length > 0
+      ? layouts.filter(it => !findLastCard(it, sources))
+      : allTabs;
+  const hasAllCards = layouts.length > 0 && withoutCard.length === 0;
+  return [
+    {
+      imports: ['EntityPromotionsContent'],
+      // Apps use the layout of unknown component types for unknown kinds too.
+      jsx: `<${TAB}
+  path="/promotions"
+  title="Promotions"
+  if={entity => entity.kind === 'Component'}
+>
+  <EntityPromotionsContent />
+</${TAB}>`,
+      anchors: layouts.map(layout => childrenOf(layout, TAB).at(-1)!),
+      step:
+        layouts.length > 0
+          ? undefined
+          : `Add the tab to each layout for components in ${describePlace(
+              allTabs,
+              folder,
+            )}`,
+    },
+    {
+      imports: ['EntityPromotionsCard', 'mayHavePipeline'],
+      jsx: `<EntitySwitch>
+  <EntitySwitch.Case if={mayHavePipeline}>
+    <Grid item md={6} xs={12}>
+      <EntityPromotionsCard />
+    </Grid>
+  </EntitySwitch.Case>
+</EntitySwitch>`,
+      // Several layouts often share one overview.
+      anchors: [...new Map(cards.map(it => [it.node, it])).values()],
+      step: hasAllCards
+        ? undefined
+        : `Add the card to each Overview tab that lacks it in ${describePlace(
+            withoutCard,
+            folder,
+          )}. Use the tab's own kind of grid, and EntitySwitch from @backstage/plugin-catalog`,
+    },
+  ];
+}
+
+/** Follows the case `isKind('component')` to the elements that contain tabs. */
+function findComponentLayouts(sources: Source[]): Found[] {
+  const layouts = findElements(sources, 'EntitySwitch.Case')
+    .filter(it =>
+      /^isKind\(['"]component['"]\)$/i.test(attributeOf(it, 'if') ?? ''),
+    )
+    .flatMap(componentCase => findReachable(componentCase, sources))
+    .filter(element => childrenOf(element, TAB).length > 0);
+  return [...new Map(layouts.map(it => [it.node, it])).values()];
+}
+
+/** Finds the last element of the overview, if it is a grid that the card's JSX fits. */
+function findLastCard(layout: Found, sources: Source[]): Found | undefined {
+  const overview = only(
+    childrenOf(layout, TAB).filter(tab => attributeOf(tab, 'path') === '/'),
+  );
+  const grid =
+    overview && findReachable(overview, sources).find(it => nameOf(it) !== TAB);
+  if (
+    !grid ||
+    nameOf(grid) !== 'Grid' ||
+    attributeOf(grid, 'container') !== ''
+  ) {
+    return undefined;
+  }
+  const { source, node } = grid;
+  const hasItems = findElements([source], 'Grid').some(
+    it => attributeOf(it, 'item') === '',
+  );
+  const last = node.children.findLast(child => child.type !== 'JSXText');
+  return hasItems && findElements([source], 'EntitySwitch').length > 0 && last
+    ? { source, node: last as Found['node'] }
+    : undefined;
+}

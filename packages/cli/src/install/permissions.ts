@@ -1,0 +1,118 @@
+import { stringify } from 'yaml';
+import { APP_CONFIG } from '../generate/appConfig';
+import { App } from './App';
+import { formatAdd, isInBackend } from './backend';
+import {
+  readAppConfig,
+  readDeployedConfigs,
+  Roles,
+  writeRoles,
+} from './configuration';
+import { BACKEND } from './packages';
+import { indented } from './report';
+import { only, Source, splice } from './Source';
+import { Workspace } from './Workspace';
+
+const PERMISSION_PLUGIN = '@backstage/plugin-permission-backend';
+const ALLOW_ALL = `${PERMISSION_PLUGIN}-module-allow-all-policy`;
+const POLICY_MODULE = `${BACKEND}/permission-policy`;
+
+/** The RBAC plugins, each with the key that lists the plugins whose permissions it offers. */
+const RBAC_PLUGINS = {
+  '@backstage-community/plugin-rbac-backend':
+    'permission.rbac.pluginsWithPermission',
+  '@spotify/backstage-plugin-rbac-backend': 'permission.permissionedPlugins',
+};
+
+/**
+ * Protects Promotions without changing what users can do in other plugins. A
+ * backend has one policy, so only the allow-all policy is replaced.
+ */
+export function setUpPermissions(app: App, backend: Workspace, roles: Roles) {
+  const has = (name: string) => isInBackend(app, backend, name);
+  const rbac = Object.entries(RBAC_PLUGINS).find(([name]) => has(name));
+  if (rbac) {
+    const unused =
+      Object.keys(roles).length > 0
+        ? ' The roles that you passed are only for the recommended policy, and were not saved.'
+        : '';
+    app.manualSteps.push(
+      `Your RBAC plugin decides who can use Promotions. Add \`promotions\` to ${rbac[1]}, and grant its permissions as in docs/integrations/rbac.md.${unused}`,
+    );
+    return;
+  }
+  // An app cannot run with permissions on and without the plugin, so it then
+  // gets the plugin from a package that is not in this repository.
+  const hasPlugin =
+    has(PERMISSION_PLUGIN) ||
+    readDeployedConfigs(app).some(
+      ({ config }) => config.permission?.enabled === true,
+    );
+  if (!hasPlugin) {
+    app.manualSteps.push(describeMissingPlugin(backend));
+  } else if (has(POLICY_MODULE) || replaceAllowAll(app, backend)) {
+    app.manualSteps.push(...listSettings(app));
+  } else {
+    app.manualSteps.push(describeOwnPolicy(backend, has(ALLOW_ALL)));
+  }
+  writeRoles(app, roles);
+}
+
+function replaceAllowAll(app: App, backend: Workspace): boolean {
+  const importer = only(backend.findImporters(ALLOW_ALL));
+  if (!importer || !backend.sources.includes(importer)) {
+    return false;
+  }
+  // The file may already have the lines that add Promotions.
+  const source = new Source(importer.file, app.read(importer.file));
+  const literal = only(source.findImports(ALLOW_ALL));
+  if (literal) {
+    const at = literal.start! + 1;
+    const text = splice(source.text, at, POLICY_MODULE, ALLOW_ALL.length);
+    app.write(source.file, text);
+  }
+  return literal !== undefined;
+}
+
+function describeMissingPlugin(backend: Workspace): string {
+  const add = `yarn --cwd ${backend.folder} add ${PERMISSION_PLUGIN}`;
+  return [
+    `The backend has no permission plugin, so every user can do everything in Promotions. To protect production:`,
+    ...(backend.dependsOn(PERMISSION_PLUGIN)
+      ? []
+      : [`- Run \`${add}\`, with the version of your Backstage release.`]),
+    '- Add these lines to the backend. The policy allows everything in other plugins.',
+    indented(`${formatAdd(PERMISSION_PLUGIN)}\n${formatAdd(POLICY_MODULE)}`),
+    '- Only then, set this in the configuration. Without those lines, it breaks the catalog.',
+    indented(stringify({ permission: { enabled: true } })),
+  ].join('\n');
+}
+
+function describeOwnPolicy(backend: Workspace, hasAllowAll: boolean): string {
+  const files = backend.findImporters(ALLOW_ALL).map(({ file }) => file);
+  return hasAllowAll
+    ? `Every user can do everything in Promotions until you replace the allow-all policy. Remove ${ALLOW_ALL} from ${
+        files.join(' and ') || backend.file
+      }, and add:\n${indented(formatAdd(POLICY_MODULE))}`
+    : `Your permission policy was not changed, so it also decides who can promote. Call createPromotionsPolicy from it, as "With your own policy" in docs/reference/access.md shows.`;
+}
+
+/** Lists the settings without which the recommended policy has no effect, or locks the user out. */
+function listSettings(app: App): string[] {
+  const disabling = readDeployedConfigs(app).filter(({ file, config }) => {
+    const { enabled = file !== APP_CONFIG } = config.permission ?? {};
+    return enabled !== true;
+  });
+  const guest = readAppConfig(app).auth?.providers?.guest;
+  return [
+    ...disabling.map(
+      ({ file }) =>
+        `Make sure that permission.enabled is true in ${file}. Otherwise, every user can do everything in Promotions.`,
+    ),
+    ...(guest && !guest.userEntityRef
+      ? [
+          `To promote as the guest, set auth.providers.guest.userEntityRef in ${APP_CONFIG} to a user who owns the component, such as user:default/guest.`,
+        ]
+      : []),
+  ];
+}

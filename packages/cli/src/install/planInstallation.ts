@@ -1,0 +1,83 @@
+import { APP_CONFIG } from '../generate/appConfig';
+import { App, UnsupportedAppError } from './App';
+import { addToBackend, isInBackend } from './backend';
+import { addOwnSection, Roles } from './configuration';
+import { checkDatabase } from './database';
+import { addToFrontend } from './frontend';
+import { updateImages } from './image';
+import {
+  addCommandLine,
+  addDependencies,
+  checkApp,
+  keepOwnDependencies,
+} from './manifests';
+import { BACKEND, PackageSet, selectModules } from './packages';
+import { setUpPermissions } from './permissions';
+import { vendorPackages } from './vendor';
+import { Workspace } from './Workspace';
+
+interface Choices {
+  modules?: string[];
+  roles: Roles;
+  policy: boolean;
+  vendor: boolean;
+}
+
+/**
+ * Records the edits and the manual steps in `app`. Each part either makes an edit
+ * that it is sure of, or leaves the file alone and adds a step.
+ *
+ * @throws UnsupportedAppError if nothing can be installed
+ */
+export function planInstallation(
+  app: App,
+  release: PackageSet,
+  { modules, roles, policy, vendor }: Choices,
+): { isUpgrade: boolean } {
+  checkApp(app);
+  const backend = requireWorkspace(app, 'backend');
+  const frontend = requireWorkspace(app, 'frontend');
+  // An upgrade keeps the modules and the policy that were chosen before.
+  const isUpgrade = isInBackend(app, backend, BACKEND);
+  const backendPackages = [
+    release.backend,
+    ...selectModules(release, modules ?? (isUpgrade ? [] : undefined)),
+  ];
+
+  if (!isUpgrade) {
+    checkDatabase(app);
+  }
+  const vendorFolder = vendor ? vendorPackages(app, release) : undefined;
+  keepOwnDependencies(app, release);
+  addDependencies(app, backend, release, backendPackages);
+  addDependencies(app, frontend, release, [release.frontend]);
+  addCommandLine(app, release);
+  const insertions = [
+    ...addToBackend(app, backend, backendPackages),
+    ...addToFrontend(app, frontend),
+  ];
+  for (const source of new Set(insertions.map(it => it.source))) {
+    app.write(source.file, source.apply(insertions));
+  }
+  if (policy && (!isUpgrade || Object.keys(roles).length > 0)) {
+    setUpPermissions(app, backend, roles);
+  }
+  addOwnSection(app);
+  updateImages(app, backend, vendorFolder);
+  if (app.changes().some(({ file }) => file === APP_CONFIG)) {
+    app.manualSteps.push(
+      `If production does not load ${APP_CONFIG}, as with many Helm charts, copy the keys \`promotions\` and \`permission.promotions\` into the configuration that it loads.`,
+    );
+  }
+  return { isUpgrade };
+}
+
+function requireWorkspace(app: App, role: 'frontend' | 'backend'): Workspace {
+  const workspace = Workspace.find(app, role);
+  if (!workspace) {
+    throw new UnsupportedAppError(
+      `The app does not have exactly one workspace with the role \`${role}\`. See "Install by hand" in docs/operations/install.md.`,
+    );
+  }
+  return workspace;
+}
