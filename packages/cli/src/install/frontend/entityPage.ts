@@ -50,7 +50,7 @@ export function entityPageParts(sources: Source[], folder: string): Part[] {
       imports: ['EntityPromotionsCard', 'mayHavePipeline'],
       jsx: `<EntitySwitch>
   <EntitySwitch.Case if={mayHavePipeline}>
-    <Grid item md={6} xs={12}>
+    <Grid item xs={12}>
       <EntityPromotionsCard />
     </Grid>
   </EntitySwitch.Case>
