@@ -8,7 +8,7 @@ import { cacheDir, fromRoot, root } from './lib/root.mjs';
 
 if (process.env.npm_config_user_agent?.startsWith('npm/')) {
   fail(
-    'npm leaves workspace versions in the package, which cannot be installed. Use: yarn release:pack',
+    'npm leaves workspace versions in the package, which cannot be installed. Use: npm run release:pack',
   );
 }
 if (!process.env.PROMOTIONS_BUILT) {

@@ -2,13 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LOCAL_LINK } from './readme.mjs';
 
-const REQUIRED_FIELDS = [
-  'name',
-  'version',
-  'description',
-  'license',
-  'repository',
-];
+const REQUIRED_FIELDS = ['name', 'version', 'description', 'license'];
 const DEPENDENCY_FIELDS = [
   'dependencies',
   'peerDependencies',
@@ -47,7 +41,7 @@ export function problemsOf(content) {
     ...(missing('README.md')
       ? []
       : [...read('README.md').matchAll(LOCAL_LINK)].map(
-          ([, , target]) => `README.md has a broken link: ${target}`,
+          ([, , , target]) => `README.md has a broken link: ${target}`,
         )),
   ];
 }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fromRoot } from '../root.mjs';
 
-/** The manifests of the published packages, each with its directory. */
+/** The manifests of the published packages, each with its directory and the name of its tarball. */
 export function publishedPackages() {
   const plugins = readdirSync(fromRoot('plugins')).map(
     entry => `plugins/${entry}`,
@@ -11,5 +11,6 @@ export function publishedPackages() {
       folder,
       ...JSON.parse(readFileSync(fromRoot(folder, 'package.json'), 'utf8')),
     }))
-    .filter(({ private: isPrivate }) => !isPrivate);
+    .filter(({ private: isPrivate }) => !isPrivate)
+    .map(each => ({ ...each, tarball: `${each.name.split('/')[1]}.tgz` }));
 }

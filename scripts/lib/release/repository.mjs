@@ -4,7 +4,7 @@ import { fromRoot, root } from '../root.mjs';
 
 /**
  * The repository's web URL, from the argument, the root package.json or the
- * origin remote.
+ * origin remote. A downloaded archive or a clone of a local folder has none.
  */
 export function repositoryOf(given) {
   const { repository } = JSON.parse(
@@ -12,11 +12,9 @@ export function repositoryOf(given) {
   );
   const address = given ?? repository?.url ?? origin();
   const url = address && browsable(address);
-  if (!url) {
+  if (given !== undefined && !url) {
     console.error(
-      `The packages need a repository URL, but ${
-        address ? `'${address}' is not a web URL` : 'none is configured'
-      }. Pass one: yarn release:pack --repository https://…`,
+      `'${given}' is not a web URL. Pass one: npm run release:pack -- --repository https://…`,
     );
     process.exit(1);
   }
