@@ -1,11 +1,14 @@
-// npm run release:pack -- [--repository <url>] [directory]
+// npm run release:pack -- [--bundles] [--repository <url>] [directory]
 //
 // Installs the dependencies, builds the published packages and packs each into a
 // tarball in the directory. Fails if a package would not work once installed.
+// --bundles adds the frontend and the backend as dynamic plugins.
 import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ensureInstalled } from './lib/install.mjs';
+import { bundleBackend } from './lib/release/bundles/backend.mjs';
+import { bundleFrontend } from './lib/release/bundles/frontend.mjs';
 import { problemsOf } from './lib/release/check.mjs';
 import { publishedPackages } from './lib/release/packages.mjs';
 import { withAddresses } from './lib/release/readme.mjs';
@@ -18,7 +21,7 @@ import { rememberTools, withTools } from './lib/tools.mjs';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { repository: { type: 'string' } },
+  options: { bundles: { type: 'boolean' }, repository: { type: 'string' } },
 });
 const target = resolve(positionals[0] ?? fromRoot('release'));
 const repository = repositoryOf(values.repository);
@@ -26,6 +29,12 @@ const repository = repositoryOf(values.repository);
 await withTools();
 
 const packages = publishedPackages();
+const bundles = values.bundles
+  ? [
+      { name: 'promotions-frontend', build: bundleFrontend },
+      { name: 'promotions-backend', build: bundleBackend },
+    ]
+  : [];
 const problems = [];
 mkdirSync(target, { recursive: true });
 await runSteps([
@@ -42,6 +51,10 @@ await runSteps([
     title: `Packing ${each.tarball}`,
     run: () => packPackage(each),
   })),
+  ...bundles.map(each => ({
+    title: `Bundling ${each.name}.tar.gz`,
+    run: () => packBundle(each),
+  })),
 ]);
 
 problems.forEach(problem => console.error(problem));
@@ -50,13 +63,12 @@ if (!repository) {
     'The READMEs in the packages have no links, because this clone has no web URL. To add them, pass -- --repository https://…',
   );
 }
-console.log(`${packages.length} packages in ${target}`);
+const andBundles = values.bundles ? ` and ${bundles.length} bundles` : '';
+console.log(`${packages.length} packages${andBundles} in ${target}`);
 process.exit(problems.length > 0 ? 1 : 0);
 
 async function packPackage({ name, folder, tarball }) {
-  const work = join(cacheDir, 'release');
-  rmSync(work, { recursive: true, force: true });
-  mkdirSync(work, { recursive: true });
+  const work = createWorkFolder();
   const packed = join(work, tarball);
   await yarn(['workspace', name, 'pack', '--out', packed], {
     PROMOTIONS_BUILT: '1',
@@ -66,4 +78,18 @@ async function packPackage({ name, folder, tarball }) {
   withAddresses(content, { folder, repository });
   problems.push(...problemsOf(content).map(problem => `${name}: ${problem}`));
   pack(content, join(target, tarball));
+}
+
+/** The extension keeps the bundles out of `*.tgz`, which is published to registries. */
+async function packBundle({ name, build }) {
+  const content = join(createWorkFolder(), name);
+  await build({ release: target, bundle: content });
+  pack(content, join(target, `${name}.tar.gz`));
+}
+
+function createWorkFolder() {
+  const work = join(cacheDir, 'release');
+  rmSync(work, { recursive: true, force: true });
+  mkdirSync(work, { recursive: true });
+  return work;
 }

@@ -23,11 +23,13 @@ jobs:
             echo "::error::The packages have version $version. Run yarn release:version, commit, and tag that commit."
             exit 1
           fi
-      - run: npm run release:pack
+      - run: npm run release:pack -- --bundles
       - uses: actions/upload-artifact@v4
         with:
           name: packages
-          path: release/*.tgz
+          path: |
+            release/*.tgz
+            release/*.tar.gz
 
   test:
     needs: pack
@@ -55,7 +57,7 @@ jobs:
       - uses: actions/download-artifact@v4
         with:
           name: packages
-      - run: gh release create "$GITHUB_REF_NAME" ./*.tgz --verify-tag --notes '' --prerelease="$IS_PRERELEASE"
+      - run: gh release create "$GITHUB_REF_NAME" ./*.tgz ./*.tar.gz --verify-tag --notes '' --prerelease="$IS_PRERELEASE"
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}

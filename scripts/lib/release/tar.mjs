@@ -7,7 +7,7 @@ export function unpack(file, folder) {
   return join(folder, 'package');
 }
 
-/** @param content - a directory returned by {@link unpack} */
+/** @param content - the directory, which is also the top level of the archive */
 export function pack(content, file) {
   execFileSync('tar', [
     '-czf',

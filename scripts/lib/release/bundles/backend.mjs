@@ -1,0 +1,119 @@
+import { readFileSync, realpathSync } from 'node:fs';
+import { cp, mkdir, rename, writeFile } from 'node:fs/promises';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { fromRoot, root } from '../../root.mjs';
+import { publishedPackages } from '../packages.mjs';
+import { unpack } from '../tar.mjs';
+import { findDependencies } from './dependencies.mjs';
+
+const BACKEND = '@promotions/backstage-plugin-promotions-backend';
+
+/** Every host has it, and it would add two copies of the TypeScript compiler. */
+const CONFIG_LOADER = '@backstage/config-loader';
+
+/** Source maps and type declarations. */
+const UNUSED_FILE = /\.(map|d\.[cm]?ts)$/;
+
+/**
+ * Assembles the backend and all its modules as one dynamic plugin, with a single
+ * `node_modules`. `backstage-cli package bundle` would install the dependencies
+ * once per module, and add copies of the packages that the host must provide.
+ *
+ * @param {string} folders.release - the folder with the packed packages
+ * @param {string} folders.bundle - the folder to create
+ */
+export async function bundleBackend({ release, bundle }) {
+  const packages = publishedPackages().map(each => ({
+    ...each,
+    path: realpathSync(fromRoot(each.folder)),
+  }));
+  const features = packages.filter(({ backstage }) =>
+    backstage.role.startsWith('backend-plugin'),
+  );
+  const backend = features.find(({ name }) => name === BACKEND);
+  const fromHost = Object.assign(
+    { [CONFIG_LOADER]: backend.dependencies[CONFIG_LOADER] },
+    ...features.map(each => each.peerDependencies),
+  );
+  const folders = findDependencies(
+    features.map(each => each.path),
+    name => name in fromHost || name.startsWith('@types/'),
+  );
+
+  const own = packages.filter(each => folders.includes(each.path));
+  const installed = name => join(bundle, 'node_modules', name);
+  for (const { name, tarball } of own) {
+    await mkdir(dirname(installed(name)), { recursive: true });
+    await rename(unpack(join(release, tarball), bundle), installed(name));
+  }
+  for (const folder of folders.filter(it => !own.some(p => p.path === it))) {
+    // Keep the nesting, so that each package resolves the same versions as here.
+    const parent = own.find(({ path }) => folder.startsWith(path + sep));
+    await copyPackage(
+      folder,
+      parent
+        ? join(installed(parent.name), relative(parent.path, folder))
+        : join(bundle, relative(realpathSync(root), folder)),
+    );
+  }
+
+  // The backend finds its migrations and version with `resolvePackagePath`. The
+  // loader resolves that call to the bundle whose name adds `-dynamic`.
+  const { version, gitHead, license } = readManifest(installed(BACKEND));
+  for (const name of ['migrations', 'LICENSE']) {
+    await cp(join(installed(BACKEND), name), join(bundle, name), {
+      recursive: true,
+    });
+  }
+  await cp(new URL('entry.cjs', import.meta.url), join(bundle, 'entry.cjs'));
+  await writeJson(join(bundle, 'package.json'), {
+    name: `${BACKEND}-dynamic`,
+    version,
+    gitHead,
+    license,
+    main: 'entry.cjs',
+    backstage: { role: 'backend-plugin', pluginId: 'promotions' },
+    dependencies: Object.fromEntries(features.map(it => [it.name, version])),
+    bundleDependencies: true,
+    peerDependencies: fromHost,
+  });
+  // The loader reads this file to keep the secrets of the configuration out of the log.
+  await writeJson(join(bundle, 'dist/.config-schema.json'), {
+    backstageConfigSchemaVersion: 1,
+    schemas: own.flatMap(({ name }) => readSchemas(installed(name))),
+  });
+}
+
+function copyPackage(source, destination) {
+  return cp(source, destination, {
+    recursive: true,
+    filter: path => {
+      if (path.endsWith('.node')) {
+        throw new Error(
+          `${path} is a native module, which would tie the bundle to this platform.`,
+        );
+      }
+      return basename(path) !== 'node_modules' && !UNUSED_FILE.test(path);
+    },
+  });
+}
+
+function readSchemas(folder) {
+  const { name, configSchema } = readManifest(folder);
+  return configSchema
+    ? [{ packageName: name, value: readJson(join(folder, configSchema)) }]
+    : [];
+}
+
+function readManifest(folder) {
+  return readJson(join(folder, 'package.json'));
+}
+
+function readJson(file) {
+  return JSON.parse(readFileSync(file, 'utf8'));
+}
+
+async function writeJson(file, value) {
+  await mkdir(dirname(file), { recursive: true });
+  await writeFile(file, `${JSON.stringify(value, null, 2)}\n`);
+}
