@@ -71,6 +71,7 @@ nav:
       - Use a proxy or private CA: operations/network.md
       - Back up and restore: operations/database.md
       - Restart and run replicas: operations/scaling.md
+      - Add Promotions to a prebuilt image: operations/prebuilt-images.md
       - Run Promotions in its own backend: operations/own-backend.md
       - Monitor: operations/monitoring.md
       - Check performance figures: operations/performance.md

@@ -16,7 +16,7 @@ jobs:
       fail-fast: false
       matrix:
         stages:
-          - installation other-apps from-git mcp
+          - installation other-apps from-git mcp dynamic
           - yarn-test more-e2e argocd argocd-api
           - upgrade slow postgres bad-days all-faults
     uses: ./.github/workflows/suite.yml

@@ -269,6 +269,10 @@ export const suites = {
       programs: ['git'],
     },
     mcp: { command: typescript('tests/installation/mcp.ts') },
+    dynamic: {
+      command: typescript('tests/installation/dynamic/run.ts'),
+      programs: installation().programs,
+    },
     'from-git': installation('--git'),
     'more-e2e': e2e(),
     argocd: argoCdScenarios('argocd', 'release'),

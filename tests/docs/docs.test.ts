@@ -27,12 +27,15 @@ const PAGE_LANGUAGES: Record<string, string | undefined> = {
   'docs/guides/gitops-recipe.md': 'mermaid',
 };
 
-/** `tests/permissions` runs its blocks with the RBAC plugin. */
-const RBAC_PAGE = 'docs/integrations/rbac.md';
+/** Pages that configure other plugins. Other tests run their blocks with those. */
+const TESTED_ELSEWHERE = [
+  'docs/integrations/rbac.md', // tests/permissions
+  'docs/operations/prebuilt-images.md', // tests/installation/dynamic
+];
 
 const pages = readPages();
 const blocks = pages
-  .filter(({ name }) => name !== RBAC_PAGE)
+  .filter(({ name }) => !TESTED_ELSEWHERE.includes(name))
   .flatMap(page => page.blocks);
 const blocksIn = (language: string) =>
   blocks
