@@ -11,6 +11,7 @@ import {
   PromotionsApi,
   PromotionsClient,
 } from '@promotions/backstage-plugin-promotions-common';
+import { removeRepeatedStyles } from './ui/removeRepeatedStyles';
 
 /**
  * Client for the Promotions REST API.
@@ -33,8 +34,11 @@ export const promotionsFleetApiRef = createApiRef<FleetApi>({
 /** Backend client that sends the credentials of the signed-in user. */
 const client = {
   deps: { discoveryApi: discoveryApiRef, fetchApi: fetchApiRef },
-  factory: (apis: { discoveryApi: DiscoveryApi; fetchApi: FetchApi }) =>
-    new PromotionsClient(apis),
+  factory(apis: { discoveryApi: DiscoveryApi; fetchApi: FetchApi }) {
+    // Every page and card needs a client, in both frontend systems.
+    removeRepeatedStyles();
+    return new PromotionsClient(apis);
+  },
 };
 
 export const promotionsApiFactory = createApiFactory({
