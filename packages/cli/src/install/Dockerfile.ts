@@ -42,6 +42,7 @@ export function parseStages(text: string): Stage[] {
 
 /** What a COPY instruction copies. Paths have no `./` and no trailing slash. */
 export interface Copy {
+  instruction: Instruction;
   /** The name of the stage. Absent for the build context. */
   from?: string;
   sources: string[];
@@ -51,10 +52,16 @@ export interface Copy {
 export function listCopies(instructions: Instruction[]): Copy[] {
   return instructions
     .filter(({ name }) => name === 'COPY' || name === 'ADD')
-    .map(({ args }) => {
+    .map(instruction => {
+      const { args } = instruction;
       const paths = operandsOf(args.replace(/[[\]",]/g, ' ')).map(normalize);
       const from = /--from=(\S+)/.exec(args)?.[1];
-      return { from, sources: paths.slice(0, -1), target: paths.at(-1) ?? '' };
+      return {
+        instruction,
+        from,
+        sources: paths.slice(0, -1),
+        target: paths.at(-1) ?? '',
+      };
     });
 }
 

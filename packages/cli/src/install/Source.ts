@@ -35,17 +35,17 @@ export class Source {
 
   /** Returns the module's name in each `import`, `export … from` or `require`. */
   findImports(module: string): StringLiteral[] {
-    if (!this.text.includes(module)) {
-      return [];
-    }
+    return this.text.includes(module)
+      ? this.listImports().filter(({ value }) => value === module)
+      : [];
+  }
+
+  listImports(): StringLiteral[] {
     return this.all('StringLiteral').filter(literal => {
       const parent = this.parentOf(literal)!;
-      return (
-        literal.value === module &&
-        (parent.type === 'CallExpression'
-          ? /^(import|require)$/.test(this.textOf(parent.callee))
-          : 'source' in parent)
-      );
+      return parent.type === 'CallExpression'
+        ? /^(import|require)$/.test(this.textOf(parent.callee))
+        : 'source' in parent;
     });
   }
 

@@ -64,6 +64,26 @@ export class Workspace {
     return this.#sources;
   }
 
+  /** Returns the files that `src/index` imports at any depth, or all if there is no such file. */
+  listUsedSources(): Source[] {
+    const resolve = (path: string) =>
+      this.sources.filter(({ file }) =>
+        [path, `${path}/index`].includes(file.replace(/\.\w+$/, '')),
+      );
+    const used = new Set(resolve(`${this.folder}/src`));
+    for (const source of used) {
+      source
+        .listImports()
+        .filter(({ value }) => value.startsWith('.'))
+        .map(({ value }) =>
+          posix.join(source.file, '..', value.replace(/\.[jt]sx?$|\/$/, '')),
+        )
+        .flatMap(resolve)
+        .forEach(imported => used.add(imported));
+    }
+    return used.size > 0 ? [...used] : this.sources;
+  }
+
   /** Returns this package, and then the repository's packages that it depends on. */
   withDependencies(): Workspace[] {
     const found = new Set<Workspace>([this]);

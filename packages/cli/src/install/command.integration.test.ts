@@ -84,7 +84,10 @@ it.each(Object.keys(TEMPLATES) as Array<keyof typeof TEMPLATES>)(
     );
     const isOld = kind.includes('old frontend');
     expect(read(APP).includes('element={<PromotionsPage />}')).toBe(isOld);
-    expect(stdout.split('Next steps:')[1]).not.toContain('packages/app');
+    // The oldest new frontend system lists only the pages that have a nav item.
+    expect(stdout.split('Next steps:')[1].includes('packages/app')).toBe(
+      kind === 'oldest',
+    );
     expect(stdout).toContain(`  -   import('${ALLOW_ALL}'),\n`);
     expect(
       await runCli(['validate', CONFIG], { cwd: folders.root }),
@@ -206,7 +209,8 @@ describe('in a current app', () => {
       'api',
       checkout,
       '--merge-into',
-      join(folders.root, CONFIG),
+      // The file that version 1.3 created.
+      join(folders.root, 'app-config.promotions.yaml'),
     );
 
     expect([known.code, added.code, outside.code]).toEqual([0, 0, 0]);
@@ -446,7 +450,12 @@ async function main() {
       "'a'",
       'plugin-search-backend in',
     ],
-    [CONFIG, 'client: better-sqlite3', 'client: mysql2', 'needs PostgreSQL'],
+    [
+      'app-config.production.yaml',
+      'client: pg',
+      'client: mysql2',
+      'needs PostgreSQL',
+    ],
     [CONFIG, 'app:', 'app: [', 'app-config.yaml is invalid'],
     ['backstage.json', /1\.\d+/, '1.45', 'needs Backstage 1.46'],
   ])('changes nothing if %s lacks %s', async (file, from, to, cause) => {

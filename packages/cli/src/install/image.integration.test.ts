@@ -12,21 +12,20 @@ function useYarn1() {
   write('yarn.lock', '# yarn lockfile v1\n');
 }
 
-/** A multi-stage build that copies no `.yarn`, with `copy` where the packed files must arrive. */
-const multiStage = (copy = '') => `FROM node:24 AS packages
+/** A multi-stage build that copies no `.yarn`, with a line after each copy of yarn.lock. */
+const multiStage = (first = '', last = '') => `FROM node:24 AS packages
 WORKDIR /app
-COPY package.json yarn.lock ./
+COPY package.json yarn.lock ./${first}
 FROM node:24 AS build
-RUN apk add yarn && yarn config set a b
 COPY --from=packages /app .
-${copy}RUN --mount=type=cache,target=/cache \\
-    # Not yarn tsc
-    yarn --frozen-lockfile
-RUN yarn --cwd packages/backend build
+RUN ./install.sh && yarn --cwd packages/backend build
 FROM node:24
 RUN apk add git
-COPY --from=build /app/yarn.lock /app/package.json ./
-${copy}RUN tar xzf skeleton.tar.gz && yarn install --production
+COPY --from=build \\
+    # The lockfile.
+    /app/yarn.lock /srv/yarn.lock${last}
+USER node
+RUN yarn install --production
 `;
 
 beforeEach(() => createApp());
@@ -35,6 +34,7 @@ describe('the packed files', () => {
   it.each([
     `FROM ubi9 AS base
 COPY $SOURCE/.yarn ./.yarn
+COPY $SOURCE/yarn.lock ./
 FROM base AS deps
 RUN "$YARN" install --immutable
 FROM deps
@@ -42,12 +42,14 @@ RUN git --version && node "$YARN" workspaces focus --all
 CMD node packages/backend`,
     `FROM node:24 AS packages
 WORKDIR /app
+COPY yarn.lock ./
 COPY .yarn/ ./.yarn
 FROM node:24 AS build
 COPY --from=packages /app .
 RUN yarn install
 FROM node:24
 COPY --from=build /app/.yarn ./.yarn
+COPY --from=build /app/yarn.lock ./
 RUN git --version && yarn workspaces focus
 CMD node packages/backend`,
   ])('need no edit of a build that copies .yarn: %#', async dockerfile => {
@@ -64,7 +66,21 @@ CMD node packages/backend`,
     await install();
 
     expect(read('docker/Containerfile')).toBe(
-      multiStage('COPY vendor/promotions ./vendor/promotions\n'),
+      multiStage(
+        '\nCOPY vendor/promotions ./vendor/promotions',
+        '\nCOPY --chown=node vendor/promotions /srv/vendor/promotions',
+      ),
+    );
+  });
+
+  it("are copied in the frontend's image too, for the user that runs Yarn", async () => {
+    const file = 'packages/app/Dockerfile';
+    const copy = 'COPY --chown=1:1 package.json yarn.lock ./\n';
+    write(file, `FROM node:24\n${copy}RUN yarn\n`);
+    await install();
+
+    expect(read(file)).toContain(
+      `${copy}COPY --chown=1:1 .yarn/patches/promotions ./.yarn/patches/promotions\nRUN`,
     );
   });
 
@@ -107,7 +123,7 @@ CMD node packages/backend`,
     write(DOCKERFILE, dockerfile);
 
     expect(await installAndListSteps()).toMatch(
-      /before `RUN yarn --frozen-lockfile`.*\n +COPY .yarn\/patches\/promotions /,
+      /Dockerfile after line 3.*\n +COPY .yarn\/patches\/promotions /,
     );
     expect(read(DOCKERFILE)).toBe(dockerfile);
   });
@@ -173,7 +189,7 @@ describe('git', () => {
       'RUN microdnf install -y git-core',
     ],
     ['wolfi-base\nRUN apk add nodejs', 'RUN apk add --no-cache git'],
-    ['gcr.io/distroless/nodejs24', 'A distroless image needs another base'],
+    ['gcr.io/distroless/nodejs24', 'needs another base'],
   ])('is left to the user in an image from %j', async (base, step) => {
     edit(DOCKERFILE, /$/, `FROM ${base}\n`);
     const dockerfile = read(DOCKERFILE);

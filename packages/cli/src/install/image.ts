@@ -14,10 +14,6 @@ import { Workspace } from './Workspace';
 const DOCKERFILE =
   /(^|[./])(dockerfile|containerfile)(\.(?!dockerignore|md)[^/]+)?$/i;
 
-/** Matches `yarn`, `yarn install` and `yarn workspaces focus`, also as `"$YARN"`. */
-const YARN_INSTALL =
-  /(^|[\s/])"?\$?\{?yarn[\w.-]*\}?"?( --[\w-]+( \d+)?)*( install| workspaces focus| ?(&&|;|$))/i;
-
 const GIT_COMMANDS = {
   'apt-get':
     'apt-get update && apt-get install -y --no-install-recommends git ca-certificates',
@@ -32,26 +28,27 @@ const WITHOUT_GIT =
 /** @param vendorFolder - absent if Yarn gets the packages from a registry or git */
 export function updateImages(
   app: App,
-  backend: Workspace,
+  { backend, frontend }: Record<'backend' | 'frontend', Workspace>,
   vendorFolder?: string,
 ): void {
   // Software templates and other services have Dockerfiles too.
-  const files = app
-    .files()
-    .filter(
-      file => DOCKERFILE.test(file) && app.read(file).includes(backend.folder),
+  const builds = (file: string, { folder }: Workspace) =>
+    posix.dirname(file) === folder || app.read(file).includes(folder);
+  const all = app.files().filter(file => DOCKERFILE.test(file));
+  const ofBackend = all.filter(file => builds(file, backend));
+  if (vendorFolder) {
+    const ofApp = all.filter(
+      file =>
+        !file.includes('/') || builds(file, backend) || builds(file, frontend),
     );
-  for (const file of files) {
-    if (vendorFolder) {
+    for (const file of ofApp) {
       copyPackages(app, file, vendorFolder);
       includeInContext(app, `${file}.dockerignore`, vendorFolder);
     }
-    installGit(app, file);
-  }
-  if (vendorFolder) {
     includeInContext(app, '.dockerignore', vendorFolder);
   }
-  if (files.length === 0) {
+  ofBackend.forEach(file => installGit(app, file));
+  if (ofBackend.length === 0) {
     const packages = vendorFolder
       ? `Its build must have ${vendorFolder} when Yarn installs the dependencies. `
       : '';
@@ -61,45 +58,54 @@ export function updateImages(
   }
 }
 
-/** Makes the packed files available to each instruction that installs the dependencies. */
+/** Copies the packed files wherever the build copies yarn.lock, which refers to them. */
 function copyPackages(app: App, file: string, folder: string): void {
-  let text = app.read(file);
-  const stages = parseStages(text);
-  const lacking = stages.flatMap(({ instructions }) => {
-    const index = instructions.findIndex(isYarnInstall);
-    const earlier = instructions.slice(0, index);
-    return index < 0 || hasFolder(earlier, folder, stages)
-      ? []
-      : instructions[index];
-  });
-  const isContextTheApp = stages
+  const isContextTheApp = parseStages(app.read(file))
     .flatMap(({ instructions }) => listCopies(instructions))
     .some(({ from, sources }) => !from && sources.includes('yarn.lock'));
-  const line = `COPY ${folder} ./${folder}`;
-  for (const { args, start } of [...new Set(lacking)].reverse()) {
-    if (isContextTheApp && !/\bcd |--cwd/.test(args)) {
-      text = splice(text, start, `${line}\n`);
-    } else {
+  // Each edit can also serve the later stages, so they are parsed again.
+  for (const index of parseStages(app.read(file)).keys()) {
+    const text = app.read(file);
+    const missing = findMissingCopy(parseStages(text), index, folder);
+    if (missing && isContextTheApp) {
+      app.write(file, splice(text, missing.at, `\n${missing.line}`));
+    } else if (missing) {
+      const line = text.slice(0, missing.at).split('\n').length;
       app.manualSteps.push(
-        `Before the next build of ${file}, copy the packed files next to yarn.lock, before \`RUN ${args.replace(
-          /^(--\S+ )*/,
-          '',
-        )}\`. Adjust the paths to your build context:\n  ${line}`,
+        `Before the next build, add this to ${file} after line ${line}, and adjust the first path to your build context:\n  ${missing.line}`,
       );
     }
   }
-  app.write(file, text);
 }
 
-function isYarnInstall({ name, args }: Instruction): boolean {
-  // `apk add yarn` installs Yarn itself, so only the start of a command counts.
-  return (
-    name === 'RUN' &&
-    args
-      .split(/&&|;/)
-      .map(it => it.trim().replace(/^((--\S+|\w+=\S+|node|corepack) )*/, ''))
-      .some(command => YARN_INSTALL.exec(command)?.index === 0)
+/** Returns the COPY that a stage needs, if it can run a command with yarn.lock but without the folder. */
+function findMissingCopy(stages: Stage[], index: number, folder: string) {
+  const { instructions } = stages[index];
+  const lockfile = listCopies(instructions).find(({ sources }) =>
+    sources.some(source => posix.basename(source) === 'yarn.lock'),
   );
+  if (!lockfile) {
+    return undefined;
+  }
+  const { instruction, target } = lockfile;
+  const run = instructions.find(
+    it => it.name === 'RUN' && it.start > instruction.start,
+  );
+  const earlier = instructions.filter(it => !run || it.start < run.start);
+  const isUnused = !run && index === stages.length - 1;
+  if (isUnused || hasFolder(earlier, folder, stages)) {
+    return undefined;
+  }
+  // Yarn writes to `.yarn`, so that folder must not belong to root.
+  const owner =
+    /--chown=(\S+)/.exec(instruction.args)?.[1] ??
+    earlier.findLast(({ name }) => name === 'USER')?.args;
+  const chown = owner ? `--chown=${owner} ` : '';
+  const directory = target.replace(/\/?yarn\.lock$/, '') || '.';
+  return {
+    at: instruction.end,
+    line: `COPY ${chown}${folder} ${directory}/${folder}`,
+  };
 }
 
 /** Whether the instructions copy the folder, a parent of it, or a whole stage that has it. */
@@ -168,13 +174,17 @@ function installGit(app: App, file: string): void {
       return;
     }
   }
-  const [manager, command] =
-    Object.entries(GIT_COMMANDS).find(([name]) =>
-      runs.some(({ args }) => args.split(' ').includes(name)),
-    ) ?? [];
+  const managers = Object.entries(GIT_COMMANDS);
+  const used = managers.find(([name]) =>
+    runs.some(({ args }) => args.split(' ').includes(name)),
+  );
+  const lines = (used ? [used] : managers).map(([, it]) => `\n  RUN ${it}`);
+  const choice = used
+    ? 'Add this where the user is root:'
+    : 'Add the line for its package manager where the user is root. A distroless image has none, and needs another base.';
   app.manualSteps.push(
-    manager
-      ? `Unless its base image has git, add this to the last stage of ${file}, next to its other ${manager} commands. ${WITHOUT_GIT}\n  RUN ${command}`
-      : `Unless its base image has git, add git to the last stage of ${file}, as "Add git" in docs/operations/prebuilt-images.md shows. A distroless image needs another base. ${WITHOUT_GIT}`,
+    `Add git to the last stage of ${file}, unless its base image has it. ${WITHOUT_GIT} ${choice}${lines.join(
+      '',
+    )}`,
   );
 }

@@ -69,6 +69,23 @@ it('names the file if another package has the allow-all policy', async () => {
   expect(read(INDEX)).not.toContain(POLICY);
 });
 
+it('keeps the allow-all policy if only some environments use it', async () => {
+  edit(INDEX, `import('${ALLOW_ALL}')`, "isLocal ? $& : import('./policy')");
+
+  expect(await installAndListSteps()).toContain(
+    'If production has a policy of your own',
+  );
+  expect(read(INDEX)).not.toContain(POLICY);
+});
+
+it('lists an unfinished step again in a second run', async () => {
+  edit(INDEX, ALLOW_ALL, '@backstage-community/plugin-rbac-backend');
+  edit(CONFIG, '  enabled: true', '  enabled: false');
+  await install();
+
+  expect((await install()).stdout).toMatch(/RBAC plugin[^]*enabled is true/);
+});
+
 it('names each file that may turn permissions off', async () => {
   edit(CONFIG, '  enabled: true', '  enabled: false');
   write('app-config.production.yaml', 'permission:\n  enabled: ${AUTHZ}\n');

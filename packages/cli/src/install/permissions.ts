@@ -1,3 +1,4 @@
+import type { Node } from '@babel/types';
 import { stringify } from 'yaml';
 import { APP_CONFIG } from '../generate/appConfig';
 import { App } from './App';
@@ -27,37 +28,36 @@ const RBAC_PLUGINS = {
 /**
  * Protects Promotions without changing what users can do in other plugins. A
  * backend has one policy, so only the allow-all policy is replaced.
+ *
+ * @param roles - absent to list the steps without editing a file
  */
-export function setUpPermissions(app: App, backend: Workspace, roles: Roles) {
+export function setUpPermissions(app: App, backend: Workspace, roles?: Roles) {
   const has = (name: string) => isInBackend(app, backend, name);
   const rbac = Object.entries(RBAC_PLUGINS).find(([name]) => has(name));
-  if (rbac) {
-    const unused =
-      Object.keys(roles).length > 0
-        ? ' The roles that you passed are only for the recommended policy, and were not saved.'
-        : '';
-    app.manualSteps.push(
-      `Your RBAC plugin decides who can use Promotions. Add \`promotions\` to ${rbac[1]}, and grant its permissions as in docs/integrations/rbac.md.${unused}`,
-    );
-    return;
-  }
   // An app cannot run with permissions on and without the plugin, so it then
   // gets the plugin from a package that is not in this repository.
   const hasPlugin =
+    rbac ||
     has(PERMISSION_PLUGIN) ||
     readDeployedConfigs(app).some(
       ({ config }) => config.permission?.enabled === true,
     );
   if (!hasPlugin) {
     app.manualSteps.push(describeMissingPlugin(backend));
-  } else if (has(POLICY_MODULE) || replaceAllowAll(app, backend)) {
-    app.manualSteps.push(...listSettings(app));
+  } else if (rbac) {
+    app.manualSteps.push(describeRbac(rbac[1], roles), ...listDisabling(app));
+  } else if (has(POLICY_MODULE) || (roles && replaceAllowAll(app, backend))) {
+    app.manualSteps.push(...listDisabling(app), ...listGuestStep(app));
   } else {
-    app.manualSteps.push(describeOwnPolicy(backend, has(ALLOW_ALL)));
+    const step = describeOwnPolicy(backend, has(ALLOW_ALL));
+    app.manualSteps.push(step, ...listDisabling(app));
   }
-  writeRoles(app, roles);
+  if (roles && !rbac) {
+    writeRoles(app, roles);
+  }
 }
 
+/** Replaces it only if the backend always adds it. Otherwise, production may have another policy. */
 function replaceAllowAll(app: App, backend: Workspace): boolean {
   const importer = only(backend.findImporters(ALLOW_ALL));
   if (!importer || !backend.sources.includes(importer)) {
@@ -66,12 +66,32 @@ function replaceAllowAll(app: App, backend: Workspace): boolean {
   // The file may already have the lines that add Promotions.
   const source = new Source(importer.file, app.read(importer.file));
   const literal = only(source.findImports(ALLOW_ALL));
-  if (literal) {
-    const at = literal.start! + 1;
-    const text = splice(source.text, at, POLICY_MODULE, ALLOW_ALL.length);
-    app.write(source.file, text);
+  if (!literal || isConditional(source, literal)) {
+    return false;
   }
-  return literal !== undefined;
+  const at = literal.start! + 1;
+  app.write(
+    source.file,
+    splice(source.text, at, POLICY_MODULE, ALLOW_ALL.length),
+  );
+  return true;
+}
+
+function isConditional(source: Source, node: Node): boolean {
+  const parent = source.parentOf(node);
+  return (
+    parent !== undefined &&
+    (/^(If|Switch|Conditional|Logical)/.test(parent.type) ||
+      isConditional(source, parent))
+  );
+}
+
+function describeRbac(key: string, roles: Roles = {}): string {
+  const unused =
+    Object.keys(roles).length > 0
+      ? ' The roles that you passed are only for the recommended policy, and were not saved.'
+      : '';
+  return `Your RBAC plugin decides who can use Promotions. Add \`promotions\` to ${key}, and grant its permissions as in docs/integrations/rbac.md.${unused}`;
 }
 
 function describeMissingPlugin(backend: Workspace): string {
@@ -89,30 +109,39 @@ function describeMissingPlugin(backend: Workspace): string {
 }
 
 function describeOwnPolicy(backend: Workspace, hasAllowAll: boolean): string {
+  const call =
+    'Call createPromotionsPolicy from it, as "With your own policy" in docs/reference/access.md shows.';
+  if (!hasAllowAll) {
+    return `Your permission policy was not changed, so it also decides who can promote. ${call}`;
+  }
   const files = backend.findImporters(ALLOW_ALL).map(({ file }) => file);
-  return hasAllowAll
-    ? `Every user can do everything in Promotions until you replace the allow-all policy. Remove ${ALLOW_ALL} from ${
-        files.join(' and ') || backend.file
-      }, and add:\n${indented(formatAdd(POLICY_MODULE))}`
-    : `Your permission policy was not changed, so it also decides who can promote. Call createPromotionsPolicy from it, as "With your own policy" in docs/reference/access.md shows.`;
+  return [
+    `With the allow-all policy, every user can do everything in Promotions. Remove ${ALLOW_ALL} from ${
+      files.join(' and ') || backend.file
+    }, and add this in its place:`,
+    indented(formatAdd(POLICY_MODULE)),
+    `If production has a policy of your own, keep that one. ${call}`,
+  ].join('\n');
 }
 
-/** Lists the settings without which the recommended policy has no effect, or locks the user out. */
-function listSettings(app: App): string[] {
-  const disabling = readDeployedConfigs(app).filter(({ file, config }) => {
-    const { enabled = file !== APP_CONFIG } = config.permission ?? {};
-    return enabled !== true;
-  });
-  const guest = readAppConfig(app).auth?.providers?.guest;
-  return [
-    ...disabling.map(
+/** Names the files that may turn permissions off. The second one inherits from the first. */
+function listDisabling(app: App): string[] {
+  return readDeployedConfigs(app)
+    .filter(
+      ({ file, config }) =>
+        (config.permission?.enabled ?? file !== APP_CONFIG) !== true,
+    )
+    .map(
       ({ file }) =>
         `Make sure that permission.enabled is true in ${file}. Otherwise, every user can do everything in Promotions.`,
-    ),
-    ...(guest && !guest.userEntityRef
-      ? [
-          `To promote as the guest, set auth.providers.guest.userEntityRef in ${APP_CONFIG} to a user who owns the component, such as user:default/guest.`,
-        ]
-      : []),
-  ];
+    );
+}
+
+function listGuestStep(app: App): string[] {
+  const guest = readAppConfig(app).auth?.providers?.guest;
+  return guest && !guest.userEntityRef
+    ? [
+        `To promote as the guest, set auth.providers.guest.userEntityRef in ${APP_CONFIG} to a user who owns the component, such as user:default/guest.`,
+      ]
+    : [];
 }

@@ -1,7 +1,7 @@
 import { APP_CONFIG } from '../generate/appConfig';
 import { App, UnsupportedAppError } from './App';
 import { addToBackend, isInBackend } from './backend';
-import { addOwnSection, Roles } from './configuration';
+import { addOwnSection, readAppConfig, Roles } from './configuration';
 import { checkDatabase } from './database';
 import { addToFrontend } from './frontend';
 import { updateImages } from './image';
@@ -44,9 +44,7 @@ export function planInstallation(
     ...selectModules(release, modules ?? (isUpgrade ? [] : undefined)),
   ];
 
-  if (!isUpgrade) {
-    checkDatabase(app);
-  }
+  checkDatabase(app, isUpgrade);
   const vendorFolder = vendor ? vendorPackages(app, release) : undefined;
   keepOwnDependencies(app, release);
   addDependencies(app, backend, release, backendPackages);
@@ -59,14 +57,19 @@ export function planInstallation(
   for (const source of new Set(insertions.map(it => it.source))) {
     app.write(source.file, source.apply(insertions));
   }
-  if (policy && (!isUpgrade || Object.keys(roles).length > 0)) {
-    setUpPermissions(app, backend, roles);
+  if (policy) {
+    const mayEdit = !isUpgrade || Object.keys(roles).length > 0;
+    setUpPermissions(app, backend, mayEdit ? roles : undefined);
   }
   addOwnSection(app);
-  updateImages(app, backend, vendorFolder);
+  updateImages(app, { backend, frontend }, vendorFolder);
   if (app.changes().some(({ file }) => file === APP_CONFIG)) {
+    const hasRoles = readAppConfig(app).permission?.promotions !== undefined;
+    const keys = hasRoles
+      ? '`promotions` and `permission.promotions`'
+      : '`promotions`';
     app.manualSteps.push(
-      `If production does not load ${APP_CONFIG}, as with many Helm charts, copy the keys \`promotions\` and \`permission.promotions\` into the configuration that it loads.`,
+      `If production does not load ${APP_CONFIG}, as with many Helm charts, copy ${keys} from it into the configuration that it loads.`,
     );
   }
   return { isUpgrade };

@@ -6,8 +6,8 @@ import { setEntries } from './manifests';
 import { PackageSet, PackedPackage } from './packages';
 
 /**
- * The folder for the packed files. Every image build must copy `.yarn`, and
- * Backstage's .gitignore keeps `patches`, so neither needs an edit.
+ * The folder for the packed files. Backstage's Dockerfiles copy `.yarn`, and its
+ * .gitignore keeps `patches`, so most apps need no edit of either.
  */
 const IN_YARN_FOLDER = '.yarn/patches/promotions';
 

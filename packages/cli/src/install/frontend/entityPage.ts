@@ -10,6 +10,7 @@ import {
 import { describePlace, Part } from './parts';
 
 const TAB = 'EntityLayout.Route';
+const CASE = 'EntitySwitch.Case';
 
 /** Whether the app lays out its entity pages in JSX, as the old frontend system does. */
 export function hasOwnEntityPage(sources: Source[]): boolean {
@@ -18,7 +19,7 @@ export function hasOwnEntityPage(sources: Source[]): boolean {
 
 /** Returns the tab and the card for the pages of components. */
 export function entityPageParts(sources: Source[], folder: string): Part[] {
-  const layouts = findComponentLayouts(sources);
+  const { layouts, isComplete } = findComponentLayouts(sources);
   const allTabs = findElements(sources, TAB);
   const cards = layouts.flatMap(it => findLastCard(it, sources) ?? []);
   const withoutCard =
@@ -38,13 +39,12 @@ export function entityPageParts(sources: Source[], folder: string): Part[] {
   <EntityPromotionsContent />
 </${TAB}>`,
       anchors: layouts.map(layout => childrenOf(layout, TAB).at(-1)!),
-      step:
-        layouts.length > 0
-          ? undefined
-          : `Add the tab to each layout for components in ${describePlace(
-              allTabs,
-              folder,
-            )}`,
+      step: isComplete
+        ? undefined
+        : `Add the tab to each layout for components that lacks it, in ${describePlace(
+            allTabs,
+            folder,
+          )}`,
     },
     {
       imports: ['EntityPromotionsCard', 'mayHavePipeline'],
@@ -68,14 +68,26 @@ export function entityPageParts(sources: Source[], folder: string): Part[] {
 }
 
 /** Follows the case `isKind('component')` to the elements that contain tabs. */
-function findComponentLayouts(sources: Source[]): Found[] {
-  const layouts = findElements(sources, 'EntitySwitch.Case')
-    .filter(it =>
+function findComponentLayouts(sources: Source[]) {
+  const reach = (starts: Found[]) => {
+    const found = starts.flatMap(start => findReachable(start, sources));
+    return [...new Map(found.map(it => [it.node, it])).values()];
+  };
+  const isLayout = (element: Found) => childrenOf(element, TAB).length > 0;
+  const reached = reach(
+    findElements(sources, CASE).filter(it =>
       /^isKind\(['"]component['"]\)$/i.test(attributeOf(it, 'if') ?? ''),
-    )
-    .flatMap(componentCase => findReachable(componentCase, sources))
-    .filter(element => childrenOf(element, TAB).length > 0);
-  return [...new Map(layouts.map(it => [it.node, it])).values()];
+    ),
+  );
+  const layouts = reached.filter(isLayout);
+  // The content of a tab has cases too. Each other case chooses a layout.
+  const inTabs = new Set(reach(layouts).map(({ node }) => node));
+  const isComplete =
+    layouts.length > 0 &&
+    reached
+      .filter(it => nameOf(it) === CASE && !inTabs.has(it.node))
+      .every(it => reach([it]).some(isLayout));
+  return { layouts, isComplete };
 }
 
 /** Finds the last element of the overview, if it is a grid that the card's JSX fits. */

@@ -84,9 +84,31 @@ export const entityPage = (
     const before = read(ENTITY_PAGE);
 
     expect(await installAndListSteps()).toContain(
-      `Add the tab to each layout for components in ${ENTITY_PAGE}`,
+      `for components that lacks it, in ${ENTITY_PAGE}`,
     );
     expect(read(ENTITY_PAGE)).toBe(before);
+  });
+
+  it('prints the step if it cannot follow one type of component', async () => {
+    edit(ENTITY_PAGE, '{serviceEntityPage}', '{pages.service}');
+
+    expect(await installAndListSteps()).toContain('Add the tab to each layout');
+    expect(
+      variablesWith(ENTITY_PAGE, '<EntityPromotionsContent />'),
+    ).toHaveLength(2);
+  });
+
+  it('ignores the files that a migrated app no longer imports', async () => {
+    const old = read(APP);
+    write(`${SOURCES}/App.legacy.tsx`, old);
+    write(
+      APP,
+      "import { createApp } from '@backstage/frontend-defaults';\nexport default createApp({ features: [] });\n",
+    );
+    await install();
+
+    expect(read(APP)).toContain('features: [promotionsPlugin]');
+    expect(read(`${SOURCES}/App.legacy.tsx`)).toBe(old);
   });
 
   it('adds the new plugin if only the routes are converted', async () => {
@@ -177,6 +199,8 @@ describe('on the new frontend system', () => {
   it('prints the step for a sidebar that picks its pages', async () => {
     edit(SIDEBAR, /\{nav\.rest.*/, '');
 
-    expect(await installAndListSteps()).toContain(`sidebar in ${SIDEBAR}`);
+    expect(await installAndListSteps()).toContain(
+      `add the entry in ${SIDEBAR}`,
+    );
   });
 });

@@ -46,7 +46,10 @@ export function addToFrontend(app: App, frontend: Workspace): Insertion[] {
  * system, even if it converts them to the new one. The converted plugin replaces
  * the new one, which has the same ID, so an app cannot mix the two.
  */
-function planFrontend(app: App, { sources, folder }: Workspace): Insertion[] {
+function planFrontend(app: App, owner: Workspace): Insertion[] {
+  const { folder } = owner;
+  // A migrated app may still have the files of its old frontend.
+  const sources = owner.listUsedSources();
   const hasRoutes = findElements(sources, 'FlatRoutes').length > 0;
   const isOld =
     (hasRoutes && hasOwnEntityPage(sources)) ||

@@ -4,14 +4,17 @@ import { describePlace, Part } from './parts';
 
 const LISTS = ['Sidebar', 'SidebarGroup', 'SidebarScrollWrapper'];
 
-/** Whether the app has a sidebar that does not list new pages by itself. */
+/** Whether the app has a sidebar that does not call `rest` for the pages that it does not name. */
 export function hasFixedSidebar(sources: Source[]): boolean {
   return findElements(sources, 'Sidebar').some(
-    ({ source }) =>
-      !source
-        .all('CallExpression')
-        .some(({ callee }) => source.textOf(callee).endsWith('.rest')),
+    ({ source }) => !calls(source, /\.rest$/),
   );
+}
+
+function calls(source: Source, callee: RegExp): boolean {
+  return source
+    .all('CallExpression')
+    .some(it => callee.test(source.textOf(it.callee)));
 }
 
 /** Returns the entry, for the end of the sidebar's longest list of links. */
@@ -24,13 +27,17 @@ export function sidebarPart(sources: Source[], folder: string): Part {
     .map(list => childrenOf(list, 'SidebarItem'))
     .sort((a, b) => b.length - a.length);
   // A single link is usually the settings or the search, and not the menu.
-  const hasMenu = links.length > 1;
+  // Whether `items` has our page depends on the version of Backstage.
+  const hasMenu = links.length > 1 && !calls(sidebar!.source, /^items\b/);
   return {
     imports: ['PromotionsSidebarItem'],
     jsx: '<PromotionsSidebarItem />',
     anchors: hasMenu ? links.slice(-1) : [],
     step: hasMenu
       ? undefined
-      : `Add the entry to the sidebar in ${describePlace(sidebars, folder)}`,
+      : `Unless the sidebar shows Promotions, add the entry in ${describePlace(
+          sidebars,
+          folder,
+        )}`,
   };
 }
