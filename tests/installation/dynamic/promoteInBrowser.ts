@@ -58,7 +58,12 @@ async function expectStyles(person: Person) {
     .first()
     .evaluate(button => getComputedStyle(button).borderRadius);
   assert.notEqual(radius, '0px');
-  // The owner in the app's header loses this layout if a stylesheet is repeated.
+  // A repeated stylesheet would move the app's logo, and the owner in its header.
+  const logo = person.page
+    .getByRole('navigation', { name: 'sidebar nav' })
+    .locator('svg')
+    .first();
+  assert.equal((await logo.boundingBox())?.x, 24);
   const display = await person.page
     .locator('[class*=HeaderMetadataUsers_single]')
     .evaluate(owner => getComputedStyle(owner).display);

@@ -24,7 +24,7 @@ export async function bundleFrontend({ bundle }) {
   });
   // The remote has replaced the package's own build, and must not be packed as that.
   await rm(dist, { recursive: true });
-  const script = new URL('removeRepeatedStyles.js', import.meta.url);
+  const script = new URL('disableRepeatedStyles.js', import.meta.url);
   await appendFile(join(bundle, ENTRY), `\n;${await readFile(script, 'utf8')}`);
   await cp(fromRoot('LICENSE'), join(bundle, 'LICENSE'));
   const manifest = {
