@@ -269,11 +269,12 @@ export const suites = {
       programs: ['git'],
     },
     mcp: { command: typescript('tests/installation/mcp.ts') },
+    'from-git': installation('--git'),
+    // Replaces the files in `release`, so it follows the stages that share them.
     dynamic: {
       command: typescript('tests/installation/dynamic/run.ts'),
       programs: installation().programs,
     },
-    'from-git': installation('--git'),
     'more-e2e': e2e(),
     argocd: argoCdScenarios('argocd', 'release'),
     'argocd-api': argoCdScenarios('argocd-api', 'api'),

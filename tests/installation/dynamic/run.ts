@@ -3,9 +3,10 @@
  * Promotions, with the manual's configuration, and promotes a version in a browser.
  * The backend loader is Backstage's own. The frontend loader is a stand-in.
  *
- *   npm test -- dynamic -- [--packed]
+ *   npm test -- dynamic -- [--packed] [newest]
  *
- * `--packed` reuses the bundles in `release`.
+ * `--packed` reuses the bundles in `release`. `newest` builds the image from
+ * the newest Backstage packages in the registry.
  */
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
@@ -28,7 +29,9 @@ async function main() {
       stdio: ['ignore', 'inherit', 'inherit'],
     });
   }
-  const app = await NewApp.create(APPS.current);
+  const app = await NewApp.create(
+    process.argv.includes('newest') ? APPS.newest : APPS.current,
+  );
   let image: PrebuiltImage | undefined;
   try {
     image = await PrebuiltImage.open(await buildImage(app));
