@@ -61,6 +61,10 @@ export class NewApp extends App {
     );
     creating.child.stdin?.end('shop\n');
     await creating;
+    // The generator accepts only the versions of Node.js that were current at its release.
+    if (kind.isUpdated) {
+      await app.#useNewestNode();
+    }
     app.#pinThirdPartyVersions();
     app.writeLocalConfig();
     for (const name of ['.', 'packages/app', 'packages/backend']) {
@@ -83,6 +87,17 @@ export class NewApp extends App {
   override async remove(): Promise<void> {
     this.registry.stop();
     await super.remove();
+  }
+
+  async #useNewestNode(): Promise<void> {
+    const { stdout } = await execute(
+      'npx',
+      ['--yes', '--package=node@latest', '--call', 'node -p process.execPath'],
+      { cwd: path.dirname(this.folder), env: this.environment },
+    );
+    const folder = path.dirname(stdout.trim());
+    this.environment.PATH = folder + path.delimiter + this.environment.PATH;
+    console.log(`Node.js ${await this.shell('node --version')}`);
   }
 
   #adjustDependencies(file: string, { without, isUpdated }: AppKind): void {

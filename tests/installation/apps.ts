@@ -7,7 +7,7 @@ export interface AppKind {
   oldFrontend: boolean;
   /** An unneeded dependency to remove, because registries lack its version. */
   without?: string;
-  /** Uses the newest versions in the registry, so its result can change without a commit. */
+  /** Uses the newest packages and Node.js in the registry, so its result can change without a commit. */
   isUpdated?: boolean;
   /** Is a release before 1.55. */
   isOlder?: boolean;
