@@ -1,5 +1,5 @@
 import { App, UnsupportedAppError } from './App';
-import { readAppConfig } from './configuration';
+import { discoversAll } from './configuration';
 import { BACKEND, hostPlugin, PackedPackage } from './packages';
 import { indented } from './report';
 import { Insertion, only, Source } from './Source';
@@ -11,7 +11,7 @@ const DEFAULTS = '@backstage/backend-defaults';
 export function isInBackend(app: App, backend: Workspace, name: string) {
   return (
     backend.imports(name) ||
-    (backend.dependsOn(name) && discoversAll(app, backend))
+    (backend.dependsOn(name) && loadsDependencies(app, backend))
   );
 }
 
@@ -30,7 +30,7 @@ export function addToBackend(
       );
     }
   }
-  if (missing.length === 0 || discoversAll(app, backend)) {
+  if (missing.length === 0 || loadsDependencies(app, backend)) {
     return [];
   }
   const start = only(backend.sources.flatMap(findStarts));
@@ -90,10 +90,8 @@ function isStart(callee: string, variable: string): boolean {
   return callee.replace(/\s/g, '') === `${variable}.start`;
 }
 
-function discoversAll(app: App, backend: Workspace): boolean {
-  return (
-    hasDiscovery(backend) && readAppConfig(app).backend?.packages === 'all'
-  );
+function loadsDependencies(app: App, backend: Workspace): boolean {
+  return hasDiscovery(backend) && discoversAll(app, 'backend');
 }
 
 function hasDiscovery(backend: Workspace): boolean {

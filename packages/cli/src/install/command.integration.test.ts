@@ -422,8 +422,19 @@ async function main() {
   });
 
   it.each([
-    [CONFIG, '  enabled: true', '  $include: a.yaml', 'Merge this into'],
-    [CONFIG, '  enabled: true', '  { enabled: true }', 'Merge this into'],
+    [
+      CONFIG,
+      '  enabled: true',
+      '  $include: a.yaml',
+      'Set permission.promotions in a.yaml:\n       promotions:',
+    ],
+    [DOCKERFILE, /node:\d+/, 'node:20', 'raise Node.js'],
+    [
+      CONFIG,
+      '  enabled: true',
+      '  { enabled: true }',
+      'Set permission.promotions in app-config.yaml',
+    ],
     [
       CONFIG,
       'client: better-sqlite3',

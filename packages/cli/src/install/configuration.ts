@@ -1,6 +1,8 @@
+import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { isMap, isNode, parse, parseDocument, stringify } from 'yaml';
 import { APP_CONFIG, GENERATED_HERE } from '../generate/appConfig';
+import { textAt, valueAt } from '../init/Manifests';
 import { App } from './App';
 import { indented } from './report';
 import { splice } from './Source';
@@ -25,8 +27,47 @@ interface AppConfig {
   promotions?: unknown;
 }
 
+/** Returns the file's values, with those of the files that it includes. */
 export function readAppConfig(app: App, file = APP_CONFIG): AppConfig {
+  const resolve = (value: unknown, from: string, chain: string[]): unknown => {
+    const include = findInclude(value, from);
+    if (include && app.has(include.file) && !chain.includes(include.id)) {
+      const included = valueAt(app.parse(include.file, parse), ...include.keys);
+      return resolve(included, include.file, [...chain, include.id]);
+    }
+    return value && typeof value === 'object' && !Array.isArray(value)
+      ? Object.fromEntries(
+          Object.entries(value).map(([key, it]) => [
+            key,
+            resolve(it, from, chain),
+          ]),
+        )
+      : value;
+  };
+  return resolve(readOwnValues(app, file), file, []) ?? {};
+}
+
+function readOwnValues(app: App, file = APP_CONFIG): AppConfig {
   return (app.has(file) && app.parse(file, parse)) || {};
+}
+
+/** Parses `$include: file#key.path`. */
+function findInclude(value: unknown, from: string) {
+  const [path, keys] = textAt(value, '$include')?.split('#') ?? [];
+  const file = path && posix.join(from, '..', path);
+  return file
+    ? { file, keys: keys?.split('.') ?? [], id: `${file}#${keys}` }
+    : undefined;
+}
+
+/** Names the file in which a key is set: the given one, or the one that it includes there. */
+export function locateKey(app: App, keys: string[], file = APP_CONFIG): string {
+  const values = readOwnValues(app, file);
+  const includes = [...keys, ''].flatMap(
+    (_, depth) =>
+      findInclude(valueAt(values, ...keys.slice(0, depth)), file) ?? [],
+  );
+  return includes.at(0)?.file ?? file;
 }
 
 /** Returns the two files that Backstage's own image loads. */
@@ -37,15 +78,22 @@ export function readDeployedConfigs(app: App) {
   }));
 }
 
+/** Whether the frontend or backend loads all its dependencies, in development and in production. */
+export function discoversAll(app: App, section: 'app' | 'backend'): boolean {
+  const [base, production = base] = readDeployedConfigs(app).map(
+    ({ config }) => config[section]?.packages,
+  );
+  return base === 'all' && production === 'all';
+}
+
 /**
  * Adds the section that `init` and `import` fill. It is no separate file, because
  * the backend does not start if an image or a chart omits an included file.
  */
 export function addOwnSection(app: App): void {
   if (app.has(APP_CONFIG) && readAppConfig(app).promotions === undefined) {
-    const section = { promotions: {} };
     const text = `${app.read(APP_CONFIG).trimEnd()}\n\n${GENERATED_HERE}\n`;
-    editConfig(app, text + stringify(section), section);
+    editConfig(app, text + stringify({ promotions: {} }), ['promotions'], {});
   }
 }
 
@@ -58,13 +106,15 @@ export function writeRoles(app: App, roles: Roles): void {
   };
   if (!isDeepStrictEqual(promotions, permission?.promotions)) {
     const text = app.has(APP_CONFIG) ? app.read(APP_CONFIG) : '';
-    editConfig(app, withPolicy(text, stringify({ promotions })), {
-      permission: { ...permission, promotions },
-    });
+    const edited = withPolicy(text, stringify({ promotions }));
+    editConfig(app, edited, ['permission', 'promotions'], promotions);
   }
   if (!promotions.admins?.length && !promotions.releaseManagers?.length) {
     app.manualSteps.push(
-      `List groups under permission.promotions in ${APP_CONFIG}. Without them, the recommended policy lets nobody manage freezes or override requirements.`,
+      `List groups under permission.promotions in ${locateKey(app, [
+        'permission',
+        'promotions',
+      ])}. Without them, the recommended policy lets nobody manage freezes or override requirements.`,
     );
   }
 }
@@ -89,24 +139,31 @@ function withPolicy(text: string, block: string): string {
     : splice(ended, end, added);
 }
 
-/** Uses the edited text only if it changes exactly the given sections. */
-function editConfig(app: App, text: string, sections: AppConfig): void {
+/** Uses the edited text only if it sets exactly the given key. */
+function editConfig(
+  app: App,
+  text: string,
+  keys: string[],
+  value: object,
+): void {
+  const nested = (within: unknown, [key, ...rest]: string[]): object =>
+    key
+      ? { ...Object(within), [key]: nested(valueAt(within, key), rest) }
+      : value;
   const edited = parseDocument(text);
-  const isIncluded = (section: unknown) => '$include' in Object(section);
-  const expected = { ...readAppConfig(app), ...sections };
+  // Backstage allows no key next to an include.
+  const file = locateKey(app, keys);
   if (
-    app.has(APP_CONFIG) &&
+    file === APP_CONFIG &&
+    app.has(file) &&
     edited.errors.length === 0 &&
-    isDeepStrictEqual(edited.toJS(), expected) &&
-    // Backstage allows no key next to an include.
-    ![expected, expected.permission, expected.permission?.promotions].some(
-      isIncluded,
-    )
+    isDeepStrictEqual(edited.toJS(), nested(readOwnValues(app), keys))
   ) {
-    app.write(APP_CONFIG, text);
+    app.write(file, text);
   } else {
+    const lines = stringify({ [keys.at(-1)!]: value });
     app.manualSteps.push(
-      `Merge this into the configuration:\n${indented(stringify(sections))}`,
+      `Set ${keys.join('.')} in ${file}:\n${indented(lines)}`,
     );
   }
 }

@@ -12,7 +12,9 @@ import { splice } from './Source';
 import { Workspace } from './Workspace';
 
 const DOCKERFILE =
-  /(^|[./])(dockerfile|containerfile)(\.(?!dockerignore|md)[^/]+)?$/i;
+  /(^|[./])(dockerfile|containerfile)([.-](?!dockerignore|md)[\w-]+)?$/i;
+
+const OLDEST_NODE = 22;
 
 const GIT_COMMANDS = {
   'apt-get':
@@ -47,7 +49,10 @@ export function updateImages(
     }
     includeInContext(app, '.dockerignore', vendorFolder);
   }
-  ofBackend.forEach(file => installGit(app, file));
+  for (const file of ofBackend) {
+    checkNodeVersion(app, file);
+    installGit(app, file);
+  }
   if (ofBackend.length === 0) {
     const packages = vendorFolder
       ? `Its build must have ${vendorFolder} when Yarn installs the dependencies. `
@@ -152,6 +157,16 @@ function includeInContext(app: App, ignoreFile: string, folder: string): void {
     });
   if (decisive && !decisive.startsWith('!')) {
     app.append(ignoreFile, `# The packages of Promotions\n!${folder}/**`);
+  }
+}
+
+function checkNodeVersion(app: App, file: string): void {
+  const [base] = parseStages(app.read(file)).at(-1)?.instructions ?? [];
+  const [, major] = /\bnode(?::|js-?)(\d+)/.exec(base?.args ?? '') ?? [];
+  if (Number(major) < OLDEST_NODE) {
+    app.manualSteps.push(
+      `Before you deploy, raise Node.js in ${file} from ${major} to ${OLDEST_NODE} or later, which Promotions needs.`,
+    );
   }
 }
 

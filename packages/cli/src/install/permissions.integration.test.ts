@@ -86,6 +86,17 @@ it('lists an unfinished step again in a second run', async () => {
   expect((await install()).stdout).toMatch(/RBAC plugin[^]*enabled is true/);
 });
 
+it('follows an include, and never advises a key next to it', async () => {
+  edit(CONFIG, '  enabled: true', '  $include: config/access.yaml#permission');
+  write('config/access.yaml', 'permission: { enabled: false }');
+  const steps = await installAndListSteps();
+
+  expect(steps).toContain('enabled is true in config/access.yaml');
+  expect(steps).toContain('Set permission.promotions in config/access.yaml');
+  expect(steps).not.toContain('$include');
+  expect(Object.keys(parse(read(CONFIG)).permission)).toEqual(['$include']);
+});
+
 it('names each file that may turn permissions off', async () => {
   edit(CONFIG, '  enabled: true', '  enabled: false');
   write('app-config.production.yaml', 'permission:\n  enabled: ${AUTHZ}\n');

@@ -4,6 +4,7 @@ import { APP_CONFIG } from '../generate/appConfig';
 import { App } from './App';
 import { formatAdd, isInBackend } from './backend';
 import {
+  locateKey,
   readAppConfig,
   readDeployedConfigs,
   Roles,
@@ -133,7 +134,11 @@ function listDisabling(app: App): string[] {
     )
     .map(
       ({ file }) =>
-        `Make sure that permission.enabled is true in ${file}. Otherwise, every user can do everything in Promotions.`,
+        `Make sure that permission.enabled is true in ${locateKey(
+          app,
+          ['permission'],
+          file,
+        )}. Otherwise, every user can do everything in Promotions.`,
     );
 }
 
@@ -141,7 +146,10 @@ function listGuestStep(app: App): string[] {
   const guest = readAppConfig(app).auth?.providers?.guest;
   return guest && !guest.userEntityRef
     ? [
-        `To promote as the guest, set auth.providers.guest.userEntityRef in ${APP_CONFIG} to a user who owns the component, such as user:default/guest.`,
+        `To promote as the guest, set auth.providers.guest.userEntityRef in ${locateKey(
+          app,
+          ['auth', 'providers', 'guest'],
+        )} to a user who owns the component, such as user:default/guest.`,
       ]
     : [];
 }

@@ -20,13 +20,13 @@ export function hasOwnEntityPage(sources: Source[]): boolean {
 /** Returns the tab and the card for the pages of components. */
 export function entityPageParts(sources: Source[], folder: string): Part[] {
   const { layouts, isComplete } = findComponentLayouts(sources);
-  const allTabs = findElements(sources, TAB);
   const cards = layouts.flatMap(it => findLastCard(it, sources) ?? []);
-  const withoutCard =
-    layouts.length > 0
-      ? layouts.filter(it => !findLastCard(it, sources))
-      : allTabs;
-  const hasAllCards = layouts.length > 0 && withoutCard.length === 0;
+  const withoutCard = layouts.filter(it => !findLastCard(it, sources));
+  // An app that generates its tabs has no layout to name.
+  const placeOf = (found: Found[]) =>
+    found.length > 0
+      ? describePlace(found, folder)
+      : `${folder}, whose entity page the command could not follow`;
   return [
     {
       imports: ['EntityPromotionsContent'],
@@ -41,10 +41,9 @@ export function entityPageParts(sources: Source[], folder: string): Part[] {
       anchors: layouts.map(layout => childrenOf(layout, TAB).at(-1)!),
       step: isComplete
         ? undefined
-        : `Add the tab to each layout for components that lacks it, in ${describePlace(
-            allTabs,
-            folder,
-          )}`,
+        : `Add the tab to each layout for components that lacks it, in ${placeOf(
+            layouts,
+          )}. If the app generates its tabs from a list, add the path, the title and the content there`,
     },
     {
       imports: ['EntityPromotionsCard', 'mayHavePipeline'],
@@ -57,12 +56,12 @@ export function entityPageParts(sources: Source[], folder: string): Part[] {
 </EntitySwitch>`,
       // Several layouts often share one overview.
       anchors: [...new Map(cards.map(it => [it.node, it])).values()],
-      step: hasAllCards
-        ? undefined
-        : `Add the card to each Overview tab that lacks it in ${describePlace(
-            withoutCard,
-            folder,
-          )}. Use the tab's own kind of grid, and EntitySwitch from @backstage/plugin-catalog`,
+      step:
+        isComplete && withoutCard.length === 0
+          ? undefined
+          : `Add the card to each Overview tab that lacks it in ${placeOf(
+              withoutCard,
+            )}. Use the tab's own kind of grid, and EntitySwitch from @backstage/plugin-catalog`,
     },
   ];
 }

@@ -51,6 +51,15 @@ describe('on the old frontend system', () => {
     },
   );
 
+  it('takes another path if the app has a page at /promotions', async () => {
+    edit(APP, 'path="/settings"', 'path="/promotions"');
+    await install();
+
+    expect(read(APP)).toContain(
+      '"/release-promotions" element={<PromotionsPage',
+    );
+  });
+
   it('follows the pages of components into other files', async () => {
     write(
       ENTITY_PAGE,
@@ -84,7 +93,7 @@ export const entityPage = (
     const before = read(ENTITY_PAGE);
 
     expect(await installAndListSteps()).toContain(
-      `for components that lacks it, in ${ENTITY_PAGE}`,
+      'whose entity page the command could not follow',
     );
     expect(read(ENTITY_PAGE)).toBe(before);
   });
@@ -178,6 +187,13 @@ describe('on the new frontend system', () => {
     );
     expect(read(APP)).toContain(`import promotionsPlugin from '${FRONTEND}';`);
     expect(read(SIDEBAR)).not.toContain('Promotions');
+  });
+
+  it('adds the plugin if production discovers only some packages', async () => {
+    write('app-config.production.yaml', 'app: { packages: { include: [a] } }');
+    await install();
+
+    expect(read(APP)).toContain(', promotionsPlugin]');
   });
 
   it('prints the step if the features are no list', async () => {

@@ -1,11 +1,11 @@
 import { App } from '../App';
-import { readAppConfig } from '../configuration';
+import { discoversAll } from '../configuration';
 import { FRONTEND } from '../packages';
 import { describeInsertions, indented } from '../report';
 import { Insertion, only, Source } from '../Source';
 import { Workspace } from '../Workspace';
 import { entityPageParts, hasOwnEntityPage } from './entityPage';
-import { childrenOf, findElements } from './jsx';
+import { attributeOf, childrenOf, findElements } from './jsx';
 import { addParts, describePlace, LEGACY, Part } from './parts';
 import { hasFixedSidebar, sidebarPart } from './sidebar';
 
@@ -72,9 +72,14 @@ function pagePart(sources: Source[], folder: string): Part {
   const lists = findElements(sources, 'FlatRoutes');
   const list = only(lists);
   const anchors = list ? childrenOf(list, 'Route').slice(-1) : [];
+  const isTaken = findElements(sources, 'Route').some(
+    route => attributeOf(route, 'path') === '/promotions',
+  );
+  // Links and the sidebar entry follow the route.
+  const path = isTaken ? '/release-promotions' : '/promotions';
   return {
     imports: ['PromotionsPage'],
-    jsx: '<Route path="/promotions" element={<PromotionsPage />} />',
+    jsx: `<Route path="${path}" element={<PromotionsPage />} />`,
     anchors,
     step:
       anchors.length > 0
@@ -86,7 +91,7 @@ function pagePart(sources: Source[], folder: string): Part {
 /** Adds the plugin as the last feature, because their order is the order of the app's tabs. */
 function addFeature(app: App, sources: Source[], folder: string): Insertion[] {
   if (
-    readAppConfig(app).app?.packages === 'all' ||
+    discoversAll(app, 'app') ||
     sources.some(source => source.findImports(FRONTEND).length > 0)
   ) {
     return [];
