@@ -49,6 +49,17 @@ describe('an open promotion', () => {
       return phase === 'Aborted';
     });
   });
+
+  it('is retried after it was aborted', async () => {
+    const retried = await cli.run('retry withdraw dev --json');
+
+    const [latest, aborted] = await cli.promotions('withdraw', 'dev');
+    expect(latest).toMatchObject({ retryOf: aborted.id, phase: 'Running' });
+    expect(JSON.parse(retried.stdout).stages).toMatchObject([
+      { promotionId: latest.id },
+    ]);
+    expect((await cli.run('retry withdraw staging')).code).not.toBe(0);
+  });
 });
 
 describe('a release', () => {
@@ -184,7 +195,9 @@ describe('a release', () => {
     await cli.run(create('order', '2.0.0', '--promote-to dev'));
 
     const repeated = await cli.run(older);
-    expect(repeated.stderr).toContain('1.0.0 is superseded by 2.0.0 in dev.');
+    expect(repeated.stderr).toContain(
+      '1.0.0 is superseded by 2.0.0 in dev. To go back to it, use rollback',
+    );
     expect(repeated.code).toBe(ExitCode.superseded);
 
     expect((await cli.run(`${older},staging`)).code).toBe(0);

@@ -101,6 +101,11 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .argument('[version]', 'required if the stage has several requests')
     .action(lazy(async () => (await import('./abort')).withdraw));
 
+  const retry = declare('retry', "Retry a stage's failed or aborted promotion.")
+    .argument('<stage>', 'stage')
+    .action(lazy(() => import('./retry')));
+  withReleaseOptions(withWaitOptions(retry, 'an approval or time'));
+
   declare('abort', 'Abort the running promotion of a stage.')
     .argument('<stage>', 'stage')
     .argument('[version]', 'fail if another version is being promoted')

@@ -110,7 +110,9 @@ export function supersededIn(
     newer &&
     new CliError(
       'superseded',
-      `${version} is superseded by ${displayVersion(newer)} in ${name}.`,
+      `${version} is superseded by ${displayVersion(
+        newer,
+      )} in ${name}. To go back to it, use rollback, or promote with --no-mark if the newer version is not bad.`,
     )
   );
 }
