@@ -106,7 +106,7 @@ export async function syncOutages(
       const resolution = {
         stage: '',
         ends: [`outage/${name}`],
-        message: 'No pipeline is affected any more.',
+        message: `${name} no longer affects any pipeline.`,
       };
       await writeOutbox(
         tx,

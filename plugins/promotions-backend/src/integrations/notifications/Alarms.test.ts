@@ -20,7 +20,7 @@ import { ChatChannelConfig } from './ChatChannel';
 
 const OWNERS = 'component:default/podinfo';
 const ALARM = 'podinfo: dev is unhealthy.';
-const RESOLVED = `[Resolved] ${ALARM}`;
+const RESOLVED = '[Resolved] podinfo: 1.0.0 is verified in dev.';
 
 /** The only stage has verified 1.0.0. */
 async function setUp(
@@ -75,7 +75,12 @@ describeEachDatabase('the end of a problem', databases => {
     expect(await health('Unknown', 4)).toEqual([]);
     expect(await health('True', 0.9)).toEqual([]);
     expect(await health('True', 0.1)).toEqual([
-      { ...alarm, title: RESOLVED, description: '1.0.0 is verified in dev.' },
+      {
+        ...alarm,
+        title: RESOLVED,
+        description:
+          '1.0.0 is verified in dev. The alarm was: dev is unhealthy.',
+      },
     ]);
     expect(await health('True', 60)).toEqual([]);
   });
@@ -126,8 +131,8 @@ describeEachDatabase('the end of a problem', databases => {
     );
     await settle();
     expect((await sent()).map(it => it.description).sort()).toEqual([
-      'The document is valid again.',
-      'dev was removed from the pipeline. It is no longer watched.',
+      'The document is valid again. The alarm was: The pipeline document is invalid or missing.',
+      'dev was removed from the pipeline. It is no longer watched. The alarm was: dev is unhealthy.',
     ]);
   });
 
@@ -169,7 +174,7 @@ describeAnyDatabase('the end of a problem', databases => {
         scope,
         entityRef: [OWNERS],
         excludeEntityRef: [ADA.ref],
-        title: RESOLVED,
+        title: RESOLVED.replace('1.0.0', '2.0.0'),
       },
     ]);
   });
@@ -190,7 +195,7 @@ describeAnyDatabase('the end of a problem', databases => {
     expect(await sent()).toMatchObject([{ entityRef: [OWNERS], title }]);
     await deploy('2.0.0');
     expect((await health('True')).map(it => it.title)).toContain(
-      `[Resolved] ${title}`,
+      RESOLVED.replace('1.0.0', '2.0.0'),
     );
   });
 

@@ -17,6 +17,8 @@ type Recipients = Extract<
 export interface Ending extends Pick<Alarm, 'pipelineId' | 'stage' | 'at'> {
   ends: string[];
   message: string;
+  /** How the titles of the pipeline's notifications begin. */
+  titlePrefix?: string;
 }
 
 /** Stores who was notified of a problem, and notifies the same recipients of its end. */
@@ -129,17 +131,25 @@ function recipientsOf({ notification }: Pick<Alarm, 'notification'>) {
   return { to: [entityRef].flat(), except: [excludeEntityRef].flat() };
 }
 
-/** Keeps the topic and the severity, by which users and email processors filter. */
+/**
+ * Has the present state as its title, so that it cannot be taken for the alarm.
+ * Keeps the topic and the severity, by which users and email processors filter.
+ */
 function toResolved(
   { notification: { recipients, payload } }: Alarm,
-  { message }: Ending,
+  { message, titlePrefix = '' }: Ending,
 ): NotificationSendOptions {
+  const state = withoutTags(withoutBackticks(message));
+  // The alarm of a shared system names no pipeline.
+  const prefix = payload.title.startsWith(titlePrefix) ? titlePrefix : '';
   return {
     recipients,
     payload: {
       ...payload,
-      title: fitTitle(`[Resolved] ${payload.title}`),
-      description: withoutTags(withoutBackticks(message)),
+      title: fitTitle(`[Resolved] ${prefix}${state}`),
+      description: `${state} The alarm was: ${payload.title.slice(
+        prefix.length,
+      )}`,
     },
   };
 }

@@ -20,7 +20,7 @@ import {
   NotificationKind,
   notificationKind,
 } from './kinds';
-import { messageFor } from './messages';
+import { messageFor, titlePrefixOf } from './messages';
 import { sendToAll, settleAll } from './sendToAll';
 import { users } from './Subject';
 import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
@@ -70,7 +70,13 @@ export class Notifier {
   ): Promise<void> {
     const place = { pipelineId, stage: entry.stage ?? '', at: entry.at };
     const resolves = findResolution(entry);
-    const ending = resolves && { ...place, ...resolves };
+    const pipeline =
+      resolves && (await this.options.store.getPipeline(pipelineId));
+    const ending = resolves && {
+      ...place,
+      ...resolves,
+      titlePrefix: pipeline && titlePrefixOf(pipeline),
+    };
     const end = findAlarmEnd(entry);
     const delivery = await this.#prepare(pipelineId, entry, reached);
     const sending = sendToAll(delivery?.audiences ?? [], reached, audience => {

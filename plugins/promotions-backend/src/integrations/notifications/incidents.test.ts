@@ -255,7 +255,7 @@ describeAnyDatabase('trouble in a stage', databases => {
     await report('2.0.0');
     await wait(MINUTE);
     expect(await deliver('drift')).toMatchObject([
-      { payload: { title: '[Resolved] podinfo: dev has drifted from 2.0.0.' } },
+      { payload: { title: '[Resolved] podinfo: 2.0.0 is verified in dev.' } },
     ]);
     await report('9.9.9');
     expect(await deliver('drift')).toHaveLength(1);

@@ -58,7 +58,7 @@ export function messageFor(
     return undefined;
   }
   const { to, except = [], title, body, scope, ...payload } = draft;
-  const fullTitle = `${titleOf(subject.pipeline)}: ${title}`;
+  const fullTitle = titlePrefixOf(subject.pipeline) + title;
   const shortTitle = fitTitle(fullTitle);
   const description = [shortTitle !== fullTitle && title, ...body]
     .filter(Boolean)
@@ -83,6 +83,10 @@ export function messageFor(
           scope: [group, ...scope].join(':'),
         },
       };
+}
+
+export function titlePrefixOf(pipeline: Subject['pipeline']): string {
+  return `${titleOf(pipeline)}: `;
 }
 
 /** The findings of the rollback follow, such as a pull request to merge. */

@@ -152,7 +152,7 @@ describeEachDatabase('OutageMonitor', databases => {
       {
         entityRef: [ADMINS],
         scope: alarm.scope,
-        title: '[Resolved] Cluster main cannot be read.',
+        title: '[Resolved] Cluster main no longer affects any pipeline.',
       },
     ]);
   });
