@@ -21,7 +21,7 @@ export async function expectMatrixOnFirstScreen(demo: Demo, person: Person) {
     const list = page.getByRole('region', { name: 'Needs attention' });
     await list.getByText(/^Frozen: /).waitFor();
     await person.button('Show all').waitFor();
-    expectEqual(await list.getByRole('listitem').count(), 5, 'listed stages');
+    expectEqual(await list.getByRole('listitem').count(), 3, 'listed stages');
 
     const grid = page.getByRole('grid');
     const edge = await edgesOf(grid);
@@ -34,6 +34,14 @@ export async function expectMatrixOnFirstScreen(demo: Demo, person: Person) {
     );
     const { bottom } = await edgesOf(grid.locator('[data-row="1"]'));
     expectTrue(bottom <= SCREEN.height, `the second row ends at ${bottom} px`);
+
+    await page.setViewportSize(LAPTOP);
+    await until('the tenth row is in view', async () => {
+      const tenth = await edgesOf(grid.locator('[data-row="9"]'));
+      return (
+        tenth.bottom <= Math.min((await edgesOf(grid)).bottom, LAPTOP.height)
+      );
+    });
 
     await person.press(person.button('Show all'));
     await list

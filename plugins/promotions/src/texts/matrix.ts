@@ -23,6 +23,7 @@ export const matrixTexts = {
     count_other: '{{count}} pipelines',
     countSoFar: '{{number}}+ pipelines',
     behind: '{{number}} behind',
+    behindUnverified: '{{number}} behind, unverified',
     waiting: 'Needs approval:',
     override: 'Needs override:',
     incoming: 'Incoming:',

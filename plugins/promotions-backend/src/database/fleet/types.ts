@@ -26,7 +26,10 @@ export type FleetOrder = 'name' | 'owner' | 'system';
 
 export interface FleetStage
   extends Pick<Stage, 'labels' | 'environment' | 'formerNames'>,
-    Omit<MatrixStage, 'current' | 'actual' | 'freeze' | 'promotable'> {
+    Omit<
+      MatrixStage,
+      'current' | 'actual' | 'freeze' | 'promotable' | 'awaitsUpstream'
+    > {
   /** IDs of the freezes that cover the stage, whether or not they are active. */
   freezes?: string[];
   /**

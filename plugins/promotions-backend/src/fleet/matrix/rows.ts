@@ -23,10 +23,13 @@ export async function toRow(
   const byEnvironment = new Map<string, MatrixStage[]>();
   for (const stage of pipeline.stages) {
     const environment = fleetEnvironment(stage);
+    const showing = stage.stagesWithSuggestion ?? [];
+    const hasNext = pipeline.visibleStages.some(it =>
+      showing.includes(it.name),
+    );
+    const awaitsUpstream = hasNext && !showing.includes(stage.name);
     const promotable =
-      pipeline.visibleStages.some(it =>
-        stage.stagesWithSuggestion?.includes(it.name),
-      ) &&
+      hasNext &&
       !['promoting', 'passesOn'].includes(stage.state) &&
       (await caller.mayInStage(promotionCreatePermission, pipeline, stage));
     byEnvironment.set(environment, [
@@ -43,6 +46,7 @@ export async function toRow(
               message: undefined,
             })),
         freeze: [...freezes].find(([key]) => stage.freezes?.includes(key))?.[1],
+        awaitsUpstream: awaitsUpstream || undefined,
         promotable: promotable || undefined,
       },
     ]);

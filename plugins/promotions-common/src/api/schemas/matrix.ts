@@ -163,6 +163,11 @@ export const matrixStageFields = {
     .describe(
       'The active freeze of the stage. If there are several, the one that ends last.',
     ),
+  awaitsUpstream: flag
+    .optional()
+    .describe(
+      'Set if there is newer freight that the upstream stages have not verified.',
+    ),
   promotable: flag
     .optional()
     .describe(

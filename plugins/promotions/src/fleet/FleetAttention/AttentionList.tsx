@@ -7,8 +7,8 @@ import { Entry } from './entries';
 import { ApprovalLine, FindingLine } from './lines';
 import styles from './FleetAttention.module.css';
 
-/** Leaves room for the matrix on a screen that is 768 px high. */
-const MAX_LINES = 5;
+/** Leaves room for ten rows of the matrix on a screen that is 800 px high. */
+const MAX_LINES = 3;
 
 /** Lists the first entries, and all of them on request. */
 export function AttentionList(props: {

@@ -5,6 +5,7 @@ import { guardedBoard } from '../../__testUtils__/boards';
 import { ago, makeInboxItem, makePromotion } from '../../__testUtils__/build';
 import {
   FakeMatrix,
+  makeCell,
   makeMatrixStage,
   makeRow,
   manyRows,
@@ -82,6 +83,7 @@ describe('FleetAttention', () => {
         rowWith('z', makeMatrixStage('live', {}, 5)),
       ]),
     );
+    await userEvent.click(await screen.findByText('Show all'));
     expect(await lines()).toEqual([
       'x live Unhealthy HTTP 503 4m ago View',
       'y live Aborted View',
@@ -177,12 +179,25 @@ describe('FleetAttention', () => {
     expect(document.activeElement).toHaveTextContent('Status: Frozen');
   });
 
-  it('shows five lines of a long list, and the rest on request', async () => {
+  it('shows three lines of a long list, and the rest on request', async () => {
     const unhealthy = makeMatrixStage('live', { state: 'unhealthy' });
     open(new FakeMatrix(manyRows(7).map(it => rowWith(it.name, unhealthy))));
-    expect(await lines()).toHaveLength(5);
+    expect(await lines()).toHaveLength(3);
     await userEvent.click(screen.getByText('Show all'));
     expect(await lines()).toHaveLength(7);
+  });
+
+  it('lists a problem of the last environment before a worse one elsewhere', async () => {
+    const cells = [
+      makeCell('test', [makeMatrixStage('test', { state: 'unhealthy' })]),
+      makeCell('live', [makeMatrixStage('live', { state: 'drifted' })]),
+    ];
+    open(new FakeMatrix([makeRow('shop', { cells })]));
+
+    expect((await lines()).map(it => it.split(' ')[1])).toEqual([
+      'live',
+      'test',
+    ]);
   });
 
   it('says that more stages match than it has loaded', async () => {

@@ -64,14 +64,24 @@ export function entriesOf(
     return alike[0] === entry ? { ...entry, stages: alike.length } : [];
   });
   const all = [...distinct, ...ofApprovals].sort(byUrgency);
+  const problems = all.filter(isProblem);
   return [
     // An incident lasts until its rollback is approved.
     ...approvals.filter(isRollback).map(approval => ({ approval })),
-    ...all.filter(isProblem),
+    ...problems.filter(isInLastEnvironment),
+    ...problems.filter(it => !isInLastEnvironment(it)),
     // An invalid document stops no stage, so it follows the stages' problems.
     ...stages.flatMap(({ row, stage }) => (stage ? [] : { row })),
     ...all.filter(it => !isProblem(it)),
   ];
+}
+
+/** A problem there affects customers, so it precedes a worse one elsewhere. */
+function isInLastEnvironment(entry: Entry): boolean {
+  return (
+    'row' in entry &&
+    (entry.row.cells.at(-1)?.stages ?? []).some(it => it.name === entry.stage)
+  );
 }
 
 function isOldRollback({ kind, since }: MatrixFinding): boolean {

@@ -12,11 +12,19 @@ import {
   MatrixQuery,
   MatrixRow,
 } from '@promotions/backstage-plugin-promotions-common';
+import useMediaQuery from '@material-ui/core/useMediaQuery';
+import { useOffsetTop } from './useOffsetTop';
 import { useGridFocus } from './useGridFocus';
 import { useTexts } from '../../texts/useTexts';
 import { useViewport } from '../../ui/useViewport';
 import { finalColumn, GridColumn } from './columns';
-import { columnsIn, edgesOf, NAME_HEIGHT } from './layout';
+import {
+  columnsIn,
+  edgesOf,
+  MAX_DENSE_COLUMNS,
+  NAME_HEIGHT,
+  WIDE,
+} from './layout';
 import { RowRange } from './pages';
 import { linesOf } from './rows';
 import { visibleRange } from '../../ui/visibleRange';
@@ -56,9 +64,12 @@ export function MatrixGrid(props: {
   const lines = useMemo(() => linesOf(rows, order), [rows, order]);
   const pinned = useMemo(() => finalColumn(rows, columns), [rows, columns]);
   const viewport = useViewport(grid, 'down');
+  const isDense =
+    useMediaQuery(WIDE, { noSsr: true }) && columns.length <= MAX_DENSE_COLUMNS;
+  const top = useOffsetTop(grid);
   const edges = useMemo(
-    () => edgesOf(lines, columns, rem, isPhone),
-    [lines, columns, rem, isPhone],
+    () => edgesOf(lines, columns, rem, { isPhone, isDense }),
+    [lines, columns, rem, isPhone, isDense],
   );
   const { start, end } = visibleRange({
     viewport,
@@ -149,8 +160,10 @@ export function MatrixGrid(props: {
         role="grid"
         className={styles.grid}
         data-phone={isPhone}
+        data-dense={isDense}
         style={
           {
+            '--top': `${top}px`,
             '--columns': columns.length,
             '--name-height': `${NAME_HEIGHT}rem`,
           } as CSSProperties
@@ -202,7 +215,7 @@ export function MatrixGrid(props: {
           )}
         </div>
       </div>
-      <p id={keysId} className={styles.keys}>
+      <p id={keysId} hidden>
         {t('matrix.keys')}
       </p>
     </>

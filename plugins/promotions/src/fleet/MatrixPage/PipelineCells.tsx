@@ -70,7 +70,9 @@ export const PipelineCells = memo(function Cells(props: {
         const cell = cellIn(row, column);
         const isNamed =
           (folding && !isOwn) || cell?.stages.some(it => it.noEnvironment);
-        const promotable = cell?.stages.find(stage => stage.promotable);
+        const promotable = cell?.stages.find(
+          it => it.promotable && !it.awaitsUpstream && !it.freeze,
+        );
         return (
           <div
             role="gridcell"

@@ -111,28 +111,37 @@ export function StageTile(props: {
           )}
         </div>
       )}
-      <div className={`${styles.line} ${styles.status}`}>
-        <StatusBadge plain tone={tone}>
-          {label(status)}
-        </StatusBadge>{' '}
-        {isFrozen && (
-          <small className={styles.frozen}>
-            <AcUnitIcon fontSize="inherit" />
-            {t('matrix.states.frozen')}
-            {behind > 0 && ','}
-          </small>
-        )}{' '}
-        {behind > 0 && (
-          <small className={styles.behind}>
-            {t('matrix.behind', { number: String(behind) })}
-          </small>
+      <div className={styles.details}>
+        <div className={`${styles.line} ${styles.status}`}>
+          <StatusBadge plain tone={tone}>
+            {label(status)}
+          </StatusBadge>{' '}
+          {isFrozen && (
+            <small className={styles.frozen}>
+              <AcUnitIcon fontSize="inherit" />
+              {t('matrix.states.frozen')}
+              {behind > 0 && ','}
+            </small>
+          )}{' '}
+          {behind > 0 && (
+            <small className={styles.behind}>
+              {t(
+                stage.awaitsUpstream
+                  ? 'matrix.behindUnverified'
+                  : 'matrix.behind',
+                { number: String(behind) },
+              )}
+            </small>
+          )}
+        </div>
+        {versionLabel && !isFull && (
+          <div className={styles.statusMessage}>{versionLabel}</div>
+        )}
+        {note && <div className={styles.statusMessage}>{note}</div>}
+        {(!note || (foldedName && !headline)) && scope && (
+          <small>{scope}</small>
         )}
       </div>
-      {versionLabel && !isFull && (
-        <div className={styles.statusMessage}>{versionLabel}</div>
-      )}
-      {note && <div className={styles.statusMessage}>{note}</div>}
-      {(!note || (foldedName && !headline)) && scope && <small>{scope}</small>}
     </Link>
   );
 }

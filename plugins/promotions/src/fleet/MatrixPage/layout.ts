@@ -8,8 +8,13 @@ import { Line } from './rows';
 /** On phones, a row becomes a card with its environments in two columns. */
 export const PHONE = '(max-width: 600px)';
 
+/** With up to `MAX_DENSE_COLUMNS`, a tile is then wide enough for two lines instead of three. */
+export const WIDE = '(min-width: 1280px)';
+export const MAX_DENSE_COLUMNS = 4;
+
 /** Heights in rem. */
 const ROW = 4.25;
+const DENSE_ROW = 2.625;
 export const NAME_HEIGHT = 3.25;
 const TILE = 5.25;
 
@@ -41,8 +46,9 @@ export function edgesOf(
   lines: Line[],
   columns: MatrixColumn[],
   rem: number,
-  isPhone: boolean,
+  { isPhone, isDense }: { isPhone: boolean; isDense: boolean },
 ): number[] {
+  const rowHeight = isDense ? DENSE_ROW : ROW;
   const long = columns.filter(
     ({ name, title = name }) => title.length > MAX_SINGLE_LINE_LENGTH,
   );
@@ -51,7 +57,7 @@ export function edgesOf(
   const edges = [0];
   for (const { row, heading } of lines) {
     const tiles = heading ? 0 : Math.ceil(row.cells.length / TILES_PER_ROW);
-    const height = isPhone ? NAME_HEIGHT + tiles * tileOf(row) : ROW;
+    const height = isPhone ? NAME_HEIGHT + tiles * tileOf(row) : rowHeight;
     edges.push(edges[edges.length - 1] + height * rem);
   }
   return edges;

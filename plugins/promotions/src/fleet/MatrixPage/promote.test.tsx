@@ -32,6 +32,23 @@ const dialog = async (name: RegExp) =>
   within(await screen.findByRole('dialog', { name }));
 
 describe('promoting a cell', () => {
+  it.each([{ awaitsUpstream: true }, { freeze: { title: 'Sale' } }])(
+    'has no arrow if the stage has %j',
+    async blocked => {
+      const stage = makeMatrixStage('prod', { promotable: true, ...blocked });
+      const row = makeRow('shop', { cells: [makeCell('prod', [stage])] });
+      renderPage(
+        '/promotions',
+        new FakePromotionsApi(),
+        {},
+        new FakeMatrix([row]),
+      );
+
+      await screen.findByRole('row', { name: /shop/ });
+      expect(screen.queryByRole('button', { name: /^Promote/ })).toBeNull();
+    },
+  );
+
   it('previews and promotes the suggested version by keyboard', async () => {
     const { api, actions, pipelineId } = await open('staging');
     const create = jest.spyOn(api, 'createPromotion');
