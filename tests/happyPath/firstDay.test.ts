@@ -77,6 +77,10 @@ it('ends the alarm of a document that was never valid when its component is unre
   await register({}, 2);
   await register(annotations, 3);
 
-  expect(titles()).toEqual([alarm, `[Resolved] ${alarm}`, alarm]);
+  expect(titles()).toEqual([
+    alarm,
+    expect.stringMatching(/^\[Resolved] .*no longer declares the pipeline/),
+    alarm,
+  ]);
   expect(backend.log.filter(({ level }) => level === 'error')).toEqual([]);
 });

@@ -127,8 +127,7 @@ export const approving: Story = {
     // approval.
     await rolf.open(await linkSentTo(demo, 'rolf', freight.id));
     await rolf.press(rolf.button(approve));
-    // The view stays open, and follows the promotion.
-    await rolf.page.getByRole('link', { name: 'View promotion' }).waitFor();
+    await rolf.button(approve).waitFor({ state: 'detached' });
     const prod = await billing.verified(freight, 'prod');
     await demo.setChanges('billing', true);
     await ada.stage('prod').getByText(version).first().waitFor();

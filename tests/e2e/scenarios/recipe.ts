@@ -59,6 +59,8 @@ export async function approveAndMerge(
   const card = rita.stage('prod');
   await rita.press(card.getByRole('button', { name: /^Review/ }));
   await rita.press(rita.page.getByRole('button', { name: /^Approve/ }));
+  // The dialog must not hide the next step.
+  await rita.page.getByRole('dialog').waitFor({ state: 'detached' });
   const link = card.getByRole('link', { name: /^View pull request/ });
   await rita.page.goto((await link.getAttribute('href'))!);
   await rita.page.getByText('This GitHub is simulated').waitFor();

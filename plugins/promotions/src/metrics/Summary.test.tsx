@@ -39,6 +39,7 @@ it('loads metrics after the stages render and marks unknown values', async () =>
   );
   expect(queries).toEqual([
     { entityRef: ['component:default/podinfo'], stages: 3 },
+    { entityRef: ['component:default/podinfo'], final: true, stages: 3 },
   ]);
 });
 
@@ -62,7 +63,7 @@ it('counts a failure in a non-final stage as soon as its card shows it', async (
   });
   const api = new FakePromotionsApi(straightBoard());
   renderOnEntity(<PromotionsTab />, api, { fleet: { getDeliveryMetrics } });
-  await screen.findByText('0 of 6 failed or were rolled back.');
+  await screen.findByText('0 of 3 failed or were rolled back.');
 
   staging = total;
   const board = straightBoard();
@@ -70,11 +71,10 @@ it('counts a failure in a non-final stage as soon as its card shows it', async (
   jest.spyOn(api, 'getBoard').mockResolvedValue(board);
   await userEvent.click(screen.getByRole('button', { name: 'Refresh' }));
   await screen.findByText('Failed or rolled back: 1 of 3 in staging.');
-  expect(screen.queryByText('No failed deployments.')).toBeNull();
 
   await userEvent.click(
     screen.getByRole('button', { name: /Included stages/ }),
   );
-  await userEvent.click(screen.getByRole('option', { name: 'prod' }));
-  expect(screen.getByText('0 of 3 failed or were rolled back.')).toBeVisible();
+  await userEvent.click(screen.getByRole('option', { name: 'All stages' }));
+  expect(screen.getByText('1 of 6 failed or were rolled back.')).toBeVisible();
 });

@@ -26,28 +26,34 @@ import { useMetrics } from './useMetrics';
 import { METRICS } from './useMetricFormatter';
 import styles from './Delivery.module.css';
 
+/** The choices that are no environment. */
+const FINAL = '*final';
 const ALL = '*';
 
 /**
- * Delivery metrics of all pipelines of an entity, for its tab. They appear
- * below the stage cards, so they include all stages and refresh when a stage
- * run changes.
+ * Delivery metrics of all pipelines of an entity, for its tab. The figures start
+ * with the final stages, as on the page. They appear below the stage cards, so
+ * they also name the failures of other stages, and refresh when a stage run changes.
  */
 export function EntityDelivery({ board }: { board: Board }) {
   const t = useTexts();
   const { entityRef } = board.pipeline;
   const metrics = useMetrics({ entityRef: [entityRef] });
+  const [chosen, setChosen] = useState(FINAL);
+  const isFinal = chosen === FINAL;
+  const final = useMetrics({ entityRef: [entityRef], final: true }, isFinal);
   const { refresh } = metrics;
+  const refreshFinal = final.refresh;
   const runs = board.stages.map(({ run }) => [run?.id, run?.state]).join();
   const previousRuns = useRef(runs);
   useEffect(() => {
     if (previousRuns.current !== runs) {
       previousRuns.current = runs;
       refresh();
+      refreshFinal();
     }
-  }, [runs, refresh]);
+  }, [runs, refresh, refreshFinal]);
 
-  const [chosen, setChosen] = useState(ALL);
   const groups = metrics.data?.groups ?? [];
   const part = groups.find(({ key }) => key === chosen);
   const places = groups
@@ -60,6 +66,10 @@ export function EntityDelivery({ board }: { board: Board }) {
       }),
     )
     .join(', ');
+  const labels: Record<string, string> = {
+    [FINAL]: t('delivery.stages.final'),
+    [ALL]: t('delivery.stages.all'),
+  };
   return (
     <CardSection
       title={t('delivery.title')}
@@ -67,15 +77,15 @@ export function EntityDelivery({ board }: { board: Board }) {
         <>
           <Choice
             label={t('delivery.countedLabel')}
-            values={[ALL, ...groups.flatMap(({ key }) => key ?? [])]}
-            value={part ? chosen : ALL}
-            textOf={key => (key === ALL ? t('delivery.stages.all') : key)}
+            values={[FINAL, ALL, ...groups.flatMap(({ key }) => key ?? [])]}
+            value={part || isFinal ? chosen : ALL}
+            textOf={key => labels[key] ?? key}
             onChange={setChosen}
           />
           <MetricsPageLink
             query={{
               entityRef,
-              stages: 'all',
+              stages: isFinal ? 'final' : 'all',
               ...(part && { environment: chosen }),
             }}
           />
@@ -83,9 +93,9 @@ export function EntityDelivery({ board }: { board: Board }) {
       }
     >
       <Figures
-        metrics={metrics}
+        metrics={isFinal ? final : metrics}
         part={part}
-        empty={t('delivery.noneAnywhere')}
+        empty={t(isFinal ? 'delivery.noneLately' : 'delivery.noneAnywhere')}
       />
       <div className={styles.counted}>
         {places && <Hint>{t('delivery.failedWhere', { places })}</Hint>}

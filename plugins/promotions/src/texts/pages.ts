@@ -110,6 +110,9 @@ export const pageTexts = {
       generic: 'The newest is {{newest}}.',
     },
     notListed: 'The origin cannot be read. {{cause}}',
+    exists: 'exists',
+    allExist:
+      'Each of these is already a version. Publish a new one, and it appears by itself.',
     warningTitle: 'Check this version',
     createAnyway: 'Create anyway',
     missingHint:

@@ -1,13 +1,10 @@
 import { StageEnvironment } from '@promotions/backstage-plugin-promotions-common';
 import styles from './EnvironmentMark.module.css';
 
-/** Shows the name of an environment as a neutral tag. */
+/** Shows the name of an environment as a tag. */
 export function EnvironmentMark(props: {
   environment: Pick<StageEnvironment, 'name' | 'title' | 'color'>;
-  /**
-   * Adds the configured color. Not for use next to a status, where a red or
-   * green environment would be mistaken for health.
-   */
+  /** Adds the configured color. Not for a matrix tile, whose color is its status. */
   showColor?: boolean;
 }) {
   const { name, title = name, color } = props.environment;

@@ -3,15 +3,21 @@ import { Select } from '@backstage/ui';
 import {
   Artifact,
   artifactVersion,
+  Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useTexts } from '../../texts/useTexts';
+import { Hint } from '../../ui';
 import { ArtifactFieldsProps } from './fieldProps';
 
 /** One list for each subscription of an origin. The newest artifacts are preselected. */
 export function ListedFields({
   lists: initial,
+  existing,
   onChange,
-}: ArtifactFieldsProps & { lists: Array<{ choices: Artifact[][] }> }) {
+}: ArtifactFieldsProps & {
+  lists: Array<{ choices: Artifact[][] }>;
+  existing: readonly Freight[];
+}) {
   const t = useTexts();
   // A later listing must not move the selection.
   const [lists] = useState(initial);
@@ -21,8 +27,22 @@ export function ListedFields({
     // A version is named after its first artifact, so source commits come last.
     onChange([...sets.map(([it]) => it), ...sets.flatMap(it => it.slice(1))]);
   }, [lists, selected, onChange]);
+  // With one list, each choice is a version. With several, a new combination is.
+  const isTaken = ([choice]: Artifact[]) =>
+    lists.length === 1 &&
+    existing.some(({ artifacts }) =>
+      artifacts.some(
+        it =>
+          it.kind === choice.kind &&
+          it.name === choice.name &&
+          artifactVersion(it) === artifactVersion(choice),
+      ),
+    );
   return (
     <>
+      {lists[0].choices.every(isTaken) && (
+        <Hint>{t('newFreight.allExist')}</Hint>
+      )}
       {lists.map(({ choices }, n) => {
         const [[{ kind, name }]] = choices;
         return (
@@ -36,7 +56,10 @@ export function ListedFields({
             }
             options={choices.map((set, index) => ({
               value: String(index),
-              label: describeChoice(set),
+              label: describeChoice(
+                set,
+                isTaken(set) && t('newFreight.exists'),
+              ),
             }))}
           />
         );
@@ -45,7 +68,7 @@ export function ListedFields({
   );
 }
 
-function describeChoice(set: Artifact[]): string {
+function describeChoice(set: Artifact[], mark: string | false): string {
   const subject = set.find(it => it.kind === 'commit')?.subject;
-  return [artifactVersion(set[0]), subject].filter(Boolean).join(' · ');
+  return [artifactVersion(set[0]), mark, subject].filter(Boolean).join(' · ');
 }

@@ -51,6 +51,40 @@ function apiWith(artifacts: Artifact[], methods: Partial<PromotionsApi> = {}) {
 }
 
 describe('NewFreightDialog', () => {
+  it('says if each choice is already a version', async () => {
+    const { api } = apiWith([image('1.0.0')], {
+      listOriginArtifacts: async () => ({
+        items: [{ choices: [[image('1.0.0')]] }],
+      }),
+    });
+    const dialog = await openDialog(api);
+
+    expect(await dialog.findByText(/already a version/)).toBeVisible();
+    expect(
+      dialog.getByRole('button', { name: /Image shop/ }),
+    ).toHaveTextContent('1.0.0 · exists');
+  });
+
+  it('names the field that the backend rejects', async () => {
+    const { api, create } = apiWith([commit('shop', 'Add a cart')]);
+    const errors = [
+      { path: 'artifacts[0].commit', message: 'must be a full hash' },
+    ];
+    create.mockRejectedValue(
+      Object.assign(new Error('body.artifacts[0]'), { errors }),
+    );
+    const dialog = await openDialog(api);
+    await userEvent.type(
+      await dialog.findByRole('textbox', { name: /Commit of shop/ }),
+      'v1',
+    );
+    await userEvent.click(dialog.getByRole('button', { name: 'Create' }));
+
+    expect(await dialog.findByRole('alert')).toHaveTextContent(
+      /Commit of shop: Must be a full hash\.$/,
+    );
+  });
+
   it('offers what each subscription lists, with digests and commits', async () => {
     const older = [image('1.0.0'), commit('shop', 'Add a cart')];
     const config = commit('config', 'Raise limits');

@@ -7,6 +7,7 @@ import {
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
 import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/engine';
+import { fieldErrorsOf } from '../../admin/Form/fieldErrors';
 import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError, Dialog, Loading } from '../../ui';
@@ -85,12 +86,30 @@ export function NewFreightDialog(props: {
     });
   };
 
+  /** Names the artifacts in a validation error as the fields do, instead of by their path. */
+  const withFieldNames = (failure: Error) => {
+    const problems = fieldErrorsOf(failure).map(({ path, message }) => {
+      const index = /^artifacts\[(\d+)]/.exec(path)?.[1];
+      const { kind, name = '' } = draft.artifacts[Number(index)] ?? {};
+      const field = kind ? t(`newFreight.artifact.${kind}`, { name }) : path;
+      return `${field.trim()}: ${message}`;
+    });
+    return problems.length > 0 ? new Error(problems.join(' ')) : failure;
+  };
+
   const fields = () => {
     if (listing.loading) {
       return <Loading heights={[56]} />;
     }
     if (isListed) {
-      return <ListedFields key={origin} lists={items} onChange={onChange} />;
+      return (
+        <ListedFields
+          key={origin}
+          lists={items}
+          existing={existing}
+          onChange={onChange}
+        />
+      );
     }
     return example ? (
       <TypedFields
@@ -118,6 +137,7 @@ export function NewFreightDialog(props: {
         <Button
           type="submit"
           form={formId}
+          variant={check && !check.existing ? 'secondary' : 'primary'}
           isPending={busy}
           isDisabled={listing.loading}
         >
@@ -151,7 +171,10 @@ export function NewFreightDialog(props: {
           onChange={setAlias}
         />
         {check && <CheckResult check={check} />}
-        <ActionError error={error} title={t('newFreight.failedTitle')} />
+        <ActionError
+          error={error && withFieldNames(error)}
+          title={t('newFreight.failedTitle')}
+        />
       </form>
     </Dialog>
   );
@@ -169,9 +192,13 @@ function CheckResult({ check }: { check: FreightCheck }) {
       status={existing ? 'info' : 'warning'}
       icon
       title={t(existing ? 'newFreight.existsTitle' : 'newFreight.warningTitle')}
-      description={lines.map(it => (
-        <div key={it}>{it}</div>
-      ))}
+      description={
+        <ul className={styles.warnings}>
+          {lines.map(it => (
+            <li key={it}>{it}</li>
+          ))}
+        </ul>
+      }
     />
   );
 }

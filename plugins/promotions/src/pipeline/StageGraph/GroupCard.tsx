@@ -65,7 +65,7 @@ export function GroupCard(props: {
           {t('graph.group', { number: String(stages.length) })}
         </Text>
         {first.environment && (
-          <EnvironmentMark environment={first.environment} />
+          <EnvironmentMark environment={first.environment} showColor />
         )}
         <Button
           size="small"

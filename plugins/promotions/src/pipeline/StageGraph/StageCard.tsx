@@ -57,7 +57,7 @@ export function StageCard(props: StageCardProps) {
           </button>
         </h3>
         {stage.environment && (
-          <EnvironmentMark environment={stage.environment} />
+          <EnvironmentMark environment={stage.environment} showColor />
         )}
         {!isIncident && <HelpLink {...props} isIcon />}
         <StageMenu {...part} action={menuAction} />

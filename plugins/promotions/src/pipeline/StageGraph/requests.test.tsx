@@ -191,7 +191,8 @@ it('previews a rollback again if it would no longer do what the dialog said', as
   await press('Roll back to 6.5.0');
   await press('Request rollback');
 
-  expect(await screen.findByText('The rollback starts now.')).toBeVisible();
+  expect(await screen.findByText('Ready')).toBeVisible();
+  expect(screen.queryByText('The rollback starts now.')).toBeNull();
   expect(screen.getByText(/requirements have changed/)).toBeVisible();
   expect(create.mock.calls[1][1]).toMatchObject({ expect: 'wait' });
 });

@@ -65,9 +65,13 @@ function isTrivial(
 
 /**
  * Whether a full list has the requirement. It omits the ones that would only
- * repeat their title, or whose title would claim what is not known yet.
+ * repeat their title, or whose title would claim what is not known yet, and freezes
+ * that are not in effect.
  */
 export function isListed({ kind, status, since }: Requirement): boolean {
+  if (kind === 'freeze' && status === 'Met') {
+    return false;
+  }
   return status === 'NotEvaluated'
     ? kind !== 'noUpstreamFailure'
     : status !== 'Met' || !!since || (kind !== 'origin' && kind !== 'rejected');

@@ -46,7 +46,12 @@ export function toDialogState({
   }
   return isBlocked
     ? { kind: 'blocked', decision }
-    : { kind: 'ready', decision, message: effect?.message };
+    : {
+        kind: 'ready',
+        decision,
+        // The button already says that it starts.
+        message: effect?.kind === 'start' ? undefined : effect?.message,
+      };
 }
 
 /** Whether the backend has answered that submitting would achieve nothing. */

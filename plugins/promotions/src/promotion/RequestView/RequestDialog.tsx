@@ -1,3 +1,4 @@
+import { useEffect, useState } from 'react';
 import { ButtonLink } from '@backstage/ui';
 import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
@@ -28,9 +29,24 @@ export function RequestDialog(props: {
     new Map(data?.freight.map(it => [it.id, it])),
   );
   const promotion = data?.promotion;
+  // Once the user's decision has started the promotion, the stage's card has
+  // the next step, such as a pull request to merge.
+  const [hasDecided, setHasDecided] = useState(false);
+  const { onClose, linksToPipeline } = props;
+  const isDone =
+    hasDecided &&
+    !linksToPipeline &&
+    data?.hasStarted &&
+    data.stepApprovals.length === 0;
+  useEffect(() => {
+    if (isDone) {
+      setHasDecided(false);
+      onClose();
+    }
+  }, [isDone, onClose]);
   const links = [
     {
-      href: props.linksToPipeline && data && pipelineHref(data.board.pipeline),
+      href: linksToPipeline && data && pipelineHref(data.board.pipeline),
       label: t('inbox.show'),
     },
     {
@@ -59,7 +75,7 @@ export function RequestDialog(props: {
       }
       width={680}
       isInUrl
-      onClose={props.onClose}
+      onClose={onClose}
       closeLabel={t('dialog.close')}
       aside={links.map(
         ({ href, label }) =>
@@ -76,6 +92,7 @@ export function RequestDialog(props: {
         <RequestView
           request={data}
           onChanged={() => {
+            setHasDecided(true);
             polled.refresh();
             props.onChanged();
           }}

@@ -200,6 +200,22 @@ describe('the request view', () => {
     expect(screen.getByRole('link', { name: 'View promotion' })).toBeVisible();
   });
 
+  it("closes when the user's own decision has started the promotion", async () => {
+    const request = requestIn({
+      state: 'needsOverride',
+      requirements: [FREEZE],
+    });
+    const api = apiWith({ queue: [request] });
+    await openRequest(api);
+    const override = await screen.findByRole('button', { name: /^Override/ });
+
+    const promotion = makePromotion('prod', 'calm-fox');
+    api.boards.set('pipeline-guarded', frozenBoard({ promotion }));
+    await userEvent.click(override);
+
+    await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull(), POLL);
+  });
+
   it("overrides with one click and the requester's reason", async () => {
     const request = requestIn(
       { state: 'needsOverride', requirements: [FREEZE] },
