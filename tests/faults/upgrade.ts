@@ -242,7 +242,7 @@ async function deploy(replica: Replica, { release, config }: Deployment) {
 }
 
 function documentedSetting(): object {
-  const { blocks } = readPage('docs/operations/upgrading-from-0.1.md');
+  const { blocks } = readPage('docs/operations/upgrading.md');
   return parse(blocks[0].text);
 }
 
