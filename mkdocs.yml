@@ -6,16 +6,19 @@ plugins:
 nav:
   - Overview: README.md
   - Start here:
-      - getting-started.md
       - operations/install.md
-      - guides/gitops-recipe.md
-      - guides/flux-recipe.md
+      - 1. See what runs where: guides/argo-cd-boards.md
+      - 2. Take over one stage: guides/take-over.md
+      - 3. Promote everywhere: guides/promote-everywhere.md
+      - 4. Respond to an incident: guides/on-call.md
+      - Try it in a new app: getting-started.md
       - concepts.md
       - glossary.md
   - Set up a pipeline:
-      - See what Argo CD runs: guides/argo-cd-boards.md
+      - guides/gitops-recipe.md
+      - guides/flux-recipe.md
       - Generate a first pipeline: guides/init.md
-      - Keep the tool that deploys a stage: guides/external-stages.md
+      - Watch external stages: guides/external-stages.md
       - Release with Argo Rollouts: guides/canaries.md
       - Import from Kargo, Weave GitOps or Keptn: guides/import.md
       - Declare a pipeline by hand: guides/declare-a-pipeline.md
@@ -36,10 +39,9 @@ nav:
       - Read a stage card: guides/stage-cards.md
       - Approve, reject and freeze: guides/approvals-and-freezes.md
       - Release from CI: guides/release-from-ci.md
-      - Respond to an incident, roll back and retry: guides/on-call.md
       - Ship a hotfix: guides/hotfixes.md
   - Oversee many components:
-      - See what runs where: guides/fleet.md
+      - Read the fleet overview: guides/fleet.md
       - Find a version and act in bulk: guides/bulk-actions.md
       - Plan with the calendar: guides/calendar.md
       - Measure delivery: guides/delivery-metrics.md
@@ -66,7 +68,7 @@ nav:
   - Administer:
       - Configure the backend: reference/configuration.md
       - Set permissions, grants and policies: operations/permissions.md
-      - Protect production: operations/environments.md
+      - Define environments: operations/environments.md
       - Know what the recommended set-up guarantees: operations/guarantees.md
       - Use a proxy or private CA: operations/network.md
       - Back up and restore: operations/database.md
@@ -77,7 +79,6 @@ nav:
       - Check performance figures: operations/performance.md
       - Troubleshoot: operations/troubleshooting.md
       - Upgrade: operations/upgrading.md
-      - Upgrade from 0.1.0: operations/upgrading-from-0.1.md
       - Uninstall: operations/uninstall.md
   - Extend:
       - Write a step: guides/write-a-step.md
@@ -167,12 +168,9 @@ nav:
       - Decision records:
           - Overview: contributing/decisions/README.md
           - contributing/decisions/0001-toolchain.md
-          - contributing/decisions/0002-one-pass-one-transaction.md
-          - contributing/decisions/0003-freight-in-control-flow-stages.md
           - contributing/decisions/0004-deployment-event-effects.md
           - contributing/decisions/0005-decision-contents.md
           - contributing/decisions/0006-pipeline-wakeups.md
-          - contributing/decisions/0007-stage-runs.md
           - contributing/decisions/0008-work-queue.md
           - contributing/decisions/0009-bundle-expansion.md
           - contributing/decisions/0010-mutation-testing.md
