@@ -169,7 +169,6 @@ nav:
           - Overview: contributing/decisions/README.md
           - contributing/decisions/0001-toolchain.md
           - contributing/decisions/0004-deployment-event-effects.md
-          - contributing/decisions/0005-decision-contents.md
           - contributing/decisions/0006-pipeline-wakeups.md
           - contributing/decisions/0008-work-queue.md
           - contributing/decisions/0009-bundle-expansion.md
