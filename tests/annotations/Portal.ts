@@ -14,7 +14,7 @@ import { until } from '@promotions/testkit/engine';
 import { parse } from 'yaml';
 import { readPage } from '../docs/lib/pages';
 
-export const GUIDE = readPage('docs/guides/argo-cd-boards.md');
+const GUIDE = readPage('docs/guides/argo-cd-boards.md');
 
 export type Portal = Awaited<ReturnType<typeof startPortal>>;
 

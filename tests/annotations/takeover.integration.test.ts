@@ -2,7 +2,8 @@ import { displayVersion } from '@promotions/backstage-plugin-promotions-common/e
 import { until } from '@promotions/testkit/engine';
 import { Remote } from '@promotions/testkit/git';
 import { ApiWorld } from '../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/ApiWorld';
-import { GUIDE, Portal, startPortal } from './Portal';
+import { readPage } from '../docs/lib/pages';
+import { Portal, startPortal } from './Portal';
 
 const IMAGE = 'example.com/acme/shop';
 const DEPLOYMENT = `apiVersion: apps/v1
@@ -137,11 +138,12 @@ it('leads from the generated document to production and back', async () => {
   const id = (await portal.findId('shop'))!;
 
   const { document } = await client.getGeneratedDocument!(id);
-  const added = GUIDE.blocks
-    .find(({ language }) => language === 'diff')!
+  const added = readPage('docs/guides/take-over.md')
+    .blocks.find(({ language }) => language === 'diff')!
     .text.match(/(?<=^\+).*/gm)!
     .join('\n')
-    .replace(/https:\S+/, remote.url);
+    .replace(/https:\S+/, remote.url)
+    .replace('orders/prod', 'shop/prod');
   const annotations = {
     'promotions.entityRef': 'component:default/shop',
     'promotions.stage': 'prod',

@@ -21,10 +21,9 @@ const LANGUAGES = ['cel', 'http', 'json', 'sh', 'ts', 'tsx', 'yaml'];
 const PAGE_LANGUAGES: Record<string, string | undefined> = {
   'docs/getting-started.md': 'diff', // tests/installation
   'docs/operations/install.md': 'diff', // tests/installation
-  'docs/guides/argo-cd-boards.md': 'diff', // tests/annotations
+  'docs/guides/take-over.md': 'diff', // tests/annotations
   'ARCHITECTURE.md': 'mermaid', // a diagram, not code
   'docs/concepts.md': 'mermaid',
-  'docs/guides/gitops-recipe.md': 'mermaid',
 };
 
 /** Pages that configure other plugins. Other tests run their blocks with those. */
