@@ -4,7 +4,7 @@ import { USERS } from './startRecipe';
 /** Collects what the users receive from Backstage's notifications plugin. */
 export class Notifications {
   readonly #seen = new Set<string>();
-  /** The IDs of the entries that the end of a problem may replace. */
+  /** The IDs of the entries that the end of a problem or a request may replace. */
   readonly #open = new Set<string>();
 
   constructor(private readonly baseUrl: string) {}
@@ -23,9 +23,11 @@ export class Notifications {
         const key = JSON.stringify([id, updated, payload]);
         if (!this.#seen.has(key)) {
           this.#seen.add(key);
-          const { topic, title, description } = payload;
-          const isEnd = title.startsWith('[Resolved]');
-          // An end follows a quiet period, so it belongs to no step. It must replace an alarm.
+          const { topic, title, description, severity } = payload;
+          const isEnd =
+            title.startsWith('[Resolved]') ||
+            (topic === 'approval-wanted' && severity === 'low');
+          // An end can follow a quiet period, so it belongs to no step. It must replace an alarm or a request.
           if (!isEnd || !this.#open.delete(id)) {
             lines.push(`${role} ${topic}: ${title} ${description}`);
           }

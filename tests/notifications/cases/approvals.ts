@@ -20,6 +20,11 @@ const wanted = (to: string[], says?: string): Expected => ({
   says,
 });
 
+export const decided = (to: string[], outcome: string): Expected => ({
+  ...wanted(to, 'The request was: 1.0.0 needs approval for prod.'),
+  title: `The promotion of 1.0.0 to prod was ${outcome}.`,
+});
+
 export const APPROVALS: Case[] = [
   {
     name: 'a request waits for a group and a user',
@@ -82,6 +87,14 @@ export const APPROVALS: Case[] = [
     sends: [wanted(GROUPS.release)],
   },
   {
+    name: 'a request is withdrawn',
+    stage: gates(RELEASE),
+    given: shop => shop.request('1.0.0'),
+    when: async shop =>
+      shop.as('ada').abortPromotion((await shop.promotion()).id),
+    sends: [decided(GROUPS.release, 'withdrawn by ada')],
+  },
+  {
     name: 'a step waits for approval',
     stage: { promotion: { steps: [approvalStep('backup', RELEASE.from)] } },
     when: shop => shop.request('1.0.0'),
@@ -94,8 +107,15 @@ export const APPROVALS: Case[] = [
       promotion: { steps: [approvalStep('backup', ['user:rita'])] },
     },
     given: shop => shop.request('1.0.0'),
-    when: shop => shop.approve('rita', 'gate-0'),
-    sends: [wanted(['rita'], 'Is the backup done?')],
+    when: async shop => {
+      await shop.approve('rita', 'gate-0');
+      // The step's request replaces the outcome in her inbox.
+      await shop.untilAsked('rita');
+    },
+    sends: [
+      decided(['ron'], 'approved by rita'),
+      wanted(['rita'], 'Is the backup done?'),
+    ],
   },
   {
     name: 'a second step waits for another approver',
@@ -112,7 +132,10 @@ export const APPROVALS: Case[] = [
       await shop.untilAsked('rita');
     },
     when: shop => shop.approve('rita', 'step:backup'),
-    sends: [wanted(['ron'], 'Is the review done?')],
+    sends: [
+      decided(['rita'], 'approved by rita'),
+      wanted(['ron'], 'Is the review done?'),
+    ],
   },
   {
     name: 'the plan of a waiting request changes',

@@ -1,5 +1,6 @@
 import { Case, Expected, GROUPS, OWNERS } from '../lib/Case';
 import { Shop } from '../lib/Shop';
+import { decided } from './approvals';
 
 const steps = (...list: object[]) => ({ promotion: { steps: list } });
 
@@ -70,7 +71,10 @@ export const PROMOTIONS: Case[] = [
     stage: GATED,
     given: shop => shop.request('1.0.0'),
     when: abortAs('olga'),
-    sends: [ended(['ada'], 'was aborted', 'olga')],
+    sends: [
+      ended(['ada'], 'was aborted', 'olga'),
+      decided(['rita'], 'withdrawn by olga'),
+    ],
   },
   {
     name: 'the requester aborts their promotion',
@@ -103,7 +107,7 @@ export const PROMOTIONS: Case[] = [
     stage: { ...GATED, targets: [] },
     given: shop => shop.request('1.0.0'),
     when: shop => shop.approve('rita', 'release'),
-    sends: [PROMOTED],
+    sends: [decided(['rita'], 'approved by rita'), PROMOTED],
   },
   {
     name: 'a version is verified without a wait',

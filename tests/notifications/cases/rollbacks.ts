@@ -71,10 +71,43 @@ export const ROLLBACKS: Case[] = [
       await shop.deploy('1.0.0');
     },
     sends: [
+      {
+        kind: 'approval-wanted',
+        to: ['uma'],
+        title: 'The rollback of prod to 1.0.0 was granted an override by uma.',
+        link: 'decision',
+        says: 'Agreed.',
+      },
       rolledBack(OWNERS, 'prod was rolled back to 1.0.0.'),
       {
         ...rolledBack(['rita'], 'prod was rolled back to 1.0.0.'),
         kind: 'promotion-ended',
+      },
+    ],
+  },
+  {
+    name: 'a requested override is declined',
+    given: async shop => {
+      await releaseTwoAndFreeze(shop);
+      await shop.request('1.0.0', OVERRIDE);
+    },
+    when: async shop => {
+      const { id } = await shop.promotion();
+      await shop.as('uma').declineRequest!(id, { comment: 'Not now.' });
+    },
+    sends: [
+      {
+        kind: 'approval-wanted',
+        to: ['uma'],
+        title: 'The rollback of prod to 1.0.0 was declined by uma.',
+        link: 'decision',
+        says: 'Not now.',
+      },
+      {
+        kind: 'promotion-ended',
+        to: ['rita'],
+        title: 'The override for the rollback of prod to 1.0.0 was declined.',
+        link: 'promotion',
       },
     ],
   },
@@ -131,6 +164,12 @@ export const ROLLBACKS: Case[] = [
       await shop.deploy('1.0.0');
     },
     sends: [
+      {
+        kind: 'approval-wanted',
+        to: ['rita'],
+        title: 'The rollback of prod to 1.0.0 was approved by rita.',
+        link: 'decision',
+      },
       rolledBack(['omar'], 'prod was rolled back to 1.0.0.'),
       {
         ...rolledBack(['olga'], 'prod was rolled back to 1.0.0.'),

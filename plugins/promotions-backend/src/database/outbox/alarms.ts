@@ -3,12 +3,12 @@ import { Knex } from 'knex';
 import { fromJson, toIso, toJson, toMillis } from '../sql/rows';
 import { OutboxMessage } from '../types/outboxMessages';
 
-/** The notification of a problem, as one audience has received it. */
+/** The notification of a problem or a request, as one audience has received it. */
 export interface Alarm {
   pipelineId: string;
   /** Empty if the problem belongs to no stage. */
   stage: string;
-  /** The event that ends the problem. */
+  /** The event that ends it. */
   end: string;
   audience: string;
   at: string;

@@ -179,6 +179,7 @@ async function writeChanges(
         released,
         findings: changes.notifications,
         resolutions: changes.resolutions,
+        alerts: changes.outcomes,
         stagesWithFindings: changes.stagesWithFindings,
       },
     ],

@@ -10,6 +10,7 @@ import {
   PromotionFacts,
   Resolution,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Alert } from './outboxMessages';
 import { ForgeDeployment } from '@promotions/backstage-plugin-promotions-node';
 import type { TableChanges } from '../tables';
 import { WorkRef } from './work';
@@ -39,6 +40,8 @@ export interface PipelineChanges extends TableChanges {
   /** The findings that newly need a person. */
   notifications?: FindingNotification[];
   resolutions?: Resolution[];
+  /** The outcomes of requests for an approval, an override or a merge. */
+  outcomes?: Alert[];
   /** The timeline notifies the failures of other stages. Defaults to all. */
   stagesWithFindings?: string[];
   forgeReports?: ForgeReports;

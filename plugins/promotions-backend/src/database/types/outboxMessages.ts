@@ -45,6 +45,8 @@ interface AlertData {
   'problem.resolved': undefined;
   'release.succeeded': undefined;
   'release.superseded': undefined;
+  /** Its `message` is the reason for the outcome. Version 1.3 sends it as an all-clear. */
+  'request.closed': undefined;
   // Only versions before 1.2 write these five.
   'approval.asked': undefined;
   'stage.drifted': undefined;

@@ -179,6 +179,16 @@ describeAnyDatabase('the end of a problem', databases => {
     ]);
   });
 
+  it('is not preceded by the unknown health of a stage that is down', async () => {
+    const { health } = await setUp(databases);
+    await health('False');
+    expect(await health('Unknown', 10)).toEqual([]);
+    expect(await health('True', 1)).toMatchObject([{ title: RESOLVED }]);
+    expect(await health('Unknown', 10)).toMatchObject([
+      { title: 'podinfo: The health of dev is unknown.', severity: 'high' },
+    ]);
+  });
+
   it('follows an alarm that had not been sent yet', async () => {
     const { health, reportCondition } = await setUp(databases);
     await reportCondition('Healthy', 'False');

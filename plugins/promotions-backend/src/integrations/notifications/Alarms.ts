@@ -1,9 +1,9 @@
 import { NotificationSendOptions } from '@backstage/plugin-notifications-node';
-import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/engine';
+import { sentence } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Alarm } from '../../database/outbox/alarms';
 import { Store } from '../../database/Store';
 import { Audience } from './Audience';
-import { withoutTags } from './escape';
+import { asPlainText } from './escape';
 import { findAlarmEnd } from './kinds';
 import { sendToAll } from './sendToAll';
 import { fitTitle } from './texts';
@@ -13,15 +13,17 @@ type Recipients = Extract<
   { type: 'entity' }
 >;
 
-/** The end of problems, as an outbox message reports it. */
+/** The end of problems or of a request, as an outbox message reports it. */
 export interface Ending extends Pick<Alarm, 'pipelineId' | 'stage' | 'at'> {
   ends: string[];
   message: string;
   /** How the titles of the pipeline's notifications begin. */
   titlePrefix?: string;
+  /** Present if it ends a request. */
+  outcome?: { reason: string };
 }
 
-/** Stores who was notified of a problem, and notifies the same recipients of its end. */
+/** Stores who was notified of a problem or a request, and notifies the same recipients of its end. */
 export class Alarms {
   constructor(
     private readonly store: Pick<
@@ -133,23 +135,33 @@ function recipientsOf({ notification }: Pick<Alarm, 'notification'>) {
 
 /**
  * Has the present state as its title, so that it cannot be taken for the alarm.
- * Keeps the topic and the severity, by which users and email processors filter.
+ * An all-clear keeps the topic and the severity, by which users and email
+ * processors filter. The outcome of a request needs no attention.
+ *
+ * An `icon` would have no effect: Backstage keeps that of the entry that it replaces.
  */
 function toResolved(
   { notification: { recipients, payload } }: Alarm,
-  { message, titlePrefix = '' }: Ending,
+  { message, titlePrefix = '', outcome }: Ending,
 ): NotificationSendOptions {
-  const state = withoutTags(withoutBackticks(message));
+  const state = asPlainText(message);
   // The alarm of a shared system names no pipeline.
   const prefix = payload.title.startsWith(titlePrefix) ? titlePrefix : '';
-  return {
-    recipients,
-    payload: {
-      ...payload,
-      title: fitTitle(`[Resolved] ${prefix}${state}`),
-      description: `${state} The alarm was: ${payload.title.slice(
-        prefix.length,
-      )}`,
-    },
-  };
+  const earlier = payload.title.slice(prefix.length);
+  const changes = outcome
+    ? {
+        title: fitTitle(prefix + state),
+        description: [
+          outcome.reason && sentence(asPlainText(outcome.reason)),
+          `The request was: ${earlier}`,
+        ]
+          .filter(Boolean)
+          .join(' '),
+        severity: 'low' as const,
+      }
+    : {
+        title: fitTitle(`[Resolved] ${prefix}${state}`),
+        description: `${state} The alarm was: ${earlier}`,
+      };
+  return { recipients, payload: { ...payload, ...changes } };
 }

@@ -10,7 +10,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { PendingApproval } from '../../engine/approvals/pendingApproval';
 import { Store } from '../../database/Store';
-import { Alarms } from './Alarms';
+import { Alarms, Ending } from './Alarms';
 import { Audience, MessageContext } from './Audience';
 import {
   asksApprovers,
@@ -22,8 +22,7 @@ import {
 } from './kinds';
 import { messageFor, titlePrefixOf } from './messages';
 import { sendToAll, settleAll } from './sendToAll';
-import { users } from './Subject';
-import { dataOf, OutboxMessage } from '../../database/types/outboxMessages';
+import { OutboxMessage } from '../../database/types/outboxMessages';
 
 export interface NotifierOptions {
   audiences: Audience[];
@@ -36,7 +35,12 @@ export interface NotifierOptions {
     place: { stage: string; environment?: string },
   ): Promise<string[] | undefined>;
   store: Store;
-  loadUserNames?(refs: string[]): Promise<(ref: string) => string>;
+  /** Replaces the names of the users and groups that the pipeline or `facts` refer to. */
+  withDisplayNames(
+    pipelineId: string,
+    text: string,
+    facts: unknown,
+  ): Promise<string>;
   findPendingApproval: (
     pipelineId: string,
     stage: string,
@@ -69,14 +73,7 @@ export class Notifier {
     reached: Set<string>,
   ): Promise<void> {
     const place = { pipelineId, stage: entry.stage ?? '', at: entry.at };
-    const resolves = findResolution(entry);
-    const pipeline =
-      resolves && (await this.options.store.getPipeline(pipelineId));
-    const ending = resolves && {
-      ...place,
-      ...resolves,
-      titlePrefix: pipeline && titlePrefixOf(pipeline),
-    };
+    const ending = await this.#findEnding(place, entry);
     const end = findAlarmEnd(entry);
     const delivery = await this.#prepare(pipelineId, entry, reached);
     const sending = sendToAll(delivery?.audiences ?? [], reached, audience => {
@@ -91,6 +88,29 @@ export class Notifier {
     // One audience that is down must not keep the news from the others.
     await Promise.allSettled([sending]);
     await settleAll([sending, ending && this.#alarms.resolve(ending)]);
+  }
+
+  async #findEnding(
+    place: Pick<Ending, 'pipelineId' | 'stage' | 'at'>,
+    entry: OutboxMessage,
+  ): Promise<Ending | undefined> {
+    const resolves = findResolution(entry);
+    if (!resolves) {
+      return undefined;
+    }
+    const { store, withDisplayNames } = this.options;
+    const pipeline = await store.getPipeline(place.pipelineId);
+    const withNames = (text: string) =>
+      withDisplayNames(place.pipelineId, text, entry);
+    return {
+      ...place,
+      ends: resolves.ends,
+      message: await withNames(resolves.message),
+      titlePrefix: pipeline && titlePrefixOf(pipeline),
+      ...(entry.kind === 'request.closed' && {
+        outcome: { reason: await withNames(entry.message) },
+      }),
+    };
   }
 
   /** Builds the notification of an entry, and selects its audiences. */
@@ -113,10 +133,6 @@ export class Notifier {
       return undefined;
     }
     const subject = await this.#loadSubject(pipeline, kind, entry);
-    const people = users([
-      dataOf(entry, 'finding')?.finding.cause.by ?? '',
-      subject.promotion?.requestedBy ?? '',
-    ]);
     const message = messageFor({
       environmentOwners:
         kind === 'stage-unhealthy' || entry.kind === 'stage.released'
@@ -134,14 +150,15 @@ export class Notifier {
       pipeline,
       document: pipeline.document,
       ...subject,
-      nameOf:
-        people.length > 0
-          ? await this.options.loadUserNames?.(people)
-          : undefined,
     });
     if (!message) {
       return undefined;
     }
+    message.payload.description = await this.options.withDisplayNames(
+      pipelineId,
+      message.payload.description ?? '',
+      [entry, subject],
+    );
     const remaining = audiences.filter(
       ({ id, kinds }) => kinds.includes(kind) && !reached.has(id),
     );

@@ -34,8 +34,6 @@ export interface Subject {
   environmentOwners?: string[];
   /** The contacts of a stage that was made external, if it had mandatory requirements. */
   contacts?: string[];
-  /** Gives the display name of the requester, and of the user who caused a finding. */
-  nameOf?: (ref: string) => string;
 }
 
 /** A notification before it is formatted. */
@@ -46,6 +44,7 @@ export interface MessageDraft {
   /** The sentences of the description. */
   body: Array<string | false | undefined>;
   link: string;
+  /** Backstage shows `normal` with a green check mark, so bad news must not have it. */
   severity: NonNullable<NotificationSendOptions['payload']['severity']>;
   scope: string[];
 }

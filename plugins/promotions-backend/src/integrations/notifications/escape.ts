@@ -1,3 +1,5 @@
+import { withoutBackticks } from '@promotions/backstage-plugin-promotions-common/engine';
+
 /** A zero-width space, which breaks up any markup. */
 const ZERO_WIDTH_SPACE = '\u200b';
 
@@ -7,6 +9,11 @@ const ZERO_WIDTH_SPACE = '\u200b';
  */
 export function withoutTags(text: string): string {
   return text.replace(/<(?=[a-z/!?@#])/gi, `<${ZERO_WIDTH_SPACE}`);
+}
+
+/** Prepares a message of the engine for a notification, which has no markup. */
+export function asPlainText(message: string): string {
+  return withoutTags(withoutBackticks(message));
 }
 
 /**

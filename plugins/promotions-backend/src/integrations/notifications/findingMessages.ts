@@ -4,6 +4,7 @@ import {
   FindingNotification,
   FINDINGS,
   isInGroup,
+  isProblem,
   isRollbackPromotion,
   memberName,
   parenthetical,
@@ -32,7 +33,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
   const { kind, entry, pipeline, promotion, environmentOwners = [] } = subject;
   const { finding, details, to } =
     dataOf(entry, 'finding') ?? ofEarlierVersion(subject);
-  const { needs, tone, cause, title, links = [] } = finding;
+  const { needs, cause, title, links = [] } = finding;
   const requester = promoter(promotion);
   // It has started or ended since.
   if (
@@ -57,6 +58,12 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     'document-broken': [pipeline.id, `${cause.origin}`],
   };
   const action = finding.actions.at(0)?.text;
+  // Every other finding is bad news, or is as urgent as a rollback.
+  const isRoutine =
+    kind === 'approval-wanted' &&
+    finding.kind !== 'requestUnattainable' &&
+    !isProblem(finding) &&
+    !isRollbackPromotion(promotion);
   const draft: MessageDraft = {
     ...owners,
     to:
@@ -67,10 +74,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
     title,
     body: [
       cause.by
-        ? withCause(
-            `By ${(subject.nameOf ?? personName)(cause.by)}`,
-            cause.message,
-          )
+        ? withCause(`By ${personName(cause.by)}`, cause.message)
         : cause.message && sentence(cause.message),
       ...details
         .filter(it => it.needs !== 'nobody')
@@ -81,19 +85,17 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
       action,
       ...links.map(it => `${it.title}${parenthetical(it.target)}: ${it.url}`),
     ],
-    severity:
-      tone === 'danger' ||
-      kind === 'changed-outside' ||
-      isRollbackPromotion(promotion)
-        ? 'high'
-        : 'normal',
+    severity: isRoutine ? 'normal' : 'high',
     scope: scopes[kind] ?? owners.scope,
   };
   const link = decisionLink(pipeline.id, entry.stage, entry.freight);
   if (finding.kind === 'needsOverride') {
-    const body = [requested(subject), cause.message, OVERRIDE_ACTION];
+    const body = [requested(promotion), cause.message, OVERRIDE_ACTION];
     const except = users([promotion?.requestedBy ?? '']);
-    return { ...draft, to: to ?? [], except, body, link, severity: 'high' };
+    // Its outcome must not replace the next request of the same promotion.
+    const scope = [...draft.scope, 'override'];
+    const severity = 'high';
+    return { ...draft, to: to ?? [], except, body, link, severity, scope };
   }
   return asksApprovers(entry)
     ? toApprovers(
@@ -110,7 +112,7 @@ export function findingDraft(subject: Subject): MessageDraft | undefined {
  * @param notification - `to` has the new approvers, if the others were notified
  */
 function toApprovers(
-  { approval, entry, pipeline, members = [], nameOf }: Subject,
+  { approval, entry, pipeline, members = [] }: Subject,
   draft: MessageDraft,
   notification: { to?: string[]; action?: string },
 ): MessageDraft | undefined {
@@ -136,20 +138,20 @@ function toApprovers(
         `Your decision applies to ${memberName(
           member,
         )} only. Its approval also counts with other versions of the rest of its set, or without them.`,
-      requested({ promotion, nameOf }),
+      requested(promotion),
       ...requirements.map(({ message }) => message),
       notification.action,
     ],
   };
 }
 
-function requested({
-  promotion,
-  nameOf = personName,
-}: Pick<Subject, 'promotion' | 'nameOf'>): string | undefined {
+function requested(promotion: Subject['promotion']): string | undefined {
   return (
     promotion &&
-    withCause(`Requested by ${nameOf(promotion.requestedBy)}`, promotion.reason)
+    withCause(
+      `Requested by ${personName(promotion.requestedBy)}`,
+      promotion.reason,
+    )
   );
 }
 

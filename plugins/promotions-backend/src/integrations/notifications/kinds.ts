@@ -9,6 +9,7 @@ import {
   dataOf,
   OutboxMessage,
 } from '../../database/types/outboxMessages';
+import { findRequestEnd } from '../../engine/requestOutcomes';
 
 export {
   NOTIFICATION_KINDS,
@@ -86,11 +87,17 @@ export function findingKindOf(message: OutboxMessage): FindingKind | undefined {
   );
 }
 
-/** Returns what ends the problem that a message reports, if it reports one. */
+/** Returns what ends the problem or the request of a message, if it has one. */
 export function findAlarmEnd(message: OutboxMessage): string | undefined {
   switch (message.kind) {
     case 'finding':
-      return findProblemEnd(message.data.finding);
+      return (
+        findProblemEnd(message.data.finding) ??
+        findRequestEnd(
+          asksApprovers(message) ? 'approval' : message.data.finding.kind,
+          message.freight,
+        )
+      );
     case 'system.unavailable':
       return message.data.system && `outage/${message.data.system}`;
     case 'document.broken':
@@ -105,7 +112,7 @@ export function endsDocumentAlarm({ kind }: OutboxMessage): boolean {
   return kind === 'document.mended' || kind === 'pipeline.archived';
 }
 
-/** Returns the problems whose end a message reports. */
+/** Returns the problems or the request whose end a message reports. */
 export function findResolution(message: OutboxMessage): Alert['resolves'] {
   if (endsDocumentAlarm(message)) {
     return { ends: ['document'], message: message.message };

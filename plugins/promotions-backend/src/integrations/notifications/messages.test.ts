@@ -288,6 +288,22 @@ describe('a notification from a step', () => {
   });
 });
 
+describe('the severity that Backstage shows as a success', () => {
+  it.each([
+    ['healthUnknown', 'warning'],
+    ['stalled', 'warning'],
+    ['mergeConflict', 'warning'],
+    ['requestRejected', 'waiting'],
+    ['requestUnattainable', 'waiting'],
+  ])('is not that of %s', (kind, tone) => {
+    expect(notify(found(kind, { tone }))?.payload.severity).toBe('high');
+  });
+
+  it('is not that of an aborted promotion', () => {
+    expect(ended('Aborted')?.payload.severity).toBe('high');
+  });
+});
+
 describe('an approval notification', () => {
   const requirement = (who?: string[]) => ({
     id: 'release',

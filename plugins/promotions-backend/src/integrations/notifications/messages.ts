@@ -7,12 +7,11 @@ import {
 import {
   setName,
   supersededBy,
-  withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { dataOf } from '../../database/types/outboxMessages';
 import { isTransientFailure } from '../../lib/isTransientFailure';
 import { MessageDraft, Subject, toOwners, users, versionOf } from './Subject';
-import { withoutTags } from './escape';
+import { asPlainText } from './escape';
 import { findingDraft } from './findingMessages';
 import { findingKindOf, NotificationKind } from './kinds';
 import { promotionLink } from './links';
@@ -77,7 +76,7 @@ export function messageFor(
         payload: {
           ...payload,
           title: shortTitle,
-          description: withoutTags(withoutBackticks(description)),
+          description: asPlainText(description),
           topic: subject.kind,
           // A notification with the same scope replaces the earlier one.
           scope: [group, ...scope].join(':'),
@@ -193,7 +192,7 @@ function promotionEnded(subject: Subject): MessageDraft | undefined {
     title: titleFor(promotionEndedTitle(promotion), subject),
     body: [promotion.message || entry.message],
     link: promotionLink(promotion.id),
-    severity: succeeded ? 'low' : 'normal',
+    severity: succeeded || supersededBy(promotion) ? 'low' : 'high',
     scope: [promotion.id],
   };
 }
@@ -207,7 +206,7 @@ function releaseSuperseded(subject: Subject): MessageDraft | undefined {
         title: titleFor(supersededTitle, subject),
         body: [entry.message],
         link: promotionLink(promotion.id),
-        severity: 'normal',
+        severity: 'low',
         scope: [promotion.id],
       }
     : undefined;

@@ -11,7 +11,10 @@ import { predatesPause } from '@promotions/backstage-plugin-promotions-common/en
 import { hostname } from 'node:os';
 import { ulid } from 'ulid';
 import { pendingApproval } from '../../engine/approvals/pendingApproval';
-import { PipelineAccess } from '../../engine/changePipeline';
+import {
+  PipelineAccess,
+  readSnapshotIfDeclared,
+} from '../../engine/changePipeline';
 import { publishByStep, publishChange } from './changeEvents';
 import { Audience } from '../notifications/Audience';
 import { ChatChannel, ChatChannelConfig } from '../notifications/ChatChannel';
@@ -20,7 +23,7 @@ import { Notifier } from '../notifications/Notifier';
 import { OptionalNotifications } from '../notifications/OptionalNotifications';
 import { findStageContacts } from '../notifications/findStageContacts';
 import { placeOf } from '../notifications/placeOf';
-import { loadUserNames } from '../notifications/userNames';
+import { withDisplayNames } from '../notifications/userNames';
 import {
   OutboxLimits,
   OutboxSender,
@@ -92,8 +95,13 @@ export function createOutboxSender(
     placeOf: (id, stage) => placeOf(access, id, stage),
     findStageContacts: (...args) => findStageContacts(access, ...args),
     store,
-    loadUserNames:
-      auth && catalog && (refs => loadUserNames({ auth, catalog }, refs)),
+    withDisplayNames: async (id, text, facts) =>
+      auth && catalog
+        ? withDisplayNames({ auth, catalog }, text, async () => [
+            facts,
+            await readSnapshotIfDeclared(access, id, { partial: true }),
+          ])
+        : text,
     findPendingApproval: (...args) => pendingApproval(access, ...args),
   });
   return new OutboxSender({

@@ -4,7 +4,7 @@ import { createMockStepContext } from '@promotions/backstage-plugin-promotions-n
 import { TestEngine, until } from '@promotions/testkit/engine';
 import { PipelineAccess } from '../../../engine/changePipeline';
 import { ChatChannelConfig } from '../../notifications/ChatChannel';
-import { createOutboxSender } from '../createOutboxSender';
+import { createOutboxSender, OutboxServices } from '../createOutboxSender';
 import {
   NOTIFICATION_KINDS,
   NotificationKind,
@@ -23,8 +23,9 @@ export class OutboxRecorder {
   static async drain(
     { access, knex }: Pick<TestEngine, 'access' | 'knex'>,
     chat?: ChatChannelConfig[],
+    services?: Partial<OutboxServices>,
   ) {
-    const recorder = new OutboxRecorder(access, chat);
+    const recorder = new OutboxRecorder(access, chat, services);
     await until(async () => !(await knex('outbox').first()));
     await recorder.stop();
     return recorder.notifications.map(it => ({
@@ -33,7 +34,11 @@ export class OutboxRecorder {
     }));
   }
 
-  constructor(access: PipelineAccess, chat: ChatChannelConfig[] = []) {
+  constructor(
+    access: PipelineAccess,
+    chat: ChatChannelConfig[] = [],
+    services?: Partial<OutboxServices>,
+  ) {
     const { logger } = createMockStepContext({ config: {} });
     this.#sender = createOutboxSender({
       services: {
@@ -54,6 +59,7 @@ export class OutboxRecorder {
         notifications: {
           send: async options => void this.notifications.push(options),
         },
+        ...services,
       },
       access,
       config: {

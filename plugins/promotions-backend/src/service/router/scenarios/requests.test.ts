@@ -97,6 +97,7 @@ describeSqlite('the state of a request', databases => {
     expect(await states()).toEqual(['rejected']);
     expect(await inbox(ADMIN)).toEqual([]);
     expect(await notified()).toEqual([
+      like(/^ben: The rollback of prod to 1.0.0 was rejected by ben/),
       like(
         /^ada: The rollback of prod to 1.0.0 was rejected. Rejected by ben \(Not today\).* If the request is no longer needed, withdraw it.$/,
       ),
@@ -157,6 +158,7 @@ describeSqlite('the state of a request', databases => {
     await decide('1.2.0', 'reject', BEN).expect(200);
 
     expect(await notified()).toEqual([
+      like(/^ben: The promotion of 1.2.0 to prod was rejected by ben/),
       like(
         /^podinfo: The promotion of 1.2.0 to prod was rejected. .*Not today/,
       ),
@@ -219,6 +221,7 @@ describeSqlite('the state of a request', databases => {
 
     expect(await inbox(ADMIN)).toEqual([]);
     expect(await notified()).toEqual([
+      like(/^admins: The rollback .* was declined by root. .*Fix it/),
       like(/^ada: The override for .* was declined. By root: Fix it./),
     ]);
     const expiresAt = '2099-01-01T00:00:00Z';
@@ -348,8 +351,9 @@ describeSqlite('the state of a request', databases => {
 
     it('is outdated, and starts only once it is confirmed', async () => {
       const { id, notified, inbox, freeze, states, post } = await recovered();
-      expect(await notified()).toEqual([
+      expect((await notified()).sort()).toEqual([
         like(/^ada: .* needs confirmation. prod has recovered/),
+        like(/^admins: .* no longer waits for an override. prod has recovered/),
       ]);
       expect(await inbox(ADMIN)).toEqual([]);
 

@@ -1,0 +1,214 @@
+import { Promotion } from '@promotions/backstage-plugin-promotions-common';
+import {
+  formatList,
+  NewTimelineEntry,
+  personName,
+  promotionName,
+  supersededBy,
+  versionIn,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { StoredState } from '../database/snapshots/difference';
+import { Alert } from '../database/types/outboxMessages';
+
+/** What a notification can ask of its recipients, named as the keys of its incidents begin. */
+const REQUEST_KINDS = ['approval', 'needsOverride', 'waitingForMerge'] as const;
+
+type RequestKind = (typeof REQUEST_KINDS)[number];
+
+interface OpenRequest {
+  kind: RequestKind;
+  stage: string;
+  freight: string;
+  /** An override or a merge is about the whole set of `freight`. */
+  members: string[];
+  since: string;
+}
+
+interface Outcome {
+  /** A sentence without its period. */
+  title: string;
+  /** The user who decided. */
+  by?: string;
+  reason?: string;
+}
+
+/** Returns the key by which an outcome finds the alarms of its request, if the kind is one. */
+export function findRequestEnd(kind: string, freight = ''): string | undefined {
+  return REQUEST_KINDS.some(it => it === kind)
+    ? `${kind}/${freight}`
+    : undefined;
+}
+
+/** Creates a message for each request that a change has closed. */
+export function listRequestOutcomes(
+  before: StoredState,
+  after: StoredState,
+  now: Date,
+): Alert[] {
+  const stillOpen = listOpenRequests(after);
+  return [...listOpenRequests(before)].flatMap(([id, request]) => {
+    const { kind, stage, freight } = request;
+    // One rejection decides the request, even if other requirements still wait.
+    const isRejected =
+      kind === 'approval' && findEntry(after, request, 'gate.rejected');
+    if (stillOpen.has(id) && !isRejected) {
+      return [];
+    }
+    const { title, by, reason = '' } = findOutcome(before, after, request);
+    return {
+      at: now.toISOString(),
+      kind: 'request.closed',
+      actor: by ?? 'promotions',
+      stage,
+      freight,
+      message: reason,
+      resolves: {
+        ends: [findRequestEnd(kind, freight)!],
+        message: `${title}.`,
+      },
+    };
+  });
+}
+
+/**
+ * Reads the requests from the incidents, which only a pass writes, so that each
+ * end shows in exactly one change. All approvals of a version are one request.
+ */
+function listOpenRequests({ incidents = [], waits }: StoredState) {
+  const requests = new Map<string, OpenRequest>();
+  for (const { key, stage, startedAt, freight: members } of incidents) {
+    const kind = REQUEST_KINDS.find(it => key.startsWith(`${it}/`));
+    const [freight] = members;
+    // An approval that its approvers cannot give keeps its incident.
+    const isBlocked = waits.some(
+      it =>
+        (it.key === 'rejected' || it.key === 'unattainable') &&
+        it.stage === stage &&
+        key === `approval/${it.freight}/${it.gate}`,
+    );
+    if (kind && !isBlocked) {
+      const request = { kind, stage, freight, members, since: startedAt };
+      requests.set(`${stage}/${kind}/${freight}`, request);
+    }
+  }
+  return requests;
+}
+
+function findOutcome(
+  before: StoredState,
+  after: StoredState,
+  request: OpenRequest,
+): Outcome {
+  const { kind, stage, freight, members } = request;
+  const asking = before.promotions.find(
+    it => it.stage === stage && it.freight.includes(freight) && !it.finishedAt,
+  );
+  const promotion = after.promotions.find(it => it.id === asking?.id);
+  const version = versionIn(before, freight);
+  // An approval is about one member of a set.
+  const subject =
+    promotion?.freight.length === members.length
+      ? `The ${promotionName(before, promotion)}`
+      : `The promotion of ${version} to ${stage}`;
+  const decision =
+    kind === 'waitingForMerge'
+      ? findMerge(after, request, `The pull request of ${version} for ${stage}`)
+      : findDecision(after, request, subject);
+  const needed = {
+    approval: 'approval',
+    needsOverride: 'an override',
+    waitingForMerge: 'a merge',
+  }[kind];
+  return (
+    decision ??
+    (promotion && findAbort(promotion, subject)) ?? {
+      title: `${subject} no longer waits for ${needed}`,
+      reason: promotion?.message,
+    }
+  );
+}
+
+/** Finds the decision of a user that this change has recorded. */
+function findDecision(
+  after: StoredState,
+  request: OpenRequest,
+  subject: string,
+): Outcome | undefined {
+  const titles = {
+    'gate.approved': `${subject} was approved`,
+    'gate.rejected': `${subject} was rejected`,
+    'freight.rejected': `${subject} was rejected`,
+    'gate.overridden': `${subject} was granted an override`,
+    'promotion.declined': `${subject} was declined`,
+  };
+  for (const [kind, title] of Object.entries(titles)) {
+    const entry = findEntry(after, request, kind);
+    if (entry) {
+      const earlier =
+        kind === 'gate.approved' ? listApprovers(after, request) : [];
+      const names = [...new Set([...earlier, entry.actor])].map(personName);
+      return {
+        title: `${title} by ${formatList(names)}`,
+        by: entry.actor,
+        reason: entry.message,
+      };
+    }
+  }
+  return undefined;
+}
+
+function findEntry(
+  { appended }: StoredState,
+  { stage, members }: OpenRequest,
+  kind: string,
+) {
+  // A version can be rejected for all stages.
+  return (appended?.timeline as NewTimelineEntry[] | undefined)?.find(
+    it =>
+      it.kind === kind &&
+      members.some(id => id === it.freight) &&
+      (it.stage ?? stage) === stage,
+  );
+}
+
+function listApprovers(
+  { approvals }: StoredState,
+  { stage, freight, since }: OpenRequest,
+): string[] {
+  return approvals
+    .filter(it => it.stage === stage && it.freight === freight)
+    .filter(it => it.decision === 'approve' && it.at >= since)
+    .map(it => it.by);
+}
+
+function findMerge(
+  { conditions }: StoredState,
+  { stage, since }: OpenRequest,
+  subject: string,
+): Outcome | undefined {
+  // Each target has a condition, which may still be about an earlier release.
+  const reasons = conditions
+    .filter(it => it.type === 'PullRequestOpen' && it.stage === stage)
+    .filter(it => it.observedAt >= since)
+    .map(it => it.reason);
+  if (reasons.includes('Closed')) {
+    return { title: `${subject} was closed without a merge` };
+  }
+  return reasons.length > 0 && reasons.every(it => it === 'Merged')
+    ? { title: `${subject} was merged` }
+    : undefined;
+}
+
+function findAbort(promotion: Promotion, subject: string): Outcome | undefined {
+  const { abortRequestedBy: by, startedAt, message: reason } = promotion;
+  if (!by) {
+    return undefined;
+  }
+  if (supersededBy(promotion)) {
+    return { title: `${subject} was superseded`, reason };
+  }
+  const verb = startedAt ? 'aborted' : 'withdrawn';
+  return by.startsWith('user:')
+    ? { title: `${subject} was ${verb} by ${personName(by)}`, by }
+    : { title: `${subject} was ${verb}`, reason };
+}

@@ -1,0 +1,201 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import {
+  Gate,
+  withConditions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  describeAnyDatabase,
+  TestDatabases,
+} from '@promotions/testkit/databases';
+import {
+  ADA,
+  approvalGate,
+  createTestEngine,
+  linearPipeline,
+  RITA,
+  stageAfter,
+  UMA,
+} from '@promotions/testkit/engine';
+import { TestServer } from '@promotions/testkit/net';
+import { changePipeline } from '../../engine/changePipeline';
+import { OutboxRecorder } from '../outbox/__testUtils__/OutboxRecorder';
+import { ChatChannelConfig } from './ChatChannel';
+
+const PROMOTION = 'podinfo: The promotion of 1.0.0 to dev';
+const NAMES = { [ADA.ref]: 'Ada Author', [RITA.ref]: 'Rita Release' };
+const RELEASE = approvalGate('release', { from: [RITA.ref, UMA.ref] });
+
+async function setUp(
+  databases: TestDatabases,
+  gates: Gate[],
+  chat?: ChatChannelConfig[],
+) {
+  const stages = [stageAfter('dev', [], gates, { healthy: ['Healthy'] })];
+  const pipeline = { ...linearPipeline(), stages };
+  const setup = await createTestEngine(databases, { pipeline });
+  const { engine, id } = setup;
+  const sent = async () => {
+    setup.advanceSeconds(1);
+    await setup.settle();
+    return OutboxRecorder.drain(setup, chat, {
+      auth: mockServices.auth(),
+      catalog: {
+        getEntitiesByRefs: async ({ entityRefs }) => ({
+          items: entityRefs.map(ref => ({
+            apiVersion: 'backstage.io/v1alpha1',
+            kind: 'User',
+            metadata: { name: ref },
+            spec: { profile: { displayName: NAMES[ref] } },
+          })),
+        }),
+      },
+    });
+  };
+  const request = async (freight: string) => {
+    const body = { stage: 'dev', freight, request: true };
+    return (await engine.createPromotion(id, body, ADA)).promotion!;
+  };
+  const freight = await setup.freight('1.0.0');
+  const promotion = await request(freight);
+  const decide = (decision: 'approve' | 'reject', by = RITA, to = freight) =>
+    engine.approve(
+      id,
+      { stage: 'dev', freight: to, gate: 'release', decision, comment: 'Hm.' },
+      by,
+    );
+  const outcomes = async () =>
+    (await sent()).filter(it => it.topic === 'approval-wanted');
+  return { ...setup, promotion, request, decide, sent, outcomes };
+}
+
+describeAnyDatabase('the outcome of a request', databases => {
+  it('replaces the request for the same recipients, after the last approval', async () => {
+    const gate = approvalGate('release', {
+      from: [RITA.ref, UMA.ref],
+      count: 2,
+    });
+    const { decide, outcomes, knex } = await setUp(databases, [gate]);
+    const [asked] = await outcomes();
+    expect(asked.description).toMatch(
+      /^Requested by Ada Author.* from Rita Release or uma\./,
+    );
+    await decide('approve');
+    expect(await outcomes()).toEqual([]);
+    await decide('approve', UMA);
+    expect(await outcomes()).toEqual([
+      {
+        ...asked,
+        title: `${PROMOTION} was approved by Rita Release and uma.`,
+        description: expect.stringMatching(
+          /Hm\. The request was: 1\.0\.0 needs approval for dev\.$/,
+        ),
+        severity: 'low',
+      },
+    ]);
+    expect(await knex('alarms')).toEqual([]);
+  });
+
+  it('is a rejection, even if another requirement still waits', async () => {
+    const other = approvalGate('other', { from: [UMA.ref] });
+    const { decide, outcomes } = await setUp(databases, [RELEASE, other]);
+    await outcomes();
+    await decide('reject');
+    expect(await outcomes()).toMatchObject([
+      { title: `${PROMOTION} was rejected by Rita Release.` },
+    ]);
+  });
+
+  it('says who has withdrawn it, in one line to a chat', async () => {
+    const server = await TestServer.start(() => ({}));
+    try {
+      const { engine, promotion, outcomes } = await setUp(
+        databases,
+        [RELEASE],
+        [
+          {
+            name: 'releases',
+            url: server.url,
+            format: 'slack',
+            entities: () => true,
+            kinds: ['approval-wanted'],
+          },
+        ],
+      );
+      await outcomes();
+      await engine.abortPromotion(promotion.id, ADA);
+      const title = `${PROMOTION} was withdrawn by Ada Author.`;
+      expect(await outcomes()).toMatchObject([{ title }]);
+      expect(server.recorded.map(it => it.body)).toEqual([
+        expect.stringContaining('needs approval'),
+        expect.stringContaining(title),
+      ]);
+    } finally {
+      await server.stop();
+    }
+  });
+
+  it('says that it was superseded', async () => {
+    const { request, decide, outcomes, ...setup } = await setUp(databases, [
+      RELEASE,
+    ]);
+    await outcomes();
+    const newer = await setup.freight('2.0.0');
+    await request(newer);
+    await decide('approve', RITA, newer);
+    await setup.finish('dev');
+    expect(await outcomes()).toMatchObject([
+      { title: `${PROMOTION} was superseded.` },
+    ]);
+  });
+
+  it('is not sent if the request never was', async () => {
+    const { decide, outcomes } = await setUp(databases, [RELEASE]);
+    await decide('approve');
+    expect(await outcomes()).toEqual([]);
+  });
+
+  it.each([
+    ['Merged', 'was merged'],
+    ['Closed', 'was closed without a merge'],
+  ])('says that a pull request is %s', async (end, outcome) => {
+    const { access, id, outcomes } = await setUp(databases, []);
+    const report = (status: 'True' | 'False', reason: string) =>
+      changePipeline(access, id, (snapshot, now) => ({
+        next: withConditions(snapshot, [
+          {
+            stage: 'dev',
+            type: 'PullRequestOpen',
+            source: 'promotion:git-wait-for-pr',
+            status,
+            reason,
+            observedAt: now.toISOString(),
+            lastTransitionAt: now.toISOString(),
+          },
+        ]),
+        result: undefined,
+      }));
+    await report('True', 'Open');
+    const [{ scope }] = await outcomes();
+    await report('False', end);
+    expect(await outcomes()).toMatchObject([
+      {
+        scope,
+        title: `podinfo: The pull request of 1.0.0 for dev ${outcome}.`,
+      },
+    ]);
+  });
+});
+
+describeAnyDatabase('an alarm', databases => {
+  it('has the display name of the user who made the last change', async () => {
+    const { finish, event, reportCondition, sent } = await setUp(databases, []);
+    await finish('dev');
+    await event('e1', 'dev', '1.0.0');
+    await reportCondition('Healthy', 'True');
+    await sent();
+    await reportCondition('Healthy', 'False');
+    expect(await sent()).toMatchObject([
+      { description: expect.stringContaining('1.0.0 by Ada Author at') },
+    ]);
+  });
+});
