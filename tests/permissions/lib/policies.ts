@@ -29,6 +29,12 @@ export const rbacPolicy: PolicySetUp = async directory => {
     permission.rbac[key] = join(directory, basename(permission.rbac[key]));
     await writeFile(permission.rbac[key], text);
   }
+  // The page leaves these two to the reader, because they affect other plugins.
+  permission.rbac.policyDecisionPrecedence = 'basic';
+  permission.rbac.defaultPermissions.basicPermissions.push({
+    permission: 'catalog.entity.read',
+    action: 'read',
+  });
   addMappingAccessors();
   return { module: rbacModule, permission };
 };
