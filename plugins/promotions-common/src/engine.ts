@@ -27,6 +27,7 @@ export * from './lib/keyPath';
 export * from './lib/memoize';
 export * from './lib/packageCopies';
 export * from './lib/pause';
+export * from './lib/replaceNames';
 export * from './lib/sentences';
 export * from './lib/suggest';
 export * from './lib/time';

@@ -1,10 +1,7 @@
 import {
-  FindingNotification,
   Pass,
   planArchived,
   planPass,
-  snapshotIndex,
-  stageFacts,
   withMissingPlans,
   withRequestsBound,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -55,10 +52,7 @@ export async function planChange<T>(
   const planned = { ...pass.snapshot, waits: pass.waits };
   const after = withRequestsBound(planned);
   const result = change.complete ? change.complete(after) : change.result;
-  const { resolutions = [] } = pass;
-  const notifications = (pass.notifications ?? []).filter(
-    it => !understatesFailure(it, after),
-  );
+  const { notifications = [], resolutions = [] } = pass;
   const outcomes = listRequestOutcomes(before, after, now);
   const changes: PipelineChanges = {
     ...changesBetween(before, after),
@@ -69,22 +63,6 @@ export async function planChange<T>(
   const started = startedWork(after, changes);
   const isEdited = next !== before;
   return { before, after, now, isEdited, pass, changes, started, result };
-}
-
-/**
- * Whether a notification reports unknown health of a stage that is down. It would
- * replace the alarm of the failure, which lasts until the failed checks pass again.
- */
-function understatesFailure(
-  { stage, finding }: FindingNotification,
-  snapshot: EngineSnapshot,
-): boolean {
-  const declared = snapshotIndex(snapshot).stage(stage);
-  const downtime =
-    finding.kind === 'healthUnknown' &&
-    declared &&
-    stageFacts(snapshot, declared).lastDowntime;
-  return downtime ? !downtime.endedAt : false;
 }
 
 type PassOptions = { now: Date; deferStarts: boolean };

@@ -89,6 +89,10 @@ export function nextIncidents(options: IncidentOptions) {
     if (notification === 'stage-stalled' && finding.detailOf === 'outage') {
       continue;
     }
+    // This would replace the alarm of a failure, which lasts until its checks pass again.
+    if (finding.kind === 'healthUnknown' && open.has(DOWNTIME)) {
+      continue;
+    }
     // After its release, the health of an earlier stage is only shown.
     const isShownOnly =
       notification === 'stage-unhealthy' &&

@@ -1,21 +1,11 @@
 import { AuthService } from '@backstage/backend-plugin-api';
 import { UserEntity } from '@backstage/catalog-model';
 import { CatalogService } from '@backstage/plugin-catalog-node';
-import { entityName } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  entityName,
+  replaceNames,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { withoutTags } from './escape';
-
-const NAME = /\w(?:[\w./-]*\w)?/.source;
-const ITEM = `(?:the owner \\()?${NAME}`;
-/** The comment that follows the name of a user who has rejected a version. */
-const COMMENT = /(?<!owner) \([^()]*\)/.source;
-/**
- * The lists in which messages name users and groups. Stored messages have only
- * their short names, which a stage or a file elsewhere in the text can share.
- */
-const NAME_LIST = new RegExp(
-  `\\b([Bb]y |[Aa]sk |approvals? from |approvers in |Every approver \\()(${ITEM}(?:(?:${COMMENT}|\\))?(?:, | and | or )${ITEM})*)`,
-  'g',
-);
 
 /**
  * Replaces the short names in a text with display names. The text stays as it is
@@ -32,13 +22,15 @@ export async function withDisplayNames(
   text: string,
   loadFacts: () => Promise<unknown>,
 ): Promise<string> {
-  if (!text.match(NAME_LIST)) {
+  let namesPeople = false;
+  replaceNames(text, () => void (namesPeople = true));
+  if (!namesPeople) {
     return text;
   }
   try {
     const known = [...new Set(listRefs(await loadFacts()))];
     const entityRefs: string[] = [];
-    replaceNames(text, known, ref => void entityRefs.push(ref));
+    replaceKnown(text, known, ref => void entityRefs.push(ref));
     if (entityRefs.length === 0) {
       return text;
     }
@@ -46,7 +38,7 @@ export async function withDisplayNames(
       { entityRefs, fields: ['kind', 'spec.profile.displayName'] },
       { credentials: await auth.getOwnServiceCredentials() },
     );
-    return replaceNames(text, known, ref => {
+    return replaceKnown(text, known, ref => {
       const entity = items[entityRefs.indexOf(ref)] as UserEntity | undefined;
       const name = entity?.spec?.profile?.displayName;
       return name && withoutTags(name);
@@ -56,21 +48,17 @@ export async function withDisplayNames(
   }
 }
 
-function replaceNames(
+function replaceKnown(
   text: string,
   known: string[],
   nameOf: (ref: string) => string | undefined,
 ): string {
-  return text.replace(NAME_LIST, (_, intro: string, list: string) => {
+  return replaceNames(text, (name, isActor) => {
     // Only users act, but a group of the same name can be an approver.
-    const kind = intro.toLowerCase() === 'by ' ? 'user:' : '';
-    const named = list.replace(new RegExp(`${COMMENT}|${NAME}`, 'g'), word => {
-      const refs = known.filter(
-        ref => ref.startsWith(kind) && entityName(ref) === word,
-      );
-      return (refs.length === 1 && nameOf(refs[0])) || word;
-    });
-    return intro + named;
+    const refs = known.filter(
+      ref => entityName(ref) === name && (!isActor || ref.startsWith('user:')),
+    );
+    return refs.length === 1 ? nameOf(refs[0]) : undefined;
   });
 }
 
