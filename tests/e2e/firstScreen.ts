@@ -43,6 +43,12 @@ export async function expectMatrixOnFirstScreen(demo: Demo, person: Person) {
       );
     });
 
+    expectEqual(
+      await page.evaluate(() => document.documentElement.scrollHeight),
+      LAPTOP.height,
+      'the height of the page around the matrix',
+    );
+
     await person.press(person.button('Show all'));
     await list
       .getByRole('listitem')

@@ -23,7 +23,12 @@ export const matrixTexts = {
     count_other: '{{count}} pipelines',
     countSoFar: '{{number}}+ pipelines',
     behind: '{{number}} behind',
-    behindUnverified: '{{number}} behind, unverified',
+    next: {
+      available: 'not promoted',
+      unverified: 'unverified',
+      blocked: 'blocked',
+      rolledBack: 'rolled back',
+    },
     waiting: 'Needs approval:',
     override: 'Needs override:',
     incoming: 'Incoming:',
@@ -46,7 +51,9 @@ export const matrixTexts = {
     upToDate: 'No newer version is available for this stage.',
     inProgress: 'A promotion is already pending or running.',
     forbidden: 'You do not have permission to promote to this stage.',
+    // Unused, but apps may translate it.
     openStage: 'View stage',
+    openNamedStage: 'View {{stage}}',
     close: 'Close',
     noStage: 'No stage',
     firstStep:

@@ -26,10 +26,7 @@ export type FleetOrder = 'name' | 'owner' | 'system';
 
 export interface FleetStage
   extends Pick<Stage, 'labels' | 'environment' | 'formerNames'>,
-    Omit<
-      MatrixStage,
-      'current' | 'actual' | 'freeze' | 'promotable' | 'awaitsUpstream'
-    > {
+    Omit<MatrixStage, 'current' | 'actual' | 'freeze' | 'promotable'> {
   /** IDs of the freezes that cover the stage, whether or not they are active. */
   freezes?: string[];
   /**

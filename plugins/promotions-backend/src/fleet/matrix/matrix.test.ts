@@ -109,6 +109,39 @@ describeEachDatabase('matrix', databases => {
     expect(await hasArrow()).toBe(false);
   });
 
+  it('reports the next version as unverified until all upstream stages have verified it', async () => {
+    const api = await matrixApi(await databases.create(), {
+      pipeline: null,
+      entities: components,
+    });
+    const prod = declared('prod', ['eu', 'us']);
+    const [request] = prod.freight;
+    const { id } = await api.declare('cart', components[0], {
+      stages: [
+        declared('eu', [], [], { targets: [] }),
+        declared('us', [], [], { targets: [] }),
+        {
+          ...prod,
+          freight: [
+            {
+              ...request,
+              sources: { ...request.sources, availabilityStrategy: 'All' },
+            },
+          ],
+        },
+      ],
+    });
+    const next = async () =>
+      (await api.matrix()).items
+        .flatMap(stagesOf)
+        .find(it => it.name === 'prod')?.next;
+
+    await api.promote(id, 'eu', '1.0');
+    expect(await next()).toBe('unverified');
+    await api.promote(id, 'us', '1.0');
+    expect(await next()).toBe('available');
+  });
+
   it('lists a pause as needing attention, with its cause unless a stage is hidden', async () => {
     const api = await setUp();
     await api

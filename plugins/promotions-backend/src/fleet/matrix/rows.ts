@@ -27,7 +27,6 @@ export async function toRow(
     const hasNext = pipeline.visibleStages.some(it =>
       showing.includes(it.name),
     );
-    const awaitsUpstream = hasNext && !showing.includes(stage.name);
     const promotable =
       hasNext &&
       !['promoting', 'passesOn'].includes(stage.state) &&
@@ -46,7 +45,7 @@ export async function toRow(
               message: undefined,
             })),
         freeze: [...freezes].find(([key]) => stage.freezes?.includes(key))?.[1],
-        awaitsUpstream: awaitsUpstream || undefined,
+        next: hasNext ? stage.next : undefined,
         promotable: promotable || undefined,
       },
     ]);

@@ -1,7 +1,9 @@
 import { parseEntityRef } from '@backstage/catalog-model';
 import {
+  Decision,
   Freeze,
   freightVersion,
+  RequirementKind,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -11,6 +13,7 @@ import {
   heldName,
   holdsExactly,
   isLiveRequest,
+  isOpen,
   matrixFields,
   needsListing,
   rolledBackBy,
@@ -129,20 +132,20 @@ export function projectDocument(
     title,
     stages: upstreamFirst(stages).map(stage => ({
       ...projectStage(snapshot, stage, ranks, now),
-      stagesWithSuggestion: locateSuggestion(recent, stage, now),
+      ...projectSuggestion(recent, stage, now),
     })),
   };
 }
 
 /**
- * Returns the stages that show the suggested freight: the stage itself if the
- * freight has reached it, and otherwise those that run it.
+ * Returns the state of the suggested freight, and the stages that show it: the
+ * stage itself if the freight has reached it, and otherwise those that run it.
  */
-function locateSuggestion(
+function projectSuggestion(
   snapshot: CompleteSnapshot,
   stage: Stage,
   now: Date,
-): string[] {
+): Pick<FleetStage, 'next' | 'stagesWithSuggestion'> {
   // The arrow would lead to a version that is already requested, or refused.
   const hasApprovalWait = snapshot.waits.some(
     it => it.stage === stage.name && it.kind === 'approval',
@@ -152,11 +155,37 @@ function locateSuggestion(
     takesPromotions(stage) &&
     suggestFreight({ snapshot, stage, now });
   if (!next || next.current) {
-    return [];
+    return { stagesWithSuggestion: [] };
   }
-  return snapshotIndex(snapshot).reaching(stage)(next.freight)
-    ? [stage.name]
-    : Object.keys(next.freight.status.currentlyIn);
+  return {
+    next: classifyNext(next.decision),
+    stagesWithSuggestion: snapshotIndex(snapshot).reaching(stage)(next.freight)
+      ? [stage.name]
+      : Object.keys(next.freight.status.currentlyIn),
+  };
+}
+
+/**
+ * A row is projected again only when its pipeline changes, so it can rely only
+ * on the requirements that the pipeline's own state decides.
+ */
+const OWN_REQUIREMENTS: RequirementKind[] = [
+  'rejected',
+  'condition',
+  'noUpstreamFailure',
+  'verifiedIn',
+];
+
+function classifyNext({ requirements }: Decision): FleetStage['next'] {
+  const open = requirements.filter(isOpen);
+  if (open.some(({ kind }) => kind === 'upstream')) {
+    return 'unverified';
+  }
+  return open.some(
+    it => it.status === 'Unmet' && OWN_REQUIREMENTS.includes(it.kind),
+  )
+    ? 'blocked'
+    : 'available';
 }
 
 function projectStage(

@@ -163,10 +163,11 @@ export const matrixStageFields = {
     .describe(
       'The active freeze of the stage. If there are several, the one that ends last.',
     ),
-  awaitsUpstream: flag
+  next: z
+    .enum(['available', 'unverified', 'blocked'])
     .optional()
     .describe(
-      'Set if there is newer freight that the upstream stages have not verified.',
+      'The state of the suggested freight. `unverified`: too few upstream stages have verified it. `blocked`: it is rejected, or a stage of the pipeline fails a requirement. `available`: neither, although other requirements may be open. Absent if no newer freight is suggested.',
     ),
   promotable: flag
     .optional()

@@ -19,6 +19,8 @@ export function AttentionList(props: {
   more: boolean | undefined;
   /** Shown if there are no entries. */
   empty: ReactNode;
+  /** Shown beside the title. */
+  aside?: ReactNode;
   children?: ReactNode;
 }) {
   const t = useTexts();
@@ -30,16 +32,19 @@ export function AttentionList(props: {
       level={props.level}
       note={entries.length > 0 && `${entries.length}${props.more ? '+' : ''}`}
       actions={
-        entries.length > MAX_LINES && (
-          <Button
-            variant="tertiary"
-            className={styles.toggle}
-            aria-expanded={showsAll}
-            onPress={() => setShowsAll(!showsAll)}
-          >
-            {t(`fleetAttention.${showsAll ? 'showFewer' : 'viewAll'}`)}
-          </Button>
-        )
+        <>
+          {props.aside}
+          {entries.length > MAX_LINES && (
+            <Button
+              variant="tertiary"
+              className={styles.toggle}
+              aria-expanded={showsAll}
+              onPress={() => setShowsAll(!showsAll)}
+            >
+              {t(`fleetAttention.${showsAll ? 'showFewer' : 'viewAll'}`)}
+            </Button>
+          )}
+        </>
       }
     >
       {entries.length === 0 ? (

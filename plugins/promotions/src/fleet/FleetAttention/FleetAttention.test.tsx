@@ -172,7 +172,7 @@ describe('FleetAttention', () => {
     expect(await screen.findByText(NONE)).toBeVisible();
     const link = await screen.findByRole('link', { name: '21 stages' });
     expect(link.closest('section')).toHaveTextContent(
-      /attentionFrozen: Year end21 stages$/,
+      /Frozen: Year end21 stagesNothing needs attention$/,
     );
     await userEvent.click(link);
     expect(document.activeElement).toHaveAccessibleName('Deployed versions');
@@ -194,7 +194,7 @@ describe('FleetAttention', () => {
     ];
     open(new FakeMatrix([makeRow('shop', { cells })]));
 
-    expect((await lines()).map(it => it.split(' ')[1])).toEqual([
+    expect((await lines()).map(it => it?.split(' ')[1])).toEqual([
       'live',
       'test',
     ]);

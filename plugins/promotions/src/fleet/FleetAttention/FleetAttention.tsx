@@ -27,9 +27,9 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
       entries={entriesOf(stages.data?.items ?? [], inbox.data?.items ?? [])}
       more={stages.data?.more || inbox.data?.more}
       empty={!error && empty}
+      aside={frozen.data && <FreezeLine {...frozen.data} />}
     >
       <ActionError error={error} title={t('fleetAttention.loadFailed')} />
-      {frozen.data && <FreezeLine {...frozen.data} />}
     </AttentionList>
   );
 }

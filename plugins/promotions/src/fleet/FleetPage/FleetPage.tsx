@@ -16,7 +16,7 @@ export function FleetPage() {
   const isPaused = useAutomationPaused();
   const choices = useFleetChoices();
   return (
-    <Container className={themeClassName}>
+    <Container mb="0" className={themeClassName}>
       <div className={styles.page} {...focusRecovery}>
         <FleetNav inbox={inbox.data} />
         <StaleAlert />

@@ -2,9 +2,12 @@ import { useState } from 'react';
 import { alertApiRef, useApi } from '@backstage/core-plugin-api';
 import { ButtonLink } from '@backstage/ui';
 import {
+  Board,
   BoardStage,
+  Decision,
   MatrixRow,
 } from '@promotions/backstage-plugin-promotions-common';
+import { isOpen } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useBoard } from '../../pipeline/board/useBoard';
 import { usePipelineHref } from '../../navigation/usePipelineHref';
 import { useTexts } from '../../texts/useTexts';
@@ -44,18 +47,18 @@ export function CellPromotion(props: {
   }
   const freight = draft && freightById.get(draft.freight);
   const pipeline = { id: row.pipelineId, entityRef: row.entityRef };
-  const openStage = (
-    <ButtonLink href={hrefOf(pipeline, { stage: props.stage })}>
-      {t('matrix.openStage')}
+  const linkTo = (name = props.stage) => (
+    <ButtonLink href={hrefOf(pipeline, { stage: name })}>
+      {t('matrix.openNamedStage', { stage: name })}
     </ButtonLink>
   );
 
-  if (stage && draft && freight) {
+  if (board && stage && draft && freight) {
     return (
       <DraftDialog
         pipelineId={row.pipelineId}
         component={component}
-        blockedAction={openStage}
+        blockedAction={decision => linkTo(findBlockingStage(board, decision))}
         stage={stage}
         freight={freight}
         freightById={freightById}
@@ -83,13 +86,21 @@ export function CellPromotion(props: {
       width={680}
       onClose={onClose}
       closeLabel={t('matrix.close')}
-      actions={openStage}
+      actions={linkTo()}
     >
       {loading && <Loading heights={[24, 24]} />}
       {!board && error && <Problem error={error} onRetry={refresh} />}
       {board && t(`matrix.${obstacle ?? 'upToDate'}`)}
     </Dialog>
   );
+}
+
+/** Returns the first stage that an open requirement waits for. */
+function findBlockingStage({ stages }: Board, { requirements }: Decision) {
+  return requirements
+    .filter(isOpen)
+    .flatMap(({ who = [] }) => who)
+    .find(name => stages.some(it => it.name === name));
 }
 
 /**

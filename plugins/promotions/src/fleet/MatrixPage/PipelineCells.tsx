@@ -7,7 +7,7 @@ import { useTexts } from '../../texts/useTexts';
 import { useEntityName } from '../../data/useDisplayName';
 import { cellIn, foldedStageName, GridColumn } from './columns';
 import { columnsIn } from './layout';
-import { fullNameOf, namesOf } from './rows';
+import { fullNameOf, hasArrow, namesOf } from './rows';
 import { StatusBadge } from '../../ui';
 import { PromoteButton, StageTile } from './StageTile';
 import styles from './MatrixPage.module.css';
@@ -51,17 +51,18 @@ export const PipelineCells = memo(function Cells(props: {
         <Link
           to={hrefOf(target) ?? ''}
           tabIndex={tabIndex(1)}
-          title={component}
+          title={fullNameOf(row)}
         >
           {component}
         </Link>
-        <small title={subtitle}>{subtitle}</small>
-        {row.broken && (
+        {row.broken ? (
           <span title={row.documentError?.message}>
             <StatusBadge plain tone="danger">
               {t('tab.document.Broken')}
             </StatusBadge>
           </span>
+        ) : (
+          <small title={subtitle}>{subtitle}</small>
         )}
       </div>
       {columnsIn(row, props.columns, isPhone).map((column, index) => {
@@ -70,9 +71,7 @@ export const PipelineCells = memo(function Cells(props: {
         const cell = cellIn(row, column);
         const isNamed =
           (folding && !isOwn) || cell?.stages.some(it => it.noEnvironment);
-        const promotable = cell?.stages.find(
-          it => it.promotable && !it.awaitsUpstream && !it.freeze,
-        );
+        const promotable = cell?.stages.find(hasArrow);
         return (
           <div
             role="gridcell"

@@ -14,6 +14,7 @@ import { shortValue } from '../../model/heldVersions';
 import {
   actualOf,
   firstFinding,
+  hasArrow,
   hasProblem,
   leadingStage,
   stagesLike,
@@ -52,10 +53,13 @@ export function StageTile(props: {
     .map(current => current.since)
     .sort()
     .at(-1);
-  // The status of a problem needs the whole line.
-  const behind = hasProblem(stage) ? 0 : behindOf(stage);
   const [headline, versionLabel] = versionLinesOf(t, stage);
   const note = pendingVersionsText(t, cell.stages);
+  // A problem needs the whole line, and a note already names the next version.
+  const behind = hasProblem(stage) || note ? 0 : behindOf(stage);
+  // The arrow beside the tile already says that the version can follow.
+  const reason =
+    !hasArrow(stage) && (stage.next ?? (stage.rolledBack && 'rolledBack'));
   const isFrozen = cell.stages.some(({ freeze }) => freeze);
   const scope = scopeOf(t, cell, stage, foldedName);
   // A tile has room for three lines. The tooltip has the rest.
@@ -125,11 +129,9 @@ export function StageTile(props: {
           )}{' '}
           {behind > 0 && (
             <small className={styles.behind}>
-              {t(
-                stage.awaitsUpstream
-                  ? 'matrix.behindUnverified'
-                  : 'matrix.behind',
-                { number: String(behind) },
+              {t('matrix.behind', { number: String(behind) })}
+              {reason && !isFrozen && (
+                <span>, {t(`matrix.next.${reason}`)}</span>
               )}
             </small>
           )}

@@ -14,7 +14,7 @@ export const MAX_DENSE_COLUMNS = 4;
 
 /** Heights in rem. */
 const ROW = 4.25;
-const DENSE_ROW = 2.625;
+const DENSE_ROW = 2.375;
 export const NAME_HEIGHT = 3.25;
 const TILE = 5.25;
 

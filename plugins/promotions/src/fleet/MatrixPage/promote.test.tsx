@@ -32,10 +32,34 @@ const dialog = async (name: RegExp) =>
   within(await screen.findByRole('dialog', { name }));
 
 describe('promoting a cell', () => {
-  it.each([{ awaitsUpstream: true }, { freeze: { title: 'Sale' } }])(
-    'has no arrow if the stage has %j',
-    async blocked => {
-      const stage = makeMatrixStage('prod', { promotable: true, ...blocked });
+  it.each([
+    { next: 'unverified' as const },
+    { next: 'blocked' as const },
+    { freeze: { title: 'Sale' } },
+  ])('has no arrow if the stage has %j', async blocked => {
+    const stage = makeMatrixStage('prod', { promotable: true, ...blocked });
+    const row = makeRow('shop', { cells: [makeCell('prod', [stage])] });
+    renderPage(
+      '/promotions',
+      new FakePromotionsApi(),
+      {},
+      new FakeMatrix([row]),
+    );
+
+    await screen.findByRole('row', { name: /shop/ });
+    expect(screen.queryByRole('button', { name: /^Promote/ })).toBeNull();
+  });
+
+  it.each([
+    ['available', '1 behind, not promoted'],
+    ['unverified', '1 behind, unverified'],
+    ['blocked', '1 behind, blocked'],
+    [undefined, '1 behind, rolled back'],
+  ] as const)(
+    'says why a stage is behind if the next version is %s',
+    async (next, text) => {
+      const stage = makeMatrixStage('prod', { next, rolledBack: true });
+      stage.current[0].behind = 1;
       const row = makeRow('shop', { cells: [makeCell('prod', [stage])] });
       renderPage(
         '/promotions',
@@ -44,8 +68,7 @@ describe('promoting a cell', () => {
         new FakeMatrix([row]),
       );
 
-      await screen.findByRole('row', { name: /shop/ });
-      expect(screen.queryByRole('button', { name: /^Promote/ })).toBeNull();
+      expect(await screen.findByText('1 behind')).toHaveTextContent(text);
     },
   );
 
@@ -82,26 +105,33 @@ describe('promoting a cell', () => {
     );
   });
 
-  it('shows only what blocks a version, and links to the stage', async () => {
+  it('shows only what blocks a version, and links to the stage that causes it', async () => {
     const { api, button } = await open('staging');
     api.decisions = [
       makeDecision('staging', 'calm-fox', [
         makeRequirement('upstream', { message: 'Verified in dev.' }),
-        makeRequirement('tests', { status: 'Unmet', message: 'Tests fail.' }),
+        makeRequirement('tests', {
+          status: 'Unmet',
+          message: 'Tests fail.',
+          who: ['dev'],
+        }),
       ]),
     ];
     await userEvent.click(button);
     const form = await dialog(/^shop: Promote/);
     expect(await form.findByText('Tests fail.')).toBeVisible();
     expect(form.queryByText('Verified in dev.')).toBeNull();
-    expect(form.getByRole('link', { name: 'View stage' })).toBeVisible();
+    expect(form.getByRole('link', { name: 'View dev' })).toHaveAttribute(
+      'href',
+      expect.stringMatching(/stage=dev$/),
+    );
   });
 
   it('links to the stage if there is nothing to promote', async () => {
     await userEvent.click((await open('dev')).button);
     const form = await dialog(/^Promote shop to dev$/);
     expect(await form.findByText(/^No newer version/)).toBeVisible();
-    expect(form.getByRole('link', { name: 'View stage' })).toHaveAttribute(
+    expect(form.getByRole('link', { name: 'View dev' })).toHaveAttribute(
       'href',
       expect.stringMatching(/stage=dev$/),
     );

@@ -162,3 +162,9 @@ export function toCsvRows(rows: MatrixRow[]): CsvRows {
   });
   return [HEADINGS, ...lines];
 }
+
+/** Whether the user can promote or request the next version. A backend before 1.4 reports no `next`. */
+export function hasArrow(stage: MatrixStage): boolean {
+  const { promotable, freeze, next = 'available' } = stage;
+  return Boolean(promotable) && !freeze && next === 'available';
+}

@@ -1,4 +1,3 @@
-import { ReactNode } from 'react';
 import {
   BoardStage,
   CreatePromotionResponse,
@@ -10,7 +9,7 @@ import {
   StageSnapshot,
 } from '../../model/stageSnapshot';
 import { BreakGlassDialog } from './BreakGlassDialog';
-import { PromoteDialog } from './PromoteDialog';
+import { PromoteDialog, PromoteDialogProps } from './PromoteDialog';
 import { companionsIn } from '../../model/freightSets';
 
 /** A promotion that the user is preparing in a dialog. */
@@ -46,7 +45,7 @@ export function DraftDialog(props: {
   /** Named in the title, on pages that show several components. */
   component?: string;
   /** Replaces the submit button if the version is blocked. */
-  blockedAction?: ReactNode;
+  blockedAction?: PromoteDialogProps['blockedAction'];
   stage: BoardStage;
   freight: FreightWithStatus;
   freightById: ReadonlyMap<string, FreightWithStatus>;

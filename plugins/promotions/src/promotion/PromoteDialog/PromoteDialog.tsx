@@ -1,5 +1,6 @@
 import { Button, TextAreaField } from '@backstage/ui';
 import { ReactNode, useState } from 'react';
+import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
   isLiveRequest,
   memberDecisions,
@@ -31,7 +32,7 @@ export interface PromoteDialogProps extends DraftDialogProps {
   component?: string;
 
   /** Replaces the submit button if the version is blocked. */
-  blockedAction?: ReactNode;
+  blockedAction?(decision: Decision): ReactNode;
 
   onWith(ids: string[] | undefined): void;
 
@@ -86,7 +87,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
         hasForm ? (
           <SubmitButton promote={promote} move={move} reason={reason} />
         ) : (
-          props.blockedAction
+          state.kind !== 'loading' && props.blockedAction?.(state.decision)
         )
       }
     >
