@@ -139,7 +139,10 @@ describe('the documentation', () => {
   it('has other shell commands only on the page that the installation test runs', () => {
     const others = blocksIn('sh').filter(
       ([, block]) =>
-        !isRequest(block) && !isPackageCommands(block) && !isCliCommands(block),
+        !isRequest(block) &&
+        !isPackageCommands(block) &&
+        !isCliCommands(block) &&
+        !isStandardTools(block),
     );
     expect(new Set(others.map(([, { page }]) => page))).toEqual(
       new Set(['docs/getting-started.md', 'docs/operations/install.md']),
@@ -160,6 +163,14 @@ describe('the documentation', () => {
     },
   );
 });
+
+/** Whether a block only calls git or PostgreSQL's tools, which no change of the product can break. */
+function isStandardTools({ text }: { text: string }): boolean {
+  return text
+    .trim()
+    .split('\n')
+    .every(line => /^\s*(git|pg_dump|pg_restore) /.test(line));
+}
 
 function isTest(file: string): boolean {
   return file.endsWith('.test.ts');

@@ -64,7 +64,7 @@ it('makes a stage with a marker external, and says how to take it over', async (
   });
   expect(stages.map(it => it.external)).toEqual([true, undefined]);
   expect(guesses).toMatch(
-    /dev is external.* remove the marker, change its `strategy` to `commit`, and grant the rights to write. See docs\/guides\/external-stages.md/,
+    /dev is external.* remove the marker, change its `strategy` to `commit`, and grant the rights to write. See docs\/guides\/take-over.md/,
   );
   expect(guesses).not.toContain('Turn it off');
   expect(grant.repositories[0].paths).toEqual(['apps/prod/pod.yaml']);

@@ -5,7 +5,7 @@ import { listAt, Manifests, textAt } from './Manifests';
 import { Artifact, Draft, Marker, PipelineStage, Place, Stage } from './model';
 
 const MARKER = /"\$imagepolicy":\s*"[^:"]+:([^:"]+)/;
-const GUIDE = 'docs/guides/external-stages.md';
+const GUIDE = 'docs/guides/take-over.md';
 
 const listFiles = (markers: Marker[]) =>
   unique(markers.map(it => it.field.file)).join(', ');

@@ -192,6 +192,9 @@ export const boardTexts = {
     heading: 'Stages',
     after: 'after {{stages}}',
     first: 'first stage',
+    origins: 'Origins',
+    origin: 'Origin',
+    originOf: 'supplies',
     controlFlow: 'Deploys nothing',
     controlFlowHelp:
       'This stage deploys nothing. Versions pass through when its requirements are met.',

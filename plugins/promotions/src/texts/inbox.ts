@@ -19,6 +19,7 @@ export const inboxTexts = {
     health: 'Status of {{stage}}',
     other: 'Also waiting: {{request}}.',
     overrideHelp: 'Your name and reason are recorded in the history.',
+    sameReason: 'Same as the request',
     overriders: 'Can be overridden by',
     decline: 'Decline',
     declineTitle: 'Decline the override for {{freight}} in {{stage}}?',

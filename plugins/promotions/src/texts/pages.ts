@@ -69,7 +69,7 @@ export const pageTexts = {
     pipelineTemplateCopy: 'Copy template annotation',
     recipe: 'Follow the recipe',
     recipeIntro:
-      'For an image, Kustomize overlays and Argo CD. For other setups and the required grant, see the GitOps recipe in the manual.',
+      'For an image, Kustomize overlays and Argo CD. An administrator must grant the pipeline access to the registry, the repository and the cluster.',
     // Unused, but apps may translate it.
     manually: 'The template opens a pull request. To add the files yourself:',
     document: 'Create `promotions.yaml` next to `catalog-info.yaml`.',

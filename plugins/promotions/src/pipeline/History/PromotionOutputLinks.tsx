@@ -11,11 +11,13 @@ import { useTexts } from '../../texts/useTexts';
 /** Limit per kind, because per-target steps can create many. */
 const MAX_LINKS = 3;
 
-/** Links to the change requests and commits that a promotion created. */
+/** Links to the change requests that a promotion created, or else to its commits. */
 export function PromotionOutputLinks({ promotion }: { promotion: Promotion }) {
   const t = useTexts();
   const runHref = useRunHref();
-  const { changeRequests = [], commits = [] } = promotion.made ?? {};
+  const { changeRequests = [], commits: all = [] } = promotion.made ?? {};
+  // A pull request leads to its commit and to its merge.
+  const commits = changeRequests.length > 0 ? [] : all;
   return (
     <>
       {changeRequests.slice(-MAX_LINKS).map(({ number, url }) => (

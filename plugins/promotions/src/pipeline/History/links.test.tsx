@@ -68,26 +68,37 @@ describe('history links', () => {
     ]);
   });
 
-  it('links to the commits and change requests that the promotion created', async () => {
-    const api = new FakePromotionsApi(straightBoard());
-    const page = 'https://git.example.com/c/aaa';
-    const made = {
-      changeRequests: [{ number: '4', url: `${SHOP}/pull/4` }],
-      commits: [
-        { commit: HASH, repository: `${SHOP}.git` },
-        { commit: 'a'.repeat(40), url: page },
+  it.each([
+    [
+      [{ number: '4', url: `${SHOP}/pull/4` }],
+      [['Deployment pull request #4', `${SHOP}/pull/4`]],
+    ],
+    [
+      [],
+      [
+        ['Deployment commit 38851a6', `${SHOP}/commit/${HASH}`],
+        ['Deployment commit aaaaaaa', 'https://git.example.com/c/aaa'],
       ],
-    };
-    api.released = [
-      makePromotion('dev', 'calm-fox', { phase: 'Succeeded', made }),
-    ];
-    renderOnEntity(<PromotionsTab />, api);
-    expect((await linksIn(/^Releases, /)).slice(-3)).toEqual([
-      ['Deployment pull request #4', `${SHOP}/pull/4`],
-      ['Deployment commit 38851a6', `${SHOP}/commit/${HASH}`],
-      ['Deployment commit aaaaaaa', page],
-    ]);
-  });
+    ],
+  ])(
+    'links to the change requests %j of a promotion, or else to its commits',
+    async (changeRequests, expected) => {
+      const api = new FakePromotionsApi(straightBoard());
+      const commits = [
+        { commit: HASH, repository: `${SHOP}.git` },
+        { commit: 'a'.repeat(40), url: 'https://git.example.com/c/aaa' },
+      ];
+      const made = { changeRequests, commits };
+      api.released = [
+        makePromotion('dev', 'calm-fox', { phase: 'Succeeded', made }),
+      ];
+      renderOnEntity(<PromotionsTab />, api);
+      const links = await linksIn(/^Releases, /);
+      expect(links.filter(([name]) => name?.startsWith('Deployment'))).toEqual(
+        expected,
+      );
+    },
+  );
 
   it('labels multiple commits and omits links for unknown hosts', async () => {
     openWith(

@@ -135,10 +135,12 @@ describe('running version', () => {
     expect(prod.getByText(cause)).toBeVisible();
   });
 
-  it('does not show the color of the environment', async () => {
+  it('shows the color of the environment', async () => {
     const environment = { name: 'production', color: 'red', owners: [] };
     const prod = await card(apiWith({ environment }));
-    expect(prod.getByText('production').children).toHaveLength(0);
+    expect(prod.getByText('production').firstChild).toHaveStyle(
+      'background: red',
+    );
   });
 });
 

@@ -17,6 +17,7 @@ import { edgesWithinRows } from '../board/layers';
 import { Edges } from './Edges';
 import { GraphTools } from './GraphTools';
 import { GroupCard } from './GroupCard';
+import { Origins } from './Origins';
 import { StageGraphProps } from './props';
 import { StageCard } from './StageCard';
 import { AttentionList } from './AttentionList';
@@ -76,6 +77,7 @@ export function StageGraph(props: StageGraphProps) {
           }}
         />
       )}
+      <Origins board={board} />
       <VisuallyHidden id={helpId}>{t('graph.help')}</VisuallyHidden>
       <div
         ref={frame}

@@ -19,3 +19,15 @@ it('names the alternative origin of a version, and hides an overwritten one', as
   expect(card).toHaveTextContent('hotfix, ');
   expect(card).not.toHaveTextContent('legacy');
 });
+
+it('shows where versions come from, and which stage they enter', async () => {
+  const board = straightBoard();
+  board.freight[0].artifacts = [
+    { kind: 'image', name: 'shop', repository: 'example.com/shop', tag: '1' },
+  ];
+  renderOnEntity(<Stages />, new FakePromotionsApi(board));
+
+  expect(
+    await screen.findByRole('list', { name: 'Origins' }),
+  ).toHaveTextContent(/^Origin example\.com\/shop.*dev$/);
+});

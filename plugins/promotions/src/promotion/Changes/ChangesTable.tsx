@@ -21,17 +21,22 @@ export function ChangesTable(props: {
 }) {
   const t = useTexts();
   const [from, to] = props.names ?? [t('dialog.now'), t('dialog.then')];
+  const changes = artifactChanges(props.from, props.to);
+  const nameOf = ({ kind, name }: Pick<Artifact, 'kind' | 'name'>) =>
+    changes.some(it => it.name === name && it.kind !== kind)
+      ? t(`newFreight.artifact.${kind}`, { name })
+      : name;
   return (
     <table className={styles.table}>
       <TableHead headings={[t('dialog.artifact'), from, to]} />
       <tbody>
-        {artifactChanges(props.from, props.to).map(change => (
+        {changes.map(change => (
           <tr
             key={`${change.kind} ${change.name}`}
             data-changed={change.changed}
           >
             <th scope="row">
-              {change.name}
+              {nameOf(change)}
               {!change.changed && (
                 <span className={styles.note}>{t('dialog.same')}</span>
               )}

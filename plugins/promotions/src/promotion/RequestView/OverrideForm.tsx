@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { ReactNode, useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import { Button, TextField } from '@backstage/ui';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
@@ -15,12 +15,11 @@ import { jointPlan, jointRequirements } from '../../model/freightSets';
 import { scopeOfRequest } from '../../model/overrides';
 import { ActionError, InFooter, Section } from '../../ui';
 import { requirementTitle } from '../Decision/requirementName';
-import { DeclineButton } from './DeclineButton';
 import { RequestPartProps } from './props';
 
-/** Grants or declines the override that a pending promotion requests. */
+/** Grants the override that a pending promotion requests. */
 export function OverrideForm(
-  props: RequestPartProps & { promotion: Promotion },
+  props: RequestPartProps & { promotion: Promotion; children: ReactNode },
 ) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
@@ -31,9 +30,9 @@ export function OverrideForm(
   const { stage } = promotion;
   const [freight, ...others] = promotion.freight;
   const gates = promotion.request?.requirements ?? [];
-  const [reason, setReason] = useState(
-    promotion.reason ?? t('inbox.overrideReason', { stage }),
-  );
+  const [typed, setTyped] = useState('');
+  const reason =
+    typed.trim() || promotion.reason || t('inbox.overrideReason', { stage });
   // Polling must not accept a later edit for the user, so the first plan is
   // sent. After a failure the user knows of the edit, and the latest one is.
   const [firstPlan] = useState(jointPlan(decision));
@@ -66,24 +65,19 @@ export function OverrideForm(
             label={t('dialog.reason')}
             description={t('request.overrideHelp')}
             size="small"
-            isRequired
-            value={reason}
-            onChange={setReason}
+            placeholder={t('request.sameReason')}
+            value={typed}
+            onChange={setTyped}
           />
           <ActionError error={error} title={t('panel.failed')} />
         </Section>
       }
     >
-      <DeclineButton
-        promotion={promotion}
-        names={props.names}
-        onDone={onChanged}
-      />
+      {props.children}
       <Button
         size="small"
         destructive
         isPending={busy}
-        isDisabled={!reason.trim()}
         onPress={() => run(override).then(onChanged)}
       >
         {t(open.length > requirements.length ? 'dialog.passOnly' : startText)}

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { Button } from '@backstage/ui';
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import { isRollbackPromotion } from '@promotions/backstage-plugin-promotions-common/engine';
+import { useCurrentUser } from '../../data/useCurrentUser';
 import { useTexts } from '../../texts/useTexts';
 import { canBreakGlass } from '../../model/overrides';
 import { snapshotOf } from '../../model/stageSnapshot';
@@ -10,6 +11,7 @@ import { WhoList } from '../Decision';
 import { DraftDialog, PromotionDraft } from '../PromoteDialog';
 import { AbortButton } from '../Requests';
 import { ConfirmRequestButton } from './ConfirmRequestButton';
+import { DeclineButton } from './DeclineButton';
 import { OverrideForm } from './OverrideForm';
 import { RequestPartProps } from './props';
 
@@ -25,6 +27,8 @@ export function RequestActions(
   const freight = props.freightById.get(first);
   const isRollback = isRollbackPromotion(promotion);
   const needsOverride = promotion.request?.state === 'needsOverride';
+  const decides = needsOverride && override;
+  const isOwn = useCurrentUser(decides).data?.ref === promotion.requestedBy;
   const overriders = stage.contacts?.override ?? [];
   const startOverride = () =>
     setDraft({
@@ -36,21 +40,22 @@ export function RequestActions(
       reason: promotion.reason,
       ...snapshotOf(stage),
     });
+  const withdraw = abort && (
+    <AbortButton
+      size="small"
+      promotion={promotion}
+      names={names}
+      isRollback={isRollback}
+      onDone={onChanged}
+    />
+  );
   return (
     <>
       {needsOverride && !override && overriders.length > 0 && (
         <WhoList label={t('request.overriders')} who={overriders} />
       )}
       <InFooter>
-        {abort && (
-          <AbortButton
-            size="small"
-            promotion={promotion}
-            names={names}
-            isRollback={isRollback}
-            onDone={onChanged}
-          />
-        )}
+        {!decides && withdraw}
         {override && !needsOverride && canBreakGlass(props.decision) && (
           <Button size="small" variant="secondary" onPress={startOverride}>
             {t('panel.breakGlass')}
@@ -60,7 +65,20 @@ export function RequestActions(
           <ConfirmRequestButton promotion={promotion} onDone={onChanged} />
         )}
       </InFooter>
-      {needsOverride && override && <OverrideForm {...props} />}
+      {decides && (
+        <OverrideForm {...props}>
+          {/* One way to say no is enough: the requester withdraws, and others decline. */}
+          {isOwn && withdraw ? (
+            withdraw
+          ) : (
+            <DeclineButton
+              promotion={promotion}
+              names={names}
+              onDone={onChanged}
+            />
+          )}
+        </OverrideForm>
+      )}
       {draft && freight && (
         <DraftDialog
           pipelineId={props.pipelineId}

@@ -10,6 +10,7 @@ import { guardedBoard } from '../../__testUtils__/boards';
 import {
   ago,
   BOB,
+  JANE,
   makeArtifactChanges,
   makeChangedCommit,
   makeCondition,
@@ -136,6 +137,28 @@ describe('the request view', () => {
     );
   });
 
+  it('does not repeat a failure that the reason of the request quotes', async () => {
+    const conditions = [
+      makeCondition('prod', 'Healthy', {
+        status: 'False',
+        message: 'The check returned 503.',
+      }),
+    ];
+    const queue = [
+      requestIn(
+        { state: 'needsOverride', requirements: [FREEZE] },
+        { reason: 'prod is unhealthy: The check returned 503.' },
+      ),
+    ];
+    const view = await openRequest(apiWith({ conditions, queue }));
+
+    expect(view.getAllByText(/returned 503/)).toHaveLength(1);
+    expect(
+      view.getByRole('region', { name: 'Status of prod' }),
+    ).toHaveTextContent(/Unhealthy$/);
+    expect(view.queryByDisplayValue(/returned 503/)).toBeNull();
+  });
+
   it('says that the stage is healthy', async () => {
     const conditions = [makeCondition('prod', 'Healthy')];
     const view = await openRequest(apiWith({ conditions }));
@@ -148,7 +171,7 @@ describe('the request view', () => {
     [{ state: 'needsApproval' }, ['Withdraw', 'Override requirements']],
     [
       { state: 'needsOverride', requirements: [FREEZE] },
-      ['Withdraw', 'Decline', 'Override and promote'],
+      ['Decline', 'Override and promote'],
     ],
     [{ state: 'declined' }, ['Withdraw', 'Override requirements']],
     [
@@ -162,6 +185,22 @@ describe('the request view', () => {
       expect(footerButtons()).toEqual(['Close', ...buttons]);
     },
   );
+
+  it('lets the requester withdraw instead of decline', async () => {
+    const request = requestIn(
+      { state: 'needsOverride', requirements: [FREEZE] },
+      { requestedBy: JANE },
+    );
+    await openRequest(apiWith({ queue: [request] }));
+
+    await waitFor(() =>
+      expect(footerButtons()).toEqual([
+        'Close',
+        'Withdraw',
+        'Override and promote',
+      ]),
+    );
+  });
 
   it('names who can override to a user who has no permission', async () => {
     const view = await openRequest(

@@ -2,17 +2,20 @@ import {
   findingsOf,
   isAtRest,
   isProblem,
+  withoutBackticks,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { hasKind } from '../../model/findings';
 import { conditionResult, isHealthCheck } from '../../model/tones';
 import { Section, Sentence, StatusBadge, useVersionIn } from '../../ui';
-import { useFindingSentence } from '../../ui/useFindingTexts';
+import { useFindingLabel, useFindingSentence } from '../../ui/useFindingTexts';
 import { RequestPartProps } from './props';
 import shared from '../../ui/shared.module.css';
 
 /** Shows the stage's running version and its problems, except those of requests. */
-export function StageHealth({ stage, freightById }: RequestPartProps) {
+export function StageHealth(props: RequestPartProps) {
+  const { stage, freightById, promotion } = props;
+  const label = useFindingLabel();
   const t = useTexts();
   const sentenceOf = useFindingSentence(
     stage,
@@ -38,7 +41,12 @@ export function StageHealth({ stage, freightById }: RequestPartProps) {
         )}
         {(main.length > 0 ? main : findings.slice(0, 1)).map((it, index) => (
           <StatusBadge key={index} tone={it.tone} plain>
-            <Sentence text={sentenceOf(it)} />
+            {/* The reason of a rollback is filled in with this sentence. */}
+            {promotion?.reason?.includes(withoutBackticks(sentenceOf(it))) ? (
+              label(it)
+            ) : (
+              <Sentence text={sentenceOf(it)} />
+            )}
           </StatusBadge>
         ))}
       </div>
