@@ -3,7 +3,7 @@ import { CliBackend, startCliBackend } from '../__testUtils__/cliBackend';
 import { ExitCode } from '../exitCodes';
 
 const MANUAL =
-  'release gated withdraw rejected verify broken order undo stop outage race names'.split(
+  'release gated withdraw rejected verify broken order undo stop outage race names retry'.split(
     ' ',
   );
 const AUTOMATIC = ['auto', 'auto-failing', 'auto-overtaken'];
@@ -59,6 +59,31 @@ describe('an open promotion', () => {
       { promotionId: latest.id },
     ]);
     expect((await cli.run('retry withdraw staging')).code).not.toBe(0);
+  });
+});
+
+describe('retry', () => {
+  const DEV = /- name: dev\n/;
+
+  it('is refused with the reason, and waits with --wait', async () => {
+    await cli.run(
+      create('retry', '1.0.0', '--label broken=yes --promote-to dev'),
+    );
+    const gate = '      gates: [{ name: release, approval: {} }]\n';
+    await cli.edit('retry', DEV, `$&${gate}`);
+    // A request that never started is not the failure to retry.
+    await cli.run(create('retry', '2.0.0'));
+    await cli.run('promote retry dev 2.0.0 --request');
+    await cli.run('withdraw retry dev');
+
+    const refused = await cli.run('retry retry dev');
+    expect(refused.code).toBe(ExitCode.refused);
+    expect(refused.stderr).toMatch(/approval/);
+
+    const waiting = cli.start('retry retry dev --wait');
+    await waiting.printed('1.0.0');
+    await cli.approve('retry dev 1.0.0');
+    expect((await waiting.result).code).toBe(ExitCode.failed);
   });
 });
 

@@ -8,6 +8,8 @@ export interface ReleaseOptions {
   mode: 'promote' | 'rollback' | 'observe';
   /** Whether it is enough that the stage verified the version earlier. */
   isIntermediate?: boolean;
+  /** The promotion to follow, if the command has already created it. */
+  promotionId?: string;
   wait?: boolean;
   request?: boolean;
   force?: boolean;

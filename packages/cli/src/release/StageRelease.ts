@@ -69,7 +69,7 @@ export class StageRelease {
     this.#session = session;
     this.#options = options;
     this.#version = setName(options.members);
-    this.summary = { stage: options.stage };
+    this.summary = { stage: options.stage, promotionId: options.promotionId };
   }
 
   /** Returns the final message. Throws a `CliError` unless it succeeds. */
