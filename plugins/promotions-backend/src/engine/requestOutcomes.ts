@@ -1,6 +1,7 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
   formatList,
+  isBlockedApproval,
   NewTimelineEntry,
   personName,
   promotionName,
@@ -76,17 +77,11 @@ export function listRequestOutcomes(
  */
 function listOpenRequests({ incidents = [], waits }: StoredState) {
   const requests = new Map<string, OpenRequest>();
-  for (const { key, stage, startedAt, freight: members } of incidents) {
+  for (const incident of incidents) {
+    const { key, stage, startedAt, freight: members } = incident;
     const kind = REQUEST_KINDS.find(it => key.startsWith(`${it}/`));
     const [freight] = members;
-    // An approval that its approvers cannot give keeps its incident.
-    const isBlocked = waits.some(
-      it =>
-        (it.key === 'rejected' || it.key === 'unattainable') &&
-        it.stage === stage &&
-        key === `approval/${it.freight}/${it.gate}`,
-    );
-    if (kind && !isBlocked) {
+    if (kind && !isBlockedApproval(incident, waits)) {
       const request = { kind, stage, freight, members, since: startedAt };
       requests.set(`${stage}/${kind}/${freight}`, request);
     }
@@ -110,20 +105,45 @@ function findOutcome(
     promotion?.freight.length === members.length
       ? `The ${promotionName(before, promotion)}`
       : `The promotion of ${version} to ${stage}`;
+  const pullRequest = `The pull request of ${version} for ${stage}`;
   const decision =
     kind === 'waitingForMerge'
-      ? findMerge(after, request, `The pull request of ${version} for ${stage}`)
+      ? findMerge(after, request, pullRequest)
       : findDecision(after, request, subject);
-  const needed = {
-    approval: 'approval',
-    needsOverride: 'an override',
-    waitingForMerge: 'a merge',
+  const title = {
+    approval: `${subject} no longer waits for approval`,
+    needsOverride: `${subject} no longer waits for an override`,
+    waitingForMerge: `${pullRequest} is no longer ready to merge`,
   }[kind];
   return (
     decision ??
-    (promotion && findAbort(promotion, subject)) ?? {
-      title: `${subject} no longer waits for ${needed}`,
+    (promotion
+      ? findAbort(promotion, subject)
+      : findSuccessor(before, after, request, subject)) ?? {
+      title,
       reason: promotion?.message,
+    }
+  );
+}
+
+/** Automatic promotion waits without a promotion, and moves on to each newer version. */
+function findSuccessor(
+  before: StoredState,
+  after: StoredState,
+  { kind, stage }: OpenRequest,
+  subject: string,
+): Outcome | undefined {
+  const earlier = listOpenRequests(before);
+  const [, successor] =
+    [...listOpenRequests(after)].find(
+      ([id, it]) => !earlier.has(id) && it.kind === kind && it.stage === stage,
+    ) ?? [];
+  return (
+    successor && {
+      title: `${subject} was superseded by ${versionIn(
+        after,
+        successor.freight,
+      )}`,
     }
   );
 }

@@ -23,6 +23,20 @@ function storedOf({ waits = [], incidents }: PipelineSnapshot, wait: Wait) {
   };
 }
 
+/** Whether an incident is that of an approval that its approvers cannot give. */
+export function isBlockedApproval(
+  { stage, key }: Incident,
+  waits: readonly Wait[],
+) {
+  return waits.some(
+    it => it.stage === stage && keyOf(it) === key && isObstacle(it),
+  );
+}
+
+function isObstacle({ key }: Wait): boolean {
+  return APPROVAL_OBSTACLES.some(it => it === key);
+}
+
 /** Dates the waits, except those that an earlier version has begun. */
 export function datedWaits(
   snapshot: PipelineSnapshot,
@@ -58,7 +72,7 @@ export function nextApprovalIncidents(
     const earlier = isFromUpgrade ? users : incident?.notified;
     let notified = isSameWait ? earlier : undefined;
     const finding =
-      !APPROVAL_OBSTACLES.some(it => it === wait.key) &&
+      !isObstacle(wait) &&
       findings.find(
         it => it.needs === 'approvers' && it.freight.includes(freight),
       );

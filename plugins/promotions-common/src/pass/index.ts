@@ -1,4 +1,5 @@
 export { collectAdviceFacts } from './adviceFacts';
+export { isBlockedApproval } from './approvers';
 export { planArchived } from './archived';
 export { listChangesToRead, withChangeReading } from './changeReadings';
 export * from './changes';

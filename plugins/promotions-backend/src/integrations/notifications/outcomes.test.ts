@@ -29,10 +29,11 @@ async function setUp(
   databases: TestDatabases,
   gates: Gate[],
   chat?: ChatChannelConfig[],
+  automatic?: string[],
 ) {
   const stages = [stageAfter('dev', [], gates, { healthy: ['Healthy'] })];
   const pipeline = { ...linearPipeline(), stages };
-  const setup = await createTestEngine(databases, { pipeline });
+  const setup = await createTestEngine(databases, { pipeline, automatic });
   const { engine, id } = setup;
   const sent = async () => {
     setup.advanceSeconds(1);
@@ -148,6 +149,26 @@ describeAnyDatabase('the outcome of a request', databases => {
     ]);
   });
 
+  it('names the version that automatic promotion waits for instead', async () => {
+    const { engine, id, decide, finish, outcomes, freight } = await setUp(
+      databases,
+      [RELEASE],
+      undefined,
+      ['dev'],
+    );
+    await decide('approve');
+    await finish('dev');
+    await engine.liftHold(id, { stage: 'dev', origin: 'app' }, ADA);
+    await freight('2.0.0');
+    expect(await outcomes()).toMatchObject([
+      { title: expect.stringContaining('2.0.0 needs approval') },
+    ]);
+    await freight('3.0.0');
+    expect((await outcomes()).map(it => it.title)).toContain(
+      'podinfo: The promotion of 2.0.0 to dev was superseded by 3.0.0.',
+    );
+  });
+
   it('is not sent if the request never was', async () => {
     const { decide, outcomes } = await setUp(databases, [RELEASE]);
     await decide('approve');
@@ -155,35 +176,40 @@ describeAnyDatabase('the outcome of a request', databases => {
   });
 
   it.each([
-    ['Merged', 'was merged'],
-    ['Closed', 'was closed without a merge'],
-  ])('says that a pull request is %s', async (end, outcome) => {
-    const { access, id, outcomes } = await setUp(databases, []);
-    const report = (status: 'True' | 'False', reason: string) =>
-      changePipeline(access, id, (snapshot, now) => ({
-        next: withConditions(snapshot, [
-          {
-            stage: 'dev',
-            type: 'PullRequestOpen',
-            source: 'promotion:git-wait-for-pr',
-            status,
-            reason,
-            observedAt: now.toISOString(),
-            lastTransitionAt: now.toISOString(),
-          },
-        ]),
-        result: undefined,
-      }));
-    await report('True', 'Open');
-    const [{ scope }] = await outcomes();
-    await report('False', end);
-    expect(await outcomes()).toMatchObject([
-      {
-        scope,
-        title: `podinfo: The pull request of 1.0.0 for dev ${outcome}.`,
-      },
-    ]);
-  });
+    ['Merged', 'False', 'was merged'],
+    ['Closed', 'False', 'was closed without a merge'],
+    ['Blocked', 'True', 'is no longer ready to merge'],
+  ] as const)(
+    'says that a pull request is %s',
+    async (end, isOpen, outcome) => {
+      const { access, id, outcomes } = await setUp(databases, []);
+      const report = (status: 'True' | 'False', reason: string) =>
+        changePipeline(access, id, (snapshot, now) => ({
+          next: withConditions(snapshot, [
+            {
+              stage: 'dev',
+              type: 'PullRequestOpen',
+              source: 'promotion:git-wait-for-pr',
+              status,
+              reason,
+              message: `The pull request is ${reason}.`,
+              observedAt: now.toISOString(),
+              lastTransitionAt: now.toISOString(),
+            },
+          ]),
+          result: undefined,
+        }));
+      await report('True', 'Open');
+      const [{ scope }] = await outcomes();
+      await report(isOpen, end);
+      expect(await outcomes()).toMatchObject([
+        {
+          scope,
+          title: `podinfo: The pull request of 1.0.0 for dev ${outcome}.`,
+        },
+      ]);
+    },
+  );
 });
 
 describeAnyDatabase('an alarm', databases => {
