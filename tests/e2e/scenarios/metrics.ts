@@ -21,7 +21,7 @@ export const metrics: Scenario = {
     });
     await leadTime
       .getByText(
-        'Median of 5; 90% within 2 days 2 hr. 1 deployment has no commit time.',
+        'Median. 90% are within 2 days 2 hr. Measured: 5. 1 deployment has no commit time.',
       )
       .waitFor();
     expectMatch(await leadTime.innerText(), /changes\s+20 hr/);

@@ -100,6 +100,7 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
     // Compare with every earlier stage, because the first may run a hotfix.
     ...withBehind(stage, visible.slice(0, visible.indexOf(stage))),
     ...(stage.external && { external: true }),
+    ...(stage.final && { final: true }),
     inGit,
     incoming,
     waiting,

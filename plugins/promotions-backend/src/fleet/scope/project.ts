@@ -37,7 +37,7 @@ import {
 import { normalizeText, facetsOf } from './facets';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 18;
+export const PROJECTION_VERSION = 19;
 
 /** A list shows one line of a finding's cause. */
 const MAX_CAUSE_LENGTH = 200;
@@ -227,6 +227,7 @@ function projectStage(
     environment,
     formerNames,
     ...(stage.external && { external: true }),
+    ...(facts.isFinal && { final: true }),
     ...fields,
     findings: findings
       .filter(

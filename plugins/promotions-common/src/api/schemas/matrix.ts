@@ -148,6 +148,7 @@ export const matrixStageFields = {
     .optional()
     .describe('What the stage runs, if that is known and is not `current`.'),
   external: z.boolean().optional().describe('Whether another tool deploys it.'),
+  final: flag.optional().describe('Set if no later stage deploys.'),
   inGit: text
     .optional()
     .describe(

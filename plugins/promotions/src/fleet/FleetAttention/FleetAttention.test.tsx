@@ -187,15 +187,20 @@ describe('FleetAttention', () => {
     expect(await lines()).toHaveLength(7);
   });
 
-  it('lists a problem of the last environment before a worse one elsewhere', async () => {
+  it('lists a problem of each final stage before a worse one elsewhere', async () => {
     const cells = [
       makeCell('test', [makeMatrixStage('test', { state: 'unhealthy' })]),
-      makeCell('live', [makeMatrixStage('live', { state: 'drifted' })]),
+      ...['eu', 'us'].map(name =>
+        makeCell(name, [
+          makeMatrixStage(name, { state: 'drifted', final: true }),
+        ]),
+      ),
     ];
     open(new FakeMatrix([makeRow('shop', { cells })]));
 
     expect((await lines()).map(it => it?.split(' ')[1])).toEqual([
-      'live',
+      'eu',
+      'us',
       'test',
     ]);
   });

@@ -48,13 +48,15 @@ export function entriesOf(
         !isOldRollback(it) &&
         !(it.kind === 'needsOverride' && isMineToOverride),
     );
-    return finding ? [{ ...finding, row, stage: stage.name, finding }] : [];
+    const { name, final } = stage;
+    return finding ? [{ ...finding, row, stage: name, final, finding }] : [];
   });
   const ofApprovals = approvals
     .filter(it => !isRollback(it))
     .map(approval => ({
       kind: 'needsApproval',
       tone: 'waiting',
+      final: false,
       approval,
     }));
   const distinct = ofStages.flatMap(entry => {
@@ -68,20 +70,13 @@ export function entriesOf(
   return [
     // An incident lasts until its rollback is approved.
     ...approvals.filter(isRollback).map(approval => ({ approval })),
-    ...problems.filter(isInLastEnvironment),
-    ...problems.filter(it => !isInLastEnvironment(it)),
+    // A problem of a final stage affects customers, so it precedes a worse one elsewhere.
+    ...problems.filter(it => it.final),
+    ...problems.filter(it => !it.final),
     // An invalid document stops no stage, so it follows the stages' problems.
     ...stages.flatMap(({ row, stage }) => (stage ? [] : { row })),
     ...all.filter(it => !isProblem(it)),
   ];
-}
-
-/** A problem there affects customers, so it precedes a worse one elsewhere. */
-function isInLastEnvironment(entry: Entry): boolean {
-  return (
-    'row' in entry &&
-    (entry.row.cells.at(-1)?.stages ?? []).some(it => it.name === entry.stage)
-  );
 }
 
 function isOldRollback({ kind, since }: MatrixFinding): boolean {
