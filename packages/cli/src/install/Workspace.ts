@@ -54,6 +54,12 @@ export class Workspace {
     );
   }
 
+  listOthersWithRole(role: string): Workspace[] {
+    return this.siblings.filter(
+      it => it !== this && it.manifest.backstage?.role === role,
+    );
+  }
+
   get sources(): Source[] {
     this.#sources ??= this.app
       .files()

@@ -162,6 +162,35 @@ describe('in a current app', () => {
     expect(Object.keys(snapshot()).join()).not.toContain('.tgz');
   });
 
+  it('keeps the registry as the source in a later run', async () => {
+    await install('--no-vendor');
+    await install('--modules', 'search');
+
+    expect(read('package.json')).not.toContain('file:');
+    expect(Object.keys(snapshot()).join()).not.toContain('.tgz');
+  });
+
+  it('advises a backup only if the version changes', async () => {
+    await install();
+    expect((await install()).stdout).not.toContain('back up');
+
+    edit(
+      'packages/backend/package.json',
+      new RegExp(`("${BACKEND}": )".*"`),
+      '$1"^0.1.0"',
+    );
+    expect((await install()).stdout).toContain('back up the database');
+  });
+
+  it('names a second frontend that it leaves alone', async () => {
+    const manifest = { backstage: { role: 'frontend' } };
+    write('packages/app-next/package.json', JSON.stringify(manifest));
+
+    expect((await install()).stdout).toContain(
+      'packages/app-next is another frontend',
+    );
+  });
+
   it('never takes the command line from another source than the plugin', async () => {
     edit('package.json', '"resolutions": {', `$& "${BACKEND}": "git:a",`);
     const { stdout } = await install('--no-vendor');

@@ -13,7 +13,7 @@ import {
 } from './manifests';
 import { BACKEND, PackageSet, selectModules } from './packages';
 import { setUpPermissions } from './permissions';
-import { vendorPackages } from './vendor';
+import { hasOtherSource, vendorPackages } from './vendor';
 import { Workspace } from './Workspace';
 
 interface Choices {
@@ -45,7 +45,11 @@ export function planInstallation(
   ];
 
   checkDatabase(app, isUpgrade);
-  const vendorFolder = vendor ? vendorPackages(app, release) : undefined;
+  checkVersion(app, backend, release);
+  const vendorFolder =
+    vendor && !hasOtherSource(app, backend)
+      ? vendorPackages(app, release)
+      : undefined;
   keepOwnDependencies(app, release);
   addDependencies(app, backend, release, backendPackages);
   addDependencies(app, frontend, release, [release.frontend]);
@@ -56,6 +60,11 @@ export function planInstallation(
   ];
   for (const source of new Set(insertions.map(it => it.source))) {
     app.write(source.file, source.apply(insertions));
+  }
+  for (const { folder } of frontend.listOthersWithRole('frontend')) {
+    app.manualSteps.push(
+      `${folder} is another frontend, and was not changed. If you deploy it, add Promotions to it as "Install by hand" in docs/operations/install.md describes.`,
+    );
   }
   if (policy) {
     const mayEdit = !isUpgrade || Object.keys(roles).length > 0;
@@ -73,6 +82,16 @@ export function planInstallation(
     );
   }
   return { isUpgrade };
+}
+
+function checkVersion(app: App, backend: Workspace, release: PackageSet): void {
+  const installed = backend.manifest.dependencies?.[BACKEND];
+  const { version } = release.backend;
+  if (installed && installed !== `^${version}`) {
+    app.manualSteps.push(
+      `Version ${version} can migrate the database when it starts. Before you deploy it, back up the database, and follow docs/operations/upgrading.md.`,
+    );
+  }
 }
 
 function requireWorkspace(app: App, role: 'frontend' | 'backend'): Workspace {

@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { App } from './App';
 import { usesYarn1 } from './lockfile';
 import { setEntries } from './manifests';
-import { PackageSet, PackedPackage } from './packages';
+import { BACKEND, PackageSet, PackedPackage } from './packages';
+import { Workspace } from './Workspace';
 
 /**
  * The folder for the packed files. Backstage's Dockerfiles copy `.yarn`, and its
@@ -20,6 +21,14 @@ export function findVendorFolder(app: App): string {
   const isInUse =
     app.has('package.json') && app.read('package.json').includes(`/${VENDOR}/`);
   return isInUse || usesYarn1(app) ? VENDOR : IN_YARN_FOLDER;
+}
+
+/** Whether the app already takes the packages from a registry or from git. */
+export function hasOtherSource(app: App, backend: Workspace): boolean {
+  const { resolutions = {} } = app.parse('package.json', JSON.parse);
+  return (
+    backend.dependsOn(BACKEND) && !resolutions[BACKEND]?.startsWith('file:')
+  );
 }
 
 /** Copies the files into the app, and makes Yarn use them for their packages. */
