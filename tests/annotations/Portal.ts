@@ -1,3 +1,4 @@
+import { BackendFeature } from '@backstage/backend-plugin-api';
 import { Entity } from '@backstage/catalog-model';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
@@ -28,6 +29,11 @@ export async function startPortal(options: {
   /** Added to the entry of `promotions.argocd.instances`. */
   instance?: object;
   promotions?: object;
+  /** Added to the root configuration. */
+  config?: object;
+  /** Added to the catalog. `annotate` changes them in place. */
+  entities?: Entity[];
+  features?: BackendFeature[];
 }) {
   const { url, token } = options.argoCd;
   const entities: Entity[] = Object.entries(options.components).map(
@@ -38,6 +44,7 @@ export async function startPortal(options: {
       spec: { owner: 'group:default/team' },
     }),
   );
+  entities.push(...(options.entities ?? []));
   const { argocd } = parse(GUIDE.blocks[0].text).promotions;
   Object.assign(argocd.annotations, options.settings);
   Object.assign(argocd.instances[0], options.instance);
@@ -53,9 +60,11 @@ export async function startPortal(options: {
       kubernetesModule,
       catalog,
       provideService(notificationService, { async send() {} }),
+      ...(options.features ?? []),
     ],
     documents,
     config: {
+      ...options.config,
       argocd: { appLocatorMethods: [{ type: 'config', instances }] },
       promotions: {
         argocd,

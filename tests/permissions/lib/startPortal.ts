@@ -1,18 +1,11 @@
-import { permissionsServiceFactory } from '@backstage/backend-defaults/permissions';
-import { permissionsRegistryServiceFactory } from '@backstage/backend-defaults/permissionsRegistry';
-import { coreServices, UserInfoService } from '@backstage/backend-plugin-api';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import catalogPlugin from '@backstage/plugin-catalog-backend';
-import permissionPlugin from '@backstage/plugin-permission-backend';
-import {
-  actingAuth,
-  provideService,
-  startBackend,
-} from '@promotions/testkit/backend';
+import { startBackend } from '@promotions/testkit/backend';
 import { until } from '@promotions/testkit/engine';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
+import { createPermissionFeatures } from './permissionFeatures';
 import { PolicySetUp } from './policies';
 
 /** Both stages wait for an approval, so that requested promotions stay pending. */
@@ -53,15 +46,7 @@ export async function startPortal(options: {
 
   const backend = await startBackend({
     entities: false,
-    features: [
-      catalogPlugin,
-      permissionPlugin,
-      module,
-      actingAuth,
-      permissionsServiceFactory,
-      permissionsRegistryServiceFactory,
-      provideService(coreServices.userInfo, createUserInfo(users)),
-    ],
+    features: [catalogPlugin, ...createPermissionFeatures(module, users)],
     config: {
       permission,
       backend: {
@@ -120,21 +105,4 @@ function createEntities(users: Record<string, string[]>) {
     spec: { type: 'test', owner: 'team', lifecycle: 'production' },
   };
   return [...groups, component];
-}
-
-/** Claims only direct memberships, like Backstage's default sign-in resolvers. */
-function createUserInfo(users: Record<string, string[]>): UserInfoService {
-  return {
-    async getUserInfo({ principal }) {
-      const { userEntityRef } = principal as { userEntityRef: string };
-      const groups = users[userEntityRef.split('/')[1]];
-      return {
-        userEntityRef,
-        ownershipEntityRefs: [
-          userEntityRef,
-          ...groups.map(group => `group:default/${group}`),
-        ],
-      };
-    },
-  };
 }
