@@ -24,6 +24,7 @@ export * from './stepRecords';
 export * from './taskAuthorization';
 export * from './tasks';
 export * from './wake';
+export { isAutomatic } from './watched';
 export * from './stageRename';
 export { followOrigins } from './state/origins';
 export * from './artifactLookups';

@@ -147,7 +147,8 @@ function watchNextSet(
     });
 }
 
-function isAutomatic(
+/** Whether a policy promotes the origin to the stage now. */
+export function isAutomatic(
   snapshot: PipelineSnapshot,
   stage: Stage,
   origin: string,

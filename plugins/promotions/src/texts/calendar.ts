@@ -33,6 +33,8 @@ export const calendarTexts = {
     none: 'No pending promotion or open pull request is affected.',
     promote: '{{component}}: {{versions}} will be promoted to {{stage}}',
     rollBack: '{{component}}: {{stage}} will be rolled back to {{versions}}',
+    check:
+      '{{component}}: {{versions}} can start in {{stage}} as soon as its checks pass',
     queue:
       '{{component}}: {{versions}} waits for its turn in {{stage}}, and can supersede an earlier promotion',
     supersede:

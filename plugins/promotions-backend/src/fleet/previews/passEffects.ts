@@ -3,10 +3,13 @@ import {
   Promotion,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  isAutomatic,
   isRollbackPromotion,
+  snapshotIndex,
   supersededBy,
   versionsIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isDeepStrictEqual } from 'node:util';
 import {
   changePipeline,
   EngineSnapshot,
@@ -33,20 +36,47 @@ export function passEffects(
 
 function effectsBetween(before: EngineSnapshot, after: EngineSnapshot) {
   const { pipelineId, entityRef, promotions } = after;
-  return promotions.flatMap(promotion => {
+  const found = promotions.flatMap(promotion => {
     const { id, stage, freight } = promotion;
     const earlier = before.promotions.find(it => it.id === id);
     const kind = kindOf(earlier, promotion, promotions);
-    return kind
-      ? {
-          kind,
-          pipelineId,
-          entityRef,
-          stage,
-          versions: versionsIn(after, freight),
-        }
-      : [];
+    return kind ? { kind, stage, freight } : [];
   });
+  // A dry run calls no check, so it cannot know whether such a version starts.
+  for (const { stage, freight } of listClaimedChecks(before, after)) {
+    const isSame = (it: Pick<Promotion, 'stage' | 'freight'>) =>
+      it.stage === stage && it.freight.includes(freight);
+    // Checks also run for a version that is only suggested.
+    const isWanted =
+      promotions.some(it => it.phase === 'Pending' && isSame(it)) ||
+      advancesAutomatically(after, stage, freight);
+    if (isWanted && !found.some(isSame)) {
+      found.push({ kind: 'check', stage, freight: [freight] });
+    }
+  }
+  return found.map(({ kind, stage, freight }) => ({
+    kind,
+    pipelineId,
+    entityRef,
+    stage,
+    versions: versionsIn(after, freight),
+  }));
+}
+
+function listClaimedChecks(before: EngineSnapshot, after: EngineSnapshot) {
+  return after.checks.filter(
+    check => !before.checks.some(it => isDeepStrictEqual(it, check)),
+  );
+}
+
+function advancesAutomatically(
+  snapshot: EngineSnapshot,
+  name: string,
+  id: string,
+) {
+  const index = snapshotIndex(snapshot);
+  const [stage, freight] = [index.stage(name), index.freight(id)];
+  return stage && freight && isAutomatic(snapshot, stage, freight.origin);
 }
 
 function kindOf(

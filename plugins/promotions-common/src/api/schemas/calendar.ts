@@ -42,9 +42,10 @@ const effectFields = {
             'supersede',
             'blockMerge',
             'allowMerge',
+            'check',
           ])
           .describe(
-            'A promotion or rollback starts, a request only waits for its turn, or a pull request is closed, becomes a draft or can be merged.',
+            'A promotion or rollback starts, a request only waits for its turn, or a pull request is closed, becomes a draft or can be merged. `check`: the version is promoted if its checks pass. Later versions may add values.',
           ),
         pipelineId: text,
         entityRef: text,

@@ -184,6 +184,28 @@ describeSqlite('the preview of a rule', databases => {
     await api.call('get', `/freezes/${id}/end-preview`).expect(404);
   });
 
+  it('lists a version that needs only a check after the end of a freeze', async () => {
+    const { api, post, promote } = await setUp();
+    const windows = [{ to: '2099-01-01T00:00:00Z' }];
+    const freeze = { name: 'one', reason: 'Incident', windows };
+    const { id } = await post('/freezes', freeze);
+    const check = { uses: 'http', with: { url: 'https://example.com/' } };
+    await post('/policies', {
+      name: 'all',
+      autoPromotion: true,
+      gates: ['first', 'second'].map(name => ({ name, check })),
+    });
+    await api.settle();
+
+    const effects = async () =>
+      (await api.call('get', `/freezes/${id}/end-preview`)).body.effects;
+    const inA = { kind: 'check', stage: 'a', versions: ['1.2.0'] };
+    expect(await effects()).toMatchObject([inA]);
+
+    await promote({ stage: 'b', freight: '1.2.0', request: true });
+    expect(await effects()).toMatchObject([inA, { ...inA, stage: 'b' }]);
+  });
+
   it('omits the effects in hidden stages and pipelines', async () => {
     const { api, freeze, request } = await calendarWorld(
       await databases.create(),
