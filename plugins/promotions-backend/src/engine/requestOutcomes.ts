@@ -121,7 +121,9 @@ function findOutcome(
       ? findAbort(promotion, subject)
       : findSuccessor(before, after, request, subject)) ?? {
       title,
-      reason: promotion?.message,
+      reason:
+        promotion?.progress?.mergeBlockers?.at(0)?.message ??
+        promotion?.message,
     }
   );
 }

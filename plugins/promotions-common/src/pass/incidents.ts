@@ -43,6 +43,8 @@ export type Resolution = {
   ends: string[];
   /** The state of the stage now. */
   message: string;
+  /** The state without its cause and advice. Defaults to `message`. */
+  title?: string;
 };
 
 /** The key of the incident that a migration stores, to mark the time of the upgrade. */
@@ -115,12 +117,17 @@ export function planIncidents<S extends CompleteSnapshot>(
     const shown = { ...facts, ...collectAdviceFacts({ snapshot, stage, now }) };
     const complete = (draft: Draft) => completeFinding(draft, shown, findings);
     if (next.resolved.length > 0) {
-      const { summary, needs, actions } = complete(findings[0]);
+      const { title, summary, needs, actions } = complete(findings[0]);
+      // The all-clear replaces the alarm, so it must say if a rollback has ended the problem.
+      const rollback = findings.slice(1).find(it => it.kind === 'rolledBack');
       const action = needs !== 'nobody' && actions.at(0)?.text;
       resolutions.push({
         stage: stage.name,
         ends: next.resolved,
-        message: action ? `${summary} ${action}` : summary,
+        title,
+        message: [summary, rollback && complete(rollback).title, action]
+          .filter(Boolean)
+          .join(' '),
       });
     }
     for (const finding of next.notify) {

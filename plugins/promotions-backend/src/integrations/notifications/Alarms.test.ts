@@ -65,10 +65,29 @@ async function setUp(
     await setup.knex('incidents').whereNot({ kind: 'unhealthy' }).delete();
     await migrate(setup.knex);
   };
-  return { ...setup, pipeline, sent, health, deploy, reject, upgrade };
+  return { ...setup, pipeline, first, sent, health, deploy, reject, upgrade };
 }
 
 describeEachDatabase('the end of a problem', databases => {
+  it('says that a rollback has ended it', async () => {
+    const { engine, id, first, deploy, health, finish, event, sent } =
+      await setUp(databases);
+    await deploy('2.0.0');
+    await health('True');
+    await health('False');
+    const rollback = { stage: 'dev', freight: first, rollback: true };
+    await engine.createPromotion(id, rollback, RITA);
+    await finish('dev');
+    await event('back', 'dev', '1.0.0');
+
+    expect([...(await health('True', 2)), ...(await sent())]).toContainEqual(
+      expect.objectContaining({
+        title: RESOLVED,
+        description: expect.stringContaining('dev was rolled back to 1.0.0.'),
+      }),
+    );
+  });
+
   it('replaces the alarm once, after a healthy minute', async () => {
     const { health } = await setUp(databases);
     const [alarm] = await health('False');

@@ -17,6 +17,7 @@ type Recipients = Extract<
 export interface Ending extends Pick<Alarm, 'pipelineId' | 'stage' | 'at'> {
   ends: string[];
   message: string;
+  title?: string;
   /** How the titles of the pipeline's notifications begin. */
   titlePrefix?: string;
   /** Present if it ends a request. */
@@ -142,7 +143,7 @@ function recipientsOf({ notification }: Pick<Alarm, 'notification'>) {
  */
 function toResolved(
   { notification: { recipients, payload } }: Alarm,
-  { message, titlePrefix = '', outcome }: Ending,
+  { message, title = message, titlePrefix = '', outcome }: Ending,
 ): NotificationSendOptions {
   const state = asPlainText(message);
   // The alarm of a shared system names no pipeline.
@@ -160,7 +161,7 @@ function toResolved(
         severity: 'low' as const,
       }
     : {
-        title: fitTitle(`[Resolved] ${prefix}${state}`),
+        title: fitTitle(`[Resolved] ${prefix}${asPlainText(title)}`),
         description: `${state} The alarm was: ${earlier}`,
       };
   return { recipients, payload: { ...payload, ...changes } };

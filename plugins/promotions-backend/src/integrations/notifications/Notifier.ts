@@ -106,6 +106,7 @@ export class Notifier {
       ...place,
       ends: resolves.ends,
       message: await withNames(resolves.message),
+      title: resolves.title,
       titlePrefix: pipeline && titlePrefixOf(pipeline),
       ...(entry.kind === 'request.closed' && {
         outcome: { reason: await withNames(entry.message) },
