@@ -25,6 +25,7 @@ export const dialogTexts = {
     onlyDeploy: 'Only deploy the older version',
     marksNothing:
       'No version is marked. Automation is paused in {{stage}}, if it has any.',
+    pauses: 'Automatic promotion to {{stage}} will pause.',
     stops: 'This stops the promotion of {{freight}} to {{stage}}.',
     stopsPullRequest:
       'This stops the promotion of {{freight}} to {{stage}}, and closes its pull request.',

@@ -122,15 +122,19 @@ export function StageTile(props: {
           </StatusBadge>{' '}
           {isFrozen && (
             <small className={styles.frozen}>
-              <AcUnitIcon fontSize="inherit" />
-              {t('matrix.states.frozen')}
+              <AcUnitIcon
+                fontSize="inherit"
+                titleAccess={note && t('matrix.states.frozen')}
+              />
+              {/* A note needs the rest of the line. */}
+              {!note && t('matrix.states.frozen')}
               {behind > 0 && ','}
             </small>
           )}{' '}
           {behind > 0 && (
             <small className={styles.behind}>
               {t('matrix.behind', { number: String(behind) })}
-              {reason && !isFrozen && (
+              {reason && !isFrozen && !scope && (
                 <span>, {t(`matrix.next.${reason}`)}</span>
               )}
             </small>

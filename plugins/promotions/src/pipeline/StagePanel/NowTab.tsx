@@ -42,7 +42,7 @@ export function NowTab(
   }, [view, condition]);
   const { freightById } = props.live;
   const nameOf = useVersionIn(stage, freightById);
-  const checks = stageChecks(stage).filter(it => !it.finding);
+  const checks = stageChecks(stage);
   const freight = stage.current.map(it => nameOf(it.freight)).join(', ');
   const part = { ...props, nameOf, isCompact: false };
   return (

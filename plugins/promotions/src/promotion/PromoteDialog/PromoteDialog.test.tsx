@@ -255,19 +255,21 @@ describe('PromoteDialog', () => {
     expect(create.mock.lastCall?.[1]).toMatchObject({ mark: false });
   });
 
-  it('names what leaves and what returns in a rollback', async () => {
-    const { dialog } = await openDialog(
-      new FakePromotionsApi(straightBoard()),
-      {
-        search: '?freight=id-of-brave-otter',
-        button: 'Roll back to 6.5.0 in staging',
-      },
-    );
+  it('names what leaves and what returns in a rollback, and the pause', async () => {
+    const board = straightBoard();
+    board.stages[1].autoPromotion = board.stages[0].autoPromotion;
+    const { dialog } = await openDialog(new FakePromotionsApi(board), {
+      search: '?freight=id-of-brave-otter',
+      button: 'Roll back to 6.5.0 in staging',
+    });
     expect(dialog.getByText('Leaves').parentElement).toHaveTextContent(
       /^Leaves6.5.1.*Returns6.5.0.*verified here/,
     );
     expect(
       await dialog.findByRole('button', { name: 'Roll back' }),
+    ).toBeVisible();
+    expect(
+      dialog.getByText('Automatic promotion to staging will pause.'),
     ).toBeVisible();
   });
 
