@@ -83,7 +83,9 @@ export function describeLastChange(
 export function nameChange({ kind, title, by, event, at }: StageChange) {
   const name =
     kind === 'commit' ? `'${title}'` : title[0].toLowerCase() + title.slice(1);
-  const author = by ? ` by ${personName(by)}` : '';
+  const author = by
+    ? ` by ${personName(by).replace(/^policy:/, 'policy ')}`
+    : '';
   const verb = event === 'released' ? '' : `, ${event}`;
   return `${name}${author}${at ? `${verb} at ${instantName(at)}` : ''}`;
 }
