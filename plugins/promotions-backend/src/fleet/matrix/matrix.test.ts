@@ -140,8 +140,8 @@ describeEachDatabase('matrix', databases => {
     expect(await next()).toBe('unverified');
     await api.promote(id, 'us', '1.0');
     expect(await next()).toBe('available');
-    const stages = (await api.matrix()).items.flatMap(stagesOf);
-    expect(stages.filter(it => it.final)).toMatchObject([{ name: 'prod' }]);
+    const all = (await api.matrix()).items.flatMap(stagesOf);
+    expect(all.filter(it => it.final)).toMatchObject([{ name: 'prod' }]);
   });
 
   it('lists a pause as needing attention, with its cause unless a stage is hidden', async () => {

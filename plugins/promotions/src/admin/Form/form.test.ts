@@ -1,5 +1,6 @@
 import { ResponseError } from '@backstage/errors';
-import { assignErrors, fieldErrorsOf } from './fieldErrors';
+import { fieldErrorsOf } from '../../model/fieldErrors';
+import { assignErrors } from './assignErrors';
 import { pairsToSettings, settingsToPairs } from './pairs';
 import { toCron, toWeekly } from '../RuleForm/weeklySchedule';
 

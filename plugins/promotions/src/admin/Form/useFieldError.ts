@@ -1,5 +1,5 @@
 import { createContext, useContext, useEffect } from 'react';
-import { FieldError } from './fieldErrors';
+import { FieldError } from '../../model/fieldErrors';
 
 /** A mounted input or group, and what prevents submitting it. */
 export interface MountedField {

@@ -4,7 +4,7 @@ import {
   FreezeRequest,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
-import { fieldErrorsOf } from '../Form/fieldErrors';
+import { fieldErrorsOf } from '../../model/fieldErrors';
 import { toName } from '../../model/toName';
 
 export type FreezeDraft = Omit<FreezeRequest, 'name'> & { title: string };

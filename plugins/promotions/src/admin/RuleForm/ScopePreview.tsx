@@ -12,7 +12,7 @@ import { useDebouncedQuery } from './useDebouncedQuery';
 import { useShortList } from '../../ui/useShortList';
 import { useTexts } from '../../texts/useTexts';
 import { useEntityName } from '../../data/useDisplayName';
-import { fieldErrorsOf } from '../Form/fieldErrors';
+import { fieldErrorsOf } from '../../model/fieldErrors';
 import { FormContext } from '../Form/useFieldError';
 import { Hint, Loading, Problem } from '../../ui';
 import { ReachFold } from '../ScopeFacts';

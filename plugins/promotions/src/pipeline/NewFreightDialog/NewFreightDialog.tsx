@@ -7,7 +7,7 @@ import {
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
 import { declaredOrigin } from '@promotions/backstage-plugin-promotions-common/engine';
-import { fieldErrorsOf } from '../../admin/Form/fieldErrors';
+import { fieldErrorsOf } from '../../model/fieldErrors';
 import { promotionsApiRef } from '../../api';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError, Dialog, Loading } from '../../ui';
