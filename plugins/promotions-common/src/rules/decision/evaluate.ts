@@ -126,7 +126,8 @@ export class FreightEvaluator {
   /**
    * Evaluates availability, then the gates class by class. Classes after an
    * unmet one are skipped, except approvals: users can approve as soon as only
-   * waiting keeps the freight unavailable.
+   * waiting keeps the freight unavailable. A waived gate is never skipped,
+   * because it would then look as if it could still block.
    *
    * @param now - Epoch milliseconds.
    * @param purpose - With `probe`, messages may be empty or outdated.
@@ -151,14 +152,15 @@ export class FreightEvaluator {
       ({ status }) => status !== 'Unmet',
     );
     for (const evaluator of gates) {
-      const { id, class: group } = evaluator.gate;
+      const { id, class: group, isWaived } = evaluator.gate;
       if (group !== currentClass) {
         currentClass = group;
         // A check, such as that of a signature, would fail without the artifact.
         open = open && met && !(group === 'checks' && awaited.length > 0);
       }
       context.id = id;
-      const shouldEvaluate = open || (group === 'people' && acceptsApprovals);
+      const shouldEvaluate =
+        open || isWaived || (group === 'people' && acceptsApprovals);
       const requirement = shouldEvaluate
         ? evaluator.evaluate(context, this.#overrides, purpose)
         : evaluator.notEvaluated;

@@ -212,3 +212,30 @@ describe('mandatory gates and freezes', () => {
     ).toBe('Waiting');
   });
 });
+
+describe('a gate that a rollback does not need', () => {
+  it('is met even while an earlier requirement is open', () => {
+    const stage = prodWith([clean]);
+    const status = { verifiedIn: { prod: { at: minutesAgo(90) } } };
+    const good = someFreight('good', { createdAt: minutesAgo(120), status });
+    const snapshot = aSnapshot([stage], {
+      freight: [someFreight('bad'), good],
+      current: [
+        { stage: 'prod', origin: 'app', freight: 'bad', since: minutesAgo(10) },
+      ],
+      freezes: { prod: [freeze('incident')] },
+    });
+
+    const { requirements } = decide({
+      snapshot,
+      stage,
+      freight: good,
+      now: NOW,
+    });
+
+    expect(requirements.slice(-2)).toMatchObject([
+      { id: 'freeze/incident', status: 'Waiting' },
+      { id: 'clean', status: 'Met' },
+    ]);
+  });
+});

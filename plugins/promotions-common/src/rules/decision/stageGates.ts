@@ -40,6 +40,8 @@ export interface StageGate {
 export interface RuledGate extends StageGate {
   readonly class: EvaluationClass;
   readonly sameForAllFreight: boolean;
+  /** Set if the gate does not apply, and is therefore met. */
+  readonly isWaived?: boolean;
   readonly evaluate: (context: GateContext) => GateResult;
   /** Evaluates only the status, without a message. */
   readonly probe?: (
@@ -96,6 +98,7 @@ export function ruledGates(
 export function waived(gate: RuledGate, result: GateResult): RuledGate {
   return {
     ...gate,
+    isWaived: true,
     sameForAllFreight: true,
     evaluate: () => result,
     probe: undefined,
