@@ -72,17 +72,20 @@ function viewPull(
           >Diff of its newest commit</a
         >
       </p>
-      ${comments.map(({ body = '' }) => html`<pre>${body}</pre>`)}
+      ${[pull, ...comments].map(({ body = '' }) => html`<pre>${body}</pre>`)}
       ${outcome(pull)}
     `,
   });
 }
 
-function outcome({ merged, state }: StoredPull): Html {
+function outcome({ merged, state, draft }: StoredPull): Html {
   if (merged) {
     return html`<p class="good">
       Merged as <code>${merged.slice(0, 12)}</code>.
     </p>`;
+  }
+  if (state === 'open' && draft) {
+    return html`<p class="bad">Draft. It cannot be merged yet.</p>`;
   }
   return state === 'open'
     ? html`<form method="post"><button>Merge</button></form>`
