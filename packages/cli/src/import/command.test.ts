@@ -107,7 +107,7 @@ items:
     );
     expect(stdout).toContain('Import complete.');
     expect(stdout).toMatch(
-      /promotions install .* --modules oci\n[^]*Restart the backend/,
+      /promotions install --modules oci\n[^]*Restart the backend/,
     );
     expect(stdout).toContain('resource:sales/store');
     expect(stdout).toContain('promotions/pipeline-ref: dir:./promotions.yaml');

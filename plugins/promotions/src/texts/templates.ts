@@ -59,6 +59,7 @@ export const templateTexts = {
     more: 'and {{number}} more',
     before: 'Before',
     after: 'After',
+    errorAt: '{{path}} (line {{line}}, column {{column}} of the template)',
     outcome: {
       changed: '{{number}} would change',
       broken: '{{number}} would break',

@@ -62,7 +62,7 @@ function Details({ effect }: { effect: TemplateEffect }) {
         <Fragment key={`${path} ${message}`}>
           {line > 0 && (
             <code>
-              {t('tab.errorAt', {
+              {t('rollout.errorAt', {
                 path,
                 line: String(line),
                 column: String(column),

@@ -7,9 +7,6 @@ import { Entry } from './entries';
 import { ApprovalLine, FindingLine } from './lines';
 import styles from './FleetAttention.module.css';
 
-/** Leaves room for ten rows of the matrix on a screen that is 800 px high. */
-const MAX_LINES = 3;
-
 /** Lists the first entries, and all of them on request. */
 export function AttentionList(props: {
   title: string;
@@ -19,11 +16,13 @@ export function AttentionList(props: {
   more: boolean | undefined;
   /** Shown if there are no entries. */
   empty: ReactNode;
+  maxLines?: number;
   /** Shown beside the title. */
   aside?: ReactNode;
   children?: ReactNode;
 }) {
   const t = useTexts();
+  const { maxLines = 5 } = props;
   const [showsAll, setShowsAll] = useState(false);
   const { entries } = props;
   return (
@@ -34,7 +33,7 @@ export function AttentionList(props: {
       actions={
         <>
           {props.aside}
-          {entries.length > MAX_LINES && (
+          {entries.length > maxLines && (
             <Button
               variant="tertiary"
               className={styles.toggle}
@@ -51,7 +50,7 @@ export function AttentionList(props: {
         props.empty
       ) : (
         <ul className={styles.list}>
-          {(showsAll ? entries : entries.slice(0, MAX_LINES)).map(entry =>
+          {(showsAll ? entries : entries.slice(0, maxLines)).map(entry =>
             'approval' in entry ? (
               <ApprovalLine
                 key={inboxKey(entry.approval)}

@@ -26,6 +26,8 @@ export function FleetAttention({ inbox }: { inbox: Polled<Inbox> }) {
       title={t('fleetAttention.title')}
       entries={entriesOf(stages.data?.items ?? [], inbox.data?.items ?? [])}
       more={stages.data?.more || inbox.data?.more}
+      // Leaves room for ten rows of the matrix on a screen that is 800 px high.
+      maxLines={3}
       empty={!error && empty}
       aside={frozen.data && <FreezeLine {...frozen.data} />}
     >
