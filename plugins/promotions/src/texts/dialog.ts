@@ -126,6 +126,7 @@ export const dialogTexts = {
     requestRollback: 'Request rollback',
     requestOverrideTitle: 'Request override for {{freight}} in {{stage}}',
     requestOverride: 'Request override',
+    passAndKeep: 'Override and keep',
     passAndRollBack: 'Override and roll back',
   },
 } as const;

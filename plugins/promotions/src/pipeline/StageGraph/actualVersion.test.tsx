@@ -7,9 +7,12 @@ import {
   ago,
   makeCondition,
   makeDecision,
+  makeFreeze,
   makePromotion,
+  makeRequirement,
   makeRun,
   makeStage,
+  permissions,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openPanel } from '../../__testUtils__/openPanel';
@@ -140,6 +143,23 @@ describe('a stage that was changed outside Promotions', () => {
       /6.5.0already in prod/,
     );
     expect(screen.getByRole('dialog')).not.toHaveTextContent('→');
+  });
+
+  it('is kept with an override during a freeze', async () => {
+    const stage = {
+      ...reverted,
+      freezes: [makeFreeze('incident', { windows: [{ from: ago(5) }] })],
+      permissions: permissions('promote', 'override'),
+    };
+    const api = apiWith(stage);
+    const frozen = makeRequirement('freeze/incident', {
+      kind: 'freeze',
+      status: 'Unmet',
+    });
+    api.decisions = [makeDecision('prod', 'brave-otter', [frozen])];
+    const { prod } = await card(stage, api);
+    await userEvent.click(prod.getByText('Keep 6.5.0'));
+    expect(await screen.findByText('Override and keep')).toBeVisible();
   });
 
   it('has the change in its history, and no longer has the version', async () => {

@@ -155,6 +155,9 @@ function OverrideButton(props: BreakGlassView & { formId: string }) {
     if (!starts) {
       return 'dialog.passOnly';
     }
+    if (move.kind === 'keep') {
+      return 'dialog.passAndKeep';
+    }
     return draft.isRollback || rollsBack(move)
       ? 'dialog.passAndRollBack'
       : 'dialog.passAndPromote';

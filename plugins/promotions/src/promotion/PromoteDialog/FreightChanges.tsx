@@ -124,6 +124,11 @@ function VersionExchange(props: FreightChangesProps & { replaced?: Freight }) {
       <p className={styles.hint}>
         {t('dialog.rollbackEffect', { freight: marked.map(nameOf).join(', ') })}
       </p>
+      {stage.autoPromotion.enabled && (
+        <p className={styles.hint}>
+          {t('dialog.pauses', { stage: stage.name })}
+        </p>
+      )}
     </>
   ) : (
     <>

@@ -71,9 +71,6 @@ export function MoveOptions(props: MoveOptionsProps) {
           {move.kind === 'onlyDeploy' && (
             <Hint>{t('dialog.marksNothing', { stage: stage.name })}</Hint>
           )}
-          {move.kind === 'rollback' && stage.autoPromotion.enabled && (
-            <Hint>{t('dialog.pauses', { stage: stage.name })}</Hint>
-          )}
         </>
       );
     default:
