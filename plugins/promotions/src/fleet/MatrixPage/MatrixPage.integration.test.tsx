@@ -50,7 +50,7 @@ describe('MatrixPage', () => {
     );
     await open([makeRow('shop', { cells: [makeCell('prod', [live])] })]);
     const cell = screen.getByRole('link', {
-      name: /^1.0.0 3.*ago Verified 2 behind Needs approval: 1.2.0$/,
+      name: /^1.0.0 3.*ago Verified Needs approval: 1.2.0$/,
     });
     expect(cell).toHaveAttribute(
       'href',
