@@ -56,7 +56,9 @@ describe.each(releases())('the change log of data stored by %s', release => {
       } while (cursor);
 
       expect(logger.warn).not.toHaveBeenCalled();
-      const commits = entries.flatMap(entry => entry.commits ?? []);
+      const commits = entries
+        .filter(({ kind }) => kind !== 'outside')
+        .flatMap(entry => entry.commits ?? []);
       const pushed = pushedCommits(stored);
       expect(pushed.length).toBeGreaterThan(5);
       expect(
