@@ -476,7 +476,7 @@ const externalStages = simulate<Board>(/\/board$/, board => {
     external('notReported'),
     { ...external('unknownVersion', {}), upstreams: ['notReported'] },
     {
-      ...external('unknownVersionFailed', {
+      ...external('unknown-version-failed', {
         phase: 'Failed',
         message: 'The migration hook failed.',
       }),
@@ -556,6 +556,7 @@ export const situationScreens: Screen[] = [
     name: 'situations fleet',
     path: incident('/promotions'),
     mockApi: fleet,
+    act: press(/^Show all/),
     ready: 'role=region[name="Needs attention"] >> text=Not ready',
   },
   {

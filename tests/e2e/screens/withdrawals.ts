@@ -68,7 +68,7 @@ export const withdrawalScreens: Screen[] = [
   {
     name: 'mistyped tab',
     path: mistyped(tabOf('wishlist')),
-    ready: 'text=3.1.3 is newer',
+    ready: 'text=3.1.3 was built later',
   },
   {
     name: 'mistyped retraction',
