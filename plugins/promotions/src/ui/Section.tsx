@@ -20,6 +20,7 @@ export function Section(props: {
         <Text
           as={props.level ?? 'h2'}
           id={id}
+          className={styles.sectionTitle}
           variant="body-large"
           weight="bold"
         >
