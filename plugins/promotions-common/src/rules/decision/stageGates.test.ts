@@ -216,7 +216,9 @@ describe('mandatory gates and freezes', () => {
 describe('a gate that a rollback does not need', () => {
   it('is met even while an earlier requirement is open', () => {
     const stage = prodWith([clean]);
-    const status = { verifiedIn: { prod: { at: minutesAgo(90) } } };
+    const status = {
+      verifiedIn: { prod: { verifiedAt: minutesAgo(90), longestSoakMs: 0 } },
+    };
     const good = someFreight('good', { createdAt: minutesAgo(120), status });
     const snapshot = aSnapshot([stage], {
       freight: [someFreight('bad'), good],
