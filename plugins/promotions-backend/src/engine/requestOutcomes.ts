@@ -11,7 +11,10 @@ import {
 import { StoredState } from '../database/snapshots/difference';
 import { Alert } from '../database/types/outboxMessages';
 
-/** What a notification can ask of its recipients, named as the keys of its incidents begin. */
+/**
+ * The kinds of request that a notification can contain. Each is the prefix of
+ * an incident's key, as in `approval/<freight>/<gate>`.
+ */
 const REQUEST_KINDS = ['approval', 'needsOverride', 'waitingForMerge'] as const;
 
 type RequestKind = (typeof REQUEST_KINDS)[number];
