@@ -1,5 +1,7 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
+  compareFreight,
+  ENGINE_ACTOR,
   formatList,
   isBlockedApproval,
   NewTimelineEntry,
@@ -49,8 +51,12 @@ export function listRequestOutcomes(
   after: StoredState,
   now: Date,
 ): Alert[] {
+  const wasOpen = listOpenRequests(before);
   const stillOpen = listOpenRequests(after);
-  return [...listOpenRequests(before)].flatMap(([id, request]) => {
+  const opened = [...stillOpen].flatMap(([id, it]) =>
+    wasOpen.has(id) ? [] : it,
+  );
+  return [...wasOpen].flatMap(([id, request]) => {
     const { kind, stage, freight } = request;
     // One rejection decides the request, even if other requirements still wait.
     const isRejected =
@@ -58,11 +64,15 @@ export function listRequestOutcomes(
     if (stillOpen.has(id) && !isRejected) {
       return [];
     }
-    const { title, by, reason = '' } = findOutcome(before, after, request);
+    const {
+      title,
+      by,
+      reason = '',
+    } = findOutcome(before, after, request, opened);
     return {
       at: now.toISOString(),
       kind: 'request.closed',
-      actor: by ?? 'promotions',
+      actor: by ?? ENGINE_ACTOR,
       stage,
       freight,
       message: reason,
@@ -96,6 +106,7 @@ function findOutcome(
   before: StoredState,
   after: StoredState,
   request: OpenRequest,
+  opened: OpenRequest[],
 ): Outcome {
   const { kind, stage, freight, members } = request;
   const asking = before.promotions.find(
@@ -113,42 +124,42 @@ function findOutcome(
     kind === 'waitingForMerge'
       ? findMerge(after, request, pullRequest)
       : findDecision(after, request, subject);
+  const cause = promotion
+    ? findAbort(promotion, subject)
+    : findSuccessor(after, request, opened, subject);
   const title = {
     approval: `${subject} no longer waits for approval`,
     needsOverride: `${subject} no longer waits for an override`,
     waitingForMerge: `${pullRequest} is no longer ready to merge`,
   }[kind];
-  return (
-    decision ??
-    (promotion
-      ? findAbort(promotion, subject)
-      : findSuccessor(before, after, request, subject)) ?? {
-      title,
-      reason:
-        promotion?.progress?.mergeBlockers?.at(0)?.message ??
-        promotion?.message,
-    }
-  );
+  const reason =
+    promotion?.progress?.mergeBlockers?.at(0)?.message ?? promotion?.message;
+  return decision ?? cause ?? { title, reason };
 }
 
-/** Automatic promotion waits without a promotion, and moves on to each newer version. */
+/**
+ * Automatic promotion waits without a promotion, and moves on to each newer
+ * version of the same origin.
+ */
 function findSuccessor(
-  before: StoredState,
   after: StoredState,
-  { kind, stage }: OpenRequest,
+  { kind, stage, freight }: OpenRequest,
+  opened: OpenRequest[],
   subject: string,
 ): Outcome | undefined {
-  const earlier = listOpenRequests(before);
-  const [, successor] =
-    [...listOpenRequests(after)].find(
-      ([id, it]) => !earlier.has(id) && it.kind === kind && it.stage === stage,
-    ) ?? [];
+  const find = (id: string) => after.freight.find(it => it.id === id);
+  const own = find(freight);
+  // A retraction also makes the version the oldest, so any other would be newer.
+  if (!own || own.withdrawn) {
+    return undefined;
+  }
+  const successor = opened
+    .filter(it => it.kind === kind && it.stage === stage)
+    .flatMap(it => find(it.freight) ?? [])
+    .find(it => it.origin === own.origin && compareFreight(it, own) < 0);
   return (
     successor && {
-      title: `${subject} was superseded by ${versionIn(
-        after,
-        successor.freight,
-      )}`,
+      title: `${subject} was superseded by ${versionIn(after, successor.id)}`,
     }
   );
 }

@@ -163,9 +163,14 @@ describeAnyDatabase('the outcome of a request', databases => {
     expect(await outcomes()).toMatchObject([
       { title: expect.stringContaining('2.0.0 needs approval') },
     ]);
-    await freight('3.0.0');
+    const newest = await freight('3.0.0');
     expect((await outcomes()).map(it => it.title)).toContain(
       'podinfo: The promotion of 2.0.0 to dev was superseded by 3.0.0.',
+    );
+    // An older version takes its place, but does not supersede it.
+    await engine.retractFreight(id, { freight: newest }, ADA);
+    expect((await outcomes()).map(it => it.title)).toContain(
+      'podinfo: The promotion of 3.0.0 to dev no longer waits for approval.',
     );
   });
 
