@@ -162,6 +162,23 @@ describe('a stage that was changed outside Promotions', () => {
     expect(await screen.findByText('Override and keep')).toBeVisible();
   });
 
+  it('is kept without another override if the freeze is already overridden', async () => {
+    const stage = {
+      ...reverted,
+      freezes: [makeFreeze('incident', { windows: [{ from: ago(5) }] })],
+      permissions: permissions('promote', 'override'),
+    };
+    const api = apiWith(stage);
+    const overridden = makeRequirement('freeze/incident', {
+      kind: 'freeze',
+      status: 'Overridden',
+    });
+    api.decisions = [makeDecision('prod', 'brave-otter', [overridden])];
+    const { prod } = await card(stage, api);
+    await userEvent.click(prod.getByText('Keep 6.5.0'));
+    expect(await screen.findByRole('button', { name: 'Keep' })).toBeVisible();
+  });
+
   it('has the change in its history, and no longer has the version', async () => {
     await card(reverted, apiWith(reverted), <PromotionsTab />);
     expect(

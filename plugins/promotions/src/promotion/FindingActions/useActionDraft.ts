@@ -9,14 +9,13 @@ import {
   needsOverride,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import type { PromotionDraft } from '../PromoteDialog';
-import { freezeState } from '../../model/freezeState';
 import { snapshotOf } from '../../model/stageSnapshot';
 import { useFindingSentence } from '../../ui/useFindingTexts';
 
 /**
  * Prepares the dialog of an action. The problem that it fixes is the suggested
- * reason. A blocked rollback starts with the override, and so does keeping or
- * restoring a version during a freeze.
+ * reason. A blocked rollback starts with the override. The board has no decision
+ * for keeping or restoring a version, so the dialog's dry run decides that.
  */
 export function useActionDraft(
   stage: BoardStage,
@@ -33,9 +32,6 @@ export function useActionDraft(
       problems.at(0);
     const decision = kind === 'rollBack' ? stage.rollback : undefined;
     const { promote, override } = stage.permissions;
-    const isFrozenRepair =
-      (kind === 'keep' || kind === 'restore') &&
-      stage.freezes.some(it => freezeState(it, new Date()).kind === 'open');
     return {
       stage: stage.name,
       freight,
@@ -43,8 +39,8 @@ export function useActionDraft(
       isRollback: kind === 'rollBack' || kind === 'chooseVersion',
       breakGlass:
         kind === 'overrideMergeBlock' ||
-        (override && isFrozenRepair) ||
         (decision && override && (!promote || needsOverride(decision))),
+      overridesIfNeeded: kind === 'keep' || kind === 'restore',
       reason: problem && sentenceOf(problem).slice(0, apiLimits.reason),
       ...snapshotOf(stage),
     };

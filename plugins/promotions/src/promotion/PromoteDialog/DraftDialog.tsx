@@ -21,6 +21,8 @@ export interface PromotionDraft extends StageSnapshot {
   /** Set if the user chose Roll back. Otherwise, the versions decide. */
   isRollback?: boolean;
   breakGlass?: boolean;
+  /** Switches to the break-glass dialog if the decision needs an override. */
+  overridesIfNeeded?: boolean;
   /** The reason entered so far. */
   reason?: string;
 }
@@ -70,6 +72,7 @@ export function DraftDialog(props: {
       {...dialog}
       component={component}
       blockedAction={blockedAction}
+      overridesIfNeeded={draft.overridesIfNeeded}
       onWith={ids => onChange({ ...draft, with: ids })}
       onFreight={freight => onChange({ ...draft, freight })}
       onBreakGlass={reason => onChange({ ...draft, breakGlass: true, reason })}

@@ -1,9 +1,10 @@
 import { Button, TextAreaField } from '@backstage/ui';
-import { ReactNode, useState } from 'react';
+import { ReactNode, useEffect, useState } from 'react';
 import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
   isLiveRequest,
   memberDecisions,
+  needsOverride,
   replacedVersion,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Promote, usePromote } from './usePromote';
@@ -33,6 +34,9 @@ export interface PromoteDialogProps extends DraftDialogProps {
 
   /** Replaces the submit button if the version is blocked. */
   blockedAction?(decision: Decision): ReactNode;
+
+  /** Calls `onBreakGlass` at once if the decision needs an override. */
+  overridesIfNeeded?: boolean;
 
   onWith(ids: string[] | undefined): void;
 
@@ -64,6 +68,19 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const { state, busy } = promote;
   const title = useTitle(props, state, move);
   const hasForm = !hasNothingToSubmit(state);
+  const mayOverride = offersBreakGlass(props, state, move);
+  const switchesToOverride =
+    props.overridesIfNeeded &&
+    // After a refusal, the user must first see what has changed.
+    !promote.changed &&
+    mayOverride &&
+    state.kind !== 'loading' &&
+    needsOverride(state.decision);
+  useEffect(() => {
+    if (switchesToOverride) {
+      props.onBreakGlass(reason);
+    }
+  });
 
   return (
     <Dialog
@@ -73,7 +90,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
       onClose={props.onClose}
       closeLabel={t(hasForm ? 'dialog.cancel' : 'dialog.close')}
       aside={
-        offersBreakGlass(props, state, move) && (
+        mayOverride && (
           <Button
             variant="tertiary"
             isDisabled={busy}
