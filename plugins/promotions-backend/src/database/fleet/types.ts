@@ -37,6 +37,8 @@ export interface FleetStage
   actual?: { version: string; ranks: Rank[] };
   /** The stage has an arrow for a caller who can view one of these stages. */
   stagesWithSuggestion?: string[];
+  /** From this time on, `next` may be outdated although the row is current. */
+  nextValidUntil?: string;
 }
 
 /** The position of a version among those of its origin. */

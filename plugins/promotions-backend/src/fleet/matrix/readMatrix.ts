@@ -65,7 +65,8 @@ export async function readMatrix(
     after,
     expected: limit + 1,
   })) {
-    const row = await toRow(item.pipeline, caller, freezes);
+    const pipeline = await fleet.withCurrentSuggestions(item.pipeline, now);
+    const row = await toRow(pipeline, caller, freezes);
     // The query may have matched a stage that is hidden from the caller.
     if (!state || hasState(row, state)) {
       found.push({ ...item, row });

@@ -98,7 +98,13 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
     rolledBack,
     rolledBackFrom,
     // Compare with every earlier stage, because the first may run a hotfix.
-    ...withBehind(stage, visible.slice(0, visible.indexOf(stage))),
+    ...withBehind(
+      stage,
+      visible.slice(
+        0,
+        visible.findIndex(it => it.name === name),
+      ),
+    ),
     ...(stage.external && { external: true }),
     ...(stage.final && { final: true }),
     inGit,

@@ -6,7 +6,11 @@ import {
   FleetFilter,
   Freeze,
 } from '@promotions/backstage-plugin-promotions-common';
-import { PipelineAccess } from '../../engine/changePipeline';
+import { snapshotIndex } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  PipelineAccess,
+  readSnapshotIfDeclared,
+} from '../../engine/changePipeline';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
@@ -14,16 +18,19 @@ import { Caller } from '../../permissions/Caller';
 import { Database } from '../../database/database';
 import { freezes as storedFreezes } from '../../database/administration/rules';
 import { FleetStore, FacetFilter } from '../../database/fleet/FleetStore';
+import { FleetStage } from '../../database/fleet/types';
 import { VersionStore } from '../../database/versions/VersionStore';
 import { CatchUp } from './CatchUp';
-import { FleetScope } from './FleetScope';
+import { FleetScope, ScopedPipeline } from './FleetScope';
 import { RowRules } from './project';
 import {
   indexOldFreight,
   buildRows,
   projectChanges,
   projectFreezes,
+  withoutSetup,
 } from './rounds';
+import { createSuggestionProjector } from './suggestion';
 import { toFacetFilters } from './facetFilters';
 import { listEnvironments } from '../../database/tables/environments';
 
@@ -142,6 +149,34 @@ export class Fleet {
       filter.environment,
       isCurrent ? undefined : ids => this.#rebuild(ids),
     );
+  }
+
+  /** Re-evaluates the suggestions whose `nextValidUntil` has passed. */
+  async withCurrentSuggestions(
+    pipeline: ScopedPipeline,
+    now: Date,
+  ): Promise<ScopedPipeline> {
+    const isOutdated = ({ nextValidUntil }: FleetStage) =>
+      nextValidUntil !== undefined && nextValidUntil <= now.toISOString();
+    const snapshot =
+      pipeline.stages.some(isOutdated) &&
+      (await readSnapshotIfDeclared(withoutSetup(this.access), pipeline.id, {
+        partial: true,
+        forDisplay: true,
+      }));
+    if (!snapshot) {
+      return pipeline;
+    }
+    const projectSuggestion = createSuggestionProjector(snapshot, now);
+    return {
+      ...pipeline,
+      stages: pipeline.stages.map(stored => {
+        const stage = snapshotIndex(snapshot).stage(stored.name);
+        return stage && isOutdated(stored)
+          ? { ...stored, ...projectSuggestion(stage) }
+          : stored;
+      }),
+    };
   }
 
   /** Returns the configured and stored freezes, whether or not they are active. */

@@ -1,9 +1,7 @@
 import { parseEntityRef } from '@backstage/catalog-model';
 import {
-  Decision,
   Freeze,
   freightVersion,
-  RequirementKind,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -13,15 +11,11 @@ import {
   heldName,
   holdsExactly,
   isLiveRequest,
-  isOpen,
   matrixFields,
   needsListing,
   rolledBackBy,
   rulesForEntity,
-  snapshotIndex,
   stageFacts,
-  suggestFreight,
-  takesPromotions,
   unpromotedInGit,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { documentErrorsText } from '../../integrations/notifications/texts';
@@ -35,9 +29,10 @@ import {
   RowSource,
 } from '../../database/fleet/types';
 import { normalizeText, facetsOf } from './facets';
+import { createSuggestionProjector } from './suggestion';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 19;
+export const PROJECTION_VERSION = 20;
 
 /** A list shows one line of a finding's cause. */
 const MAX_CAUSE_LENGTH = 200;
@@ -125,67 +120,15 @@ export function projectDocument(
   now: Date,
 ): ProjectedDocument {
   const { name, title, stages } = snapshot.pipeline;
-  // The arrow does not justify reading more than the recent freight.
-  const recent = snapshot.gaps ? { ...snapshot, gaps: undefined } : snapshot;
+  const projectSuggestion = createSuggestionProjector(snapshot, now);
   return {
     name,
     title,
     stages: upstreamFirst(stages).map(stage => ({
       ...projectStage(snapshot, stage, ranks, now),
-      ...projectSuggestion(recent, stage, now),
+      ...projectSuggestion(stage),
     })),
   };
-}
-
-/**
- * Returns the state of the suggested freight, and the stages that show it: the
- * stage itself if the freight has reached it, and otherwise those that run it.
- */
-function projectSuggestion(
-  snapshot: CompleteSnapshot,
-  stage: Stage,
-  now: Date,
-): Pick<FleetStage, 'next' | 'stagesWithSuggestion'> {
-  // The arrow would lead to a version that is already requested, or refused.
-  const hasApprovalWait = snapshot.waits.some(
-    it => it.stage === stage.name && it.kind === 'approval',
-  );
-  const next =
-    !hasApprovalWait &&
-    takesPromotions(stage) &&
-    suggestFreight({ snapshot, stage, now });
-  if (!next || next.current) {
-    return { stagesWithSuggestion: [] };
-  }
-  return {
-    next: classifyNext(next.decision),
-    stagesWithSuggestion: snapshotIndex(snapshot).reaching(stage)(next.freight)
-      ? [stage.name]
-      : Object.keys(next.freight.status.currentlyIn),
-  };
-}
-
-/**
- * A row is projected again only when its pipeline changes, so it can rely only
- * on the requirements that the pipeline's own state decides.
- */
-const OWN_REQUIREMENTS: RequirementKind[] = [
-  'rejected',
-  'condition',
-  'noUpstreamFailure',
-  'verifiedIn',
-];
-
-function classifyNext({ requirements }: Decision): FleetStage['next'] {
-  const open = requirements.filter(isOpen);
-  if (open.some(({ kind }) => kind === 'upstream')) {
-    return 'unverified';
-  }
-  return open.some(
-    it => it.status === 'Unmet' && OWN_REQUIREMENTS.includes(it.kind),
-  )
-    ? 'blocked'
-    : 'available';
 }
 
 function projectStage(

@@ -111,8 +111,7 @@ export async function buildRows(
   const documents = new Map<string, ProjectedDocument | undefined>(
     sources.map(it => [it.id, outdated.includes(it) ? undefined : it.stored]),
   );
-  // Only this replica knows the results of setup checks, so no row shows them.
-  const reader = { ...access, setup: undefined };
+  const reader = withoutSetup(access);
   for (const batch of inBatches(outdated, READ_BATCH_SIZE)) {
     const times = new Map(batch.map(it => [it.id, it.updatedAt]));
     const snapshots = await readSnapshots(reader, [...times.keys()]);
@@ -133,6 +132,11 @@ export async function buildRows(
     }
   }
   return sources.map(it => project(it, documents.get(it.id), freezes));
+}
+
+/** Only this replica knows the results of setup checks, so no row shows them. */
+export function withoutSetup(access: PipelineAccess): PipelineAccess {
+  return { ...access, setup: undefined };
 }
 
 /**

@@ -168,7 +168,7 @@ export const matrixStageFields = {
     .enum(['available', 'unverified', 'blocked'])
     .optional()
     .describe(
-      'The state of the suggested freight. `unverified`: too few upstream stages have verified it. `blocked`: it is rejected, or a stage of the pipeline fails a requirement. `available`: neither, although other requirements may be open. Absent if no newer freight is suggested.',
+      'The state of the suggested freight. `unverified`: too few upstream stages have verified it. `blocked`: another requirement is open, such as a window or a soak time. `available`: it can be promoted, or waits only for approvals, checks or locks. Freezes do not count. Absent if no newer freight is suggested.',
     ),
   promotable: flag
     .optional()

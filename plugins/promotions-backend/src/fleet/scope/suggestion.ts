@@ -1,0 +1,124 @@
+import {
+  Decision,
+  Requirement,
+  Stage,
+} from '@promotions/backstage-plugin-promotions-common';
+import {
+  compareFreight,
+  CompleteSnapshot,
+  createDecider,
+  isOpen,
+  memberDecisions,
+  snapshotIndex,
+  suggestFreight,
+  takesPromotions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { FleetStage } from '../../database/fleet/types';
+
+type ProjectedSuggestion = Pick<
+  FleetStage,
+  'next' | 'nextValidUntil' | 'stagesWithSuggestion'
+>;
+
+/** Maximum number of versions per stage to evaluate besides the suggested one. */
+const MAX_ALTERNATIVES = 20;
+
+/** Returns a function that projects the suggested freight of a stage. */
+export function createSuggestionProjector(source: CompleteSnapshot, now: Date) {
+  // The arrow does not justify reading more than the recent freight.
+  const recent = source.gaps ? { ...source, gaps: undefined } : source;
+  return (stage: Stage) => projectSuggestion(recent, stage, now);
+}
+
+/**
+ * Returns the state of the suggested freight, and the stages that show it: the
+ * stage itself if the freight has reached it, and otherwise those that run it.
+ */
+function projectSuggestion(
+  snapshot: CompleteSnapshot,
+  stage: Stage,
+  now: Date,
+): ProjectedSuggestion {
+  // The arrow would lead to a version that is already requested, or refused.
+  const hasApprovalWait = snapshot.waits.some(
+    it => it.stage === stage.name && it.kind === 'approval',
+  );
+  const suggestion =
+    !hasApprovalWait &&
+    takesPromotions(stage) &&
+    suggestFreight({ snapshot, stage, now });
+  if (!suggestion || suggestion.current) {
+    return { stagesWithSuggestion: [] };
+  }
+  const { freight, decision } = suggestion;
+  const next = classifyNext(decision);
+  // While 3.0 is unverified, 2.0 is suggested as soon as its soak time ends.
+  const alternatives =
+    next === 'available' ? [] : decideReached(snapshot, stage, now);
+  return {
+    next,
+    nextValidUntil: findEarliestChange([decision, ...alternatives], now),
+    stagesWithSuggestion: snapshotIndex(snapshot).reaching(stage)(freight)
+      ? [stage.name]
+      : Object.keys(freight.status.currentlyIn),
+  };
+}
+
+/** Decides for the freight that has reached the stage, and is newer than its own. */
+function decideReached(snapshot: CompleteSnapshot, stage: Stage, now: Date) {
+  const index = snapshotIndex(snapshot);
+  const decide = createDecider(snapshot, now);
+  return snapshot.freight
+    .filter(index.reaching(stage))
+    .filter(freight => {
+      const current = index.currentFreight(stage.name, freight.origin);
+      return !current || compareFreight(freight, current) < 0;
+    })
+    .sort(compareFreight)
+    .slice(0, MAX_ALTERNATIVES)
+    .map(freight => decide(stage, freight));
+}
+
+function listRequirements(decision: Decision): Requirement[] {
+  return memberDecisions(decision).flatMap(it => it.requirements);
+}
+
+function classifyNext(decision: Decision): FleetStage['next'] {
+  // A cell shows its freezes separately.
+  const open = listRequirements(decision).filter(
+    it => isOpen(it) && it.kind !== 'freeze',
+  );
+  if (open.some(({ kind }) => kind === 'upstream')) {
+    return 'unverified';
+  }
+  return open.every(advancesByRequest) ? 'available' : 'blocked';
+}
+
+/** A request notifies the approvers, runs the checks and queues for the locks. */
+function advancesByRequest({ kind, status, approval }: Requirement): boolean {
+  return (
+    status === 'Waiting' &&
+    ['approval', 'check', 'lock'].includes(kind) &&
+    !approval?.unattainable
+  );
+}
+
+/**
+ * Returns when a requirement can first change without a new revision of the
+ * pipeline. A dependency changes with another pipeline, so at any time.
+ */
+function findEarliestChange(
+  decisions: Decision[],
+  now: Date,
+): string | undefined {
+  const requirements = decisions.flatMap(listRequirements);
+  if (requirements.some(({ kind }) => kind === 'dependency')) {
+    return now.toISOString();
+  }
+  // An active freeze skips the later requirements, so only its end matters.
+  return requirements
+    .filter(it => it.kind !== 'freeze' || isOpen(it))
+    .flatMap(({ until }) => until ?? [])
+    .sort()
+    .at(0);
+}
