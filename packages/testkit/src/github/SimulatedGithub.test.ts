@@ -95,6 +95,20 @@ describe('a pull request of the simulated GitHub', () => {
     expect(await send(PAGE)).not.toContain('<button');
   });
 
+  it('shows its description, and no merge button while it is a draft', async () => {
+    await commit('newer', 'draft', 'main');
+    const pull = {
+      title: 'Draft',
+      body: 'Frozen',
+      head: 'draft',
+      base: 'main',
+    };
+    await send(API, 'POST', { ...pull, draft: true });
+    const page = await send('/git/deploy/pull/2');
+    expect(page).toContain('<pre>Frozen</pre>');
+    expect(page).not.toContain('<button');
+  });
+
   it('is read from the file of an earlier version, and merged through the API', async () => {
     const stored = {
       number: 1,

@@ -66,7 +66,31 @@ async function setUp(
     );
   const outcomes = async () =>
     (await sent()).filter(it => it.topic === 'approval-wanted');
-  return { ...setup, promotion, request, decide, sent, outcomes };
+  const reportPullRequest = (status: 'True' | 'False', reason: string) =>
+    changePipeline(setup.access, id, (snapshot, now) => ({
+      next: withConditions(snapshot, [
+        {
+          stage: 'dev',
+          type: 'PullRequestOpen',
+          source: 'promotion:git-wait-for-pr',
+          status,
+          reason,
+          message: `The pull request is ${reason}.`,
+          observedAt: now.toISOString(),
+          lastTransitionAt: now.toISOString(),
+        },
+      ]),
+      result: undefined,
+    }));
+  return {
+    ...setup,
+    promotion,
+    request,
+    decide,
+    sent,
+    outcomes,
+    reportPullRequest,
+  };
 }
 
 describeAnyDatabase('the outcome of a request', databases => {
@@ -187,26 +211,10 @@ describeAnyDatabase('the outcome of a request', databases => {
   ] as const)(
     'says that a pull request is %s',
     async (end, isOpen, outcome) => {
-      const { access, id, outcomes } = await setUp(databases, []);
-      const report = (status: 'True' | 'False', reason: string) =>
-        changePipeline(access, id, (snapshot, now) => ({
-          next: withConditions(snapshot, [
-            {
-              stage: 'dev',
-              type: 'PullRequestOpen',
-              source: 'promotion:git-wait-for-pr',
-              status,
-              reason,
-              message: `The pull request is ${reason}.`,
-              observedAt: now.toISOString(),
-              lastTransitionAt: now.toISOString(),
-            },
-          ]),
-          result: undefined,
-        }));
-      await report('True', 'Open');
+      const { reportPullRequest, outcomes } = await setUp(databases, []);
+      await reportPullRequest('True', 'Open');
       const [{ scope }] = await outcomes();
-      await report(isOpen, end);
+      await reportPullRequest(isOpen, end);
       expect(await outcomes()).toMatchObject([
         {
           scope,
@@ -215,6 +223,23 @@ describeAnyDatabase('the outcome of a request', databases => {
       ]);
     },
   );
+
+  it('names the freeze that keeps a pull request from being merged', async () => {
+    const setup = await setUp(databases, []);
+    await setup.reportPullRequest('True', 'Open');
+    await setup.outcomes();
+    const windows = [{ from: setup.clock.now.toISOString() }];
+    await setup.engine.createFreeze(
+      { name: 'sale', reason: 'Sale weekend', windows },
+      RITA,
+    );
+    expect(await setup.outcomes()).toMatchObject([
+      {
+        title: expect.stringContaining('is no longer ready to merge'),
+        description: expect.stringContaining('Sale weekend'),
+      },
+    ]);
+  });
 });
 
 describeAnyDatabase('an alarm', databases => {

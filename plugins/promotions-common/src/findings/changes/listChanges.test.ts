@@ -10,6 +10,7 @@ import { at, health, prod, UNHEALTHY } from '../__testUtils__/facts';
 import { investigate } from '../assessment/describe';
 import { StageFacts } from '../stageFacts';
 import { stageFindings } from '../stageFindings';
+import { nameChange } from './listChanges';
 
 const SETTING = aCommit('Raise the pool size', 58, {
   url: 'https://git.example.com/c/58',
@@ -92,6 +93,17 @@ it('lists the failing check, commits, promotions and the release, newest first',
   expect(lastChange).toBe(
     "Last change: 'Raise the pool size' by Ben, deployed at 2026-01-01 00:59 UTC.",
   );
+});
+
+it('names a policy as the author in words', () => {
+  expect(
+    nameChange({
+      kind: 'release',
+      event: 'released',
+      title: 'Release of 2.0.0',
+      by: 'policy:dev-follows',
+    }),
+  ).toBe('release of 2.0.0 by policy dev-follows');
 });
 
 it('says how long nothing had changed, and names no commit', () => {

@@ -34,7 +34,9 @@ const preview: TemplatePreview = {
       outcome: 'broken',
       from: 'service@1',
       differences: [],
-      errors: [],
+      errors: [
+        { path: 'spec.stages', line: 7, column: 3, message: 'Required.' },
+      ],
     },
   ],
 };
@@ -93,6 +95,14 @@ describe('TemplatesPage', () => {
       });
     },
   );
+
+  it('says that the position of an error is in the template', async () => {
+    const { dialog, button } = await open('Roll out');
+    await userEvent.click(button('Preview'));
+    expect(
+      await dialog.findByText('spec.stages (line 7, column 3 of the template)'),
+    ).toBeInTheDocument();
+  });
 
   it('reverts a rollout without a preview', async () => {
     const { button, setTemplateRollout } = await open('Revert');

@@ -72,6 +72,24 @@ describe('promoting a cell', () => {
     },
   );
 
+  it('shows only the icon of a freeze beside a version that waits', async () => {
+    const stage = makeMatrixStage('prod', {
+      freeze: { title: 'Sale' },
+      waiting: [{ freight: 'next', version: '2.0.0' }],
+    });
+    const row = makeRow('shop', { cells: [makeCell('prod', [stage])] });
+    renderPage(
+      '/promotions',
+      new FakePromotionsApi(),
+      {},
+      new FakeMatrix([row]),
+    );
+
+    const tile = within(await screen.findByRole('link', { name: /2\.0\.0/ }));
+    expect(tile.getByRole('img', { name: 'Frozen' })).toBeVisible();
+    expect(tile.queryByText('Frozen', { ignore: 'title' })).toBeNull();
+  });
+
   it('previews and promotes the suggested version by keyboard', async () => {
     const { api, actions, pipelineId } = await open('staging');
     const create = jest.spyOn(api, 'createPromotion');

@@ -52,6 +52,18 @@ describe('the conditions in the panel', () => {
     expect(list).not.toHaveTextContent(/expected|probe:/i);
   });
 
+  it('include a failed one among the checks of the version', async () => {
+    const down = makeCondition('prod', 'Healthy', { status: 'False' });
+    const panel = await open(
+      new FakePromotionsApi(
+        guardedBoard({ conditions: [down], healthy: ['Healthy'] }),
+      ),
+    );
+    expect(panel.getByRole('region', { name: /^Checks of/ })).toHaveTextContent(
+      'Unhealthy',
+    );
+  });
+
   it('shows when conditions expire or have expired', async () => {
     const panel = await open(
       new FakePromotionsApi(guardedBoard({ conditions: conditions() })),
