@@ -185,7 +185,11 @@ async function createVersion(name: string, ...artifacts: ArtifactInput[]) {
   const { client } = backend;
   const entityRef = `component:default/${name}`;
   const [{ id }] = (await client.listPipelines({ entityRef })).items;
-  const { id: freight } = await client.createFreight(id, { artifacts });
+  // A version that waits for a missing image would never reach the check.
+  const { id: freight } = await client.createFreight(id, {
+    artifacts,
+    allowMissing: true,
+  });
   const request = { stage: 'prod', freight };
   /** Waits for a result of a requirement. */
   const result = (
