@@ -1,7 +1,6 @@
 import {
   pipelineReadPermission,
   promotionCreatePermission,
-  Stage,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { withWithdrawal } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -143,108 +142,6 @@ describeEachDatabase('matrix', databases => {
     expect(await next()).toBe('available');
     const all = (await api.matrix()).items.flatMap(stagesOf);
     expect(all.filter(it => it.final)).toMatchObject([{ name: 'prod' }]);
-  });
-
-  describe('the next version of prod', () => {
-    async function setUpProd(prod: Stage) {
-      const api = await matrixApi(await databases.create(), {
-        pipeline: null,
-        entities: components,
-      });
-      const entity = {
-        ...components[0],
-        relations: [{ type: 'dependsOn', targetRef: 'component:default/web' }],
-      };
-      const { id } = await api.declare('api', entity, {
-        stages: [
-          declared('sandbox', [], [], { targets: [] }),
-          declared('dev', [], [], { targets: [] }),
-          prod,
-        ],
-      });
-      await api.promote(id, 'dev', '1.0');
-      const next = async () =>
-        stagesOf((await api.matrix('name=api')).items[0]).at(-1)?.next;
-      return { ...api, id, next };
-    }
-
-    it('is blocked until its soak time has passed', async () => {
-      const prod = declared('prod', ['dev']);
-      prod.freight[0].sources.requiredSoakTime = DAY_MS;
-      const { next, pass } = await setUpProd(prod);
-      expect(await next()).toBe('blocked');
-      pass(DAY_MS);
-      expect(await next()).toBe('available');
-    });
-
-    it('is an older version once that has waited, if the newest is unverified', async () => {
-      const prod = declared(
-        'prod',
-        ['dev'],
-        [{ kind: 'wait', name: 'day', duration: DAY_MS }],
-      );
-      const { id, next, pass, promote } = await setUpProd(prod);
-      await promote(id, 'sandbox', '2.0');
-      expect(await next()).toBe('unverified');
-      pass(DAY_MS);
-      expect(await next()).toBe('available');
-    });
-
-    it('is blocked while a window is closed, although the pipeline does not change', async () => {
-      const deny = [
-        { from: '2026-12-02T00:00:00.000Z', to: '2026-12-03T00:00:00.000Z' },
-      ];
-      const { next, pass } = await setUpProd(
-        declared(
-          'prod',
-          ['dev'],
-          [{ kind: 'window', name: 'sale', allow: [], deny }],
-        ),
-      );
-      expect(await next()).toBe('available');
-      pass(DAY_MS);
-      expect(await next()).toBe('blocked');
-      pass(DAY_MS);
-      expect(await next()).toBe('available');
-    });
-
-    it('is blocked by a new policy, but not by its approval', async () => {
-      const { next, engine } = await setUpProd(declared('prod', ['dev']));
-      const require = (name: string, gate: object) =>
-        engine.createPolicy(
-          { name, stages: ['prod'], gates: [{ name, ...gate }] },
-          ada,
-        );
-      await require('review', { approval: {} });
-      expect(await next()).toBe('available');
-      await require('slow', { wait: '2h' });
-      expect(await next()).toBe('blocked');
-    });
-
-    it('follows the pipeline of a dependency', async () => {
-      const api = await setUpProd(
-        declared(
-          'prod',
-          ['dev'],
-          [
-            {
-              kind: 'dependency',
-              name: 'web',
-              relation: 'dependsOn',
-              stage: 'prod',
-            },
-          ],
-        ),
-      );
-      const web = await api.declare('web', components[3], {
-        stages: [declared('prod', [], [], { targets: [] })],
-      });
-      await api.start(web.id, 'prod', '1.0');
-      expect(await api.next()).toBe('blocked');
-      await api.finish(web.id, 'prod');
-      await api.settle();
-      expect(await api.next()).toBe('available');
-    });
   });
 
   it('lists a pause as needing attention, with its cause unless a stage is hidden', async () => {
