@@ -144,6 +144,7 @@ nav:
           - reference/stage-runs.md
           - reference/release-problems.md
           - reference/rollbacks.md
+          - reference/serving.md
           - reference/desired-state.md
       - Other systems:
           - reference/syncs-and-health.md
@@ -185,3 +186,4 @@ nav:
           - contributing/decisions/0020-findings.md
           - contributing/decisions/0021-evidence.md
           - contributing/decisions/0022-kubernetes-client.md
+          - contributing/decisions/0023-serving.md

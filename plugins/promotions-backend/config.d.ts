@@ -369,6 +369,11 @@ export interface Config {
        * version in the stage. Default: any change.
        */
       maxAutoChange?: 'patch' | 'minor';
+      /**
+       * Whether to promote a version that was verified without pods, and has
+       * not run yet. Default: false.
+       */
+      allowIdleUpstream?: boolean;
       /** Whether to roll back automatically. Default: not specified. */
       autoRollback?: boolean;
       /**

@@ -9,6 +9,7 @@ module.exports = layeredConfig(__dirname, {
     'findings',
     'rules',
     'execution',
+    'serving',
     'document',
     'expression',
     'versions',

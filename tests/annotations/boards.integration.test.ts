@@ -113,11 +113,7 @@ it('records no rollback when the target with the newest version is deleted', asy
   await start();
   await portal.expectCards('shop', ...AT_REST);
   argoCd.put({ name: 'shop-prod-us', labels, images: ['acme/shop:1.1.0'] });
-  await portal.expectCards(
-    'shop',
-    'dev 1.1.0 verified',
-    'prod 1.1.0 deploying',
-  );
+  await portal.expectCards('shop', 'dev 1.1.0 verified', 'prod 1.1.0 running');
 
   argoCd.delete('shop-prod-us');
 
@@ -178,13 +174,15 @@ it('says that no pod confirms the version of a stage that is scaled to zero', as
   await portal.expectCards('shop', ...AT_REST);
   const isUnconfirmed = async () =>
     (await portal.board('shop')).stages[0].actual?.unconfirmed;
-  const [running] = argoCd.snapshot();
-  const scaled = structuredClone(running);
-  scaled.application.status.summary.images = [];
+  const { name } = argoCd.snapshot()[0].options;
 
-  argoCd.restore(scaled);
+  argoCd.update(name, { isScaledToZero: true });
   await until(isUnconfirmed);
-  argoCd.restore(running);
+  await until(
+    async () =>
+      (await portal.board('shop')).stages[0].serving?.agreement === 'idle',
+  );
+  argoCd.update(name, { isScaledToZero: false });
   await until(async () => !(await isUnconfirmed()));
 });
 

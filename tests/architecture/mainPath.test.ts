@@ -5,7 +5,9 @@ const ROOT = join(__dirname, '../..');
 const read = (file: string) => readFileSync(join(ROOT, file), 'utf8');
 
 const page = read('ARCHITECTURE.md');
-const stops = page.split(/^\d+\. /m).slice(1);
+const paths = page
+  .split('## From a report to the headline')
+  .map(path => path.split(/^\d+\. /m).slice(1));
 const findSourceLinks = (text: string) =>
   Array.from(
     text.matchAll(/\[`(\w+)`\]\((\S+\.tsx?)\)/g),
@@ -22,11 +24,15 @@ const listExportedTypes = (file: string) =>
   );
 
 describe('the page that follows a promotion', () => {
-  it('has at most twelve stops, each with a link to the code', () => {
-    expect(stops.length).toBeGreaterThan(0);
-    expect(stops.length).toBeLessThanOrEqual(12);
-    expect(stops.filter(it => findSourceLinks(it).length === 0)).toEqual([]);
-  });
+  it.each([0, 1])(
+    'has at most twelve stops in path %i, each with a link to the code',
+    n => {
+      const stops = paths[n];
+      expect(stops.length).toBeGreaterThan(0);
+      expect(stops.length).toBeLessThanOrEqual(12);
+      expect(stops.filter(it => findSourceLinks(it).length === 0)).toEqual([]);
+    },
+  );
 
   it('links each name to the file that declares it', () => {
     const stale = findSourceLinks(page).filter(

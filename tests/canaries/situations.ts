@@ -70,7 +70,7 @@ export const situations: Situation[] = [
       const { client, runCommand } = shop.backend;
       const { summary, advice } = await pause(shop, 2);
       expect(summary).toMatch(
-        /is waiting for a person at step 2 of 4. Traffic: 25% to 1.1.0, and 75% to 1.0.0/,
+        /is waiting for a person at step 2 of 4. Pods: 1 with 1.1.0, and 3 with 1.0.0/,
       );
       expect(advice).toEqual(['continueCanary', 'rollBack']);
       await shop.expectNotified(/step 2 of 4/);
@@ -81,7 +81,7 @@ export const situations: Situation[] = [
       expect(clicks.filter(it => it.status === 'fulfilled')).toHaveLength(1);
       await shop.reach('1.1.0', 'Suspended', 4);
       expect(await readRefusal(click())).toMatch(/^409 /);
-      await shop.expectNotified(/step 4 of 4. Traffic: 50% to 1.1.0/);
+      await shop.expectNotified(/step 4 of 4. Pods: 2 with 1.1.0/);
       expect(await shop.world.listActions(shop.component)).toEqual(['resume']);
 
       const command = (...args: string[]) =>
@@ -133,7 +133,7 @@ export const situations: Situation[] = [
     async run(shop) {
       const { summary } = await rollBackAfterPromotion(shop, 2);
       expect(summary).toContain(
-        shop.hasDetails ? '75% to 1.1.0' : 'two versions may be running',
+        shop.hasDetails ? 'and 3 with 1.1.0' : 'two versions may be running',
       );
       await freeze(shop);
       await shop.act('finish');
@@ -148,7 +148,7 @@ export const situations: Situation[] = [
     async run(shop) {
       const { summary } = await rollBackAfterPromotion(shop);
       expect(summary).toContain(
-        shop.hasDetails ? 'All of its traffic goes to 1.1.0' : 'is paused',
+        shop.hasDetails ? '100% for 1.1.0' : 'is paused',
       );
       await shop.act('finish');
       await expectRolledBack(shop);
@@ -198,7 +198,7 @@ export const situations: Situation[] = [
       await shop.reach('1.0.0', 'Suspended', 2);
       await shop.expectFinding(
         'canaryPaused',
-        shop.hasDetails ? /25% to the changed configuration/ : /is paused/,
+        shop.hasDetails ? /1 with the changed configuration/ : /is paused/,
       );
       const { findings } = await shop.stage();
       expect(findings!.map(it => it.kind)).toEqual(['canaryPaused']);
@@ -216,7 +216,7 @@ export const situations: Situation[] = [
       const { advice } = await (shop.hasDetails
         ? shop.expectFinding(
             'canaryAborted',
-            /was aborted \(.*success-rate.*All of its traffic goes to 1.0.0/,
+            /was aborted \(.*success-rate.*Pods: 0 with 1.1.0/,
           )
         : shop.expectFinding('deployFailed'));
       expect(advice).toContain(

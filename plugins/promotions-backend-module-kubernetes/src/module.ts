@@ -28,6 +28,7 @@ import { fluxCondition } from './flux/condition';
 import { fluxReconcile } from './flux/reconcile';
 import { Watches } from './watch/Watches';
 import { workloadSource } from './workloads/workloadSource';
+import { WorkloadProbe } from './argocd/WorkloadProbe';
 
 /**
  * Adds steps and conditions for the clusters of Backstage's Kubernetes plugin.
@@ -82,18 +83,20 @@ export const promotionsModuleKubernetes = createBackendModule({
           instances,
         );
         const addresses = readArgoCdAddresses(config);
-        const canaries = new Canaries(instances);
+        const workloads = new WorkloadProbe(instances);
+        lifecycle.addShutdownHook(() => workloads.stop());
+        const details = { canaries: new Canaries(instances), workloads };
         let argoCd: ConditionSource = argoCdCondition(
           transports.preferred,
           addresses,
-          canaries,
+          details,
         );
         const annotations = readAnnotationSettings(config);
         if (annotations) {
           const allowed = instances.filter(({ name }) =>
             annotations.instances.includes(name),
           );
-          const api = argoCdCondition(transports.api, addresses, canaries);
+          const api = argoCdCondition(transports.api, addresses, details);
           argoCd = withAnnotationGrant(
             { granted: argoCd, api },
             annotations,

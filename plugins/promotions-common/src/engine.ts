@@ -59,6 +59,7 @@ export * from './model/findingKinds';
 export { NOTIFICATION_KINDS, TONES } from './model/findingTraits';
 export { rolloutState } from './model/landing';
 export { isLiveRequest } from './model/request';
+export { AGREEMENTS } from './model/serving';
 export { targetHealth } from './model/targetHealth';
 export * from './pass';
 export * from './pass/deployments';
@@ -81,6 +82,7 @@ export * from './rules/isMuted';
 export * from './rules/objections';
 export * from './rules/releasePlan';
 export * from './rules/rollbackMarks';
+export * from './serving';
 export * from './versions';
 export * from './versions/tags';
 export * from './views/delivery';
@@ -89,9 +91,8 @@ export {
   adviceOf,
   findingsOf,
   needsAttention,
-  standingOfRun,
   whyNameVersion,
-  withLegacyFindings,
+  withLegacyFields,
 } from './views/status/boardFindings';
 export * from './views/status/departures';
 export * from './views/status/explainStage';

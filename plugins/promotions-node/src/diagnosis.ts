@@ -32,7 +32,7 @@ export function gitHostName(url: string): string {
 
 /**
  * Replaces a report that is not about the stage's version with `Unknown`. Keeps
- * the health and the canaries, which belong to the target.
+ * the health, the workloads and the canaries, which belong to the target.
  */
 export function aboutOtherVersion(
   report: ConditionReport,
@@ -40,8 +40,13 @@ export function aboutOtherVersion(
   message: string,
 ): ConditionReport {
   const health = targetHealth(report);
-  const { url } = report;
-  const unknown = { status: 'Unknown', reason, message, ...(url && { url }) };
+  const { url, workloads } = report;
+  const unknown = {
+    status: 'Unknown',
+    reason,
+    message,
+    ...pickSet({ url, workloads }),
+  };
   const canaries = report.diagnosis?.canaries;
   return health === 'unknown'
     ? { ...unknown, ...(canaries && { diagnosis: { canaries } }) }

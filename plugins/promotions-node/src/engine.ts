@@ -19,7 +19,10 @@ export {
   unhealthyResources,
 } from './controllers/argocdResources';
 export * from './controllers/argocdState';
-export { listVersionedWorkloads } from './controllers/argocdWorkloads';
+export {
+  isLongRunning,
+  listVersionedWorkloads,
+} from './controllers/argocdWorkloads';
 export { condenseError } from './controllers/condenseError';
 export { readFluxStatus } from './controllers/flux';
 export { fluxAliases, type FluxReading } from './controllers/fluxStatus';

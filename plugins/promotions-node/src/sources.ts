@@ -152,6 +152,8 @@ export interface ConditionReport {
   url?: string;
   /** Details from the source about a status other than `True`. */
   diagnosis?: Condition['diagnosis'];
+  /** @internal */
+  workloads?: Condition['workloads'];
   /**
    * Revisions written to external systems, as in a step result. For example,
    * the merge commit of a pull request that no step waited for.

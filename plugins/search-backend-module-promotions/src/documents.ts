@@ -53,7 +53,7 @@ export class PipelineDocuments {
   }
 
   ofStage(stage: BoardStage, freight: Freight[]): PromotionsDocument {
-    const runs = stage.actual && heldName({ freight }, stage.actual);
+    const runs = stage.serving && heldName({ freight }, stage.serving);
     return this.#document('stage', {
       stage: stage.name,
       title: `${this.#entity} in ${stage.name}`,

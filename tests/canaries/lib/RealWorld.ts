@@ -8,7 +8,7 @@ import {
   CONFIG_MAPS,
 } from '../../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/ArgoCdApi';
 import { readPage } from '../../docs/lib/pages';
-import { readInstallation } from './installation';
+import { DEFINITIONS, readInstallation } from './installation';
 import { buildAnalysisTemplate, IMAGE } from './manifests';
 import { appendRecording, clearRecording, Manifest } from './recording';
 import { buildAnnotations, Component, Moment, World } from './World';
@@ -19,10 +19,6 @@ const argoKind = (plural: string) => ({
 });
 const REPLICA_SETS = { apiVersion: 'apps/v1', plural: 'replicasets' };
 const EVENTS = { apiVersion: 'v1', plural: 'events' };
-const DEFINITIONS = {
-  apiVersion: 'apiextensions.k8s.io/v1',
-  plural: 'customresourcedefinitions',
-};
 
 const TIMEOUT_MS = 240_000;
 

@@ -105,6 +105,10 @@ export class ReplayWorld implements World {
   async #serve(req: IncomingMessage, res: ServerResponse) {
     const { pathname, searchParams } = new URL(req.url!, 'http://argocd');
     const [route, name, isAction] = RESOURCE.exec(pathname) ?? [];
+    if (/\/(resource-tree|managed-resources)$/.test(pathname)) {
+      sendJson(res, 501, { message: 'The recordings have no pods' });
+      return;
+    }
     if (!route) {
       this.#applications.serve(req, res);
       return;

@@ -9,13 +9,11 @@ import {
   startBackend,
 } from '@promotions/testkit/backend';
 import { Remote } from '@promotions/testkit/git';
-import { gitopsRole } from '../../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/manual';
+import { bindGitopsRole } from '../../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/bindGitopsRole';
 import { runCli } from '../../../packages/cli/src/__testUtils__/runCli';
 import { buildFiles, IMAGE } from './manifests';
 import { Shop } from './Shop';
 import { CLUSTERS, Component, Transport, World } from './World';
-
-const RBAC = 'rbac.authorization.k8s.io/v1';
 
 export interface Situation {
   title: string;
@@ -43,7 +41,7 @@ export class Suite {
 
   /** Call it after the world has started. */
   async start(): Promise<void> {
-    await this.#bindRole();
+    await bindGitopsRole(this.world.plane);
     const documents: Record<string, string> = {};
     for (const item of this.cases) {
       const { situation, transport } = item;
@@ -111,22 +109,6 @@ export class Suite {
       const lines = [error, ...state.map(it => JSON.stringify(it))];
       throw new Error(lines.join('\n'), { cause: error });
     }
-  }
-
-  async #bindRole() {
-    const { plane } = this.world;
-    const { name } = gitopsRole.metadata;
-    await plane
-      .admin()
-      .create({ apiVersion: RBAC, plural: 'clusterroles' }, gitopsRole);
-    await plane.admin('argocd').create(
-      { apiVersion: RBAC, plural: 'rolebindings' },
-      {
-        metadata: { name },
-        roleRef: { kind: 'ClusterRole', name },
-        subjects: [{ kind: 'User', name: 'limited' }],
-      },
-    );
   }
 
   #buildDocument(situation: Situation, { name, transport, remote }: Component) {

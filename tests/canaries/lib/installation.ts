@@ -2,6 +2,11 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 
+export const DEFINITIONS = {
+  apiVersion: 'apiextensions.k8s.io/v1',
+  plural: 'customresourcedefinitions',
+};
+
 /** @throws Error if the folder lacks the controller or its CRDs */
 export function readInstallation(folder = '') {
   const controller = resolve(folder, 'rollouts-controller');

@@ -47,7 +47,7 @@ export const simulateCanaries = simulate<Board>(/\/board$/, board => {
       ...prod,
       name,
       findings: undefined,
-      actual: { ...prod.actual!, freight: [stable.id], targets: [] },
+      serving: undefined,
       upstreams: [],
       queue: [],
       suggestion: undefined,

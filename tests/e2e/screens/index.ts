@@ -11,6 +11,7 @@ import { requestScreens } from './requests';
 import { retryScreens } from './retries';
 import { rollbackScreens } from './rollbacks';
 import { Screen } from './Screen';
+import { servingScreens } from './serving';
 import { setScreens } from './sets';
 import { situationScreens } from './situations';
 import { stateScreens } from './states';
@@ -30,6 +31,7 @@ export const screens: Screen[] = [
   ...rollbackScreens,
   ...situationScreens,
   ...canaryScreens,
+  ...servingScreens,
   ...retryScreens,
   ...planScreens,
   ...requestScreens,

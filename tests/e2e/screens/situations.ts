@@ -77,14 +77,9 @@ function situationsOf(
   const target = (fields: Partial<TargetState>) => {
     const report = { stage, target: 'eu', at, receivedAt: at, drift: false };
     const state = { ...report, revision: '1.1.0', freight: bad, ...fields };
-    const id = state.running ?? state.freight;
-    const facts = {
-      promoted: { freight: [bad] },
-      running: id ? { freight: [id] } : { freight: [], value: state.revision },
-    };
     return {
       requiredTargets: 1,
-      targets: [{ name: 'eu', labels: {}, state: state as TargetState, facts }],
+      targets: [{ name: 'eu', labels: {}, state: state as TargetState }],
     };
   };
   const inGit = (more: object) => ({
@@ -303,10 +298,7 @@ function situationsOf(
       conditions: [],
       current: prod.current.map(it => ({ ...it, adoptedFrom: [] })),
     },
-    verified: {
-      ...target({ phase: 'Succeeded' }),
-      actual: { freight: [bad], source: 'running', unconfirmed: true },
-    },
+    verified: target({ phase: 'Succeeded', imageMatch: 'unconfirmed' }),
     notPromoted: { ...empty, ...inGit({}) },
     passesOn: { ...empty, controlFlow: true, suggestion: undefined },
     aborting: {
@@ -368,7 +360,7 @@ function gallery(page: number, isFrozen: boolean) {
     const base: BoardStage = {
       ...prod,
       // The page derives them from the simulated facts.
-      actual: undefined,
+      serving: undefined,
       findings: undefined,
       investigation: undefined,
       conditions: prod.conditions
@@ -410,7 +402,7 @@ const externalStages = simulate<Board>(/\/board$/, board => {
   const { since: at } = prod.current[0];
   const owned: BoardStage = {
     ...prod,
-    actual: undefined,
+    serving: undefined,
     findings: undefined,
     investigation: undefined,
     conditions: [],
@@ -450,10 +442,6 @@ const externalStages = simulate<Board>(/\/board$/, board => {
           phase: 'Succeeded',
           drift: true,
           ...report,
-        },
-        facts: report && {
-          promoted: { freight: [] },
-          running: { freight: [], value: '4.0.0' },
         },
       },
     ],

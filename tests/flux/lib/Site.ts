@@ -133,7 +133,7 @@ export class Site {
       .map(
         ({ spec, status }) =>
           parseTag(spec.containers[0].image) +
-          (status.reason === 'Ready' ? '' : ' unready'),
+          (status.containerStatuses?.[0].ready ? '' : ' unready'),
       )
       .sort();
   }

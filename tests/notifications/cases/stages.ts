@@ -28,6 +28,31 @@ async function releaseHealthy(shop: Shop, version: string) {
   await shop.untilRun('Succeeded');
 }
 
+const EDGE_FOLLOWS = {
+  laterStages: [
+    { name: 'edge', promotion: { steps: [{ uses: 'compose-output' }] } },
+  ],
+  policy: { stages: ['edge'], autoPromotion: true },
+};
+
+const waitsForFirstRun: Expected = {
+  ...toOwners(
+    'stage-stalled',
+    'Automatic promotion to edge is waiting for the first ready pod of 1.0.0.',
+  ),
+  link: 'later stage',
+};
+
+async function verifyWithoutPods(shop: Shop, hoursAgo: number) {
+  const freight = await shop.create('1.0.0');
+  const at = new Date(Date.now() - hoursAgo * 3_600_000).toISOString();
+  await shop.portal.write(shop.id, {
+    verified: [{ stage: 'prod', freight, at, unproven: true }],
+  });
+  // Any change starts a pass.
+  await shop.reportHealth('True');
+}
+
 export const STAGES: Case[] = [
   {
     name: 'a deployment fails',
@@ -88,6 +113,18 @@ export const STAGES: Case[] = [
     },
     when: shop => shop.reportHealth('False', 'HTTP 500'),
     sends: [],
+  },
+  {
+    name: 'a version has waited less than a day for its first run',
+    ...EDGE_FOLLOWS,
+    when: shop => verifyWithoutPods(shop, 23),
+    sends: [],
+  },
+  {
+    name: 'a version has waited a day for its first run',
+    ...EDGE_FOLLOWS,
+    when: shop => verifyWithoutPods(shop, 25),
+    sends: [{ ...waitsForFirstRun, says: 'Scale up an earlier stage' }],
   },
   {
     name: 'an earlier stage becomes unhealthy',

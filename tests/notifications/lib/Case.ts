@@ -21,6 +21,7 @@ export interface Expected {
     | 'previous promotion'
     | 'second promotion'
     | 'stage'
+    | 'later stage'
     | 'pipeline';
   /** A part of the description. */
   says?: string;

@@ -15,6 +15,7 @@ import {
   startBackend,
 } from '@promotions/testkit/backend';
 import { until } from '@promotions/testkit/engine';
+import { TestChanges, writeChanges } from '@promotions/testkit/fixtures';
 import { BareRemote } from '@promotions/testkit/git';
 import { stringify } from 'yaml';
 import {
@@ -100,6 +101,14 @@ export class Portal {
       const { queues } = await readHealth(this.#store, new Date());
       return queues.length > 0 && queues.every(({ waiting }) => !waiting);
     });
+  }
+
+  /** Stores records that a test cannot wait for, such as those of yesterday. */
+  async write(pipelineId: string, changes: TestChanges) {
+    await this.untilIdle();
+    const { revision } = (await this.#store.readSnapshot(pipelineId))!;
+    const now = new Date();
+    await writeChanges(this.#store, pipelineId, revision, changes, now);
   }
 
   /** Calls the notifications plugin as a user. */

@@ -129,6 +129,7 @@ export class Shop {
       'second promotion': `/promotions/runs/${items.at(-2)?.id}`,
       decision: `/promotions/approvals?pipeline=${this.id}&stage=prod&freight=${this.freight}`,
       stage: `${tab}&stage=prod`,
+      'later stage': `${tab}&stage=edge`,
       pipeline: tab,
     }[page];
   }

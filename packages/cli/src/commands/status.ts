@@ -5,7 +5,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   AUTOMATION_PAUSED,
-  actualVersion,
   adviceOf,
   describeExternal,
   explainStage,
@@ -99,14 +98,13 @@ type StageSummary = ReturnType<typeof stageSummary>;
 /** Adds the alias where stages have different versions of the same name. */
 function versionColumn(board: Board, stages: StageSummary[]): string[] {
   const freight = boardFreight(board);
-  const ids = board.stages.map(stage => {
-    const actual = actualVersion(stage, freight);
+  const ids = board.stages.map(({ serving }) => {
     const isSingle =
-      actual?.freight.length === 1 && !actual.value && !actual.targets;
-    return isSingle ? actual.freight[0] : '';
+      serving?.freight.length === 1 && !serving.value && !serving.targets;
+    return isSingle ? serving.freight[0] : '';
   });
   return versionsIn({ freight }, ids).map((name, n) =>
-    ids[n] ? name : stages[n].actual?.version ?? 'unknown',
+    ids[n] ? name : stages[n].serving?.version ?? 'unknown',
   );
 }
 
@@ -120,7 +118,10 @@ function details(stage: StageSummary): string {
     return findingText(first);
   }
   const atRest = stage.external ? describeExternal(stage) : '';
-  const next = explanation.status === 'Released' ? atRest : explanation.summary;
+  const { status, summary, action, causes } = explanation;
+  // This wait does not end by itself, so its action is shown from the start.
+  const advice = causes.at(0)?.finding === 'unproven' ? ` ${action}` : '';
+  const next = status === 'Released' ? atRest : `${summary}${advice}`;
   return first.cause.message && !next.includes(first.summary)
     ? `${first.summary} ${next}`
     : next;

@@ -1,5 +1,5 @@
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
-import { withLegacyFindings } from '@promotions/backstage-plugin-promotions-common/engine';
+import { withLegacyFields } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { createFetch } from './createFetch';
@@ -40,7 +40,7 @@ export function connect(
   });
   // A backend before 1.2 causes a warning, but the commands still work.
   const { getBoard } = client;
-  client.getBoard = (...args) => getBoard(...args).then(withLegacyFindings);
+  client.getBoard = (...args) => getBoard(...args).then(withLegacyFields);
   return client;
 }
 

@@ -3,13 +3,17 @@ import { listen, RunningServer, sendJson, sendText } from '../http/http';
 import {
   ApplicationOptions,
   buildDeployedApplication,
-  buildResourceTree,
   DeployedApplication,
   toListItem,
 } from './deployedApplication';
+import {
+  buildManagedResources,
+  buildReplicaSet,
+  buildResourceTree,
+} from './deployedResources';
 
 const ROUTE =
-  /\/api\/v1\/(stream\/)?applications(?:\/([^/]+)(?:\/(resource-tree|syncwindows))?)?$/;
+  /\/api\/v1\/(stream\/)?applications(?:\/([^/]+)(?:\/(resource-tree|managed-resources|resource|syncwindows))?)?$/;
 
 /** The fields that a list can select. Argo CD silently omits the others. */
 const SELECTABLE_FIELD =
@@ -87,7 +91,12 @@ export class SimulatedArgoCdApi {
 
   /** Syncs an Application to other images. */
   release(name: string, images: string[], health = 'Healthy'): void {
-    this.update(name, { images, health, message: undefined });
+    this.update(name, {
+      images,
+      health,
+      message: undefined,
+      crashesOver: undefined,
+    });
   }
 
   delete(name: string): void {
@@ -160,9 +169,9 @@ export class SimulatedArgoCdApi {
     part?: string,
   ): void {
     const key = toKey(name, query.get('appNamespace') || undefined);
-    const application = this.#entries.get(key)?.application;
+    const entry = this.#entries.get(key);
     const [project] = listProjects(query);
-    if (!application || !this.#matches(application, query)) {
+    if (!entry || !this.#matches(entry.application, query)) {
       if (project && this.#mayRead(project)) {
         sendError(res, 404, `applications.argoproj.io "${name}" not found`);
       } else {
@@ -170,8 +179,15 @@ export class SimulatedArgoCdApi {
       }
     } else if (part === 'syncwindows') {
       sendJson(res, 200, { canSync: true });
+    } else if (part === 'resource-tree') {
+      sendJson(res, 200, buildResourceTree(entry));
+    } else if (part === 'managed-resources') {
+      sendJson(res, 200, buildManagedResources(entry));
+    } else if (part === 'resource') {
+      const found = buildReplicaSet(entry, query.get('resourceName'));
+      sendJson(res, found ? 200 : 400, found ?? {});
     } else {
-      sendJson(res, 200, part ? buildResourceTree(application) : application);
+      sendJson(res, 200, entry.application);
     }
   }
 

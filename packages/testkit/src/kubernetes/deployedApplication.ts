@@ -17,6 +17,9 @@ export interface ApplicationOptions {
   health?: string;
   /** The health message of the first Deployment. */
   message?: string;
+  /** If set, the first Deployment's new pod crashes, and the pods with this image keep serving. */
+  crashesOver?: string;
+  isScaledToZero?: boolean;
 }
 
 type SyncStatus = ReturnType<typeof syncedStatus>;
@@ -33,7 +36,7 @@ export function buildDeployedApplication(
   before?: SyncStatus,
 ) {
   const { name, images, labels, annotations = {}, message } = options;
-  const { namespace = 'argocd', health = 'Healthy' } = options;
+  const { namespace = 'argocd', health = 'Healthy', crashesOver } = options;
   const declared = {
     apiVersion: 'argoproj.io/v1alpha1',
     kind: 'Application',
@@ -55,7 +58,9 @@ export function buildDeployedApplication(
     },
   };
   const application = { ...declared, status: before };
-  const isSynced = before?.summary.images.join() === images.join();
+  const isSynced =
+    before?.operationState.syncResult.resources.map(it => it.images).join() ===
+    images.join();
   const last = before?.history.at(-1)?.revision ?? name;
   const revision = isSynced
     ? last
@@ -76,6 +81,11 @@ export function buildDeployedApplication(
   synced.operationState.syncResult.resources = images.flatMap(
     image => sync(image).operationState.syncResult.resources,
   );
+  // A Deployment fails only at its deadline, ten minutes after the sync.
+  if (crashesOver && health === 'Degraded') {
+    const at = new Date(Date.now() - 10 * 60_000).toISOString();
+    synced.operationState.finishedAt = at.replace(/\.\d+/, '');
+  }
   const status = before && isSynced ? before : synced;
   return {
     ...declared,
@@ -83,7 +93,11 @@ export function buildDeployedApplication(
       ...status,
       ...compare(),
       ...(status.health.status !== health && healthStatus(health)),
-      summary: { images },
+      summary: {
+        images: options.isScaledToZero
+          ? []
+          : [crashesOver ?? [], images].flat(),
+      },
       resourceHealthSource: 'appTree',
       resources: images.map((image, index) => ({
         ...compare(image).resources[0],
@@ -92,26 +106,6 @@ export function buildDeployedApplication(
       })),
     },
   };
-}
-
-/** Returns each Deployment with one ReplicaSet and one Pod. */
-export function buildResourceTree({ status }: DeployedApplication) {
-  const nodes = status.resources.flatMap((resource, index) => {
-    const { namespace, name, version, health } = resource;
-    const chain = [
-      { group: 'apps', kind: 'Deployment', name },
-      { group: 'apps', kind: 'ReplicaSet', name: `${name}-6d4cf56db6` },
-      { kind: 'Pod', name: `${name}-6d4cf56db6-x7k2p` },
-    ].map(ref => ({ ...ref, namespace, uid: `${namespace}-${ref.name}` }));
-    return chain.map((ref, depth) => ({
-      ...ref,
-      version,
-      health,
-      ...(depth > 0 && { parentRefs: [chain[depth - 1]] }),
-      ...(ref.kind === 'Pod' && { images: [status.summary.images[index]] }),
-    }));
-  });
-  return nodes.length > 0 ? { nodes } : {};
 }
 
 /** Returns an item of a list, which has no health for each resource. */

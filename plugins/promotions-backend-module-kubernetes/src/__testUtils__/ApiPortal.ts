@@ -15,6 +15,7 @@ import { ApiTransport } from '../argocdApi/ApiTransport';
 import { STREAM_TIMING } from '../argocdApi/ApplicationStream';
 import { ArgoCdInstance } from '../argocdApi/ArgoCdInstance';
 import { readInstances } from '../argocdApi/settings';
+import { WorkloadProbe } from '../argocd/WorkloadProbe';
 import { until } from './until';
 
 const PLACE = { cluster: 'main', namespace: 'argocd' };
@@ -63,7 +64,9 @@ export class ApiPortal {
   }
 
   probe(name: string, config: object = {}, { fresh = false } = {}) {
-    const source = argoCdCondition(this.#findTransport);
+    const source = argoCdCondition(this.#findTransport, [], {
+      workloads: new WorkloadProbe([this.instance]),
+    });
     const context = createMockSourceContext(source, {
       config: { ...PLACE, name, ...config },
       outbound: createMockOutbound({ clusters: [PLACE] }),

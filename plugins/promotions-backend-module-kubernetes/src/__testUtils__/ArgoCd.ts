@@ -112,9 +112,9 @@ export class ArgoCd {
     await this.#programs.startNotifications(options.port);
   }
 
-  /** Starts Argo Rollouts' controller, whose analyses can reach only `port` on loopback. */
-  startRollouts(controller: string, port: number): Promise<void> {
-    return this.#programs.startRollouts(controller, port);
+  /** Starts Argo Rollouts' controller, whose analyses can reach only `ports` on loopback. */
+  startRollouts(controller: string, ...ports: number[]): Promise<void> {
+    return this.#programs.startRollouts(controller, ports);
   }
 
   async stop(): Promise<void> {

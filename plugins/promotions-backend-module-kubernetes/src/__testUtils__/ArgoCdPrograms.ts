@@ -97,11 +97,11 @@ export class ArgoCdPrograms {
   }
 
   /** It binds its own ports to all interfaces too. */
-  async startRollouts(controller: string, port: number): Promise<void> {
+  async startRollouts(controller: string, ports: number[]): Promise<void> {
     const { apiPort, kubeconfig } = this.plane;
     const flags = { kubeconfig, 'leader-elect': false, loglevel: 'warn' };
     this.#programs.push(
-      await this.#network.run([apiPort, port], controller, flags),
+      await this.#network.run([apiPort, ...ports], controller, flags),
     );
   }
 

@@ -9,7 +9,12 @@ export const CLAIMS: Kind = {
 
 const POLL_INTERVAL_MS = 300;
 
-export type PodState = 'Ready' | 'NotReady' | 'Succeeded' | 'Failed';
+export type PodState =
+  | 'Ready'
+  | 'NotReady'
+  | 'Crashing'
+  | 'Succeeded'
+  | 'Failed';
 
 /** Returns the state of a pod with this image, or undefined for the default. */
 export type PodRule = (image: string) => PodState | undefined;
@@ -19,7 +24,7 @@ export interface WorkloadPod extends KubeObject {
     restartPolicy: string;
     containers: { name: string; image: string }[];
   };
-  status: { phase: string; reason?: string };
+  status: { phase: string; containerStatuses?: { ready: boolean }[] };
 }
 
 /**
@@ -29,6 +34,8 @@ export interface WorkloadPod extends KubeObject {
  */
 export class SimulatedWorkloads {
   readonly #rules = new Map<string | undefined, PodRule>();
+  /** The state that was last written to each pod, by UID. */
+  readonly #states = new Map<string | undefined, PodState>();
   readonly #running: Promise<void>;
   #stopped = false;
 
@@ -66,8 +73,9 @@ export class SimulatedWorkloads {
       const state =
         this.#rules.get(pod.metadata.namespace)?.(containers[0].image) ??
         (restartPolicy === 'Always' ? 'Ready' : 'Succeeded');
-      if (pod.status.reason !== state) {
-        await this.#setStatus(PODS, pod, podStatus(state));
+      if (this.#states.get(pod.metadata.uid) !== state) {
+        await this.#setStatus(PODS, pod, podStatus(pod, state));
+        this.#states.set(pod.metadata.uid, state);
       }
     }
   }
@@ -88,15 +96,32 @@ export class SimulatedWorkloads {
   }
 }
 
-function podStatus(state: PodState) {
+function podStatus({ spec }: WorkloadPod, state: PodState) {
+  const now = new Date().toISOString();
+  const isFinished = state === 'Succeeded' || state === 'Failed';
+  const containerStatuses = spec.containers.map(({ name, image }) => ({
+    name,
+    image,
+    ready: state === 'Ready',
+    ...(state === 'Crashing'
+      ? {
+          restartCount: 3,
+          state: { waiting: { reason: 'CrashLoopBackOff' } },
+          lastState: {
+            terminated: { exitCode: 1, reason: 'Error', finishedAt: now },
+          },
+        }
+      : { restartCount: 0, state: { running: { startedAt: now } } }),
+  }));
   return {
-    phase: state === 'Succeeded' || state === 'Failed' ? state : 'Running',
-    reason: state,
+    ...(isFinished
+      ? { phase: state, reason: state }
+      : { phase: 'Running', containerStatuses }),
     conditions: [
       {
         type: 'Ready',
         status: state === 'Ready' ? 'True' : 'False',
-        lastTransitionTime: new Date().toISOString(),
+        lastTransitionTime: now,
       },
     ],
   };

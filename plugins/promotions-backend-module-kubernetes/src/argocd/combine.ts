@@ -24,6 +24,7 @@ export function combine(matches: Match[]): ConditionReport {
     reports.find(({ status }) => status === 'Unknown') ??
     reports.find(({ reason }) => reason !== 'Healthy') ??
     reports[0];
+  const workloads = reports.flatMap(it => it.workloads ?? []);
   return {
     ...withAllCanaries(
       withAllResources(withWorstHealth(worst, reports), reports),
@@ -33,6 +34,7 @@ export function combine(matches: Match[]): ConditionReport {
       reports.length > 1 && {
         message: `All ${reports.length} Applications are Healthy.`,
       }),
+    ...(workloads.length > 0 && { workloads }),
     deployment: deploymentOf(matches),
   };
 }

@@ -26,14 +26,24 @@ import { probeSelected } from './selectorCheck';
 import { ApplicationState } from './state';
 import { ArgoCdTransport, FindTransport, SelectContext } from './transport';
 import { ArgoCdAddress, linkToApplication } from './urls';
+import { WorkloadProbe } from './WorkloadProbe';
 
 /** A refresh that is due later is left to a later probe. */
 const MAX_WAIT_MS = 1000;
 
+/** The readers of what an Application does not show. */
+interface Details {
+  canaries: Canaries;
+  workloads: WorkloadProbe;
+}
+
 export function argoCdCondition(
   findTransport: FindTransport,
   addresses: ArgoCdAddress[] = [],
-  canaries = new Canaries(),
+  {
+    canaries = new Canaries(),
+    workloads = new WorkloadProbe(),
+  }: Partial<Details> = {},
 ) {
   const source = createConditionSource({
     uses: 'argocd',
@@ -55,10 +65,14 @@ export function argoCdCondition(
         promoted = config.promoted,
       ): Promise<Match> => {
         const one = { ...config, name: item, promoted };
-        const match = await probeOne(transport, canaries, {
-          ...context,
-          config: one,
-        });
+        const match = await probeOne(
+          transport,
+          { canaries, workloads },
+          {
+            ...context,
+            config: one,
+          },
+        );
         if (promoted?.isMember) {
           delete match.report.deployment;
         }
@@ -103,7 +117,7 @@ async function selectNames(
 
 async function probeOne(
   transport: ArgoCdTransport,
-  canaries: Canaries,
+  { canaries, workloads }: Details,
   context: SourceContext<ReportConfig>,
 ): Promise<Match> {
   const { config, freight } = context;
@@ -118,7 +132,7 @@ async function probeOne(
   const state = await withSyncWindow(
     transport,
     context,
-    await canaries.addTo(seen, config),
+    await canaries.addTo(await workloads.addTo(seen, context), config),
   );
   return {
     report: applicationReport(state, config, freight),

@@ -1,8 +1,10 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
+  describePods,
   OTHER_CHANGE,
   ROLLOUT_ANALYZING,
   ROLLOUT_PAUSED,
+  summarizeNewest,
   SYNC_WINDOW_CLOSED,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -70,6 +72,8 @@ const MEANINGS: Partial<Record<string, string>> = {
   Suspended:
     'Resume the resource. If it is meant to stay suspended, define a health check for its kind in argocd-cm.',
 };
+
+const MAX_NAMED_WORKLOADS = 3;
 
 const PHASES = {
   True: 'Succeeded',
@@ -171,6 +175,7 @@ function reportOf(
 ): ConditionReport {
   const { name, synced, promoted } = config;
   const { status, provisional } = state;
+  const owner = [config.cluster, config.namespace, name].join('/');
   const changes =
     config.isRestricted &&
     state.diagnosis?.changes?.map(({ by, paths, ...change }) => change);
@@ -184,6 +189,8 @@ function reportOf(
       ? { status: 'False', reason: reason === 'Healthy' ? 'OutOfSync' : reason }
       : { status, reason }),
     message: [
+      ...describeFailingPods(state),
+      ...describeStuckPods(state),
       controllerText(
         `Application ${name} ${
           config.isRestricted ? summarize(state) : state.description
@@ -195,6 +202,9 @@ function reportOf(
       .join(' '),
     ...(provisional && { provisional }),
     ...(diagnosis && { diagnosis }),
+    ...(state.workloads?.length && {
+      workloads: state.workloads.map(it => ({ owner, ...it })),
+    }),
   };
   if (promoted?.reportAs && !promoted.revisions?.length) {
     const deployment = describeUpdate(state, config, promoted.reportAs);
@@ -220,12 +230,39 @@ function reportOf(
         deployment: {
           ...seenAt(config, deployment.phase, []),
           ...deployment,
-          ...(config.external && {
-            givenImages: state.deployment?.givenImages,
-          }),
+          ...(external && { givenImages: state.deployment?.givenImages }),
+          // The commit no longer names what the workloads were given.
+          ...(external &&
+            state.isEdited &&
+            !state.deployment?.isIncomplete && {
+              revisions: [],
+              sources: undefined,
+            }),
         },
       }
     : report;
+}
+
+/** Names each workload whose newest pods fail, with their count and Kubernetes' reason. */
+function describeFailingPods({ workloads = [] }: ApplicationState): string[] {
+  return workloads
+    .map(it => ({ ...summarizeNewest(it, it.pods ?? []), state: it.state }))
+    .filter(({ reason, state }) => reason || state === 'failed')
+    .slice(0, MAX_NAMED_WORKLOADS)
+    .map(it => `${describePods(it)}.`);
+}
+
+/** A StatefulSet updates no pod while one is not ready, so a revert does not replace the one that crashes. */
+function describeStuckPods({ workloads = [] }: ApplicationState): string[] {
+  return workloads
+    .filter(({ kind }) => kind === 'StatefulSet')
+    .flatMap(({ name, pods }) => {
+      const { reason } = pods?.find(it => it.isOld && it.reason) ?? {};
+      return reason
+        ? `StatefulSet ${name} waits for a failing pod of its previous version (${reason}). Delete that pod.`
+        : [];
+    })
+    .slice(0, MAX_NAMED_WORKLOADS);
 }
 
 /** With an empty `revisionFrom`, the Application adds only its health. */

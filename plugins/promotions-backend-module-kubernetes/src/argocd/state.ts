@@ -12,6 +12,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { findRollouts, Rollouts } from '../canaries/state';
 import { WatchedKind } from '../watch/ObjectIndex';
 import { annotationOf } from '../watch/objects';
+import { AppWorkload, listWorkloads, WorkloadList } from './workloads';
 import {
   Application,
   APPLICATIONS,
@@ -20,7 +21,7 @@ import {
   projectOf,
   revisionsOf,
 } from './application';
-import { AppliedSync, lastApplied, listSyncs } from './syncHistory';
+import { AppliedSync, findAppliedSync, listSyncs } from './syncHistory';
 import { WindowSubject } from './syncWindows';
 
 /** The part of an Application that the watch caches. */
@@ -43,6 +44,11 @@ export interface ApplicationState extends ArgoCdState {
   applied?: AppliedSync;
   /** The images that the workloads have now. Only Argo CD's API provides them. */
   images?: string[];
+  workloadList?: WorkloadList;
+  /** Set by a probe, from `workloadList`. */
+  workloads?: AppWorkload[];
+  /** Whether a workload is known to have another image than its last sync gave it. */
+  isEdited?: boolean;
   rollouts?: Rollouts;
   /** The unhealthy resources that Argo CD names. */
   unhealthy?: Array<{ kind: string; images: string[] }>;
@@ -68,7 +74,7 @@ export function applicationState(
   }
   const state = argoCdState(facts);
   const { status } = application;
-  const applied = lastApplied(application);
+  const applied = findAppliedSync(application);
   const results = status?.operationState?.syncResult?.resources ?? [];
   const changes = listSyncs(application);
   return {
@@ -85,6 +91,11 @@ export function applicationState(
     isRefreshing: Boolean(state.undecidedUntil) && isRefreshing(application),
     unsynced: unsyncedSubject(application, applied),
     applied,
+    workloadList: listWorkloads(
+      application,
+      facts,
+      isBehind(application, applied),
+    ),
     rollouts: findRollouts(application, facts, state.reason),
     unhealthy: unhealthyResources(facts).map(({ kind, name }) => ({
       kind,
@@ -100,7 +111,7 @@ function unsyncedSubject(application: Application, applied?: AppliedSync) {
   return automationOf(application) &&
     !operation &&
     status?.sync?.status === 'OutOfSync' &&
-    !isDeepStrictEqual(revisionsOf(status.sync), applied?.revisions)
+    isBehind(application, applied)
     ? {
         name: metadata.name,
         project: projectOf(application),
@@ -108,4 +119,9 @@ function unsyncedSubject(application: Application, applied?: AppliedSync) {
         controllerNamespace: status.controllerNamespace,
       }
     : undefined;
+}
+
+/** Whether Argo CD has compared a revision that it has not applied. */
+function isBehind({ status }: Application, applied?: AppliedSync): boolean {
+  return !isDeepStrictEqual(revisionsOf(status?.sync), applied?.revisions);
 }

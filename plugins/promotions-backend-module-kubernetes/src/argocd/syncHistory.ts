@@ -22,7 +22,7 @@ export interface AppliedSync {
   drySHA?: string;
 }
 
-export function lastApplied({ status = {} }: Application) {
+export function findAppliedSync({ status = {} }: Application) {
   const { operationState: state, history } = status;
   const sync = hasApplied(state) ? state?.syncResult : history?.at(-1);
   return sync && summaryOf(sync, status);

@@ -19,13 +19,10 @@ import { keyOf } from '../watch/ObjectIndex';
 import { ApiApplications, describeMissingToken } from './ApiApplications';
 import { ArgoCdInstance } from './ArgoCdInstance';
 import { REFUSED } from './errors';
-import { ApiState, toApiState } from './projection';
-import { waitAtMost } from './waitAtMost';
+import { toApiState } from './projection';
 
 /** Long, because a window that opens starts the sync, which changes the Application. */
 const WINDOW_TTL_MS = 60 * 60_000;
-/** After this time, a probe reports the health without a version. */
-const MAX_IMAGES_WAIT_MS = 2_000;
 
 /** Reaches Applications through Argo CD's API. */
 export class ApiTransport implements ArgoCdTransport {
@@ -58,12 +55,12 @@ export class ApiTransport implements ArgoCdTransport {
         return this.instance.assertDeleted(object);
       }
       if (entry.state && !watch.fresh) {
-        return this.#withImages(context, entry.state);
+        return entry.state;
       }
     }
     const application = await client.get(object);
     return application
-      ? this.#withImages(context, toApiState(application))
+      ? toApiState(application)
       : this.instance.assertDeleted(object);
   }
 
@@ -150,31 +147,5 @@ export class ApiTransport implements ArgoCdTransport {
 
   cancelWake({ idempotencyKey }: WaitContext): void {
     this.instance.cache.index.cancelWake(idempotencyKey);
-  }
-
-  /** Replaces the given images with those of the workloads, if the last sync does not name them all. */
-  async #withImages(
-    { config, watch }: ReadContext,
-    state: ApiState,
-  ): Promise<ApplicationState> {
-    const { imageQuery, deployment } = state;
-    if (!config.external || !imageQuery || state.reason === 'Syncing') {
-      return state;
-    }
-    const lookup = this.instance.cache.images.get(config, imageQuery);
-    const images = await waitAtMost(MAX_IMAGES_WAIT_MS, lookup);
-    if (!images) {
-      watch?.onRead?.(false);
-      void lookup.then(late => late && watch?.changed());
-    }
-    return {
-      ...state,
-      images,
-      // The workloads may still have the previous version, which a failed sync must not be blamed on.
-      ...(deployment &&
-        !deployment.isIncomplete && {
-          deployment: { ...deployment, givenImages: images ?? [] },
-        }),
-    };
   }
 }

@@ -5,6 +5,7 @@ import { Application } from '../argocd/application';
 import { WATCHED_APPLICATIONS } from '../argocd/state';
 import { keyOf, ObjectIndex, ObjectName } from '../watch/ObjectIndex';
 import { IDLE_TIMEOUT_MS } from '../watch/ObjectWatch';
+import { sortImages } from '../argocd/workloads';
 import { ArgoCdClient } from './ArgoCdClient';
 import {
   ApplicationInventory,
@@ -12,7 +13,7 @@ import {
   SummaryFilter,
 } from './inventory';
 import { toApiState, toSummary } from './projection';
-import { WorkloadImages } from './WorkloadImages';
+import { WorkloadCache } from './WorkloadCache';
 
 export type SummaryListener = Parameters<ApplicationInventory['onChange']>[0];
 
@@ -22,7 +23,7 @@ export class ApplicationCache {
     ...WATCHED_APPLICATIONS,
     stateOf: toApiState,
   });
-  readonly images: WorkloadImages;
+  readonly workloads: WorkloadCache;
   readonly #summaries = new Map<string, ApplicationSummary>();
   readonly #listeners: SummaryListener[] = [];
   /** Applications that were deleted, or that the account may no longer read. */
@@ -30,7 +31,7 @@ export class ApplicationCache {
   #needsImages?: SummaryFilter;
 
   constructor(private readonly client: ArgoCdClient, logger: LoggerService) {
-    this.images = new WorkloadImages(client, logger);
+    this.workloads = new WorkloadCache(client, logger);
   }
 
   list(): ApplicationSummary[] {
@@ -96,11 +97,12 @@ export class ApplicationCache {
   }
 
   async #loadImages(object: ObjectName) {
-    const findQuery = () => this.index.find(object)?.state?.imageQuery;
-    const query = findQuery();
-    const images = query && (await this.images.get(object, query));
+    const findState = () => this.index.find(object)?.state;
+    const { images: known, workloadList: list } = findState() ?? {};
+    const live = !known && list && (await this.workloads.get(object, list));
     const summary = this.find(object);
-    if (images && summary && findQuery()?.key === query.key) {
+    if (live && summary && findState()?.workloadList?.key === list.key) {
+      const images = sortImages(live.flatMap(it => it.images));
       this.#store({ ...summary, images });
     }
   }
@@ -116,7 +118,7 @@ export class ApplicationCache {
   #remove(summary: ApplicationSummary, isDeleted?: boolean) {
     this.#removed.set(keyOf(summary), { project: summary.project, isDeleted });
     this.#summaries.delete(keyOf(summary));
-    this.images.delete(summary);
+    this.workloads.delete(summary);
     this.index.remove(summary);
     this.#listeners.forEach(listener => listener(summary, undefined));
   }

@@ -187,7 +187,7 @@ export class ApplicationStream {
     }
     if (before && !error) {
       this.logger.info(`Reconnected to Argo CD ${this.api.instance.name}.`);
-      this.cache.images.retryFailed();
+      this.cache.workloads.expire();
     }
     if (Boolean(before) !== Boolean(error)) {
       this.cache.index.notifyAll();

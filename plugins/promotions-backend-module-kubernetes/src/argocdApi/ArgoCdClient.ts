@@ -9,6 +9,7 @@ import { ClusterError, KubeObject, objectName } from '../cluster';
 import { keyOf, ObjectName } from '../watch/ObjectIndex';
 import { ApiConnection, ApiRequest } from './ApiConnection';
 import { isRefusal, notArgoCd, TIMEOUT } from './errors';
+import { TreeNode } from './resourceTree';
 
 /** Argo CD responds only when the refresh has ended, but continues without the caller. */
 const REFRESH_WAIT_MS = 3_000;
@@ -16,6 +17,11 @@ const REFRESH_WAIT_MS = 3_000;
 export interface ApplicationEvent {
   type: string;
   application: Application;
+}
+
+interface ManagedResource extends ResourceRef {
+  liveState?: string;
+  targetState?: string;
 }
 
 interface SyncWindows {
@@ -152,6 +158,33 @@ export class ArgoCdClient {
       query: { group, version, kind, namespace, resourceName: name },
     });
     return JSON.parse(manifest);
+  }
+
+  /** Returns the live manifests of one kind, and those that git has, as of the last comparison. */
+  async listManaged<T>(
+    object: ObjectName,
+    kind: string,
+  ): Promise<Array<ResourceRef & { live?: T; target?: T }>> {
+    const { items } = await this.#request<{ items?: ManagedResource[] | null }>(
+      object,
+      { path: '/managed-resources', query: { kind } },
+    );
+    const parse = (json = 'null') => JSON.parse(json) ?? undefined;
+    return (items ?? []).map(({ namespace, name, liveState, targetState }) => ({
+      kind,
+      namespace,
+      name,
+      live: parse(liveState),
+      target: parse(targetState),
+    }));
+  }
+
+  async getResourceTree(object: ObjectName): Promise<TreeNode[]> {
+    const { nodes } = await this.#request<{ nodes?: TreeNode[] | null }>(
+      object,
+      { path: '/resource-tree' },
+    );
+    return nodes ?? [];
   }
 
   /** Runs a resource action. One that does not apply succeeds, and changes nothing. */

@@ -35,7 +35,7 @@ const directReads = () =>
   api.requests.filter(it => it.includes('/applications/'));
 
 it('reads no single Application while it loads, is idle or is down', async () => {
-  api.put({ name: 'cart', images, health: 'Progressing' });
+  api.put({ name: 'cart', images });
   const portal = connect();
   const probeAll = () =>
     Promise.allSettled(['shop', 'cart', 'typo'].map(it => portal.probe(it)));
@@ -47,7 +47,7 @@ it('reads no single Application while it loads, is idle or is down', async () =>
         url: expect.stringMatching(/\d\/applications\/argocd\/shop$/),
       },
     },
-    { value: { reason: 'Progressing' } },
+    { value: { workloads: [{ name: 'shop', images, state: 'rolledOut' }] } },
     { status: 'rejected' },
   ]);
   await probeAll();
@@ -60,6 +60,49 @@ it('reads no single Application while it loads, is idle or is down', async () =>
     'is unavailable (HTTP 503)',
   );
   expect(directReads()).toEqual([]);
+});
+
+it('reads the pods again while they fail, although the Application does not change', async () => {
+  const next = ['example.com/shop:2'];
+  api.update('shop', {
+    images: next,
+    health: 'Progressing',
+    crashesOver: images[0],
+  });
+  const portal = connect();
+  const { message, workloads } = await portal.probe('shop');
+  expect(message).toMatch(
+    /^Deployment shop has 0 of 3 new pods ready \(CrashLoopBackOff\)\./,
+  );
+  expect(workloads?.[0].pods).toEqual([
+    { images: next, ready: 0, total: 1, reason: 'CrashLoopBackOff' },
+    { images, ready: 3, total: 3, isOld: true },
+  ]);
+  const countTrees = () =>
+    directReads().filter(it => it.includes('resource-tree')).length;
+  await portal.probe('shop');
+  expect(countTrees()).toBe(1);
+
+  portal.changed.mockClear();
+  await until(() => portal.changed.mock.calls.length > 0);
+  await portal.probe('shop');
+  expect(countTrees()).toBe(2);
+});
+
+it('claims nothing about pods that it cannot read, and warns once', async () => {
+  api.update('shop', { health: 'Progressing' });
+  serve = (req, res) =>
+    req.url?.includes('resource-tree')
+      ? void res.writeHead(403).end()
+      : api.serve(req, res);
+  const portal = connect();
+  await portal.probe('shop');
+  const { reason, workloads } = await portal.probe('shop');
+  expect(reason).toBe('Progressing');
+  expect(workloads).toEqual([
+    { owner: 'main/argocd/shop', kind: 'Deployment', name: 'shop', images },
+  ]);
+  expect(portal.logger.warn).toHaveBeenCalledTimes(1);
 });
 
 it('refreshes an undecided Application once, with a read-only account', async () => {

@@ -118,6 +118,16 @@ describe('with a running server', () => {
     },
   );
 
+  it.concurrent('names the pods that crash, with only `get`', async () => {
+    world.argoCd.workloads.setRule('crash', () => 'Crashing');
+    await world.create('crash', AUTOMATED);
+    const portal = world.portal();
+    await portal.waitFor('crash', /CrashLoopBackOff/);
+    expect((await portal.probe('crash')).message).toMatch(
+      /^Deployment web has 0 of 1 new pods ready \(CrashLoopBackOff\)\./,
+    );
+  });
+
   it.concurrent('reads the images that the last sync omits, once', async () => {
     const files = { ...CART, ...CRON_JOB };
     const remote = await world.create('partial', {}, files);

@@ -34,7 +34,6 @@ const ACTIONS: Record<CanaryAction, string> = {
 
 /** Reads Argo Rollouts and runs their actions, in the clusters that have an Argo CD instance. */
 export class Canaries implements CanaryActions {
-  readonly #reader = new CanaryReader();
   /** Bridges a failed read, which would otherwise turn a timed pause into an unknown one. */
   readonly #lastReads = new Cache<Canary[]>({ ttlMs: MAX_STALE_MS });
 
@@ -93,7 +92,11 @@ export class Canaries implements CanaryActions {
       );
     }
     assertOwnedByStage('Application', application, context);
-    const { rollout, canary } = await this.#reader.read(client, place, ref);
+    const { rollout, canary } = await createReader(instance).read(
+      client,
+      place,
+      ref,
+    );
     if (!canary || !isUnchanged(canary, seen, action)) {
       throw new TerminalError(
         canary
@@ -122,7 +125,7 @@ export class Canaries implements CanaryActions {
     const client = new ArgoCdClient(instance.reader, signal);
     try {
       const all = await Promise.all(
-        refs.map(ref => this.#reader.read(client, place, ref)),
+        refs.map(ref => createReader(instance).read(client, place, ref)),
       );
       const canaries = all
         .flatMap(({ canary }) => canary ?? [])
@@ -145,6 +148,10 @@ export class Canaries implements CanaryActions {
   #findInstance(cluster: string) {
     return this.instances.find(it => it.cluster === cluster);
   }
+}
+
+function createReader({ cache }: ArgoCdInstance): CanaryReader {
+  return new CanaryReader(cache.workloads.replicaSets);
 }
 
 /** A rollback may be finished at any step, but only of the revision that was seen. */

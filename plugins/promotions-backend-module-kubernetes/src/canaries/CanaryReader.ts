@@ -1,9 +1,8 @@
 import { Canary } from '@promotions/backstage-plugin-promotions-common/engine';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { ResourceRef } from '../argocd/application';
 import { ArgoCdClient } from '../argocdApi/ArgoCdClient';
-import { listImages, PodOwner } from '../argocdApi/WorkloadImages';
 import { ObjectLocation } from '../watch/objects';
+import { ReplicaSetImages } from '../argocdApi/templates';
 import { nameVersions, readProgress, Rollout } from './rollout';
 
 export type RolloutRef = ResourceRef & {
@@ -14,8 +13,7 @@ export type RolloutRef = ResourceRef & {
 
 /** Reads the live Rollouts of Applications through Argo CD's API. */
 export class CanaryReader {
-  /** The name of a ReplicaSet contains the hash of its pods, so its images never change. */
-  readonly #images = new Cache<string[]>();
+  constructor(private readonly replicaSets: ReplicaSetImages) {}
 
   /** The canary is absent if the Rollout has finished. */
   async read(
@@ -33,7 +31,7 @@ export class CanaryReader {
     // A Rollout that refers to a Deployment has no template of its own.
     const [images, stableImages] = await Promise.all(
       [currentPodHash, stableRS].map(hash =>
-        this.#readImages(client, place, {
+        this.replicaSets.read(client, place, {
           ...ref,
           name: `${ref.name}-${hash}`,
         }),
@@ -52,22 +50,5 @@ export class CanaryReader {
       ...(isOutOfSync && { isOutOfSync: true }),
     };
     return { rollout, canary };
-  }
-
-  async #readImages(
-    client: ArgoCdClient,
-    place: ObjectLocation,
-    { namespace, name }: ResourceRef,
-  ): Promise<string[]> {
-    const key = [place.cluster, place.name, namespace, name].join('/');
-    const ref = { group: 'apps', version: 'v1', kind: 'ReplicaSet' };
-    const images =
-      this.#images.get(key) ??
-      listImages(
-        (await client.getResource<PodOwner>(place, { ...ref, namespace, name }))
-          .spec,
-      );
-    this.#images.set(key, images);
-    return images;
   }
 }

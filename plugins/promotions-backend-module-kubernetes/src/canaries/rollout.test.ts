@@ -24,7 +24,7 @@ it.each<[string, object, object, object | undefined]>([
     'a spec that is not observed',
     PAUSE,
     { ...STEP_PAUSE, observedGeneration: '6' },
-    { state: 'progressing', weight: undefined },
+    { state: 'progressing' },
   ],
   [
     'a Deployment that is not observed',
@@ -40,9 +40,15 @@ it.each<[string, object, object, object | undefined]>([
   ],
   [
     'an experiment',
-    canary({ experiment: {} }),
-    {},
-    { state: 'analyzing', weight: 20 },
+    canary({ experiment: {} }, {}),
+    { canary: { weights: { canary: { weight: 20 }, stable: { weight: 70 } } } },
+    { state: 'analyzing', weight: 20, stableWeight: 70 },
+  ],
+  [
+    'the pods instead of the weight of a step, without a router',
+    PAUSE,
+    { ...STEP_PAUSE, replicas: 3, updatedReplicas: 1 },
+    { pods: { newest: 1, older: 2 } },
   ],
   [
     'an inconclusive experiment',

@@ -8,7 +8,6 @@ import { KubeObject } from '../cluster';
 import { controllerText } from '../watch/objects';
 
 interface Step {
-  setWeight?: number;
   pause?: { duration?: string | number };
   analysis?: object;
   experiment?: object;
@@ -44,7 +43,11 @@ export interface Rollout extends KubeObject {
     promoteFull?: boolean;
     pauseConditions?: Array<{ reason: string; startTime: string }>;
     conditions?: Array<{ type: string; lastTransitionTime?: string }>;
-    canary?: { weights?: { canary?: { weight?: number } } };
+    replicas?: number;
+    updatedReplicas?: number;
+    canary?: {
+      weights?: Partial<Record<'canary' | 'stable', { weight?: number }>>;
+    };
     blueGreen?: {
       activeSelector?: string;
       prePromotionAnalysisRunStatus?: AnalysisStatus;
@@ -75,7 +78,7 @@ export function readProgress(rollout: Rollout): Progress | undefined {
     ...wait,
     ...(hasStep &&
       !status.abort && { step: currentStepIndex! + 1, steps: steps.length }),
-    weight: findWeight(rollout, wait),
+    ...findShares(rollout),
   };
 }
 
@@ -190,28 +193,29 @@ function isObserved({ metadata, spec, status }: Rollout): boolean {
   );
 }
 
-function findWeight(
-  { spec, status = {} }: Rollout,
-  { state }: Wait,
-): number | undefined {
+/**
+ * Only a router, or the active service of a blue-green Rollout, has weights. Without
+ * one, the traffic follows the pods: `setWeight: 10` with two replicas is a third.
+ */
+function findShares({
+  spec,
+  status = {},
+}: Rollout): Pick<Canary, 'weight' | 'stableWeight' | 'pods'> {
   const { canary, blueGreen } = spec.strategy ?? {};
   if (blueGreen) {
-    return status.blueGreen?.activeSelector === status.currentPodHash ? 100 : 0;
+    const isActive = status.blueGreen?.activeSelector === status.currentPodHash;
+    return { weight: isActive ? 100 : 0, stableWeight: isActive ? 0 : 100 };
   }
-  const { steps = [], trafficRouting } = canary ?? {};
-  // Without a router, the traffic follows the pods, which may never start.
-  if (!trafficRouting && state === 'progressing') {
-    return undefined;
+  const { weights } = status.canary ?? {};
+  if (!canary?.trafficRouting || !weights) {
+    const { updatedReplicas: newest = 0, replicas = 0 } = status;
+    return { pods: { newest, older: replicas - newest } };
   }
-  const { maxTrafficWeight: max = 100 } = trafficRouting ?? {};
-  const { currentStepIndex: index = steps.length, abort } = status;
-  const planned =
-    index < steps.length
-      ? steps.slice(0, index + 1).findLast(it => it.setWeight !== undefined)
-          ?.setWeight ?? 0
-      : max;
-  // With a traffic router, the status has the weight that it was given.
-  const weight =
-    status.canary?.weights?.canary?.weight ?? (abort ? 0 : planned);
-  return Math.round((1000 * weight) / max) / 10;
+  const { maxTrafficWeight: max = 100 } = canary.trafficRouting;
+  const toPercent = ({ weight = 0 } = {}) =>
+    Math.round((1000 * weight) / max) / 10;
+  return {
+    weight: toPercent(weights.canary),
+    stableWeight: toPercent(weights.stable),
+  };
 }

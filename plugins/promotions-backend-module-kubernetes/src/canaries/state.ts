@@ -10,6 +10,7 @@ import {
   unhealthyResources,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Application } from '../argocd/application';
+import { AppWorkload } from '../argocd/workloads';
 import type { ApplicationState } from '../argocd/state';
 import type { RolloutRef } from './CanaryReader';
 
@@ -90,7 +91,24 @@ export function withCanaries(
     // Argo CD calls a running analysis Progressing, although all pods are ready.
     ...(isAnalyzing && { reason: ROLLOUT_ANALYZING }),
     provisional: false,
+    workloads: state.workloads?.map(it => withTraffic(it, canaries)),
     description: [state.description, ...details].join(' '),
     diagnosis: { ...diagnosis, ...(!isAnalyzing && { health }), canaries },
   };
+}
+
+/** Marks the pods of a Rollout that have no weight, such as those of a blue-green preview. */
+function withTraffic(workload: AppWorkload, canaries: Canary[]): AppWorkload {
+  const { kind, name, pods } = workload;
+  const canary = canaries.find(it => kind === 'Rollout' && it.name === name);
+  return canary && pods
+    ? {
+        ...workload,
+        pods: pods.map(it =>
+          (it.isOld ? canary.stableWeight : canary.weight) === 0
+            ? { ...it, hasNoTraffic: true }
+            : it,
+        ),
+      }
+    : workload;
 }

@@ -12,6 +12,7 @@ import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isArtifactWait } from '../rules/availability';
 import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { hasFailingPods, readServing } from '../serving';
 import { findCanaryRetry, forCanary } from './canaryAdvice';
 import { runsInFinalStage } from './checks/heldBack';
 import { findReadError } from './checks/sources';
@@ -31,14 +32,23 @@ import { objectionIn, StageFacts } from './stageFacts';
 type AdviserName = Extract<(typeof FINDINGS)[FindingKind]['actions'], string>;
 type Adviser = (finding: Draft, facts: StageFacts, all: Draft[]) => Candidates;
 
+const FIRST_RUN_ADVICE = {
+  idle: 'runFirst',
+  starting: 'awaitFirstRun',
+  failing: 'fixFirstRun',
+} as const;
+
 /** The rules that `FINDINGS` names where the actions depend on the facts. */
 export const ADVISERS: Record<AdviserName, Adviser> = {
   health: whileDown,
   rollout: duringRollout,
   startup: (finding, facts) => [
-    findCanaryRetry(finding, facts) ?? 'watchRollout',
+    findCanaryRetry(finding, facts) ??
+      (hasFailingPods(facts) ? 'checkPods' : 'watchRollout'),
     finding.runId !== undefined && 'rollBack',
   ],
+  deploying: whileDeploying,
+  firstRun: (_, { unproven }) => [FIRST_RUN_ADVICE[unproven!.firstRun]],
   unknownHealth: afterUnknownHealth,
   deployment: (finding, facts) => afterFailure(finding, facts, 'promoteAgain'),
   lateDeployment: (_, { lastInterrupted }) => [
@@ -108,6 +118,21 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
     permissions?.promote === false ? 'askToPromote' : 'promote',
   ],
 };
+
+/** Waiting does not help a workload that is scaled to zero after a crash, or suspended. */
+function whileDeploying(_: Draft, facts: StageFacts): Candidates {
+  if (
+    readServing(facts).agreement === 'idle' &&
+    facts.runs.some(it => it.recovery)
+  ) {
+    return ['scaleUp'];
+  }
+  return [
+    facts.health.some(it => it.reason === 'Suspended')
+      ? 'resumeSuspended'
+      : 'wait',
+  ];
+}
 
 /** The source of a suspended object works, so there is nothing to fix. */
 function afterUnknownHealth(

@@ -1,15 +1,16 @@
-import { allReports } from '../execution/lifecycle';
 import { findSuperseded } from '../execution/steps/superseding';
 import { entityName, formatList, sentence } from '../lib/sentences';
 import { ActionKind, Decision, FINDINGS, isCanaryAdvice } from '../model';
 import { memberDecisions, needsOverride } from '../rules/decision';
 import { isSetupProblem } from '../rules/gates/setup';
 import { compareFreight, setNameIn } from '../versions';
+import { readServing } from '../serving';
 import { forRequirement } from './advisers';
 import { findCanaryRetry } from './canaryAdvice';
 import { aboutPromotion, Draft } from './Draft';
 import {
   Advice,
+  changeAtSource,
   endRunning,
   mayBeStuck,
   possibleAction,
@@ -25,6 +26,7 @@ const PROMOTING_ACTIONS: ActionKind[] = [
   'verifyAdopted',
   'promote',
   'promoteAgain',
+  'promoteServing',
   'retry',
 ];
 
@@ -79,7 +81,7 @@ export function evaluateAction(
     return { kind: 'retryDeployment', freight };
   }
   if (facts.external || (facts.isDeployedElsewhere && REPAIRS.includes(kind))) {
-    return { kind: 'changeAtSource', freight: [] };
+    return changeAtSource(facts);
   }
   if (kind === 'retry' && dryRun?.whyNotRetryable(promotionId!)) {
     return undefined;
@@ -113,10 +115,10 @@ export function evaluateAction(
     : { ...action, values: { obstacle: describeObstacle(decision, facts) } };
 }
 
-function findRetryCommand(ids: string[], { targets }: StageFacts) {
+function findRetryCommand(ids: string[], facts: StageFacts) {
   // The report of a restore can name the earlier version instead of the failed one.
-  return targets
-    .flatMap(({ state }) => (state ? allReports(state) : []))
+  return readServing(facts)
+    .facts.flatMap(({ report }) => report ?? [])
     .filter(it => ids.includes(it.freight ?? '') === (it.phase === 'Failed'))
     .find(it => it.diagnosis?.retryCommand)?.diagnosis?.retryCommand;
 }

@@ -51,6 +51,27 @@ const EXPLANATIONS: Explanation[] = [
   },
   { by: ['stall'], explains: ['canaryRunning'], when: isSameRelease },
   {
+    by: ['podsFailing'],
+    explains: ['notReady'],
+    when: (_, it) => it.needs === 'nobody',
+  },
+  {
+    by: ['notReady'],
+    explains: ['podsFailing'],
+    when: it => it.needs !== 'nobody',
+  },
+  {
+    by: [
+      'unhealthy',
+      'unhealthyRollout',
+      'notHealthyYet',
+      'canaryAborted',
+      'stall',
+    ],
+    explains: ['podsFailing'],
+    when: isSameRelease,
+  },
+  {
     by: ['unhealthy', 'unhealthyRollout', 'mergeConflict', 'mergeUnwanted'],
     explains: ['stall'],
     when: isSameRelease,
@@ -61,7 +82,14 @@ const EXPLANATIONS: Explanation[] = [
     when: isSameRelease,
   },
   {
-    by: ['pullRequest', 'stall', 'canary', 'unhealthy', 'unhealthyRollout'],
+    by: [
+      'pullRequest',
+      'stall',
+      'canary',
+      'unhealthy',
+      'unhealthyRollout',
+      'podsFailing',
+    ],
     explains: ['promotion', 'run'],
     when: isSameRelease,
   },

@@ -2,6 +2,7 @@ import { hasPassed } from '../execution/lifecycle';
 import { Failure, listFailures } from '../execution/releases';
 import { ActionKind } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
+import { hasFailingPods } from '../serving';
 import { assessRollback, findDoubt } from './assessment/assess';
 import { findFailureOf } from './assessment/describe';
 import { currentIds, Draft } from './Draft';
@@ -27,7 +28,8 @@ export function whileDown(finding: Draft, facts: StageFacts): Candidates {
     finding.kind !== 'unhealthy' &&
     finding.needs === 'nobody' &&
     finding.dueAt !== undefined;
-  return [mayPass && 'watch', ...afterFailure(finding, facts, 'investigate')];
+  const wait = hasFailingPods(facts) ? 'checkPods' : 'watch';
+  return [mayPass && wait, ...afterFailure(finding, facts, 'investigate')];
 }
 
 /** A rollback would queue behind a promotion that does more than wait. */
@@ -86,6 +88,7 @@ export function afterFailure(
     (nothingElse && nothingElse.code !== 'readOnlyTask');
   return [
     failure.state !== 'blocked' && isElsewhere ? 'investigate' : repeat,
+    recentRelease?.code === 'rollback' && 'promoteServing',
     betterWayBack?.code === 'wayBackFailing' ? 'chooseVersion' : 'rollBack',
   ];
 }

@@ -177,6 +177,10 @@ function occurrenceOf(
       facts.queue.find(({ id }) => id === promotionId)?.request ?? {};
     return { key: `${kind}/${promotionId ?? freight[0]}/${renewedAt}` };
   }
+  // One incident covers all waiting versions, and must not hide a stall or `heldBack`.
+  if (kind === 'unproven') {
+    return { key: kind };
+  }
   switch (FINDINGS[kind].notification) {
     case 'stage-stalled':
       return perRelease('stalled');

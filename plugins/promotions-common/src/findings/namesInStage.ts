@@ -9,7 +9,7 @@ interface NamedInStage {
   lastPromotion?: Promotion;
   lastAttempt?: Promotion;
   desired?: Array<{ freight: string[] }>;
-  actual?: { freight: string[] };
+  serving?: { freight: string[] };
   suggestion?: { freight: string };
   rollback?: { freight: string };
 }
@@ -24,7 +24,7 @@ export function mentionedFreight(stage: NamedInStage): string[] {
     ...promotions.flatMap(
       promotion => (promotion && rolledBackBy(promotion)) ?? [],
     ),
-    ...[stage.actual, ...desired].flatMap(it => it?.freight ?? []),
+    ...[stage.serving, ...desired].flatMap(it => it?.freight ?? []),
     ...[stage.suggestion, stage.rollback].flatMap(it => it?.freight ?? []),
   ];
 }

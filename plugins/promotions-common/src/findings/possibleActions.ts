@@ -6,6 +6,7 @@ import { memberDecisions, needsOverride } from '../rules/decision';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { compareFreight } from '../versions';
+import { isUnsynced, readServing } from '../serving';
 import { aboutPromotion, currentIds, Draft } from './Draft';
 import { objectionDuring, objectionIn, StageFacts } from './stageFacts';
 
@@ -35,7 +36,7 @@ export function possibleAction(
     facts.external &&
     ['rollBack', 'chooseVersion', 'releaseFixOrRepeat'].includes(kind)
   ) {
-    return { kind: 'changeAtSource', freight: [] };
+    return changeAtSource(facts);
   }
   switch (kind) {
     case 'rollBack': {
@@ -81,6 +82,14 @@ export function possibleAction(
       return finding.needs === 'nobody'
         ? undefined
         : { kind, freight, promotionId, values: { next } };
+    }
+    case 'promoteServing': {
+      const { facts: targets, given } = readServing(facts);
+      const others = targets
+        .flatMap(it => it.serving ?? [])
+        .flatMap(it => it.freight ?? [])
+        .filter(id => !given.freight.includes(id));
+      return about([...new Set(others)]);
     }
     case 'chooseVersion':
       return about(memberDecisions(facts.rollback!).map(it => it.freight));
@@ -130,6 +139,19 @@ export function possibleAction(
     default:
       return { kind, freight, promotionId, runId };
   }
+}
+
+/** The advice where another tool deploys. If git already has a version without a known fault, only its sync is missing. */
+export function changeAtSource(facts: StageFacts): Advice {
+  const freight = readServing(facts)
+    .facts.filter(isUnsynced)
+    .flatMap(it => it.inGit?.freight ?? []);
+  const isFaulty =
+    objectionIn(facts, freight) ||
+    freight.some(id => facts.failedFreight?.includes(id));
+  return freight.length > 0 && !isFaulty
+    ? { kind: 'syncGit', freight: [...new Set(freight)] }
+    : { kind: 'changeAtSource', freight: [] };
 }
 
 /** Whether a step of the running promotion waits for a person, other than for a merge. */

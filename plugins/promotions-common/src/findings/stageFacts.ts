@@ -1,6 +1,10 @@
 import { GIT_STEP } from '../document/gitSteps';
 import { canRerun, healthTypes, TASK_PHASES } from '../execution/lifecycle';
-import { readStageRecords, StageRecords } from '../execution/releases';
+import {
+  hasFailedByItself,
+  readStageRecords,
+  StageRecords,
+} from '../execution/releases';
 import { stepCause } from '../execution/steps/cause';
 import { isOpenPullRequest } from '../execution/steps/pullRequests';
 import { comparePending } from '../execution/steps/queueOrder';
@@ -12,7 +16,6 @@ import {
   CompleteSnapshot,
   CurrentFreight,
   Decision,
-  DesiredState,
   DOWNTIME,
   FreightWithStatus,
   Hold,
@@ -31,8 +34,8 @@ import {
 } from '../model';
 import { StageLink } from '../model/link';
 import { ApplyingRejection } from '../rules/availability/rejections';
+import { findUnprovenWait, UnprovenWait } from '../rules/candidate/unproven';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
-import { desiredStateViews } from '../rules/desired';
 import { finalStages } from '../rules/finalStages';
 import { uncheckedSetup } from '../rules/gates/setup';
 import {
@@ -42,7 +45,6 @@ import {
   objectionsSince,
   stops,
 } from '../rules/objections';
-import { overwrittenFreight } from '../versions';
 import { approvalFacts, BlockedApproval } from './approvalFacts';
 
 /** Everything that the findings of a stage follow from. */
@@ -55,9 +57,8 @@ export interface StageFacts extends StageRecords {
   isDeployedElsewhere?: boolean;
   /** Whether no step follows the change in git, so that a repeated promotion starts no deployment. */
   endsInGit?: boolean;
-  requests: Stage['freight'];
-  overwritten: string[];
-  desired: DesiredState[];
+  /** IDs of the freight whose last run in the stage has failed. */
+  failedFreight?: string[];
   /** The types of the health conditions, including those not yet reported. */
   healthy: string[];
   /** A failed run lists what can be rerun. */
@@ -96,6 +97,7 @@ export interface StageFacts extends StageRecords {
   isAutomatic?: boolean;
   /** Whether its policy overwrites changes made outside Promotions. */
   overwritesChanges?: boolean;
+  unproven?: UnprovenWait;
   /** In milliseconds. */
   progressDeadline?: number;
   overrideContacts?: string[];
@@ -173,11 +175,13 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
     endsInGit: Object.values(GIT_STEP).includes(
       stage.promotion.steps.at(-1)?.uses ?? '',
     ),
-    requests: stage.freight,
-    overwritten: overwrittenFreight(stage, current, id =>
-      source.freight.find(item => item.id === id),
-    ),
-    desired: desiredStateViews(source, stage),
+    failedFreight: inStage(source.runs)
+      .filter(
+        run =>
+          (hasFailedByItself(run) || run.recovery?.failure) &&
+          snapshotIndex(source).newestRun(name, run.freight) === run,
+      )
+      .map(run => run.freight),
     healthy: healthTypes(
       stage,
       current.flatMap(({ healthChecks = [] }) => healthChecks),
@@ -224,6 +228,7 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
     pausedSince: source.pausedSince,
     isAutomatic: own(source.autoPromotion, name)?.enabled,
     overwritesChanges: own(source.autoPromotion, name)?.overwriteOutsideChanges,
+    unproven: findUnprovenWait(source, stage),
     progressDeadline:
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
     overrideContacts: source.overrideContacts,

@@ -123,7 +123,22 @@ const canary = (state: string, changes: object = {}) => ({
     },
   ],
 });
-const TRAFFIC = 'Traffic: 25% to 2.0.0, and 75% to 1.0.0.';
+const TRAFFIC = 'Traffic weights: 25% for 2.0.0, and 75% for 1.0.0.';
+
+const workload = (fields: object) => ({
+  conditions: [
+    {
+      type: 'Healthy',
+      observedAt: at(60),
+      workloads: [{ kind: 'Deployment', name: 'web', images: [], ...fields }],
+    },
+  ],
+});
+const unsynced = {
+  external: true,
+  desired: [{ freight: ['v3'], fields: [] }],
+  targets: [{ name: 'eu', state: { phase: 'Succeeded', freight: 'v2' } }],
+};
 
 type StageKind = Exclude<FindingKind, `version${string}`>;
 
@@ -134,6 +149,28 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'prod is unhealthy: HTTP 503.',
     'rollBack v1',
     'investigate v2',
+  ],
+  podsFailing: [
+    {
+      ...run({ state: 'Progressing', deploy: 'Progressing' }),
+      ...workload({
+        state: 'progressing',
+        replicas: 3,
+        pods: [{ images: [], ready: 0, total: 1, reason: 'ErrImagePull' }],
+      }),
+    },
+    'The pods of 2.0.0 are failing in prod: Deployment web has 0 of 3 new pods ready (ErrImagePull).',
+    'checkPods v2',
+    'rollBack v1',
+  ],
+  notSynced: [
+    unsynced,
+    'prod is not synced: Git has 3.0.0. The next sync deploys it.',
+  ],
+  badVersionInGit: [
+    { ...unsynced, failedFreight: ['v3'] },
+    'prod is not synced: Git has 3.0.0. The next sync deploys it. 3.0.0 failed in prod.',
+    'revertInGit v3',
   ],
   rollbackPaused: [
     {
@@ -146,7 +183,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   canaryAborted: [
     canary('aborted', { weight: 0, message: 'Too many errors' }),
-    'A rollout in prod was aborted: Rollout web of shop was aborted (Too many errors). All of its traffic goes to 1.0.0, and none to 2.0.0.',
+    'A rollout in prod was aborted: Rollout web of shop was aborted (Too many errors). Traffic weights: 0% for 2.0.0, and 100% for 1.0.0.',
     'retryCanary v2',
     'rollBack v1',
   ],
@@ -600,6 +637,20 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     'Automation is paused in prod by ada: Fair. Users with the permission promotions.hold.manage can resume it.',
     'resume',
   ],
+  unproven: [
+    {
+      ...ready,
+      autoPromotion: { enabled: true, reason: 'none', message: 'Waiting.' },
+      unproven: {
+        firstRun: 'idle',
+        newest: ['v3'],
+        freight: ['v3'],
+        since: at(30),
+      },
+    },
+    'Automatic promotion to prod is waiting for the first ready pod of 3.0.0.',
+    'runFirst v3',
+  ],
   manual: [
     { ...ready, autoPromotion: { enabled: true, manualReason: 'Major.' } },
     'No policy promotes 3.0.0 to prod: Major.',
@@ -641,6 +692,39 @@ describe.each(Object.entries(CASES))('%s', (kind, [facts, text, ...all]) => {
     const frozen = { ...prod(facts).rollback, verdict: 'Blocked' };
     expect(actionsOf({ ...facts, rollback: frozen }, kind)).toEqual(all);
   });
+});
+
+it('offers the version that still serves while the pods of a rollback crash', () => {
+  const pods = [
+    { images: [], ready: 0, total: 1 },
+    { images: [], ready: 3, total: 3, isOld: true },
+  ];
+  const state = {
+    phase: 'Failed',
+    freight: 'v2',
+    running: 'v3',
+    unhealthySince: at(60),
+    receivedAt: at(60),
+  };
+  const crashing = {
+    ...run({ state: 'Failed', deploy: 'Failed' }),
+    ...workload({ state: 'failed', replicas: 3, pods }),
+    lastSuccess: rolledBackTo2,
+    targets: [{ name: 'eu', state }],
+  };
+  expect(actionsOf(crashing, 'deployFailed')).toEqual([
+    'investigate v2',
+    'promoteServing v3',
+    'rollBack v1',
+  ]);
+});
+
+it('does not advise waiting for a suspended deployment', () => {
+  const paused = {
+    ...run({ state: 'Progressing', deploy: 'Progressing' }),
+    ...health({ reason: 'Suspended' }),
+  };
+  expect(actionsOf(paused, 'deploying')).toEqual(['resumeSuspended v2']);
 });
 
 describe('the released state', () => {
@@ -813,6 +897,18 @@ describe('health', () => {
       { kind: 'healthUnknown', needs: 'nobody', detailOf: 'outage' },
     ]);
   });
+});
+
+it('reports a version that has not run once, and needs the owners after a day', () => {
+  const [facts] = CASES.unproven;
+  expect(findings(facts, 24 * 60 + 29)).toMatchObject([
+    { kind: 'verified' },
+    { kind: 'unproven', tone: 'waiting', needs: 'nobody' },
+  ]);
+  expect(findings(facts, 24 * 60 + 30)).toMatchObject([
+    { kind: 'unproven', tone: 'warning', needs: 'owners' },
+    { kind: 'verified' },
+  ]);
 });
 
 describe('a lower version that was created later', () => {

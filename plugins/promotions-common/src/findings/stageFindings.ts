@@ -24,6 +24,7 @@ import {
   checkPauses,
   checkSetup,
   checkStarved,
+  checkUnproven,
 } from './checks/automation';
 import { checkCanaries } from './checks/canaries';
 import { checkUnknownFailure } from './checks/external';
@@ -60,12 +61,14 @@ import { withDetails } from './explanations';
 import { linksOf } from './links';
 import { nameInStage } from './namesInStage';
 import { StageFacts } from './stageFacts';
+import { checkFailingPods, checkNotSynced } from './checks/serving';
 
 /** The checks of the version in a stage. If they find nothing, that version needs no attention. */
 const VERSION_CHECKS: Check[] = [
   checkHealth,
   checkCanaries,
   checkRuns,
+  checkFailingPods,
   checkUnknownFailure,
   checkGit,
   checkDrift,
@@ -77,6 +80,7 @@ const OTHER_CHECKS: Check[] = [
   checkEndedPromotions,
   checkNotStopped,
   checkRejected,
+  checkNotSynced,
   checkStalls,
   checkPullRequests,
   checkUnwantedMerges,
@@ -91,6 +95,7 @@ const OTHER_CHECKS: Check[] = [
   checkOrigins,
   checkHeldBack,
   checkPauses,
+  checkUnproven,
   checkManual,
   checkSetup,
   checkStarved,

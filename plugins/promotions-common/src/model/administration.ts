@@ -86,6 +86,11 @@ export const policyFields = {
     .describe(
       'Largest version change that is promoted automatically, relative to the version in the stage. Requires `autoPromotion: true`. Default: any change.',
     ),
+  allowIdleUpstream: flag
+    .optional()
+    .describe(
+      'Whether to promote a version that was verified without pods, and has not run yet. Applies with `autoPromotion: true`. Default: false.',
+    ),
   autoRollback: flag
     .optional()
     .describe('If absent, the policy does not affect automatic rollback.'),

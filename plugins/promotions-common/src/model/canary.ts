@@ -38,8 +38,18 @@ const canaryFields = {
     .number()
     .optional()
     .describe(
-      'The percentage of traffic for the newest revision. Absent while pods without a traffic router are being replaced.',
+      'The percentage of traffic for the newest revision. Absent without a traffic router.',
     ),
+  stableWeight: z
+    .number()
+    .optional()
+    .describe(
+      'The percentage of traffic for the stable revision. An experiment can have the rest.',
+    ),
+  pods: z
+    .object({ newest: z.number(), older: z.number() })
+    .optional()
+    .describe('Without a traffic router, the pods that share the traffic.'),
   images: z.array(text).optional().describe('Of the newest revision.'),
   version: text
     .optional()
@@ -141,15 +151,17 @@ export function describeCanary(canary: Canary): string {
     : status;
 }
 
-function describeTraffic({ weight, version, stableVersion }: Canary) {
+/** A header route or an experiment can carry other traffic, so this claims only the weights. */
+function describeTraffic(canary: Canary) {
+  const { weight, stableWeight, pods, version, stableVersion } = canary;
   const next = version ?? 'the changed configuration';
   const stable = stableVersion ?? 'the previous configuration';
-  if (weight === undefined) {
-    return `Pods with ${next} are replacing those with ${stable}.`;
+  if (weight !== undefined) {
+    return `Traffic weights: ${weight}% for ${next}, and ${
+      stableWeight ?? 100 - weight
+    }% for ${stable}.`;
   }
-  return weight > 0 && weight < 100
-    ? `Traffic: ${weight}% to ${next}, and ${100 - weight}% to ${stable}.`
-    : `All of its traffic goes to ${
-        weight === 0 ? `${stable}, and none to ${next}` : next
-      }.`;
+  return pods
+    ? `Pods: ${pods.newest} with ${next}, and ${pods.older} with ${stable}.`
+    : `Pods with ${next} are replacing those with ${stable}.`;
 }

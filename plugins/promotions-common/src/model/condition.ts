@@ -1,3 +1,4 @@
+import { workloadSchema } from './serving';
 import { z } from 'zod';
 import { canarySchema } from './canary';
 import { appliedChangeSchema } from './change';
@@ -94,6 +95,12 @@ export const conditionFields = {
     .optional()
     .describe(
       'Details from the source. While the status is `True`, only `changes`, `leftovers`, `sourceError`, `notApplied` and `unchecked`.',
+    ),
+  workloads: z
+    .array(workloadSchema)
+    .optional()
+    .describe(
+      "The long-running workloads that the source sees. A stage's `serving` interprets them.",
     ),
   healthyUntil: timestamp
     .optional()

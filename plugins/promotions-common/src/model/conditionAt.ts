@@ -16,7 +16,13 @@ export const EXPIRED = 'Expired';
  * @public
  */
 export function conditionAt(condition: Condition, now: number): Condition {
-  const { expiresAt, message: _message, diagnosis: _old, ...rest } = condition;
+  const {
+    expiresAt,
+    message: _message,
+    diagnosis: _old,
+    workloads: _workloads,
+    ...rest
+  } = condition;
   if (expiresAt === undefined || toMillis(expiresAt) > now) {
     return condition;
   }

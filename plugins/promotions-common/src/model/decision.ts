@@ -212,6 +212,7 @@ export const memberDecisionFields = {
           'missingArtifact',
           'predatesRollback',
           'unhealthyUpstream',
+          'unproven',
         ]),
         stage: text.optional().describe('The other stage that it is about.'),
         message: text,
@@ -219,7 +220,7 @@ export const memberDecisionFields = {
     )
     .optional()
     .describe(
-      'Facts to consider before promoting. Unlike `warnings`, they stop neither a policy nor a script.',
+      'Facts to consider before promoting. Unlike `warnings`, they stop no script. A policy waits only for `unproven`.',
     ),
   overwrites: text
     .optional()

@@ -19,6 +19,8 @@ export const ACTIONS = {
     'If {{freight}} is a mistake, roll back the final stage that runs it, and then retract it.',
   pauseUpstream:
     'Pause automation in the previous stage until a version qualifies, or shorten the soak time.',
+  runFirst:
+    'Scale up an earlier stage, or promote {{freight}} to {{stage}} manually. If the service is idle by design, an administrator can set `allowIdleUpstream: true` in the policy.',
   keep: 'Keep {{freight}} by promoting it to {{stage}}{{obstacle}}.',
   keepRunning:
     'To keep {{value}} in {{stage}}, create a version for it, and promote that.',
@@ -144,6 +146,19 @@ export const ACTIONS = {
   waitForStart:
     'The request starts automatically once the requirement {{requirement}} of {{stage}} is met.',
   watch: 'Wait a few minutes. This is normal while pods are replaced or added.',
+  checkPods: 'Check the logs and events of the failing pods in {{stage}}.',
+  awaitFirstRun:
+    'Wait until that stage is healthy. The policy then promotes {{freight}}, within about a minute.',
+  fixFirstRun:
+    'Do not promote {{freight}}. Fix it in the earlier stage, or release a fixed version.',
+  resumeSuspended:
+    'A resource of {{stage}} is suspended or paused. Resume it, and the release continues.',
+  scaleUp: 'Scale {{stage}} up again, or release a fixed version.',
+  syncGit: 'Git already has {{freight}}. Sync {{stage}} to deploy it.',
+  promoteServing:
+    '{{freight}} still serves. To keep it, promote it to {{stage}} again{{obstacle}}.',
+  revertInGit:
+    'Before the next sync, revert the commit that set {{freight}}, or commit a fixed version.',
   watchRollout:
     'Wait for the rollout. If this lasts, find the cause in the logs of {{stage}}.',
   wait: 'Wait until the release in {{stage}} has finished.',

@@ -197,6 +197,16 @@ export const FINDINGS = {
     notification: null,
     state: null,
   },
+  podsFailing: {
+    ...WAITING,
+    label: 'Pods failing',
+    sentence: 'The pods of {{freight}} are failing in {{stage}}',
+    actions: ['checkPods', 'rollBack'],
+    group: 'doubt',
+    isOnTarget: true,
+    status: 'InProgress',
+    cause: 'inProgress',
+  },
   rollbackDue: {
     ...WAITING,
     label: 'Rollback pending',
@@ -242,6 +252,15 @@ export const FINDINGS = {
     notification: 'drift',
     isOnTarget: true,
     cause: 'inProgress',
+  },
+  badVersionInGit: {
+    ...NOTE,
+    label: 'Not synced',
+    sentence: '{{stage}} is not synced',
+    tone: 'warning',
+    actions: ['revertInGit'],
+    needs: 'owners',
+    isOnTarget: true,
   },
   heldBack: {
     ...WAITING,
@@ -345,6 +364,7 @@ export const FINDINGS = {
     ...RUN,
     label: 'Deploying',
     sentence: '{{freight}} is deploying to {{stage}}',
+    actions: 'deploying',
     state: 'deploying',
   },
   verifying: {
@@ -358,6 +378,15 @@ export const FINDINGS = {
     label: 'Running tasks',
     sentence: '{{freight}} is verified in {{stage}}, and its tasks are running',
     state: 'finishing',
+  },
+
+  notSynced: {
+    ...NOTE,
+    label: 'Not synced',
+    sentence: '{{stage}} is not synced',
+    tone: 'neutral',
+    actions: [],
+    isOnTarget: true,
   },
 
   // A stage has one of these five if nothing else describes what it runs.
@@ -559,6 +588,16 @@ export const FINDINGS = {
     sentence: 'Automation is paused in {{stage}}',
     actions: 'pause',
     cause: 'paused',
+  },
+  // Its check raises `tone` and `needs` after a day. Until then it is no problem.
+  unproven: {
+    ...WAITING,
+    label: 'Waiting for a first run',
+    sentence:
+      'Automatic promotion to {{stage}} is waiting for the first ready pod of {{freight}}',
+    actions: 'firstRun',
+    notification: 'stage-stalled',
+    endsWith: 'poll',
   },
   manual: {
     ...WAITING,

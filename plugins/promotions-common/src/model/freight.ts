@@ -275,6 +275,11 @@ export const freightStatusFields = {
         external: flag
           .optional()
           .describe('Set if only another tool has deployed it to the stage.'),
+        unproven: flag
+          .optional()
+          .describe(
+            'Set while the version was only verified without pods, and has not run in any stage.',
+          ),
       }),
     )
     .describe(

@@ -31,6 +31,7 @@ export * from './release';
 export * from './request';
 export * from './retry';
 export * from './rollback';
+export * from './serving';
 export * from './snapshot';
 export * from './stage';
 export * from './timeline';

@@ -49,6 +49,8 @@ export interface AutoPromotion {
   maxAutoChange?: 'patch' | 'minor';
   /** Whether policies may overwrite changes made outside Promotions. */
   overwriteOutsideChanges?: boolean;
+  /** Whether the policy promotes versions that have not run yet. */
+  allowIdleUpstream?: boolean;
 }
 
 /**

@@ -142,6 +142,11 @@ export const targetStateFields = {
     .describe(
       'The latest report for each origin, if the stage requests several. Each event reports only one origin.',
     ),
+  firstSighting: flag
+    .optional()
+    .describe(
+      'In an external stage, set until the target reports a second version.',
+    ),
   changes: z
     .array(appliedChangeSchema)
     .optional()
@@ -231,6 +236,17 @@ export const stageRunFields = {
     .optional()
     .describe(
       'The later promotion of the same freight that restarted the run.',
+    ),
+  recovery: z
+    .object({
+      failure: text
+        .optional()
+        .describe('Set if its pods have also failed the deployment.'),
+      rolledOutSince: timestamp.optional(),
+    })
+    .optional()
+    .describe(
+      'Set if its pods have failed or crashed, until it has stayed rolled out, with pods, for a minute.',
     ),
   abortedBy: text.optional().describe('Who aborted the run.'),
   environment: text

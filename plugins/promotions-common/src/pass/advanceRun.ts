@@ -2,6 +2,7 @@ import {
   declaredTasks,
   evaluateRun,
   hasPassed,
+  PodEvidence,
   RunOutcome,
   tasksOf,
   verificationEndsAt,
@@ -44,10 +45,11 @@ export function advanceRun(
     targets: TargetState[];
     /** See `CurrentFreight`. */
     healthChecks?: ConditionWatch[];
+    pods: PodEvidence;
   },
 ): RunProgress {
   const { snapshot, now } = context;
-  const { stage, targets, healthChecks } = options;
+  const { stage, targets, healthChecks, pods } = options;
   const overdue = failTimedOutTasks(context, stage, options.run);
   const progress: RunProgress = {
     run: options.run,
@@ -74,6 +76,7 @@ export function advanceRun(
       targets,
       conditions: snapshot.conditions,
       healthChecks,
+      pods,
       alongside: snapshot.current
         .filter(entry => entry.stage === stage.name)
         .map(entry => entry.freight),

@@ -19,10 +19,7 @@ interface Options {
 /** Lists the unfinished Rollouts of a stage, each with its action and what stops that. */
 export function listBoardCanaries(options: Options): BoardCanary[] {
   const { snapshot, stage } = options;
-  // Every read of a board gets here, and most pipelines have no Rollout.
-  if (!snapshot.conditions.some(it => it.diagnosis?.canaries)) {
-    return [];
-  }
+
   const all = listCanaries({
     ...readStageRecords(snapshot, stage),
     external: Boolean(stage.external),

@@ -1,8 +1,4 @@
-import {
-  allReports,
-  healthGracePeriod,
-  targetStatesOf,
-} from '../execution/lifecycle';
+import { healthGracePeriod } from '../execution/lifecycle';
 import {
   isBlockedReport,
   listReleases,
@@ -12,6 +8,7 @@ import {
 import { isOfOtherWorkload } from '../findings/assessment/assess';
 import { toInstant, toMillis } from '../lib/time/instant';
 import { CompleteSnapshot, Stage, TargetReport, TargetState } from '../model';
+import { allReports, targetStatesOf } from '../serving';
 
 /**
  * Returns the states of a stage's targets as they count for a deployment. A

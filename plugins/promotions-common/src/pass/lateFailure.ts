@@ -1,7 +1,7 @@
 import { hasPassed } from '../execution/lifecycle';
-import { reportAbout } from '../execution/lifecycle/targetReports';
 import { compareInstants } from '../lib/time/instant';
 import { PendingEvent } from '../model';
+import { reportAbout } from '../serving';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 import { acceptDeployment } from './deployments';

@@ -2,7 +2,6 @@ import { writeOn } from '../execution/steps/writes';
 import { findHold, hasAutoPromotion } from '../rules/candidate/automation';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import {
-  desiredStatesOf,
   isReplacedOutside,
   whyBehindGit,
   whyProtected,
@@ -25,10 +24,8 @@ import { compareInstants } from '../lib/time/instant';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 import { stopPromotion } from './stopPromotion';
-import {
-  reportExpecting,
-  targetStatesOf,
-} from '../execution/lifecycle/targetReports';
+import { reportExpecting } from '../execution/lifecycle/targetReports';
+import { desiredStatesOf, targetStatesOf } from '../serving';
 
 /**
  * Reacts to changes that were made outside Promotions: pauses automation, stops

@@ -46,6 +46,7 @@ import { historyLookups, planTargets, resolvesFailure } from './targets';
 import { waitsOf } from './waits';
 import { Waking, nextWake } from './wake';
 import { stagesAwaitingSetup, watchedDecisions } from './watched';
+import { listProofTimes, trackProof } from './proof';
 
 /**
  * The planners that run after each wave of events, in order, until none adds
@@ -140,7 +141,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
       snapshot = trackLandings(snapshot, now);
       snapshot = trackExternalStages(snapshot, now);
       PLANNERS.forEach(plan);
-      snapshot = settleMarks(snapshot, now);
+      snapshot = trackProof(settleMarks(snapshot, now), now);
       if (!options.deferStarts && !hasNewFailure(snapshot)) {
         [planAutomatic, planStarts].forEach(plan);
       }
@@ -194,6 +195,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
   const recheckAt = [
     ...[blocks, problems, incidents].flatMap(it => it.recheckAt),
     ...findDeferralEnds(snapshot, now),
+    ...listProofTimes(snapshot),
   ];
   return {
     changes,

@@ -1,7 +1,6 @@
 import { matchesGlob } from '../rules/administration/glob';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
-import { reportAbout } from '../execution/lifecycle/targetReports';
-import { desiredStatesOf, variablesIn } from '../rules/desired';
+import { variablesIn } from '../rules/desired';
 import { commitOf, versionScorer } from '../versions';
 import {
   ClusterPart,
@@ -11,6 +10,7 @@ import {
 } from '../model';
 import { own } from '../lib/own';
 import { GIT_STEP } from '../document/gitSteps';
+import { desiredStatesOf, reportAbout } from '../serving';
 import { isExternalRun } from './isExternalRun';
 
 /** The sender of a probe's report: `<uses>:<cluster>/<namespace>/<name>`. */

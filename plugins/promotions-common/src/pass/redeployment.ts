@@ -1,7 +1,3 @@
-import {
-  runningOn,
-  targetStatesOf,
-} from '../execution/lifecycle/targetReports';
 import { currentSets } from '../versions/sets';
 import { hasPassed, isRunOf, isRunOver, rerunOf } from '../execution/lifecycle';
 import {
@@ -11,6 +7,7 @@ import {
   Promotion,
   StageRun,
 } from '../model';
+import { hasApplied, targetStatesOf } from '../serving';
 import { withRuns, withTaskUpdates } from './state';
 import { endUnfinished } from './tasks';
 
@@ -46,10 +43,9 @@ export function withRedeployment<S extends PipelineSnapshot>(
   const isRedeployed = isRepeat && steps.change !== undefined;
   // A deployment that has only started, or has failed, is no repair. A target that
   // was added since the run has not reported at all.
-  const isLost = ({ freight, origin }: CurrentFreight) =>
-    targetStatesOf(stage, targets).filter(
-      state => runningOn(state, origin) === freight,
-    ).length < Math.min(stage.requiredTargets, stage.targets.length);
+  const isLost = ({ freight }: CurrentFreight) =>
+    targetStatesOf(stage, targets).filter(state => hasApplied(state, freight))
+      .length < Math.min(stage.requiredTargets, stage.targets.length);
   const entries = sets
     .filter(set =>
       set.some(

@@ -1,4 +1,3 @@
-import { effectiveReport } from '../execution/lifecycle/targetReports';
 import type {
   CurrentFreight,
   PipelineSnapshot,
@@ -6,6 +5,7 @@ import type {
   TargetState,
 } from '../model';
 import { isRunOf } from '../execution/lifecycle/isRunOf';
+import { hasApplied, reportAbout } from '../serving';
 
 /*
  * Each member of a set has its own run, so that queries about freight can
@@ -56,9 +56,11 @@ export function targetsOfSet(
   }
   return targets.flatMap(state => {
     const reports = set
-      .flatMap(entry => effectiveReport(state, entry.freight) ?? [])
+      .flatMap(entry => reportAbout(state, entry.freight) ?? [])
       .sort((a, b) => b.receivedAt.localeCompare(a.receivedAt));
-    const succeeded = reports.filter(({ phase }) => phase === 'Succeeded');
+    const succeeded = reports.filter(
+      it => it.phase === 'Succeeded' && hasApplied(state, it.freight!),
+    );
     const deciding =
       succeeded.length === set.length
         ? succeeded[0]
@@ -67,6 +69,6 @@ export function targetsOfSet(
       return { ...deciding, stage: state.stage, target: state.target, freight };
     }
     // A target that has only a part of the set must not count as deployed.
-    return effectiveReport(state, freight) ? [] : state;
+    return reportAbout(state, freight) ? [] : state;
   });
 }

@@ -1,15 +1,14 @@
 import { failedState } from '../execution/lifecycle/release';
-import {
-  targetStatesOf,
-  withoutDrift,
-} from '../execution/lifecycle/targetReports';
+import { withoutDrift } from '../execution/lifecycle/targetReports';
 import { isReplacedOutside } from '../rules/desired';
 import { displayVersion, versionIn } from '../versions';
 import { currentSets, timelineMembers } from '../versions/sets';
 import {
+  assessPods,
   hasPassed,
   isUnfinished,
   isVerifiedIn,
+  PodEvidence,
   promotionOfRun,
   TASK_PHASES,
   tasksOf,
@@ -41,11 +40,13 @@ import {
   planLateVerification,
 } from './environmentVerification';
 import { isRunOf } from '../execution/lifecycle/isRunOf';
+import { readServing, readVersionFacts, targetStatesOf } from '../serving';
 import { hasReachedEnvironment } from './reachedEnvironment';
 import { RunProgress, advanceRun } from './advanceRun';
 import { leadingRun, runIds, targetsOfSet } from './runsTogether';
 import { endUnfinished } from './tasks';
 import { isPromotedTo } from './deployments';
+import { trackFirstRun } from './proof';
 
 /**
  * Updates the runs of all stages: starts runs for new freight, supersedes older
@@ -144,8 +145,13 @@ function planSet(
       stored[n] ?? startRun(context, entry, ids[fresh.indexOf(entry)], set),
   );
   const lead = leadingRun({ runs, current: set }, runs[0]);
+  const pods = assessPods(
+    readServing(readVersionFacts(context.snapshot, stage)),
+    set,
+  );
   const progress = advanceRun(context, {
     stage,
+    pods,
     targets: targetsOfSet(targets, set, lead),
     run: resume(context, lead),
     healthChecks: set[runs.indexOf(lead)].healthChecks,
@@ -158,11 +164,15 @@ function planSet(
   // failed.
   const members = [lead, ...runs.filter(run => run !== lead)];
   set.forEach((entry, n) => {
-    const run = { ...progress.run, id: runs[n].id, freight: entry.freight };
+    const run = trackFirstRun(
+      context.snapshot,
+      { ...progress.run, id: runs[n].id, freight: entry.freight },
+      pods,
+    );
     if (JSON.stringify(stored[n]) !== JSON.stringify(run)) {
       changes.runs.push(run);
     }
-    verify(context, entry, { ...progress, run }, changes);
+    verify(context, entry, { ...progress, run, pods }, changes);
     changes.verified.push(
       ...planLateVerification(context, entry, {
         stage,
@@ -211,6 +221,7 @@ function startRun(
       status && isVerifiedIn(status, stage) && index.newestRun(stage, freight);
     return (earlier && verificationFailedAt(earlier)) || [];
   });
+  const { recovery } = index.newestRun(entry.stage, entry.freight) ?? {};
   return {
     id,
     stage: entry.stage,
@@ -225,6 +236,9 @@ function startRun(
     startedAt: entry.since,
     ...(lastFailedAt && { lastFailedAt }),
     ...(redeployment && { redeployment }),
+    ...(recovery && {
+      recovery: { ...recovery, rolledOutSince: undefined },
+    }),
     ...(environment !== undefined && { environment }),
   };
 }
@@ -326,7 +340,7 @@ function superseded(
 function verify(
   { snapshot, now }: PassContext,
   { stage, freight: id, external }: CurrentFreight,
-  { run, verifiedAt }: RunProgress,
+  { run, verifiedAt, pods }: RunProgress & { pods: PodEvidence },
   changes: PassChanges,
 ) {
   const freight = snapshot.freight.find(f => f.id === id);
@@ -355,6 +369,7 @@ function verify(
       at: verifiedAt,
       ...(environment !== undefined && { environment, deployed }),
       ...(external && { external: true }),
+      ...(pods.isUnproven && { unproven: true }),
     });
   } else if (run.round === 1) {
     return;

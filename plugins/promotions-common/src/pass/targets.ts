@@ -15,10 +15,11 @@ import {
 import { resolveReport } from './deployments/resolveReport';
 import { awaitsRetry } from './deployments/unresolved';
 import { hasPassed, isRunOf } from '../execution/lifecycle';
-import { reportAbout, withReport } from '../execution/lifecycle/targetReports';
+import { withReport } from '../execution/lifecycle/targetReports';
 import { commitOf, versionIn } from '../versions';
 import { ENGINE_ACTOR, PipelineSnapshot, Stage, TargetState } from '../model';
 import { compareInstants } from '../lib/time/instant';
+import { reportAbout } from '../serving';
 import { noChanges, PassChanges } from './changes';
 import { PassContext } from './context';
 

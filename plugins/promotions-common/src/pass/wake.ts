@@ -1,6 +1,7 @@
 import { stepApprovals } from '../rules/decision';
 import { isAbsentComponent } from '../rules/gates/dependency';
 import {
+  findRecoveryEnd,
   isUnfinished,
   reportDeadline,
   tasksOf,
@@ -80,6 +81,7 @@ export function nextWake(
     ),
     ...timeouts(context),
     ...reportDeadlines(context),
+    ...context.snapshot.runs.flatMap(run => findRecoveryEnd(run) ?? []),
     ...gracePeriodEnds(context),
     ...historyInstants(context),
     ...newFailureInstants(context),

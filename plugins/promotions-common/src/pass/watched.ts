@@ -2,7 +2,7 @@ import { assessAvailability } from '../rules/availability/assess';
 import { isArtifactWait } from '../rules/availability/missingArtifacts';
 import { suggestFreight } from '../rules/candidate';
 import { findHold, whyNotAutomatic } from '../rules/candidate/automation';
-import { whyManualOnly } from '../rules/candidate/automation';
+import { whyPolicySkips } from '../rules/candidate/unproven';
 import { isSuspect } from '../rules/objections';
 import { nextTogether } from '../rules/candidate/together';
 import { decideTogether, memberDecisions } from '../rules/decision';
@@ -131,7 +131,7 @@ function watchNextSet(
   }
   const by = policyActor(own(snapshot.autoPromotion, stage.name)?.policy);
   const members = nextTogether(snapshot, stage);
-  if (members.some(member => whyManualOnly(snapshot, stage, member))) {
+  if (members.some(member => whyPolicySkips(snapshot, stage, member))) {
     return [];
   }
   return watchSet(context, stage, members, by)
@@ -234,7 +234,7 @@ function movingFreight(
   const current = index.currentFreight(stage.name, origin);
   const trusted = requested.filter(
     freight =>
-      !whyManualOnly(snapshot, stage, freight) &&
+      !whyPolicySkips(snapshot, stage, freight) &&
       !isSuspect('policy', snapshot, stage, freight),
   );
   if (request.sources.selection === 'MatchUpstream') {

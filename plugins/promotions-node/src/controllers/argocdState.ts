@@ -188,12 +188,18 @@ function operationPhase(facts: ArgoCdFacts) {
   const compared = comparedRevisions(facts);
   const isReverted =
     sync === 'Synced' &&
+    // A sync through the API can take a commit that no comparison has seen yet.
+    !isComparedBeforeEnd(facts) &&
     compared.length > 0 &&
     !isDeepStrictEqual(compared, syncedRevisions(facts)) &&
     !results?.some(
       item => item.hookType === 'PostSync' && isFailure(item.hookPhase),
     );
   return isReverted ? undefined : 'Failed';
+}
+
+function isComparedBeforeEnd({ reconciledAt, finishedAt }: ArgoCdFacts) {
+  return Boolean(reconciledAt && finishedAt && reconciledAt <= finishedAt);
 }
 
 /** Names a closed sync window. The status remains that of the running revision. */

@@ -74,6 +74,10 @@ export function listStillGiven(
   });
 }
 
+export function isLongRunning(kind = ''): boolean {
+  return WORKLOAD.test(kind);
+}
+
 /** Lists the long-running workloads that git has, or else the scheduled ones. */
 export function listVersionedWorkloads(facts: ArgoCdFacts) {
   const leftovers = leftoverWorkloads(facts);

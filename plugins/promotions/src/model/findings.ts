@@ -21,6 +21,7 @@ const BUTTONS = {
   redeploy: 'again',
   verifyAdopted: 'again',
   promoteAgain: 'again',
+  promoteServing: 'again',
   verifyAgain: 'verifyAgain',
   rerunTasks: 'rerunTasks',
   retry: 'retry',
@@ -63,7 +64,11 @@ export function buttonActions(stage: BoardStage): ButtonAction[] {
 
 /** Returns the text of a finding's first action, unless a button says as much. */
 export function adviceBesideButtons(finding: Finding): string | undefined {
-  const kind = finding.actions.at(0)?.kind ?? '';
+  const { kind = '', text } = finding.actions.at(0) ?? {};
+  // Failing pods notify nobody yet, but a reader can already find their cause.
+  if (kind === 'checkPods') {
+    return text;
+  }
   return !Object.hasOwn(BUTTONS, kind) ||
     [
       'redeploy',

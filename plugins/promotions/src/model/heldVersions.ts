@@ -21,6 +21,14 @@ export function heldText(
   );
 }
 
+/** Names one freight, or an unmatched value. */
+export function nameVersion(
+  { freight, value = '' }: { freight?: string; value?: string },
+  nameOf: (freight: string) => string,
+): string {
+  return freight ? nameOf(freight) : shortValue(value);
+}
+
 /** Shortens the commit hashes and digests in an unmatched value. */
 export function shortValue(value: string): string {
   return value.replace(/\b([0-9a-f]{12})[0-9a-f]{28,52}\b/g, '$1');

@@ -7,6 +7,7 @@ export const canaryTexts = {
     step: 'Step {{step}} of {{steps}}',
     traffic: 'Traffic to the new revision of {{name}}',
     share: '{{percent}}%',
+    pods: 'Pods in {{stage}}',
     changed: 'New settings',
     previous: 'Previous settings',
     more: '{{number}} more in the details',

@@ -184,6 +184,7 @@ export const fleetTexts = {
       steps: 'failed step',
     },
     gracePeriod: 'Rollback grace period: {{duration}}',
+    allowsIdleUpstream: 'Also promotes versions that have not run yet',
     overwrites: 'Automation overwrites changes made outside Promotions',
     rollsBackNot: 'Automatic rollback is off',
     gates: 'Mandatory requirements',

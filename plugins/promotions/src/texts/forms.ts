@@ -93,6 +93,8 @@ export const formTexts = {
     gracePeriod: 'Grace period',
     gracePeriodHelp:
       'How long a failure must last before the rollback, such as 5m. Defaults to 1m.',
+    allowIdleUpstream:
+      'Promote versions that have not run yet because earlier stages are scaled to zero',
     overwrite: 'Overwrite changes made outside Promotions instead of pausing',
     noEffect: 'Set automatic promotion or rollback, or add a requirement.',
     positionHelp:

@@ -149,6 +149,7 @@ export const stageTexts = {
     rules: 'Freezes and automation',
     help: 'Help',
     noHelp: 'This version of the manual does not explain {{label}}.',
+    checks: 'Checks',
     checksOf: 'Checks of {{freight}}',
     status: { True: 'Yes', False: 'No', Progressing: 'In progress' },
     conditions: 'Conditions',

@@ -50,7 +50,7 @@ export async function checkStatus(comparison: Comparison) {
     if (expected.says) {
       comparison.match(subject, row, expected.says);
     }
-    const isUnconfirmed = /no running image confirms/i.test(row);
+    const isUnconfirmed = /no running image confirms|scaled to zero/i.test(row);
     comparison.equal(`${subject} is unconfirmed`, isUnconfirmed, !hasPods);
   }
 }

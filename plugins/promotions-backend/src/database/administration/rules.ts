@@ -28,6 +28,7 @@ export const policies = new RuleTable<Policy>({
     description: text('description'),
     autoPromotion: flag('auto_promotion'),
     maxAutoChange: text('max_auto_change'),
+    allowIdleUpstream: flag('allow_idle_upstream'),
     autoRollback: flag('auto_rollback'),
     rollbackOn: json('rollback_on'),
     rollbackGracePeriod: number('rollback_grace_ms'),

@@ -30,6 +30,7 @@ export async function readVersionRecords(
   };
   const stays = await read(tx('stays').whereRaw('is_current'));
   const targets = await read(tx('target_states'));
+  const observed = await read(tx('conditions').whereNotNull('workloads'));
   const desired = await read(tx('desired_states'));
   const runs = await read(tx('stage_runs').whereRaw("state = 'Progressing'"));
   const records = (await readDeclared(tx, ids)).map(({ id, pipeline }) => ({
@@ -37,6 +38,7 @@ export async function readVersionRecords(
     pipeline,
     current: toCurrent(stays(id)),
     targets: TABLES.targets.fromRows(targets(id)),
+    conditions: TABLES.conditions.fromRows(observed(id)),
     desiredStates: TABLES.desiredStates.fromRows(desired(id)),
     openRuns: TABLES.runs.fromRows(runs(id)),
   }));
@@ -61,6 +63,6 @@ export function listHeldFreight({
     ...[...current, ...desiredStates].flatMap(it => it.freight),
     ...targets
       .flatMap(allReports)
-      .flatMap(it => it.running ?? it.freight ?? []),
+      .flatMap(it => [it.running ?? [], it.freight ?? []].flat()),
   ];
 }

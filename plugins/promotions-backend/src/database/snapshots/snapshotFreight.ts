@@ -7,6 +7,7 @@ import {
   allReports,
   FreightNeed,
   isControlFlow,
+  listUnsettledImages,
   mainOrigins,
   rolledBackBy,
   SnapshotGaps,
@@ -74,6 +75,7 @@ export async function selectFreight(
     ...(need.revisions ?? []),
     ...state.events.map(({ revision }) => revision),
     ...state.targets.flatMap(it => (it.freight ? [] : it.revision)),
+    ...listUnsettledImages(state.conditions),
   ];
   const found = [
     ...recentFreight(tx, id, origins, recent),

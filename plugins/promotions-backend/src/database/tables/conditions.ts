@@ -19,6 +19,7 @@ export const conditions = new Table<Condition>({
     message: text('message'),
     lastKnownStatus: text('last_known_status'),
     diagnosis: json('diagnosis'),
+    workloads: json('workloads'),
     healthyUntil: instant('healthy_until'),
     downSince: instant('down_since'),
     unhealthySince: instant('unhealthy_since'),

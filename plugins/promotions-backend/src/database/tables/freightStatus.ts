@@ -37,6 +37,7 @@ export const verifications = new Table<
     environment: text('environment'),
     deployed: flag('deployed'),
     external: flag('external'),
+    unproven: flag('unproven'),
   },
 });
 

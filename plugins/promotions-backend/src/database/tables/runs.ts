@@ -22,6 +22,7 @@ export const runs = new Table<StageRun>({
     lastFailedAt: instant('last_failed_at'),
     verifyingSince: instant('verifying_since'),
     redeployment: json('redeployment'),
+    recovery: json('recovery'),
     abortedBy: text('aborted_by'),
     environment: text('environment'),
     progress: json('progress'),

@@ -29,6 +29,7 @@ export const targets = new Table<TargetState>({
     message: text('message'),
     sender: text('sender'),
     reports: json('reports'),
+    firstSighting: flag('first_sighting'),
     changes: json('changes'),
   },
 });

@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   allReports,
-  mayStillRun,
+  hasDeployedUnknown,
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
@@ -227,7 +227,7 @@ function toReported(row: Row): StoredPlace[] {
   const { stage, target } = state;
   const pipelineId = String(row.pipeline_id);
   return allReports(state).flatMap(({ freight, at: since }) =>
-    freight && mayStillRun(state, freight)
+    freight && !hasDeployedUnknown(state)
       ? { pipelineId, freight, stage, target, state: 'reported', since }
       : [],
   );

@@ -44,6 +44,10 @@ export function summarizePolicy(policy: Policy): string {
     ...(policy.maxAutoChange
       ? [`largest automatic change: ${policy.maxAutoChange}`]
       : []),
+    ...describeSwitch(
+      'promoting versions that have not run',
+      policy.autoPromotion ? policy.allowIdleUpstream : undefined,
+    ),
     ...describeSwitch('automatic rollback', policy.autoRollback),
     ...(policy.autoRollback && policy.rollbackOn
       ? [`rolls back on: ${policy.rollbackOn.join(', ')}`]

@@ -6,8 +6,8 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  actualVersionIn,
   decideStepApproval,
+  readGiven,
   replacedVersion,
   setForApprovers,
   stageGates,
@@ -279,12 +279,12 @@ function releaseContents(
   InboxItem,
   'freight' | 'replaces' | 'replacesValue' | 'unchanged' | 'with'
 > {
-  const actual = actualVersionIn(snapshot, stage);
+  const given = readGiven(snapshot, stage);
   const [own, ...others] = [
     freight,
     ...otherMembers(snapshot, set, freight.id),
   ].map(member => {
-    const replaced = replacedVersion(actual, member, snapshot.freight);
+    const replaced = replacedVersion(given, member, snapshot.freight);
     const unchanged = replaced?.id === member.id || undefined;
     return {
       freight: withoutStatus(member),
@@ -294,7 +294,7 @@ function releaseContents(
   });
   return {
     ...own,
-    ...(!own.replaces && { replacesValue: actual?.value }),
+    ...(!own.replaces && { replacesValue: given.value }),
     ...(others.length > 0 && { with: others }),
   };
 }

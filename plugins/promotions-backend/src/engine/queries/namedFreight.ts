@@ -2,7 +2,10 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  memberDecisions,
+  TargetVersions,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 
 /**
  * Returns the freight that the stages refer to but the page omits, so that
@@ -24,6 +27,8 @@ function idsOf(stage: BoardStage): Array<string | undefined> {
     ...stage.current.map(current => current.freight),
     ...stage.targets.flatMap(({ state }) => [state?.freight, state?.running]),
     ...stage.targets.flatMap(({ facts }) => facts?.running?.freight ?? []),
+    ...(stage.serving?.facts ?? []).flatMap(listNamedFreight),
+    ...(stage.serving?.pods ?? []).map(({ freight }) => freight),
     ...(stage.desired ?? []).flatMap(({ freight }) => freight),
     ...promotions.flatMap(promotion => promotion?.freight ?? []),
     ...promotions.flatMap(promotion => promotion?.rollback?.from ?? []),
@@ -35,4 +40,8 @@ function idsOf(stage: BoardStage): Array<string | undefined> {
       .map(({ freight }) => freight),
     ...(stage.failures ?? []).map(failure => failure.freight),
   ];
+}
+
+function listNamedFreight({ given, inGit, incoming }: TargetVersions) {
+  return [given?.freight, inGit?.freight, incoming?.freight].flat();
 }

@@ -5,11 +5,12 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  actualVersionIn,
   apiLimits,
   fleetEnvironment,
   isControlFlow,
   overwrittenFreight,
+  readVersionFacts,
+  toServingView,
   versionIn,
   VersionSearch,
   versionsIn,
@@ -132,8 +133,8 @@ async function toHit(
     .filter(stage => !isControlFlow(stage))
     .filter(stage => stage.freight.some(it => it.origin === origin))
     .map(stage => {
-      const actual = actualVersionIn(snapshot, stage);
-      const held = actual?.targets ?? [actual];
+      const serving = toServingView(readVersionFacts(snapshot, stage));
+      const held = serving?.targets ?? [serving];
       const targets = held.map(it => ({
         id: it && relevantOf(stage, it.freight),
         value: it?.value,

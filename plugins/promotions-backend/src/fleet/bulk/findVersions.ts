@@ -7,12 +7,12 @@ import {
   VersionQuery,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  actualVersionIn,
   fleetEnvironment,
   freightVersions,
   isControlFlow,
   isRunOf,
-  overwrittenFreight,
+  readServing,
+  readVersionFacts,
   VersionSearch,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Caller } from '../../permissions/Caller';
@@ -112,19 +112,18 @@ function presentIn(
     const since = current.find(it => it.freight === freight)?.since;
     return { pipelineId: source.id, stage: stage.name, freight, state, since };
   };
-  const running = actualVersionIn(source, stage)?.freight ?? [];
+  const facts = readVersionFacts(source, stage);
+  const { overwritten } = facts;
   const isDeploying =
     inStage(source.openRuns).some(run =>
       current.some(it => isRunOf(run, it)),
     ) && !inStage(source.targets).some(it => it.drift && it.expected);
-  const overwritten = overwrittenFreight(stage, current, id =>
-    source.freight.find(item => item.id === id),
-  );
+
   const arriving = current.filter(
     it => isDeploying && !overwritten.includes(it.freight),
   );
   return [
-    ...running.map(id => place(id, 'runs')),
+    ...readServing(facts).freight.map(id => place(id, 'runs')),
     ...arriving.map(({ freight }) => place(freight, 'arrives')),
     ...inStage(stored).filter(
       it => it.state !== 'reported' || !overwritten.includes(it.freight),

@@ -1,10 +1,11 @@
 import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import {
-  actualVersionIn,
   describeExternal,
   isReplacedOutside,
   memberDecisions,
-  reportAbout,
+  readGiven,
+  readServing,
+  readVersionFacts,
   suggestRollback,
   versionIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -25,7 +26,7 @@ export function proposeRemoval(
 ): Proposal[] {
   const { snapshot } = context;
   const stage = context.stage.name;
-  const actual = actualVersionIn(snapshot, context.stage)?.freight ?? [];
+  const given = readGiven(snapshot, context.stage).freight;
   const offered = new Set<string>();
   return snapshot.freight.flatMap((freight): Proposal[] => {
     const { id } = freight;
@@ -34,11 +35,11 @@ export function proposeRemoval(
       it =>
         it.stage === stage &&
         it.freight === id &&
-        !(isReplacedOutside(snapshot, it) && !actual.includes(id)),
+        !(isReplacedOutside(snapshot, it) && !given.includes(id)),
     );
     const message = isPromoted
       ? 'No earlier good version in this stage is unaffected. Promote a fixed version.'
-      : whyStillPresent(context, id, actual);
+      : whyStillPresent(context, id, given);
     if (!message || !isBad(freight)) {
       return [];
     }
@@ -67,22 +68,21 @@ export function proposeRemoval(
 function whyStillPresent(
   context: StageContext,
   id: string,
-  actual: string[],
+  given: string[],
 ): string | undefined {
   const { snapshot, stage } = context;
   if (freightOfPromotions(context, 'Running').includes(id)) {
     return 'A promotion of this version is running. Abort it, or roll back after it finishes.';
   }
-  const targets = snapshot.targets
-    .filter(it => it.stage === stage.name && reportAbout(it, id))
-    .map(it => it.target)
-    .filter(target => stage.targets.some(({ name }) => name === target));
+  const targets = readServing(readVersionFacts(snapshot, stage)).facts.flatMap(
+    ({ target, report }) => (report?.freight === id ? target! : []),
+  );
   if (targets.length > 0) {
     return `Not the promoted version of this stage, but last reported by ${targets.join(
       ', ',
     )}. Check the deployment there.`;
   }
-  if (actual.includes(id)) {
+  if (given.includes(id)) {
     return 'The stage runs this version, although it is not the promoted one. Promote another version.';
   }
   return freightOfPromotions(context, 'Pending').includes(id)

@@ -1,23 +1,40 @@
 import { FleetStage, Rank } from '../../database/fleet/types';
 
-/** Returns the versions of a stage, with how far they lag what `others` run. */
+/**
+ * Returns the versions of a stage, with how far they lag `others`. The released
+ * fields are measured against what was applied there, and `serving` against what serves.
+ */
 export function withBehind(
-  { current, actual }: FleetStage,
+  { current, serving, actual }: FleetStage,
   others: FleetStage[],
 ) {
-  const running = others.flatMap(it => it.actual?.ranks ?? it.current);
-  const behind = (own: Rank) =>
-    running
-      .filter(({ origin }) => origin === own.origin)
-      .reduce((max, other) => Math.max(max, own.newer - other.newer), 0);
+  const behind = (own: Rank[], field: 'serving' | 'actual') =>
+    Math.max(
+      0,
+      ...others
+        .flatMap(it => it[field]?.ranks ?? it.current)
+        .flatMap(other =>
+          own
+            .filter(it => it.origin === other.origin)
+            .map(it => it.newer - other.newer),
+        ),
+    );
+  const servingBehind = behind(serving?.ranks ?? current, 'serving');
+  const isImplied = !serving && servingBehind === behind(current, 'actual');
   return {
     current: current.map(({ newer, ...own }) => ({
       ...own,
-      behind: behind({ origin: own.origin, newer }),
+      behind: behind([{ origin: own.origin, newer }], 'actual'),
     })),
+    serving: isImplied
+      ? undefined
+      : {
+          version: serving?.version ?? current.map(it => it.version).join(', '),
+          behind: servingBehind,
+        },
     actual: actual && {
       version: actual.version,
-      behind: Math.max(0, ...actual.ranks.map(behind)),
+      behind: behind(actual.ranks, 'actual'),
     },
   };
 }

@@ -5,17 +5,19 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  actualVersionIn,
   CompleteSnapshot,
   draftFindings,
   heldName,
+  HeldVersions,
   holdsExactly,
   isLiveRequest,
   matrixFields,
   needsListing,
+  projectActual,
   rolledBackBy,
   rulesForEntity,
   stageFacts,
+  toServingView,
   unpromotedInGit,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { documentErrorsText } from '../../integrations/notifications/texts';
@@ -32,7 +34,7 @@ import { normalizeText, facetsOf } from './facets';
 import { createSuggestionProjector } from './suggestion';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 20;
+export const PROJECTION_VERSION = 21;
 
 /** A list shows one line of a finding's cause. */
 const MAX_CAUSE_LENGTH = 200;
@@ -153,8 +155,17 @@ function projectStage(
   const replaced =
     fields.rolledBack && lastSuccess ? rolledBackBy(lastSuccess) : [];
   const inGit = unpromotedInGit(facts);
-  const actual = actualVersionIn(source, stage);
   const promoted = current.map(({ freight }) => freight);
+  const [serving, actual] = [toServingView(facts), projectActual(facts)];
+  const differs = (held?: HeldVersions) =>
+    held && !holdsExactly(held, promoted);
+  const rank = (held?: HeldVersions) =>
+    held && {
+      version: heldName(source, held),
+      ranks: source.freight
+        .filter(({ id }) => held.freight.includes(id))
+        .map(({ id, origin }) => ({ origin, newer: ranks.get(id) ?? 0 })),
+    };
   const suspended = facts.queue
     .filter(it => !isLiveRequest(it))
     .flatMap(({ freight }) => freight);
@@ -204,15 +215,9 @@ function projectStage(
           newer: ranks.get(freight) ?? 0,
         })),
     ),
-    ...(actual &&
-      !holdsExactly(actual, promoted) && {
-        actual: {
-          version: heldName(source, actual),
-          ranks: source.freight
-            .filter(({ id }) => actual.freight.includes(id))
-            .map(({ id, origin }) => ({ origin, newer: ranks.get(id) ?? 0 })),
-        },
-      }),
+    // A client falls back to `actual`, which is all that an earlier backend sends.
+    ...((differs(serving) || differs(actual)) && { serving: rank(serving) }),
+    ...(differs(actual) && { actual: rank(actual) }),
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
     waiting: named(waiting),

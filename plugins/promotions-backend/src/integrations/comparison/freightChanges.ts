@@ -4,9 +4,9 @@ import {
   FreightChanges,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  actualVersionIn,
   declaredOrigin,
   findRolledBackBetween,
+  readGiven,
   replacedVersion,
   snapshotIndex,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -56,9 +56,9 @@ export async function freightChanges(
   });
   const stage = findStage(snapshot, query.stage);
   const after = findFreight(snapshot, query.freight);
-  const actual = actualVersionIn(snapshot, stage);
-  const before = replacedVersion(actual, after, snapshot.freight);
-  const fromValue = actual?.value;
+  const given = readGiven(snapshot, stage);
+  const before = replacedVersion(given, after, snapshot.freight);
+  const fromValue = given.value;
   const rolledBack = findRolledBackBetween(
     snapshotIndex(snapshot),
     stage,

@@ -272,11 +272,13 @@ export class ObservedDeployments {
       return undefined;
     }
     // Only the pipeline's other versions could explain these images.
-    const [{ imageMatch, expected }] = selected;
+    const [{ revision, imageMatch, expected }] = selected;
+    // An external stage expects no version, so only the revision shows that an image has replaced it.
+    const isReplaced = expected || deployment.images?.includes(revision);
     if (
       deployment.images &&
       imageMatch &&
-      !expected &&
+      !isReplaced &&
       (await isRepeat({ ...deployment, images: undefined, imageMatch }))
     ) {
       return undefined;

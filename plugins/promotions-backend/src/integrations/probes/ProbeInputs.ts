@@ -5,7 +5,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   conditionVersion,
-  desiredVersions,
+  listPromoted,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isOver } from '../../engine/healthChecks';
 import {
@@ -151,7 +151,7 @@ export class ProbeInputs {
         reachedBy: this.#reachedBy(cached, isTemplate ? name : undefined),
         stage: described,
         target: stage.targets.find(target => target.name === watch.target),
-        freight: desiredVersions(versions, stage).flatMap(
+        freight: listPromoted(versions, stage).flatMap(
           entry =>
             versions.freight.find(({ id }) => id === entry.freight) ?? [],
         ),

@@ -17,6 +17,7 @@ import {
   WatchedCondition,
 } from '@promotions/backstage-plugin-promotions-node';
 import { pickSet } from '@promotions/backstage-plugin-promotions-node/engine';
+import { isDeepStrictEqual } from 'node:util';
 import { Observation } from '../../database/Store';
 import { QueryContext, querySource } from '../sources/querySource';
 import { StageWatch } from '../../database/conditions/stageWatches';
@@ -122,7 +123,7 @@ export async function probeOnce(
   }
   const condition = toCondition(outcome.report);
   if (outcome.report.provisional) {
-    const { status, observedAt, expiresAt } = condition;
+    const { status, observedAt, expiresAt, workloads } = condition;
     await write(stored => {
       if (status === 'False') {
         if (stored?.status !== status) {
@@ -135,7 +136,13 @@ export async function probeOnce(
           : stored.diagnosis;
         return { ...stored, diagnosis, observedAt, expiresAt };
       }
-      return (stored?.expiresAt ?? '') > observedAt ? undefined : condition;
+      if (!stored || (stored.expiresAt ?? '') <= observedAt) {
+        return condition;
+      }
+      // Pods change during a long sync, although its health is not decided yet.
+      return hasOtherWorkloads(stored, workloads)
+        ? { ...stored, workloads }
+        : undefined;
     });
     return { hasResponded: true };
   }
@@ -162,6 +169,7 @@ export async function peek(
   probe: Probe,
   input: ProbeInput,
   watched: WatchedCondition,
+  stored: Condition,
 ): Promise<Condition | 'provisional' | undefined> {
   const result = await request(context, probe, input, watched);
   const { queriedAt, outcome } = result;
@@ -171,9 +179,14 @@ export async function peek(
   ) {
     return undefined;
   }
-  return outcome.report.provisional
+  const { provisional, workloads } = outcome.report;
+  return provisional && !hasOtherWorkloads(stored, workloads)
     ? 'provisional'
     : conditionOf(probe, outcome.report, { queriedAt, version: input.version });
+}
+
+function hasOtherWorkloads(stored: Condition, seen: Condition['workloads']) {
+  return seen !== undefined && !isDeepStrictEqual(seen, stored.workloads);
 }
 
 /** Whether a result says only that the target still runs its stored version. */
@@ -298,9 +311,10 @@ async function request(
 
 function conditionOf(
   { stage, watch, askedBy }: Probe,
-  { status, reason, message, lastKnownStatus, url, diagnosis }: ProbeResult,
+  result: ProbeResult,
   { queriedAt, version }: { queriedAt: Date; version: string | undefined },
 ): Condition {
+  const { status, reason, message, lastKnownStatus, url, diagnosis } = result;
   const at = queriedAt.toISOString();
   const { changes, leftovers, sourceError, notApplied, unchecked } =
     diagnosis ?? {};
@@ -321,6 +335,7 @@ function conditionOf(
     message,
     lastKnownStatus,
     diagnosis: status === 'True' ? whileTrue : diagnosis,
+    workloads: result.workloads,
     url,
     source: `${askedBy}:${watch.uses}`,
     observedAt: at,

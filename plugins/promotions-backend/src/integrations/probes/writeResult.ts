@@ -175,6 +175,7 @@ function isWorthWriting(
     stored.message !== condition.message ||
     stored.url !== condition.url ||
     !isDeepStrictEqual(stored.diagnosis, condition.diagnosis) ||
+    !isDeepStrictEqual(stored.workloads, condition.workloads) ||
     (stored.expiresAt === undefined) !== (condition.expiresAt === undefined) ||
     age >= Math.min(REFRESH_MS, watch.ttl / 3) ||
     isAwaited(snapshot, condition)

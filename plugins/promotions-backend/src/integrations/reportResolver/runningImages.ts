@@ -6,20 +6,19 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareFreight,
-  compareReference,
-  versionScorer,
   desiredStatesOf,
   fullImageName,
-  imagesIn,
+  ImageComparer,
+  listImageComparers,
   PipelineSnapshot,
-  ReferenceMatch,
   reportAbout,
   reportExpecting,
   requestFor,
   requireFreight,
-  snapshotIndex,
   selectsVersion,
+  snapshotIndex,
   splitImage,
+  versionScorer,
   withoutScheme,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { SeenDeployment } from '@promotions/backstage-plugin-promotions-node';
@@ -44,8 +43,6 @@ const PRECEDENCE: Array<ImageVerdict['kind']> = [
   'confirmed',
   'unconfirmed',
 ];
-
-type Comparer = (image: string) => ReferenceMatch;
 
 export interface Observed {
   snapshot: PipelineSnapshot;
@@ -85,9 +82,9 @@ export function matchImagesExactly(
   { images = [], workloads }: ListedImages,
   versions: Freight[],
 ): 'confirmed' | 'unconfirmed' | 'mixed' | undefined {
-  const snapshot = { ...facts, freight: versions };
+  const known = { freight: versions, desired: desiredStatesOf(facts, stage) };
   const comparers = versions.flatMap(freight =>
-    listComparers(snapshot, stage, freight, { mayBeDerived: false }),
+    listImageComparers(known, freight, { mayBeDerived: false }),
   );
   const all = [...images, ...(workloads?.applied ?? [])];
   if (comparers.some(compare => all.some(it => compare(it) === 'other'))) {
@@ -137,7 +134,7 @@ function subscribedImages({ snapshot, listed }: Observed): string[] {
 function checkImage(
   { snapshot, place, listed: { images = [], workloads }, now }: Observed,
   { id, status }: FreightWithStatus,
-  compare: Comparer,
+  compare: ImageComparer,
 ): ImageVerdict {
   const isOwn = (image: string) => selectsVersion(compare(image));
   const {
@@ -187,6 +184,10 @@ function checkImage(
     return isListed || hasNoPods
       ? { kind: isListed ? 'mixed' : 'unconfirmed' }
       : contradicted;
+  }
+  // It was set in the cluster, and no pod has the version of the last sync any more.
+  if (isListed && !images.includes(other) && !workloads.hasFinishedPods) {
+    return { kind: 'confirmed' };
   }
   // An unapplied commit explains OutOfSync, if the images are as they were.
   const kind = isListed ? 'mixed' : 'unconfirmed';
@@ -248,49 +249,8 @@ export function newestImageFirst({ freight }: PipelineSnapshot) {
 function comparersOf(
   { snapshot, place, listed }: Observed,
   freight: Freight,
-): Comparer[] {
+): ImageComparer[] {
   requireFreight(snapshot, { revisions: listed.images });
-  return listComparers(snapshot, place.stage, freight, { mayBeDerived: true });
-}
-
-function listComparers(
-  snapshot: Pick<PipelineSnapshot, 'desiredStates'> & { freight: Freight[] },
-  stage: string,
-  freight: Freight,
-  { mayBeDerived }: { mayBeDerived: boolean },
-): Comparer[] {
-  const versions = snapshot.freight.filter(it => it.origin === freight.origin);
-  const fields = desiredStatesOf(snapshot, stage)
-    .flatMap(state => state.fields)
-    .filter(({ origin = freight.origin }) => origin === freight.origin);
-  const artifacts = imagesIn([freight]);
-  if (artifacts.length === 0) {
-    // Other freight can stand for an image, if the stage writes it as one.
-    const isImage = fields.some(
-      ({ origin, key = [] }) =>
-        origin && key.some(name => /^images?$/i.test(name)),
-    );
-    const compare: Comparer = image => {
-      const names = versionScorer(image.split('/').at(-1)!);
-      const other = versions.some(names) ? 'other' : 'unrelated';
-      return names(freight) ? 'same' : other;
-    };
-    return isImage ? [compare] : [];
-  }
-  const known = imagesIn(versions);
-  return artifacts.map(artifact => {
-    const names = fields
-      .filter(
-        ({ key }) =>
-          artifacts.length === 1 ||
-          key?.includes(`name=${artifact.repository}`),
-      )
-      .flatMap(({ image }) => image ?? []);
-    return image =>
-      compareReference(splitImage(image), artifact, {
-        known,
-        names,
-        mayBeDerived,
-      });
-  });
+  const desired = desiredStatesOf(snapshot, place.stage);
+  return listImageComparers({ freight: snapshot.freight, desired }, freight);
 }

@@ -185,6 +185,7 @@ const MAX_TEXT_LENGTH = 2_000;
 const MAX_NAME_LENGTH = 300;
 const MAX_COMMITS = 10;
 const MAX_CANARIES = 100;
+const MAX_WORKLOADS = 500;
 
 function textFields({
   status,
@@ -192,6 +193,7 @@ function textFields({
   message,
   url,
   diagnosis,
+  workloads,
 }: ConditionReport): Omit<ConditionReport, 'left' | 'response'> {
   return {
     status: sanitize(status),
@@ -201,6 +203,11 @@ function textFields({
     }),
     ...(url !== undefined && { url: sanitize(url) }),
     ...(diagnosis !== undefined && { diagnosis: boundedDiagnosis(diagnosis) }),
+    ...(workloads !== undefined && {
+      workloads: conditionFields.workloads
+        .safeParse(workloads)
+        .data?.slice(0, MAX_WORKLOADS),
+    }),
   };
 }
 

@@ -129,7 +129,13 @@ export class ProbeRunner {
       return false;
     }
     const { handle, isLive } = this.#createHandle(key, probe);
-    const condition = await peek(this.context, probe, input, handle);
+    const condition = await peek(
+      this.context,
+      probe,
+      input,
+      handle,
+      settled.condition,
+    );
     const isDue = performance.now() >= settled.renewAt;
     if (!condition || !isLive()) {
       return false;

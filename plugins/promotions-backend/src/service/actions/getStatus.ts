@@ -5,12 +5,13 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   adviceOf,
+  AGREEMENTS,
   AUTOMATION_PAUSED,
   describeDeparture,
   describeExternal,
   findingsOf,
-  listDepartures,
   isRollbackPromotion,
+  listDepartures,
   stageState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { BoardView, freightOf } from './BoardView';
@@ -118,6 +119,19 @@ function stageSchema(z: ActionsZod) {
       .describe(
         'The commits that set the versions of an external stage, if known',
       ),
+    serving: z
+      .object({
+        version: z.string(),
+        source: z
+          .enum(['serving', 'given', 'git', 'promoted'])
+          .describe('Only serving means that its ready pods were seen'),
+        agreement: z.enum(AGREEMENTS),
+        note: text.describe(
+          'The version that has failed, is arriving or is in git',
+        ),
+      })
+      .optional()
+      .describe('What serves in the stage. Absent if unknown'),
     actual: z
       .object({
         version: z.string(),
@@ -128,9 +142,9 @@ function stageSchema(z: ActionsZod) {
           .describe('No running image confirms it'),
       })
       .optional()
-      .describe('What the stage runs. Absent if unknown'),
+      .describe('What the deployment tool has applied. See serving'),
     version: text.describe(
-      'The version that was promoted last, or that another tool deployed last. See actual',
+      'The version that was promoted last, or that another tool deployed last. See serving',
     ),
     desired: z
       .array(

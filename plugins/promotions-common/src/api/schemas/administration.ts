@@ -88,6 +88,11 @@ export const policyRequestFields = {
     .describe(
       'Largest version change that is promoted automatically, relative to the version in the stage. Requires `autoPromotion: true`. Default: any change.',
     ),
+  allowIdleUpstream: flag
+    .optional()
+    .describe(
+      'Whether to promote a version that was verified without pods, and has not run yet. Applies with `autoPromotion: true`. Default: false.',
+    ),
   autoRollback: flag
     .optional()
     .describe(

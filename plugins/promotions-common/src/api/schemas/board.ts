@@ -19,6 +19,7 @@ import {
   originNoteFields,
   overrideSchema,
   promotionSchema,
+  servingSchema,
   stageFailureSchema,
   stageRunSchema,
   stageTaskSchema,
@@ -236,12 +237,19 @@ export const boardStageFields = {
   freezes: z
     .array(freezeSchema)
     .describe('Active and upcoming freezes that apply to the stage.'),
+  serving: servingSchema
+    .optional()
+    .describe(
+      'What serves, and whether git and the last release agree with it. Absent if no version is known.',
+    ),
   actual: actualVersion
     .optional()
-    .describe('What the stage runs. Absent if that is unknown.'),
+    .describe(
+      'What the deployment tool has applied. Absent if that is unknown. See `serving`.',
+    ),
   current: z
     .array(currentFreightSchema)
-    .describe('What Promotions last released here. See `actual`.'),
+    .describe('What Promotions last released here. See `serving`.'),
   overwritten: z
     .array(text)
     .optional()

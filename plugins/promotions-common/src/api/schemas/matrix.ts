@@ -143,10 +143,18 @@ export const matrixStageFields = {
       'Set if the stage has no environment, although it is named like an environment or like a stage in one. The freezes and policies of that environment can miss it.',
     ),
   current: z.array(current).describe('Current freight, one per origin.'),
+  serving: z
+    .object({ version: text, behind: matrixCurrentFields.behind })
+    .optional()
+    .describe(
+      'The headline of the stage. Absent if `current` says the same, and there is no `actual`.',
+    ),
   actual: z
     .object({ version: text, behind: matrixCurrentFields.behind })
     .optional()
-    .describe('What the stage runs, if that is known and is not `current`.'),
+    .describe(
+      'What the deployment tool has applied, if that is known and is not `current`. See `serving`.',
+    ),
   external: z.boolean().optional().describe('Whether another tool deploys it.'),
   final: flag.optional().describe('Set if no later stage deploys.'),
   inGit: text

@@ -1,10 +1,4 @@
 import {
-  effectiveReport,
-  mayStillRun,
-  reportAbout,
-  targetStatesOf,
-} from './targetReports';
-import {
   Condition,
   ConditionWatch,
   Stage,
@@ -12,9 +6,11 @@ import {
   TaskState,
 } from '../../model';
 import { conditionName } from '../../document/checkTypes';
-import { parenthetical } from '../../lib/sentences';
+import { parenthetical, sentence } from '../../lib/sentences';
 import { SYNC_WINDOW_CLOSED } from '../../model/expectedWait';
+import { hasApplied, reportAbout, targetStatesOf } from '../../serving';
 import { healthTypes } from './health';
+import { PodEvidence } from './pods';
 
 /** @public */
 export interface DeployOutcome {
@@ -44,6 +40,8 @@ export function evaluateDeploy(options: {
   conditions: Condition[];
   /** Additional conditions to watch while the freight is in the stage. */
   healthChecks?: ConditionWatch[];
+  /** @internal */
+  pods?: PodEvidence;
 }): DeployOutcome {
   const { stage, freight, alongside = [], healthChecks = [] } = options;
   const deployed = evaluateTargets(options);
@@ -81,7 +79,7 @@ export function whyReplaced(
   targets: TargetState[],
 ): string | undefined {
   const [first] = lostTargets(stage, targets, state =>
-    mayStillRun(state, freight),
+    hasApplied(state, freight),
   );
   return (
     first &&
@@ -118,22 +116,39 @@ export function evaluateTargets(options: {
   targets: TargetState[];
   /** A target whose pull request was closed is not waited for after a failure. */
   conditions?: Condition[];
+  /** @internal */
+  pods?: PodEvidence;
 }): DeployOutcome {
-  const { stage, freight, since, targets: all, conditions = [] } = options;
+  const {
+    stage,
+    freight,
+    since,
+    targets: all,
+    conditions = [],
+    pods,
+  } = options;
   if (stage.targets.length === 0) {
-    return {
-      state: 'Succeeded',
-      message: 'The stage has no targets to wait for.',
-      since,
-    };
+    const waiting = pods?.waiting.get(undefined);
+    return waiting
+      ? { state: 'Progressing', message: sentence(waiting), since }
+      : {
+          state: 'Succeeded',
+          message: 'The stage has no targets to wait for.',
+          since,
+        };
   }
   const reported = targetStatesOf(stage, all).flatMap(state => {
-    const report = effectiveReport(state, freight);
-    return report ? [{ ...report, target: state.target }] : [];
+    const report = reportAbout(state, freight);
+    // An unknown revision ends a success, but does not excuse a failure.
+    return report &&
+      (report.phase !== 'Succeeded' || hasApplied(state, freight))
+      ? [{ ...report, target: state.target }]
+      : [];
   });
-  const succeeded = reported
-    .filter(target => target.phase === 'Succeeded')
-    .sort((a, b) => a.receivedAt.localeCompare(b.receivedAt));
+  const succeeded = selectConfirmed(
+    reported.filter(target => target.phase === 'Succeeded'),
+    pods,
+  ).sort((a, b) => a.receivedAt.localeCompare(b.receivedAt));
   const failed = reported.filter(target => target.phase === 'Failed');
   const required = stage.requiredTargets;
   const count = `${succeeded.length} of ${stage.targets.length} targets`;
@@ -172,6 +187,20 @@ export function evaluateTargets(options: {
     message: `${count} ready (${required} required).`,
     since,
   };
+}
+
+/**
+ * Selects the targets whose pods do not contradict their report. An idle one, such
+ * as a standby region, counts only once another has deployed, or if all are idle.
+ */
+function selectConfirmed<T extends { target: string }>(
+  reported: T[],
+  pods: PodEvidence | undefined,
+): T[] {
+  const all = reported.filter(({ target }) => !pods?.waiting.has(target));
+  return pods?.isAllIdle || all.some(it => !pods?.idle.has(it.target))
+    ? all
+    : [];
 }
 
 interface HealthFacts {

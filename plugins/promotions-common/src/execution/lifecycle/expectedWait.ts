@@ -1,7 +1,7 @@
 import { Condition, Stage, StepRecord, TargetState } from '../../model';
 import { expectedWaitOf } from '../../model/expectedWait';
 import { isOpenPullRequest } from '../steps/pullRequests';
-import { reportAbout } from './targetReports';
+import { listReportedCanaries, reportAbout } from '../../serving';
 
 /**
  * Finds the merge, sync window or paused canary that a deployment waits for.
@@ -30,7 +30,7 @@ export function findExpectedWait(options: {
       const waitingFor = isProposed ? 'person' : expectedWaitOf(reason);
       // The pause of the previous version does not bring this one any closer.
       const isOfOther =
-        condition.diagnosis?.canaries &&
+        listReportedCanaries([condition]).length > 0 &&
         states.length > 0 &&
         !states.some(it => freight.some(id => reportAbout(it, id)));
       return waitingFor && !isOfOther ? { waitingFor, message, target } : [];

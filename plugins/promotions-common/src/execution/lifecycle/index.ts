@@ -3,6 +3,7 @@ export * from './expectedWait';
 export * from './health';
 export * from './isRunOf';
 export * from './phase';
+export * from './pods';
 export * from './redeploy';
 export * from './release';
 export * from './rerun';

@@ -1,9 +1,9 @@
 import { instantName } from '../../lib/sentences';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import { StageRun } from '../../model';
+import { reportAbout } from '../../serving';
 import { DeployOutcome, evaluateDeploy } from './deploy';
 import { hasPassed } from './phase';
-import { effectiveReport } from './targetReports';
 
 /** Longer than the interval at which Argo CD polls git by default. */
 const REPORT_TIMEOUT_MS = 5 * 60_000;
@@ -39,7 +39,7 @@ export function evaluateRunDeploy(
     return redeployment ? { ...outcome, since: now } : outcome;
   }
   const targets = facts.targets.filter(state => {
-    const report = effectiveReport(state, freight);
+    const report = reportAbout(state, freight);
     return (
       !report ||
       report.receivedAt >= redeployment.startedAt ||

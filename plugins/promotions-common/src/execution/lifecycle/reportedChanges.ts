@@ -5,7 +5,7 @@ import {
   TargetState,
 } from '../../model';
 import { commitOf } from '../../versions';
-import { reportAbout } from './targetReports';
+import { reportAbout } from '../../serving';
 
 /**
  * Lists the changes that a target has reported. A report that only repeats the

@@ -1,4 +1,3 @@
-import { reportAbout } from './targetReports';
 import {
   Condition,
   ConditionWatch,
@@ -10,6 +9,7 @@ import {
   TaskDefinition,
   TaskPhase,
 } from '../../model';
+import { reportAbout } from '../../serving';
 import { whyReplaced } from './deploy';
 import { evaluateRunDeploy } from './redeploy';
 import { aggregateRun, hasPassed, PhaseOutcome } from './phase';
@@ -20,6 +20,7 @@ import {
   TASK_PHASES,
   tasksOf,
 } from './tasks';
+import { awaitRecovery, PodEvidence } from './pods';
 
 /**
  * The result of evaluating a run.
@@ -62,6 +63,8 @@ export function evaluateRun(options: {
   /** IDs of the stage's freight of other origins. */
   alongside?: string[];
   tasks: StageTask[];
+  /** @internal */
+  pods?: PodEvidence;
   now: Date;
 }): RunOutcome {
   const { stage } = options;
@@ -75,7 +78,7 @@ export function evaluateRun(options: {
   const now = options.now.toISOString();
   const phases: PhaseOutcome[] = [];
   const messages: RunOutcome['messages'] = {};
-  let { message } = run;
+  let { message, recovery } = run;
   let since: string | undefined;
   let verifiedAt: string | undefined;
   let begins: TaskPhase | undefined;
@@ -83,10 +86,15 @@ export function evaluateRun(options: {
   if (hasPassed(run.deploy)) {
     phases.push({ name: 'deploy', state: run.deploy });
   } else {
-    const deploy = evaluateRunDeploy(run, options, now);
-    if (deploy.state === 'Progressing' && isUndone(run, options.targets)) {
+    const reported = evaluateRunDeploy(run, options, now);
+    if (reported.state === 'Progressing' && isUndone(run, options.targets)) {
       return { run, messages: {} };
     }
+    const { pods } = options;
+    const { deploy, ...rest } = pods
+      ? awaitRecovery(run, reported, pods, now)
+      : { deploy: reported, recovery };
+    recovery = rest.recovery;
     phases.push({ name: 'deploy', state: deploy.state });
     message = deploy.message;
     messages.deploy = message;
@@ -129,7 +137,11 @@ export function evaluateRun(options: {
     verification: ended[1].state,
     promotionTasks: ended[2].state,
     message,
+    recovery,
   };
+  if (!recovery) {
+    delete next.recovery;
+  }
   if (begins === 'verification') {
     next.verifyingSince = now;
   }

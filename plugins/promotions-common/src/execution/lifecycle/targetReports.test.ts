@@ -1,12 +1,8 @@
 import { aRequest, aStage, someFreight } from '../../__testUtils__/builders';
 import { minutesAgo } from '../../__testUtils__/builders';
 import { OriginReport, TargetReport, TargetState } from '../../model';
-import {
-  driftOf,
-  reportAbout,
-  withoutDrift,
-  withReport,
-} from './targetReports';
+import { reportAbout } from '../../serving';
+import { driftOf, withoutDrift, withReport } from './targetReports';
 
 const aReport = (
   freight: string | undefined,

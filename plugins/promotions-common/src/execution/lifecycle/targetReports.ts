@@ -7,123 +7,12 @@ import {
   TargetReport,
   TargetState,
 } from '../../model';
-
-/** Returns the newest report of a target, and its report for each origin. */
-export function allReports<T extends Pick<TargetState, 'reports'>>(
-  target: T,
-): Array<T | OriginReport> {
-  return [target, ...(target.reports ?? [])];
-}
-
-/**
- * Returns the target's current report for the freight, if it has one.
- *
- * @public
- */
-export function reportAbout(
-  target: TargetState,
-  freight: string,
-): TargetReport | undefined {
-  return target.freight === freight
-    ? target
-    : target.reports?.find(report => report.freight === freight);
-}
-
-/**
- * Returns the id of the freight that the target runs, if it is known. A
- * deployment that is in progress or has failed leaves the earlier one running.
- *
- * @param origin - Defaults to the origin of the newest report.
- */
-export function runningOn(
-  target: TargetState,
-  origin?: string,
-): string | undefined {
-  const report = findOriginReport(target, origin);
-  return report && deployedBy(report);
-}
-
-/**
- * Returns the id of freight that the target has applied since its last success,
- * and that has not become healthy. It runs, but is no version to go back to, so
- * `runningOn` ignores it.
- */
-export function findUnhealthyFreight(
-  target: TargetState,
-  origin?: string,
-): string | undefined {
-  const report = findOriginReport(target, origin);
-  return report?.unhealthySince
-    ? report.freight
-    : report?.diagnosis?.lastApplied;
-}
-
-function findOriginReport(
-  target: TargetState,
-  origin?: string,
-): TargetReport | undefined {
-  if (runsUnknownRevision(target)) {
-    return undefined;
-  }
-  const { reports = [] } = target;
-  return origin === undefined
-    ? reports.find(() => target.freight === undefined) ?? target
-    : reports.find(item => item.origin === origin) ??
-        (reports.length === 0 ? target : undefined);
-}
-
-/** Returns false if the target has since deployed something else. */
-export function mayStillRun(target: TargetState, freight: string): boolean {
-  return (
-    !runsUnknownRevision(target) &&
-    allReports(target).some(
-      report => report.freight === freight || report.running === freight,
-    )
-  );
-}
-
-/**
- * Returns the report that counts for the freight's deployment. An unknown
- * revision replaces a deployment, but does not excuse a failure.
- */
-export function effectiveReport(
-  target: TargetState,
-  freight: string,
-): TargetReport | undefined {
-  const report = reportAbout(target, freight);
-  return report?.phase === 'Failed' || !runsUnknownRevision(target)
-    ? report
-    : undefined;
-}
-
-/**
- * Returns the states of the stage's targets, except renamed and removed ones.
- */
-export function targetStatesOf(
-  stage: Pick<Stage, 'name' | 'targets'>,
-  states: readonly TargetState[],
-): TargetState[] {
-  const declared = new Set(stage.targets.map(({ name }) => name));
-  return states.filter(
-    state => state.stage === stage.name && declared.has(state.target),
-  );
-}
-
-/**
- * Whether the target was given a version that matches no freight. A commit that
- * failed before it named any version leaves the earlier one in place.
- */
-export function hasUnknownVersion(target: TargetState): boolean {
-  const { freight, drift, value } = target;
-  return (
-    runsUnknownRevision(target) ||
-    (freight === undefined && drift && value !== undefined)
-  );
-}
-
-function runsUnknownRevision({ phase, freight, drift }: TargetState): boolean {
-  return phase === 'Succeeded' && freight === undefined && drift;
-}
+import {
+  allReports,
+  findApplied,
+  findOriginReport,
+  reportAbout,
+} from '../../serving';
 
 function deployedBy({ phase, freight, running }: TargetReport) {
   return phase === 'Succeeded' ? freight : running;
@@ -212,16 +101,18 @@ export function withReport(options: {
     running: _running,
     failedSince: _since,
     changes: _changes,
+    firstSighting: _first,
     ...reported
   } = options.report;
   const unreplaced =
     known && reported.phase !== 'Succeeded'
       ? { ...known, reports: reportsOf(known, options.freight) }
       : undefined;
-  const running = unreplaced && runningOn(unreplaced, origin);
+  const last = unreplaced && findOriginReport(unreplaced, origin);
+  const running = last && deployedBy(last);
   const lastApplied =
     unreplaced && !reported.unhealthySince && !reported.diagnosis?.restored
-      ? findUnhealthyFreight(unreplaced, origin)
+      ? findApplied(unreplaced, origin).freight
       : undefined;
   // Each commit to a shared branch repeats the report of an unhealthy version.
   const earlier = known && reportAbout(known, reported.freight ?? '');
@@ -306,6 +197,7 @@ function reportsOf(
     target: _target,
     reports: _none,
     changes: _changes,
+    firstSighting: _first,
     ...fields
   } = known;
   return origin === undefined ? [] : [{ ...fields, origin }];

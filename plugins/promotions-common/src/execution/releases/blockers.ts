@@ -1,6 +1,6 @@
 import { Freight, TargetReport } from '../../model';
 import { artifactVersion } from '../../versions';
-import { reportAbout } from '../lifecycle';
+import { reportAbout } from '../../serving';
 import { Release } from './releases';
 import { StageRecords } from './stageRecords';
 

@@ -13,7 +13,8 @@ import {
   parseReference,
   selectsVersion,
 } from '../../versions';
-import { hasPassed, reportAbout } from '../lifecycle';
+import { hasPassed } from '../lifecycle';
+import { readServing, reportAbout } from '../../serving';
 import { findLatestRelease, Release } from './releases';
 import { StageRecords } from './stageRecords';
 
@@ -41,12 +42,7 @@ const REQUIRED_ACTIONS: Partial<Record<Canary['state'], CanaryAction>> = {
 
 /** Lists the unfinished Rollouts of a stage, except those that a release is about to replace. */
 export function listCanaries(records: Records): StageCanary[] {
-  const reported = records.conditions
-    .filter(it => it.diagnosis?.canaries)
-    .sort((a, b) => b.observedAt.localeCompare(a.observedAt))
-    .flatMap(condition =>
-      condition.diagnosis!.canaries!.map(canary => ({ canary, condition })),
-    );
+  const reported = readServing(records).canaries;
   const keys = [...new Set(reported.map(it => canaryKey(it.canary)))].sort();
   return keys.flatMap(key => {
     const same = reported.filter(it => canaryKey(it.canary) === key);

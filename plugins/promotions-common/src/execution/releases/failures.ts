@@ -4,8 +4,9 @@ import {
   StageRun,
   TargetReport,
 } from '../../model';
-import { failedPhase, hasPassed, reportAbout } from '../lifecycle';
+import { failedPhase, hasPassed } from '../lifecycle';
 import { hasRolloutFailed } from '../steps/landing';
+import { reportAbout } from '../../serving';
 import {
   APPLIED,
   findAtLanding,

@@ -1,4 +1,4 @@
-import { compareInstants, compareText } from '../../lib/time/instant';
+import { compareInstants, compareText, toMillis } from '../../lib/time/instant';
 import {
   Condition,
   CurrentFreight,
@@ -7,20 +7,32 @@ import {
   StageRun,
 } from '../../model';
 import { isRollbackPromotion } from '../../versions/rollbackPromotion';
-import { promotionOfRun, reportAbout, runningOn } from '../lifecycle';
+import { promotionOfRun } from '../lifecycle';
 import {
   findAwaitedPullRequests,
   isOpenPullRequest,
 } from '../steps/pullRequests';
+import { hasApplied, hasInitialMismatch, reportAbout } from '../../serving';
+import { findUnhealthySince } from '../../model/targetHealth';
 import { StageRecords } from './stageRecords';
+import { MIN_ALERT_DELAY_MS } from './healthFailures';
 
 /** A promotion, and the runs that it started. A set is one release. */
 export interface Release extends Pick<StageRun, 'progress' | 'problem'> {
   subject: { freight: string[]; promotionId?: string; runId?: string };
   /** The same for a promotion and the first round of its runs. */
   key: string;
-  /** `interrupted`: its steps ended without success, or a change outside Promotions replaced it. */
-  state: 'pending' | 'open' | 'succeeded' | 'failed' | 'interrupted';
+  /**
+   * `interrupted`: its steps ended without success, or a change outside Promotions replaced it.
+   * `mismatched`: see {@link hasInitialMismatch}.
+   */
+  state:
+    | 'pending'
+    | 'open'
+    | 'mismatched'
+    | 'succeeded'
+    | 'failed'
+    | 'interrupted';
   since: string;
   isRollback: boolean;
   /** Whether only its tasks run again. */
@@ -223,7 +235,9 @@ function fromRuns(records: StageRecords, runs: StageRun[]): Release {
   return {
     subject: { freight, promotionId, runId: run.id },
     key: `${promotionId ?? run.id}/${run.round}`,
-    state: STATE_OF_RUN[run.state],
+    state: hasInitialMismatch(records, run)
+      ? 'mismatched'
+      : STATE_OF_RUN[run.state],
     since:
       (isRerun ? run.verifyingSince : promotion?.startedAt) ?? run.startedAt,
     isRollback: isRollbackPromotion(promotion),
@@ -250,27 +264,23 @@ function findLandingOfRun(
     promotion?.landing ?? {
       state: 'landed',
       at,
-      failing: health.flatMap(({ type, target, status, downSince = at }) =>
-        !promotion && status === 'False' && downSince < at
+      failing: health.flatMap(condition => {
+        const { type, target, status, downSince = at } = condition;
+        // The release's own pods can be seen starting before its version is recognized.
+        const wasFailing =
+          status === 'False' &&
+          (findUnhealthySince(condition)! < at ||
+            toMillis(at) - toMillis(downSince) > MIN_ALERT_DELAY_MS);
+        return !promotion && wasFailing && downSince < at
           ? { type, target, since: downSince }
-          : [],
-      ),
+          : [];
+      }),
     }
   );
 }
 
 function findArrived(records: StageRecords, ids: string[]): string[] {
-  const originOf = (id: string) =>
-    records.freight.find(it => it.id === id)?.origin;
   return records.targets
-    .filter(
-      ({ state }) =>
-        state &&
-        ids.every(
-          id =>
-            runningOn(state, originOf(id)) === id ||
-            reportAbout(state, id)?.unhealthySince,
-        ),
-    )
+    .filter(({ state }) => state && ids.every(id => hasApplied(state, id)))
     .map(({ name }) => name);
 }

@@ -2,7 +2,6 @@ import {
   hasPassed,
   MAX_RELEASE_AGE_MS,
   OTHER_CHANGE,
-  reportAbout,
 } from '../../execution/lifecycle';
 import {
   Failure,
@@ -25,6 +24,7 @@ import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { Arrival, listChangesBefore } from '../changes/arrivals';
 import { listWorkloadQueries } from '../changes/queries';
 import { StageFacts } from '../stageFacts';
+import { readServing } from '../../serving';
 
 /** A reason against going back. */
 export type Doubt =
@@ -255,17 +255,22 @@ export function isOfOtherWorkload(
 }
 
 function checkReached(
-  { targets }: StageFacts,
+  facts: StageFacts,
   { release: { run, arrived, subject }, checks }: Failure,
 ): Doubt | undefined {
-  const behind = targets.filter(
+  const isDeploying = (name: string) =>
+    readServing(facts).facts.some(
+      it =>
+        it.target === name &&
+        subject.freight.includes(it.report?.freight ?? ''),
+    );
+  const behind = facts.targets.filter(
     ({ name, state }) =>
       run &&
       state &&
       !arrived.includes(name) &&
       // A target that is still deploying the release has been reached by it.
-      (hasPassed(run.deploy) ||
-        !subject.freight.some(id => reportAbout(state, id))),
+      (hasPassed(run.deploy) || !isDeploying(name)),
   );
   const found = checks
     .filter(it => it.unhealthySince)

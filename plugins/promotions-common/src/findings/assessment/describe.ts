@@ -4,7 +4,6 @@ import { FINDINGS, Investigation, QUESTIONS } from '../../model';
 import { memberDecisions } from '../../rules/decision';
 import { driftCause } from '../../rules/desired';
 import { rolledBackBy } from '../../rules/rollbackMarks';
-import { runningOn } from '../../execution/lifecycle';
 import { setNameIn } from '../../versions';
 import {
   describeArrival,
@@ -13,6 +12,7 @@ import {
 } from '../changes/listChanges';
 import { Draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
+import { readServing } from '../../serving';
 import { assessRollback, isPending, Doubt } from './assess';
 
 /** Returns the failure that a finding reports. */
@@ -188,7 +188,10 @@ function describeOlder(facts: StageFacts, failure: Failure) {
 function describeRestored(kind: Draft['kind'], facts: StageFacts) {
   const { state } =
     facts.targets.find(it => it.state?.diagnosis?.restored) ?? {};
-  const id = (state && runningOn(state)) ?? facts.rollback?.freight;
+  const { given } =
+    readServing(facts).facts.find(it => state && it.target === state.target) ??
+    {};
+  const id = given?.freight.at(0) ?? facts.rollback?.freight;
   const name = id ? setNameIn(facts, [id]) : 'the previous version';
   const place = facts.targets.length > 1 ? ` in ${state?.target}` : '';
   return (

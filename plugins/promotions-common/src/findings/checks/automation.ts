@@ -1,9 +1,14 @@
 import { sentence } from '../../lib/sentences';
+import { toMillis } from '../../lib/time/instant';
 import { Hold, permissionToLift } from '../../model';
 import { isManualHold } from '../../model/actors';
 import { isOpen } from '../../model/decision';
+import { memberDecisions } from '../../rules/memberDecisions';
 import { isSetupProblem } from '../../rules/gates/setup';
 import { Check, currentIds, Draft, draft } from '../Draft';
+import { FIRST_RUN_CAUSES } from '../../rules/objections/unproven';
+
+const UNPROVEN_ALERT_DELAY_MS = 24 * 60 * 60_000;
 
 export const checkPauses: Check = ({
   holds,
@@ -43,7 +48,7 @@ function describeHold(hold: Hold, all: Hold[]): Draft['cause'] {
 
 /** Reports a ready version that the stage's policy passes over. */
 export const checkManual: Check = facts => {
-  const { autoPromotion, suggestion, holds } = facts;
+  const { autoPromotion, suggestion, holds, unproven } = facts;
   if (!autoPromotion?.enabled || !suggestion || holds.length > 0) {
     return [];
   }
@@ -54,7 +59,13 @@ export const checkManual: Check = facts => {
   const isPassedOver =
     reason === 'none' &&
     suggestion.verdict === 'Eligible' &&
-    !currentIds(facts).includes(suggestion.freight);
+    !currentIds(facts).includes(suggestion.freight) &&
+    !(
+      unproven &&
+      memberDecisions(suggestion).some(it =>
+        unproven.freight.includes(it.freight),
+      )
+    );
   return manualReason || isPassedOver
     ? [
         draft('manual', {
@@ -63,6 +74,23 @@ export const checkManual: Check = facts => {
         }),
       ]
     : [];
+};
+
+/** Reports that the stage's policy waits for a version's first run. */
+export const checkUnproven: Check = ({ unproven }, now) => {
+  if (!unproven) {
+    return [];
+  }
+  const { newest: freight, since, firstRun } = unproven;
+  const dueAt = toMillis(since) + UNPROVEN_ALERT_DELAY_MS;
+  return [
+    draft('unproven', {
+      freight,
+      since,
+      cause: firstRun === 'idle' ? {} : { message: FIRST_RUN_CAUSES[firstRun] },
+      ...(now < dueAt ? { dueAt } : { tone: 'warning', needs: 'owners' }),
+    }),
+  ];
 };
 
 export const checkSetup: Check = ({ suggestion }) => {

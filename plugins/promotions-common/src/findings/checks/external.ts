@@ -1,9 +1,9 @@
-import { hasUnknownVersion } from '../../execution/lifecycle/targetReports';
 import { formatList, withCause } from '../../lib/sentences';
 import { TargetState } from '../../model';
 import { commitOf } from '../../versions';
 import { Check, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
+import { hasUnknownVersion } from '../../serving';
 
 /** Reports the failed deployment of a version that has no run, because the pipeline lacks it. */
 export const checkUnknownFailure: Check = facts => {

@@ -1,4 +1,4 @@
-import { hasPassed, mayStillRun } from '../../execution/lifecycle';
+import { hasPassed } from '../../execution/lifecycle';
 import {
   findAlertDelay,
   findRollout,
@@ -15,6 +15,7 @@ import { TargetHealth, targetHealth } from '../../model/targetHealth';
 import { stallOf } from '../../model/problem';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
+import { readServing } from '../../serving';
 
 /** Reasons of `Unknown` for states that somebody has chosen. */
 const INTENDED = ['Suspended', 'OtherRevision'];
@@ -99,7 +100,10 @@ function reportedLosses(facts: StageFacts): Draft[] {
   const isDeployed = (id?: string) =>
     facts.runs.every(it => it.freight !== id || hasPassed(it.deploy));
   return listHealthFailures(facts).flatMap(({ report, since }) => {
-    if (!report?.freight || report.running !== report.freight) {
+    const wasHealthy = readServing(facts).facts.some(
+      it => it.target === report?.target && it.previous === report?.freight,
+    );
+    if (!report?.freight || !wasHealthy) {
       return [];
     }
     const { target, message = 'It is not ready' } = report;
@@ -155,13 +159,17 @@ function relateToRelease(
 
 /** Whether it was reported about a version that had already left the stage. */
 function isLate(facts: StageFacts, { freight, observedAt }: Condition) {
-  const { current, promotion, lastInterrupted, desired, targets } = facts;
+  const { current, promotion, lastInterrupted, desired } = facts;
   const present = [promotion, lastInterrupted, ...current, ...desired];
   return (
     freight !== undefined &&
     current.every(({ since }) => since < observedAt) &&
     !present.flatMap(it => it?.freight).includes(freight) &&
-    !targets.some(({ state }) => state && mayStillRun(state, freight))
+    !readServing(facts).facts.some(it =>
+      [it.previous, it.report?.freight, it.given?.freight]
+        .flat()
+        .includes(freight),
+    )
   );
 }
 
@@ -225,7 +233,12 @@ function findingOf(
     return { ...unhealthyRelease(affected), since, cause };
   }
   // A Rollout that waits hides the health, and has a finding of its own.
-  const isHidden = health === 'unknown' && condition.diagnosis?.canaries;
+  const isHidden =
+    health === 'unknown' &&
+    readServing(facts).canaries.some(
+      ({ condition: it }) =>
+        it.type === condition.type && it.target === condition.target,
+    );
   if (health === 'healthy' || isHidden || isPartOfRollout(facts, loss)) {
     return undefined;
   }

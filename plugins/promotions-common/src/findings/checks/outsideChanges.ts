@@ -10,6 +10,7 @@ import { targetHealth } from '../../model/targetHealth';
 import { Check, currentIds, draft } from '../Draft';
 import { nameInStage } from '../namesInStage';
 import { objectionIn, StageFacts } from '../stageFacts';
+import { listFailingEdits } from '../../serving';
 import { isDeployedLate } from './promotions';
 import { awaitsParent } from './waits';
 
@@ -67,10 +68,8 @@ export const checkDrift: Check = facts => {
   // Pods that are still starting may yet be reported, as a version to roll back to.
   const isSettled =
     driftedTargets({ ...facts, conditions: [] }).length > 0 ||
-    facts.health.some(
-      it =>
-        it.diagnosis?.unexpectedImages &&
-        ['healthy', 'unhealthy'].includes(targetHealth(it)),
+    listFailingEdits(facts.health).some(it =>
+      ['healthy', 'unhealthy'].includes(targetHealth(it.condition)),
     );
   return [
     draft('drifted', {

@@ -7,6 +7,12 @@ import { StageRun } from '../../model';
 import { unpromotedInGit } from '../../rules/desired';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { objectionIn, StageFacts } from '../stageFacts';
+import {
+  heldName,
+  hasInitialMismatch,
+  readServing,
+  StageServing,
+} from '../../serving';
 import { describeWithoutVersion } from './external';
 import { whyUnchecked } from './health';
 
@@ -18,8 +24,8 @@ const IN_PROGRESS = {
 
 /** Reports the deployments, verifications and tasks that run or have failed. */
 export const checkRuns: Check = facts =>
-  listReleases(facts).flatMap(({ subject, run, since, isRollback }) => {
-    if (run?.state === 'Progressing') {
+  listReleases(facts).flatMap(({ subject, run, state, since, isRollback }) => {
+    if (run && state === 'open') {
       const phase = presentPhase(run);
       const kind =
         isRollback && phase === 'deploy' ? 'rollingBack' : IN_PROGRESS[phase];
@@ -46,7 +52,7 @@ export const checkRuns: Check = facts =>
 
 /** Describes a stage whose version has no other finding. */
 export function atRest(facts: StageFacts): Draft {
-  const { controlFlow, current, runs, targets } = facts;
+  const { controlFlow, current, runs } = facts;
   if (controlFlow) {
     return draft('passesOn');
   }
@@ -69,27 +75,41 @@ export function atRest(facts: StageFacts): Draft {
   }
   const run = runs.at(0);
   const warning = run && taskFailure(facts, run, { blocking: false });
-  const isUnconfirmed = targets.some(
-    ({ state }) => state?.imageMatch === 'unconfirmed',
-  );
-  const leftovers = facts.conditions.flatMap(
-    it => it.diagnosis?.leftovers ?? [],
-  );
+  const serving = readServing(facts);
   const notes = [
-    leftovers.length > 0 &&
-      `${formatList(leftovers)} ${
-        leftovers.length > 1 ? 'are' : 'is'
-      } left over, and not in git`,
-    isUnconfirmed && 'no running image confirms it',
+    ...describeServing(facts, serving),
     warning && `${warning}, which is only a warning`,
   ];
+  const isGreen =
+    serving.agreement === 'settled' &&
+    !serving.unconfirmed &&
+    !(run && hasInitialMismatch(facts, run)) &&
+    !whyUnchecked(facts);
   return draft(run?.verification === 'Succeeded' ? 'verified' : 'running', {
     freight: currentIds(facts),
     since: run?.finishedAt,
-    // Its health says nothing about a workload.
-    ...((isUnconfirmed || whyUnchecked(facts)) && { tone: 'neutral' }),
+    ...(!isGreen && { tone: 'neutral' }),
     cause: { message: notes.filter(Boolean).join('; ') || undefined },
   });
+}
+
+function describeServing(facts: StageFacts, serving: StageServing) {
+  const { agreement, leftovers, unconfirmed, targets = [] } = serving;
+  const verb = leftovers.length > 1 ? 'are' : 'is';
+  return [
+    facts.runs.some(it => hasInitialMismatch(facts, it)) &&
+      formatList(targets.map(it => `${it.name} has ${heldName(facts, it)}`)),
+    leftovers.length > 0 &&
+      `${formatList(leftovers)} ${verb} left over, and not in git`,
+    agreement === 'idle' &&
+      `scaled to zero${
+        facts.runs.some(it => it.recovery) ? ' after its pods failed' : ''
+      }`,
+    unconfirmed && 'no running image confirms it',
+    agreement === 'settled' &&
+      serving.facts.some(it => it.isOutOfSync && !it.isIdle) &&
+      'a workload is OutOfSync',
+  ];
 }
 
 function targetFailure({ targets }: StageFacts): string | undefined {

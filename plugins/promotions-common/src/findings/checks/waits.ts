@@ -16,6 +16,7 @@ import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { Check, currentIds, draft } from '../Draft';
 import { objectionIn, objectionTo, StageFacts } from '../stageFacts';
+import { isOverridden, readServing } from '../../serving';
 
 const AWAITS_PARENT =
   'The version is in the manifest of the Application, which its parent has not synced yet';
@@ -148,7 +149,7 @@ export const checkExpectedWaits: Check = facts =>
   listOpenReleases(facts).flatMap(release => {
     const hasOwnFinding =
       release.pullRequests.length > 0 ||
-      facts.conditions.some(it => it.diagnosis?.canaries) ||
+      readServing(facts).canaries.length > 0 ||
       release.subject.freight.some(id => facts.awaitingApproval.includes(id));
     const wait = waitsOf(facts, release).find(
       ({ waitingFor, uses = '' }) =>
@@ -185,7 +186,12 @@ function waitsOf(
       stage: facts,
       freight: subject.freight,
       targets: targets.flatMap(({ state }) => state ?? []),
-      conditions: conditions.filter(it => !it.diagnosis?.canaries),
+      conditions: conditions.filter(
+        it =>
+          !readServing(facts).canaries.some(
+            ({ condition }) => condition === it,
+          ),
+      ),
     });
   return wait ? [wait] : [];
 }
@@ -201,7 +207,7 @@ export function awaitsParent(facts: StageFacts): boolean {
     rollout !== undefined &&
     !stallOf(rollout.problem) &&
     drifted.length > 0 &&
-    drifted.every(({ report }) => report.imageMatch === 'overridden') &&
+    drifted.every(({ report }) => isOverridden(report)) &&
     facts.desired
       .flatMap(({ fields }) => fields)
       .some(({ key = [] }) => /^spec\.sources?\./.test(key.join('.')))

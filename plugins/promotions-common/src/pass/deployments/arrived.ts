@@ -1,9 +1,7 @@
-import { desiredStatesOf } from '../../rules/desired/outsideChanges';
-import { isFileHash } from '../../rules/desired/versionsHeld';
-import { versionScorer } from '../../versions';
+import { isFileHash, versionScorer } from '../../versions';
 import { PipelineSnapshot, PromotedRevision, TargetState } from '../../model';
+import { desiredStatesOf, reportAbout } from '../../serving';
 import { promotedRevisionsFor } from './resolveRevision';
-import { reportAbout } from '../../execution/lifecycle/targetReports';
 
 /**
  * Returns the revision that a promotion recorded for a target if the promotion

@@ -1,9 +1,5 @@
-import {
-  reportAbout,
-  runningOn,
-} from '../../execution/lifecycle/targetReports';
 import { PipelineSnapshot, TargetReport, TargetState } from '../../model';
-import { desiredStatesOf } from '../../rules/desired/outsideChanges';
+import { desiredStatesOf, findApplied, reportAbout } from '../../serving';
 
 type Report = Pick<
   TargetState,
@@ -29,7 +25,7 @@ export function withEarlierChecks<T extends Report>(
       ? { ...report, diagnosis: { ...report.diagnosis, ...known } }
       : report;
   }
-  const running = before && runningOn(before);
+  const running = before && findApplied(before).freight;
   const isNew =
     earlier?.phase !== 'Succeeded' &&
     !earlier?.unhealthySince &&

@@ -1,6 +1,6 @@
 import { IncomingDeployment, PipelineSnapshot, TargetState } from '../../model';
-import { allReports } from '../../execution/lifecycle/targetReports';
 import { commitOf } from '../../versions';
+import { allReports } from '../../serving';
 
 /**
  * Whether a report only repeats the finished deployment of its target. Each

@@ -22,16 +22,14 @@ import {
   ReportedPlace,
 } from './resolveRevision';
 import {
-  mayStillRun,
   reportExpecting,
-  reportAbout,
   withReport,
 } from '../../execution/lifecycle/targetReports';
 import { hasPassed } from '../../execution/lifecycle/phase';
 import { trackChanges } from '../../execution/lifecycle/reportedChanges';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
-import { desiredStatesOf } from '../../rules/desired/outsideChanges';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
+import { desiredStatesOf, hasApplied, reportAbout } from '../../serving';
 
 /** A target's report before its revision is resolved. */
 export type RawReport = Omit<
@@ -85,9 +83,19 @@ export function resolveReport(
       ? [resolved.freight, ...resolved.also].map(({ id }) => id)
       : [result.freight ?? []].flat();
   const changes = trackChanges(previous, raw, freight);
-  return result.target && changes.length > 0
-    ? { ...result, target: { ...result.target, changes } }
-    : result;
+  // A revision that is resolved later is still the first.
+  const firstSighting =
+    place.stage.external &&
+    (!previous ||
+      (previous.firstSighting &&
+        (previous.revision === raw.revision ||
+          freight.some(id => reportAbout(previous, id)))));
+  const target = result.target && {
+    ...result.target,
+    ...(changes.length > 0 && { changes }),
+    ...(firstSighting && { firstSighting }),
+  };
+  return { ...result, target };
 }
 
 function applyReport(
@@ -239,7 +247,8 @@ function withExpectedVersion(
       .filter(
         id =>
           before &&
-          (reportExpecting(before, id) || (hasLeft && mayStillRun(before, id))),
+          (reportExpecting(before, id) ||
+            (hasLeft && (hasApplied(before, id) || reportAbout(before, id)))),
       ),
   ].find(
     id =>

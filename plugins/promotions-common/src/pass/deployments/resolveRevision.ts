@@ -1,17 +1,14 @@
-import { desiredStatesOf } from '../../rules/desired/outsideChanges';
-import {
-  findSingleValue,
-  versionsHeld,
-} from '../../rules/desired/versionsHeld';
 import {
   commitOf,
   compareFreight,
-  requestFor,
-  outsideLikeness,
+  findSingleValue,
   imagesIn,
   mainOrigins,
+  outsideLikeness,
   parseReference,
+  requestFor,
   requireFreight,
+  versionsHeld,
 } from '../../versions';
 import { likenessTo } from '../../versions/revision';
 import { wasPromotedTogether } from '../../versions/sets';
@@ -24,6 +21,7 @@ import {
   Stage,
   TargetState,
 } from '../../model';
+import { desiredStatesOf } from '../../serving';
 
 /** Number of versions whose commits are searched for in a commit of an external stage. */
 const MAX_SEARCHED_VERSIONS = 20;

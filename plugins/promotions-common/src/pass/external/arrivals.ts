@@ -1,7 +1,3 @@
-import {
-  hasUnknownVersion,
-  targetStatesOf,
-} from '../../execution/lifecycle/targetReports';
 import { own } from '../../lib/own';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import {
@@ -10,7 +6,6 @@ import {
   PipelineSnapshot,
   Stage,
 } from '../../model';
-import { desiredFact, desiredStateViews } from '../../rules/desired';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import {
   compareFreight,
@@ -20,6 +15,12 @@ import {
 } from '../../versions';
 import { appendTimeline } from '../state/appended';
 import { endStays, moveFreight } from '../state/stays';
+import {
+  desiredStateViews,
+  findInGit,
+  hasUnknownVersion,
+  targetStatesOf,
+} from '../../serving';
 import {
   ExternalRelease,
   findReleaseCommit,
@@ -37,6 +38,8 @@ interface GivenVersion {
   freight: FreightWithStatus;
   target: string;
   receivedAt: string;
+  /** Whether the target already had it when Promotions began to watch. */
+  isFirst?: boolean;
 }
 
 /**
@@ -134,9 +137,14 @@ function listGivenVersions(
       const isRemediation =
         report.phase === 'Succeeded' &&
         report.diagnosis?.restored &&
-        desiredFact(desired, target)?.freight.includes(id) === false;
+        findInGit(desired, target)?.freight.includes(id) === false;
       return freight?.origin === origin && !isRemediation
-        ? { freight, target, receivedAt: report.receivedAt }
+        ? {
+            freight,
+            target,
+            receivedAt: report.receivedAt,
+            isFirst: state.firstSighting,
+          }
         : [];
     })
     .sort(
@@ -149,12 +157,13 @@ function listGivenVersions(
 function withRelease<S extends PipelineSnapshot>(
   snapshot: S,
   stage: Stage,
-  { freight, target, receivedAt }: GivenVersion,
+  { freight, target, receivedAt, isFirst }: GivenVersion,
   { last, now }: { last?: FreightWithStatus; now: Date },
 ): S {
   const since = findStartOfStay(snapshot, stage, freight, receivedAt);
   const external = assessRelease(snapshot, stage, freight, {
-    last,
+    // The targets of a new pipeline report in any order.
+    last: isFirst ? undefined : last,
     since,
     now,
   });

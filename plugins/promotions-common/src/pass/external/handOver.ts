@@ -1,7 +1,6 @@
 import { EXTERNAL_CHECK_TYPES } from '../../document/checkTypes';
 import { renderKnown } from '../../document/checks/configuration';
 import { knownValues } from '../../document/referencedPlaces';
-import { allReports } from '../../execution/lifecycle';
 import {
   Condition,
   ConditionWatch,
@@ -12,6 +11,7 @@ import {
 } from '../../model';
 import { canonicalJson } from '../../rules/decision/fingerprint';
 import { withHealthChecks } from '../state/stays';
+import { allReports } from '../../serving';
 
 /** Removes what only a stage with promotions can have: pauses, outside changes and drift. */
 export function withoutPromotionState<S extends PipelineSnapshot>(

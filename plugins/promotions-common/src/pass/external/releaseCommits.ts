@@ -1,9 +1,9 @@
 import { compareInstants } from '../../lib/time/instant';
 import { CurrentFreight, Freight, PipelineSnapshot, Stage } from '../../model';
-import { desiredStatesOf } from '../../rules/desired';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { withMark } from '../../rules/rollbackMarks';
 import { mainOrigins, versionIn, versionScorer } from '../../versions';
+import { desiredStatesOf } from '../../serving';
 
 export type ExternalRelease = NonNullable<CurrentFreight['external']>;
 

@@ -1,9 +1,10 @@
-import { hasPassed, runningOn } from '../../execution/lifecycle';
+import { hasPassed } from '../../execution/lifecycle';
 import { Release, selectChecks, StageRecords } from '../../execution/releases';
 import { toMillis } from '../../lib/time/instant';
 import { Condition, Stage } from '../../model';
 import { findUnhealthySince } from '../../model/targetHealth';
 import { refersToFreight } from '../../rules/conditions';
+import { readServing } from '../../serving';
 
 /** Finds the `False` health check whose grace period has run for longest. */
 export function findLongestGrace(
@@ -34,11 +35,12 @@ export function findLongestGrace(
  * only if a working stage breaks: a fix must have time to roll out.
  */
 function findGraceStart(
-  { current, targets }: StageRecords,
+  records: StageRecords,
   stage: Stage,
   { run, promotion, progress, arrived }: Release,
   condition: Condition,
 ): number | undefined {
+  const { current, targets } = records;
   const { type, target, freight } = condition;
   const failedAt = toMillis(findUnhealthySince(condition)!);
   const isNew = failedAt > toMillis(promotion?.startedAt ?? run!.startedAt);
@@ -62,8 +64,10 @@ function findGraceStart(
   const wasServing =
     targets.length === 0
       ? current.length > 0
-      : targets.some(
-          ({ name, state }) => isWatched(name) && state && runningOn(state),
+      : readServing(records).facts.some(
+          it =>
+            isWatched(it.target!) &&
+            (it.previous || (it.given && !it.report?.unhealthySince)),
         );
   return wasServing && !checksVersion && isNew ? failedAt : undefined;
 }

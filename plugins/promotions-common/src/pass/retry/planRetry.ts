@@ -1,5 +1,4 @@
 import { memberDecisions } from '../../rules/decision';
-import { desiredStatesOf } from '../../rules/desired';
 import {
   PipelineSnapshot,
   Promotion,
@@ -16,6 +15,7 @@ import {
 } from '../../rules/releasePlan/releasePlan';
 import { stepName } from '../../execution/steps/name';
 import { compareInstants } from '../../lib/time/instant';
+import { desiredStatesOf } from '../../serving';
 import {
   hasCleanupRun,
   RestartReason,

@@ -1,13 +1,13 @@
 import { yieldsTo } from '../../execution/steps';
 import { FreightWithStatus, PipelineSnapshot, Stage } from '../../model';
 import { returnsTo } from '../../rules/decision';
-import { desiredStateViews } from '../../rules/desired';
 import {
   classifyPromotion,
   PromotionClass,
   PromotionGoal,
   ReplaceableVersions,
 } from '../../versions';
+import { desiredStateViews } from '../../serving';
 import { findUnfinished } from './findWayBack';
 
 /** Applies {@link classifyPromotion} to a stage of a snapshot. */

@@ -1,8 +1,4 @@
-import {
-  isVerifiedIn,
-  reportAbout,
-  runningOn,
-} from '../../execution/lifecycle';
+import { isVerifiedIn } from '../../execution/lifecycle';
 import { isRunOf } from '../../execution/lifecycle/isRunOf';
 import {
   hasFailedByItself,
@@ -20,10 +16,11 @@ import {
   Promotion,
   Stage,
 } from '../../model';
-import { desiredStatesOf, isReplacedOutside } from '../../rules/desired';
+import { isReplacedOutside } from '../../rules/desired';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { compareFreight } from '../../versions';
 import { currentSets } from '../../versions/sets';
+import { desiredStatesOf, readServing, readVersionFacts } from '../../serving';
 import { goodBaseline, verifiedBefore } from './verifiedBefore';
 
 interface Options {
@@ -35,65 +32,106 @@ interface Options {
   accepts(freight: FreightWithStatus): boolean;
 }
 
-/** Finds the last good version of each origin that a rollback changes, for users and policies. */
+/**
+ * Finds the last good version of each origin that a rollback changes, for users and
+ * policies. The first of these that exists is the way back:
+ *
+ * 1. The current freight, if an unfinished promotion or a commit has replaced it,
+ *    and it has not failed itself.
+ * 2. The baseline, if the first promotion of its origins is unfinished.
+ * 3. The version before the current one. See {@link findPredecessor}.
+ */
 export function findWayBack(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  { from, accepts, ...options }: Options,
+  options: Options,
 ): FreightWithStatus[] | undefined {
-  const { unfinished = from ? undefined : findUnfinished(snapshot, stage)[0] } =
-    options;
-  const stays = snapshot.current
+  const { from, accepts } = options;
+  const search = { snapshot, stage, accepts };
+  const unfinished =
+    options.unfinished ??
+    (from ? undefined : findUnfinished(snapshot, stage)[0]);
+  const entries = snapshot.current
     .filter(entry => entry.stage === stage.name)
     .filter(entry => from === undefined || entry.freight === from)
     .sort((a, b) => compareInstants(b.since, a.since));
-  // If git is ahead of the current freight, the way back leads to that freight.
-  const kept = stays.filter(
+  const replaced = entries.filter(
     entry =>
       (unfinished && hasOrigin(snapshot, unfinished.freight, entry.origin)) ||
       (!from && isBehindGit(snapshot, entry)),
   );
-  if (kept.length > 0 && !kept.some(entry => hasFailed(snapshot, entry))) {
-    return kept.flatMap(
-      it => snapshotIndex(snapshot).freight(it.freight) ?? [],
-    );
-  }
-  const baseline = ({ origin }: { origin: string }) => {
-    const freight = goodBaseline(snapshot, stage, origin);
-    return freight && accepts(freight) ? freight : undefined;
-  };
-  if (unfinished && kept.length === 0) {
-    const members = snapshot.freight
-      .filter(({ id }) => unfinished.freight.includes(id))
-      .flatMap(freight => baseline(freight) ?? []);
-    if (members.length === unfinished.freight.length) {
-      return members;
-    }
-  }
-  const before = (entry: CurrentFreight) => {
-    const isCandidate = (it: FreightWithStatus) =>
-      accepts(it) && precedes(snapshot, it, entry);
-    return (
-      listStillRunning(snapshot, entry).find(isCandidate) ??
-      verifiedBefore(snapshot, entry, isCandidate) ??
-      baseline(entry)
-    );
-  };
-  const bad = stays.filter(
-    entry => stays.length > 1 && isBad(snapshot, stage, entry),
+  return (
+    returnToCurrent(search, replaced) ??
+    (replaced.length === 0
+      ? returnToBaselines(search, unfinished)
+      : undefined) ??
+    returnToPredecessors(search, entries)
+  );
+}
+
+interface Search extends Pick<Options, 'accepts'> {
+  snapshot: PipelineSnapshot;
+  stage: Stage;
+}
+
+function returnToCurrent({ snapshot }: Search, replaced: CurrentFreight[]) {
+  return replaced.length > 0 && !replaced.some(it => hasFailed(snapshot, it))
+    ? replaced.flatMap(it => snapshotIndex(snapshot).freight(it.freight) ?? [])
+    : undefined;
+}
+
+function returnToBaselines(search: Search, unfinished: Promotion | undefined) {
+  const members = search.snapshot.freight
+    .filter(({ id }) => unfinished?.freight.includes(id))
+    .flatMap(({ origin }) => findBaseline(search, origin) ?? []);
+  return members.length === unfinished?.freight.length ? members : undefined;
+}
+
+/**
+ * Of several origins, one that has failed goes back, or else the latest to change.
+ * A set goes back only as a whole.
+ *
+ * @param entries - the latest first
+ */
+function returnToPredecessors(search: Search, entries: CurrentFreight[]) {
+  const { snapshot, stage } = search;
+  const bad = entries.filter(
+    it => entries.length > 1 && isBad(snapshot, stage, it),
   );
   const sets = currentSets(snapshot.current, stage);
-  for (const entry of bad.length > 0 ? bad : stays) {
+  for (const entry of bad.length > 0 ? bad : entries) {
     const others = sets
       .filter(set => set.includes(entry))
       .flat()
       .filter(item => item !== entry);
-    const members = [entry, ...others].flatMap(item => before(item) ?? []);
+    const members = [entry, ...others].flatMap(
+      it => findPredecessor(search, it) ?? [],
+    );
     if (members.length > others.length) {
       return members;
     }
   }
   return undefined;
+}
+
+/**
+ * Prefers the version that the current one has failed to replace, then the last
+ * verified one, and then the baseline.
+ */
+function findPredecessor(search: Search, entry: CurrentFreight) {
+  const { snapshot, accepts } = search;
+  const isCandidate = (it: FreightWithStatus) =>
+    accepts(it) && precedes(snapshot, it, entry);
+  return (
+    listUnreplaced(search, entry).find(isCandidate) ??
+    verifiedBefore(snapshot, entry, isCandidate) ??
+    findBaseline(search, entry.origin)
+  );
+}
+
+function findBaseline({ snapshot, stage, accepts }: Search, origin: string) {
+  const freight = goodBaseline(snapshot, stage, origin);
+  return freight && accepts(freight) ? freight : undefined;
 }
 
 /** A version that has drifted into a stage, or is only its baseline, has passed no gate. */
@@ -110,21 +148,26 @@ export function wasReleased(
   );
 }
 
-/** Lists the versions that run because the current one has failed to deploy, newest first. */
-function listStillRunning(
-  snapshot: PipelineSnapshot,
-  { stage, origin, freight }: CurrentFreight,
+/** Lists the released versions that the current one has failed to replace, newest first. */
+function listUnreplaced(
+  { snapshot, stage }: Search,
+  { origin, freight }: CurrentFreight,
 ): FreightWithStatus[] {
   const index = snapshotIndex(snapshot);
-  const states = snapshot.targets.filter(it => it.stage === stage);
-  if (!states.some(it => reportAbout(it, freight)?.phase === 'Failed')) {
+  const { facts } = readServing(readVersionFacts(snapshot, stage));
+  if (
+    !facts.some(
+      ({ report }) => report?.phase === 'Failed' && report.freight === freight,
+    )
+  ) {
     return [];
   }
+  const remaining = facts.flatMap(it => it.previous ?? it.given?.freight ?? []);
   return index
     .loaded(origin)
-    .filter(({ id }) => states.some(it => runningOn(it, origin) === id))
-    .filter(it => wasReleased(snapshot, stage, it))
-    .filter(({ id }) => !hasFailedByItself(index.newestRun(stage, id)));
+    .filter(({ id }) => remaining.includes(id))
+    .filter(it => wasReleased(snapshot, stage.name, it))
+    .filter(({ id }) => !hasFailedByItself(index.newestRun(stage.name, id)));
 }
 
 /**

@@ -5,7 +5,6 @@ import { decideTogether } from '../../rules/decision';
 import { stagesOfRequirement } from '../../rules/decision/hideStages';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { localRequirementMessage } from '../../rules/decision/redactedMessage';
-import { runningOn } from '../../execution/lifecycle/targetReports';
 import { whyProtected } from '../../rules/desired';
 import {
   describeObjection,
@@ -34,6 +33,7 @@ import { describeDoubt } from '../../findings/assessment/describe';
 import { compareInstants, toMillis } from '../../lib/time/instant';
 import { PassContext } from '../context';
 import { isOpen } from '../gates';
+import { readServing, readVersionFacts } from '../../serving';
 import { RollbackCase } from './cases';
 import { lastRollback } from './lastRollback';
 import { releasedPlan } from './releasedPlan';
@@ -122,7 +122,7 @@ export function chooseRollbackTarget(
   for (const member of members) {
     const all = objectionsTo(snapshot, stage, member);
     const objection = findEffect(all, 'autoRollback', 'no');
-    if (objection && !isRunning(snapshot, incident, member)) {
+    if (objection && !isRunning(snapshot, stage, incident, member)) {
       return { why: describeObjection(member, objection) };
     }
   }
@@ -145,18 +145,21 @@ export function chooseRollbackTarget(
   return { why: `${nameOf(decision.freight)} is blocked. ${blocker}` };
 }
 
-/** Restoring what the stage runs promotes nothing new. */
+/** Restoring what the stage has, or had until the failed attempt, promotes nothing new. */
 function isRunning(
-  { targets }: PipelineSnapshot,
+  snapshot: PipelineSnapshot,
+  stage: Stage,
   { entries }: RollbackCase,
-  { id, origin }: FreightWithStatus,
+  { id }: FreightWithStatus,
 ): boolean {
-  return entries.some(
-    ({ stage, freight }) =>
-      freight === id ||
-      targets.some(
-        state => state.stage === stage && runningOn(state, origin) === id,
-      ),
+  return (
+    entries.some(({ freight }) => freight === id) ||
+    (entries.length > 0 &&
+      readServing(readVersionFacts(snapshot, stage)).facts.some(
+        it =>
+          it.previous === id ||
+          (it.report?.phase === 'Succeeded' && it.given?.freight.includes(id)),
+      ))
   );
 }
 

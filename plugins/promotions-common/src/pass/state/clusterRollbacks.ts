@@ -1,6 +1,5 @@
 import {
   reportExpecting,
-  targetStatesOf,
   versionReported,
 } from '../../execution/lifecycle/targetReports';
 import { own } from '../../lib/own';
@@ -13,14 +12,10 @@ import {
   TargetState,
 } from '../../model';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
-import {
-  heldName,
-  isReplacedOutside,
-  namedOrder,
-  runningInstead,
-} from '../../rules/desired';
+import { isReplacedOutside, runningInstead } from '../../rules/desired';
 import { hasReturned, withMark } from '../../rules/rollbackMarks';
-import { displayVersion } from '../../versions';
+import { displayVersion, namedOrder } from '../../versions';
+import { heldName, isOverridden, targetStatesOf } from '../../serving';
 import { appendTimeline } from './appended';
 
 /**
@@ -71,7 +66,7 @@ function withRollback<S extends PipelineSnapshot>(
       !report.imageMatch) ||
     // The target only follows a commit.
     isReplacedOutside(snapshot, { stage: stage.name, freight: id }) ||
-    report.imageMatch === 'overridden' ||
+    isOverridden(report) ||
     namedOrder(snapshot, stage, running, freight) !== 'older'
   ) {
     return snapshot;

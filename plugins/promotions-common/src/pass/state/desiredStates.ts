@@ -1,13 +1,7 @@
 import {
-  heldName,
   outsideChangeMessage,
   whyProtected,
 } from '../../rules/desired/outsideChanges';
-import {
-  heldOrder,
-  isFileHash,
-  namedOrder,
-} from '../../rules/desired/versionsHeld';
 import { repositoryKey } from '../../lib/forges';
 import {
   ENGINE_ACTOR,
@@ -23,7 +17,13 @@ import { compareInstants } from '../../lib/time/instant';
 import { appendTimeline } from './appended';
 import { put } from './lists';
 import { withMark } from '../../rules/rollbackMarks';
-import { requireFreight } from '../../versions';
+import {
+  heldOrder,
+  isFileHash,
+  namedOrder,
+  requireFreight,
+} from '../../versions';
+import { heldName } from '../../serving';
 
 const MAX_UNDEPLOYED = 10;
 

@@ -40,6 +40,11 @@ export interface Verified {
   deployed?: boolean;
   /** Whether another tool has deployed it. */
   external?: boolean;
+  /**
+   * Whether it was verified without pods, and has not run in any stage. Applies
+   * only to its first verification in the stage.
+   */
+  unproven?: boolean;
 }
 
 /**
@@ -124,7 +129,8 @@ class StaysInStages {
     this.#current.delete(keyOf(stage, origin));
   }
 
-  verify({ stage, freight, at, environment, deployed, external }: Verified) {
+  verify({ stage, freight, at, ...details }: Verified) {
+    const { environment, deployed, external, unproven } = details;
     this.#edit(freight, status => {
       const earlier = this.#earlier.get(keyOf(stage, freight));
       status.verifiedIn[stage] ??= {
@@ -132,6 +138,7 @@ class StaysInStages {
         longestSoakMs: earlier?.longestMs ?? 0,
         ...(earlier && { leftAt: earlier.leftAt }),
         ...(external && { external }),
+        ...(unproven && { unproven }),
       };
       if (!external && status.verifiedIn[stage].external) {
         const { external: _ended, ...promoted } = status.verifiedIn[stage];
@@ -271,6 +278,33 @@ export function endStays<S extends PipelineSnapshot>(
   const stays = new StaysInStages(snapshot);
   ended.forEach(({ stage, origin, at }) => stays.vacate(stage, origin, at));
   return append({ ...snapshot, ...stays.all() }, 'stays', stays.ended);
+}
+
+/**
+ * Records that freight has run, by clearing `unproven` on all its verifications.
+ * Returns the same snapshot if none has the flag.
+ */
+export function markProven<S extends PipelineSnapshot>(
+  snapshot: S,
+  freightId: string,
+): S {
+  const freight = snapshot.freight.find(({ id }) => id === freightId);
+  const entries = Object.entries(freight?.status.verifiedIn ?? {});
+  if (!entries.some(([, { unproven }]) => unproven)) {
+    return snapshot;
+  }
+  const verifiedIn = Object.fromEntries(
+    entries.map(([stage, { unproven: _cleared, ...proven }]) => [
+      stage,
+      proven,
+    ]),
+  );
+  return {
+    ...snapshot,
+    freight: snapshot.freight.map(it =>
+      it === freight ? { ...it, status: { ...it.status, verifiedIn } } : it,
+    ),
+  };
 }
 
 /** Replaces the health checks of a stage's current freight. */

@@ -50,6 +50,17 @@ describe('the policies of a renamed stage', () => {
     expect(rollbackOf(['steps'], ['health']).enabled).toBe(false);
   });
 
+  it('allow an idle upstream only if they do under every name', () => {
+    const allows = { allowIdleUpstream: true };
+    expect(
+      [
+        rulesOfRenamed(allows, allows),
+        rulesOfRenamed(allows),
+        rulesOfRenamed({}, allows),
+      ].map(it => it.autoPromotion.allowIdleUpstream),
+    ).toEqual([true, undefined, undefined]);
+  });
+
   it('keep the limits of its former name', () => {
     const { autoPromotion, autoRollback } = rulesOfRenamed({
       maxAutoChange: 'patch',

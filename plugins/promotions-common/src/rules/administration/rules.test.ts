@@ -159,6 +159,19 @@ describe('rulesFor', () => {
   });
 });
 
+describe('allowIdleUpstream', () => {
+  const allows = { autoPromotion: true, allowIdleUpstream: true };
+
+  it.each<[Array<Partial<Policy>>, true | undefined]>([
+    [[{ autoRollback: true }, allows], true],
+    [[{ autoPromotion: true }, allows], undefined],
+    [[{ ...allows, autoPromotion: false }, allows], undefined],
+  ])('comes from the policy that enables promotion: %j', (all, expected) => {
+    const { autoPromotion } = rules(all.map(each => policy('any', each)));
+    expect(autoPromotion.allowIdleUpstream).toBe(expected);
+  });
+});
+
 describe('overwriteOutsideChanges', () => {
   const overwrites = { overwriteOutsideChanges: true };
   const promotes = { autoPromotion: true };

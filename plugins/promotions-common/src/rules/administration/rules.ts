@@ -79,6 +79,7 @@ export function rulesForEntity(options: {
       autoPromotion: {
         ...strictest(byName.map(autoPromotionOf)),
         ...(optOuts.every(it => it.overwriteOutsideChanges) && optOuts[0]),
+        ...(byName.every(allowsIdleUpstream) && { allowIdleUpstream: true }),
       },
       autoRollback: combineRollbacks(byName.map(autoRollbackOf)),
       mandatoryGates: policies
@@ -176,6 +177,12 @@ function autoPromotionOf(policies: readonly Policy[]): AutoPromotion {
         ...(policy.maxAutoChange && { maxAutoChange: policy.maxAutoChange }),
       }
     : { enabled: false };
+}
+
+/** Only the policy that enables automatic promotion decides. */
+function allowsIdleUpstream(policies: readonly Policy[]): boolean {
+  const policy = policies.find(each => each.autoPromotion !== undefined);
+  return Boolean(policy?.autoPromotion && policy.allowIdleUpstream);
 }
 
 /**

@@ -15,7 +15,7 @@ import {
 import { mayOvertake } from '../../execution/steps/superseding';
 import { compareInstants, compareText } from '../../lib/time/instant';
 import { replacedByHotfix } from './alternatives';
-import { whyManualOnly } from './automation';
+import { whyPolicySkips } from './unproven';
 import {
   describeObjection,
   findEffect,
@@ -94,12 +94,12 @@ export class Selection {
     return end < 0 ? sorted : sorted.slice(0, end);
   }
 
-  /** Explains why a policy leaves the freight to a user; undefined if not. */
+  /** Explains why a policy leaves the freight to a user, at least until it has run. */
   whyManualOnly(freight: FreightWithStatus): string | undefined {
     const { index, stage } = this;
     const promoted =
       this.#promoted?.origin === freight.origin ? this.#promoted : undefined;
-    return whyManualOnly(index.snapshot, stage, freight, promoted);
+    return whyPolicySkips(index.snapshot, stage, freight, promoted);
   }
 
   objections(freight: FreightWithStatus): Objection[] {

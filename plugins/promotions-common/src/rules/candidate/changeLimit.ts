@@ -1,9 +1,9 @@
 import { snapshotIndex } from '../lookup/SnapshotIndex';
-import { actualVersionIn, replacedVersion } from '../desired/actualVersion';
 import { compareFreight, freightVersions } from '../../versions';
 import { freightChange } from '../../versions/versionChange';
 import { Freight, PipelineSnapshot, Stage } from '../../model';
 import { own } from '../../lib/own';
+import { readGiven, replacedVersion } from '../../serving';
 
 /**
  * The largest version change that is promoted to a stage automatically: the
@@ -43,17 +43,17 @@ export function whyOverChangeLimit(
   const current = index.freight(
     index.current(stage.name, freight.origin) ?? '',
   );
-  const actual = replacedVersion(
-    actualVersionIn(snapshot, stage),
+  const given = replacedVersion(
+    readGiven(snapshot, stage),
     freight,
     snapshot.freight,
   );
   const isReverted =
     current &&
-    actual &&
+    given &&
     current.id !== freight.id &&
-    compareFreight(current, actual) < 0;
-  const from = compareWith ?? (isReverted ? actual : current);
+    compareFreight(current, given) < 0;
+  const from = compareWith ?? (isReverted ? given : current);
   const change =
     from && (from.id === freight.id ? 'none' : freightChange(from, freight));
   if (change === 'none' || change === 'patch' || change === limit.max) {

@@ -1,7 +1,5 @@
 import { own } from '../../lib/own';
 import { decideTogether } from '../decision/together';
-import { actualVersionIn } from '../desired';
-import { desiredStatesOf } from '../desired/outsideChanges';
 import {
   compareFreight,
   displayVersion,
@@ -16,6 +14,7 @@ import {
   Stage,
 } from '../../model';
 import { findEffect } from '../objections';
+import { desiredStatesOf, readServing, readVersionFacts } from '../../serving';
 import { canArrive } from './canArrive';
 import { stageFailures } from './failures';
 import { Selection } from './Selection';
@@ -157,13 +156,16 @@ function suggestible(
   // Keep is the action for a version that arrived without a promotion.
   const isPromoted = ({ id }: FreightWithStatus) =>
     index.promotions(stage.name).some(it => it.freight.includes(id));
-  const actual =
+  const serving =
     newer.length > 0 &&
     index.snapshot.current.some(it => it.stage === stage.name)
-      ? actualVersionIn(index.snapshot, stage)
+      ? readServing(readVersionFacts(index.snapshot, stage))
       : undefined;
   const running = newer.filter(
-    it => actual?.freight.includes(it.id) && !actual.targets && !isPromoted(it),
+    it =>
+      serving?.given.freight.includes(it.id) &&
+      !serving.targets &&
+      !isPromoted(it),
   );
   const isCandidate = (freight: FreightWithStatus) =>
     isTrusted(selection, freight) &&

@@ -1,4 +1,3 @@
-import { runningOn } from '../../execution/lifecycle/targetReports';
 import { templateExpressions } from '../../expression';
 import { parseTemplate } from '../../expression/templateText';
 import { variablesOf } from '../../expression/uses';
@@ -10,16 +9,15 @@ import {
   Stage,
 } from '../../model';
 import { compareInstants } from '../../lib/time/instant';
+import { projectCheckedFreight } from '../../serving';
 
 const FREIGHT = 'freight';
 
 /** Configuration keys whose value is CEL, which the source evaluates itself. */
 const EXPRESSION_KEY = /^(expression|\w+Expression)$/;
 
-/**
- * The versions that a stage should run, one per origin, the last to enter first.
- */
-export function desiredVersions(
+/** Lists the promoted versions of a stage, one per origin, the last to enter first. */
+export function listPromoted(
   { current }: Pick<PipelineSnapshot, 'current'>,
   stage: Pick<Stage, 'name' | 'freight'>,
 ): CurrentFreight[] {
@@ -78,8 +76,8 @@ export function conditionVersion(
       ({ healthChecks }) => healthChecks?.some(isSame),
     )?.freight;
   }
-  const desired = desiredVersions(state, stage);
-  const current = desired.at(0)?.freight;
+  const promoted = listPromoted(state, stage);
+  const current = promoted.at(0)?.freight;
   if (stage.targets.length === 0 || refersToFreight(watch.config)) {
     return current;
   }
@@ -89,8 +87,9 @@ export function conditionVersion(
       (watch.target ?? target) === target &&
       stage.targets.some(declared => declared.name === target),
   );
-  const running = [...desired.map(({ origin }) => origin), undefined].flatMap(
-    origin => targets.flatMap(target => runningOn(target, origin) ?? []),
+  const running = [...promoted.map(({ origin }) => origin), undefined].flatMap(
+    origin =>
+      targets.flatMap(target => projectCheckedFreight(target, origin) ?? []),
   );
   return running.find(id => id === current) ?? running.at(0);
 }

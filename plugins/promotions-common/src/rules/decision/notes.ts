@@ -5,6 +5,11 @@ import { describeMissingArtifacts } from '../availability/missingArtifacts';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { findRolledBackBetween } from '../objections/earlierRollbacks';
 import {
+  assessFirstRun,
+  findUnprovenSince,
+  FIRST_RUN_CAUSES,
+} from '../objections/unproven';
+import {
   findUnhealthyStages,
   listAllUpstreams,
 } from '../objections/upstreamHealth';
@@ -18,11 +23,14 @@ type NoteRule = (
   freight: FreightWithStatus,
 ) => DecisionNote | DecisionNote[];
 
-/** Lists the facts that a user should know before promoting, and that stop nothing. */
+/** Lists the facts that a user should know before promoting, and that stop no request. */
 export function listNotes(...subject: Parameters<NoteRule>): DecisionNote[] {
-  return [noteMissingArtifacts, noteEarlierRollback, noteUnhealthy].flatMap(
-    rule => rule(...subject),
-  );
+  return [
+    noteMissingArtifacts,
+    noteEarlierRollback,
+    noteUnhealthy,
+    noteUnproven,
+  ].flatMap(rule => rule(...subject));
 }
 
 /** If the freight waits for the artifacts, its requirement names them instead. */
@@ -64,4 +72,13 @@ function noteUnhealthy(
       stage: name,
       message: `${name} is unhealthy with this version.`,
     }));
+}
+
+function noteUnproven(...subject: Parameters<NoteRule>): ReturnType<NoteRule> {
+  const [index, , freight] = subject;
+  if (!findUnprovenSince(...subject)) {
+    return [];
+  }
+  const cause = FIRST_RUN_CAUSES[assessFirstRun(index, freight)];
+  return { kind: 'unproven', message: `It has not run yet: ${cause}.` };
 }

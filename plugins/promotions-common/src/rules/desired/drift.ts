@@ -14,7 +14,7 @@ import {
   TargetReport,
   TargetState,
 } from '../../model';
-import { mergeHeld } from './actualVersion';
+import { listFailingEdits, mergeHeld } from '../../serving';
 import { runningInstead } from './outsideChanges';
 
 /** The promoted, desired and reported versions of a stage. */
@@ -97,20 +97,19 @@ function failingEdit(
   }: StageContents,
   name: string | undefined,
 ): TargetReport | undefined {
-  const failing = conditions.find(
-    ({ target = name, diagnosis }) =>
-      target === name && diagnosis?.unexpectedImages,
+  const edit = listFailingEdits(conditions).find(
+    ({ condition: { target = name } }) => target === name,
   );
   // Until a release has succeeded, another image can be that of the previous version.
   const isSettled =
     !promotion &&
     !lastAttempt?.desiredState &&
     runs.every(run => run.state === 'Succeeded');
-  if (!failing || !isSettled) {
+  if (!edit || !isSettled) {
     return undefined;
   }
-  const value = failing.diagnosis!.unexpectedImages!.join(', ');
-  const at = failing.downSince ?? failing.lastTransitionAt;
+  const value = edit.images.join(', ');
+  const at = edit.condition.downSince ?? edit.condition.lastTransitionAt;
   const expected = current.at(0)?.freight;
   return {
     revision: value,

@@ -1,33 +1,15 @@
-import { displayVersion, versionIn } from '../../versions';
+import { displayVersion, heldOrder, versionsInGit } from '../../versions';
 import {
   CurrentFreight,
   DesiredState,
   Freight,
   FreightWithStatus,
-  HeldVersions,
   OutsideChange,
   PipelineSnapshot,
   Stage,
-  StoredDesiredState,
 } from '../../model';
 import { own } from '../../lib/own';
-import { heldOrder, versionsInGit } from './versionsHeld';
-
-export function desiredStatesOf(
-  { desiredStates = [] }: Pick<PipelineSnapshot, 'desiredStates'>,
-  stage: string,
-): StoredDesiredState[] {
-  return desiredStates.filter(state => state.stage === stage);
-}
-
-/** Names the versions and the unmatched value for a message. */
-export function heldName(
-  snapshot: { freight: readonly Freight[] },
-  { freight, value }: HeldVersions,
-): string {
-  const names = freight.map(id => versionIn(snapshot, id));
-  return [...names, ...(value ? [value] : [])].join(', ') || 'another value';
-}
+import { desiredStatesOf, heldName, isReplacedIn } from '../../serving';
 
 /** Says that a target runs another version than the promoted one. */
 export function runningInstead(running: string, expected: string): string {
@@ -151,11 +133,4 @@ export function isReplacedOutside(
   { stage, freight }: Pick<CurrentFreight, 'stage' | 'freight'>,
 ): boolean {
   return isReplacedIn(desiredStatesOf(snapshot, stage), freight);
-}
-
-export function isReplacedIn(
-  states: Array<Pick<DesiredState, 'change'>>,
-  freight: string,
-): boolean {
-  return states.some(({ change }) => change?.replaced.includes(freight));
 }

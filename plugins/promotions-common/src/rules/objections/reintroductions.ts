@@ -6,11 +6,10 @@ import {
   selectsVersion,
 } from '../../versions';
 import { artifactKeys } from '../../versions/sameRelease';
-import { actualVersionIn } from '../desired/actualVersion';
-import { desiredStatesOf } from '../desired/outsideChanges';
 import { rolledBackBy } from '../rollbackMarks';
 import { freightById, rolledBackIds } from '../lookup/lists';
 import { SnapshotIndex, StageRollback } from '../lookup/SnapshotIndex';
+import { desiredStatesOf, readGiven } from '../../serving';
 
 /*
  * An origin combines its newest image with each new commit or chart, so the
@@ -112,7 +111,7 @@ function intendedFreight(index: SnapshotIndex, stage: Stage, origin: string) {
       .promotions(stage.name)
       .filter(promotion => rolledBackBy(promotion).includes(current.id)),
     ...desiredStatesOf(snapshot, stage.name),
-    actualVersionIn(snapshot, stage),
+    readGiven(snapshot, stage),
   ].flatMap(it => it?.freight ?? []);
   return loaded(index, ids).filter(
     it => it.origin === origin && it !== current,

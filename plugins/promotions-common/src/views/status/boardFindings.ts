@@ -1,8 +1,8 @@
 import type { Board, BoardStage } from '../../api';
 import { lastOfEachKind, StageFacts } from '../../findings/stageFacts';
 import { stageFindings } from '../../findings/stageFindings';
-import { Finding, FindingKind, isProblem, KnownFinding } from '../../model';
-import { isInGroup } from '../../model/findingKinds';
+import { Finding, isProblem, KnownFinding } from '../../model';
+import { projectActual, toServingView } from '../../serving';
 
 /** The part of a board that findings refer to. */
 export type FindingsBoard = Partial<
@@ -17,15 +17,20 @@ export function findingsOf(stage: BoardStage): KnownFinding[] {
   return stage.findings as KnownFinding[];
 }
 
-/** Adds findings to the board of a backend before 1.2, from what that board has. */
-export function withLegacyFindings<
+/** Adds the fields that an earlier backend omits, from what its board has. */
+export function withLegacyFields<
   B extends FindingsBoard & Pick<Board, 'stages'>,
 >(board: B): B {
   const now = new Date(board.at ?? 0);
-  const stages = board.stages.map(stage => ({
-    ...stage,
-    findings: stage.findings ?? stageFindings(factsOnBoard(stage, board), now),
-  }));
+  const stages = board.stages.map(stage => {
+    const facts = factsOnBoard(stage, board);
+    return {
+      ...stage,
+      serving: stage.serving ?? toServingView(facts),
+      actual: stage.actual ?? projectActual(facts),
+      findings: stage.findings ?? stageFindings(facts, now),
+    };
+  });
   return { ...board, stages };
 }
 
@@ -46,23 +51,6 @@ export function whyNameVersion(stage: BoardStage): string | undefined {
   return stage.findings
     ?.flatMap(({ actions }) => actions)
     .find(({ kind }) => kind === 'chooseVersion')?.text;
-}
-
-/** Returns whether the results of the stage's last run still describe what runs. */
-export function standingOfRun(stage: BoardStage) {
-  const { run, actual } = stage;
-  const has = (...kinds: FindingKind[]) =>
-    findingsOf(stage).some(({ kind }) => kinds.includes(kind));
-  if (
-    has('changedOutside', 'unknownPromotion', 'changeIneffective') ||
-    (has('drifted') && !actual?.freight.some(id => id === run?.freight))
-  ) {
-    return 'replaced';
-  }
-  const isDoubted = findingsOf(stage).some(it =>
-    isInGroup(it, 'down', 'doubt'),
-  );
-  return isDoubted || actual?.unconfirmed ? 'doubted' : 'valid';
 }
 
 /** Adapts a board's stage for callers that have no snapshot, such as clients. */

@@ -1,6 +1,6 @@
 import type { BoardStage } from '../../api';
 import { Decision, FreightWithStatus, Requirement } from '../../model';
-import { withLegacyFindings } from './boardFindings';
+import { withLegacyFields } from './boardFindings';
 import { explainStage } from './explainStage';
 
 const freight = [2, 1].map(
@@ -57,6 +57,7 @@ const unhealthy = {
 };
 const reporting = (state: object) => ({
   ...current,
+  requests: [{ origin: 'app', sources: { direct: true, stages: [] } }],
   targets: [
     { name: 'eu', state: { revision: '9.0.0', drift: true, ...state } },
   ],
@@ -69,7 +70,7 @@ const approval: Partial<Requirement> = {
 };
 
 function explain(prod: object, others: BoardStage[] = [], decision?: object) {
-  const { stages } = withLegacyFindings({
+  const { stages } = withLegacyFields({
     stages: [stage('prod', prod), ...others],
     freight,
   });

@@ -9,9 +9,9 @@ export type MatrixState = NonNullable<MatrixQuery['state']>[number];
 /** Returns the number of versions by which a stage lags the first stage. */
 export function behindOf({
   current,
-  actual,
-}: Pick<MatrixStage, 'current' | 'actual'>): number {
-  return actual?.behind ?? Math.max(0, ...current.map(({ behind }) => behind));
+  serving,
+}: Pick<MatrixStage, 'current' | 'serving'>): number {
+  return serving?.behind ?? Math.max(0, ...current.map(({ behind }) => behind));
 }
 
 type FindingFields = Pick<
@@ -60,7 +60,7 @@ export function matrixStatesOf(
     | 'unhealthy'
     | 'rolledBack'
     | 'current'
-    | 'actual'
+    | 'serving'
     | 'waiting'
     | 'freeze'
   >,

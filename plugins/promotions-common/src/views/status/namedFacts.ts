@@ -1,27 +1,31 @@
 import type { BoardStage } from '../../api';
-import { actualVersion, heldName, mergeHeld } from '../../rules/desired';
-import { setNameIn } from '../../versions';
 import { HeldVersions, PipelineSnapshot } from '../../model';
+import {
+  describeAgreement,
+  heldName,
+  mergeHeld,
+  nameHeadline,
+} from '../../serving';
 
 /**
- * Names the promoted, desired and running versions of a stage, for the command
- * line and for agents.
+ * Names the versions of a stage, for the command line and for agents.
  */
 export function namedFacts(
   known: Pick<PipelineSnapshot, 'freight'>,
   stage: BoardStage,
 ) {
-  const { desired, targets } = stage;
-  // An earlier backend does not send `actual`.
-  const actual = actualVersion(stage, known.freight);
+  const { desired, targets, serving, actual } = stage;
   const nameOf = (held?: HeldVersions) =>
     held && mergeHeld([held]) && heldName(known, held);
   return {
+    serving: serving && {
+      version: nameHeadline(known, serving),
+      source: serving.source,
+      agreement: serving.agreement,
+      note: describeAgreement(known, serving),
+    },
     actual: actual && {
-      version:
-        actual.value || actual.targets
-          ? heldName(known, actual)
-          : setNameIn(known, actual.freight),
+      version: nameHeadline(known, actual),
       source: actual.source,
       unconfirmed: actual.unconfirmed,
     },

@@ -1,18 +1,14 @@
 import type { BoardStage } from '../../api';
-import { mayStillRun } from '../../execution/lifecycle/targetReports';
 import { Draft, draft } from '../../findings/Draft';
 import { released } from '../../findings/projections';
 import { completeFinding } from '../../findings/stageFindings';
 import { FindingKind, KnownFinding } from '../../model';
 import { ExplanationStatus, RootCauseKind } from '../../model/findingTraits';
 import { isOpen } from '../../pass/gates';
-import {
-  actualVersion,
-  driftedTargets,
-  replacedVersion,
-} from '../../rules/desired';
+import { driftedTargets } from '../../rules/desired';
 import { rolledBackBy } from '../../rules/rollbackMarks';
 import { compareFreight } from '../../versions';
+import { replacedVersion } from '../../serving';
 import { factsOnBoard, FindingsBoard, findingsOf } from './boardFindings';
 
 /** The finding that says where one version stands in a stage. */
@@ -84,8 +80,8 @@ function isHarmlessDrift(
     drifted.every(
       ({ name, report }) =>
         report.expected !== id &&
-        stage.targets.some(
-          it => it.name === name && it.state && mayStillRun(it.state, id),
+        stage.serving?.facts.some(
+          it => it.target === name && it.given?.freight.includes(id),
         ),
     )
   );
@@ -136,7 +132,7 @@ export function newerVersionIn(
 ) {
   const known = [...listed, ...namedFreight];
   const freight = known.find(it => it.id === id);
-  const actual =
-    freight && replacedVersion(actualVersion(stage, known), freight, known);
-  return actual && compareFreight(actual, freight) < 0 ? actual : undefined;
+  const given =
+    freight && replacedVersion(stage.serving?.given, freight, known);
+  return given && compareFreight(given, freight) < 0 ? given : undefined;
 }

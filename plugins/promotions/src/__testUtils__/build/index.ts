@@ -7,5 +7,6 @@ export * from './gates';
 export * from './history';
 export * from './promotion';
 export * from './run';
+export * from './serving';
 export * from './stage';
 export * from './time';

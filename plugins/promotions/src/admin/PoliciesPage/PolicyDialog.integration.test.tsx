@@ -180,6 +180,19 @@ describe('PolicyDialog', () => {
     expect(api.policies[0].overwriteOutsideChanges).toBeUndefined();
   });
 
+  it('allows versions that have not run, as long as promotion is automatic', async () => {
+    const api = await open('Edit', ours({ autoPromotion: true }));
+    await userEvent.click(screen.getByLabelText(/^Promote versions that have/));
+    await save();
+    expect(api.policies[0].allowIdleUpstream).toBe(true);
+    await screen.findByText('Also promotes versions that have not run yet');
+
+    await click('Edit');
+    await userEvent.click(screen.getAllByLabelText('Off')[0]);
+    await save();
+    expect(api.policies[0].allowIdleUpstream).toBeUndefined();
+  });
+
   describe('rollback triggers', () => {
     const trigger = (name: string) =>
       screen.getByRole('checkbox', { name: new RegExp(`^Failed ${name}`) });

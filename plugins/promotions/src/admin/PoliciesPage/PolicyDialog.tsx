@@ -112,6 +112,7 @@ function AutomationFields(props: {
   const { autoPromotion, autoRollback, rollbackGracePeriod, gates } =
     field.value;
   const { maxAutoChange, overwriteOutsideChanges: overwrites } = field.value;
+  const { allowIdleUpstream } = field.value;
   const hasEffect =
     autoPromotion !== undefined || autoRollback !== undefined || gates?.length;
   return (
@@ -129,6 +130,7 @@ function AutomationFields(props: {
             ...field.value,
             autoPromotion: value,
             maxAutoChange: value ? maxAutoChange : undefined,
+            allowIdleUpstream: value ? allowIdleUpstream : undefined,
             overwriteOutsideChanges:
               value || autoRollback ? overwrites : undefined,
           })
@@ -150,6 +152,16 @@ function AutomationFields(props: {
           <Radio value="minor">{t('policyForm.minorChange')}</Radio>
           <Radio value="patch">{t('policyForm.patchChange')}</Radio>
         </RadioGroup>
+      )}
+      {autoPromotion && (
+        <Checkbox
+          isSelected={allowIdleUpstream === true}
+          onChange={value =>
+            fieldOf(field, 'allowIdleUpstream').set(value || undefined)
+          }
+        >
+          {t('policyForm.allowIdleUpstream')}
+        </Checkbox>
       )}
       <SwitchField
         label={t('policyForm.autoRollback')}

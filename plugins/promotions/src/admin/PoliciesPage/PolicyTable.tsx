@@ -66,6 +66,9 @@ function Effects({ policy }: { policy: Policy }) {
   const settings = [
     autoPromotion !== undefined &&
       t(autoPromotion ? promotes : 'policies.promotesNot'),
+    autoPromotion &&
+      policy.allowIdleUpstream &&
+      t('policies.allowsIdleUpstream'),
     autoRollback !== undefined &&
       t(autoRollback ? 'policies.rollsBack' : 'policies.rollsBackNot'),
     autoRollback && t('policies.rollbackOn', { triggers: triggers.join(', ') }),

@@ -12,7 +12,7 @@ import { TabState } from '../../navigation/useTabState';
 import { Texts, useTexts } from '../../texts/useTexts';
 import { shortValue } from '../../model/heldVersions';
 import {
-  actualOf,
+  nameHeadline,
   firstFinding,
   hasArrow,
   hasProblem,
@@ -48,8 +48,8 @@ export function StageTile(props: {
   const status = firstFinding(stage);
   const { tone } = status;
   const awaitingApproval = hasProblem(stage) ? undefined : stage.waiting.at(0);
-  const promotedAndRunning = stage.actual ? [] : stage.current;
-  const since = promotedAndRunning
+  const promotedAndServing = stage.serving ? [] : stage.current;
+  const since = promotedAndServing
     .map(current => current.since)
     .sort()
     .at(-1);
@@ -99,7 +99,7 @@ export function StageTile(props: {
       {headline && (
         <div className={styles.line}>
           <span className={styles.version}>
-            {promotedAndRunning.map(({ freight, colorIndex }) => (
+            {promotedAndServing.map(({ freight, colorIndex }) => (
               <VersionSwatch
                 key={freight}
                 freight={{ id: freight, colorIndex }}
@@ -205,10 +205,10 @@ function versionLinesOf(
   t: Texts,
   stage: MatrixStage,
 ): [above?: string, below?: string] {
-  const { state, actual, inGit } = stage;
-  const running = shortValue(actualOf(stage));
+  const { state, serving, inGit } = stage;
+  const running = shortValue(nameHeadline(stage));
   const freight = versionsOf(stage.current);
-  if (inGit && inGit !== actualOf(stage)) {
+  if (inGit && inGit !== nameHeadline(stage)) {
     return [running, t('facts.versionInGit', { freight: inGit })];
   }
   if (state === 'promotionFailed' && running) {
@@ -219,8 +219,8 @@ function versionLinesOf(
   }
   const label = stage.external ? 'matrix.expected' : 'matrix.promoted';
   return state === 'deployFailed' || state === 'drifted'
-    ? [actual && running, t(`matrix.after.${state}`, { freight })]
-    : [running, actual && t(label, { freight })];
+    ? [serving && running, t(`matrix.after.${state}`, { freight })]
+    : [running, serving && t(label, { freight })];
 }
 
 function pendingVersionsText(

@@ -106,7 +106,7 @@ describe('cell with multiple stages', () => {
       makeRow('c', {
         cells: [
           makeCell('prod', [
-            { ...stages[0], actual: { version: '0.9.0', behind: 1 } },
+            { ...stages[0], serving: { version: '0.9.0', behind: 1 } },
           ]),
         ],
       }),
@@ -121,7 +121,7 @@ describe('cell with multiple stages', () => {
       { waiting: '2' },
       { state: 'deployFailed' },
       { pipeline: 'b', broken: true },
-      { version: '1.0.0', actual: '0.9.0' },
+      { version: '1.0.0', actual: '0.9.0', behind: 1 },
     ]);
   });
 });

@@ -91,7 +91,7 @@ export function stagesLike(
   return cell.stages.filter(
     other =>
       other.state === stage.state &&
-      actualOf(other) === actualOf(stage) &&
+      nameHeadline(other) === nameHeadline(stage) &&
       other.inGit === stage.inGit &&
       firstFinding(other).kind === firstFinding(stage).kind &&
       versionsOf(other.current) === versionsOf(stage.current),
@@ -102,9 +102,9 @@ export function versionsOf(freight: Array<{ version: string }>): string {
   return [...new Set(freight.map(({ version }) => version))].join(', ');
 }
 
-/** Names what a stage runs. The matrix omits `actual` if it equals `current`. */
-export function actualOf(stage: Pick<MatrixStage, 'actual' | 'current'>) {
-  return stage.actual?.version ?? versionsOf(stage.current);
+/** Names what serves in a stage. The matrix omits `serving` if it equals `current`. */
+export function nameHeadline(stage: Pick<MatrixStage, 'serving' | 'current'>) {
+  return stage.serving?.version ?? versionsOf(stage.current);
 }
 
 const HEADINGS = [
@@ -124,6 +124,7 @@ const HEADINGS = [
   'incoming',
   'waiting',
   'freeze',
+  // The version that serves. Scripts may depend on the released heading.
   'actual',
 ];
 
@@ -152,11 +153,11 @@ export function toCsvRows(rows: MatrixRow[]): CsvRows {
         current?.origin,
         current?.version,
         current?.since,
-        current?.behind,
+        stage?.serving?.behind ?? current?.behind,
         versionsOf(stage?.incoming ?? []),
         versionsOf(stage?.waiting ?? []),
         stage?.freeze?.title,
-        stage?.actual?.version ?? current?.version,
+        stage?.serving?.version ?? current?.version,
       ]),
     );
   });

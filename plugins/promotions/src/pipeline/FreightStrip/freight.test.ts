@@ -5,6 +5,7 @@ import {
   makeStage,
   TOM,
   verifiedIn,
+  makeServing,
 } from '../../__testUtils__/build';
 import { artifactChanges, isOlder } from '../../model/artifactChanges';
 import { freightMarks } from './freightMarks';
@@ -136,11 +137,11 @@ describe('freightMarks', () => {
         ],
       },
     });
-    const actual = { freight: [freight.id], source: 'running' as const };
+    const serving = makeServing([freight.id]);
     expect(
       freightMarks(freight, [
-        makeStage('dev', 'calm-fox', { actual }),
-        makeStage('staging', 'brave-otter', { actual }),
+        makeStage('dev', 'calm-fox', { serving }),
+        makeStage('staging', 'brave-otter', { serving }),
         makeStage('prod', 'brave-otter'),
       ]),
     ).toEqual({

@@ -29,14 +29,14 @@ export interface FreightMarks {
 
 export function freightMarks(
   freight: FreightWithStatus,
-  stages: Pick<BoardStage, 'name' | 'actual' | 'upstreams' | 'controlFlow'>[],
+  stages: Pick<BoardStage, 'name' | 'serving' | 'upstreams' | 'controlFlow'>[],
 ): FreightMarks {
   const { status } = freight;
   const names = layoutStages(stages).columns.flat().reverse();
   // A control-flow stage runs nothing.
   const running = stages
     .filter(({ controlFlow }) => !controlFlow)
-    .filter(({ actual }) => actual?.freight.includes(freight.id))
+    .filter(({ serving }) => serving?.freight.includes(freight.id))
     .map(({ name }) => name);
   const runsIn = names.filter(name => running.includes(name));
   const keysOf = (byStage: object) =>

@@ -15,6 +15,7 @@ import {
   makeFreight,
   makeStage,
   permissions,
+  makeServing,
 } from '../../__testUtils__/build';
 import { podinfo } from '../../__testUtils__/entity';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -154,7 +155,7 @@ describe('a generated pipeline', () => {
       apiWith({
         current: [],
         run: undefined,
-        actual: { freight: [], value: state.value, source: 'running' },
+        serving: makeServing([], { value: state.value }),
         targets,
         conditions: [makeCondition('dev', 'Healthy')],
       }),

@@ -15,6 +15,7 @@ import {
   makePromotion,
   makeRequirement,
   makeRun,
+  makeServing,
   makeStage,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -45,7 +46,7 @@ describe('OverviewCard', () => {
 
   it('names both versions during a rollout', async () => {
     const prod = makeStage('prod', 'calm-fox', {
-      actual: { freight: ['id-of-quiet-heron'], source: 'running' },
+      serving: makeServing(['id-of-quiet-heron']),
       run: makeRun('prod', 'calm-fox', {
         state: 'Progressing',
         deploy: 'Progressing',

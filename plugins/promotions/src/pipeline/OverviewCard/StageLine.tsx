@@ -13,6 +13,7 @@ import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';
 import { memberIds } from '../../model/freightSets';
 import { groupStagesByState } from '../board/groups';
+import { findBadgeTone } from '../../model/serving';
 import { layoutStages } from '../board/layers';
 import { nextOffer } from '../board/nextOffer';
 import { rankedRequests } from '../board/requests';
@@ -39,15 +40,18 @@ export function StageLine(props: {
     .columns.flat()
     .flatMap(name => byName.get(name) ?? []);
   const all = board.stages
-    .flatMap(({ actual }) => actual?.freight ?? [])
+    .flatMap(({ serving }) => serving?.freight ?? [])
     .map(id => freightById.get(id));
   const namesOf = (ids: string[]) =>
     ids.map(id => version(freightById.get(id), id, all)).join(', ');
-  const actualName = ({ actual }: BoardStage) =>
-    actual && heldText(actual, id => namesOf([id]));
+  const headlineOf = ({ serving }: BoardStage) =>
+    serving && heldText(serving, id => namesOf([id]));
   const tiles = groupStagesByState(
     ordered,
-    stage => `${label(findingsOf(stage)[0])} ${actualName(stage)}`,
+    stage =>
+      `${label(findingsOf(stage)[0])} ${headlineOf(stage)} ${
+        stage.serving?.agreement
+      }`,
   );
   return (
     <ol
@@ -55,7 +59,7 @@ export function StageLine(props: {
       aria-label={t('card.line', { pipeline: board.pipeline.name })}
     >
       {tiles.map(([stage, ...others]) => {
-        const running = stage.actual?.freight ?? [];
+        const running = stage.serving?.freight ?? [];
         const { next } = nextOffer({ stage, freightById });
         const [queued] = rankedRequests(stage);
         const upcoming = queued
@@ -91,13 +95,16 @@ export function StageLine(props: {
             {others.length > 0 && (
               <Hint>{t('card.alike', { number: String(others.length) })}</Hint>
             )}
-            {stage.actual && (
+            {stage.serving && (
               <span className={styles.version}>
                 {running.map(id => (
                   <VersionSwatch key={id} freight={freightById.get(id)} />
                 ))}
-                {actualName(stage)}
+                {headlineOf(stage)}
               </span>
+            )}
+            {stage.serving?.agreement === 'idle' && (
+              <Hint>{t('serving.idle')}</Hint>
             )}
             <FindingBadges stage={stage} nameOf={id => namesOf([id])} />
             {running.map(freight => (
@@ -148,7 +155,7 @@ function FindingBadges(props: {
           (it.tone !== 'waiting' || it.needs === 'owners' || isProblem(it))),
     )
     .map((finding, index) => (
-      <StatusBadge key={index} tone={finding.tone} plain>
+      <StatusBadge key={index} tone={findBadgeTone(props.stage, finding)} plain>
         {label(finding)}
       </StatusBadge>
     ));

@@ -1,3 +1,4 @@
+import { ReactNode } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import { Button } from '@backstage/ui';
 import {
@@ -7,15 +8,17 @@ import {
 import { promotionsApiRef } from '../../api';
 import { useAction } from '../../data/useAction';
 import { isCanaryAdvised, listShownCanaries } from '../../model/canaries';
+import { nameVersion } from '../../model/heldVersions';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError, Countdown } from '../../ui';
+import { usePodCount } from '../../ui/usePodCount';
 import { CardPartProps } from './props';
 import styles from './Canaries.module.css';
 import cardStyles from './StageCard.module.css';
 
-type Props = Pick<CardPartProps, 'board' | 'stage' | 'onChanged'>;
+type Props = Pick<CardPartProps, 'board' | 'stage' | 'nameOf' | 'onChanged'>;
 
-/** Shows how each unfinished Argo Rollout splits the traffic, with the action that it waits for. */
+/** Shows how each unfinished Argo Rollout splits the traffic or the pods, with the action that it waits for. */
 export function Canaries(
   props: Props & {
     /** Optional. Defaults to all. */
@@ -28,24 +31,43 @@ export function Canaries(
   if (all.length === 0) {
     return null;
   }
+  // The counts cover the whole stage, so several Rollouts share one row.
+  const hasPods =
+    (stage.serving?.pods ?? []).length > 0 &&
+    all.some(it => it.weight === undefined && it.version);
   return (
     <ul
       className={styles.list}
       aria-label={t('canary.list', { stage: stage.name })}
     >
       {all.slice(0, limit).map(canary => (
-        <CanaryItem key={canaryKey(canary)} {...props} canary={canary} />
+        <CanaryItem
+          key={canaryKey(canary)}
+          {...props}
+          canary={canary}
+          showsPods={hasPods && all.length === 1}
+        />
       ))}
       {all.length > limit && (
         <li className={cardStyles.secondary}>
           {t('canary.more', { number: `${all.length - limit}` })}
         </li>
       )}
+      {hasPods && all.length > 1 && (
+        <li>
+          <span className={cardStyles.secondary}>
+            {t('canary.pods', { stage: stage.name })}
+          </span>
+          <Pods {...props} />
+        </li>
+      )}
     </ul>
   );
 }
 
-function CanaryItem(props: Props & { canary: BoardCanary }) {
+function CanaryItem(
+  props: Props & { canary: BoardCanary; showsPods: boolean },
+) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { busy, error, run } = useAction();
@@ -95,13 +117,7 @@ function CanaryItem(props: Props & { canary: BoardCanary }) {
           <div style={{ width: `${weight}%` }} />
         </div>
       )}
-      <div className={styles.row}>
-        <Share name={canary.version ?? t('canary.changed')} percent={weight} />
-        <Share
-          name={canary.stableVersion ?? t('canary.previous')}
-          percent={weight === undefined ? undefined : 100 - weight}
-        />
-      </div>
+      {props.showsPods ? <Pods {...props} /> : <Traffic canary={canary} />}
       <div className={styles.row}>
         <State canary={canary} />
         {action && (
@@ -124,13 +140,47 @@ function CanaryItem(props: Props & { canary: BoardCanary }) {
   );
 }
 
-function Share({ name, percent }: { name: string; percent?: number }) {
+/** Without a traffic router, it names the versions without a percentage. */
+function Traffic({ canary }: { canary: BoardCanary }) {
   const t = useTexts();
+  const { weight, stableWeight } = canary;
+  const format = (percent: number) =>
+    t('canary.share', { percent: `${Number(percent.toFixed(1))}` });
+  return (
+    <div className={styles.row}>
+      <Share name={canary.version ?? t('canary.changed')}>
+        {weight !== undefined && format(weight)}
+      </Share>
+      <Share name={canary.stableVersion ?? t('canary.previous')}>
+        {weight !== undefined && format(stableWeight ?? 100 - weight)}
+      </Share>
+    </div>
+  );
+}
+
+/** Lists the new version first, like the traffic. */
+function Pods({ stage, nameOf }: Props) {
+  const countPods = usePodCount();
+  const isInHeadline = ({ freight = '' }) =>
+    Number(stage.serving?.freight.includes(freight));
+  const pods = [...(stage.serving?.pods ?? [])].sort(
+    (a, b) => isInHeadline(a) - isInHeadline(b),
+  );
+  return (
+    <div className={styles.row}>
+      {pods.map(it => (
+        <Share key={it.freight ?? it.value} name={nameVersion(it, nameOf)}>
+          {countPods(it)}
+        </Share>
+      ))}
+    </div>
+  );
+}
+
+function Share({ name, children }: { name: string; children: ReactNode }) {
   return (
     <span className={`${styles.share} ${cardStyles.secondary}`}>
-      <span className={cardStyles.headingVersion}>{name}</span>{' '}
-      {percent !== undefined &&
-        t('canary.share', { percent: `${Number(percent.toFixed(1))}` })}
+      <span className={cardStyles.headingVersion}>{name}</span> {children}
     </span>
   );
 }

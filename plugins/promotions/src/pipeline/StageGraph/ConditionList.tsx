@@ -9,10 +9,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Texts, useTexts } from '../../texts/useTexts';
 import { StageCheck } from '../board/stageChecks';
-import { otherFreightOf } from '../../model/tones';
 import { RelativeTime, Since, StatusBadge } from '../../ui';
 import { useShortList } from '../../ui/useShortList';
-import { useCardLabel } from './Findings';
+import { useLabelWithVersion } from './Findings';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { hasKind } from '../../model/findings';
 import type { StageCardProps } from './props';
@@ -32,7 +31,7 @@ export function openCheck({ stage, onOpen }: StageCardProps) {
       : onOpen(stage.name, 'conditions', type);
 }
 
-/** The conditions of the promoted version. */
+/** The badges of a stage's checks. */
 export function ConditionList(props: Props & { checks: StageCheck[] }) {
   const t = useTexts();
   return (
@@ -51,17 +50,24 @@ function ConditionBadge(props: Props & { check: StageCheck }) {
   const t = useTexts();
   const short = useShortList(2);
   const kindLabel = useFindingLabel();
-  const findingLabel = useCardLabel(props);
+  const findingLabel = useLabelWithVersion(props);
   const { check } = props;
-  const { tone, share, message, finding } = check;
+  const { tone, share, message, finding, otherFreight } = check;
   const labelOf = () => {
     // The label of a finding would not tell custom health checks apart.
     if (finding && (check.kind !== 'condition' || check.name === 'Healthy')) {
       return findingLabel(finding);
     }
-    return check.kind === 'task' || check.kind === 'condition'
-      ? resultLabel(t, check, props)
-      : kindLabel({ kind: check.status });
+    const condition =
+      check.kind === 'task' || check.kind === 'condition'
+        ? resultLabel(t, check)
+        : kindLabel({ kind: check.status });
+    return otherFreight
+      ? t('graph.conditionAbout', {
+          condition,
+          freight: props.nameOf(otherFreight),
+        })
+      : condition;
   };
   const isFine = tone === 'success' || tone === 'neutral';
   const failing =
@@ -124,7 +130,6 @@ export function Age({ finding }: { finding: Finding }) {
 function resultLabel(
   t: Texts,
   check: StageCheck & { kind: 'task' | 'condition' },
-  { stage, nameOf }: Props,
 ): string {
   if (check.kind === 'task') {
     const { state, title, name } = check.task;
@@ -132,11 +137,7 @@ function resultLabel(
       ? title ?? name
       : t('stageCard.task', { name: title ?? name, state: t(`task.${state}`) });
   }
-  const condition = conditionLabel(t, check);
-  const other = otherFreightOf(stage, check.condition);
-  return other
-    ? t('graph.conditionAbout', { condition, freight: nameOf(other) })
-    : condition;
+  return conditionLabel(t, check);
 }
 
 const HEALTH_LABELS = {

@@ -113,8 +113,12 @@ export function MembersNotToShip(
       ))}
       {memberDecisions(props.decision)
         .flatMap(({ notes = [] }) => notes)
-        .map(({ message }, n) => (
-          <StatusBadge key={n} tone="warning" plain>
+        .map(({ kind, message }, n) => (
+          <StatusBadge
+            key={n}
+            tone={kind === 'unproven' ? 'waiting' : 'warning'}
+            plain
+          >
             {message}
           </StatusBadge>
         ))}

@@ -3,8 +3,9 @@ import {
   isCanaryAdvice,
   isProblem,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { adviceBesideButtons } from '../../model/findings';
+import { adviceBesideButtons, hasKind } from '../../model/findings';
 import { rolledBackBy } from '../../model/rollback';
+import { isInHeadline } from '../../model/serving';
 import { useTexts } from '../../texts/useTexts';
 import { Sentence, ToneIcon } from '../../ui';
 import {
@@ -12,6 +13,7 @@ import {
   useFindingLabel,
   useFindingSentence,
 } from '../../ui/useFindingTexts';
+import { findRemainingCause, findShownIncoming } from '../board/agreement';
 import { stageChecks } from '../board/stageChecks';
 import { Message } from './Message';
 import { CardPartProps } from './props';
@@ -35,16 +37,23 @@ export function useCardLabel({ stage, nameOf }: Omit<Props, 'isCompact'>) {
       : label(finding);
 }
 
-/** Like `useCardLabel`, but also names a system, or a version that the stage does not run. */
+/** Like `useCardLabel`, but also names a system, or a version that is not in the headline. */
 export function useLabelWithVersion(props: Omit<Props, 'isCompact'>) {
   const { stage, nameOf } = props;
   const label = useCardLabel(props);
   return (finding: Finding): string => {
     const { kind, freight, promotionId, runId, cause } = finding;
+    // The failed version explains the bad health, while another one serves.
+    const isCausedByFailure =
+      kind === 'unhealthy' &&
+      stage.serving?.agreement === 'failed' &&
+      freight.includes(findShownIncoming(stage)?.freight ?? '');
     const isAboutOther =
       kind !== 'rolledBack' &&
-      ((promotionId ?? runId) !== undefined || kind === 'needsApproval') &&
-      freight.some(id => !stage.actual?.freight.includes(id));
+      ((promotionId ?? runId) !== undefined ||
+        isCausedByFailure ||
+        hasKind(finding, 'needsApproval', 'verified', 'running', 'adopted')) &&
+      freight.some(id => !isInHeadline(stage, id));
     const subject = isAboutOther
       ? freight.map(nameOf).join(', ')
       : kind === 'outage' && cause.system;
@@ -62,7 +71,8 @@ export function FindingMessage(
 ) {
   const { stage, finding, isCompact } = props;
   const sentenceOf = useFindingSentence(stage, props.nameOf);
-  const { text = sentenceOf(finding) } = props;
+  const { text = findRemainingCause(stage, finding) ?? sentenceOf(finding) } =
+    props;
   // The card shows the request that will end the problem, with what it waits for.
   const isRequested = stage.queue.some(
     ({ id }) =>
@@ -97,7 +107,9 @@ export function FindingLines(
   const hasBadge = (finding: Finding) =>
     checks.some(it => it.finding === finding);
   const causeOf = useFindingCause();
-  const hasText = ({ detailOf }: Finding) => !(isCompact || detailOf);
+  const hasText = (finding: Finding) =>
+    !(isCompact || finding.detailOf) &&
+    findRemainingCause(stage, finding) !== '';
   const findings = props.findings.filter(it => hasText(it) || !hasBadge(it));
   if (findings.length === 0) {
     return null;
@@ -112,9 +124,10 @@ export function FindingLines(
         const hasOnlySubject =
           !cause.message && tone !== 'neutral' && freight.length > 0;
         const text =
-          hasBadge(finding) || cause.system || hasOnlySubject
+          findRemainingCause(stage, finding) ??
+          (hasBadge(finding) || cause.system || hasOnlySubject
             ? sentence
-            : causeOf(cause);
+            : causeOf(cause));
         return (
           <li key={index} title={full}>
             <ToneIcon tone={tone} />

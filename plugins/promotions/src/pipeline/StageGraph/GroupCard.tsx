@@ -9,6 +9,7 @@ import { StageDecisions } from '../board/useDecisions';
 import { useFindingLabel } from '../../ui/useFindingTexts';
 import { useTexts } from '../../texts/useTexts';
 import { shortValue } from '../../model/heldVersions';
+import { findBadgeTone } from '../../model/serving';
 import { countBy } from './countBy';
 import { promoteState } from '../board/promoteState';
 import { stageChecks } from '../board/stageChecks';
@@ -39,12 +40,18 @@ export function GroupCard(props: {
   const id = useId();
   const { stages, freightById } = props;
   const [first] = stages;
-  const ids = stages.flatMap(({ actual }) => actual?.freight ?? []);
+  const ids = stages.flatMap(({ serving }) => serving?.freight ?? []);
   const all = ids.map(freight => freightById.get(freight));
-  const values = stages.flatMap(({ actual }) => actual?.value ?? []);
+  const values = stages.flatMap(({ serving }) => serving?.value ?? []);
   const waiting = stages.flatMap(({ queue }) => queue).length;
-  const states = stages.map(stage => findingsOf(stage)[0]);
-  const tones = new Map(states.map(state => [label(state), state.tone]));
+  const states = stages.map(stage => {
+    const [finding] = findingsOf(stage);
+    return { ...finding, tone: findBadgeTone(stage, finding) };
+  });
+  // A count is green only if all of its stages are.
+  const findTone = (text: string) =>
+    states.find(it => label(it) === text && it.tone !== 'success')?.tone ??
+    'success';
   return (
     <Box
       as="article"
@@ -94,7 +101,7 @@ export function GroupCard(props: {
       </div>
       <div className={styles.inline}>
         {countBy(states, label).map(([text, count]) => (
-          <StatusBadge key={text} tone={tones.get(text)!} plain>
+          <StatusBadge key={text} tone={findTone(text)} plain>
             {count} {text}
           </StatusBadge>
         ))}

@@ -34,7 +34,7 @@ export function IncidentButton(props: CardPartProps & { next?: NextOffer }) {
   const t = useTexts();
   const openRequest = useOpenRequest();
   const { board, stage, next, nameOf } = props;
-  const { primary, deadEnd } = usePermittedActions(
+  const { permitted, primary, deadEnd } = usePermittedActions(
     board.pipeline.id,
     stage,
     buttonActions(stage),
@@ -76,6 +76,10 @@ export function IncidentButton(props: CardPartProps & { next?: NextOffer }) {
   const hasButton =
     button ||
     (isCanaryAdvised(stage) && stage.permissions.promote && !props.isCompact);
+  // Keeping the version that serves is never the first advice, but it ends the incident.
+  const promoteServing = permitted.find(
+    it => it.kind === 'promoteServing' && it !== primary,
+  );
   const blocked = deadEnd ?? (primary?.kind === 'rollBack' && stage.rollback);
   return (
     <>
@@ -89,6 +93,15 @@ export function IncidentButton(props: CardPartProps & { next?: NextOffer }) {
             freight=""
             stage={stage.name}
             onPress={investigate}
+          />
+        )}
+        {promoteServing && (
+          <FindingButton
+            {...props}
+            pipelineId={board.pipeline.id}
+            action={promoteServing}
+            isPrimary={false}
+            knownFreight={props.live.freight}
           />
         )}
         {hasButton && (

@@ -11,6 +11,7 @@ import { heldText } from '../../model/heldVersions';
 import { useTexts } from '../../texts/useTexts';
 import { CommitHash } from '../../ui';
 import { useFindingSentence } from '../../ui/useFindingTexts';
+import { findRemainingCause } from '../board/agreement';
 import { Message } from './Message';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
@@ -51,7 +52,16 @@ export function IncidentSentence(
       </p>
     );
   }
-  const message = summarizeCause(finding, props.targets);
+  const remaining = findRemainingCause(stage, finding);
+  if (remaining === '' && !needsTitle(finding)) {
+    return null;
+  }
+  const message = summarizeCause(
+    remaining === undefined
+      ? finding
+      : { ...finding, cause: { message: remaining } },
+    props.targets,
+  );
   const text =
     message && !needsTitle(finding)
       ? sentence(message)
@@ -61,6 +71,10 @@ export function IncidentSentence(
 
 function summarizeCause(finding: Finding, targets: string[]) {
   const { brief, message = '' } = finding.cause;
+  // Its later sentences say why that version is bad, and what deploys it.
+  if (hasKind(finding, 'badVersionInGit')) {
+    return message;
+  }
   const target = targets.find(name => message.startsWith(`${name}: `));
   const [first, second] = splitSentences(
     target ? message.slice(target.length + 2) : message,

@@ -32,7 +32,7 @@ export function StageCard(props: StageCardProps) {
       : undefined,
   });
   const LowerHalf = isIncident ? Incident : Upcoming;
-  const runsIt = stage.actual?.freight.some(id => id === selected);
+  const runsIt = stage.serving?.freight.some(id => id === selected);
 
   return (
     <Box

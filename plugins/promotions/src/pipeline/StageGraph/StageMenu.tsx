@@ -12,6 +12,7 @@ import { useTexts } from '../../texts/useTexts';
 import { automationActions } from '../../model/automationActions';
 import { buttonActions } from '../../model/findings';
 import { memberIds } from '../../model/freightSets';
+import { findLeaving } from '../../model/serving';
 import { menuClassName } from '../../ui';
 import { promotionDraft } from '../../promotion/PromoteDialog';
 import { hasIncident } from '../board/incident';
@@ -27,6 +28,7 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
   const draftOf = useActionDraft(stage, props.nameOf);
   const { pause, resume } = automationActions(stage);
   const rollback = useMayRollBack(stage) && wayBack(stage);
+  const leaving = rollback ? findLeaving(stage, memberIds(rollback)) : [];
   const verifyAgain =
     stage.permissions.promote &&
     stage.rerunnable?.includes('verification') &&
@@ -83,9 +85,13 @@ export function StageMenu(props: CardPartProps & { action: Action }) {
               )
             }
           >
-            {t('action.rollback', {
-              freight: memberIds(rollback).map(props.nameOf).join(', '),
-            })}
+            {leaving.length > 0
+              ? t('action.rollbackFrom', {
+                  freight: leaving.map(props.nameOf).join(', '),
+                })
+              : t('action.rollback', {
+                  freight: memberIds(rollback).map(props.nameOf).join(', '),
+                })}
           </MenuItem>
         )}
         {further.map(it => (

@@ -1,5 +1,5 @@
 import { isLiveRequest } from '@promotions/backstage-plugin-promotions-common/engine';
-import { buttonActions } from '../../model/findings';
+import { buttonActions, hasKind } from '../../model/findings';
 import { useTexts } from '../../texts/useTexts';
 import { memberIds } from '../../model/freightSets';
 import { requestedRollback, skippedVersion } from '../../model/rollback';
@@ -59,6 +59,8 @@ export function Upcoming(props: CardPartProps & { offer: CardOffer }) {
       kind !== 'needsApproval' ||
       !checklists.some(it => it && memberIds(it).includes(freight[0])),
   );
+  // This wait does not end by itself, so its action is shown from the start.
+  const advice = lines.find(it => hasKind(it, 'unproven'))?.actions.at(0)?.text;
   const flags = (
     <StageFlags
       stage={stage}
@@ -79,6 +81,7 @@ export function Upcoming(props: CardPartProps & { offer: CardOffer }) {
     <div className={styles.upcoming} data-testid="upcoming">
       {(stage.promotion || !isAboutSelection) && <PromotionStatus {...props} />}
       <FindingLines {...props} findings={lines} />
+      {advice && !props.isCompact && <Message text={advice} isAdvice />}
       {stage.asks?.map(decision => (
         <RequirementChecklist
           key={decision.requirements[0].id}

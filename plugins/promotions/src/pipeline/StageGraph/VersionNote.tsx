@@ -4,21 +4,31 @@ import {
   findingsOf,
   outsideChangeIn,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { hasKind } from '../../model/findings';
 import { takesPromotions } from '../../model/stageRole';
 import { useTexts } from '../../texts/useTexts';
 import { heldText, includesHeld } from '../../model/heldVersions';
 import { CommitHash, Sentence } from '../../ui';
+import { findShownIncoming } from '../board/agreement';
 import { CardPartProps } from './props';
 import styles from './StageCard.module.css';
 
 /** Names the promoted version and the one in git, if the stage runs another. */
 export function VersionNote({ stage, live, nameOf }: CardPartProps) {
   const t = useTexts();
-  const { actual, current, promotion, overwritten = [] } = stage;
+  const { serving, current, promotion, overwritten = [] } = stage;
   const outside = outsideChangeIn(stage);
+  // The headline, the line below it or a badge already names these.
+  const named = [
+    ...(serving?.freight ?? []),
+    findShownIncoming(stage)?.freight,
+    ...findingsOf(stage)
+      .filter(it => hasKind(it, 'notSynced', 'deploying'))
+      .flatMap(it => it.freight),
+  ];
   const freight = current
     .map(entry => entry.freight)
-    .filter(id => !actual?.freight.includes(id) && !overwritten.includes(id))
+    .filter(id => !named.includes(id) && !overwritten.includes(id))
     .map(nameOf)
     .join(', ');
   // A target can report a version before its promotion has ended.
@@ -36,7 +46,7 @@ export function VersionNote({ stage, live, nameOf }: CardPartProps) {
   const [advice] = stage.targets.flatMap(
     ({ state }) => state?.diagnosis?.noVersion ?? [],
   );
-  const runsLatest = actual?.freight.some(id =>
+  const runsLatest = serving?.freight.some(id =>
     live.freightById.get(id)?.artifacts.some(isUnpinnedLatest),
   );
   const sentences = [
@@ -46,11 +56,11 @@ export function VersionNote({ stage, live, nameOf }: CardPartProps) {
     current.length === 0 &&
       takesPromotions(stage) &&
       t('facts.nothingPromoted'),
-    actual?.unconfirmed && t('facts.unconfirmed'),
+    serving?.unconfirmed && t('facts.unconfirmed'),
     isMissing &&
       t(isExpected ? 'facts.expected' : 'facts.promotedVersion', { freight }),
     outside &&
-      !includesHeld(actual, outside) &&
+      !includesHeld(serving, outside) &&
       t('facts.gitHas', { freight: heldText(outside, nameOf) }),
     outside &&
       t(outside.change.ineffective ? 'facts.tagEditedBy' : 'facts.setBy', {

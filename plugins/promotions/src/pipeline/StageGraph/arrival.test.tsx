@@ -54,10 +54,6 @@ function failedDeployment(
       ...target,
       name: `zone-${index}`,
       state: { ...target.state!, ...state },
-      facts: {
-        promoted: { freight: [NEW] },
-        running: { freight: [state.running ?? NEW] },
-      },
     })),
   };
 }
@@ -137,7 +133,7 @@ describe('failed deployment', () => {
     });
     expect(panel.getByText(/^6.6.0 failed to deploy to prod/)).toBeVisible();
     expect(panel.getByText('Promoted').parentElement).toHaveTextContent(
-      'Promoted6.6.0Running6.5.1',
+      'Promoted6.6.0Applied6.5.1',
     );
     expect(panel.getByText('6.6.0 (runs 6.5.1)')).toBeVisible();
   });

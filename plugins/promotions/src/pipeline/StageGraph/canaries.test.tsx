@@ -3,7 +3,11 @@ import userEvent from '@testing-library/user-event';
 import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import { BoardCanary } from '@promotions/backstage-plugin-promotions-common/engine';
 import { guardedBoard } from '../../__testUtils__/boards';
-import { makeCondition, permissions } from '../../__testUtils__/build';
+import {
+  makeCondition,
+  makeServing,
+  permissions,
+} from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { Stages } from '../../__testUtils__/Stages';
@@ -78,6 +82,43 @@ it('shows both versions, the step and the weight, and continues the step that it
       },
     ],
   ]);
+});
+
+it('leaves the traffic of an experiment to neither version', async () => {
+  const { prod } = await card([{ ...PAUSED, stableWeight: 55 }]);
+
+  expect(prod.getByRole('listitem', { name: 'Rollout web' })).toHaveTextContent(
+    '6.5.1 25%6.5.0 55%',
+  );
+});
+
+describe('without a traffic router', () => {
+  const web = { ...PAUSED, weight: undefined };
+  const serving = makeServing(['id-of-brave-otter'], {
+    pods: [
+      { freight: 'id-of-brave-otter', ready: 2, total: 2 },
+      { freight: 'id-of-quiet-heron', ready: 1, total: 2 },
+    ],
+  });
+  const PODS = '6.5.1 1 pod ready, 1 not ready6.5.0 2 pods ready';
+
+  it('counts the pods of each version, and shows no percentage', async () => {
+    const { prod } = await card([web], { serving });
+
+    const item = prod.getByRole('listitem', { name: 'Rollout web' });
+    expect(item).toHaveTextContent(`Step 2 of 4${PODS}Waiting`);
+    expect(item).not.toHaveTextContent('%');
+    expect(prod.queryByRole('meter')).toBeNull();
+  });
+
+  it('does not attribute the pods of the stage to one of several Rollouts', async () => {
+    const { prod } = await card([web, { ...web, name: 'worker' }], { serving });
+
+    expect(prod.getAllByText(/2 pods ready/)).toHaveLength(1);
+    expect(prod.getByText('Pods in prod').parentElement).toHaveTextContent(
+      PODS,
+    );
+  });
 });
 
 it('says why an action has failed', async () => {

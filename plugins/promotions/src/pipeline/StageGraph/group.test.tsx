@@ -8,6 +8,7 @@ import {
   makePromotion,
   makeRequirement,
   makeRun,
+  makeServing,
   makeStage,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
@@ -62,6 +63,20 @@ describe('GroupCard', () => {
     expect(group.getByText('3 × Waiting')).toBeVisible();
     expect(group.getByText('1 promotion waiting')).toBeVisible();
     expect(group.getByText('36 passing')).toBeVisible();
+  });
+
+  it('is not green while one of its stages is not settled', async () => {
+    const board = manyStages();
+    board.stages[1].serving = makeServing(['id-of-brave-otter'], {
+      agreement: 'notSynced',
+    });
+    renderOnEntity(<Stages />, new FakePromotionsApi(board));
+    const group = within(await screen.findByRole('article', { name: GROUP }));
+    expect(group.getByText('1 × 6.5.0')).toBeVisible();
+    expect(group.getByText('12 Verified').parentElement).toHaveAttribute(
+      'data-tone',
+      'neutral',
+    );
   });
 
   it('counts a stage in progress separately if it is unhealthy', async () => {

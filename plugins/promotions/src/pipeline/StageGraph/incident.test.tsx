@@ -13,6 +13,7 @@ import {
   makeTask,
   permissions,
   waitingRollback,
+  makeServing,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
@@ -280,7 +281,7 @@ it('does not repeat the cause of an incident in the conditions', async () => {
 
 it.each([
   ['False', 'Unhealthy', 'A health check fails'],
-  ['True', 'Verified', 'The stage runs its promoted version'],
+  ['True', 'Verified', 'The stage has its promoted version'],
 ])('links to the manual if Healthy is %s', async (status, label, text) => {
   const prod = await card({ conditions: [health('eu', status)] });
   await userEvent.click(
@@ -331,7 +332,7 @@ describe('a calm card', () => {
     });
     const prod = await card({
       current: [],
-      actual: { freight: ['id-of-quiet-heron'], source: 'running' },
+      serving: makeServing(['id-of-quiet-heron']),
       suggestion: makeDecision('prod', 'quiet-heron'),
       queue: [rejected],
     });

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react';
+import { heldText } from '../../model/heldVersions';
 import { takesPromotions } from '../../model/stageRole';
 import { useTexts } from '../../texts/useTexts';
 import { stageChecks } from '../board/stageChecks';
@@ -43,7 +44,10 @@ export function NowTab(
   const { freightById } = props.live;
   const nameOf = useVersionIn(stage, freightById);
   const checks = stageChecks(stage);
-  const freight = stage.current.map(it => nameOf(it.freight)).join(', ');
+  const checksTitle =
+    stage.serving && !checks.some(it => it.otherFreight)
+      ? t('panel.checksOf', { freight: heldText(stage.serving, nameOf) })
+      : t('panel.checks');
   const part = { ...props, nameOf, isCompact: false };
   return (
     <>
@@ -61,7 +65,7 @@ export function NowTab(
         </>
       )}
       {checks.length > 0 && (
-        <Section title={t('panel.checksOf', { freight })} level="h3">
+        <Section title={checksTitle} level="h3">
           <ConditionList
             {...part}
             checks={checks}

@@ -2,7 +2,10 @@ import {
   BoardStage,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { hasPassed } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasPassed,
+  mergeHeld,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { heldText } from '../../model/heldVersions';
 import { targetTone } from '../../model/tones';
@@ -21,20 +24,25 @@ export function TargetList(props: {
   const t = useTexts();
   const nameOf = useVersionIn(props.stage, props.freightById);
   const { targets, requiredTargets, current, run } = props.stage;
+  const { facts = [] } = props.stage.serving ?? {};
   if (targets.length === 0) {
     return null;
   }
   return (
     <div className={styles.lines}>
       <ul className={shared.plainList} aria-label={t('graph.targets')}>
-        {targets.slice(0, MAX_TARGETS).map(({ name, state, facts }) => {
+        {targets.slice(0, MAX_TARGETS).map(({ name, state }) => {
           const freight =
             state?.freight && !state.drift
               ? props.freightById.get(state.freight)
               : undefined;
           const asStage = current.some(item => item.freight === freight?.id);
           const drift =
-            state?.drift && state.phase === 'Succeeded' && facts?.running;
+            state?.drift &&
+            state.phase === 'Succeeded' &&
+            mergeHeld(
+              facts.flatMap(it => (it.target === name && it.given) || []),
+            );
           // A deployment also needs the target to be healthy.
           const isUpdated =
             state?.phase === 'Succeeded' &&

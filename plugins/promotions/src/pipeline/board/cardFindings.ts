@@ -2,11 +2,22 @@ import { BoardStage } from '@promotions/backstage-plugin-promotions-common';
 import {
   findingsOf,
   isAtRest,
+  isInGroup,
   isProblem,
   KnownFinding,
   released,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { hasKind, promotionOf } from '../../model/findings';
+
+/** Whether it only says that a release is under way, as a Rollout or failing pods already do. */
+function isImpliedRelease(finding: KnownFinding): boolean {
+  const { runId, detailOf = '' } = finding;
+  return (
+    runId !== undefined &&
+    hasKind(finding, 'deploying', 'rollingBack') &&
+    (detailOf === 'podsFailing' || isInGroup({ kind: detailOf }, 'canary'))
+  );
+}
 
 /** Distributes the findings of a stage over the parts of its card. */
 export function cardFindings(stage: BoardStage) {
@@ -30,7 +41,7 @@ export function cardFindings(stage: BoardStage) {
       finding === promotion ||
       (hasKind(finding, 'promoting') && !finding.runId) ||
       (released(finding).cause === 'blocked' && finding.promotionId);
-    if (!hasOwnPart && !isAtRest(finding)) {
+    if (!hasOwnPart && !isAtRest(finding) && !isImpliedRelease(finding)) {
       lines.push(finding);
     }
   }

@@ -8,12 +8,14 @@ import {
 /**
  * Whether a problem needs a person, or a health check already fails. A problem
  * of an origin does not count, because the stage can still take its versions.
+ * Neither does a version that has not run, whose Promote button must stay.
  */
 export function hasIncident(stage: BoardStage): boolean {
   return findingsOf(stage).some(
     ({ kind, tone, detailOf, cause }) =>
       !detailOf &&
       cause.origin === undefined &&
+      kind !== 'unproven' &&
       (tone === 'danger' || tone === 'warning' || kind === 'notHealthyYet'),
   );
 }

@@ -86,7 +86,7 @@ export function nextOffer(options: {
   // Next to a problem or a promotion, only a way forward is of interest.
   const isWayForward =
     action !== undefined &&
-    !stage.actual?.freight.includes(decision.freight) &&
+    !stage.serving?.given.freight.includes(decision.freight) &&
     !actions.some(it => it.freight.includes(decision.freight));
   return isRunning || (isBusy && !isWayForward)
     ? {}

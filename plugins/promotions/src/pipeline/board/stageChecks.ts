@@ -3,7 +3,6 @@ import {
   Condition,
   StageRun,
   StageTask,
-  TargetReport,
   TaskPhase,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -15,7 +14,6 @@ import {
   isInGroup,
   isRollback,
   KnownFinding,
-  standingOfRun,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { runPhases } from '../../promotion/StageRun/stageRun';
 import {
@@ -25,10 +23,11 @@ import {
   taskTone,
   Tone,
 } from '../../model/tones';
+import { isInHeadline, isSettledAndHealthy } from '../../model/serving';
 import { hasKind } from '../../model/findings';
 import { cardFindings } from './cardFindings';
 
-/** A condition of the running version, as its stage's card shows it. */
+/** A condition of a stage or its latest release, as the card shows it. */
 export type StageCheck = {
   /** Type of the condition that has the reason and the history. */
   type: string;
@@ -36,8 +35,10 @@ export type StageCheck = {
   message?: string;
   /** The finding that gives it its label and tone. */
   finding?: KnownFinding;
-  /** Also set if it is not green, because the stage's health is in doubt. */
+  /** Also set if it is not green, because the stage is not settled and healthy. */
   hasPassed?: boolean;
+  /** The freight that it describes, if that is not in the headline. */
+  otherFreight?: string;
   /** The targets that have this result, if the check counts targets. */
   share?: { done: number; total: number };
 } & (
@@ -75,34 +76,42 @@ const DERIVED_TYPES = new Set([
   'PullRequestOpen',
 ]);
 
-/** Returns health, deployment, verification and custom conditions, in order. */
+/**
+ * Returns health, deployment, verification and custom conditions, in order.
+ *
+ * A badge describes the headline, or names its own version. What another version's
+ * release has passed is omitted. A passed check is green only while the stage is
+ * settled and healthy.
+ */
 export function stageChecks(stage: BoardStage): StageCheck[] {
   const { run, controlFlow, current } = stage;
   const hasVersion = !controlFlow && current.length > 0;
   // An external stage can run something that is none of the pipeline's versions.
-  const isRunning = hasVersion || (stage.external && stage.actual);
-  const reported = (isRunning ? reportedChecks(stage) : []).map(check => ({
-    ...check,
-    hasPassed: check.tone === 'success',
-  }));
-  const standing = standingOfRun(stage);
-  const ofRun = (
-    hasVersion && run && standing !== 'replaced' ? runChecks(stage, run) : []
-  ).map((check): StageCheck => {
-    const tone = standing === 'doubted' ? 'neutral' : 'success';
-    return check.tone === 'success'
-      ? { ...check, tone, hasPassed: true }
-      : check;
-  });
+  const isRunning = hasVersion || (stage.external && stage.serving);
+  const reported = isRunning ? reportedChecks(stage) : [];
+  const otherFreight = unlessInHeadline(stage, run?.freight);
+  const ofRun = (hasVersion && run ? runChecks(stage, run) : [])
+    .map(check => ({ ...check, otherFreight }))
+    .filter(check => !(otherFreight && check.hasPassed));
+  const isGreen = isSettledAndHealthy(stage);
   const checks = [
     ...reported.filter(check => isHealthCheck(stage, check)),
     ...ofRun,
     ...reported.filter(check => !isHealthCheck(stage, check)),
-  ];
+  ].map(
+    (check): StageCheck =>
+      check.tone === 'success' && (!isGreen || check.otherFreight)
+        ? { ...check, tone: 'neutral' }
+        : check,
+  );
   const { lead } = cardFindings(stage);
   return lead && !checks.some(({ finding }) => finding === lead)
     ? [...checks, findingCheck(stage, lead)]
     : checks;
+}
+
+function unlessInHeadline(stage: BoardStage, freight: string | undefined) {
+  return freight && !isInHeadline(stage, freight) ? freight : undefined;
 }
 
 function findingCheck(stage: BoardStage, finding: KnownFinding) {
@@ -148,6 +157,12 @@ function reportedChecks(stage: BoardStage): StageCheck[] {
       type: condition.type,
       name,
       ...worst,
+      hasPassed: worst.tone === 'success',
+      otherFreight:
+        otherFreightOf(stage, condition) ??
+        (isHealthCheck(stage, condition)
+          ? undefined
+          : unlessInHeadline(stage, condition.freight)),
       targets: [...new Set(alike.flatMap(it => it.condition.target ?? []))],
       message: condition.message,
       share:
@@ -170,11 +185,18 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
   const phase = (type: string, ...kinds: FindingKind[]): StageCheck[] =>
     findingsOf(stage)
       .filter(it => it.runId === run.id && hasKind(it, ...kinds))
-      // The badge of a Rollout says more.
+      // The badge of a Rollout, or of failing pods, says more.
+      .filter(({ detailOf }) => detailOf !== 'podsFailing')
       .filter(({ detailOf = '' }) => !isInGroup({ kind: detailOf }, 'canary'))
       .map(it => ({ ...findingCheck(stage, it), kind: 'phase', type }));
   const passed = (type: string, status: FindingKind) =>
-    ({ kind: 'phase', type, status, tone: 'success' } as const);
+    ({
+      kind: 'phase',
+      type,
+      status,
+      tone: 'success',
+      hasPassed: true,
+    } as const);
   const share = deployedShare(stage, run);
   const deployed: StageCheck[] =
     share && hasPassed(run.deploy)
@@ -205,13 +227,15 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
   ];
 }
 
-function deployedShare({ targets }: BoardStage, run: StageRun) {
-  const done = targets.filter(({ state }) => {
-    const reports: TargetReport[] = state?.reports ?? (state ? [state] : []);
-    return reports.some(
-      ({ freight, phase }) => freight === run.freight && phase === 'Succeeded',
-    );
-  }).length;
+function deployedShare({ targets, serving }: BoardStage, run: StageRun) {
+  const done = targets.filter(({ name }) =>
+    serving?.facts.some(
+      ({ target, given, incoming }) =>
+        target === name &&
+        given?.freight.includes(run.freight) &&
+        incoming?.freight !== run.freight,
+    ),
+  ).length;
   return targets.length > 0 ? { done, total: targets.length } : undefined;
 }
 
@@ -227,5 +251,13 @@ function taskCheck(type: string, task: StageTask): StageCheck {
           total: measurements.count,
         }
       : undefined;
-  return { kind: 'task', type, task, tone, message, ...(share && { share }) };
+  return {
+    kind: 'task',
+    type,
+    task,
+    tone,
+    message,
+    hasPassed: tone === 'success',
+    ...(share && { share }),
+  };
 }

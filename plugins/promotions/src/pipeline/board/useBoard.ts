@@ -6,10 +6,10 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
+import { withLegacyFields } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { mergeFreight } from './mergeFreight';
 import { usePolling } from '../../data/usePolling';
-import { completeBoard } from '../../data/completeBoard';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
 
 const POLL_INTERVAL_MS = 3000;
@@ -59,7 +59,7 @@ export function useBoard(
     load: () =>
       api
         .getBoard(pipelineId!, { freightLimit: RECENT_FREIGHT_LIMIT })
-        .then(completeBoard),
+        .then(withLegacyFields),
     interval: board =>
       board?.stages.some(isActive) ? ACTIVE_POLL_INTERVAL_MS : POLL_INTERVAL_MS,
     same: sameBoard,

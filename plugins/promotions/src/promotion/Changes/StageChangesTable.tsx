@@ -10,7 +10,7 @@ import { useTexts } from '../../texts/useTexts';
 import { ChangesTable } from './ChangesTable';
 
 /**
- * Compares a version with what a stage runs. If the stage already runs it, as
+ * Compares a version with what a stage was given. If it already has it, as
  * after drift, compares it with what the promotion overwrites in git.
  */
 export function StageChangesTable(props: {
@@ -20,12 +20,12 @@ export function StageChangesTable(props: {
 }) {
   const t = useTexts();
   const { stage, freight, knownFreight } = props;
-  const { actual, desired = [], current } = stage;
-  const running = replacedVersion(actual, freight, knownFreight);
+  const { serving, desired = [], current } = stage;
+  const given = replacedVersion(serving?.given, freight, knownFreight);
   const inGit = mergeHeld(desired.filter(({ error }) => !error));
   const stored = inGit ?? { freight: current.map(it => it.freight) };
   const overwritten = replacedVersion(stored, freight, knownFreight);
-  return running?.id === freight.id && (overwritten || inGit?.value) ? (
+  return given?.id === freight.id && (overwritten || inGit?.value) ? (
     <ChangesTable
       from={overwritten}
       fromValue={inGit?.value}
@@ -33,6 +33,6 @@ export function StageChangesTable(props: {
       names={[t(inGit ? 'facts.desired' : 'facts.promoted'), t('dialog.then')]}
     />
   ) : (
-    <ChangesTable from={running} fromValue={actual?.value} to={freight} />
+    <ChangesTable from={given} fromValue={serving?.given.value} to={freight} />
   );
 }

@@ -51,13 +51,14 @@ export function reasonTitle({ kind, isAttempt }: ReasonNotToShip) {
 
 /** Returns the strongest reason not to ship a version to a stage. */
 export function reasonNotToShip(
-  { name, failures = [], current, actual }: BoardStage,
+  { name, failures = [], current, serving }: BoardStage,
   freight: FreightWithStatus,
   decision?: MemberDecision,
 ): ReasonNotToShip | undefined {
   // The findings of the stage already report what its own version did there.
   const isOwn =
-    actual?.freight.includes(freight.id) ||
+    serving?.freight.includes(freight.id) ||
+    serving?.given.freight.includes(freight.id) ||
     current.some(entry => entry.freight === freight.id);
   const hasFailed = !isOwn && failures.some(it => it.freight === freight.id);
   const reason = decision

@@ -16,6 +16,7 @@ const ARIA_LABEL_KEYS = {
   promote: 'promoteTo',
   request: 'requestTo',
   rollback: 'rollbackIn',
+  rollbackFrom: 'rollbackFromIn',
   choose: 'chooseIn',
   downgrade: 'downgradeIn',
   restore: 'restoreIn',

@@ -9,6 +9,7 @@ import { useAction } from '../../data/useAction';
 import { automationActions } from '../../model/automationActions';
 import { ButtonAction } from '../../model/findings';
 import { isRollbackPromotion } from '../../model/rollback';
+import { findLeaving } from '../../model/serving';
 import { useTexts } from '../../texts/useTexts';
 import { ActionError } from '../../ui';
 import { PromotionDraft } from '../PromoteDialog';
@@ -93,11 +94,14 @@ export function FindingButton(props: Props) {
     },
   };
   const request = requests[button];
+  const leaving =
+    button === 'rollback' ? findLeaving(stage, action.freight) : [];
+  const isLeaving = leaving.length > 0;
   return (
     <>
       <ActionButton
-        kind={button}
-        freight={action.freight.map(nameOf).join(', ')}
+        kind={isLeaving ? 'rollbackFrom' : button}
+        freight={(isLeaving ? leaving : action.freight).map(nameOf).join(', ')}
         stage={props.omitsStage ? undefined : stage.name}
         isSecondary={!props.isPrimary}
         onPress={() =>

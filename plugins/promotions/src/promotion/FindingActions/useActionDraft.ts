@@ -40,7 +40,7 @@ export function useActionDraft(
       breakGlass:
         kind === 'overrideMergeBlock' ||
         (decision && override && (!promote || needsOverride(decision))),
-      overridesIfNeeded: kind === 'keep' || kind === 'restore',
+      overridesIfNeeded: ['keep', 'restore', 'promoteServing'].includes(kind),
       reason: problem && sentenceOf(problem).slice(0, apiLimits.reason),
       ...snapshotOf(stage),
     };

@@ -41,10 +41,10 @@ export function Companions(props: {
           .filter(item => item.origin === origin)
           .sort(compareFreight);
         const running = all.filter(({ id }) =>
-          stage.actual?.freight.includes(id),
+          stage.serving?.given.freight.includes(id),
         );
         const isSettled = ({ id }: Freight) =>
-          stage.actual?.freight.includes(id) &&
+          stage.serving?.given.freight.includes(id) &&
           stage.current.some(({ freight }) => freight === id);
         const selected = all.find(({ id }) => ids.includes(id));
         const choose = (key: string) => {

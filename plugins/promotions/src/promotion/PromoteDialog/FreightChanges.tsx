@@ -23,12 +23,12 @@ interface FreightChangesProps {
   marked?: string[];
 }
 
-/** Compares what a stage runs with the freight, and lists the commits. */
+/** Compares what a stage was given with the freight, and lists the commits. */
 export function FreightChanges(props: FreightChangesProps) {
   const t = useTexts();
   const { pipelineId, stage, freight, freightById } = props;
   const knownFreight = [...freightById.values()];
-  const replaced = replacedVersion(stage.actual, freight, knownFreight);
+  const replaced = replacedVersion(stage.serving?.given, freight, knownFreight);
   const changes = useChanges(pipelineId, {
     stage: stage.name,
     freight: freight.id,
@@ -68,13 +68,13 @@ function VersionExchange(props: FreightChangesProps & { replaced?: Freight }) {
   const t = useTexts();
   const version = useVersion();
   const { stage, freight, freightById, replaced, title } = props;
-  const { actual } = stage;
+  const { given, targets } = stage.serving ?? {};
   const othersIn = (ids: string[] = []) =>
     ids
       .flatMap(id => freightById.get(id) ?? [])
       .filter(it => it.origin === freight.origin && it.id !== freight.id);
-  const leaving = othersIn(actual?.freight);
-  const value = !replaced || actual?.targets ? actual?.value : undefined;
+  const leaving = othersIn(given?.freight);
+  const value = !replaced || targets ? given?.value : undefined;
   const isThere = replaced?.id === freight.id && !value;
   // It may include a version that never reached the targets.
   const marked = othersIn(props.marked);

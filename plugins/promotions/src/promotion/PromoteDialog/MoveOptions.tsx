@@ -25,7 +25,7 @@ export function OlderVersionNotice({
 }: DraftDialogProps & { move: DraftMove }) {
   const t = useTexts();
   const version = useVersion();
-  const running = replacedVersion(stage.actual, freight, [
+  const running = replacedVersion(stage.serving?.given, freight, [
     ...freightById.values(),
   ]);
   const newer = running && isOlder(freight, running) ? running : move.newer[0];

@@ -151,7 +151,7 @@ function useTitle(
   const t = useTexts();
   const version = useVersion();
   const known = [...freightById.values()];
-  const replaced = replacedVersion(stage.actual, freight, known);
+  const replaced = replacedVersion(stage.serving?.given, freight, known);
   const names = {
     freight: [
       version(freight, freight.id, [replaced]),

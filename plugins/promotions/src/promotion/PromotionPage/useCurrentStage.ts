@@ -4,9 +4,9 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
+import { withLegacyFields } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { usePolling } from '../../data/usePolling';
-import { completeBoard } from '../../data/completeBoard';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
 
 const POLL_INTERVAL_MS = 10_000;
@@ -29,7 +29,7 @@ export function useCurrentStage(
   const { data: board, refresh } = usePolling({
     key: pipelineId,
     load: () =>
-      api.getBoard(pipelineId, { freightLimit: 1 }).then(completeBoard),
+      api.getBoard(pipelineId, { freightLimit: 1 }).then(withLegacyFields),
     interval: POLL_INTERVAL_MS,
   });
   useSignalledRefresh(pipelineId, refresh);

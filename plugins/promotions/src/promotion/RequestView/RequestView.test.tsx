@@ -20,6 +20,7 @@ import {
   makeRequirement,
   permissions,
   waitingRollback,
+  makeServing,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openRequest } from '../../__testUtils__/openPanel';
@@ -106,7 +107,7 @@ describe('the request view', () => {
     const view = await openRequest(
       apiWith({
         queue: [requestIn({ state: 'needsApproval' }, { rollback: { from } })],
-        actual: { freight: ['id-of-calm-fox'], source: 'running' },
+        serving: makeServing(['id-of-calm-fox']),
         desired: [
           {
             stage: 'prod',
@@ -351,8 +352,8 @@ describe('the request view', () => {
   });
 
   it('shows a running value that matches no version', async () => {
-    const actual = { freight: [], value: 'hotfix', source: 'running' as const };
-    const view = await openRequest(apiWith({ actual }));
+    const serving = makeServing([], { value: 'hotfix' });
+    const view = await openRequest(apiWith({ serving }));
     expect(view.getAllByText('hotfix')[0]).toBeVisible();
   });
 

@@ -6,6 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { useTexts } from '../../texts/useTexts';
 import { hasKind } from '../../model/findings';
+import { findBadgeTone, isSettledAndHealthy } from '../../model/serving';
 import { conditionResult, isHealthCheck } from '../../model/tones';
 import { Section, Sentence, StatusBadge, useVersionIn } from '../../ui';
 import { useFindingLabel, useFindingSentence } from '../../ui/useFindingTexts';
@@ -35,12 +36,15 @@ export function StageHealth(props: RequestPartProps) {
     <Section title={t('request.health', { stage: stage.name })} level="h3">
       <div className={shared.row}>
         {isHealthy && (
-          <StatusBadge tone="success" plain>
+          <StatusBadge
+            tone={isSettledAndHealthy(stage) ? 'success' : 'neutral'}
+            plain
+          >
             {t('stageCard.healthy')}
           </StatusBadge>
         )}
         {(main.length > 0 ? main : findings.slice(0, 1)).map((it, index) => (
-          <StatusBadge key={index} tone={it.tone} plain>
+          <StatusBadge key={index} tone={findBadgeTone(stage, it)} plain>
             {/* The reason of a rollback is filled in with this sentence. */}
             {promotion?.reason?.includes(withoutBackticks(sentenceOf(it))) ? (
               label(it)

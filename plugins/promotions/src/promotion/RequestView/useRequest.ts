@@ -10,9 +10,11 @@ import {
   PromotionDetails,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
-import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  findingsOf,
+  withLegacyFields,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
-import { completeBoard } from '../../data/completeBoard';
 import { Polled, usePolling } from '../../data/usePolling';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
 import { findStage } from '../../model/findStage';
@@ -79,7 +81,7 @@ async function loadRequest(
 ): Promise<RequestState> {
   const { pipelineId, freight: given } = subject;
   const [board, inbox] = await Promise.all([
-    api.getBoard(pipelineId, { freightLimit: 1 }).then(completeBoard),
+    api.getBoard(pipelineId, { freightLimit: 1 }).then(withLegacyFields),
     // A user can view a request without being allowed to list approvals.
     api.listInbox({ pipeline: pipelineId }).catch(() => undefined),
   ]);

@@ -28,6 +28,7 @@ export type PolicyFields = Pick<
   | 'environments'
   | 'autoPromotion'
   | 'maxAutoChange'
+  | 'allowIdleUpstream'
   | 'autoRollback'
   | 'rollbackOn'
   | 'rollbackGracePeriod'
@@ -107,6 +108,7 @@ const policySchema = z
     description: z.string().max(1000).optional(),
     autoPromotion: z.boolean().optional(),
     maxAutoChange: z.enum(['patch', 'minor']).optional(),
+    allowIdleUpstream: z.boolean().optional(),
     autoRollback: z.boolean().optional(),
     rollbackOn: rollbackOn.optional(),
     rollbackGracePeriod: gracePeriod.optional(),
@@ -129,6 +131,15 @@ const policySchema = z
         code: 'custom',
         path: ['maxAutoChange'],
         message: 'has no effect without autoPromotion: true in the same policy',
+      });
+    }
+    // The form of 1.4 sends this key back unchanged, and must still be able to
+    // turn automatic promotion off. So `autoPromotion: false` is accepted.
+    if (policy.allowIdleUpstream && autoPromotion === undefined) {
+      context.addIssue({
+        code: 'custom',
+        path: ['allowIdleUpstream'],
+        message: 'has no effect without autoPromotion in the same policy',
       });
     }
     if (policy.overwriteOutsideChanges && !autoPromotion && !autoRollback) {

@@ -1,7 +1,8 @@
-import { aSnapshot, aStage, someFreight } from '../../__testUtils__/builders';
-import { runningOn, withReport } from '../../execution/lifecycle/targetReports';
-import { DesiredState, TargetState } from '../../model';
-import { targetFacts } from './targetFacts';
+import { aSnapshot, aStage, someFreight } from '../__testUtils__/builders';
+import { withReport } from '../execution/lifecycle/targetReports';
+import { DesiredState, TargetState } from '../model';
+import { projectTargets } from './projections';
+import { readVersionFacts } from './versionFacts';
 
 const AT = '2026-01-01T00:00:00.000Z';
 const stage = aStage('prod', { targets: ['eu'] });
@@ -37,8 +38,11 @@ function receive(...reports: Report[]): TargetState {
 
 function listRunning(state: TargetState, desired: DesiredState[] = []) {
   const snapshot = { ...aSnapshot([stage]), freight, targets: [state] };
-  return targetFacts(snapshot, { stage, target: 'eu' }, desired).running
-    ?.freight;
+  const [eu] = projectTargets({
+    ...readVersionFacts(snapshot, stage),
+    desired,
+  });
+  return eu.facts.running?.freight;
 }
 
 const unhealthy: Report = {
@@ -77,7 +81,9 @@ it.each<[string, string, Report[]]>([
   (expected, _, reports) => {
     const state = receive(...reports);
     expect(listRunning(state)).toEqual([expected]);
-    expect(runningOn(state)).toBe('v1');
+    expect(state.phase === 'Succeeded' ? state.freight : state.running).toBe(
+      'v1',
+    );
   },
 );
 

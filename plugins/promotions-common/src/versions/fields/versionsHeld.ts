@@ -1,14 +1,4 @@
-import {
-  compareFreight,
-  versionScorer,
-  mainOrigins,
-  readVersion,
-  requireFreight,
-  revisionNames,
-  Version,
-  wordsOf,
-} from '../../versions';
-import { versionText } from '../../versions/versionChange';
+import { versionText } from '../versionChange';
 import {
   DesiredState,
   FieldReading,
@@ -18,6 +8,12 @@ import {
   Stage,
   VersionField,
 } from '../../model';
+import { mainOrigins } from '../alternatives';
+import { compareFreight } from '../compare';
+import { requireFreight } from '../partial';
+import { revisionNames } from '../revision';
+import { readVersion, Version } from '../version';
+import { versionScorer, wordsOf } from '../versionScorer';
 import { withJoinedDigests } from './fieldChanges';
 import { isPublicValue } from './publicValues';
 

@@ -13,6 +13,7 @@ import {
   makeRun,
   makeStage,
   permissions,
+  makeServing,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { openPanel } from '../../__testUtils__/openPanel';
@@ -47,14 +48,11 @@ const changeOf = (replaced: string) => ({
 function runs(freight: string): Pick<BoardStage, 'targets'> {
   const [target] = makeStage('prod', 'quiet-heron').targets;
   const state = { ...target.state!, freight, drift: freight !== PROMOTED };
-  const facts = {
-    promoted: { freight: [PROMOTED] },
-    running: { freight: [freight] },
-  };
-  return { targets: [{ ...target, state, facts }] };
+  return { targets: [{ ...target, state }] };
 }
 
 const reverted: Partial<BoardStage> = {
+  ...runs(OLD),
   desired: desired({ freight: [OLD], change: changeOf(PROMOTED) }),
   suggestion: makeDecision('prod', 'quiet-heron', [], {
     overwrites: OVERWRITES,
@@ -85,10 +83,7 @@ async function card(
 
 describe('a stage that was changed outside Promotions', () => {
   it('leads with what runs, and offers to keep it or to restore the promoted version', async () => {
-    const { prod, upper, lower, buttons } = await card({
-      ...reverted,
-      ...runs(OLD),
-    });
+    const { prod, upper, lower, buttons } = await card(reverted);
     expect(upper).toHaveTextContent(/^6.5.0.*runningHealthy$/);
     expect(lower).toHaveTextContent(
       /^Changed outside Promotions5m agoSam replaced 6.5.1 with 6.5.0 in 4e1c0aa7/,
@@ -118,7 +113,6 @@ describe('a stage that was changed outside Promotions', () => {
   it('is compared by what runs, while the request names the promoted version', async () => {
     const stage = {
       ...reverted,
-      ...runs(OLD),
       suggestion: makeDecision('prod', 'calm-fox'),
     };
     const api = apiWith(stage);
@@ -243,11 +237,11 @@ describe('a stage that was changed outside Promotions', () => {
     expect(panel.getByText(/^Set by a force push in/)).toBeVisible();
   });
 
-  it('has the three versions in its panel', async () => {
+  it('has the four facts in its panel', async () => {
     const api = apiWith({ ...reverted, ...runs(PROMOTED) });
     const panel = await openPanel(api, 'prod', { view: 'Status' });
     expect(panel.getByText('In git').parentElement).toHaveTextContent(
-      'Promoted6.5.1In git6.5.0Set by Sam in 4e1c0aa7Running6.5.1',
+      'Promoted6.5.1In git6.5.0Set by Sam in 4e1c0aa7Applied6.5.1ServingUnknown (pods not visible)',
     );
   });
 });
@@ -290,7 +284,7 @@ it('raises no alarm while the targets catch up with a promotion', async () => {
       verification: 'Pending',
     }),
   });
-  expect(upper).toHaveTextContent(/^6.5.0runningPromoted 6.5.1.*Deploying/);
+  expect(upper).toHaveTextContent(/^6.5.0appliedHealthyDeploying: 6.5.1/);
   expect(
     upper.querySelector('[data-tone=warning], [data-tone=danger]'),
   ).toBeNull();
@@ -304,19 +298,14 @@ it('shows each version if the targets differ', async () => {
     { name: 'asia', freight: [], value: 'hotfix' },
   ];
   const { upper } = await card({
-    actual: {
-      freight: [PROMOTED],
-      value: 'hotfix',
-      source: 'running',
-      targets,
-    },
+    serving: makeServing([PROMOTED], { value: 'hotfix', targets }),
   });
   expect(upper).toHaveTextContent(/^6.5.1.*on 2 targetshotfixon asia/);
 });
 
 it('says that no running image confirms the version', async () => {
   const { upper } = await card({
-    actual: { freight: [PROMOTED], source: 'running', unconfirmed: true },
+    serving: makeServing([PROMOTED], { unconfirmed: true }),
   });
   expect(upper).toHaveTextContent(/No running image confirms it.*Verified/);
   expect(

@@ -4,7 +4,7 @@ import {
   imagesIn,
   parseReference,
   ReferenceMatch,
-} from '../../versions';
+} from '../reference';
 
 /** A version field whose reference differs from an earlier one. */
 export interface FieldChange<Field> {

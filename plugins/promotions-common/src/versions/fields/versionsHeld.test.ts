@@ -5,7 +5,7 @@ import {
   someFreight,
 } from '../../__testUtils__/builders';
 import { Artifact, DesiredState, VersionField } from '../../model';
-import { MissingFreightError } from '../../versions';
+import { MissingFreightError } from '..';
 import { heldOrder, versionsHeld } from './versionsHeld';
 
 const DIGEST = `sha256:${'a'.repeat(64)}`;

@@ -1,0 +1,44 @@
+import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ResourceRef } from '../argocd/application';
+import { sortImages } from '../argocd/workloads';
+import { keyOf, ObjectName } from '../watch/ObjectIndex';
+import { ArgoCdClient } from './ArgoCdClient';
+
+/** The nested specs that lead from a workload to its containers. */
+interface Spec {
+  containers?: Array<{ image?: string }>;
+  template?: { spec?: Spec };
+  jobTemplate?: { spec?: Spec };
+  jobTargetRef?: Spec;
+}
+
+/** The fields of a workload's manifest that are read. */
+export interface PodOwner {
+  spec?: Spec & { replicas?: number; updateStrategy?: { type?: string } };
+}
+
+export function listImages({ containers = [], ...spec }: Spec = {}): string[] {
+  const nested = (spec.template ?? spec.jobTemplate)?.spec ?? spec.jobTargetRef;
+  return nested
+    ? listImages(nested)
+    : sortImages(containers.flatMap(it => it.image ?? []));
+}
+
+/** The name of a ReplicaSet contains the hash of its pods, so its images never change. */
+export class ReplicaSetImages {
+  readonly #images = new Cache<string[]>();
+
+  async read(
+    client: ArgoCdClient,
+    application: ObjectName,
+    { namespace, name }: ResourceRef,
+  ): Promise<string[]> {
+    const key = [keyOf(application), namespace, name].join('/');
+    const ref = { group: 'apps', version: 'v1', kind: 'ReplicaSet' };
+    const read = () =>
+      client.getResource<PodOwner>(application, { ...ref, namespace, name });
+    const images = this.#images.get(key) ?? listImages((await read()).spec);
+    this.#images.set(key, images);
+    return images;
+  }
+}

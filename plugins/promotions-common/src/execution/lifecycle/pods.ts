@@ -1,0 +1,157 @@
+import { toInstant, toMillis } from '../../lib/time/instant';
+import { StageRun, TaskState } from '../../model';
+import { describePods, isFailing, StageServing } from '../../serving';
+import type { DeployOutcome } from './deploy';
+
+/** How long doubtful pods must stay ready. Twice the default grace period of a terminating pod. */
+export const MIN_READY_MS = 60_000;
+
+/** What the workloads say about the freight of one release. */
+export interface PodEvidence {
+  /** By target, or by `undefined` in a stage without targets, why its pods do not confirm it yet. */
+  waiting: Map<string | undefined, string>;
+  /** The targets whose workloads want no pods. */
+  idle: Set<string | undefined>;
+  isAllIdle: boolean;
+  /** Also set if no listed image confirms the freight. */
+  hasNoPods: boolean;
+  isCrashing: boolean;
+  /** Set if a workload has missed its deadline. */
+  failure?: string;
+  /** Whether the tool calls a target unhealthy whose pods are unknown. */
+  isUnhealthy: boolean;
+  /**
+   * Whether no target shows that a pod is ready. If its pods are unknown, one that differs
+   * from git may have been scaled to zero by hand, and list only terminating pods.
+   */
+  isUnproven: boolean;
+}
+
+type Target = StageServing['facts'][number];
+
+export function assessPods(
+  { facts }: StageServing,
+  members: Array<{ freight: string; origin: string }>,
+): PodEvidence {
+  const all = members.flatMap(({ freight, origin }) =>
+    facts
+      .filter(it => it.origin === origin)
+      .map(target => ({ target, ...assessTarget(target, freight) })),
+  );
+  const names = new Set(all.map(it => it.target.target));
+  const idle = [...names].filter(name => {
+    const own = all
+      .map(it => it.target)
+      .filter(it => it.target === name && it.workloads.length > 0);
+    return own.length > 0 && own.every(it => it.isIdle);
+  });
+  return {
+    waiting: new Map(
+      all.flatMap(it => (it.waiting ? [[it.target.target, it.waiting]] : [])),
+    ),
+    idle: new Set(idle),
+    isAllIdle: idle.length > 0 && idle.length === names.size,
+    hasNoPods:
+      all.length > 0 &&
+      all.every(
+        ({ target }) =>
+          target.isIdle ||
+          (!target.serving && target.report?.imageMatch === 'unconfirmed'),
+      ),
+    isCrashing: all.some(it => it.isCrashing),
+    isUnhealthy: all.some(it => it.isUnhealthy),
+    isUnproven:
+      names.size > 0 &&
+      [...names].every(
+        name =>
+          idle.includes(name) ||
+          all.some(
+            ({ target: it }) =>
+              it.target === name && !it.serving && it.isOutOfSync,
+          ),
+      ),
+    failure: all.find(it => it.failure)?.failure,
+  };
+}
+
+function assessTarget(target: Target, freight: string) {
+  const { workloads, serving, isIdle, incoming, report, hasNeighbors } = target;
+  const own = incoming?.freight === freight ? incoming : undefined;
+  const awake = workloads.filter(
+    it => it.version.freight === freight && it.state !== 'idle',
+  );
+  const states = awake.map(it => it.state);
+  const isRolledOut =
+    states.length > 0 && states.every(it => it === 'rolledOut');
+  const isUnhealthy =
+    !serving && states.length > 0 && report?.unhealthySince !== undefined;
+  return {
+    waiting:
+      serving && !isIdle && !isRolledOut
+        ? describePods(own) ?? 'Its workloads have another version'
+        : undefined,
+    isCrashing: awake.some(isFailing) || (isUnhealthy && !hasNeighbors),
+    isUnhealthy,
+    failure: states.includes('failed') ? describePods(own) : undefined,
+  };
+}
+
+/**
+ * Holds back a version that has failed or was seen crashing, until it has stayed
+ * rolled out, with pods, for a minute. A pod in a crash loop can be ready for a
+ * moment, and a deployment tool calls a workload without pods healthy.
+ */
+export function awaitRecovery(
+  run: StageRun,
+  deploy: DeployOutcome,
+  pods: PodEvidence,
+  now: string,
+): { deploy: DeployOutcome; recovery?: StageRun['recovery'] } {
+  const recovery = recordFailure(run, deploy, pods);
+  const wait = (message: string, state: TaskState = 'Progressing') => ({
+    state,
+    message,
+    since: now,
+  });
+  if (recovery && pods.hasNoPods) {
+    const { failure } = recovery;
+    const message = `${
+      failure ?? 'Its pods were failing'
+    }. It has since been scaled to zero, and needs a minute with ready pods.`;
+    return { deploy: wait(message, failure ? 'Failed' : undefined), recovery };
+  }
+  if (!recovery || deploy.state !== 'Succeeded') {
+    return { deploy, recovery };
+  }
+  const { rolledOutSince = now } = run.recovery ?? {};
+  if (toMillis(now) - toMillis(rolledOutSince) >= MIN_READY_MS) {
+    return { deploy: { ...deploy, since: now } };
+  }
+
+  return {
+    deploy: wait('Its pods were failing, and must stay ready for a minute.'),
+    recovery: { ...recovery, rolledOutSince },
+  };
+}
+
+/** Adds what the pods show now to what the run has recorded. A failed hook says nothing about them. */
+function recordFailure(
+  { recovery }: StageRun,
+  deploy: DeployOutcome,
+  pods: PodEvidence,
+) {
+  const hasFailedUnseen = pods.isUnhealthy && deploy.state === 'Failed';
+  const failure =
+    pods.failure ??
+    (hasFailedUnseen ? 'Its pods did not become ready' : recovery?.failure);
+  return failure || pods.isCrashing || recovery
+    ? { ...(failure && { failure }) }
+    : undefined;
+}
+
+/** Returns when a recovering version will have stayed rolled out for long enough. */
+export function findRecoveryEnd({ state, recovery }: StageRun) {
+  return state === 'Progressing' && recovery?.rolledOutSince
+    ? toInstant(toMillis(recovery.rolledOutSince) + MIN_READY_MS)
+    : undefined;
+}

@@ -1,0 +1,15 @@
+export { isUnsynced } from './agreement';
+export * from './describe';
+export * from './git';
+export * from './held';
+export { type ImageComparer, listImageComparers } from './images';
+export {
+  listFailingEdits,
+  listReportedCanaries,
+  listUnsettledImages,
+} from './observations';
+export { isFailing, isRolling, summarizeNewest } from './pods';
+export * from './projections';
+export * from './readServing';
+export * from './reports';
+export * from './versionFacts';

@@ -1,0 +1,101 @@
+import {
+  HeldVersions,
+  OneVersion,
+  TargetReport,
+  TargetState,
+  TargetVersions,
+} from '../model';
+import { targetHealth } from '../model/targetHealth';
+import { findInGit, isReplacedIn } from './git';
+import { toHeld } from './held';
+import { collectWorkloads, selectConditions } from './observations';
+import { listServing, OwnWorkload, selectOwnWorkloads } from './pods';
+import { findApplied, findOriginReport, reportAbout } from './reports';
+import { VersionFacts } from './versionFacts';
+
+/** The four facts of one origin on one target, and what they were read from. */
+export interface TargetRecord
+  extends Omit<TargetVersions, 'agreement' | 'incoming'> {
+  report?: TargetReport;
+  workloads: OwnWorkload[];
+  /** The freight that was healthy before an attempt that has not succeeded, and so is a way back. */
+  previous?: string;
+  /** Whether the tool's health also covers workloads of other origins or components. */
+  hasNeighbors: boolean;
+  /** Set while the deployment tool calls the workloads healthy. */
+  healthySince?: string;
+}
+
+/** @param target - undefined in a stage without targets */
+export function readTarget(
+  facts: VersionFacts,
+  origin: string,
+  target: VersionFacts['targets'][number] | undefined,
+): TargetRecord {
+  const { name, state } = target ?? {};
+  const report = state && findOriginReport(state, origin);
+  const applied = state && findAppliedVersion(facts, state, origin);
+  const conditions = selectConditions(facts.conditions, facts.targets, name);
+  const all = collectWorkloads(conditions);
+  const workloads = selectOwnWorkloads(facts, origin, all, {
+    report,
+    applied: applied?.freight,
+  });
+  const areSeen = workloads.length > 0 && workloads.every(it => it.state);
+  const isIdle = areSeen && workloads.every(it => it.state === 'idle');
+  const isOutOfSync = workloads.some(it => it.outOfSync);
+  return {
+    target: name,
+    origin,
+    promoted: facts.current.find(it => it.origin === origin)?.freight,
+    inGit:
+      selectOrigin(facts, origin, findInGit(facts.desired, name)) ??
+      (areSeen ? readTargetState(workloads) : undefined),
+    given: toHeld(areSeen ? workloads.map(it => it.version) : [applied ?? {}]),
+    serving: areSeen ? listServing(workloads) : undefined,
+    ...(isIdle && { isIdle }),
+    ...(isOutOfSync && { isOutOfSync }),
+    report,
+    workloads,
+    previous: report?.running,
+    hasNeighbors: all.length > workloads.length,
+    healthySince: conditions.find(
+      it => it.workloads && targetHealth(it) === 'healthy',
+    )?.lastTransitionAt,
+  };
+}
+
+function findAppliedVersion(
+  { desired }: VersionFacts,
+  state: TargetState,
+  origin: string,
+): OneVersion | undefined {
+  const given = findApplied(state, origin);
+  const inGit = desired.filter(
+    it => (it.target ?? state.target) === state.target,
+  );
+  // An assumed version is reported unchanged after a commit has replaced it.
+  const isObsolete =
+    given.freight &&
+    reportAbout(state, given.freight)?.diagnosis?.assumed &&
+    isReplacedIn(inGit, given.freight);
+  return isObsolete ? undefined : given;
+}
+
+/** An unmatched value stands for any origin that has no freight. */
+function selectOrigin(
+  { freight: known }: VersionFacts,
+  origin: string,
+  held: HeldVersions | undefined,
+): HeldVersions | undefined {
+  const freight = held?.freight.find(id =>
+    known.some(it => it.id === id && it.origin === origin),
+  );
+  return toHeld([freight ? { freight } : { value: held?.value }]);
+}
+
+/** Without access to git, the deployment tool says what git has for each workload. */
+function readTargetState(workloads: OwnWorkload[]): HeldVersions | undefined {
+  const all = workloads.map(it => (it.outOfSync ? it.inGit : it.version));
+  return all.every(it => it !== undefined) ? toHeld(all) : undefined;
+}

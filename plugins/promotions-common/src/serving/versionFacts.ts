@@ -1,0 +1,65 @@
+import {
+  Condition,
+  CurrentFreight,
+  DesiredState,
+  Freight,
+  PipelineSnapshot,
+  Promotion,
+  Stage,
+  StageRun,
+  TargetState,
+} from '../model';
+import { KnownVersions, overwrittenFreight } from '../versions';
+import { desiredStateViews } from './git';
+import { withoutStaleWorkloads } from './observations';
+
+/** The rows of one stage that its versions follow from. */
+export interface VersionFacts {
+  name: string;
+  requests: Stage['freight'];
+  /** Known freight, for its names and origins. */
+  freight: readonly Freight[];
+  current: CurrentFreight[];
+  overwritten: string[];
+  desired: DesiredState[];
+  targets: Array<Stage['targets'][number] & { state?: TargetState }>;
+  conditions: Condition[];
+  /** At least the runs of the current freight. */
+  runs: StageRun[];
+  /** At least the running one. */
+  promotions: Promotion[];
+}
+
+/** Without conditions, runs and promotions, only `given` of the result is complete. */
+export type VersionRecords = KnownVersions &
+  Pick<PipelineSnapshot, 'targets' | 'desiredStates'> &
+  Partial<Pick<PipelineSnapshot, 'conditions' | 'runs' | 'promotions'>>;
+
+export function readVersionFacts(
+  source: VersionRecords,
+  stage: Stage,
+): VersionFacts {
+  const inStage = <T extends { stage: string }>(items: readonly T[] = []) =>
+    items.filter(item => item.stage === stage.name);
+  const current = inStage(source.current);
+  const states = inStage(source.targets);
+  return {
+    name: stage.name,
+    requests: stage.freight,
+    freight: source.freight,
+    current,
+    overwritten: overwrittenFreight(stage, current, id =>
+      source.freight.find(item => item.id === id),
+    ),
+    desired: desiredStateViews(source, stage),
+    targets: stage.targets.map(target => ({
+      ...target,
+      state: states.find(state => state.target === target.name),
+    })),
+    conditions: inStage(source.conditions).map(it =>
+      withoutStaleWorkloads(it, stage, current),
+    ),
+    runs: inStage(source.runs),
+    promotions: inStage(source.promotions),
+  };
+}
