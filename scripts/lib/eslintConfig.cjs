@@ -1,4 +1,5 @@
 const backstageConfig = require('@backstage/cli/config/eslint-factory');
+const { servingOverrides } = require('./servingRule.cjs');
 
 const LITERAL_SPREAD = {
   selector: [
@@ -50,7 +51,11 @@ function withProjectRules(config) {
 /** Returns Backstage's ESLint configuration for a package, plus our rules. */
 function packageConfig(packageDir, extraConfig) {
   const config = withProjectRules(backstageConfig(packageDir, extraConfig));
-  return { ...config, overrides: [...config.overrides, MAIN_PATH] };
+  const serving = servingOverrides(
+    packageDir,
+    config.rules['no-restricted-syntax'],
+  );
+  return { ...config, overrides: [...config.overrides, MAIN_PATH, ...serving] };
 }
 
 module.exports = { packageConfig, withProjectRules };
