@@ -121,6 +121,9 @@ const FLUX_TESTS = ['tests/flux/realFlux.integration.test.ts'];
 /** The tests that need Argo Rollouts' controller, which only the stage `rollouts` runs. */
 const ROLLOUTS_TESTS = 'tests/canaries/realRollouts.integration.test.ts';
 
+/** The oracle's long run, which needs Argo Rollouts' controller too. Only the stage `oracle` runs it. */
+const LONG_ORACLE = 'tests/oracle/long.integration.test.ts';
+
 /** Random days in a real repository, which only the stage `bad-days` runs. */
 const BAD_DAYS =
   'plugins/promotions-backend-module-git/src/desiredState/badDays/properties.integration.test.ts';
@@ -129,6 +132,7 @@ const OMITTED_FROM_CI = [
   ...SLOW_TESTS,
   ...FLUX_TESTS,
   ROLLOUTS_TESTS,
+  LONG_ORACLE,
   BAD_DAYS,
 ].join();
 
@@ -306,6 +310,11 @@ export const suites = {
         ROLLOUTS_TESTS,
       ),
       programs: [...ARGOCD_PROGRAMS, 'kustomize'],
+    },
+    // Also requires the folder that PROMOTIONS_ROLLOUTS_DIR names.
+    oracle: {
+      ...jest('oracle', { PROMOTIONS_TEST_SUITE: 'integration' }, LONG_ORACLE),
+      programs: [...ARGOCD_PROGRAMS, 'docker-registry', 'kustomize'],
     },
     slow: {
       ...jest('slow', ALL_ON_POSTGRES, ...SLOW_TESTS),

@@ -100,7 +100,7 @@ test('the release suite runs every test that CI omits', () => {
   for (const file of omitted) {
     assert.ok(fs.existsSync(fromRoot(file)), file);
     assert.ok(
-      ['slow', 'flux', 'rollouts', 'bad-days'].some(it =>
+      ['slow', 'flux', 'rollouts', 'oracle', 'bad-days'].some(it =>
         stages[it].command.includes(file),
       ),
       file,
@@ -161,7 +161,7 @@ test('no suite installs the newest Backstage, which changes without a commit', (
   );
 });
 
-test('release-tests.yml runs each release stage once, except the one that needs Flux', () => {
+test('release-tests.yml runs each release stage once, except those that need Flux or Argo Rollouts', () => {
   const workflow = fs.readFileSync(
     fromRoot('.github/workflows/release-tests.yml'),
     'utf8',
@@ -171,7 +171,7 @@ test('release-tests.yml runs each release stage once, except the one that needs 
     matrix.match(/\w[\w-]*/g).sort(),
     stagesOf('release')
       .map(({ name }) => name)
-      .filter(name => !['flux', 'rollouts'].includes(name))
+      .filter(name => !['flux', 'rollouts', 'oracle'].includes(name))
       .sort(),
   );
 });

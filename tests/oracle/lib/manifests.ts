@@ -1,0 +1,58 @@
+import { FIRST_VERSION, Setup, StageName } from './setup';
+
+export const REPLICAS = 2;
+export const NEIGHBOR_IMAGE = 'example.com/acme/worker:7';
+
+/** Short, so that a crashing release can reach it between two events. */
+const PROGRESS_DEADLINE_SECONDS = 20;
+
+export const overlayPath = (stage: StageName) => `${stage}/kustomization.yaml`;
+
+export function buildOverlay(image: string, version: string): string {
+  return `resources: [all.json]\nimages:\n  - name: ${image}\n    newTag: ${version}\n`;
+}
+
+/** Returns the files of a repository. The Application of `dev` also has a neighbor, `worker`. */
+export function buildFiles(setup: Setup, image: string) {
+  const replicas = setup.hasReplicasInGit ? REPLICAS : undefined;
+  const web = buildDeployment('web', image, replicas);
+  const list = (...items: object[]) =>
+    JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+  return {
+    'dev/all.json': list(
+      setup.hasRollout ? convertToRollout(web) : web,
+      buildDeployment('worker', NEIGHBOR_IMAGE, 1),
+    ),
+    'prod/all.json': list(buildDeployment('web', image, 1)),
+    [overlayPath('dev')]: buildOverlay(image, FIRST_VERSION),
+    [overlayPath('prod')]: buildOverlay(image, FIRST_VERSION),
+  };
+}
+
+function buildDeployment(name: string, image: string, replicas?: number) {
+  const labels = { app: name };
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name },
+    spec: {
+      replicas,
+      progressDeadlineSeconds: PROGRESS_DEADLINE_SECONDS,
+      selector: { matchLabels: labels },
+      template: {
+        metadata: { labels },
+        spec: { containers: [{ name, image }] },
+      },
+    },
+  };
+}
+
+function convertToRollout(deployment: ReturnType<typeof buildDeployment>) {
+  const steps = [{ setWeight: 50 }, { pause: {} }];
+  return {
+    ...deployment,
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'Rollout',
+    spec: { ...deployment.spec, strategy: { canary: { steps } } },
+  };
+}

@@ -1,0 +1,132 @@
+import { findUnproven, findViolations, Observation } from './rules';
+import { View } from './surfaces';
+import { findVersions, Past, Truth } from './truth';
+
+const [OLD, NEW] = ['1.0.0', '1.1.0'];
+
+const ready = (version: string) => ({ version, isReady: true });
+const crashing = (version: string) => ({ version, isReady: false });
+const toned = (tone: string) => ({ findings: [{ kind: 'any', tone }] });
+
+function buildPast(fields: Partial<Past> = {}): Past {
+  return {
+    readyAt: new Map(),
+    committedAt: new Map(),
+    rolledBack: new Set(),
+    aborted: new Set(),
+    ...fields,
+  };
+}
+
+/** Differences from an external stage that runs the new version, and whose card is gray. */
+type Case = Partial<Omit<Observation, 'truth' | 'claims'>> & {
+  truth?: Partial<Truth>;
+  view?: Partial<View>;
+  rolledBack?: string[];
+};
+
+function check({ truth, view, rolledBack = [], ...others }: Case) {
+  return findViolations({
+    truth: {
+      inGit: NEW,
+      inTemplate: NEW,
+      replicas: 1,
+      pods: [ready(NEW)],
+      isNeighborReady: true,
+      ...truth,
+    },
+    claims: {
+      views: [{ surface: 'board', headline: [NEW], findings: [], ...view }],
+      rolledBack,
+    },
+    past: buildPast(),
+    isExternal: true,
+    canSeePods: true,
+    canKnowGit: true,
+    ...others,
+  });
+}
+
+const failing = { pods: [ready(OLD), crashing(NEW)] };
+const mixed = { pods: [ready(OLD), ready(NEW)] };
+const unsynced = { inGit: '1.2.0' };
+const green = toned('success');
+
+it.each<[string, Case]>([
+  ['a healthy release in green', { view: green }],
+  [
+    'the predecessor of a crashing version',
+    { truth: failing, view: { headline: [OLD], ...toned('danger') } },
+  ],
+  [
+    'a crashing headline, without access to the pods',
+    { truth: failing, canSeePods: false },
+  ],
+  [
+    'a canary that names both versions',
+    { truth: mixed, view: { named: [NEW, OLD] } },
+  ],
+  [
+    'green, without access to git',
+    { truth: unsynced, view: green, canKnowGit: false },
+  ],
+  [
+    'a warning where Promotions deploys',
+    { view: toned('warning'), isExternal: false },
+  ],
+  [
+    'a rollback that a user made',
+    {
+      rolledBack: ['1.2.0'],
+      past: buildPast({ rolledBack: new Set(['1.2.0']) }),
+    },
+  ],
+])('accepts %s', (_title, item) => {
+  expect(check(item)).toEqual([]);
+});
+
+it.each<[string, Case]>([
+  ['serves: board has no version', { view: { headline: [] } }],
+  ['serves: board has a headline without ready pods', { truth: failing }],
+  [
+    'serves: board omits a version with ready pods',
+    { truth: mixed, view: { named: [NEW] } },
+  ],
+  [
+    'green: board is green without pods',
+    { truth: { pods: [], replicas: 0 }, view: green },
+  ],
+  [
+    'green: board is green while a pod is not ready',
+    { truth: { isNeighborReady: false }, view: green },
+  ],
+  [
+    'green: board is green while git has another version',
+    { truth: unsynced, view: green },
+  ],
+  ['calm: board has a warning', { view: toned('warning') }],
+  ['calm: history has a rollback that nobody made', { rolledBack: [OLD] }],
+])('reports "%s"', (violation, item) => {
+  expect(check(item)).toEqual([violation]);
+});
+
+it('reports the versions that were promoted before their first ready pod', () => {
+  const times = (entries: object) => new Map(Object.entries(entries));
+  const readyAt = times({ '1.1.0': 10, '1.2.0': 21 });
+  const committedAt = times({
+    '1.0.0': 0,
+    '1.1.0': 10,
+    '1.2.0': 20,
+    '1.3.0': 30,
+  });
+
+  expect(
+    findUnproven(buildPast({ readyAt }), buildPast({ committedAt })),
+  ).toEqual(['1.2.0', '1.3.0']);
+});
+
+it('does not mistake an IP address for a version', () => {
+  expect(findVersions('127.0.0.1:5000/shop:1.12.0@sha256:0')).toEqual([
+    '1.12.0',
+  ]);
+});
