@@ -37,3 +37,17 @@ spec:
   type: service
   lifecycle: production
   owner: team-web
+
+---
+apiVersion: backstage.io/v1alpha1
+kind: Component
+metadata:
+  name: wishlist
+  title: Wish list
+  description: Saved products. In a simulated Argo CD, its newest version crashes in staging.
+  annotations:
+    argocd/app-selector: app.kubernetes.io/part-of=wishlist
+spec:
+  type: service
+  lifecycle: production
+  owner: team-web

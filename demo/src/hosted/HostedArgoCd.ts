@@ -41,6 +41,7 @@ export class HostedArgoCd {
     } else if (action === 'break' || action === 'fix') {
       this.#api.update(name, {
         health: action === 'fix' ? 'Healthy' : 'Degraded',
+        ...(action === 'fix' && { crashesOver: undefined }),
       });
     } else {
       throw new Error(`Unknown action "${action}".`);

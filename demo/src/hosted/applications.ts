@@ -2,6 +2,7 @@ import { ApplicationOptions } from '@promotions/testkit/kubernetes';
 
 const REGISTRY = 'ghcr.io/acme';
 const labels = { 'app.kubernetes.io/part-of': 'reviews' };
+const wishlist = { 'app.kubernetes.io/part-of': 'wishlist' };
 
 /** The first state of the Applications for catalog/annotated.yaml. */
 export const hostedApplications: ApplicationOptions[] = [
@@ -11,6 +12,18 @@ export const hostedApplications: ApplicationOptions[] = [
     images: [`${REGISTRY}/reviews:2.4.0`],
   })),
   { name: 'reviews-redis-prod', labels, images: ['redis:7.4'] },
+  {
+    name: 'wishlist-prod',
+    labels: wishlist,
+    images: [`${REGISTRY}/wishlist:3.1.0`],
+  },
+  {
+    name: 'wishlist-staging',
+    labels: wishlist,
+    images: [`${REGISTRY}/wishlist:3.2.0`],
+    health: 'Degraded',
+    crashesOver: `${REGISTRY}/wishlist:3.1.0`,
+  },
   { name: 'status-page', images: [`${REGISTRY}/status-page:latest`] },
   { name: 'i18n', images: [`${REGISTRY}/translations:1.8.0`] },
 ];

@@ -25,6 +25,7 @@ const DEPLOYED = deployed.map(({ name }) => name);
 /** The problems that the history leaves, and that the tour only shows. */
 const REMAINING = [
   /^newsletter warning: /,
+  /^wishlist staging (deployFailed|unhealthy): /,
   /^(cart|inventory) \w+ warning: Rolled back in prod/,
 ];
 /** The problems that the history leaves for the tour to solve, after Orders and Podinfo. */

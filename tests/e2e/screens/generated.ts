@@ -28,6 +28,11 @@ export const generatedScreens: Screen[] = [
     ready: 'text=Cannot tell builds',
   },
   {
+    name: 'generated tab with a crashing release',
+    path: generated(tabOf('wishlist')),
+    ready: 'text=CrashLoopBackOff',
+  },
+  {
     name: 'generated document',
     path: tab,
     act: press('Customize'),

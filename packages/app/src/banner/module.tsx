@@ -10,7 +10,7 @@ import { DemoBanner } from './DemoBanner';
 const { reactElement } = coreExtensionData;
 
 /** The component that the demo opens on, and those whose whole board comes from a simulated Argo CD. */
-const WITH_BANNER = /\/component\/(orders|reviews|status-page)\//;
+const WITH_BANNER = /\/component\/(orders|reviews|status-page|wishlist)\//;
 
 function TabBanner() {
   return WITH_BANNER.test(useLocation().pathname) ? (
