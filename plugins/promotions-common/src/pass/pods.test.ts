@@ -151,6 +151,13 @@ describe('a version whose pods crash', () => {
     expect(shop.finding.actions[0].kind).toBe('checkPods');
   });
 
+  it('is no longer only failing once it has missed its deadline', () => {
+    const shop = new Shop().see('2.0', STARTED, FAILED);
+    expect(shop.listFindings('dev').map(it => it.kind)).not.toContain(
+      'podsFailing',
+    );
+  });
+
   it('is verified once it has stayed rolled out for a whole minute', () => {
     const shop = new Shop()
       .see('2.0', STARTED, CRASHING)

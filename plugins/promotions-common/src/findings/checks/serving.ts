@@ -16,7 +16,7 @@ import { objectionIn, StageFacts } from '../stageFacts';
 export const checkFailingPods: Check = facts => {
   const serving = readServing(facts);
   const { incoming, target } = findDecidingTarget(serving) ?? {};
-  if (!incoming?.reason) {
+  if (serving.agreement !== 'arriving' || !incoming?.reason) {
     return [];
   }
   const release = listOpenReleases(facts).find(it =>
