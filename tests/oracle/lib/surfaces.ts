@@ -32,7 +32,7 @@ interface Cell {
   serving?: { version: string };
 }
 
-/** What one surface shows for a stage. */
+/** A stage as one surface shows it. */
 export interface View {
   surface: 'board' | 'matrix' | 'status';
   headline: string[];
@@ -41,7 +41,7 @@ export interface View {
   findings: Finding[];
 }
 
-/** What Promotions says about a stage. */
+/** A stage as all surfaces of Promotions show it. */
 export interface Claims {
   views: View[];
   /** The versions that the history has as rolled back in the stage. */

@@ -22,7 +22,7 @@ export interface ListedWorkload extends Pick<Workload, 'kind' | 'name'> {
   outOfSync?: Workload['outOfSync'];
 }
 
-/** What an Application says about its workloads, and when to read them again. */
+/** The workloads that an Application lists, with the key that decides when to read them again. */
 export interface WorkloadList {
   /** The long-running ones that exist, or else the scheduled ones. */
   items: ListedWorkload[];

@@ -153,5 +153,5 @@ export const servingSchema = z.object({
   facts: z.array(targetVersionsSchema).describe('For each target and origin.'),
 });
 
-/** What serves in a stage, and whether that agrees with git and the last release. */
+/** The versions that serve in a stage, and whether they agree with git and the last release. */
 export type Serving = z.infer<typeof servingSchema>;

@@ -8,7 +8,7 @@ export {
   listReportedCanaries,
   listUnsettledImages,
 } from './observations';
-export { isFailing, isRolling, summarizeNewest } from './pods';
+export { areNewPodsFailing, isRolling, summarizeNewest } from './pods';
 export * from './projections';
 export * from './readServing';
 export * from './reports';

@@ -58,7 +58,7 @@ export function isRolling({ state }: Pick<Workload, 'state'>): boolean {
 }
 
 /** Whether its newest pods crash or cannot start. */
-export function isFailing({ pods }: OwnWorkload): boolean {
+export function areNewPodsFailing({ pods }: OwnWorkload): boolean {
   return pods.some(it => it.reason && !it.isOld);
 }
 

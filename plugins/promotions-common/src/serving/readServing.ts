@@ -18,7 +18,7 @@ import {
   listReportedCanaries,
   ReportedCanary,
 } from './observations';
-import { isFailing, sumPods } from './pods';
+import { areNewPodsFailing, sumPods } from './pods';
 import { readTarget, TargetRecord } from './targetFacts';
 import { readVersionFacts, VersionFacts, VersionRecords } from './versionFacts';
 
@@ -144,5 +144,5 @@ export function hasInitialMismatch(
 export function hasFailingPods(facts: VersionFacts): boolean {
   return readServing(facts)
     .facts.flatMap(it => it.workloads)
-    .some(isFailing);
+    .some(areNewPodsFailing);
 }

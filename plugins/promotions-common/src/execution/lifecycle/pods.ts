@@ -1,12 +1,12 @@
 import { toInstant, toMillis } from '../../lib/time/instant';
 import { StageRun, TaskState } from '../../model';
-import { describePods, isFailing, StageServing } from '../../serving';
+import { describePods, areNewPodsFailing, StageServing } from '../../serving';
 import type { DeployOutcome } from './deploy';
 
 /** How long doubtful pods must stay ready. Twice the default grace period of a terminating pod. */
 export const MIN_READY_MS = 60_000;
 
-/** What the workloads say about the freight of one release. */
+/** The evidence of the workloads about the freight of one release. */
 export interface PodEvidence {
   /** By target, or by `undefined` in a stage without targets, why its pods do not confirm it yet. */
   waiting: Map<string | undefined, string>;
@@ -90,7 +90,7 @@ function assessTarget(target: Target, freight: string) {
       serving && !isIdle && !isRolledOut
         ? describePods(own) ?? 'Its workloads have another version'
         : undefined,
-    isCrashing: awake.some(isFailing) || (isUnhealthy && !hasNeighbors),
+    isCrashing: awake.some(areNewPodsFailing) || (isUnhealthy && !hasNeighbors),
     isUnhealthy,
     failure: states.includes('failed') ? describePods(own) : undefined,
   };

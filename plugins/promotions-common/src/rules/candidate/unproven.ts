@@ -33,7 +33,7 @@ export interface UnprovenWait {
   freight: string[];
   /** The time of the oldest waiting verification. */
   since: string;
-  /** Of the newest waiting freight. */
+  /** The first run of the newest waiting freight. */
   firstRun: FirstRun;
 }
 
