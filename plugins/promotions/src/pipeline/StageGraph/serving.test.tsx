@@ -146,7 +146,7 @@ describe('a crashing release whose predecessor still serves', () => {
       arriving(crashingPods('6.5.1'), CRASH),
     );
     expect(upper).toHaveTextContent(
-      /^6.5.03 pods serving6.5.1 is not starting: CrashLoopBackOff, 0 of 3 pods Deployment webPods failing: 6.5.1Check the logs.*continues\.$/,
+      /^6.5.03 pods serving6.5.1 is not starting: CrashLoopBackOff, 0 of 3 pods Deployment webPods failing: 6.5.1Check the logs.*pods in prod\.$/,
     );
     expect(article.textContent!.match(/CrashLoopBackOff/g)).toHaveLength(1);
   });

@@ -15,7 +15,12 @@ it.each([1, 25])(
     const notes = [{ kind: 'unproven' as const, message: NOTE }];
     const decision = makeDecision('prod', 'calm-fox', [], { notes });
     const freight = [decision.freight];
-    const unproven = { newest: freight, freight, since: ago(hours * 60) };
+    const unproven = {
+      newest: freight,
+      freight,
+      since: ago(hours * 60),
+      firstRun: 'idle',
+    };
     // This computes the findings from a stage's fields, which can include facts.
     const fields = { suggestion: decision, unproven };
     const board = withLegacyFields({ ...guardedBoard(fields), at: ago(0) });
