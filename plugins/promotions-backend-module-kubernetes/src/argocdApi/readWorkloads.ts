@@ -1,14 +1,10 @@
 import { isLongRunning } from '@promotions/backstage-plugin-promotions-node/engine';
-import {
-  AppWorkload,
-  isSameResource,
-  ListedWorkload,
-} from '../argocd/workloads';
+import { AppWorkload, ListedWorkload } from '../argocd/workloads';
 import { ObjectName } from '../watch/ObjectIndex';
 import { ArgoCdClient } from './ArgoCdClient';
 import {
   countPods,
-  findNode,
+  findResource,
   groupByImages,
   listPods,
   listReplicaSets,
@@ -33,22 +29,18 @@ export async function readWorkloads(
 ): Promise<AppWorkload[]> {
   const { client, application } = source;
   const kinds = [...new Set(listed.map(({ kind }) => kind))];
-  const managed = await Promise.all(
+  const byKind = await Promise.all(
     kinds.map(kind => client.listManaged<PodOwner>(application, kind)),
   );
+  const managed = byKind.flat();
   // Read after the templates, so that pods are never older than their template.
   const tree = kinds.some(isLongRunning)
     ? await client.getResourceTree(application)
     : [];
   const all: AppWorkload[] = [];
   for (const { kind, name, ref, outOfSync } of listed) {
-    const { live, target } =
-      managed
-        .flat()
-        .find(
-          it => isSameResource(it, ref) && it.namespace === ref.namespace,
-        ) ?? {};
-    const node = findNode(tree, ref);
+    const { live, target } = findResource(managed, ref) ?? {};
+    const node = findResource(tree, ref);
     if (live) {
       all.push({
         kind,

@@ -21,8 +21,11 @@ export type PodGroup = NonNullable<Workload['pods']>[number];
 /** The `Status Reason` of a pod that no longer counts. */
 const ENDED = /^(Terminating|Succeeded|Failed|Evicted|Shutdown|Terminated)$/;
 
-export function findNode(tree: TreeNode[], ref: ResourceRef) {
-  return tree.find(
+export function findResource<T extends ResourceRef>(
+  all: T[],
+  ref: ResourceRef,
+) {
+  return all.find(
     it => isSameResource(it, ref) && it.namespace === ref.namespace,
   );
 }
