@@ -136,7 +136,7 @@ describe('the documentation', () => {
     );
   });
 
-  it('has other shell commands only on the page that the installation test runs', () => {
+  it('has other shell commands only on the pages that the installation test runs', () => {
     const others = blocksIn('sh').filter(
       ([, block]) =>
         !isRequest(block) &&
@@ -145,7 +145,11 @@ describe('the documentation', () => {
         !isStandardTools(block),
     );
     expect(new Set(others.map(([, { page }]) => page))).toEqual(
-      new Set(['docs/getting-started.md', 'docs/operations/install.md']),
+      new Set([
+        'docs/getting-started.md',
+        'docs/operations/install.md',
+        'docs/operations/install-options.md',
+      ]),
     );
   });
 

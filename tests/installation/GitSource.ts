@@ -52,7 +52,11 @@ export class GitSource implements PackageSource {
 
   async configure(app: NewApp): Promise<void> {
     const { port } = this.server.address() as AddressInfo;
-    const [added] = blocksOf('docs/operations/install.md', 'From git', 'json');
+    const [added] = blocksOf(
+      'docs/operations/install-options.md',
+      'From git',
+      'json',
+    );
     const { resolutions } = JSON.parse(
       added.replace(/https:[^#"]*\.git/g, `http://127.0.0.1:${port}/${NAME}`),
     );

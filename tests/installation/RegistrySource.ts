@@ -90,7 +90,7 @@ export class RegistrySource implements PackageSource {
 
   #commands(): string[] {
     return blocksOf(
-      'docs/operations/install.md',
+      'docs/operations/install-options.md',
       'From your own registry',
       'sh',
     ).map(block =>

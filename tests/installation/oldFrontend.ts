@@ -10,7 +10,11 @@ type Edit = { take: RegExp } & ({ before: RegExp } | { insteadOf: RegExp });
 
 /** Adds the catalog filter, which the command leaves to the user. */
 export function addToOldFrontend(app: NewApp) {
-  const [routes] = blocksOf('docs/operations/install.md', SECTION, 'tsx');
+  const [routes] = blocksOf(
+    'docs/operations/install-options.md',
+    SECTION,
+    'tsx',
+  );
   copy(routes, app, 'packages/app/src/App.tsx', [
     { take: OUR_IMPORT, insteadOf: OUR_IMPORT },
     { take: /import \{ DefaultFilters.*/, before: FIRST_IMPORT },

@@ -31,7 +31,7 @@ export function checkApp(app: App): void {
   }
   if (!app.has('.yarnrc.yml') && !app.has('yarn.lock')) {
     throw new UnsupportedAppError(
-      'The app does not use Yarn. See "Install by hand" in docs/operations/install.md.',
+      'The app does not use Yarn. See "Install by hand" in docs/operations/install-options.md.',
     );
   }
 }

@@ -66,7 +66,7 @@ export function planInstallation(
   }
   for (const { folder } of frontend.listOthersWithRole('frontend')) {
     app.manualSteps.push(
-      `${folder} is another frontend, and was not changed. If you deploy it, add Promotions to it as "Install by hand" in docs/operations/install.md describes.`,
+      `${folder} is another frontend, and was not changed. If you deploy it, add Promotions to it as "Install by hand" in docs/operations/install-options.md describes.`,
     );
   }
   if (policy) {
@@ -101,7 +101,7 @@ function requireWorkspace(app: App, role: 'frontend' | 'backend'): Workspace {
   const workspace = Workspace.find(app, role);
   if (!workspace) {
     throw new UnsupportedAppError(
-      `The app does not have exactly one workspace with the role \`${role}\`. See "Install by hand" in docs/operations/install.md.`,
+      `The app does not have exactly one workspace with the role \`${role}\`. See "Install by hand" in docs/operations/install-options.md.`,
     );
   }
   return workspace;

@@ -68,7 +68,7 @@ export function vendorPackages(app: App, { packages }: PackageSet): string {
   if (large.length > 0) {
     app.manualSteps.push(
       [
-        `These files are larger than ${LARGE_FILE_KB} kB. If your git host or a commit hook refuses them, exempt them, or see "From your own registry" in docs/operations/install.md:`,
+        `These files are larger than ${LARGE_FILE_KB} kB. If your git host or a commit hook refuses them, exempt them, or see "From your own registry" in docs/operations/install-options.md:`,
         ...large,
       ].join('\n'),
     );
