@@ -243,7 +243,7 @@ async function deploy(replica: Replica, { release, config }: Deployment) {
 }
 
 function documentedSetting(): object {
-  const { blocks } = readPage('docs/operations/upgrading.md');
+  const { blocks } = readPage('docs/operations/upgrading-from-1.2.md');
   return parse(blocks[0].text);
 }
 
