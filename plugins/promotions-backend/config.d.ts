@@ -135,7 +135,7 @@ export interface Config {
        * wildcards * and ?.
        */
       clusters?: Array<{
-        /** Cluster name in Backstage's Kubernetes plugin. */
+        /** Name of a cluster in Backstage's Kubernetes plugin, or of an Argo CD instance. */
         cluster: string;
         /** Namespaces in the cluster. */
         namespaces: string[];
@@ -325,7 +325,7 @@ export interface Config {
         secrets?: string[];
         /** Kubernetes resources. All names support the wildcards * and ?. */
         clusters?: Array<{
-          /** Cluster name in Backstage's Kubernetes plugin. */
+          /** Name of a cluster in Backstage's Kubernetes plugin, or of an Argo CD instance. */
           cluster: string;
           /** Namespaces in the cluster. Default: all. */
           namespaces?: string[];

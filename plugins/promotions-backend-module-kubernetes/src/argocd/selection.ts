@@ -12,6 +12,9 @@ const MAX_MATCHES = 20;
 
 export const selectionFields = {
   ...locationFields,
+  cluster: locationFields.cluster.describe(
+    "Name of a cluster in Backstage's Kubernetes plugin, or of an Argo CD instance in `promotions.argocd.instances`.",
+  ),
   name: objectName.optional().describe('Name of the Application.'),
   selector: labelSelector
     .optional()

@@ -9,7 +9,9 @@ const cluster = z
 export const controllerFields = {
   argocd: z
     .object({
-      cluster,
+      cluster: cluster.describe(
+        "Name of a cluster in Backstage's Kubernetes plugin, or of an Argo CD instance in `promotions.argocd.instances`.",
+      ),
       namespace: z
         .string()
         .describe('Namespace of the Application. Default: argocd.')
