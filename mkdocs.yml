@@ -14,6 +14,7 @@ nav:
       - Try it in a new app: getting-started.md
       - concepts.md
       - glossary.md
+      - faq.md
   - Set up a pipeline:
       - guides/gitops-recipe.md
       - guides/flux-recipe.md
@@ -26,6 +27,7 @@ nav:
       - Validate a document: guides/validate.md
       - Add requirements: reference/gates.md
       - Require signatures: guides/require-signatures.md
+      - Require a change ticket: guides/change-tickets.md
       - Verify a version: guides/verification.md
       - Choose which versions count: guides/choose-versions.md
       - Use steps: guides/steps.md
@@ -33,6 +35,7 @@ nav:
       - Render manifests: guides/rendered-manifests.md
       - Copy images and charts: guides/copy-images.md
       - Promote an image and its chart together: guides/promote-together.md
+      - Promote a change of configuration: guides/promote-configuration.md
       - Work in a monorepo: guides/monorepos.md
       - Share a pipeline as a template: guides/templates.md
   - Release:
@@ -74,12 +77,14 @@ nav:
       - Use a proxy or private CA: operations/network.md
       - Back up and restore: operations/database.md
       - Restart and run replicas: operations/scaling.md
+      - Install in other ways: operations/install-options.md
       - Add Promotions to a prebuilt image: operations/prebuilt-images.md
       - Run Promotions in its own backend: operations/own-backend.md
       - Monitor: operations/monitoring.md
       - Check performance figures: operations/performance.md
       - Troubleshoot: operations/troubleshooting.md
       - Upgrade: operations/upgrading.md
+      - Upgrade from 1.2 or earlier: operations/upgrading-from-1.2.md
       - Uninstall: operations/uninstall.md
   - Extend:
       - Write a step: guides/write-a-step.md
