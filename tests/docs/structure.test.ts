@@ -8,11 +8,7 @@ import { Page, readPage, readPages, ROOT } from './lib/pages';
 const INDEX = 'docs/README.md';
 
 /** Files that may name Markdown files outside this repository. */
-const EXEMPT = [
-  /^\.yarn\//,
-  // Recorded releases are immutable, and name the pages of their time.
-  /^tests\/released\/[^/]+\/documents\.json$/,
-];
+const EXEMPT = /^\.yarn\//;
 
 type Nav = string | Nav[] | { [title: string]: Nav };
 
@@ -102,7 +98,7 @@ describe('the repository', () => {
       markdown.some(file => `/${file}`.endsWith(`/${name}`));
 
     const missing = files
-      .filter(file => !EXEMPT.some(pattern => pattern.test(file)))
+      .filter(file => !EXEMPT.test(file))
       .flatMap(file =>
         markdownNames(read(file))
           .filter(name => !exists(name))

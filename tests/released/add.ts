@@ -38,11 +38,14 @@ async function add(version?: string) {
     'surface.json': `${toDiffableJson(await readSurface())}\n`,
     'documents.json': `${toDiffableJson(readDocuments(registry))}\n`,
     'commands.json': `${toDiffableJson(await runCommands(COMMANDS))}\n`,
-    'stored.json.gz': gzipSync(JSON.stringify(stored), { level: 9 }),
+    'stored.json': JSON.stringify(stored),
   };
   fs.mkdirSync(folder);
   for (const [name, content] of Object.entries(files)) {
-    fs.writeFileSync(path.join(folder, name), content);
+    fs.writeFileSync(
+      path.join(folder, `${name}.gz`),
+      gzipSync(content, { level: 9 }),
+    );
   }
   const empty = Object.keys(stored.rows).filter(
     table => stored.rows[table].length === 0,

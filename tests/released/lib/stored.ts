@@ -46,13 +46,14 @@ export function releases(): string[] {
     .filter(name => fs.statSync(path.join(FOLDER, name)).isDirectory());
 }
 
+/** Returns the text of a record, such as `surface.json`. All records are stored with gzip. */
 export function readReleased(release: string, file: string): string {
-  const bytes = fs.readFileSync(path.join(FOLDER, release, file));
-  return (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8');
+  const bytes = fs.readFileSync(path.join(FOLDER, release, `${file}.gz`));
+  return gunzipSync(bytes).toString('utf8');
 }
 
 export function readStored(release: string): Stored {
-  return JSON.parse(readReleased(release, 'stored.json.gz'));
+  return JSON.parse(readReleased(release, 'stored.json'));
 }
 
 /** Applies the migrations and rows of a release to an empty database. */
