@@ -25,7 +25,7 @@ export const matrixTexts = {
     behind: '{{number}} behind',
     next: {
       available: 'not promoted',
-      unverified: 'unverified',
+      unverified: 'awaits upstream',
       blocked: 'blocked',
       rolledBack: 'rolled back',
     },

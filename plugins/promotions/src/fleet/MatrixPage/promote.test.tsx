@@ -52,7 +52,7 @@ describe('promoting a cell', () => {
 
   it.each([
     ['available', '1 behind, not promoted'],
-    ['unverified', '1 behind, unverified'],
+    ['unverified', '1 behind, awaits upstream'],
     ['blocked', '1 behind, blocked'],
     [undefined, '1 behind, rolled back'],
   ] as const)(
