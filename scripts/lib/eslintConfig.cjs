@@ -12,8 +12,9 @@ const LITERAL_SPREAD = {
 };
 
 /**
- * The code that turns a request into a promotion and waits for the controller.
- * Every change of behavior passes through it, so it must stay easy to read.
+ * The code that discovers a version, promotes it, waits for the controller and
+ * shows the result. Most changes of behavior pass through it, so it must stay
+ * easy to read.
  */
 const MAIN_PATH = {
   files: [
@@ -23,6 +24,14 @@ const MAIN_PATH = {
     'src/versions/classifyPromotion.ts',
     'src/argocd/operation.ts',
     'src/flux/awaitObject.ts',
+    'src/init/{chooseArtifact,placeNames}.ts',
+    'src/sources/{discover,explainSelection}.ts',
+    'src/execution/desiredState/otherVersions.ts',
+    'src/execution/lifecycle/targetReports.ts',
+    'src/findings/{incidents,incidentKeys,notificationRules}.ts',
+    'src/pipeline/PromotionsTab/{PipelineView.tsx,use*.ts}',
+    'src/pipeline/StageGraph/PromotionStatus.tsx',
+    'src/fleet/MatrixPage/StageTile.tsx',
   ],
   excludedFiles: ['*.test.*'],
   rules: { complexity: ['error', 15] },

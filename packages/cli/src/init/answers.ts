@@ -1,5 +1,5 @@
 import { unique } from '../generate/lists';
-import { repositoryOf } from './chooseArtifact';
+import { repositoryOf } from './placeNames';
 import { editDoubts } from './editDoubts';
 import { findStages, withoutFixtures } from './findStages';
 import { IMAGE_PLACEHOLDER } from './imageValues';

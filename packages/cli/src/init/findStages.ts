@@ -3,7 +3,7 @@ import { environmentOf } from '../generate/environmentNames';
 import { groupBy, unique } from '../generate/lists';
 import { environmentIn } from './branches';
 import { Candidate, toCandidates, withoutOverridden } from './candidates';
-import { isNamedAfter } from './chooseArtifact';
+import { isNamedAfter } from './placeNames';
 import { inputsOf } from './leftOut';
 import { isInside, matchesPath } from './Manifests';
 import { NamedStage, Place, Request, Stage } from './model';

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path/posix';
 import { mentions } from '../generate/environmentNames';
-import { bearsName, isNamedAfter } from './chooseArtifact';
+import { bearsName, isNamedAfter } from './placeNames';
 import { lastSegment } from './imageValues';
 import { nameIn } from './Manifests';
 import { Place, Request, Stage } from './model';

@@ -3,15 +3,16 @@ import {
   groupLeftOut,
   rankOf,
   selectRegistryTags,
-  unusedTags,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   Discovery,
   DiscoveryInput,
+  KnownArtifact,
 } from '@promotions/backstage-plugin-promotions-node';
 import { selectByName } from './byName';
 import { selectByTime } from './byTime';
 import { explainNoCandidates } from './explainNoCandidates';
+import { explainSelection, findUnusedTags } from './explainSelection';
 import { Selection } from './config';
 import {
   Progress,
@@ -20,7 +21,7 @@ import {
   shortHash,
   TaggedBuild,
 } from './BuildIndex';
-import { digestOf, findWithdrawals, tagOf } from './withdrawals';
+import { digestOf, findWithdrawals, tagOf, Withdrawals } from './withdrawals';
 
 type Cursor = Progress & {
   watched: string;
@@ -43,6 +44,16 @@ interface Subject {
   artifactOf(build: TaggedBuild): Artifact;
 }
 
+interface Poll {
+  buildIndex: BuildIndex;
+  selection: Selection;
+  input: DiscoveryInput;
+  /** The cursor of the previous poll with the same selection. */
+  before: Cursor;
+  /** The artifacts that this subscription has returned, oldest first. */
+  known: KnownArtifact[];
+}
+
 /** Polls an image or chart repository once. */
 export async function discover(
   buildIndex: BuildIndex,
@@ -50,93 +61,30 @@ export async function discover(
   input: DiscoveryInput,
   { base, artifactOf }: Subject,
 ): Promise<Discovery> {
-  const watched = JSON.stringify(selection, Object.keys(selection).sort());
-  const stored = input.cursor as Cursor | undefined;
-  const before: Cursor = stored?.watched === watched ? stored : { watched };
-  const known = (input.known ?? []).filter(
-    ({ artifact }) =>
-      artifact.kind !== 'generic' &&
-      artifact.kind === selection.kind &&
-      artifact.name === base.name &&
-      artifact.repository === base.repository &&
-      (!selection.tag || tagOf(artifact) === selection.tag),
-  );
+  const before = readCursor(input, selection);
+  const known = findKnown(input, selection, base);
+  const poll: Poll = { buildIndex, selection, input, before, known };
   const all = selection.tag ? [selection.tag] : await buildIndex.tags();
-  const isFull =
-    !input.routine ||
-    Date.now() - (before.checkedAt ?? 0) >= FULL_CHECK_INTERVAL_MS;
-  const checkedAt = isFull && input.routine ? Date.now() : before.checkedAt;
-  const { moved, rotation, ...withdrawals } = await findWithdrawals(
-    buildIndex,
-    selection,
-    {
-      known,
-      // A followed tag needs the listing only to tell deleted from blocked.
-      listed:
-        selection.tag &&
-        known.length > 0 &&
-        !(await buildIndex.digest(selection.tag))
-          ? await buildIndex.tags()
-          : all,
-      rotation: before.rotation ?? 0,
-      isFull,
-      newest: before.newest?.tag,
-    },
-  );
+  const { checkedAt, ...checked } = await checkKnown(poll, all);
+  const { withdrawn, restored, rotation } = checked;
   const { ranked, leftOut } = selectRegistryTags(all, selection);
-  const tags = ranked.map(({ tag }) => tag).reverse();
-  if (tags.length === 0) {
+  if (ranked.length === 0) {
     return {
       artifacts: [],
       cursor: { ...before, checkedAt },
       message: explainNoCandidates(all, selection, leftOut),
       excluded: groupLeftOut(leftOut),
-      ...withdrawals,
+      withdrawn,
+      restored,
     };
   }
-  const isByTime = selection.select === 'newest-build';
-  // Only the newest build is stored, so finding the next means reading all.
-  const restarts =
-    isByTime &&
-    withdrawals.withdrawn.some(
-      ({ artifact }) =>
-        tagOf(artifact) === before.newest?.tag &&
-        digestOf(artifact) === before.newest.digest,
-    );
-  const progressBefore: Progress = restarts ? {} : before;
-  const inherited =
-    before.seen === undefined && !isByTime
-      ? known.map(({ artifact }) => shortHash(tagOf(artifact))).join('')
-      : before.inherited;
-  const inheritedHashes = seenHashes(inherited);
-  const {
-    builds: found,
-    lower = [],
-    message,
-    isCut,
-    ...progress
-  } = await (isByTime ? selectByTime : selectByName)(
-    buildIndex,
-    tags,
-    selection,
-    {
-      ...progressBefore,
-      moved: moved.filter(tag => !inheritedHashes.has(shortHash(tag))),
-      firstLimit: input.backfill ? selection.limit : 1,
-    },
-  );
-  const { newest } = progressBefore;
-  const builds = inOrder(
-    found,
-    newest && tags.includes(newest.tag) ? newest : undefined,
-  );
-  const overwritten = builds.find(
-    ({ tag, digest }) => tag === newest?.tag && digest !== newest.digest,
-  );
-  const toArtifact = (build: TaggedBuild) => {
+
+  const tags = ranked.map(({ tag }) => tag);
+  const selected = await selectBuilds(poll, [...tags].reverse(), checked);
+  const toArtifact = (build: TaggedBuild): Artifact => {
     const { commit, createdAt } = build;
     const repository = selection.source ?? build.source;
-    const order: Artifact['order'] = isByTime
+    const order: Artifact['order'] = isByTime(selection)
       ? { by: 'time' }
       : ranked.find(({ tag }) => tag === build.tag)?.order;
     return {
@@ -146,51 +94,130 @@ export async function discover(
       ...(repository && commit && { builtFrom: { repository, commit } }),
     };
   };
-  const highest = builds.map(toArtifact);
-  const artifacts = [
-    ...lower
-      .map(toArtifact)
-      .filter(artifact => ordersBelow(artifact, highest.at(-1), input)),
-    ...highest,
-  ];
-  const { skipped = [], undated } = progress;
-  const position = known.findIndex(
-    ({ artifact }) => digestOf(artifact) === builds.at(-1)?.digest,
-  );
-  const movedBack =
-    selection.tag && position >= 0 && position < known.length - 1
-      ? `Tag ${selection.tag} points at an earlier version again. Policies never go back, so promote that version manually.`
-      : undefined;
-  const unused = unusedTags(
-    // The message explains a search that is still in progress.
-    progress.waiting ? [] : [...tags].reverse(),
-    [...known.map(({ artifact }) => artifact), ...artifacts].map(tagOf),
-  ).filter(tag => !skipped.some(({ name }) => name === tag));
+  const highest = selected.builds.map(toArtifact);
+  const lower = selected.lower
+    .map(toArtifact)
+    .filter(artifact => ordersBelow(artifact, highest.at(-1), input));
+  const artifacts = [...lower, ...highest];
+
+  const { progress } = selected;
+  const returned = [...known.map(({ artifact }) => artifact), ...artifacts];
   return {
     artifacts,
     cursor: {
-      watched,
+      watched: before.watched,
       ...progress,
       rotation,
       checkedAt,
-      inherited,
-      newest: builds.at(-1) ?? newest,
+      inherited: selected.inherited,
+      newest: selected.builds.at(-1) ?? selected.previous,
     } satisfies Cursor,
-    message: message ?? movedBack,
-    notes: [
-      ...(overwritten && movedBack ? [movedBack] : []),
-      ...(overwritten && !selection.tag ? [movedNote(overwritten)] : []),
-      ...(undated && undated !== before.undated ? [undated] : []),
-      ...(isCut
-        ? [`Skipped older versions: the limit is ${selection.limit} per poll.`]
-        : []),
-    ],
+    ...explainSelection(selected, poll),
     excluded: groupLeftOut([
-      ...skipped,
+      ...(progress.skipped ?? []),
       ...leftOut,
-      ...unused.map(name => ({ name, reason: whyUnused(selection) })),
+      ...findUnusedTags(tags, returned, progress, selection),
     ]),
-    ...withdrawals,
+    withdrawn,
+    restored,
+  };
+}
+
+function isByTime({ select }: Selection): boolean {
+  return select === 'newest-build';
+}
+
+/** A changed selection starts again without a cursor. */
+function readCursor(input: DiscoveryInput, selection: Selection): Cursor {
+  const watched = JSON.stringify(selection, Object.keys(selection).sort());
+  const stored = input.cursor as Cursor | undefined;
+  return stored?.watched === watched ? stored : { watched };
+}
+
+function findKnown(
+  { known = [] }: DiscoveryInput,
+  selection: Selection,
+  base: Subject['base'],
+): KnownArtifact[] {
+  return known.filter(
+    ({ artifact }) =>
+      artifact.kind !== 'generic' &&
+      artifact.kind === selection.kind &&
+      artifact.name === base.name &&
+      artifact.repository === base.repository &&
+      (!selection.tag || tagOf(artifact) === selection.tag),
+  );
+}
+
+/** Finds the known builds that were deleted, moved or restored. */
+async function checkKnown(poll: Poll, tags: string[]) {
+  const { buildIndex, selection, input, before, known } = poll;
+  const isFull =
+    !input.routine ||
+    Date.now() - (before.checkedAt ?? 0) >= FULL_CHECK_INTERVAL_MS;
+  const checkedAt = isFull && input.routine ? Date.now() : before.checkedAt;
+  // A followed tag needs the listing only to tell deleted from blocked.
+  const isTagMissing =
+    selection.tag &&
+    known.length > 0 &&
+    !(await buildIndex.digest(selection.tag));
+  const withdrawals = await findWithdrawals(buildIndex, selection, {
+    known,
+    listed: isTagMissing ? await buildIndex.tags() : tags,
+    rotation: before.rotation ?? 0,
+    isFull,
+    newest: before.newest?.tag,
+  });
+  return { ...withdrawals, checkedAt };
+}
+
+/**
+ * Selects the new builds, by name or by build time.
+ *
+ * @param tags - the candidates, highest first
+ */
+async function selectBuilds(
+  { buildIndex, selection, input, before, known }: Poll,
+  tags: string[],
+  { withdrawn, moved }: Withdrawals,
+) {
+  const byTime = isByTime(selection);
+  // Only the newest build is stored, so finding the next means reading all.
+  const restarts =
+    byTime &&
+    withdrawn.some(
+      ({ artifact }) =>
+        tagOf(artifact) === before.newest?.tag &&
+        digestOf(artifact) === before.newest.digest,
+    );
+  const start: Progress = restarts ? {} : before;
+  const inherited =
+    before.seen === undefined && !byTime
+      ? known.map(({ artifact }) => shortHash(tagOf(artifact))).join('')
+      : before.inherited;
+  const inheritedHashes = seenHashes(inherited);
+  const select = byTime ? selectByTime : selectByName;
+  const {
+    builds,
+    lower = [],
+    message,
+    isCut,
+    ...progress
+  } = await select(buildIndex, tags, selection, {
+    ...start,
+    moved: moved.filter(tag => !inheritedHashes.has(shortHash(tag))),
+    firstLimit: input.backfill ? selection.limit : 1,
+  });
+  const previous = start.newest;
+  const listed = previous && tags.includes(previous.tag) ? previous : undefined;
+  return {
+    builds: inOrder(builds, listed),
+    lower,
+    message,
+    isCut,
+    progress,
+    previous,
+    inherited,
   };
 }
 
@@ -216,14 +243,6 @@ function ordersBelow(
   return !!low && low.sequence === high?.sequence && low.key < high.key;
 }
 
-function whyUnused(selection: Selection): string {
-  const overLimit = `beyond the limit of ${selection.limit} per poll`;
-  if (selection.select === 'newest-build') {
-    return `Built before the newest image, another tag of a discovered image, or ${overLimit}.`;
-  }
-  return `Published before the first poll, ${overLimit}, or a lower tag that the origin would order as newer.`;
-}
-
 /**
  * Clamps timestamps so that they never decrease. Freight is ordered by time,
  * and a higher tag must not sort as older.
@@ -240,10 +259,4 @@ function inOrder(
     notBefore = build.createdAt > notBefore ? build.createdAt : notBefore;
     return { ...build, createdAt: notBefore };
   });
-}
-
-function movedNote({ kind, tag }: TaggedBuild): string {
-  return kind === 'chart'
-    ? `Chart ${tag} was overwritten, so its content differs from what was verified. Publish changes under a new version.`
-    : `Tag ${tag} moved to another image, which counts as a new version. The earlier version keeps its digest.`;
 }

@@ -27,6 +27,14 @@ export interface Versions {
   known: Freight[];
 }
 
+interface Change extends MentionDiff {
+  versions: Versions;
+  /** The mentions of an approved version after the change. */
+  written: Mention[];
+  /** The mentions that the change has removed or replaced. */
+  removed: Mention[];
+}
+
 /** Whether a tag, digest or revision is that of the freight, or derived from it. */
 function isVersion(value: string, freight: Freight, known?: Freight[]) {
   return versionScorer(value, { known, mayBeDerived: true })(freight) > 0;
@@ -116,10 +124,6 @@ function isKustomizeImage({ path, label }: Mention): boolean {
   return /(^|\/)kustomization[^/]*$/i.test(path) && label.startsWith('images.');
 }
 
-function isSamePlace(a: Mention, b: Mention): boolean {
-  return a.path === b.path && a.place === b.place;
-}
-
 /** The key that Helm charts use for their own image. */
 function isMainTag({ label, names }: Mention): boolean {
   return /(^|values\.|parameters\.)image\.tag$/.test(label) && !names.length;
@@ -127,92 +131,126 @@ function isMainTag({ label, names }: Mention): boolean {
 
 /** Finds a reference that a change sets to a version that is not approved. */
 export function findOtherVersion(
-  { before, after, deleted = [], isRollback }: MentionDiff,
+  diff: MentionDiff,
   versions: Versions,
 ): Mention | undefined {
-  const [added, removed] = [without(after, before), without(before, after)];
-  const written = after.filter(it => isApproved(it, versions));
-  const displaced = removed.filter(old =>
-    written.some(it => isSamePlace(it, old)),
+  const written = diff.after.filter(it => isApproved(it, versions));
+  const removed = without(diff.before, diff.after);
+  const change: Change = { ...diff, versions, written, removed };
+  return without(diff.after, diff.before).find(
+    it =>
+      !written.includes(it) &&
+      (compareNamed(it, versions) || looksLikeReference(it, change)) &&
+      !isBlueGreen(it, change) &&
+      !isOverridden(it, change) &&
+      !isPlaceholder(it, change) &&
+      !isInRenamedFile(it, change),
   );
-  const replacedBy = (it: Mention) =>
-    removed.filter(old => isSamePlace(it, old));
-  const isKnown = (it: Mention) => Boolean(versionOf(it.value, versions.known));
-  const setsApproved = (role: Role) => written.some(it => it.role >= role);
+}
 
-  /** Whether it has the value that the approved version replaces. */
-  const isDisplaced = ({ value, role }: Mention) => {
-    const { tag, digest } = parseReference(value);
-    return displaced.some(old => {
+/** Any software can have the number of a version, so that is not enough. */
+function looksLikeReference(mention: Mention, change: Change): boolean {
+  const role: Role = Math.min(mention.role, deployingRole(change.versions));
+  const isVersionNumber = isKnown(mention, change);
+  const isApprovedMissing = !setsApproved(role, change);
+  const hadVersion = replacesVersion(mention, role, change);
+  if (role === Role.Other || mention.names.length > 0) {
+    return hadVersion && isVersionNumber && isApprovedMissing;
+  }
+  const isVersionField =
+    hadVersion || (role === Role.Image && isMainTag(mention));
+  const switchesVersion = isVersionField && isVersionNumber;
+  const standsInForApproved =
+    isApprovedMissing && (isVersionField || isVersionNumber);
+  return (
+    switchesVersion ||
+    standsInForApproved ||
+    (role === Role.Image && leavesCurrentImage(mention, change))
+  );
+}
+
+/** Whether its place had a version of this pipeline before the change. */
+function replacesVersion(mention: Mention, role: Role, change: Change) {
+  return findReplaced(mention, change).some(
+    old =>
+      (role === Role.Image || !isApproved(old, change.versions)) &&
+      (isKnown(old, change) ||
+        (role !== Role.Other && isDisplaced(old, change))),
+  );
+}
+
+/** Whether its place had the image that the approved version should replace. */
+function leavesCurrentImage(mention: Mention, change: Change): boolean {
+  return (
+    findReplaced(mention, change).some(old => isDisplaced(old, change)) ||
+    (isMainTag(mention) && replacesVersion(mention, Role.Image, change))
+  );
+}
+
+/** A rollback may keep the bad version running only by swapping two slots. */
+function isBlueGreen(mention: Mention, change: Change): boolean {
+  const { isRollback, versions } = change;
+  return (
+    isDisplaced(mention, change) &&
+    (!isRollback ||
+      !WORKLOAD_IMAGE.test(mention.label) ||
+      findReplaced(mention, change).some(old => isApproved(old, versions)))
+  );
+}
+
+/** Whether a kustomization sets the same image to the approved version. */
+function isOverridden(mention: Mention, { written }: Change): boolean {
+  const { repository } = parseReference(mention.value);
+  return (
+    !isKustomizeImage(mention) &&
+    written
+      .filter(isKustomizeImage)
+      .some(({ names: [name] }) => name && name === repository)
+  );
+}
+
+function isPlaceholder(mention: Mention, change: Change): boolean {
+  return (
+    PLACEHOLDER.test(mention.value) &&
+    findReplaced(mention, change).length === 0 &&
+    setsApproved(Role.Image, change)
+  );
+}
+
+function isInRenamedFile(mention: Mention, change: Change): boolean {
+  const { place, value } = mention;
+  const { deleted = [] } = change;
+  return (
+    deleted.some(old => old.place === place && old.value === value) &&
+    findReplaced(mention, change).length === 0 &&
+    (!isKnown(mention, change) || setsApproved(Role.Image, change))
+  );
+}
+
+/** Whether it has the value that the approved version replaces. */
+function isDisplaced({ value, role }: Mention, change: Change): boolean {
+  const { tag, digest } = parseReference(value);
+  return change.written
+    .flatMap(it => findReplaced(it, change))
+    .some(old => {
       const earlier = parseReference(old.value);
       return (
         (old.role !== Role.Other || role === Role.Other) &&
         (digest ? digest === earlier.digest : tag && tag === earlier.tag)
       );
     });
-  };
+}
 
-  /** Any software can have the number of a version, so that is not enough. */
-  const looksLikeReference = (it: Mention) => {
-    const role: Role = Math.min(it.role, deployingRole(versions));
-    const replaced = replacedBy(it);
-    const heldVersion = replaced.some(
-      old =>
-        (role === Role.Image || !isApproved(old, versions)) &&
-        (isKnown(old) || (role !== Role.Other && isDisplaced(old))),
-    );
-    if (role === Role.Other || it.names.length > 0) {
-      return heldVersion && isKnown(it) && !setsApproved(role);
-    }
-    const isMain = role === Role.Image && isMainTag(it);
-    const isVersionField = heldVersion || isMain;
-    const switchesVersion = isVersionField && isKnown(it);
-    const standsInForApproved =
-      !setsApproved(role) && (isVersionField || isKnown(it));
-    const leavesCurrentImage =
-      role === Role.Image &&
-      (replaced.some(isDisplaced) || (isMain && heldVersion));
-    return switchesVersion || standsInForApproved || leavesCurrentImage;
-  };
+function findReplaced({ path, place }: Mention, { removed }: Change) {
+  return removed.filter(old => old.path === path && old.place === place);
+}
 
-  /** A rollback may keep the bad version running only by swapping two slots. */
-  const isBlueGreen = (it: Mention) =>
-    isDisplaced(it) &&
-    (!isRollback ||
-      !WORKLOAD_IMAGE.test(it.label) ||
-      replacedBy(it).some(old => isApproved(old, versions)));
+function isKnown({ value }: Mention, { versions }: Change): boolean {
+  return Boolean(versionOf(value, versions.known));
+}
 
-  const isOverridden = (it: Mention) =>
-    !isKustomizeImage(it) &&
-    written
-      .filter(isKustomizeImage)
-      .some(
-        ({ names: [name] }) =>
-          name && name === parseReference(it.value).repository,
-      );
-
-  const isPlaceholder = (it: Mention) =>
-    PLACEHOLDER.test(it.value) &&
-    replacedBy(it).length === 0 &&
-    setsApproved(Role.Image);
-
-  const isInRenamedFile = (it: Mention) =>
-    deleted.some(old => old.place === it.place && old.value === it.value) &&
-    replacedBy(it).length === 0 &&
-    (!isKnown(it) || setsApproved(Role.Image));
-
-  const exemptions = [
-    isBlueGreen,
-    isOverridden,
-    isPlaceholder,
-    isInRenamedFile,
-  ];
-  return added.find(
-    it =>
-      !written.includes(it) &&
-      (compareNamed(it, versions) || looksLikeReference(it)) &&
-      !exemptions.some(applies => applies(it)),
-  );
+function setsApproved(role: Role, { written }: Change): boolean {
+  return written.some(it => it.role >= role);
 }
 
 /** Lists the references to other versions, unless the files deploy the approved one. */

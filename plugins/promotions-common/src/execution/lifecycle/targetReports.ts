@@ -81,63 +81,29 @@ export function withoutDrift(
     : target;
 }
 
+interface ReportOptions {
+  stage: Stage;
+  freight: FreightWithStatus[];
+  /** The previous state. */
+  known: TargetState | undefined;
+  report: TargetState;
+  /** Unset for an unresolved revision. */
+  origin: string | undefined;
+}
+
 /**
  * Applies a report to a target's state. Reports for other origins are kept, and
  * an unresolved revision keeps all of them.
  *
- * @param options - `known` is the previous state. `origin` is unset for an
- * unresolved revision.
  * @returns Undefined if a newer report exists.
  */
-export function withReport(options: {
-  stage: Stage;
-  freight: FreightWithStatus[];
-  known: TargetState | undefined;
-  report: TargetState;
-  origin: string | undefined;
-}): TargetState | undefined {
+export function withReport(options: ReportOptions): TargetState | undefined {
   const { stage, known, origin } = options;
-  const {
-    running: _running,
-    failedSince: _since,
-    changes: _changes,
-    firstSighting: _first,
-    ...reported
-  } = options.report;
-  const unreplaced =
-    known && reported.phase !== 'Succeeded'
-      ? { ...known, reports: reportsOf(known, options.freight) }
-      : undefined;
-  const last = unreplaced && findOriginReport(unreplaced, origin);
-  const running = last && deployedBy(last);
-  const lastApplied =
-    unreplaced && !reported.unhealthySince && !reported.diagnosis?.restored
-      ? findApplied(unreplaced, origin).freight
-      : undefined;
-  // Each commit to a shared branch repeats the report of an unhealthy version.
-  const earlier = known && reportAbout(known, reported.freight ?? '');
-  const unhealthySince = reported.unhealthySince && earlier?.unhealthySince;
-  const failedSince =
-    reported.phase !== 'Succeeded' &&
-    !reported.unhealthySince &&
-    (earlier?.failedSince ??
-      (reported.phase === 'Failed' && reported.receivedAt));
-  const report = {
-    ...reported,
-    ...(running !== undefined && { running }),
-    ...(lastApplied &&
-      lastApplied !== running && {
-        diagnosis: { ...reported.diagnosis, lastApplied },
-      }),
-    ...(unhealthySince && { unhealthySince }),
-    ...(failedSince && { failedSince }),
-    // The report of a restore does not say what had failed.
-    ...(reported.diagnosis?.restored &&
-      known?.phase === 'Failed' && { message: known.message }),
-  };
+  const report = withEarlierFacts(options);
   const requested = mainOrigins(stage.freight);
+  const isOlder = known !== undefined && isOutdated(known, report);
   if (requested.length < 2 && origin !== undefined) {
-    if (!known || !isOutdated(known, report)) {
+    if (!isOlder) {
       return report;
     }
     // A newer report that is not resolved yet replaces no version.
@@ -156,10 +122,63 @@ export function withReport(options: {
     ...before.filter(item => item.origin !== origin),
     ...(origin === undefined ? [] : [{ ...fields, origin }]),
   ].filter(item => requested.includes(item.origin));
-  return withReports(
-    known && isOutdated(known, report) ? known : report,
-    reports,
-  );
+  return withReports(isOlder ? known : report, reports);
+}
+
+/** Completes a report with the facts that only the earlier reports have. */
+function withEarlierFacts(options: ReportOptions): TargetState {
+  const { known } = options;
+  const {
+    running: _running,
+    failedSince: _since,
+    changes: _changes,
+    firstSighting: _first,
+    ...reported
+  } = options.report;
+  return {
+    ...reported,
+    ...findUnreplaced(options),
+    ...findFailureStart(options),
+    // The report of a restore does not say what had failed.
+    ...(reported.diagnosis?.restored &&
+      known?.phase === 'Failed' && { message: known.message }),
+  };
+}
+
+/** Finds the versions that a deployment has not replaced, because it has not succeeded. */
+function findUnreplaced(options: ReportOptions): Partial<TargetReport> {
+  const { known, origin, freight } = options;
+  const { phase, unhealthySince, diagnosis } = options.report;
+  if (!known || phase === 'Succeeded') {
+    return {};
+  }
+  const before = { ...known, reports: reportsOf(known, freight) };
+  const last = findOriginReport(before, origin);
+  const running = last && deployedBy(last);
+  const lastApplied =
+    unhealthySince || diagnosis?.restored
+      ? undefined
+      : findApplied(before, origin).freight;
+  return {
+    ...(running !== undefined && { running }),
+    ...(lastApplied &&
+      lastApplied !== running && { diagnosis: { ...diagnosis, lastApplied } }),
+  };
+}
+
+/** Keeps the start of a failure, whose report each commit to a shared branch repeats. */
+function findFailureStart(options: ReportOptions): Partial<TargetReport> {
+  const { known, report } = options;
+  const earlier = known && reportAbout(known, report.freight ?? '');
+  if (report.unhealthySince) {
+    return { unhealthySince: earlier?.unhealthySince ?? report.unhealthySince };
+  }
+  if (report.phase === 'Succeeded') {
+    return {};
+  }
+  const failedSince =
+    earlier?.failedSince ?? (report.phase === 'Failed' && report.receivedAt);
+  return failedSince ? { failedSince } : {};
 }
 
 /**

@@ -28,6 +28,9 @@ import {
 } from '../../ui';
 import styles from './StageTile.module.css';
 
+/** Names a stage with its environment. */
+type FoldedName = (stage: MatrixStage) => string;
+
 /**
  * Shows a pipeline's version in one environment. Only states that need
  * attention are colored.
@@ -36,8 +39,8 @@ export function StageTile(props: {
   cell: MatrixCell;
   /** Set if no column header shows the environment. */
   environment?: MatrixColumn;
-  /** Names a stage with its environment. Set if the column does not tell it. */
-  foldedName?(stage: MatrixStage): string;
+  /** Set if the column does not name the stage's environment. */
+  foldedName?: FoldedName;
   tabIndex: number;
   hrefOf(state: TabState): string | undefined;
 }) {
@@ -45,27 +48,8 @@ export function StageTile(props: {
   const label = useFindingLabel();
   const { cell, foldedName } = props;
   const stage = leadingStage(cell);
-  const status = firstFinding(stage);
-  const { tone } = status;
   const awaitingApproval = hasProblem(stage) ? undefined : stage.waiting.at(0);
-  const promotedAndServing = stage.serving ? [] : stage.current;
-  const since = promotedAndServing
-    .map(current => current.since)
-    .sort()
-    .at(-1);
-  const [headline, versionLabel] = versionLinesOf(t, stage);
-  const note = pendingVersionsText(t, cell.stages);
-  // A problem needs the whole line, and a note already names the next version.
-  const behind = hasProblem(stage) || note ? 0 : behindOf(stage);
-  // The arrow beside the tile already says that the version can follow.
-  const reason =
-    !hasArrow(stage) && (stage.next ?? (stage.rolledBack && 'rolledBack'));
-  const isFrozen = cell.stages.some(({ freeze }) => freeze);
-  const scope = scopeOf(t, cell, stage, foldedName);
-  // A tile has room for three lines. The tooltip has the rest.
-  const isFull = headline ? note || scope : note && foldedName;
-  // The note needs a whole line, so the stage's name replaces the version's age.
-  const nameInHeadline = note && headline && foldedName?.(stage);
+  const lines = chooseLines(t, cell, stage, foldedName);
   const summaryOf = (each: MatrixStage) =>
     [
       foldedName?.(each) ?? each.name,
@@ -87,7 +71,7 @@ export function StageTile(props: {
     <Link
       to={href ?? ''}
       className={styles.tile}
-      data-tone={awaitingApproval ? 'waiting' : tone}
+      data-tone={awaitingApproval ? 'waiting' : firstFinding(stage).tone}
       tabIndex={props.tabIndex}
       title={cell.stages.map(summaryOf).join('\n')}
     >
@@ -96,60 +80,119 @@ export function StageTile(props: {
           <EnvironmentMark environment={props.environment} />
         </div>
       )}
-      {headline && (
-        <div className={styles.line}>
-          <span className={styles.version}>
-            {promotedAndServing.map(({ freight, colorIndex }) => (
-              <VersionSwatch
-                key={freight}
-                freight={{ id: freight, colorIndex }}
-              />
-            ))}
-            {headline}
-          </span>{' '}
-          {nameInHeadline && <span>{nameInHeadline}</span>}
-          {since && !nameInHeadline && (
-            <small>
-              <RelativeTime at={since} narrow />
-            </small>
-          )}
-        </div>
+      {lines.headline && (
+        <Headline stage={stage} text={lines.headline} name={lines.name} />
       )}
       <div className={styles.details}>
-        <div className={`${styles.line} ${styles.status}`}>
-          <StatusBadge plain tone={tone}>
-            {label(status)}
-          </StatusBadge>{' '}
-          {isFrozen && (
-            <small className={styles.frozen}>
-              <AcUnitIcon
-                fontSize="inherit"
-                titleAccess={note && t('matrix.states.frozen')}
-              />
-              {/* A note needs the rest of the line. */}
-              {!note && t('matrix.states.frozen')}
-              {behind > 0 && ','}
-            </small>
-          )}{' '}
-          {behind > 0 && (
-            <small className={styles.behind}>
-              {t('matrix.behind', { number: String(behind) })}
-              {reason && !isFrozen && !scope && (
-                <span>, {t(`matrix.next.${reason}`)}</span>
-              )}
-            </small>
-          )}
-        </div>
-        {versionLabel && !isFull && (
-          <div className={styles.statusMessage}>{versionLabel}</div>
+        <StatusLine
+          stage={stage}
+          isFrozen={cell.stages.some(({ freeze }) => freeze)}
+          hasNote={Boolean(lines.note)}
+          hasScope={Boolean(lines.scope)}
+        />
+        {lines.version && (
+          <div className={styles.statusMessage}>{lines.version}</div>
         )}
-        {note && <div className={styles.statusMessage}>{note}</div>}
-        {(!note || (foldedName && !headline)) && scope && (
-          <small>{scope}</small>
-        )}
+        {lines.note && <div className={styles.statusMessage}>{lines.note}</div>}
+        {lines.scope && <small>{lines.scope}</small>}
       </div>
     </Link>
   );
+}
+
+/** Chooses the texts of a tile, which has room for three lines. The tooltip has the rest. */
+function chooseLines(
+  t: Texts,
+  cell: MatrixCell,
+  stage: MatrixStage,
+  foldedName: FoldedName | undefined,
+): Partial<Record<'headline' | 'name' | 'version' | 'note' | 'scope', string>> {
+  const [headline, version] = versionLinesOf(t, stage);
+  const note = pendingVersionsText(t, cell.stages);
+  const scope = scopeOf(t, cell, stage, foldedName);
+  if (!note) {
+    return headline && scope
+      ? { headline, scope }
+      : { headline, version, scope };
+  }
+  // The note needs a whole line, so the stage's name replaces the version's age.
+  if (headline) {
+    return { headline, note, name: foldedName?.(stage) };
+  }
+  return foldedName ? { note, scope } : { note, version };
+}
+
+/** Shows the version, followed by its age or by `name`. */
+function Headline(props: { stage: MatrixStage; text: string; name?: string }) {
+  const { stage, text, name } = props;
+  const promotedAndServing = stage.serving ? [] : stage.current;
+  const since = promotedAndServing
+    .map(current => current.since)
+    .sort()
+    .at(-1);
+  return (
+    <div className={styles.line}>
+      <span className={styles.version}>
+        {promotedAndServing.map(({ freight, colorIndex }) => (
+          <VersionSwatch key={freight} freight={{ id: freight, colorIndex }} />
+        ))}
+        {text}
+      </span>{' '}
+      {name && <span>{name}</span>}
+      {since && !name && (
+        <small>
+          <RelativeTime at={since} narrow />
+        </small>
+      )}
+    </div>
+  );
+}
+
+/** Shows the status, a freeze, and how many versions the stage is behind. */
+function StatusLine(props: {
+  stage: MatrixStage;
+  isFrozen: boolean;
+  hasNote: boolean;
+  hasScope: boolean;
+}) {
+  const t = useTexts();
+  const label = useFindingLabel();
+  const { stage, isFrozen, hasNote, hasScope } = props;
+  const status = firstFinding(stage);
+  // A problem needs the whole line, and a note already names the next version.
+  const behind = hasProblem(stage) || hasNote ? 0 : behindOf(stage);
+  const reason = isFrozen || hasScope ? undefined : explainBehind(t, stage);
+  const frozen = t('matrix.states.frozen');
+  return (
+    <div className={`${styles.line} ${styles.status}`}>
+      <StatusBadge plain tone={status.tone}>
+        {label(status)}
+      </StatusBadge>{' '}
+      {isFrozen && (
+        <small className={styles.frozen}>
+          <AcUnitIcon
+            fontSize="inherit"
+            titleAccess={hasNote ? frozen : undefined}
+          />
+          {/* A note needs the rest of the line. */}
+          {!hasNote && frozen}
+          {behind > 0 && ','}
+        </small>
+      )}{' '}
+      {behind > 0 && (
+        <small className={styles.behind}>
+          {t('matrix.behind', { number: String(behind) })}
+          {reason && <span>, {reason}</span>}
+        </small>
+      )}
+    </div>
+  );
+}
+
+function explainBehind(t: Texts, stage: MatrixStage): string | undefined {
+  const reason = stage.next ?? (stage.rolledBack && 'rolledBack');
+  // The arrow beside the tile already says that the version can follow.
+  return reason && !hasArrow(stage) ? t(`matrix.next.${reason}`) : undefined;
 }
 
 /** Icon button at the end of a tile. */
@@ -178,7 +221,7 @@ function scopeOf(
   t: Texts,
   cell: MatrixCell,
   stage: MatrixStage,
-  foldedName: ((stage: MatrixStage) => string) | undefined,
+  foldedName: FoldedName | undefined,
 ): string | undefined {
   const matching = stagesLike(cell, stage);
   // A count would hide which of the folded environments is meant.

@@ -1,21 +1,19 @@
-import { ReactNode, useDeferredValue, useEffect, useState } from 'react';
+import { ComponentProps, ReactNode, useDeferredValue } from 'react';
 import {
   Board,
-  CreatePromotionResponse,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
-import { rankedRequests } from '../board/requests';
 import { useDecisions } from '../board/useDecisions';
 import { useRestoreFocus } from '../../navigation/useRestoreFocus';
 import { RemovedStages } from './RemovedStages';
+import { useOpenStage } from './useOpenStage';
 import { usePanelDecision } from './usePanelDecision';
+import { usePromotionDraft } from './usePromotionDraft';
 import { CLOSED_PANEL, TabState } from '../../navigation/useTabState';
 import { useTexts } from '../../texts/useTexts';
-import { findStage } from '../../model/findStage';
 import { isGenerated } from '../../model/generated';
-import { StageSnapshot } from '../../model/stageSnapshot';
-import { AutomationPausedAlert, Loading, Problem, useVersion } from '../../ui';
-import { DraftDialog, PromotionDraft } from '../../promotion/PromoteDialog';
+import { AutomationPausedAlert, Loading, Problem } from '../../ui';
+import { DraftDialog } from '../../promotion/PromoteDialog';
 import { RequestDialog } from '../../promotion/RequestView';
 import { UnmatchedApplications, useGeneratedDocument } from '../Generated';
 import { StageGraph } from '../StageGraph';
@@ -23,7 +21,7 @@ import { StagePanel } from '../StagePanel';
 import { DocumentErrors } from './DocumentErrors';
 import { DocumentWarnings } from './DocumentWarnings';
 import { IdentityNotice } from './IdentityNotice';
-import { isOutdated, PromotedAlert } from './PromotedAlert';
+import { PromotedAlert } from './PromotedAlert';
 import { TabHead } from './TabHead';
 import { LiveBoard } from '../board/useBoard';
 import styles from './PromotionsTab.module.css';
@@ -51,85 +49,118 @@ const EMPTY_SELECTION = { ...CLOSED_PANEL, freight: undefined };
 
 /** Shows the document status and the stages of one pipeline. */
 export function PipelineView(props: PipelineViewProps) {
-  const t = useTexts();
-  const version = useVersion();
   const { live, state, change } = props;
-  const { board, error } = live;
-  const selected =
-    state.freight && live.freightById.has(state.freight)
-      ? state.freight
-      : undefined;
-  const decisions = useDecisions(board, selected);
-  const [draft, setDraft] = useState<PromotionDraft>();
-  const [done, setDone] = useState<
-    Omit<PromotionDraft, keyof StageSnapshot> & {
-      response: CreatePromotionResponse | undefined;
-      revision: number;
-    }
-  >();
-
+  const { board } = live;
   const pipeline = board?.pipeline ?? props.pipeline;
+  const selected = findSelected(state, live);
+  const decisions = useDecisions(board, selected);
+  const chosen = selected ? decisions : undefined;
   const generated = useGeneratedDocument(pipeline);
-  const hasStages = board !== undefined && board.stages.length > 0;
-  const stageNamed = (name: string | undefined) =>
-    board && name ? findStage(board, name) : undefined;
-  const open = stageNamed(state.stage);
+  const open = useOpenStage(board, state, change);
   const panelDecision = usePanelDecision({
     board,
-    stage: open,
-    chosen: selected ? decisions : undefined,
+    stage: open.stage,
+    chosen,
   });
-  // Links with `view=approvals` do not always name the version.
-  const linkedRequest =
-    open && state.view === 'approvals'
-      ? state.freight ??
-        rankedRequests(open)[0]?.freight.join() ??
-        open.suggestion?.freight
-      : undefined;
-  useEffect(() => {
-    if (linkedRequest) {
-      change({ view: undefined, request: linkedRequest });
-    }
-  }, [change, linkedRequest]);
-  const draftStage = draft && stageNamed(draft.stage);
-  const draftFreight = draft && live.freightById.get(draft.freight);
-  const changed = () => {
+  const onChanged = () => {
     live.refresh();
     decisions.refresh();
   };
-  useRestoreFocus(draft?.stage ?? open?.name);
-  const dialog = draft &&
-    draftStage &&
-    draftFreight && {
-      pipelineId: pipeline.id,
-      stage: draftStage,
-      freight: draftFreight,
-      freightById: live.freightById,
-      draft,
-      onChange: setDraft,
-      onClose: () => setDraft(undefined),
-      onDone: (response: CreatePromotionResponse | undefined) => {
-        setDone({ ...draft, response, revision: pipeline.revision });
-        setDraft(undefined);
-        // Close the panel, which would cover the confirmation. With another
-        // key, this replaces the dialog's history entry instead of going back.
-        change({ ...CLOSED_PANEL, freight: state.freight });
-        changed();
-      },
-    };
+  const { draft, setDraft, dialog, confirmation } = usePromotionDraft({
+    pipeline,
+    live,
+    onSubmitted() {
+      // Close the panel, which would cover the confirmation. With another
+      // key, this replaces the dialog's history entry instead of going back.
+      change({ ...CLOSED_PANEL, freight: state.freight });
+      onChanged();
+    },
+  });
+  useRestoreFocus(draft?.stage ?? open.stage?.name);
+  const hasStages = board !== undefined && board.stages.length > 0;
 
+  return (
+    <>
+      <PipelineHead
+        {...props}
+        pipeline={pipeline}
+        generatedDocument={generated?.document}
+      />
+      {confirmation && <PromotedAlert {...confirmation} />}
+      <BoardStatus live={live} decisionsError={chosen?.error} />
+      {hasStages && (
+        <StageGraph
+          board={board}
+          live={live}
+          selected={selected}
+          decisions={decisions}
+          onDraft={setDraft}
+          onOpen={(stage, view, condition) =>
+            change({ stage, view, condition })
+          }
+          onChanged={onChanged}
+        />
+      )}
+      {board && generated && (
+        <UnmatchedApplications unmatched={generated.unmatched} />
+      )}
+      {/* The stages are painted first, without waiting for these sections. */}
+      <Deferred>
+        {hasStages && props.children?.({ board, selected, onChanged })}
+      </Deferred>
+      {hasStages && (
+        <StagePanel
+          board={board}
+          live={live}
+          // Hidden while a dialog is open, because both trap focus.
+          stage={dialog || open.showsRequest ? undefined : open.stage}
+          decision={panelDecision}
+          view={state.view}
+          onChanged={onChanged}
+          onDraft={setDraft}
+          condition={state.condition}
+          onView={(view, condition) => change({ view, condition })}
+          onClose={() => change(CLOSED_PANEL)}
+        />
+      )}
+      {open.request && (
+        <RequestDialog
+          subject={{ pipelineId: pipeline.id, ...open.request }}
+          onChanged={onChanged}
+          onClose={() => change(CLOSED_PANEL)}
+        />
+      )}
+      {dialog && <DraftDialog {...dialog} />}
+    </>
+  );
+}
+
+/** Returns the ID of the freight that the URL selects, if the pipeline has it. */
+function findSelected({ freight }: TabState, { freightById }: LiveBoard) {
+  return freight && freightById.has(freight) ? freight : undefined;
+}
+
+/** Shows the tab's toolbar, and the notices about the pipeline and its document. */
+function PipelineHead(
+  props: PipelineViewProps &
+    Pick<ComponentProps<typeof TabHead>, 'generatedDocument'>,
+) {
+  const { pipeline, live, change } = props;
+  const { board } = live;
+  const choose = (id: string) => change({ ...EMPTY_SELECTION, pipeline: id });
+  const refresh = () => {
+    props.onRefreshed();
+    live.refresh();
+  };
   return (
     <>
       <TabHead
         pipelines={props.pipelines}
         pipeline={pipeline}
         board={board}
-        generatedDocument={generated?.document}
-        onChoose={id => change({ ...EMPTY_SELECTION, pipeline: id })}
-        onRefreshed={() => {
-          props.onRefreshed();
-          live.refresh();
-        }}
+        generatedDocument={props.generatedDocument}
+        onChoose={choose}
+        onRefreshed={refresh}
       />
       {board?.automationPaused && <AutomationPausedAlert />}
       {board && <RemovedStages board={board} />}
@@ -139,78 +170,29 @@ export function PipelineView(props: PipelineViewProps) {
         <IdentityNotice
           pipeline={pipeline}
           onConfirmed={id => {
-            change({ ...EMPTY_SELECTION, pipeline: id });
-            props.onRefreshed();
-            live.refresh();
+            choose(id);
+            refresh();
           }}
         />
       )}
-      {done && !isOutdated(board, done) && (
-        <PromotedAlert
-          response={done.response}
-          isOverridden={done.breakGlass}
-          stage={done.stage}
-          freight={version(live.freightById.get(done.freight), done.freight)}
-          onDismiss={() => setDone(undefined)}
-        />
-      )}
+    </>
+  );
+}
+
+/** Says that the board is loading, has failed to load, or has no stages. */
+function BoardStatus(props: { live: LiveBoard; decisionsError?: Error }) {
+  const t = useTexts();
+  const { live, decisionsError } = props;
+  const { board, error } = live;
+  return (
+    <>
       {live.loading && <Loading heights={[200, 320]} />}
       {error && <Problem error={error} onRetry={live.refresh} />}
-      {hasStages && (
-        <>
-          {decisions.error && selected && <Problem error={decisions.error} />}
-          <StageGraph
-            board={board}
-            live={live}
-            selected={selected}
-            decisions={decisions}
-            onDraft={setDraft}
-            onOpen={(stage, view, condition) =>
-              change({ stage, view, condition })
-            }
-            onChanged={changed}
-          />
-        </>
-      )}
-      {board && generated && (
-        <UnmatchedApplications unmatched={generated.unmatched} />
-      )}
-      {/* The stages are painted first, without waiting for these sections. */}
-      <Deferred>
-        {hasStages && props.children?.({ board, selected, onChanged: changed })}
-      </Deferred>
-      {hasStages && (
-        <StagePanel
-          board={board}
-          live={live}
-          // Hidden while a dialog is open, because both trap focus.
-          stage={dialog || state.request || linkedRequest ? undefined : open}
-          decision={panelDecision}
-          view={state.view}
-          onChanged={changed}
-          onDraft={setDraft}
-          condition={state.condition}
-          onView={(view, condition) => change({ view, condition })}
-          onClose={() => change(CLOSED_PANEL)}
-        />
-      )}
-      {board &&
-        board.stages.length === 0 &&
-        pipeline.document.state === 'Good' && (
+      {decisionsError && <Problem error={decisionsError} />}
+      {board?.stages.length === 0 &&
+        board.pipeline.document.state === 'Good' && (
           <p className={styles.hint}>{t('tab.noStages')}</p>
         )}
-      {open && state.request && (
-        <RequestDialog
-          subject={{
-            pipelineId: pipeline.id,
-            stage: open.name,
-            freight: state.request.split(','),
-          }}
-          onChanged={changed}
-          onClose={() => change(CLOSED_PANEL)}
-        />
-      )}
-      {dialog && <DraftDialog {...dialog} />}
     </>
   );
 }
