@@ -46,7 +46,7 @@ const isDependency = ({ repository, key }: Place) =>
     ? key.includes(lastSegment(repository))
     : /.image_?(tag|version)$/i.test(`${key.at(-1)}`);
 
-/** The places that can have the component's artifact. */
+/** A request, with the places that can have the component's artifact. */
 interface Search extends Request {
   all: Place[];
   /** The places of the stages, first stage first. */
@@ -118,7 +118,7 @@ function hasWantedName(place: Place, { family, wanted }: Search): boolean {
   return !chart && names.map(lastSegment).includes(wanted);
 }
 
-/** Returns the places that the strongest available sign points to, apart from the image's name. */
+/** Returns the places that the strongest available evidence points to, apart from the image's name. */
 function findMatches(search: Search): Place[] {
   const { component, open, wanted } = search;
   const inOwn = findInOwnFiles(search);
@@ -131,13 +131,13 @@ function findMatches(search: Search): Place[] {
     .filter(isMain)
     .filter(it => !it.repository || !owners[0] || owners.includes(ownerOf(it)));
   const keyed = open.filter(it => hasKey(it, component));
-  const bySign = [
+  const byEvidence = [
     keyed.filter(it => !it.isLoose || it.manifest?.value.kind),
     open.filter(it => it.chart === wanted || main.includes(it)),
     keyed,
     inOwn.filter(it => !it.chart || mentions(it.chart, component)),
   ];
-  return bySign.find(places => places.length > 0) ?? [];
+  return byEvidence.find(places => places.length > 0) ?? [];
 }
 
 function findInOwnFiles(search: Search): Place[] {

@@ -79,8 +79,8 @@ export async function discover(
     };
   }
 
-  const tags = ranked.map(({ tag }) => tag);
-  const selected = await selectBuilds(poll, [...tags].reverse(), checked);
+  const tags = ranked.map(({ tag }) => tag).reverse();
+  const selected = await selectBuilds(poll, tags, checked);
   const toArtifact = (build: TaggedBuild): Artifact => {
     const { commit, createdAt } = build;
     const repository = selection.source ?? build.source;

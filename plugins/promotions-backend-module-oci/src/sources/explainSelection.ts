@@ -42,7 +42,7 @@ export function explainSelection(
  * Lists the candidates that became no version, unless they were skipped for
  * another reason.
  *
- * @param tags - the candidates, lowest first
+ * @param tags - the candidates, highest first
  * @param returned - the artifacts of this poll and all earlier ones
  */
 export function findUnusedTags(
@@ -52,7 +52,7 @@ export function findUnusedTags(
   selection: Selection,
 ) {
   // The message explains a search that is still in progress.
-  return unusedTags(waiting ? [] : tags, returned.map(tagOf))
+  return unusedTags(waiting ? [] : [...tags].reverse(), returned.map(tagOf))
     .filter(tag => !skipped.some(({ name }) => name === tag))
     .map(name => ({ name, reason: whyUnused(selection) }));
 }

@@ -8,7 +8,7 @@ import { nextAlarms, Occurrence } from './alarms';
 import { Draft } from './Draft';
 import { occurrenceOf, releasesOf } from './incidentKeys';
 import {
-  findDelay,
+  findDueTime,
   isDeferred,
   isNotifiable,
   isSilent,
@@ -31,7 +31,7 @@ export interface IncidentOptions extends NotificationContext {
  */
 export function nextIncidents(options: IncidentOptions) {
   const { findings, isMuted, now } = options;
-  const { open, notify, delays } = recordFindings(options);
+  const { open, notify, postponedUntil } = recordFindings(options);
   const alarms = nextAlarms(options, isMuted ? [] : notify);
   // These incidents last for a whole release, but a relapse after their end is news.
   alarms.resolved
@@ -43,7 +43,7 @@ export function nextIncidents(options: IncidentOptions) {
     .map(it => (it.endedAt ? it : { ...it, endedAt: now.toISOString() }));
   const dueTimes = [
     ...findings.flatMap(({ dueAt }) => dueAt ?? []),
-    ...delays,
+    ...postponedUntil,
     ...alarms.dueTimes,
   ];
   return {
@@ -59,7 +59,7 @@ function recordFindings(options: IncidentOptions) {
   const { facts, findings, now } = options;
   const open = new Map(findContinuing(options).map(it => [it.key, it]));
   const notify: Occurrence[] = [];
-  const delays: number[] = [];
+  const postponedUntil: number[] = [];
   const record = (key: string, finding: Draft, release?: string) => {
     const { freight, since: startedAt = now.toISOString() } = finding;
     if (!open.has(key)) {
@@ -69,9 +69,9 @@ function recordFindings(options: IncidentOptions) {
   for (const finding of findings.filter(isNotifiable)) {
     const { key, release } = occurrenceOf(finding, facts);
     const isNew = !open.has(key);
-    const delay = isNew ? findDelay(finding, options) : undefined;
-    if (delay !== undefined) {
-      delays.push(delay);
+    const dueAt = isNew ? findDueTime(finding, options) : undefined;
+    if (dueAt !== undefined) {
+      postponedUntil.push(dueAt);
       continue;
     }
     if (isDeferred(finding, facts, open.has(DOWNTIME))) {
@@ -89,7 +89,7 @@ function recordFindings(options: IncidentOptions) {
   findings
     .filter(it => it.kind === 'waiting' && it.needs !== 'nobody')
     .forEach(it => record(occurrenceOf(it, facts).key, it));
-  return { open, notify, delays };
+  return { open, notify, postponedUntil };
 }
 
 function findContinuing(options: IncidentOptions): Incident[] {

@@ -34,7 +34,7 @@ export function isNotifiable(finding: Draft): boolean {
 }
 
 /** Returns the time until which a new finding waits for its incident, if it must wait. */
-export function findDelay(
+export function findDueTime(
   finding: Draft,
   context: NotificationContext,
 ): number | undefined {

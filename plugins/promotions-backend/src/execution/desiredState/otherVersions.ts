@@ -33,6 +33,8 @@ interface Change extends MentionDiff {
   written: Mention[];
   /** The mentions that the change has removed or replaced. */
   removed: Mention[];
+  /** The part of `removed` that an approved version has replaced. */
+  displaced: Mention[];
 }
 
 /** Whether a tag, digest or revision is that of the freight, or derived from it. */
@@ -136,7 +138,10 @@ export function findOtherVersion(
 ): Mention | undefined {
   const written = diff.after.filter(it => isApproved(it, versions));
   const removed = without(diff.before, diff.after);
-  const change: Change = { ...diff, versions, written, removed };
+  const displaced = removed.filter(old =>
+    written.some(it => isSamePlace(it, old)),
+  );
+  const change: Change = { ...diff, versions, written, removed, displaced };
   return without(diff.after, diff.before).find(
     it =>
       !written.includes(it) &&
@@ -151,22 +156,21 @@ export function findOtherVersion(
 /** Any software can have the number of a version, so that is not enough. */
 function looksLikeReference(mention: Mention, change: Change): boolean {
   const role: Role = Math.min(mention.role, deployingRole(change.versions));
-  const isVersionNumber = isKnown(mention, change);
   const isApprovedMissing = !setsApproved(role, change);
   const hadVersion = replacesVersion(mention, role, change);
   if (role === Role.Other || mention.names.length > 0) {
-    return hadVersion && isVersionNumber && isApprovedMissing;
+    return hadVersion && isApprovedMissing && isKnown(mention, change);
   }
-  const isVersionField =
-    hadVersion || (role === Role.Image && isMainTag(mention));
-  const switchesVersion = isVersionField && isVersionNumber;
-  const standsInForApproved =
-    isApprovedMissing && (isVersionField || isVersionNumber);
-  return (
-    switchesVersion ||
-    standsInForApproved ||
-    (role === Role.Image && leavesCurrentImage(mention, change))
-  );
+  const isMain = role === Role.Image && isMainTag(mention);
+  const isVersionField = hadVersion || isMain;
+  // It switches between versions, or stands in for the approved one.
+  const selectsVersion = isKnown(mention, change)
+    ? isVersionField || isApprovedMissing
+    : isVersionField && isApprovedMissing;
+  const replacesCurrentImage =
+    role === Role.Image &&
+    findReplaced(mention, change).some(old => isDisplaced(old, change));
+  return selectsVersion || replacesCurrentImage || (isMain && hadVersion);
 }
 
 /** Whether its place had a version of this pipeline before the change. */
@@ -176,14 +180,6 @@ function replacesVersion(mention: Mention, role: Role, change: Change) {
       (role === Role.Image || !isApproved(old, change.versions)) &&
       (isKnown(old, change) ||
         (role !== Role.Other && isDisplaced(old, change))),
-  );
-}
-
-/** Whether its place had the image that the approved version should replace. */
-function leavesCurrentImage(mention: Mention, change: Change): boolean {
-  return (
-    findReplaced(mention, change).some(old => isDisplaced(old, change)) ||
-    (isMainTag(mention) && replacesVersion(mention, Role.Image, change))
   );
 }
 
@@ -230,19 +226,21 @@ function isInRenamedFile(mention: Mention, change: Change): boolean {
 /** Whether it has the value that the approved version replaces. */
 function isDisplaced({ value, role }: Mention, change: Change): boolean {
   const { tag, digest } = parseReference(value);
-  return change.written
-    .flatMap(it => findReplaced(it, change))
-    .some(old => {
-      const earlier = parseReference(old.value);
-      return (
-        (old.role !== Role.Other || role === Role.Other) &&
-        (digest ? digest === earlier.digest : tag && tag === earlier.tag)
-      );
-    });
+  return change.displaced.some(old => {
+    const earlier = parseReference(old.value);
+    return (
+      (old.role !== Role.Other || role === Role.Other) &&
+      (digest ? digest === earlier.digest : tag && tag === earlier.tag)
+    );
+  });
 }
 
-function findReplaced({ path, place }: Mention, { removed }: Change) {
-  return removed.filter(old => old.path === path && old.place === place);
+function findReplaced(mention: Mention, { removed }: Change) {
+  return removed.filter(old => isSamePlace(mention, old));
+}
+
+function isSamePlace(a: Mention, b: Mention): boolean {
+  return a.path === b.path && a.place === b.place;
 }
 
 function isKnown({ value }: Mention, { versions }: Change): boolean {

@@ -99,7 +99,7 @@ interface ReportOptions {
  */
 export function withReport(options: ReportOptions): TargetState | undefined {
   const { stage, known, origin } = options;
-  const report = withEarlierFacts(options);
+  const report = completeReport(options);
   const requested = mainOrigins(stage.freight);
   const isOlder = known !== undefined && isOutdated(known, report);
   if (requested.length < 2 && origin !== undefined) {
@@ -126,7 +126,7 @@ export function withReport(options: ReportOptions): TargetState | undefined {
 }
 
 /** Completes a report with the facts that only the earlier reports have. */
-function withEarlierFacts(options: ReportOptions): TargetState {
+function completeReport(options: ReportOptions): TargetState {
   const { known } = options;
   const {
     running: _running,
@@ -137,7 +137,7 @@ function withEarlierFacts(options: ReportOptions): TargetState {
   } = options.report;
   return {
     ...reported,
-    ...findUnreplaced(options),
+    ...findStillRunning(options),
     ...findFailureStart(options),
     // The report of a restore does not say what had failed.
     ...(reported.diagnosis?.restored &&
@@ -146,7 +146,7 @@ function withEarlierFacts(options: ReportOptions): TargetState {
 }
 
 /** Finds the versions that a deployment has not replaced, because it has not succeeded. */
-function findUnreplaced(options: ReportOptions): Partial<TargetReport> {
+function findStillRunning(options: ReportOptions): Partial<TargetReport> {
   const { known, origin, freight } = options;
   const { phase, unhealthySince, diagnosis } = options.report;
   if (!known || phase === 'Succeeded') {

@@ -54,13 +54,13 @@ export function PipelineView(props: PipelineViewProps) {
   const pipeline = board?.pipeline ?? props.pipeline;
   const selected = findSelected(state, live);
   const decisions = useDecisions(board, selected);
-  const chosen = selected ? decisions : undefined;
+  const selectedDecisions = selected ? decisions : undefined;
   const generated = useGeneratedDocument(pipeline);
   const open = useOpenStage(board, state, change);
   const panelDecision = usePanelDecision({
     board,
     stage: open.stage,
-    chosen,
+    chosen: selectedDecisions,
   });
   const onChanged = () => {
     live.refresh();
@@ -87,7 +87,7 @@ export function PipelineView(props: PipelineViewProps) {
         generatedDocument={generated?.document}
       />
       {confirmation && <PromotedAlert {...confirmation} />}
-      <BoardStatus live={live} decisionsError={chosen?.error} />
+      <BoardStatus live={live} decisionsError={selectedDecisions?.error} />
       {hasStages && (
         <StageGraph
           board={board}
@@ -179,7 +179,7 @@ function PipelineHead(
   );
 }
 
-/** Says that the board is loading, has failed to load, or has no stages. */
+/** Says that the board is loading or has no stages, or that it or the decisions failed to load. */
 function BoardStatus(props: { live: LiveBoard; decisionsError?: Error }) {
   const t = useTexts();
   const { live, decisionsError } = props;

@@ -15,7 +15,7 @@ export function useOpenStage(
 ) {
   const stage =
     board && state.stage ? findStage(board, state.stage) : undefined;
-  // Such links do not always name the version.
+  // Links with `view=approvals` do not always name the version.
   const linkedRequest =
     stage && state.view === 'approvals'
       ? state.freight ??

@@ -60,7 +60,7 @@ function Status(props: StatusProps) {
           step={isWorking ? progress?.step : findFailedStep(steps, passedOver)}
           count={steps.length}
         />
-        {!isBrief && <EndAndLinks {...props} />}
+        {!isBrief && <FinishTimeAndLinks {...props} />}
         <LogLink
           promotionId={promotion.id}
           freight={finding.freight.map(nameOf).join(', ')}
@@ -123,7 +123,7 @@ function StepPosition(props: { step: StepProgress['step']; count: number }) {
   );
 }
 
-function EndAndLinks({ stage, finding, promotion }: StatusProps) {
+function FinishTimeAndLinks({ stage, finding, promotion }: StatusProps) {
   return (
     <>
       {promotion.finishedAt && (
