@@ -1,89 +1,108 @@
-import { freightVersion } from '@promotions/backstage-plugin-promotions-common';
-import { Locator, Page } from 'playwright-core';
+import { Locator } from 'playwright-core';
 import { Browser, Person, UserName } from './Browser';
 import { Demo, until } from './Demo';
-import { expectTrue } from './expect';
 import { createIncident } from './incident';
+import { Subject } from './picture';
 import { simulateCanaries } from './screens/canaries';
 import { callOrThrow, stageAfter, TestPipeline } from './TestPipeline';
-import { Versions } from './Versions';
 
 /** A picture in docs/images, and how to reach what it shows. */
 export interface Picture {
   name: string;
   /** Defaults to rita. */
   user?: UserName;
-  /** Defaults to 1440 × 900 and light. */
+  /** Defaults to 1400 × 1200 and light. */
   browser?: Parameters<Browser['person']>[1];
-  /** Returns the part to show. Defaults to the window. */
-  open(person: Person, demo: Demo): Promise<Locator | Page | void>;
+  /**
+   * Image pixels per CSS pixel. Defaults to 2. Markdown shows a narrow picture
+   * at its full size, so a single card in a guide uses 1.
+   */
+  scale?: number;
+  /** Returns the part to show. */
+  open(person: Person, demo: Demo): Promise<Subject>;
 }
 
 const DARK = { colorScheme: 'dark' } as const;
 
-/** Those that add a version or a component come last, so that the others do not show it. */
+/** Fits three stages, and stays readable at the width of a README. */
+const NARROW = { width: 1320 };
+
+/** Those that add a component come last, so that the others do not show it. */
 export const pictures: Picture[] = [
-  { name: 'tab-light', open: openApproval },
-  { name: 'tab-dark', open: openApproval, browser: DARK },
-  { name: 'matrix-light', open: openMatrix },
-  { name: 'matrix-dark', open: openMatrix, browser: DARK },
+  { name: 'tab-light', open: openApproval, browser: NARROW },
+  { name: 'tab-dark', open: openApproval, browser: { ...NARROW, ...DARK } },
+  { name: 'matrix-light', open: openMatrix, scale: 1.5 },
+  { name: 'matrix-dark', open: openMatrix, scale: 1.5, browser: DARK },
   {
     name: 'why-light',
+    browser: NARROW,
     async open(rita) {
       await rita.openPromotions('checkout');
       await rita.stage('staging-b').getByText(/503/).first().waitFor();
+      return stageCards(rita);
     },
   },
   {
     name: 'run-light',
+    browser: NARROW,
     async open(rita, demo) {
       const { lastPromotion } = await demo.stage('orders', 'prod');
       await rita.open(`/promotions/runs/${lastPromotion.id}`);
-      await rita.page.getByRole('region', { name: 'Steps' }).waitFor();
+      // Collapse the diff, which has the address of the demo's registry.
+      await region(rita, 'Files changed').locator('summary').click();
+      await rita.page.mouse.move(0, 0);
+      return [
+        rita.page.getByRole('link', { name: /^Back to/ }),
+        region(rita, 'Steps'),
+        region(rita, 'Details'),
+      ];
     },
   },
   {
     name: 'card-light',
     async open(rita) {
+      const { page } = rita;
       await rita.open('/catalog/default/component/orders');
-      await rita.page.getByText('3.2.0').first().waitFor();
+      await page.getByText('Needs your approval').waitFor();
+      const stages = page.getByRole('list', { name: 'Stages of orders' });
+      return [
+        page.getByText('Component', { exact: true }).first(),
+        page.getByRole('article').filter({ has: stages }),
+      ];
     },
   },
   {
     name: 'generated-light',
+    browser: NARROW,
     async open(rita) {
-      await rita.openPromotions('reviews');
-      await rita.page.getByText('In no stage').waitFor();
+      // It has the same stages as the guide's example.
+      await rita.openPromotions('pricing');
+      return [rita.button('Customize'), ...(await stageCards(rita))];
     },
   },
   {
     name: 'approvals',
+    browser: { width: 1040 },
     async open(rita) {
       await rita.open('/promotions/approvals');
-      const { page } = rita;
-      await page.getByText('v4.12.1').first().waitFor();
-      await page.getByRole('link', { name: /^Review Billing/ }).click();
-      await page.getByRole('button', { name: /^Approve/ }).waitFor();
+      await rita.page.getByText('v4.12.1').first().waitFor();
+      return [pageTabs(rita), region(rita, 'Needs my approval')];
     },
   },
   {
     name: 'dialog-light',
-    async open(rita, demo) {
-      const orders = new Versions(demo, 'orders');
-      const freight = await orders.notYetIn('staging');
-      await orders.verified(freight, 'staging');
-      await rita.openPromotions('orders');
-      await rita.press(rita.version(freightVersion(freight)));
-      await rita.press(
-        rita.page.getByRole('button', { name: /^Request promotion/ }).last(),
-      );
+    async open(rita) {
+      await rita.openPromotions('accounts');
+      await rita.press(rita.promoteButton('prod'));
       const dialog = rita.page.getByRole('dialog');
       await dialog.getByText('Files changed').click();
-      await dialog.getByText('kustomization.yaml').first().waitFor();
+      await dialog.getByText('values.yaml').first().waitFor();
+      return dialog;
     },
   },
   {
     name: 'on-call-card',
+    scale: 1,
     user: 'sam',
     browser: { width: 1280 },
     async open(sam, demo) {
@@ -95,6 +114,7 @@ export const pictures: Picture[] = [
   },
   {
     name: 'on-call-rollback',
+    scale: 1,
     user: 'sam',
     async open(sam) {
       await sam.openPromotions('favorites');
@@ -105,6 +125,7 @@ export const pictures: Picture[] = [
   },
   {
     name: 'canary-light',
+    scale: 1,
     async open(rita) {
       await rita.page.route('**/board*', simulateCanaries);
       await rita.openPromotions('favorites');
@@ -114,6 +135,7 @@ export const pictures: Picture[] = [
   },
   {
     name: 'start-request',
+    scale: 1,
     // Like the guest of Getting started, Sam can request but not approve.
     user: 'sam',
     browser: { width: 1100 },
@@ -129,6 +151,7 @@ export const pictures: Picture[] = [
   },
   {
     name: 'start-roll-back',
+    scale: 1,
     browser: { width: 1100 },
     async open(rita, demo) {
       const { pipeline, freight } = await demo.board('example-website');
@@ -154,20 +177,30 @@ function control(person: Person, name: RegExp): Locator {
     .first();
 }
 
+function region({ page }: Person, name: string): Locator {
+  return page.getByRole('region', { name: new RegExp(`^${name}`) });
+}
+
+function pageTabs({ page }: Person): Locator {
+  return page.getByRole('navigation', { name: 'Promotions', exact: true });
+}
+
+/** The cards without the origin above them, which is an address of the demo. */
+function stageCards({ page }: Person): Promise<Locator[]> {
+  return page.locator('[data-stage]').all();
+}
+
 async function openApproval(rita: Person) {
   await rita.openPromotions('orders');
   await control(rita, /^Review/).waitFor();
-  const { x, y, width, height } = (await rita.stage('prod').boundingBox())!;
-  const size = rita.page.viewportSize()!;
-  expectTrue(
-    x + width <= size.width && y + height <= size.height,
-    'the card of prod fits in the picture',
-  );
+  return [...(await stageCards(rita)), region(rita, 'Versions')];
 }
 
 async function openMatrix(rita: Person) {
   await rita.open('/promotions');
-  await rita.page.getByRole('grid').getByText('Billing').first().waitFor();
+  const matrix = rita.page.getByRole('grid');
+  await matrix.getByText('Billing').first().waitFor();
+  return [pageTabs(rita), matrix];
 }
 
 /** The stages of Getting started. */

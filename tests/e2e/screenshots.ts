@@ -32,17 +32,23 @@ async function main() {
 }
 
 async function take(picture: Picture, demo: Demo, browser: Browser) {
-  const { name, user = 'rita' } = picture;
+  const { name, user = 'rita', scale = 2 } = picture;
   const person = await browser.person(user, {
-    height: 900,
+    width: 1400,
+    height: 1200,
     ...picture.browser,
   });
   const { page } = person;
   try {
     await preferFonts(page);
-    const part = await picture.open(person, demo);
+    const subject = await picture.open(person, demo);
     await expectFonts(page);
-    await savePicture(part ?? page, path.join(images, `${name}.png`));
+    await savePicture(
+      subject,
+      path.join(images, `${name}.png`),
+      undefined,
+      scale,
+    );
   } finally {
     await page.unrouteAll({ behavior: 'ignoreErrors' });
     await person.leave();

@@ -36,7 +36,7 @@ const orders: Story = async team => {
   const newest = await team.release(
     'ada',
     'Fix the status of split shipments',
-    'Add the expected delivery date',
+    'Add tracking',
   );
   await team.reaches(newest, 'staging');
   await team.request('rolf', {

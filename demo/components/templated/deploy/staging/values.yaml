@@ -1,4 +1,4 @@
-# Values in staging, for the simulated cluster. Promotions update them.
+# Promotions update `release`.
 replicas: 1
 release:
   commit: ''
