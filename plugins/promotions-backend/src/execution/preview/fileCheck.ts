@@ -6,6 +6,7 @@ import {
   formatList,
   GIT_STEP,
   StepDeclarations,
+  stepName,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   isTerminal,
@@ -110,7 +111,7 @@ function adviseOn(config: unknown): string {
 }
 
 export function toFileCheck(
-  { message, fails = false }: Preview,
+  { message, stoppedBefore, fails = false }: Preview,
   steps: StepRecord[],
   runners: ReadonlyMap<string, Runner>,
 ): Omit<FileCheck, 'original'> {
@@ -118,12 +119,20 @@ export function toFileCheck(
     some.length > 0 && some.every(it => it.state === 'Succeeded');
   const started = steps.filter(it => it.attempts > 0);
   const writing = steps.filter(it => runners.get(it.uses)?.versionFields);
+  // A full preview may well run this step, so the preview's message would mislead.
+  const skipped = steps.find(
+    it => !fails && message && it.id === stoppedBefore,
+  );
   return {
     hasCloned: haveSucceeded(started.filter(it => it.uses === GIT_STEP.clone)),
     written: haveSucceeded(writing)
       ? writing.flatMap(it => it.message ?? [])
       : undefined,
-    message,
+    message: skipped
+      ? `This check only clones and writes the version, so it stops before step '${stepName(
+          skipped,
+        )}'.`
+      : message,
     fails,
   };
 }
