@@ -173,3 +173,13 @@ it('needs an override for a rollback without a ticket or a response', async () =
   expect(await orders.waitForEnd(rollback)).toBe('Succeeded');
   expect(await readProduction()).toContain(FIRST_VERSION);
 });
+
+it('cannot request a version that was approved before its ticket', async () => {
+  outage = undefined;
+  await company.publish('orders', '1.7.0');
+  await orders.waitUntilVerified('1.7.0', 'staging');
+  await orders.approve('1.7.0');
+  await waitForMessage('1.7.0', NOT_MET);
+
+  await expect(orders.request('1.7.0')).rejects.toThrow(/does not meet/);
+});

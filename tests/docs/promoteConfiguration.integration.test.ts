@@ -106,6 +106,9 @@ function readGuideSpec() {
   return spec;
 }
 
+/** The first version with a `config` commit. */
+let first: string;
+
 it('continues the pipeline of the recipe, with its grant and policies', async () => {
   orders = await Orders.find(company);
   await pushImage('1.4.0');
@@ -118,7 +121,8 @@ it('continues the pipeline of the recipe, with its grant and policies', async ()
     delete spec.image;
     Object.assign(spec, readGuideSpec());
   });
-  await waitForNewVersion();
+  first = await waitForNewVersion();
+  await release(first);
 
   const { stages } = await orders.owner.getBoard(orders.id);
   expect(stages.map(({ environment }) => environment?.name)).toEqual([
@@ -176,6 +180,20 @@ it('changes only the image for a version from before the set-up', async () => {
 
   expect(await readTag('prod')).toBe(FIRST_VERSION);
   expect(await read('prod', SETTINGS)).toBe('POOL=10');
+});
+
+it('undoes the first change of the base with the first version', async () => {
+  await release(first);
+
+  await expect(read('prod', SETTINGS)).rejects.toThrow();
+});
+
+it('says at which step the readiness check stops', async () => {
+  const { items } = await orders.owner.getStageReadiness(orders.id, 'prod');
+
+  expect(items.map(({ message }) => message)).toContain(
+    "This check only clones and writes the version, so it stops before step 'delete'.",
+  );
 });
 
 it('puts an unreverted base into the next version, and none of its own commits', async () => {
