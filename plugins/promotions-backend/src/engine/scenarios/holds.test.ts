@@ -73,6 +73,23 @@ describeAnyDatabase('a hold', databases => {
     expect(await holds()).toEqual([hold]);
   });
 
+  it('is not set by a promotion of the newest version while a new pipeline is compared with others', async () => {
+    const setup = await createTestEngine(databases, { automatic: ['dev'] });
+    const { engine, store, id } = setup;
+    await store.database.transaction(tx =>
+      tx('pipelines')
+        .update({ unchecked: JSON.stringify({ isNew: true }) })
+        .increment('revision'),
+    );
+    const freight = await setup.freight('1.0.0');
+    await setup.settle();
+    expect(await setup.promotions()).toEqual([]);
+
+    await engine.createPromotion(id, { stage: 'dev', freight }, RITA);
+
+    expect((await store.readSnapshot(id))?.holds).toEqual([]);
+  });
+
   it('is not set by a promotion to a manual-only stage', async () => {
     const pipeline = linearPipeline();
     pipeline.stages[0].promotion.manual = true;

@@ -63,8 +63,14 @@ export function holdAfter(
     : lifted;
   // Freight that only needs a manual promotion does not overrule the policy.
   const candidate = selectCandidates({
-    // The hold takes effect when a pause of all automation ends.
-    snapshot: { ...pushed, pausedSince: undefined },
+    // The hold outlasts a pause of the whole pipeline, so ask what the policy
+    // would choose after that pause.
+    snapshot: {
+      ...pushed,
+      pausedSince: undefined,
+      unconfirmed: undefined,
+      unchecked: undefined,
+    },
     stage,
     now,
     baseline: freight,
