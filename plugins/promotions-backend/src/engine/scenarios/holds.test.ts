@@ -76,7 +76,7 @@ describeAnyDatabase('a hold', databases => {
   it('is not set by a promotion of the newest version while a new pipeline is compared with others', async () => {
     const setup = await createTestEngine(databases, { automatic: ['dev'] });
     const { engine, store, id } = setup;
-    await store.database.transaction(tx =>
+    await store.database.write(tx =>
       tx('pipelines')
         .update({ unchecked: JSON.stringify({ isNew: true }) })
         .increment('revision'),
