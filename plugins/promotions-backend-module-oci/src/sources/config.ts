@@ -147,3 +147,7 @@ export const chartConfig = z
 export type Selection = z.infer<typeof imageConfig> & {
   kind: 'image' | 'chart';
 };
+
+export function isByTime({ select }: Selection): boolean {
+  return select === 'newest-build';
+}

@@ -13,7 +13,7 @@ import { selectByName } from './byName';
 import { selectByTime } from './byTime';
 import { explainNoCandidates } from './explainNoCandidates';
 import { explainSelection, findUnusedTags } from './explainSelection';
-import { Selection } from './config';
+import { isByTime, Selection } from './config';
 import {
   Progress,
   BuildIndex,
@@ -121,10 +121,6 @@ export async function discover(
     withdrawn,
     restored,
   };
-}
-
-function isByTime({ select }: Selection): boolean {
-  return select === 'newest-build';
 }
 
 /** A changed selection starts again without a cursor. */

@@ -5,7 +5,7 @@ import {
   KnownArtifact,
 } from '@promotions/backstage-plugin-promotions-node';
 import { Progress, Selected, TaggedBuild } from './BuildIndex';
-import { Selection } from './config';
+import { isByTime, Selection } from './config';
 import { digestOf, tagOf } from './withdrawals';
 
 /** Returns the message and the notes that a poll reports about its new builds. */
@@ -69,7 +69,7 @@ function isEarlierVersion(
 
 function whyUnused(selection: Selection): string {
   const overLimit = `beyond the limit of ${selection.limit} per poll`;
-  if (selection.select === 'newest-build') {
+  if (isByTime(selection)) {
     return `Built before the newest image, another tag of a discovered image, or ${overLimit}.`;
   }
   return `Published before the first poll, ${overLimit}, or a lower tag that the origin would order as newer.`;

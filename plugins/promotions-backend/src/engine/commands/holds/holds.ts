@@ -63,8 +63,9 @@ export function holdAfter(
     : lifted;
   // Freight that only needs a manual promotion does not overrule the policy.
   const candidate = selectCandidates({
-    // The hold outlasts a pause of the whole pipeline, so ask what the policy
-    // would choose after that pause.
+    // The hold outlasts a pause of the whole pipeline, so evaluate the policy
+    // without that pause. For example, a new pipeline has no candidate until it
+    // is checked, but promoting its newest version does not overrule the policy.
     snapshot: {
       ...pushed,
       pausedSince: undefined,
