@@ -49,6 +49,18 @@ export function whyNotAutomatic(
     : undefined;
 }
 
+/** Removes every pause of the whole pipeline that `whyNotAutomatic` reports. */
+export function withoutPipelinePauses(
+  snapshot: PipelineSnapshot,
+): PipelineSnapshot {
+  return {
+    ...snapshot,
+    pausedSince: undefined,
+    unconfirmed: undefined,
+    unchecked: undefined,
+  };
+}
+
 /**
  * Explains why a policy leaves freight to a user, although the stage suggests
  * it. Undefined if it does not.

@@ -17,6 +17,7 @@ import {
   whyProtected,
   withHolds,
   withoutHold,
+  withoutPipelinePauses,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EngineSnapshot } from '../../changePipeline';
 import { Actor } from '../../callers';
@@ -66,12 +67,7 @@ export function holdAfter(
     // The hold outlasts a pause of the whole pipeline, so evaluate the policy
     // without that pause. For example, a new pipeline has no candidate until it
     // is checked, but promoting its newest version does not overrule the policy.
-    snapshot: {
-      ...pushed,
-      pausedSince: undefined,
-      unconfirmed: undefined,
-      unchecked: undefined,
-    },
+    snapshot: withoutPipelinePauses(pushed),
     stage,
     now,
     baseline: freight,
