@@ -98,10 +98,13 @@ export const failureScenarios: Scenario[] = [
       await promoteCrashing(shop);
       await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
 
-      const { actions } = await shop.waitForFinding(/Helm restored/);
-      expect(actions.at(-1)?.text).toContain(
-        `flux reconcile helmrelease ${shop.name} -n ${site.recipe.namespace} --reset`,
-      );
+      // Promotions can see Helm's rollback before it sees that Flux has given up.
+      await waitFor(async () => {
+        const { actions } = await shop.waitForFinding(/Helm restored/);
+        expect(actions.at(-1)?.text).toContain(
+          `flux reconcile helmrelease ${shop.name} -n ${site.recipe.namespace} --reset`,
+        );
+      });
       site.setUnready();
       await site.flux.request(site.layout.deployer, { reset: true });
       await shop.expectVerified('1.2.0');
