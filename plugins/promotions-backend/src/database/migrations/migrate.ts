@@ -4,12 +4,19 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { currentBuild } from '../../lib/build';
 import { isPostgres } from '../sql/dialect';
+import { isLostRace } from '../sql/errors';
 
 /**
  * Ends the name of a migration after which earlier versions cannot use the
  * database. The name is all that those versions know about it.
  */
 const INCOMPATIBLE_SUFFIX = '.incompatible.js';
+
+/**
+ * During a rolling update, a migration locks tables that the other replicas read
+ * in another order. PostgreSQL ends that deadlock by aborting either transaction.
+ */
+const MAX_ATTEMPTS = 10;
 
 export function migrationsDirectory(): string {
   return resolvePackagePath(
@@ -65,8 +72,17 @@ export async function migrate(knex: Knex): Promise<void> {
     await knex.migrate.latest(config);
     return;
   }
-  await knex.transaction(async tx => {
-    await tx.raw("select pg_advisory_xact_lock(hashtext('promotions'))");
-    await tx.migrate.latest(config);
-  });
+  for (let attempt = 1; ; attempt++) {
+    try {
+      await knex.transaction(async tx => {
+        await tx.raw("select pg_advisory_xact_lock(hashtext('promotions'))");
+        await tx.migrate.latest(config);
+      });
+      return;
+    } catch (error) {
+      if (!isLostRace(error) || attempt >= MAX_ATTEMPTS) {
+        throw error;
+      }
+    }
+  }
 }

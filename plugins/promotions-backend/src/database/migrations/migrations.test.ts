@@ -2,6 +2,7 @@ import {
   describeEachDatabase,
   describePostgres,
 } from '@promotions/testkit/databases';
+import { until } from '@promotions/testkit/engine';
 import {
   anApproval,
   at,
@@ -10,7 +11,7 @@ import {
   writeChanges,
 } from '@promotions/testkit/fixtures';
 import { Store } from '../Store';
-import { migrationsDirectory } from './migrate';
+import { migrate, migrationsDirectory } from './migrate';
 import {
   downTo,
   insertRows,
@@ -163,6 +164,36 @@ describePostgres('migrations', databases => {
     expect(stores).toHaveLength(6);
     expect(await first.knex('knex_migrations').select('name')).toEqual(
       migrationNames().map(name => ({ name })),
+    );
+  });
+
+  it('run again after a deadlock with a replica of the earlier version', async () => {
+    const { knex, replica } = await databases.createEmpty();
+    await migrate(knex);
+    // This migration alters `verifications`, and then `policies`.
+    await downTo(knex, '20270116000010_unproven_verifications.js');
+    const untilWaiting = (count: number) =>
+      until(async () => {
+        const waiting = await knex('pg_locks')
+          .whereRaw("not granted and relation = 'verifications'::regclass")
+          .select('pid');
+        return waiting.length === count;
+      });
+    const blocker = await (await replica()).knex.transaction();
+    const reader = await (await replica()).knex.transaction();
+    // PostgreSQL aborts the transaction that looks for a deadlock first.
+    await reader.raw("set local deadlock_timeout = '10min'");
+    await reader('policies').select();
+    await blocker('verifications').select();
+
+    const migrated = migrate((await replica()).knex);
+    await untilWaiting(1);
+    const read = reader('verifications').then(() => reader.commit());
+    await untilWaiting(2);
+    await Promise.all([blocker.commit(), read, migrated]);
+
+    expect(await knex('knex_migrations').pluck('name')).toEqual(
+      migrationNames(),
     );
   });
 });
