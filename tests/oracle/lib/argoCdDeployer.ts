@@ -9,6 +9,9 @@ import { gitopsRole } from '../../../plugins/promotions-backend-module-kubernete
 import { buildAnnotations, Deployer } from './Deployer';
 import { ROLLOUTS } from './Stage';
 
+/** Generous, because all services sync at once, and Argo CD queues their operations. */
+const OPERATION_TIMEOUT_MS = 240_000;
+
 const DEFINITIONS = {
   apiVersion: 'apiextensions.k8s.io/v1',
   plural: 'customresourcedefinitions',
@@ -41,13 +44,13 @@ async function connect(argoCd: ArgoCd): Promise<Deployer> {
   const adminToken = (await api.logIn('admin'))!;
   const operate = async (name: string, operation: string, body: object) => {
     const isIdle = async () => !(await argoCd.application(name)).operation;
-    await until(isIdle);
+    await until(isIdle, OPERATION_TIMEOUT_MS);
     const path = `/applications/${name}/${operation}`;
     const response = await api.request(adminToken, path, body);
     if (response.status !== 200) {
       throw new Error(`POST ${path} failed: ${JSON.stringify(response)}`);
     }
-    await until(isIdle);
+    await until(isIdle, OPERATION_TIMEOUT_MS);
   };
   const sync = (name: string) => operate(name, 'sync', {});
   return {
