@@ -21,7 +21,7 @@ import * as declared from './pipelines/declared';
 import * as documents from './pipelines/documents';
 import { duePipelines } from './pipelines/duePipelines';
 import * as environments from './administration/environments';
-import { isLostRace, isUniqueViolation } from './sql/errors';
+import { isLostRace } from './sql/errors';
 import * as events from './events/events';
 import { freezes, policies } from './administration/rules';
 import * as freight from './freight/freight';
@@ -57,6 +57,7 @@ import {
   readRolledBackOrigins,
 } from './promotions/releases';
 import { reusePlans } from './sql/preparedStatements';
+import { retryOnConflict } from './sql/retry';
 import { inBatches, toMillis } from './sql/rows';
 import * as runs from './stageRuns/runs';
 import {
@@ -91,12 +92,6 @@ import { readWorkFacts } from './promotions/workFacts';
 import { listEnvironments } from './tables/environments';
 
 export * from './types';
-
-/**
- * Replicas that create the same pipeline concurrently hit a unique violation,
- * and PostgreSQL aborts one transaction of a deadlock. Both are retried.
- */
-const MAX_ATTEMPTS = 5;
 
 /** Maximum number of pipelines processed per `archiveHistory` call. */
 const ARCHIVE_BATCH_SIZE = 100;
@@ -472,18 +467,7 @@ export class Store {
     query: Query<Args, Result>,
   ) {
     const write = this.write(query);
-    return async (...args: Args) => {
-      for (let attempt = 1; ; attempt++) {
-        try {
-          return await write(...args);
-        } catch (error) {
-          const isRetryable = isUniqueViolation(error) || isLostRace(error);
-          if (!isRetryable || attempt >= MAX_ATTEMPTS) {
-            throw error;
-          }
-        }
-      }
-    };
+    return (...args: Args) => retryOnConflict(() => write(...args));
   }
 
   /**

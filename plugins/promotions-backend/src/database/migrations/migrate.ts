@@ -4,19 +4,13 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { currentBuild } from '../../lib/build';
 import { isPostgres } from '../sql/dialect';
-import { isLostRace } from '../sql/errors';
+import { retryOnConflict } from '../sql/retry';
 
 /**
  * Ends the name of a migration after which earlier versions cannot use the
  * database. The name is all that those versions know about it.
  */
 const INCOMPATIBLE_SUFFIX = '.incompatible.js';
-
-/**
- * During a rolling update, a migration locks tables that the other replicas read
- * in another order. PostgreSQL ends that deadlock by aborting either transaction.
- */
-const MAX_ATTEMPTS = 10;
 
 export function migrationsDirectory(): string {
   return resolvePackagePath(
@@ -72,17 +66,13 @@ export async function migrate(knex: Knex): Promise<void> {
     await knex.migrate.latest(config);
     return;
   }
-  for (let attempt = 1; ; attempt++) {
-    try {
-      await knex.transaction(async tx => {
-        await tx.raw("select pg_advisory_xact_lock(hashtext('promotions'))");
-        await tx.migrate.latest(config);
-      });
-      return;
-    } catch (error) {
-      if (!isLostRace(error) || attempt >= MAX_ATTEMPTS) {
-        throw error;
-      }
-    }
-  }
+  // During a rolling update, a migration can deadlock with a running replica. For
+  // example, it has altered `verifications` and waits for `policies`, while the
+  // replica reads those tables in the opposite order.
+  await retryOnConflict(() =>
+    knex.transaction(async tx => {
+      await tx.raw("select pg_advisory_xact_lock(hashtext('promotions'))");
+      await tx.migrate.latest(config);
+    }),
+  );
 }
