@@ -13,6 +13,20 @@ import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { describeObjection, EFFECTS, objectionsTo } from '../objections';
 import { whyOverChangeLimit } from './changeLimit';
 
+/** The fields of a snapshot that pause automatic promotion to every stage. */
+const PIPELINE_PAUSES = [
+  { field: 'pausedSince', reason: AUTOMATION_PAUSED },
+  {
+    field: 'unconfirmed',
+    reason: 'Automatic promotion is paused until this pipeline is confirmed.',
+  },
+  {
+    field: 'unchecked',
+    reason:
+      'Automatic promotion is paused while this pipeline is compared with others. No action is required.',
+  },
+] as const;
+
 /** Whether a policy promotes to the stage, even if automation is paused now. */
 export function hasAutoPromotion(
   snapshot: Pick<PipelineSnapshot, 'autoPromotion'>,
@@ -38,27 +52,17 @@ export function whyNotAutomatic(
       ? `No policy promotes to ${stage.name} automatically.`
       : `Policy ${policy} disables automatic promotion to ${stage.name}.`;
   }
-  if (snapshot.pausedSince !== undefined) {
-    return AUTOMATION_PAUSED;
-  }
-  if (snapshot.unconfirmed) {
-    return 'Automatic promotion is paused until this pipeline is confirmed.';
-  }
-  return snapshot.unchecked
-    ? 'Automatic promotion is paused while this pipeline is compared with others. No action is required.'
-    : undefined;
+  return PIPELINE_PAUSES.find(({ field }) => snapshot[field])?.reason;
 }
 
-/** Removes every pause of the whole pipeline that `whyNotAutomatic` reports. */
 export function withoutPipelinePauses(
   snapshot: PipelineSnapshot,
 ): PipelineSnapshot {
-  return {
-    ...snapshot,
-    pausedSince: undefined,
-    unconfirmed: undefined,
-    unchecked: undefined,
-  };
+  const resumed = { ...snapshot };
+  for (const { field } of PIPELINE_PAUSES) {
+    delete resumed[field];
+  }
+  return resumed;
 }
 
 /**
