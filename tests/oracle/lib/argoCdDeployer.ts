@@ -4,18 +4,13 @@ import {
   ARGOCD_NAMESPACE,
 } from '../../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/ArgoCd';
 import { bindRole } from '../../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/bindRole';
-import { readInstallation } from '../../canaries/lib/installation';
+import { DEFINITIONS, readInstallation } from '../../canaries/lib/installation';
 import { gitopsRole } from '../../../plugins/promotions-backend-module-kubernetes/src/__testUtils__/manual';
 import { buildAnnotations, Deployer } from './Deployer';
 import { ROLLOUTS } from './Stage';
 
 /** Generous, because all services sync at once, and Argo CD queues their operations. */
 const OPERATION_TIMEOUT_MS = 240_000;
-
-const DEFINITIONS = {
-  apiVersion: 'apiextensions.k8s.io/v1',
-  plural: 'customresourcedefinitions',
-};
 
 export async function startArgoCd(hasRollouts: boolean): Promise<Deployer> {
   const rollouts = hasRollouts

@@ -57,12 +57,17 @@ const failing = { pods: [ready(OLD), crashing(NEW)] };
 const mixed = { pods: [ready(OLD), ready(NEW)] };
 const unsynced = { inGit: '1.2.0' };
 const green = toned('success');
+const overdue = buildPast({ missedDeadline: new Set([NEW]) });
 
 it.each<[string, Case]>([
   ['a healthy release in green', { view: green }],
   [
     'the predecessor of a crashing version',
-    { truth: failing, view: { headline: [OLD], ...toned('danger') } },
+    {
+      truth: failing,
+      past: overdue,
+      view: { headline: [OLD], ...toned('danger') },
+    },
   ],
   [
     'a crashing headline, without access to the pods',
@@ -112,6 +117,10 @@ it.each<[string, Case]>([
   ],
   ['calm: board has a warning', { view: toned('warning') }],
   ['calm: history has a rollback that nobody made', { rolledBack: [OLD] }],
+  [
+    'noticed: board has no warning after a missed deadline',
+    { truth: failing, past: overdue, canSeePods: false },
+  ],
 ])('reports "%s"', (violation, item) => {
   expect(check(item)).toEqual([violation]);
 });

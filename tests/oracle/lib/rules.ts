@@ -17,6 +17,7 @@ export function findViolations(observation: Observation): string[] {
     serves: checkServes,
     green: checkGreen,
     calm: checkCalm,
+    noticed: checkNoticed,
     counted: checkCounted,
   }).flatMap(([rule, check]) =>
     [...check(observation)].map(problem => `${rule}: ${problem}`),
@@ -82,6 +83,21 @@ function* checkCalm({ truth, past, claims, isExternal }: Observation) {
   const made = [...past.rolledBack, ...past.aborted];
   if (claims.rolledBack.some(it => !made.includes(it))) {
     yield 'history has a rollback that nobody made';
+  }
+}
+
+/**
+ * The board warns about a release that has missed its deadline. This rule also delays the
+ * next event, because without the pods, the deployment tool must report the failure first.
+ */
+function* checkNoticed({ truth, past, claims }: Observation) {
+  const { pods, inTemplate } = truth;
+  const isStuck =
+    past.missedDeadline.has(inTemplate) &&
+    pods.some(it => it.version === inTemplate && !it.isReady);
+  const board = claims.views.filter(it => it.surface === 'board');
+  if (isStuck && !board.some(hasWarning)) {
+    yield 'board has no warning after a missed deadline';
   }
 }
 
