@@ -118,7 +118,7 @@ it.each<[string, Case]>([
   ['calm: board has a warning', { view: toned('warning') }],
   ['calm: history has a rollback that nobody made', { rolledBack: [OLD] }],
   [
-    'noticed: board has no warning after a missed deadline',
+    'warned: board has no warning after a missed deadline',
     { truth: failing, past: overdue, canSeePods: false },
   ],
 ])('reports "%s"', (violation, item) => {

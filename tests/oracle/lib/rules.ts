@@ -17,7 +17,7 @@ export function findViolations(observation: Observation): string[] {
     serves: checkServes,
     green: checkGreen,
     calm: checkCalm,
-    noticed: checkNoticed,
+    warned: checkWarned,
     counted: checkCounted,
   }).flatMap(([rule, check]) =>
     [...check(observation)].map(problem => `${rule}: ${problem}`),
@@ -87,10 +87,11 @@ function* checkCalm({ truth, past, claims, isExternal }: Observation) {
 }
 
 /**
- * The board warns about a release that has missed its deadline. This rule also delays the
- * next event, because without the pods, the deployment tool must report the failure first.
+ * The board warns about a release that has missed its deadline. Without access to the pods,
+ * Promotions learns this only from Argo CD. The next event waits for this rule, so that it
+ * cannot replace the release before the failure is recorded.
  */
-function* checkNoticed({ truth, past, claims }: Observation) {
+function* checkWarned({ truth, past, claims }: Observation) {
   const { pods, inTemplate } = truth;
   const isStuck =
     past.missedDeadline.has(inTemplate) &&
