@@ -164,8 +164,11 @@ export class GettingStarted {
       await person.press(person.button('Actions for prod'));
       await page.getByRole('menuitem', { name: 'Roll back to 1.0.0' }).click();
       await person.button('Override and roll back').waitFor();
-      await page.getByRole('dialog').getByRole('textbox').fill('A first test.');
+      const dialog = page.getByRole('dialog');
+      await dialog.getByRole('textbox').fill('A first test.');
       await person.press(person.button('Override and roll back'));
+      // A closing dialog goes back in the history, which would cancel the next navigation.
+      await dialog.waitFor({ state: 'detached' });
       await this.#waitForTag('prod', '1.0.0');
       await person.openPromotions('example-website');
       await person.stage('prod').getByText('Rolled back').first().waitFor();
