@@ -79,6 +79,7 @@ export class Portal {
       stages: ['prod'],
       autoPromotion: true,
     });
+    await this.#waitForPromotions();
   }
 
   async stop(): Promise<void> {
@@ -101,6 +102,20 @@ export class Portal {
     const result = this.#restarted.then(() => action(this.#connect(service)));
     this.#openSessions.add(result);
     return result.finally(() => this.#openSessions.delete(result));
+  }
+
+  /**
+   * The new policy promotes the first version of many services at once. The first
+   * releases would wait behind those promotions, and could miss their timeout.
+   */
+  async #waitForPromotions() {
+    const { client } = this.#backend!;
+    for (const id of this.#pipelineIds.values()) {
+      await until(async () => {
+        const { items } = await client.listPromotions(id, { phase: 'Running' });
+        return items.length === 0;
+      }, 300_000);
+    }
   }
 
   #connect(service: Service): Session {
