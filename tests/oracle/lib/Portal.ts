@@ -42,6 +42,7 @@ export class Portal {
   readonly #pipelineIds = new Map<Service, string>();
   readonly #openSessions = new Set<Promise<unknown>>();
   #restarted = Promise.resolve();
+  #lastTurn: Promise<unknown> = Promise.resolve();
   #backend?: RunningBackend;
 
   constructor(
@@ -102,6 +103,16 @@ export class Portal {
     const result = this.#restarted.then(() => action(this.#connect(service)));
     this.#openSessions.add(result);
     return result.finally(() => this.#openSessions.delete(result));
+  }
+
+  /**
+   * Like `use`, but for one service at a time. The backend shares this process, so
+   * reading all boards at once would slow down every step of its promotions.
+   */
+  useInTurn<T>(service: Service, action: (session: Session) => Promise<T>) {
+    const result = this.#lastTurn.then(() => this.use(service, action));
+    this.#lastTurn = Promise.allSettled([result]);
+    return result;
   }
 
   /**

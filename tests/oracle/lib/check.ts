@@ -68,7 +68,7 @@ export async function checkService(
 
 /** Reads the surfaces, unless the last change or restart is too recent. */
 function readClaims(service: Service, portal: Portal, changedAt: number) {
-  return portal.use(service, async session => {
+  return portal.useInTurn(service, async session => {
     const delayMs = Date.now() - Math.max(changedAt, portal.startedAt);
     const isDue = delayMs >= MIN_DELAY_MS;
     const claims = isDue && (await readSurfaces(session, service.name));
