@@ -64,7 +64,7 @@ export const generatedScreens: Screen[] = [
     name: 'generated document from Kubernetes',
     path: kubernetesTab,
     act: press('Customize'),
-    ready: `${DIALOG} >> text=pricing-prod`,
+    ready: `${DIALOG} >> text=kubernetes-id=pricing`,
   },
   { name: 'generated report', ...report, ready: 'text=Partly matched' },
   {

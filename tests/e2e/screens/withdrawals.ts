@@ -42,7 +42,7 @@ const withdrawn = scene(async demo => {
 
 /** Staging runs 31.2.0, a typo, and 3.1.3 has arrived since. */
 const mistyped = scene(async demo => {
-  const pipeline = await TestPipeline.create(demo, 'wishlist', [
+  const pipeline = await TestPipeline.create(demo, 'bookmarks', [
     stageAfter([], 'staging'),
     stageAfter(['staging'], 'prod'),
   ]);
@@ -67,12 +67,12 @@ export const withdrawalScreens: Screen[] = [
   },
   {
     name: 'mistyped tab',
-    path: mistyped(tabOf('wishlist')),
+    path: mistyped(tabOf('bookmarks')),
     ready: 'text=3.1.3 was built later',
   },
   {
     name: 'mistyped retraction',
-    path: mistyped(tabOf('wishlist')),
+    path: mistyped(tabOf('bookmarks')),
     act: press(/^Retract 31\.2\.0/),
     ready: 'text=To get it back',
   },
