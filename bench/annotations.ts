@@ -91,9 +91,8 @@ run(async () => {
 
   await sleep(settle * 1000);
   heading('Idle');
-  const { singleRequests, cpuPercent, heapMb } = await measure.idle(
-    idleSeconds,
-  );
+  const { singleRequests, cpuPercent, heapMb } =
+    await measure.idle(idleSeconds);
   aim(`Idle: requests for single ${source.objects}`, singleRequests, '', 0);
   aim(
     'Idle: CPU, above the backend without Promotions',

@@ -70,7 +70,7 @@ function measureFile(text: string) {
   const slices = parsePipelineDocumentInSlices(text, registry);
   const start = threadCpuMs();
   let longest = 0;
-  for (let before = start; ; ) {
+  for (let before = start; ;) {
     const { done, value } = slices.next();
     const after = threadCpuMs();
     longest = Math.max(longest, after - before);

@@ -88,7 +88,7 @@ function fileOf(
   size: number,
 ): { text: string; parts: number } {
   const parts: string[] = [];
-  for (let length = 0; length < size; ) {
+  for (let length = 0; length < size;) {
     parts.push(part(parts.length));
     length += parts[parts.length - 1].length;
   }

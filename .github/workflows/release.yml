@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       - name: Check that the tag names the version of the packages
         run: |
           version=$(node --print 'require("./package.json").version')
@@ -74,7 +74,7 @@ jobs:
           name: packages
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
           registry-url: ${{ vars.NPM_REGISTRY }}
       - run: for file in ./*.tgz; do npm publish "$file" --tag "$DIST_TAG"; done
         env:

@@ -16,7 +16,7 @@ jobs:
     runs-on: ubuntu-24.04
     # As root on Debian and with micromamba, a suite installs the programs that it needs.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # By default, Docker forbids the network namespace that Argo CD's controllers run in.
       options: --init --cap-add SYS_ADMIN
     timeout-minutes: 300

@@ -43,9 +43,8 @@ export class Deployments extends Source {
   }
 
   async countRequests(backend: Child<typeof commands>) {
-    const { clusterWideRequests, scopedRequests } = await backend.call(
-      'counts',
-    );
+    const { clusterWideRequests, scopedRequests } =
+      await backend.call('counts');
     return {
       requests: clusterWideRequests + scopedRequests,
       singleRequests: scopedRequests,

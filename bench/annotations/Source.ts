@@ -62,7 +62,7 @@ export abstract class Source {
   }
 
   protected countReleases(component: string, stage: string): number {
-    return stage === 'dev' ? this.#releases.get(component) ?? 0 : 0;
+    return stage === 'dev' ? (this.#releases.get(component) ?? 0) : 0;
   }
 
   protected getImage(component: string, stage: string): string {

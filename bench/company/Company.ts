@@ -75,7 +75,10 @@ export class Company {
   #cluster?: Cluster;
   #applications = new Map<string, Application>();
 
-  private constructor(size: number, readonly mode: Mode) {
+  private constructor(
+    size: number,
+    readonly mode: Mode,
+  ) {
     this.components = componentNames(size);
     process.on('exit', code => {
       const log = path.join(this.directory, 'backendProcess.log');
@@ -186,9 +189,7 @@ export class Company {
     await within(
       START_SECONDS,
       async () =>
-        (
-          await fetchWithRetry(`${url}/api/${route}?limit=1`, { headers })
-        ).ok,
+        (await fetchWithRetry(`${url}/api/${route}?limit=1`, { headers })).ok,
     );
   }
 
@@ -252,12 +253,10 @@ export class Company {
       );
     };
     // A poll that is running refuses the trigger.
-    if (
-      !(
-        (await within(POLL_SECONDS, trigger)) &&
-        (await within(POLL_SECONDS, hasEnded))
-      )
-    ) {
+    if (!(
+      (await within(POLL_SECONDS, trigger)) &&
+      (await within(POLL_SECONDS, hasEnded))
+    )) {
       throw new Error('The poll of the repository did not end in time.');
     }
   }

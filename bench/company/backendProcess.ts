@@ -52,17 +52,13 @@ export const commands = serve({
     if (plugins.promotions) {
       backend.add(import('@promotions/backstage-plugin-promotions-backend'));
       backend.add(
-        import(
-          '@promotions/backstage-plugin-promotions-backend/permission-policy'
-        ),
+        import('@promotions/backstage-plugin-promotions-backend/permission-policy'),
       );
       backend.add(
         import('@promotions/backstage-plugin-promotions-backend-module-git'),
       );
       backend.add(
-        import(
-          '@promotions/backstage-plugin-promotions-backend-module-kubernetes'
-        ),
+        import('@promotions/backstage-plugin-promotions-backend-module-kubernetes'),
       );
       backend.add(
         import('@promotions/backstage-plugin-promotions-backend-module-oci'),

@@ -189,16 +189,14 @@ function approvals(
   const people = situation === 'met' ? APPROVERS : APPROVERS.slice(1);
   return pipeline.stages.flatMap(stage =>
     freight.flatMap(({ id }) =>
-      people.map(
-        (by): Approval => ({
-          stage: stage.name,
-          freight: id,
-          gate: 'release',
-          by,
-          decision: 'approve',
-          at: ago(30),
-        }),
-      ),
+      people.map((by): Approval => ({
+        stage: stage.name,
+        freight: id,
+        gate: 'release',
+        by,
+        decision: 'approve',
+        at: ago(30),
+      })),
     ),
   );
 }
@@ -212,20 +210,18 @@ function checks(
       { mandatoryGates: {}, freezes: {} },
       stage,
     ).find(({ id }) => id === 'change') as StageGate;
-    return freight.map(
-      ({ id }): CheckAnswer => ({
-        stage: stage.name,
-        freight: id,
-        gate: 'change',
-        fingerprint,
-        answer: {
-          at: ago(1),
-          status: 'True',
-          response: { status: 200, body: { open: false } },
-        },
-        failures: 0,
-        askAgainAt: ago(-4),
-      }),
-    );
+    return freight.map(({ id }): CheckAnswer => ({
+      stage: stage.name,
+      freight: id,
+      gate: 'change',
+      fingerprint,
+      answer: {
+        at: ago(1),
+        status: 'True',
+        response: { status: 200, body: { open: false } },
+      },
+      failures: 0,
+      askAgainAt: ago(-4),
+    }));
   });
 }

@@ -11,6 +11,13 @@ const LITERAL_SPREAD = {
   message: 'Do not spread a literal. List its members directly.',
 };
 
+const IGNORED_PROPERTY = {
+  selector:
+    'ExpressionStatement > CallExpression[callee.object.name="fc"][callee.property.name="assert"]',
+  message:
+    'Await `fc.assert`, or the test passes before the property is checked.',
+};
+
 /**
  * The code that discovers a version, promotes it, waits for the controller and
  * shows the result. Most changes of behavior pass through it, so it must stay
@@ -48,7 +55,11 @@ function withProjectRules(config) {
     ...(restricted && {
       rules: {
         ...config.rules,
-        'no-restricted-syntax': [...restricted, LITERAL_SPREAD],
+        'no-restricted-syntax': [
+          ...restricted,
+          LITERAL_SPREAD,
+          IGNORED_PROPERTY,
+        ],
       },
     }),
     ...(config.overrides && {

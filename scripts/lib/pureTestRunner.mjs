@@ -315,7 +315,7 @@ function limitProperties() {
   const fastCheck = createRequire(path.join(sources, 'index.ts')).resolve(
     'fast-check',
   );
-  const { default: fc } = require(fastCheck);
+  const fc = require(fastCheck);
   const assert = (property, { numRuns = MAX_PROPERTY_RUNS, ...options } = {}) =>
     fc.assert(property, {
       seed: 42,
@@ -323,10 +323,5 @@ function limitProperties() {
       numRuns: Math.min(numRuns, MAX_PROPERTY_RUNS),
       endOnFailure: true,
     });
-  const limited = { ...fc, assert };
-  require.cache[fastCheck].exports = {
-    ...limited,
-    __esModule: true,
-    default: limited,
-  };
+  require.cache[fastCheck].exports = { ...fc, assert };
 }

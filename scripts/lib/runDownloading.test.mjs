@@ -38,9 +38,11 @@ async function install(t, states) {
   const registry = createServer(({ url, headers }, response) => {
     const dist = { tarball: `http://${headers.host}/small/-/small-1.0.0.tgz` };
     const versions = { '1.0.0': { ...MANIFEST, dist } };
+    // Yarn refuses a version that is new, or whose age is unknown.
+    const time = { '1.0.0': '2020-01-01T00:00:00Z' };
     response
       .writeHead(states[attempt])
-      .end(url.endsWith('.tgz') ? archive : JSON.stringify({ versions }));
+      .end(url.endsWith('.tgz') ? archive : JSON.stringify({ versions, time }));
   });
   t.after(() => registry.close());
   await once(registry.listen(0, '127.0.0.1'), 'listening');

@@ -179,8 +179,8 @@ export const suites = {
     tsc: { command: tool('typescript/bin/tsc') },
     format: {
       command: tool(
-        'prettier/bin-prettier.js',
-        '--loglevel',
+        'prettier/bin/prettier.cjs',
+        '--log-level',
         'warn',
         '--cache',
         '--check',

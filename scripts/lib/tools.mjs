@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { cacheDir, root } from './root.mjs';
 
-const NODE = '24.21.0';
-const YARN = '4.13.0';
-const SUPPORTED_NODE = /^v(22|24)\./;
+const NODE = '26.15.1';
+const YARN = '4.19.0';
+const SUPPORTED_NODE = /^v26\./;
 
 const toolsFile = join(cacheDir, `tools-${NODE}-${YARN}.json`);
 const windows = process.platform === 'win32';
@@ -112,7 +112,7 @@ function resolveTools() {
   );
   if (npx.status !== 0) {
     console.error(
-      'Node.js 22 or 24 and Yarn 4 are required. They are not on the PATH, and npx failed to download them.',
+      'Node.js 26 and Yarn 4 are required. They are not on the PATH, and npx failed to download them.',
     );
     process.exit(1);
   }

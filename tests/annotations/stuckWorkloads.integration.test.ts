@@ -153,9 +153,9 @@ it('verifies a CronJob in gray, and says when it is suspended', async () => {
     .admin('report-prod')
     .patch(CRON_JOBS, 'report', { spec: { suspend: true } });
   await until(async () =>
-    (
-      await readStage('report')
-    ).conditions.some(it => it.message === 'CronJob report is suspended.'),
+    (await readStage('report')).conditions.some(
+      it => it.message === 'CronJob report is suspended.',
+    ),
   );
   await portal.expectCards('report', 'prod 1.0.0 verified');
 });

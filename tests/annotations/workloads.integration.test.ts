@@ -295,9 +295,9 @@ it('follows a blue-green switch, and marks the version that it leaves on the way
   await scale('blue', 1);
   await scale('green', 0);
   const marked = await until(async () =>
-    (
-      await portal.board('store')
-    ).freight.find(it => it.status.rolledBackFrom?.live),
+    (await portal.board('store')).freight.find(
+      it => it.status.rolledBackFrom?.live,
+    ),
   );
   expect(marked.artifacts).toMatchObject([{ tag: '2.5.0' }]);
 });
@@ -308,9 +308,9 @@ it('follows the pods of a StatefulSet', async () => {
 
   await cluster.setImage('db-prod', 'db', 'db:1.1.13', 'statefulsets');
   const { incoming } = await until(async () =>
-    (
-      await findStage('db', 'prod')
-    ).serving?.facts.find(it => it.incoming?.reason),
+    (await findStage('db', 'prod')).serving?.facts.find(
+      it => it.incoming?.reason,
+    ),
   );
   expect(incoming).toMatchObject({
     workload: 'StatefulSet db',

@@ -61,8 +61,8 @@ async function start(
   } = {};
   const server = await TestServer.start(async request =>
     service.isAuthorized(request, TOKEN)
-      ? (await faults.respond?.(request)) ??
-        service.respond(request, jobs) ?? { status: 404 }
+      ? ((await faults.respond?.(request)) ??
+        service.respond(request, jobs) ?? { status: 404 })
       : { status: 401 },
   );
   jobs.url = server.url;

@@ -167,9 +167,8 @@ beforeAll(async () => {
   );
   const component = parse(blockWith('kind: Component'));
   const location = `https://${HOST}/acme/orders/src/branch/main/catalog-info.yaml`;
-  component.metadata.annotations[
-    'backstage.io/managed-by-location'
-  ] = `url:${location}`;
+  component.metadata.annotations['backstage.io/managed-by-location'] =
+    `url:${location}`;
 
   restoreEnvironment = setEnvironment(network.environment);
   backend = await startHappyBackend({

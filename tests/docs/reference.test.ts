@@ -17,12 +17,16 @@ describe('the reference', () => {
     generated = await referencePages();
   });
 
-  it('is up to date', () => {
-    const problems = generated
-      .filter(
-        page => updatedText(page, currentText(page)) !== currentText(page),
-      )
-      .map(({ file }) => `${file} is missing or out of date. Run ${COMMAND}.`);
+  it('is up to date', async () => {
+    const problems = [];
+    for (const page of generated) {
+      const text = currentText(page);
+      if ((await updatedText(page, text)) !== text) {
+        problems.push(
+          `${page.file} is missing or out of date. Run ${COMMAND}.`,
+        );
+      }
+    }
 
     expect(problems).toEqual([]);
   });
@@ -51,13 +55,14 @@ describe('the reference', () => {
 describe('updatedText', () => {
   const page = { file: 'example.md', title: 'Example' };
 
-  it('replaces, adds and removes regions, and keeps the text around them', () => {
-    const before = updatedText({
+  it('replaces, adds and removes regions, and keeps the text around them', async () => {
+    const created = await updatedText({
       ...page,
       regions: { changed: 'Old', removed: 'Obsolete' },
-    }).replace('<!-- END changed -->', '$&\n\nNote');
+    });
+    const before = created.replace('<!-- END changed -->', '$&\n\nNote');
 
-    const after = updatedText(
+    const after = await updatedText(
       { ...page, regions: { added: 'Added', changed: 'New `$&`' } },
       before,
     );

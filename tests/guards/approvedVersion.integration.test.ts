@@ -41,9 +41,7 @@ describe('with the set-up of init', () => {
       expect(phase).toBe('Succeeded');
       await until(
         async () =>
-          (
-            await rita.getFreight(id, version)
-          ).status.verifiedIn[stage],
+          (await rita.getFreight(id, version)).status.verifiedIn[stage],
       );
     }
   }

@@ -41,9 +41,8 @@ async function expectRefusal(company: Company, steps: Yaml[], path: string) {
 
 async function warningsOf(company: Company) {
   const { id } = await company.pipeline('orders');
-  const { warnings } = await company.backend.serviceClient.getDocumentWarnings(
-    id,
-  );
+  const { warnings } =
+    await company.backend.serviceClient.getDocumentWarnings(id);
   return warnings.map(({ message }) => message);
 }
 

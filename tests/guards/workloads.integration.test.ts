@@ -55,9 +55,7 @@ async function declare(name: string, promotion: object) {
 /** Waits for the stage's first report, and checks that nothing of the pipeline reveals too much. */
 async function readCondition(name: string, isFinal = (_text: string) => true) {
   const condition = await until(async () =>
-    (
-      await portal.board(name)
-    ).stages[0].conditions.find(
+    (await portal.board(name)).stages[0].conditions.find(
       it => it.source.startsWith('probe:') && isFinal(JSON.stringify(it)),
     ),
   );
@@ -348,9 +346,9 @@ describe("the grant for a tool's object", () => {
 
     expect((await readCondition('roleless')).status).toBe('True');
     const { findings, serving } = await until(async () =>
-      (
-        await portal.board('roleless')
-      ).stages.find(it => it.findings?.[0]?.kind === 'verified'),
+      (await portal.board('roleless')).stages.find(
+        it => it.findings?.[0]?.kind === 'verified',
+      ),
     );
     expect(findings).toHaveLength(1);
     expect(serving?.facts[0].unread).toContain(

@@ -6,7 +6,10 @@ const START_MS = 240_000;
 
 /** The pipeline of Getting started, as one caller sees it through the API. */
 export class ExamplePipeline {
-  private constructor(readonly api: PromotionsClient, readonly id: string) {}
+  private constructor(
+    readonly api: PromotionsClient,
+    readonly id: string,
+  ) {}
 
   /** Waits until the backend has started and read the pipeline. */
   static async open(url: string, token: string): Promise<ExamplePipeline> {

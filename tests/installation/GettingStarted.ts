@@ -209,9 +209,9 @@ export class GettingStarted {
   /** The version that a first promotion replaced is recorded shortly after the push. */
   async #waitForBaseline({ api, id }: ExamplePipeline, stage: string) {
     await until(`the baseline of ${stage}`, async () =>
-      (
-        await api.getBoard(id)
-      ).freight.some(it => it.status.baselineOf?.[stage]),
+      (await api.getBoard(id)).freight.some(
+        it => it.status.baselineOf?.[stage],
+      ),
     );
   }
 

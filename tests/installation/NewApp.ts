@@ -49,6 +49,7 @@ export class NewApp extends App {
     );
     const [port] = await freePorts(1);
     const app = new NewApp(path.join(parent, 'shop'), port, registry);
+    await app.#useNode(kind.node);
     const creating = execute(
       'npx',
       [
@@ -61,10 +62,10 @@ export class NewApp extends App {
     );
     creating.child.stdin?.end('shop\n');
     await creating;
-    // The generator accepts only the versions of Node.js that were current at its release.
     if (kind.isUpdated) {
-      await app.#useNewestNode();
+      await app.#useNode('latest');
     }
+    console.log(`Node.js ${await app.shell('node --version')}`);
     app.#pinThirdPartyVersions();
     app.writeLocalConfig();
     for (const name of ['.', 'packages/app', 'packages/backend']) {
@@ -89,15 +90,19 @@ export class NewApp extends App {
     await super.remove();
   }
 
-  async #useNewestNode(): Promise<void> {
+  async #useNode(version: string): Promise<void> {
     const { stdout } = await execute(
       'npx',
-      ['--yes', '--package=node@latest', '--call', 'node -p process.execPath'],
+      [
+        '--yes',
+        `--package=node@${version}`,
+        '--call',
+        'node -p process.execPath',
+      ],
       { cwd: path.dirname(this.folder), env: this.environment },
     );
     const folder = path.dirname(stdout.trim());
     this.environment.PATH = folder + path.delimiter + this.environment.PATH;
-    console.log(`Node.js ${await this.shell('node --version')}`);
   }
 
   #adjustDependencies(file: string, { without, isUpdated }: AppKind): void {

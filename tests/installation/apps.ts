@@ -2,6 +2,8 @@
 export interface AppKind {
   /** The version of `@backstage/create-app`. */
   createApp: string;
+  /** The version of Node.js. The generator accepts only those that were current at its release. */
+  node: string;
   /** Selects the frontend system that is not the version's default. */
   frontendOption?: '--legacy' | '--next';
   oldFrontend: boolean;
@@ -19,13 +21,18 @@ export interface AppKind {
  * The day on which the plugin is added to the apps. They see no package that was
  * published later. Move it forward when a dependency is upgraded.
  */
-export const INSTALLATION_DAY = '2026-12-25';
+export const INSTALLATION_DAY = '2027-01-07';
 
 /** A day that hides no version. */
 export const NO_LIMIT = '9999';
 
-const CURRENT = { createApp: '0.9.2', day: '2026-09-17' };
-const OLDEST = { createApp: '0.7.7', day: '2025-12-18', isOlder: true };
+const CURRENT = { createApp: '0.9.2', node: '24.21.0', day: '2026-09-17' };
+const OLDEST = {
+  createApp: '0.7.7',
+  node: '22.24.0',
+  day: '2025-12-18',
+  isOlder: true,
+};
 
 /** The release used in development, and the oldest and newest supported ones. */
 export const APPS = {

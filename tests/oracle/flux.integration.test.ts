@@ -14,14 +14,12 @@ const SETUPS = (
     ['gitless', 'selector'],
     ['generated', 'selector'],
   ] as const
-).map(
-  ([kind, transport], n): Setup => ({
-    kind,
-    transport,
-    sync: 'automated',
-    hasReplicasInGit: n % 2 === 0,
-  }),
-);
+).map(([kind, transport], n): Setup => ({
+  kind,
+  transport,
+  sync: 'automated',
+  hasReplicasInGit: n % 2 === 0,
+}));
 
 const SCRIPTS = spreadEvents(SETUPS, EVENTS);
 

@@ -26,14 +26,12 @@ const WITH_DEPLOYMENTS = (
 /** Without a step that syncs, the tool must deploy each commit by itself. */
 const WITH_SELECTORS = (
   ['promoted', 'external', 'gitless', 'generated'] as const
-).map(
-  (kind, n): Setup => ({
-    kind,
-    transport: 'selector',
-    sync: 'automated',
-    hasReplicasInGit: n % 2 === 0,
-  }),
-);
+).map((kind, n): Setup => ({
+  kind,
+  transport: 'selector',
+  sync: 'automated',
+  hasReplicasInGit: n % 2 === 0,
+}));
 
 const WITH_ROLLOUTS: Setup[] = [
   {

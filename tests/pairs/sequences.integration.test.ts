@@ -38,7 +38,10 @@ describeSqlite('sequences of things that happen to two stages', databases => {
     async batch => {
       const found: string[] = [];
       const seed = seedOf(`batch ${batch}`);
-      for (const sequence of generateSequences(seed, SEQUENCES_PER_BATCH)) {
+      for (const sequence of await generateSequences(
+        seed,
+        SEQUENCES_PER_BATCH,
+      )) {
         const { violations } = await inMemory(sequence);
         for (const name of violations.keys()) {
           if (!reported.has(name)) {
@@ -57,7 +60,7 @@ describeSqlite('sequences of things that happen to two stages', databases => {
   );
 
   it('have the same outcomes on SQLite', async () => {
-    for (const sequence of generateSequences(
+    for (const sequence of await generateSequences(
       seedOf('SQLite'),
       IS_FULL ? 5 : 1,
     )) {

@@ -65,9 +65,9 @@ async function approve(version: string) {
 async function deploy(pipeline: string, stage: string, version: string) {
   const { id } = await company.version(pipeline, version);
   await until(async () =>
-    (
-      await company.stage(pipeline, stage)
-    ).current.some(it => it.freight === id),
+    (await company.stage(pipeline, stage)).current.some(
+      it => it.freight === id,
+    ),
   );
   await company.report(pipeline, stage, version);
   await company.verified(pipeline, stage, version);
@@ -374,9 +374,9 @@ Warning: git has no record of rejections, freezes, paused automation or withdraw
     await company.create('failing', DEFECTIVE);
 
     const refusal = await until(async () =>
-      (
-        await company.stage('failing', 'dev')
-      ).findings!.find(it => it.kind === 'rollbackRefused'),
+      (await company.stage('failing', 'dev')).findings!.find(
+        it => it.kind === 'rollbackRefused',
+      ),
     );
 
     expect(refusal.summary).toContain('1.1.0 was adopted after a restore');

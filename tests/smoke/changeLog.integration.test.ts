@@ -70,9 +70,8 @@ async function declare() {
   const url = `${remote.server.baseUrl}/raw/deploy/main/promotions.yaml`;
   const entity = pipelineComponent(component, url);
   // A rename is recognized by the file that declares the entity.
-  entity.metadata.annotations![
-    'backstage.io/managed-by-location'
-  ] = `url:${url.replace('promotions', 'catalog-info')}`;
+  entity.metadata.annotations!['backstage.io/managed-by-location'] =
+    `url:${url.replace('promotions', 'catalog-info')}`;
   catalog = catalogServiceMock({ entities: [entity] });
   return entity;
 }
@@ -186,9 +185,9 @@ describeSqlite('the change log', databases => {
         await client.refreshPipeline((await backend.pipeline()).id);
         await until(
           async () =>
-            (
-              await listWrites()
-            ).some(row => row.commits?.[0]?.commit === commit),
+            (await listWrites()).some(
+              row => row.commits?.[0]?.commit === commit,
+            ),
           10_000,
         );
       },

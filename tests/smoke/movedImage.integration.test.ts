@@ -92,9 +92,10 @@ it('an image that moves to another registry stays the same version', async () =>
   };
 
   await commitBase('orders', to, {
-    [overlayPath('orders', 'dev')]: (
-      await overlay('orders')
-    ).replaceAll(from, to),
+    [overlayPath('orders', 'dev')]: (await overlay('orders')).replaceAll(
+      from,
+      to,
+    ),
   });
   await expectNoChange();
 

@@ -140,7 +140,7 @@ describe('createPromotionsPolicy', () => {
       userInfo,
     });
   const userOf = (name: string) =>
-    ({ credentials: mockCredentials.user(`user:default/${name}`) } as never);
+    ({ credentials: mockCredentials.user(`user:default/${name}`) }) as never;
   const EVERYONE = 'pipeline.read stage.read gate.approve';
 
   it.each([

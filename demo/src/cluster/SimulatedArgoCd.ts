@@ -52,8 +52,8 @@ export class SimulatedArgoCd {
   async reconcile(component: DemoComponent): Promise<boolean> {
     const { state, poller } = this.options;
     // Read before the head, so that a refresh sees every earlier push.
-    const applications = component.targets.map(
-      target => state.findApplication(applicationName(component, target))!,
+    const applications = component.targets.map(target =>
+      state.findApplication(applicationName(component, target))!,
     );
     const head = await poller.headOf(component);
     const changed = await Promise.all(

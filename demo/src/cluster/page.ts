@@ -43,16 +43,18 @@ export function sendClusterPage(
       ${notice ? html`<p role="status"><strong>${notice}</strong></p>` : html``}
       ${deployed.map(component => componentTable(component, state, gitUrl))}
       <h2>Chat messages</h2>
-      ${state.announcements.length === 0
-        ? html`<p>No messages.</p>`
-        : html`<ul>
-            ${[...state.announcements]
-              .reverse()
-              .map(
-                ({ at, component, text }) =>
-                  html`<li>${formatTime(at)} ${component}: ${text}</li>`,
-              )}
-          </ul>`}
+      ${
+        state.announcements.length === 0
+          ? html`<p>No messages.</p>`
+          : html`<ul>
+              ${[...state.announcements]
+                .reverse()
+                .map(
+                  ({ at, component, text }) =>
+                    html`<li>${formatTime(at)} ${component}: ${text}</li>`,
+                )}
+            </ul>`
+      }
       <h2>Sent events</h2>
       <div class="table">
         <table>
@@ -102,9 +104,11 @@ function componentTable(
     ${component.isRecipe ? applicationList(component, state) : html``}
     <p>
       Change calendar:
-      ${stopped
-        ? html`<span class="bad">closed</span>`
-        : html`<span class="good">open</span>`}
+      ${
+        stopped
+          ? html`<span class="bad">closed</span>`
+          : html`<span class="good">open</span>`
+      }
       ${button(
         '/admin/changes',
         { component: name, allowed: String(stopped) },
@@ -114,9 +118,11 @@ function componentTable(
     </p>
     <p>
       Chat:
-      ${chatting
-        ? html`<span class="good">available</span>`
-        : html`<span class="bad">unavailable</span>`}
+      ${
+        chatting
+          ? html`<span class="good">available</span>`
+          : html`<span class="bad">unavailable</span>`
+      }
       ${button(
         '/admin/chat',
         { component: name, open: String(!chatting) },
@@ -176,14 +182,16 @@ function targetRow(
     <td>${name}</td>
     <td>
       ${runs}
-      ${running
-        ? button(
-            '/admin/revert',
-            place,
-            'Revert in git',
-            `${component} in ${name}`,
-          )
-        : html``}
+      ${
+        running
+          ? button(
+              '/admin/revert',
+              place,
+              'Revert in git',
+              `${component} in ${name}`,
+            )
+          : html``
+      }
       ${deploying}
     </td>
     <td>
@@ -196,23 +204,29 @@ function targetRow(
       )}
     </td>
     <td>
-      ${failing
-        ? html`<span class="bad">failing</span>`
-        : html`<span class="good">succeeding</span>`}
+      ${
+        failing
+          ? html`<span class="bad">failing</span>`
+          : html`<span class="good">succeeding</span>`
+      }
       ${button(
         '/admin/deployments',
         { ...place, succeed: String(failing) },
         failing ? 'Fix' : 'Break',
         `deployments of ${component} in ${name}`,
       )}
-      ${failed
-        ? button('/admin/retry', place, 'Retry', `${component} in ${name}`)
-        : html``}
+      ${
+        failed
+          ? button('/admin/retry', place, 'Retry', `${component} in ${name}`)
+          : html``
+      }
     </td>
     <td>
-      ${smokeFailing
-        ? html`<span class="bad">failing</span>`
-        : html`<span class="good">passing</span>`}
+      ${
+        smokeFailing
+          ? html`<span class="bad">failing</span>`
+          : html`<span class="good">passing</span>`
+      }
       ${button(
         '/admin/smoke',
         { ...place, passes: String(smokeFailing) },

@@ -9,7 +9,7 @@ export const WORKDAYS = 25;
 /** A local time on a past working day. Day 1 is the last one before today. */
 export function workday(daysAgo: number, hour: number): Date {
   const date = new Date(NOW);
-  for (let left = daysAgo; left > 0; ) {
+  for (let left = daysAgo; left > 0;) {
     date.setDate(date.getDate() - 1);
     left -= [0, 6].includes(date.getDay()) ? 0 : 1;
   }

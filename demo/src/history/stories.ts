@@ -114,9 +114,7 @@ const checkout: Story = async team => {
     return stages.find(({ name }) => name === 'staging-b')!;
   };
   await team.until('staging-b to fail', async () =>
-    (
-      await stagingB()
-    ).conditions.some(
+    (await stagingB()).conditions.some(
       ({ type, status, freight }) =>
         type === 'Healthy' && status === 'False' && freight === newest,
     ),

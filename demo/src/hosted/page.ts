@@ -46,14 +46,14 @@ function applicationRow({ options, application }: SimulatedApplication): Html {
   return html`<tr>
     <td>${name}</td>
     <td>
-      <code>${images.join(', ')}</code> ${hasNext
-        ? action('release', 'Deploy the next version')
-        : html``}
+      <code>${images.join(', ')}</code> ${
+        hasNext ? action('release', 'Deploy the next version') : html``
+      }
     </td>
     <td>
-      <span class="${isHealthy ? 'good' : 'bad'}">${status}</span> ${isHealthy
-        ? action('break', 'Break')
-        : action('fix', 'Fix')}
+      <span class="${isHealthy ? 'good' : 'bad'}">${status}</span> ${
+        isHealthy ? action('break', 'Break') : action('fix', 'Fix')
+      }
     </td>
   </tr>`;
 }

@@ -145,10 +145,8 @@ function startWorker(suite) {
         '--initial-old-space-size=768',
         '--no-memory-reducer',
         '--single-threaded-gc',
-        // Unit tests end before TurboFan pays off. Node.js 22 lacks the tier below it.
-        ...(suite === 'unit' && !process.version.startsWith('v22.')
-          ? ['--no-turbofan']
-          : []),
+        // Unit tests end before TurboFan pays off.
+        ...(suite === 'unit' ? ['--no-turbofan'] : []),
       ],
     },
   });

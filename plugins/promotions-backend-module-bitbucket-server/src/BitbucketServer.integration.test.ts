@@ -11,9 +11,8 @@ const provider = () => {
   const apiBaseUrl = `${forge.origin}/bitbucket/rest/api/1.0`;
   const integrations = { bitbucketServer: [{ host: forge.host, apiBaseUrl }] };
   return new BitbucketServer(
-    ScmIntegrations.fromConfig(
-      new ConfigReader({ integrations }),
-    ).bitbucketServer,
+    ScmIntegrations.fromConfig(new ConfigReader({ integrations }))
+      .bitbucketServer,
   );
 };
 

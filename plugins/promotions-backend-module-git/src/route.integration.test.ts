@@ -40,10 +40,10 @@ kind: Pipeline
 metadata: { name: shop }
 spec:
   stages:${stage('pretend', 'notes.yaml')}${stage(
-      'note',
-      'staging/notes.yaml',
-      'promotion.id',
-    )}${stage('real', 'staging/values.yaml')}
+    'note',
+    'staging/notes.yaml',
+    'promotion.id',
+  )}${stage('real', 'staging/values.yaml')}
     - name: prod
       environment: production
       freight: [{ origin: default, sources: { direct: true } }]

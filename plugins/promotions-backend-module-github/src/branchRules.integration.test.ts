@@ -108,9 +108,7 @@ const ended = (id: string): Promise<PromotionDetails> =>
 /** Waits until a running step shows the message, and returns the pull request. */
 async function showing(id: string, text: string) {
   await until(async () =>
-    (
-      await backend.client.getPromotion(id)
-    ).steps.some(
+    (await backend.client.getPromotion(id)).steps.some(
       ({ state, message }) => state === 'Running' && message?.includes(text),
     ),
   );

@@ -146,9 +146,9 @@ it('drives a push through checks and a pull request with webhooks only, and repo
   await condition('MainIsGreen', 'build passed');
   await reported('in_progress');
   await until(async () =>
-    (
-      await backend.client.getPromotion(promotion)
-    ).steps.some(step => step.message?.includes('Waiting for pull request')),
+    (await backend.client.getPromotion(promotion)).steps.some(step =>
+      step.message?.includes('Waiting for pull request'),
+    ),
   );
 
   await repo.merge(1);
@@ -201,9 +201,9 @@ it('merges on a status event while deployments are rate limited, and reports the
   await webhook('status', { sha: repo.pulls[0].sha });
   await succeeded(promotion);
   const note = await until(async () =>
-    (
-      await backend.client.listTimeline(id, {})
-    ).items.find(({ kind }) => kind === 'forge.unreported'),
+    (await backend.client.listTimeline(id, {})).items.find(
+      ({ kind }) => kind === 'forge.unreported',
+    ),
   );
   expect(note.message).toContain(
     'in the repository git/deploy could not be reported',

@@ -78,7 +78,7 @@ export function errorTextOf(body: unknown): string {
     ...errors.map(error =>
       typeof error === 'string'
         ? error
-        : error.message ?? (error.field && `${error.field} is ${error.code}`),
+        : (error.message ?? (error.field && `${error.field} is ${error.code}`)),
     ),
   ]
     .filter(Boolean)

@@ -77,10 +77,10 @@ async function attempt(
 ): Promise<MergeAnswer> {
   const wait = bypass
     ? undefined
-    : answers.checkRequestedChanges(
+    : (answers.checkRequestedChanges(
         pull,
         await listChangeRequesters(api, pull.number),
-      ) ?? (await enqueueIfRequired(api, pull));
+      ) ?? (await enqueueIfRequired(api, pull)));
   if (wait) {
     return wait;
   }

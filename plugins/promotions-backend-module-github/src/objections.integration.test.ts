@@ -64,9 +64,9 @@ describe('a version that is rolled back while its pull requests are open', () =>
 
       const { summary } = await until(
         async () =>
-          (
-            await s.stage(1)
-          ).findings?.find(it => it.kind === 'waitingForMerge') ?? false,
+          (await s.stage(1)).findings?.find(
+            it => it.kind === 'waitingForMerge',
+          ) ?? false,
       );
       expect(summary).toContain('2.0.0 was rolled back in another stage.');
       expect(s.repo.pulls[1].body).toContain(

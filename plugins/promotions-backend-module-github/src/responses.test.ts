@@ -47,6 +47,8 @@ describe('GitHub response schemas', () => {
           type:
             | 'update'
             | 'merge_queue'
+            | 'code_quality'
+            | 'code_coverage'
             | 'copilot_code_review'
             | `file_${string}`
             | `max_${string}`;

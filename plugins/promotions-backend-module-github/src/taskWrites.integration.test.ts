@@ -333,9 +333,7 @@ it.each([
     });
     await world.approve(
       'prod',
-      (
-        await world.reportDeployment('1.0.0')
-      ).freight,
+      (await world.reportDeployment('1.0.0')).freight,
     );
     await world.rerun('promotionTasks');
 

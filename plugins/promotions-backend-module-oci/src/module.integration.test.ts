@@ -63,9 +63,8 @@ it("the manual's example: a push becomes a version with its commits and a lead t
   });
   const leadTimeMs = await until(
     async () =>
-      (
-        await fixture.call('/fleet/deployments?final=true')
-      ).items[0]?.leadTimeMs,
+      (await fixture.call('/fleet/deployments?final=true')).items[0]
+        ?.leadTimeMs,
   );
   expect(leadTimeMs).toBeGreaterThanOrEqual(
     Date.parse(first.createdAt) - Date.parse(at),

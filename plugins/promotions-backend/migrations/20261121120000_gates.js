@@ -202,7 +202,7 @@ exports.up = async function up(knex) {
  * @param {import('knex').Knex} knex
  */
 async function fillStages(knex) {
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const rows = await knex('pipelines')
       .where('id', '>', after)
       .whereNotNull('document')

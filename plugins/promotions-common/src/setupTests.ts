@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 // Each property test gets its own fixed seed, so every run checks the same
 // cases. Set PROMOTIONS_TEST_SEED to any text to check other cases.

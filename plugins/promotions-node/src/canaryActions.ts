@@ -4,8 +4,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { SourceContext } from './sources';
 
-export interface CanaryActionContext
-  extends Pick<SourceContext<unknown>, 'pipeline' | 'outbound' | 'signal'> {
+export interface CanaryActionContext extends Pick<
+  SourceContext<unknown>,
+  'pipeline' | 'outbound' | 'signal'
+> {
   stage: { name: string };
   /** As the source last reported it. */
   canary: Canary;

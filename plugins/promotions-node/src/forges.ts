@@ -33,11 +33,7 @@ export interface CommitStatuses {
  * @public
  */
 export type ForgeDeploymentState =
-  | 'running'
-  | 'success'
-  | 'failure'
-  | 'canceled'
-  | 'inactive';
+  'running' | 'success' | 'failure' | 'canceled' | 'inactive';
 
 /**
  * A promotion, as reported to the repository of the promoted commit.

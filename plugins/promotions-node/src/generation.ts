@@ -3,8 +3,10 @@ import { GenerationReport } from '@promotions/backstage-plugin-promotions-common
 type EntityReport = GenerationReport['entities'][number];
 
 /** The result of matching one entity's annotations. */
-export interface GeneratedSpec<State = unknown>
-  extends Pick<EntityReport, 'problems' | 'unmatched'> {
+export interface GeneratedSpec<State = unknown> extends Pick<
+  EntityReport,
+  'problems' | 'unmatched'
+> {
   /** The `spec` of its document. Absent if the entity gets no pipeline. */
   spec?: object;
   /** JSON that is stored with the pipeline, and passed to the next generation. */

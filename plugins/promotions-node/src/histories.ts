@@ -23,8 +23,10 @@ export interface HistoryQuery {
  *
  * @public
  */
-export interface ComparisonQuery
-  extends Omit<HistoryQuery, 'commit' | 'among'> {
+export interface ComparisonQuery extends Omit<
+  HistoryQuery,
+  'commit' | 'among'
+> {
   /** Full commit hash. */
   from: string;
   /** Full commit hash. */

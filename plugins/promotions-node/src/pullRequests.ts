@@ -258,7 +258,10 @@ export class ForgeBusyError extends Error {
   }
 
   /** @param retryAfterMs - delay before the next attempt */
-  constructor(message: string, readonly retryAfterMs: number) {
+  constructor(
+    message: string,
+    readonly retryAfterMs: number,
+  ) {
     super(message);
     this.name = 'ForgeBusyError';
   }

@@ -94,8 +94,9 @@ const mockTask: StageTask = {
  *
  * @public
  */
-export interface MockStepContextOptions<TConfig>
-  extends Partial<Omit<StepContext<TConfig>, 'promotion' | 'stage' | 'task'>> {
+export interface MockStepContextOptions<TConfig> extends Partial<
+  Omit<StepContext<TConfig>, 'promotion' | 'stage' | 'task'>
+> {
   config: TConfig;
   stage?: Partial<Stage>;
   promotion?: Partial<Promotion>;
@@ -115,8 +116,10 @@ export type MockStepContext<TConfig> = StepContext<TConfig> & {
  *
  * @public
  */
-export interface MockTaskContextOptions<TConfig>
-  extends Omit<MockStepContextOptions<TConfig>, 'promotion'> {
+export interface MockTaskContextOptions<TConfig> extends Omit<
+  MockStepContextOptions<TConfig>,
+  'promotion'
+> {
   task?: Partial<StageTask>;
   /** The promotion that delivered the freight. Defaults to none. */
   promotion?: Partial<Promotion>;

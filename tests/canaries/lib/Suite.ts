@@ -39,7 +39,10 @@ export class Suite {
   readonly #notifications: Shop['backend']['notifications'] = [];
   #backend?: RunningBackend;
 
-  constructor(private readonly world: World, private readonly cases: Case[]) {}
+  constructor(
+    private readonly world: World,
+    private readonly cases: Case[],
+  ) {}
 
   /** Call it after the world has started. */
   async start(): Promise<void> {

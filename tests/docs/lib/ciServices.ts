@@ -3,12 +3,7 @@ import { RecordedRequest, TestResponse } from '@promotions/testkit/net';
 
 export interface Job {
   state:
-    | 'queued'
-    | 'running'
-    | 'stopping'
-    | 'succeeded'
-    | 'failed'
-    | 'canceled';
+    'queued' | 'running' | 'stopping' | 'succeeded' | 'failed' | 'canceled';
   inputs: unknown;
 }
 

@@ -13,10 +13,9 @@ const CALL =
 /** Returns the command line's program, with actions that do nothing. */
 export function cliProgram(): Command {
   // The package exports no modules.
-  const { createProgram } = require(path.join(
-    ROOT,
-    'packages/cli/src/program',
-  ));
+  const { createProgram } = require(
+    path.join(ROOT, 'packages/cli/src/program'),
+  );
   const program: Command = createProgram(() => () => {});
   for (const command of withSubcommands(program)) {
     command.exitOverride().configureOutput({ writeErr: () => {} });

@@ -36,7 +36,7 @@ export function goTemplate(template: string, values: Values): string {
 const NOW = '(call .time.Now).UTC.Format "2006-01-02T15:04:05.000Z07:00"';
 
 function tokensOf(text: string): string[] {
-  return text === NOW ? ['now'] : text.match(/"[^"]*"|[()]|[^\s()]+/g) ?? [];
+  return text === NOW ? ['now'] : (text.match(/"[^"]*"|[()]|[^\s()]+/g) ?? []);
 }
 
 /** Evaluates a call, consuming tokens up to its closing parenthesis or the end. */

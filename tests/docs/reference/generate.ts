@@ -16,7 +16,7 @@ async function generate() {
   fs.writeFileSync(HELP_FILE, `${help}\n`);
   for (const page of await referencePages()) {
     const current = currentText(page);
-    const updated = updatedText(page, current);
+    const updated = await updatedText(page, current);
     if (updated !== current) {
       fs.writeFileSync(pathOf(page), updated);
       process.stdout.write(`Updated ${FOLDER}/${page.file}\n`);

@@ -33,10 +33,10 @@ export function currentText(page: ReferencePage): string | undefined {
  * Returns the formatted text of a page with its regions regenerated. New
  * regions are appended, and obsolete ones are removed.
  */
-export function updatedText(
+export async function updatedText(
   page: ReferencePage,
   text = `# ${page.title}\n`,
-): string {
+): Promise<string> {
   const remaining = new Map(
     Object.entries(page.regions).map(([name, content]) => [
       name,
@@ -50,7 +50,7 @@ export function updatedText(
   });
   const filepath = pathOf(page);
   return prettier.format([replaced, ...remaining.values()].join('\n\n'), {
-    ...prettier.resolveConfig.sync(filepath),
+    ...(await prettier.resolveConfig(filepath)),
     filepath,
   });
 }

@@ -139,7 +139,7 @@ function buildStages(board: Board) {
         pods: [oldPods(from), crashingPods(to)],
       },
       health: { status: 'False', message },
-    } satisfies Target);
+    }) satisfies Target;
   const failure = {
     state: 'Failed',
     deploy: 'Failed',

@@ -354,8 +354,8 @@ function withoutFreeze(decision: Decision | undefined): Decision | undefined {
 /** Replaces the stages with one page of situations, which give them their names. */
 function gallery(page: number, isFrozen: boolean) {
   return simulate<Board>(/\/board$/, board => {
-    const [prod, preview] = ['prod', 'preview'].map(
-      name => board.stages.find(stage => stage.name === name)!,
+    const [prod, preview] = ['prod', 'preview'].map(name =>
+      board.stages.find(stage => stage.name === name)!,
     );
     const base: BoardStage = {
       ...prod,

@@ -126,9 +126,7 @@ export class WaitingWork {
     await this.#approve(client, 'cleo');
     for (const journey of [older, newer].map(journeyOf)) {
       await until(`${journey.version} to start in dev`, async () =>
-        (
-          await this.#promotions(client)
-        ).some(
+        (await this.#promotions(client)).some(
           ({ stage, freight, startedAt }) =>
             stage === 'dev' && freight.includes(journey.freight) && startedAt,
         ),

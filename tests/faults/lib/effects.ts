@@ -105,7 +105,7 @@ function unconfirmedCompletion(
   trace: TraceLine[],
 ): number | undefined {
   return [...keys].some(key => stored.get(key) === 'Succeeded')
-    ? trace.find(({ fault }) => fault === 'kill')?.at ?? Infinity
+    ? (trace.find(({ fault }) => fault === 'kill')?.at ?? Infinity)
     : undefined;
 }
 

@@ -13,7 +13,8 @@ const PLUGINS = [
 
 /**
  * Extracts the source of the packages that a replica loads from an earlier
- * commit, and returns their folder. They use today's third-party packages.
+ * commit, and returns their folder. They use today's third-party packages,
+ * except for `@noble/hashes`, whose import paths changed in version 2.
  */
 export function extractRelease(commit: string): string {
   const folder = path.join(ROOT, 'node_modules/.cache/promotions', commit);
@@ -34,5 +35,11 @@ export function extractRelease(commit: string): string {
       fs.symlinkSync(dependencies, path.join(plugin, 'node_modules'));
     }
   }
+  const noble = path.join(folder, 'node_modules/@noble');
+  fs.mkdirSync(noble);
+  fs.symlinkSync(
+    path.dirname(require.resolve('noble-hashes-1')),
+    path.join(noble, 'hashes'),
+  );
   return folder;
 }

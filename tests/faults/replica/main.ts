@@ -32,8 +32,7 @@ git.install();
 
 /** IPC messages from the suite. */
 export type ToReplica =
-  | { kind: 'arm'; armed?: FaultPlan }
-  | { kind: 'pushArrived' };
+  { kind: 'arm'; armed?: FaultPlan } | { kind: 'pushArrived' };
 
 /** IPC messages to the suite. */
 export type FromReplica =
@@ -60,9 +59,8 @@ process.on('disconnect', () => process.exit(1));
 async function start() {
   if (cacheShare) {
     // Imported here, because earlier releases have no budget.
-    const { cacheBudget } = await import(
-      '@promotions/backstage-plugin-promotions-node/engine'
-    );
+    const { cacheBudget } =
+      await import('@promotions/backstage-plugin-promotions-node/engine');
     cacheBudget.bytes *= Number(cacheShare);
   }
   const backend = createBackend();
@@ -78,9 +76,8 @@ async function start() {
     );
   }
   await backend.start();
-  const plugin = require.resolve(
-    '@promotions/backstage-plugin-promotions-backend',
-  );
+  const plugin =
+    require.resolve('@promotions/backstage-plugin-promotions-backend');
   send({ kind: 'ready', plugin });
 }
 

@@ -20,7 +20,10 @@ export class Flux {
   readonly workloads: SimulatedWorkloads;
   readonly #programs: FluxPrograms;
 
-  private constructor(readonly plane: ControlPlane, folder: string) {
+  private constructor(
+    readonly plane: ControlPlane,
+    folder: string,
+  ) {
     this.workloads = new SimulatedWorkloads(plane, POD_INTERVAL_MS);
     this.#programs = new FluxPrograms(folder, plane.kubeconfig);
   }

@@ -65,8 +65,8 @@ it('names the annotation if the events have only the chart', () => {
 });
 
 it('tells a Kustomization without wait from one that has waited', () => {
-  const [without, waited] = ['no-wait', 'slow-pods'].map(
-    name => replay(name).find(({ phase }) => phase === 'Succeeded')!,
+  const [without, waited] = ['no-wait', 'slow-pods'].map(name =>
+    replay(name).find(({ phase }) => phase === 'Succeeded')!,
   );
   expect(without.diagnosis?.unchecked).toContain('wait: true');
   expect(waited.diagnosis).toEqual({ announcesChanges: true, checked: true });

@@ -92,9 +92,7 @@ export const setupScenarios: Scenario[] = [
       await site.flux.request(site.helmRepository);
       await waitFor(async () =>
         expect(
-          (
-            await client.getFreight(name, '1.1.0')
-          ).status.verifiedIn,
+          (await client.getFreight(name, '1.1.0')).status.verifiedIn,
         ).toHaveProperty('dev'),
       );
       await site.expectState({ git: '1.0.0', pods: ['1.0.0'] });

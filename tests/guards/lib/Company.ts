@@ -147,9 +147,7 @@ export class Company {
     const { digest } = await images.image(tag);
     const repository = this.imageOf(name);
     await this.backend.serviceClient.createFreight(
-      (
-        await this.pipeline(name)
-      ).id,
+      (await this.pipeline(name)).id,
       { artifacts: [{ kind: 'image', repository, tag, digest }] },
     );
     return { digest };

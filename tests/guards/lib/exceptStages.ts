@@ -38,9 +38,9 @@ export function rejectsExceptIn(userRef: string, names: string[]) {
                     freightRejectPermission,
                     { not: promotionsStageConditions.hasStage({ names }) },
                   )
-                : (await decide(request, user)) ?? {
+                : ((await decide(request, user)) ?? {
                     result: AuthorizeResult.ALLOW,
-                  };
+                  });
             },
           });
         },

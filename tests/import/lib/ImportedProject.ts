@@ -32,7 +32,10 @@ export class ImportedProject {
   #images!: ImageRepository;
   #argoCd!: ArgoCd;
 
-  constructor(readonly source: KargoProject, private readonly folder: string) {}
+  constructor(
+    readonly source: KargoProject,
+    private readonly folder: string,
+  ) {}
 
   async start(registry: RunningRegistry): Promise<void> {
     const { name, service } = this.source;
@@ -99,7 +102,7 @@ export class ImportedProject {
     freight: string,
   ) {
     let last: unknown;
-    for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; ) {
+    for (const end = Date.now() + TIMEOUT_MS; Date.now() < end;) {
       await sleep(POLL_INTERVAL_MS);
       const { items } = await client.listPromotions(id, { stage });
       const found = items.find(item => item.freight.includes(freight));

@@ -70,9 +70,7 @@ export class FluxTarget implements Target {
     this.flux.workloads.setRule(this.recipe.namespace, () => 'NotReady');
     await waitFor(async () =>
       expect(
-        (
-          await this.#deployment('prod')
-        ).status.readyReplicas,
+        (await this.#deployment('prod')).status.readyReplicas,
       ).toBeUndefined(),
     );
     await this.flux.request(this.#kustomization('prod'));

@@ -21,7 +21,10 @@ export interface ImageChange {
 export class GitOps {
   readonly #commitsByHand = new Set<string>();
 
-  constructor(readonly github: TestGithub, private readonly image: string) {}
+  constructor(
+    readonly github: TestGithub,
+    private readonly image: string,
+  ) {}
 
   async head(): Promise<string> {
     return (await this.github.repo.head('main'))!;

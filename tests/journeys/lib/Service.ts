@@ -58,7 +58,7 @@ export class Service {
   versionOf(image: string): string {
     const [name, digest] = image.split('@');
     return digest
-      ? this.builds.find(build => build.digest === digest)?.version ?? digest
+      ? (this.builds.find(build => build.digest === digest)?.version ?? digest)
       : name.split(':').at(-1)!;
   }
 

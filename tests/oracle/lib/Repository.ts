@@ -10,7 +10,10 @@ export class Repository {
   /** By commit and stage. */
   readonly #versions = new Map<string, string>();
 
-  constructor(readonly remote: BareRemote, private readonly image: string) {}
+  constructor(
+    readonly remote: BareRemote,
+    private readonly image: string,
+  ) {}
 
   /** Returns the stage's version at each commit, oldest first. Times are in seconds since the epoch. */
   async readLog(stage: StageName) {

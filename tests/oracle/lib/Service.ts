@@ -29,7 +29,10 @@ export class Service {
   prod!: Stage;
   readonly #images: ImageRepository;
 
-  constructor(readonly setup: Setup, registryUrl: string) {
+  constructor(
+    readonly setup: Setup,
+    registryUrl: string,
+  ) {
     this.name = formatName(setup);
     this.image = `${new URL(registryUrl).host}/${this.name}`;
     this.#images = new ImageRepository(`${registryUrl}/v2/${this.name}`);

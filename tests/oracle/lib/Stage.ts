@@ -172,9 +172,8 @@ export class Stage {
     await this.#namespace.delete(this.#kind, 'web');
     await until(
       async () =>
-        (
-          await this.#namespace.list(PODS, { labelSelector: 'app=web' })
-        ).items.length === 0,
+        (await this.#namespace.list(PODS, { labelSelector: 'app=web' })).items
+          .length === 0,
     );
     await this.#namespace.create(this.#kind, {
       metadata: { name: 'web', labels, annotations },

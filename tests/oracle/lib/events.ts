@@ -210,9 +210,9 @@ async function promote(context: Context, version: string, options = {}) {
   const { id: freight } = await waitFor(
     `the discovery of ${version}`,
     async () =>
-      (
-        await portal.use(service, listVersions)
-      ).find(it => it.version === version),
+      (await portal.use(service, listVersions)).find(
+        it => it.version === version,
+      ),
   );
   const request = { stage: service.dev.name, freight, ...options };
   const { promotion } = await portal

@@ -217,7 +217,7 @@ export class Backend {
   /** The board of a user with all permissions. */
   board(): Promise<Board> {
     const may = { createFreight: true, reject: true, refresh: true };
-    const stage = () => ({ promote: true } as never);
+    const stage = () => ({ promote: true }) as never;
     return this.engine.board(
       this.id,
       { freightLimit: 10 },

@@ -320,7 +320,7 @@ export class World {
       await this.#report(deployment);
     }
     truth.downSince = isDown(truth)
-      ? truth.downSince ?? backend.now
+      ? (truth.downSince ?? backend.now)
       : undefined;
     const failing = readSymptoms(truth.causes, this.symptoms);
     const results = { ...readings(truth), ...failing };

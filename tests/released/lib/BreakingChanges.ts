@@ -221,7 +221,7 @@ function compareValues(then: Schema, now: Schema, path: string): string[] {
   ];
 }
 
-/** A pattern that only adds surrounding whitespace is compatible. */
+/** A pattern that only adds surrounding whitespace or upper case is compatible. */
 function comparePatterns(
   then: string | undefined,
   now: string,
@@ -229,7 +229,10 @@ function comparePatterns(
 ): string[] {
   const inner = (pattern = '') =>
     pattern.replace(/^\^(?:\\s\*\(\?:(.*)\)\\s\*|(.*))\$$/, '$1$2');
-  return then !== undefined && inner(then) === inner(now)
+  const lowerCase = now.replace(/\[([a-z])([A-Z])\]/g, (pair, lower, upper) =>
+    lower === upper.toLowerCase() ? lower : pair,
+  );
+  return then !== undefined && [now, lowerCase].map(inner).includes(inner(then))
     ? []
     : [`${path} must match ${now}`];
 }

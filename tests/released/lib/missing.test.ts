@@ -87,6 +87,12 @@ describe('an input schema that now has', () => {
       ['a must match ^a'],
     ],
     [
+      'upper case in its pattern',
+      object({ a: { ...text, pattern: '^ab' } }),
+      object({ a: { ...text, pattern: '^[aA][bB]' } }),
+      [],
+    ],
+    [
       'surrounding whitespace in its pattern',
       object({ a: { ...text, pattern: '^a$' } }),
       object({ a: { ...text, pattern: '^\\s*(?:a)\\s*$' } }),

@@ -81,7 +81,7 @@ function byStage<TValue extends z.ZodType>(value: TValue, when: string) {
         if (typeof given === 'string') {
           return { [when]: given };
         }
-        return given === true ? {} : given ?? {};
+        return given === true ? {} : (given ?? {});
       }, value),
     ),
   );

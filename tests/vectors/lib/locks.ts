@@ -77,9 +77,9 @@ export function readLocks(
     const elsewhere = held.freight === undefined || held.pipeline !== undefined;
     return {
       lock: held.lock,
-      pipelineId: elsewhere ? held.pipeline ?? 'another' : about.pipelineId,
+      pipelineId: elsewhere ? (held.pipeline ?? 'another') : about.pipelineId,
       entityRef: elsewhere
-        ? held.entity ?? 'component:default/another'
+        ? (held.entity ?? 'component:default/another')
         : about.entityRef,
       stage,
       promotionId,

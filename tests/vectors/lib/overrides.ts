@@ -75,7 +75,7 @@ export function readOverrides(
       freight: override.freight ?? about.freight,
       fingerprint:
         override.fingerprint ??
-        (was ? fingerprintOf(was, override.gate) : gate?.fingerprint ?? ''),
+        (was ? fingerprintOf(was, override.gate) : (gate?.fingerprint ?? '')),
       at: override.at ?? about.now,
       expiresAt:
         override.expiresAt ??

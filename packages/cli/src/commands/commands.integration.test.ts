@@ -279,9 +279,7 @@ describe('a release', () => {
 
     await cli.reportDeployment('targets', 'acme/shop:debug');
     await until(async () =>
-      (
-        await cli.run('why targets dev 1.0.0')
-      ).stdout.startsWith(
+      (await cli.run('why targets dev 1.0.0')).stdout.startsWith(
         'dev has drifted from 1.0.0: Running debug, expected 1.0.0.',
       ),
     );

@@ -104,7 +104,7 @@ function versionColumn(board: Board, stages: StageSummary[]): string[] {
     return isSingle ? serving.freight[0] : '';
   });
   return versionsIn({ freight }, ids).map((name, n) =>
-    ids[n] ? name : stages[n].serving?.version ?? 'unknown',
+    ids[n] ? name : (stages[n].serving?.version ?? 'unknown'),
   );
 }
 

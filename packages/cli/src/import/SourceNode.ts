@@ -90,7 +90,7 @@ export class SourceNode implements Location {
   /** Reads any scalar as text. */
   string(): string | undefined {
     const value = this.scalar('a string');
-    return value === undefined ? undefined : this.parsed.text ?? `${value}`;
+    return value === undefined ? undefined : (this.parsed.text ?? `${value}`);
   }
 
   /** Reads a list of strings. */

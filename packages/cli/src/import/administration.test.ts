@@ -201,11 +201,8 @@ describe("the administrators' file", () => {
     });
 
     const { items } = await backend.client.listPipelines({});
-    const [shop, other] = ['shop', 'other'].map(
-      name =>
-        items.find(
-          ({ entityRef }) => entityRef === `component:default/${name}`,
-        )!,
+    const [shop, other] = ['shop', 'other'].map(name =>
+      items.find(({ entityRef }) => entityRef === `component:default/${name}`)!,
     );
     expect(shop.document.errors).toEqual([]);
     // Also the step that no stage runs needs its grant.

@@ -131,7 +131,7 @@ function fieldsOf(parsed?: Parsed): Map<string, Parsed> {
 function textOf(parsed?: Parsed): string | undefined {
   return parsed?.value === undefined || typeof parsed.value === 'object'
     ? undefined
-    : parsed.text ?? `${parsed.value}`;
+    : (parsed.text ?? `${parsed.value}`);
 }
 
 function textsOf(parsed?: Parsed): Record<string, string> {

@@ -61,7 +61,10 @@ export class Manifests {
   readonly all: Manifest[];
   readonly #byFile = new Map<string, Manifest[]>();
 
-  constructor(readonly inputs: InputFile[], maxLength = MAX_FILE_LENGTH) {
+  constructor(
+    readonly inputs: InputFile[],
+    maxLength = MAX_FILE_LENGTH,
+  ) {
     for (const { file, text } of inputs) {
       this.#byFile.set(file, text.length > maxLength ? [] : parse(file, text));
     }

@@ -38,7 +38,7 @@ export function generatedApplications(
             textAt(parameters, name) ?? textAt(parameters, ...name.split('.'));
           return text
             ? JSON.stringify(text).slice(1, -1)
-            : fallback ?? placeholder;
+            : (fallback ?? placeholder);
         }),
       );
       const metadata = {

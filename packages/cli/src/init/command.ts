@@ -49,7 +49,7 @@ export async function run(
   const names = (options.stage ?? []).flatMap(text => text.split(/[=/#:]/));
   names.push(parseSubject(subject, options.image).component);
   const checkout = await readCheckout(folder, options.repository, names, io);
-  for (let answered = options; ; ) {
+  for (let answered = options; ;) {
     try {
       return await initialize(subject, checkout, answered, io);
     } catch (error) {

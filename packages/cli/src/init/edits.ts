@@ -107,7 +107,7 @@ function editFields(
     const { key, digestKey } = field;
     const prefix = isAlias(field)
       ? field.prefix!.replace(/[^=]*$/, `${artifact.repository}:`)
-      : field.prefix ?? '';
+      : (field.prefix ?? '');
     const digest = digestOf(field) ?? '';
     const pin = digest && !digestKey ? `@${digest}` : '';
     return [

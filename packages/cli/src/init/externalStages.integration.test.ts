@@ -13,8 +13,8 @@ spec:
   containers:
     - name: web
       image: ${image}:1.0.0${
-  isMarked ? ' # {"$imagepolicy": "flux-system:shop"}' : ''
-}
+        isMarked ? ' # {"$imagepolicy": "flux-system:shop"}' : ''
+      }
 `;
 
 const repository = (...marked: string[]): Files => ({

@@ -98,9 +98,9 @@ export function setsArtifact(
     .some(glob => matchesPath(glob, file));
   return Boolean(
     namesImage ||
-      inheritsImage ||
-      isBesideStage ||
-      mentions(key.join('.'), component),
+    inheritsImage ||
+    isBesideStage ||
+    mentions(key.join('.'), component),
   );
 }
 

@@ -14,7 +14,10 @@ export interface Insertion {
 export class Source {
   #parents?: Map<Node, Node | undefined>;
 
-  constructor(readonly file: string, readonly text: string) {}
+  constructor(
+    readonly file: string,
+    readonly text: string,
+  ) {}
 
   /** Returns the nodes of a type, in order. A file with invalid syntax has none. */
   all<Type extends Node['type']>(type: Type, within?: Node): NodeOf<Type>[] {

@@ -292,7 +292,7 @@ export class StageRelease {
     const detail =
       state === 'Waiting'
         ? await this.#whyPending(promotion)
-        : runningStep(promotion) ?? message;
+        : (runningStep(promotion) ?? message);
     return { text: `${text} ${detail}`.trim() };
   }
 

@@ -160,12 +160,12 @@ function needsRepair(situation: ReleaseSituation): boolean {
   const repairs = ['redeploy', 'restore', 'removeOverride', 'verifyAdopted'];
   return Boolean(
     findFailedRun(situation) ||
-      isAdvised(options, view.stage, repairs) ||
-      driftedTargets(view.stage).length > 0 ||
-      view.explanation.status === 'Drifted' ||
-      outside?.change.ineffective ||
-      isReplacedInGit ||
-      undoesLaterPromotion(options, view.stage),
+    isAdvised(options, view.stage, repairs) ||
+    driftedTargets(view.stage).length > 0 ||
+    view.explanation.status === 'Drifted' ||
+    outside?.change.ineffective ||
+    isReplacedInGit ||
+    undoesLaterPromotion(options, view.stage),
   );
 }
 

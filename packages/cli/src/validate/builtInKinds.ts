@@ -63,7 +63,7 @@ export function builtInKinds(): DocumentRegistry {
 /** Factories use their services only when a step runs. */
 function withoutServices<T>(factory: (...services: never[]) => T): T {
   return factory(
-    ...Array.from({ length: factory.length }, () => ({} as never)),
+    ...Array.from({ length: factory.length }, () => ({}) as never),
   );
 }
 

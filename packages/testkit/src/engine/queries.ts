@@ -48,9 +48,7 @@ export function engineQueries({ id, store, engine }: Parts) {
     waitForEnd: async (promotion: PromotionRef) => {
       await until(
         async () =>
-          (
-            await store.getPromotion(promotion.id)
-          )?.promotion.finishedAt,
+          (await store.getPromotion(promotion.id))?.promotion.finishedAt,
       );
       return details(promotion);
     },
@@ -76,7 +74,7 @@ export async function boardStages({
     id,
     { freightLimit: 10 },
     {
-      stage: () => ({} as never),
+      stage: () => ({}) as never,
       createFreight: true,
       reject: true,
       refresh: true,

@@ -25,7 +25,10 @@ export class BareRemote {
   committedAt?: string;
   protected lastCommit?: string;
 
-  constructor(readonly dir: string, readonly server: GitServer) {}
+  constructor(
+    readonly dir: string,
+    readonly server: GitServer,
+  ) {}
 
   /** Starts a server whose repository has one commit, with a README and the files. */
   static async start<T extends BareRemote>(

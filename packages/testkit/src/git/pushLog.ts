@@ -27,7 +27,10 @@ done
 export class PushLog {
   private readonly hooks: string;
 
-  constructor(root: string, readonly file = join(root, 'pushes.jsonl')) {
+  constructor(
+    root: string,
+    readonly file = join(root, 'pushes.jsonl'),
+  ) {
     this.hooks = join(root, '.hooks');
   }
 

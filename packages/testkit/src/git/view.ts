@@ -64,16 +64,17 @@ export async function viewRepository(
           </thead>
           <tbody>
             ${commits.map(
-              ({ hash, subject, author, date }) => html`<tr>
-                <td>
-                  <a href="/view/${name}/commit/${hash}"
-                    ><code>${hash.slice(0, 12)}</code></a
-                  >
-                </td>
-                <td>${subject}</td>
-                <td>${author}</td>
-                <td>${date}</td>
-              </tr>`,
+              ({ hash, subject, author, date }) =>
+                html`<tr>
+                  <td>
+                    <a href="/view/${name}/commit/${hash}"
+                      ><code>${hash.slice(0, 12)}</code></a
+                    >
+                  </td>
+                  <td>${subject}</td>
+                  <td>${author}</td>
+                  <td>${date}</td>
+                </tr>`,
             )}
           </tbody>
         </table>
@@ -81,9 +82,10 @@ export async function viewRepository(
       <h2>Files</h2>
       <ul>
         ${paths.map(
-          path => html`<li>
-            <a href="/raw/${name}/${branch}/${path}"><code>${path}</code></a>
-          </li>`,
+          path =>
+            html`<li>
+              <a href="/raw/${name}/${branch}/${path}"><code>${path}</code></a>
+            </li>`,
         )}
       </ul>
     `,

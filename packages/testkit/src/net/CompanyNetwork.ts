@@ -27,7 +27,10 @@ export class CompanyNetwork {
   readonly #sockets = new Set<Duplex>();
   #proxy?: Awaited<ReturnType<typeof startTinyproxy>>;
 
-  private constructor(private readonly folder: string, readonly ca: TestCa) {}
+  private constructor(
+    private readonly folder: string,
+    readonly ca: TestCa,
+  ) {}
 
   static async start(): Promise<CompanyNetwork> {
     const folder = await mkdtemp(join(tmpdir(), 'promotions-network-'));

@@ -38,7 +38,7 @@ export function azureDescription(): ApiDescription {
     const result = types.property(signature.getReturnType(), 'value');
     // A list is wrapped in an object.
     const returned = result?.getNumberIndexType()
-      ? (response.body as { value?: unknown }).value ?? null
+      ? ((response.body as { value?: unknown }).value ?? null)
       : response.body;
     return [
       ...(query.has('api-version') ? [] : ['query.api-version is missing']),

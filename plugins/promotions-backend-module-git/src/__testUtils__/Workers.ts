@@ -23,8 +23,7 @@ exec ${git} "$@"
 `;
 
 export type Outcome =
-  | { killed: true }
-  | { killed: false; push: Record<string, unknown> };
+  { killed: true } | { killed: false; push: Record<string, unknown> };
 
 /**
  * Killable worker processes that run promotions. The next one is always started

@@ -249,9 +249,7 @@ describe('reports of commits that do not change a target', () => {
     });
 
     await until(async () =>
-      (
-        await reportsOnTimeline(pipeline)
-      ).includes(
+      (await reportsOnTimeline(pipeline)).includes(
         '2.0.0 in dev/eu: Failed. The target has sent a newer report since.',
       ),
     );

@@ -26,7 +26,10 @@ export class CacheFolder {
   /** Time of the last eviction run, in milliseconds of the monotonic clock. */
   private lastEvictionMs = -Infinity;
 
-  constructor(private readonly root: string, readonly limits: GitLimits) {}
+  constructor(
+    private readonly root: string,
+    readonly limits: GitLimits,
+  ) {}
 
   directory(key: string): string {
     const name = createHash('sha256').update(key).digest('hex');

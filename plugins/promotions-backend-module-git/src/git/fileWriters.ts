@@ -62,7 +62,7 @@ export async function findLastWrites(
 function parseLog(output: string) {
   const commits = [];
   const fields = output.split('\0');
-  for (let at = 0; at < fields.length - 1; ) {
+  for (let at = 0; at < fields.length - 1;) {
     const header = fields[at++];
     const [commit] = header.split(' ', 1);
     const changes = [];

@@ -54,7 +54,7 @@ export async function compareCommits(
     more: (matching?.size ?? total) - commits.length,
     lost:
       direction === 'diverged'
-        ? (await inPaths([from, `^${to}`]))?.size ?? removed
+        ? ((await inPaths([from, `^${to}`]))?.size ?? removed)
         : 0,
     ...(matching && { otherCommits: total - matching.size }),
   };

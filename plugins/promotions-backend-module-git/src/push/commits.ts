@@ -89,7 +89,7 @@ export class RecentChanges {
   ): Promise<string[] | undefined> {
     const paths: string[][] = [];
     let isLoaded = false;
-    for (let at = tip; at !== base; ) {
+    for (let at = tip; at !== base;) {
       if (!this.#commits.has(at) && !isLoaded) {
         isLoaded = true;
         const range = [`--max-count=${MAX_COMMITS_BEHIND}`, at, `^${base}`];

@@ -40,7 +40,10 @@ const STALE_LOCK_MS = 10 * 60 * 1000;
 export class RepositoryCache {
   readonly folder: CacheFolder;
 
-  constructor(root: string, private readonly limits: GitLimits) {
+  constructor(
+    root: string,
+    private readonly limits: GitLimits,
+  ) {
     this.folder = new CacheFolder(root, limits);
   }
 

@@ -93,8 +93,8 @@ export async function watchBranch(
       const message =
         commits.length > 0 || (cursor && !cursor.message && !rewritten)
           ? undefined
-          : skippedNotes('commit', own)[0] ??
-            `No commit of ${branch} touches ${paths.join(', ')}.`;
+          : (skippedNotes('commit', own)[0] ??
+            `No commit of ${branch} touches ${paths.join(', ')}.`);
       const madeAt = commits.at(-1)?.createdAt ?? cursor?.madeAt;
       const positioned = await withPositions(local, commits, {
         branch: `${context.config.url} ${branch}`,

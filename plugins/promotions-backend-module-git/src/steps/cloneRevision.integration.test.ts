@@ -139,7 +139,7 @@ describe('git-clone of a commit or tag', () => {
       await writeFile(join(workDir, 'own'), '');
       await runStep('git-commit', {}, { workDir });
       const refusal = ({ paths }: { paths?: readonly string[] }) =>
-        paths?.includes('version') ?? true ? 'Owned.' : undefined;
+        (paths?.includes('version') ?? true) ? 'Owned.' : undefined;
       const outbound = {
         ...openOutbound(),
         repository: async (url: string) => ({ url, refusal }),

@@ -110,9 +110,8 @@ export class TestRepository implements SimulatedForge {
   async merge(number: number) {
     await until(
       async () =>
-        (
-          await this.api<{ mergeable: boolean }>(`GET /pulls/${number}`)
-        ).mergeable,
+        (await this.api<{ mergeable: boolean }>(`GET /pulls/${number}`))
+          .mergeable,
     );
     return this.api(`POST /pulls/${number}/merge`, { Do: 'merge' });
   }

@@ -6,7 +6,7 @@ import {
 import { posix } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
-import { Header, Parser, Pax } from 'tar';
+import { EntryData, Header, Parser, Pax } from 'tar';
 
 /** File contents by path, relative to the chart directory. */
 export type ChartFiles = Map<string, Buffer>;
@@ -41,35 +41,48 @@ export async function unpackChart(
       : invalid('is not compressed with gzip', error);
   });
   budget.bytes -= tar.length;
-  // The parser would decompress it again, without a limit.
-  if (tar[0] === 0x1f) {
-    throw invalid('is compressed twice');
-  }
   const files: ChartFiles = new Map();
-  await new Promise<void>((resolve, reject) => {
-    const parser = new Parser({ strict: true, brotli: false, zstd: false });
-    parser.on('entry', entry => {
-      // Like Helm, ignore the top directory, and read links as empty files.
-      const path = posix.normalize(
-        entry.path.replaceAll('\\', '/').replace(/^[^/]*\/*/, ''),
-      );
-      if (entry.type === 'Directory') {
-        entry.resume();
-      } else if (--budget.files < 0) {
-        reject(tooLarge);
-      } else if (/^\.\.?(\/|$)|\0|\/$/.test(path)) {
-        reject(invalid('contains a path outside the chart'));
-      } else {
-        const chunks: Buffer[] = [];
-        entry.on('end', () => files.set(path, Buffer.concat(chunks)));
-        entry.on('data', (chunk: Buffer) => chunks.push(chunk));
-      }
-    });
-    parser.on('error', error => reject(invalid('is damaged', error)));
-    parser.on('end', resolve);
-    parser.end(tar);
-  });
+  for (const entry of readEntries(tar, error => invalid('is damaged', error))) {
+    // Like Helm, ignore the top directory, and read links as empty files.
+    const path = posix.normalize(
+      entry.path.replaceAll('\\', '/').replace(/^[^/]*\/*/, ''),
+    );
+    if (--budget.files < 0) {
+      throw tooLarge;
+    }
+    if (/^\.\.?(\/|$)|\0|\/$/.test(path)) {
+      throw invalid('contains a path outside the chart');
+    }
+    files.set(path, entry.content);
+  }
   return files;
+}
+
+/** Yields the entries of an uncompressed archive, except its directories. */
+function* readEntries(tar: Buffer, toError: (cause: unknown) => Error) {
+  const parser = new Parser({ strict: true });
+  parser.push(tar);
+  parser.end();
+  let entry: EntryData | undefined;
+  let chunks: Uint8Array[] = [];
+  try {
+    for (let event = parser.next(); event; event = parser.next()) {
+      if (event.type === 'entry') {
+        entry = event.entry;
+        chunks = [];
+      } else if (event.type === 'body') {
+        chunks.push(event.data);
+      } else if (
+        event.type === 'entryEnd' &&
+        entry &&
+        entry.type !== 'Directory'
+      ) {
+        yield { path: entry.path, content: Buffer.concat(chunks) };
+      }
+    }
+  } catch (error) {
+    throw toError(error);
+  }
 }
 
 /** Packs regular files only, so that every tar reader sees the same chart. */

@@ -21,6 +21,13 @@ describe('output directories', () => {
     await expect(renderAs('flat', '')).rejects.toThrow("'out' is a file");
   });
 
+  it('name a resource whose indentation Kubernetes accepts and YAML 1.2 does not', async () => {
+    const job =
+      'kind: Job\nmetadata: { name: a }\nspec:\n  args: [\n    b\n  ]\n';
+    await renderAs('flat', job);
+    expect(readTree(work.path('out'))).toEqual({ 'job-a.yaml': job });
+  });
+
   it('get a safe name for every resource, and lose none', async () => {
     const route =
       'apiVersion: example.com/v1\nkind: Route\nmetadata: { name: a, namespace: b }\n';

@@ -48,11 +48,10 @@ export const KUSTOMIZE: ProgramKind = {
 };
 
 /** The private temporary directory of one step, and the step's context. */
-export interface Sandbox
-  extends Pick<
-    StepContext<unknown>,
-    'workDir' | 'signal' | 'logger' | 'withoutSecrets'
-  > {
+export interface Sandbox extends Pick<
+  StepContext<unknown>,
+  'workDir' | 'signal' | 'logger' | 'withoutSecrets'
+> {
   folder: string;
   /** Maps temporary paths to the paths that messages show. */
   names: Map<string, string>;

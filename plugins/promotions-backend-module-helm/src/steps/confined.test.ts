@@ -115,11 +115,7 @@ command: ${work.resolve('plugins/spy/run.sh')}
       () => archive({ 'sub/../../x': '' }),
       'contains a path outside the chart',
     ],
-    [
-      'a second compression',
-      () => gzipSync(archive(SUBCHART)),
-      'is compressed twice',
-    ],
+    ['a second compression', () => gzipSync(archive(SUBCHART)), 'is damaged'],
     ['other content', () => Buffer.from('text'), 'is not compressed with gzip'],
     ['a damaged header', () => gzipSync('x'.repeat(2048)), 'is damaged'],
   ])('no subchart archive with %s', async (_what, content, message) => {

@@ -25,7 +25,10 @@ export class ArgoCdApi {
   readonly tokens = { promotions: '', reader: '', nobody: '', team: '' };
   readonly stop: () => void;
 
-  constructor(readonly url: string, plane: ControlPlane) {
+  constructor(
+    readonly url: string,
+    plane: ControlPlane,
+  ) {
     this.stop = setEnvironment({
       ...NO_NETWORK_SETTINGS,
       NODE_EXTRA_CA_CERTS: plane.certificateFile,

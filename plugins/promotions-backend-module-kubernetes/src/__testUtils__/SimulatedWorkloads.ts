@@ -10,11 +10,7 @@ export const CLAIMS: Kind = {
 const POLL_INTERVAL_MS = 300;
 
 export type PodState =
-  | 'Ready'
-  | 'NotReady'
-  | 'Crashing'
-  | 'Succeeded'
-  | 'Failed';
+  'Ready' | 'NotReady' | 'Crashing' | 'Succeeded' | 'Failed';
 
 /** Returns the state of a pod with this image, or undefined for the default. */
 export type PodRule = (image: string) => PodState | undefined;

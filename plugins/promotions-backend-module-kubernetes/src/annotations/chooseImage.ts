@@ -27,7 +27,7 @@ export function chooseImage(
   const running = members.filter(it => it.repositories?.length);
   const repositories = annotation
     ? findNamed(running, splitImage(annotation).repository)
-    : findNamed(running, component.toLowerCase()) ?? findOnly(members);
+    : (findNamed(running, component.toLowerCase()) ?? findOnly(members));
   if (repositories || running.length === 0) {
     return { repositories: repositories ?? new Map() };
   }

@@ -70,13 +70,11 @@ function draftPromotion(
   sources: GitSource[],
   hasImage: boolean,
 ) {
-  const rows = targets.map(
-    ({ object }, n): Keys => ({
-      ...object,
-      ...(hasImage && { revisionFrom: undefined }),
-      path: sources[n]?.tool && sources[n].path,
-    }),
-  );
+  const rows = targets.map(({ object }, n): Keys => ({
+    ...object,
+    ...(hasImage && { revisionFrom: undefined }),
+    path: sources[n]?.tool && sources[n].path,
+  }));
   const varying = Object.keys(rows[0]).filter(key =>
     rows.some(it => it[key] !== rows[0][key]),
   );

@@ -84,6 +84,6 @@ function storableUpdates(context: SyncContext): SourceUpdate[] {
     if (Object.keys(parameters).length > 0) {
       return [{ ...others, parameters }];
     }
-    return others.targetRevision ?? others.images ? [others] : [];
+    return (others.targetRevision ?? others.images) ? [others] : [];
   });
 }

@@ -35,7 +35,7 @@ export function findReceipt(
   const account = operation?.initiatedBy?.username;
   const last = status?.history?.at(-1);
   return account && account !== initiator(context) && isOwn(operation, context)
-    ? { account, afterId: last ? last.id ?? 0 : -1 }
+    ? { account, afterId: last ? (last.id ?? 0) : -1 }
     : undefined;
 }
 

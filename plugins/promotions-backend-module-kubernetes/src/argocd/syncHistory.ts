@@ -106,7 +106,7 @@ function hasChanged(state: OperationState, isInHistory: boolean) {
 }
 
 function listRevisions(sync: AppliedSync | undefined): string[] {
-  return sync?.drySHA ? [sync.drySHA] : sync?.revisions ?? [];
+  return sync?.drySHA ? [sync.drySHA] : (sync?.revisions ?? []);
 }
 
 function summaryOf(

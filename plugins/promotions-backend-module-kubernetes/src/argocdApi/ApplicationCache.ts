@@ -35,7 +35,10 @@ export class ApplicationCache {
   }>();
   #needsImages?: SummaryFilter;
 
-  constructor(private readonly client: ArgoCdClient, logger: LoggerService) {
+  constructor(
+    private readonly client: ArgoCdClient,
+    logger: LoggerService,
+  ) {
     this.workloads = new WorkloadCache(client, logger);
   }
 

@@ -80,7 +80,7 @@ async function readPods(
       ? await readImages(source, sets[0])
       : listImages(spec);
   const replicas =
-    workload.kind === 'DaemonSet' ? pods.length : spec?.replicas ?? 1;
+    workload.kind === 'DaemonSet' ? pods.length : (spec?.replicas ?? 1);
   if (replicas === 0 && health !== 'Progressing') {
     return { images, state: 'idle' };
   }

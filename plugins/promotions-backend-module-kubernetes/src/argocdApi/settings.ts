@@ -10,8 +10,7 @@ const PORTAL_KEY = 'argocd.appLocatorMethods';
 
 /** An account of Argo CD. `key` is the setting that has its secret. */
 export type Account = { key: string } & (
-  | { token: string }
-  | { username: string; password: string }
+  { token: string } | { username: string; password: string }
 );
 
 export interface InstanceSettings {

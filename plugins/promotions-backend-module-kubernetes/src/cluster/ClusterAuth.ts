@@ -54,7 +54,10 @@ export class ClusterAuth {
   #clusters: ListedCluster[] = [];
   #expiresAt = 0;
 
-  constructor(settings: AuthSettings, private readonly logger?: LoggerService) {
+  constructor(
+    settings: AuthSettings,
+    private readonly logger?: LoggerService,
+  ) {
     this.#settings = settings;
   }
 

@@ -26,9 +26,9 @@ export function hasAttempted(object: FluxObject, source?: FluxObject): boolean {
     object.status ?? {};
   return Boolean(
     revision &&
-      currentCondition(object, 'Ready') &&
-      (revision === lastAttemptedRevision ||
-        (digest && revision.endsWith(digest))),
+    currentCondition(object, 'Ready') &&
+    (revision === lastAttemptedRevision ||
+      (digest && revision.endsWith(digest))),
   );
 }
 

@@ -97,7 +97,7 @@ async function withIgnoredEdit(
     context.config.kind === 'Kustomization' && !progress.ownerCommit;
   const isUnproven = route === 'values' || (route === 'spec' && isOwnerUnknown);
   return isFinal && isUnproven
-    ? (await findIgnoredEdit(link, context)) ?? result
+    ? ((await findIgnoredEdit(link, context)) ?? result)
     : result;
 }
 

@@ -131,8 +131,8 @@ export function currentCondition(
   // Generators and their artifacts do not have it.
   const generation =
     type === 'Ready' && found?.status === 'True'
-      ? status.observedGeneration ?? found.observedGeneration
-      : found?.observedGeneration ?? status.observedGeneration;
+      ? (status.observedGeneration ?? found.observedGeneration)
+      : (found?.observedGeneration ?? status.observedGeneration);
   // Helm stamps the result of an interrupted attempt with the new generation.
   const { lastAttemptedGeneration: attempted = generation } = status;
   const isStale =

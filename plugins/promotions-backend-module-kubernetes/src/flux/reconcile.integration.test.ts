@@ -653,9 +653,7 @@ describe('verification in a backend', () => {
     targets: string[],
     declared: string[],
     kind:
-      | 'GitRepository'
-      | 'OCIRepository'
-      | 'ExternalArtifact' = 'GitRepository',
+      'GitRepository' | 'OCIRepository' | 'ExternalArtifact' = 'GitRepository',
   ) {
     const names = ['eu', 'us'];
     const remote = await Remote.start({}, { 'values.yaml': 'tag: none\n' });

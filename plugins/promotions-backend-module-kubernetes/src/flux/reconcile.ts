@@ -186,7 +186,7 @@ function resultOf(
     output: {
       ...progress,
       blockedBy,
-      rollout: blocker ? 'blocked' : rollout ?? 'pending',
+      rollout: blocker ? 'blocked' : (rollout ?? 'pending'),
     },
     // A repair can take days, so this pauses the default timeout.
     ...(blocker && { waitingFor: 'window' }),

@@ -136,9 +136,10 @@ async function selectVisible(
   const place = { cluster, namespace };
   const get = async (...[type, named]: [typeof kind, string]) =>
     [(await reader.get(type, { ...place, name: named }, context)) ?? []].flat();
-  const found = await (name
-    ? get(kind, name).then(workloads => ({ workloads, refused: [] }))
-    : reader.select({ ...place, selector }, context)
+  const found = await (
+    name
+      ? get(kind, name).then(workloads => ({ workloads, refused: [] }))
+      : reader.select({ ...place, selector }, context)
   ).catch(error => {
     throw isRefusal(error) && error.status === 403
       ? new TerminalError(describeRefusedKinds([kind], place)!)

@@ -102,9 +102,8 @@ export class ArtifactCopy {
     if (copied.length === 0) {
       return;
     }
-    const { descriptors, fallbackTag } = await this.destination.referrers(
-      digest,
-    );
+    const { descriptors, fallbackTag } =
+      await this.destination.referrers(digest);
     const unlisted = copied.filter(
       referrer => !descriptors.some(it => it.digest === referrer.digest),
     );

@@ -70,7 +70,10 @@ export function attachmentTag(digest: string, suffix = ''): string {
 
 /** Reads the manifests and blobs of one repository, without a cache. */
 export class Repository {
-  constructor(protected readonly session: Session, readonly address: Address) {}
+  constructor(
+    protected readonly session: Session,
+    readonly address: Address,
+  ) {}
 
   /** @param reference - a tag or digest */
   digestOf(reference: string): Promise<string | undefined> {

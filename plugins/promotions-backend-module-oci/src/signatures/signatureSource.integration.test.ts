@@ -375,9 +375,8 @@ it('accepts provenance without a signature with `provenanceOnly`', async () => {
 it('verifies a simulated keyless signature', async () => {
   const { artifact, digest } = await pushImage('keyless');
   const repository = repositoryOf('keyless');
-  const { mediaType, content, annotations } = await sigstore.simpleSigning(
-    digest,
-  );
+  const { mediaType, content, annotations } =
+    await sigstore.simpleSigning(digest);
   await repository.manifest(`${digest.replace(':', '-')}.sig`, {
     config: await repository.blob('application/json', '{}'),
     layers: [{ ...(await repository.blob(mediaType, content)), annotations }],

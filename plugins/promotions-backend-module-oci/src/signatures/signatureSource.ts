@@ -141,6 +141,6 @@ function nameOf(artifact: Signable): string {
   const version =
     artifact.kind === 'chart'
       ? artifact.version
-      : artifact.tag ?? artifact.digest;
+      : (artifact.tag ?? artifact.digest);
   return `${artifact.name} ${version}`;
 }

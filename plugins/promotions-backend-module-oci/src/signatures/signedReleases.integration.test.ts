@@ -250,9 +250,7 @@ it('rolls back to a copy after the build registry has deleted the image', async 
     await promote(ids.at(-1)!);
     await until(
       async () =>
-        (
-          await client.getFreight(id, ids.at(-1)!)
-        ).status.verifiedIn.prod,
+        (await client.getFreight(id, ids.at(-1)!)).status.verifiedIn.prod,
     );
   }
   const deleted = new RegExp(`^/v2/copied/.*(1\\.0\\.0|${first.slice(7)})`);

@@ -25,7 +25,7 @@ function upgraded(select: string, discovered: string[], others: string[] = []) {
     build: async tag => buildOf(tag),
   };
   const artifactOf = ({ tag, digest }: { tag: string; digest: string }) =>
-    ({ kind: 'image', ...base, tag, digest } satisfies Artifact);
+    ({ kind: 'image', ...base, tag, digest }) satisfies Artifact;
   const builds = discovered.map(tag => ({ ...buildOf(tag), tag }));
   const known: Artifact[] = builds.map(artifactOf);
   let cursor: unknown = {

@@ -12,8 +12,9 @@ const OTHERS_CHECKED = 5;
 /** Maximum number of deleted, and of reappeared, tags to confirm per poll. */
 const MAX_CONFIRMED = 20;
 
-export interface Withdrawals
-  extends Required<Pick<Discovery, 'withdrawn' | 'restored'>> {
+export interface Withdrawals extends Required<
+  Pick<Discovery, 'withdrawn' | 'restored'>
+> {
   /** Tags that point at an image that the subscription has not returned. */
   moved: string[];
   /** Where the next poll continues the rotation. */

@@ -298,9 +298,8 @@ describeSqlite('PipelineCatalog', databases => {
   });
 
   it('archives the pipelines of a removed entity, but not while the catalog is down', async () => {
-    const { web, entities, pipelines, list, fail, store } = await setUp(
-      databases,
-    );
+    const { web, entities, pipelines, list, fail, store } =
+      await setUp(databases);
     web.files.set('/p.yaml', validDocument('podinfo'));
     const entity = component('podinfo', {
       'promotions/pipeline-ref': `url:${web.url('/p.yaml')}`,
@@ -348,9 +347,8 @@ describeSqlite('PipelineCatalog', databases => {
   });
 
   it('uses a few statements in total when nothing has changed', async () => {
-    const { web, entities, pipelines, knex, list, store } = await setUp(
-      databases,
-    );
+    const { web, entities, pipelines, knex, list, store } =
+      await setUp(databases);
     for (let n = 0; n < 20; n++) {
       web.files.set(`/${n}.yaml`, validDocument(`p${n}`));
       entities.push(

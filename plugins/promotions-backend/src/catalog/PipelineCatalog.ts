@@ -332,7 +332,7 @@ export class PipelineCatalog {
         errors:
           content.kind === 'good'
             ? []
-            : content.errors ?? unread?.document.errors ?? [],
+            : (content.errors ?? unread?.document.errors ?? []),
         readAt: unread?.document.readAt ?? now().toISOString(),
       },
     };

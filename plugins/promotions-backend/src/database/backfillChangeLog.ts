@@ -84,7 +84,7 @@ async function backfillPipeline(
     select: (tx: Knex) => Knex.QueryBuilder,
     visit: (item: Row, tx: Knex) => unknown,
   ) => {
-    for (let after: string | undefined = ''; after !== undefined; ) {
+    for (let after: string | undefined = ''; after !== undefined;) {
       const start: string = after;
       after = await database.write(async tx => {
         await lockPipeline(tx, id);

@@ -20,9 +20,7 @@ import {
  * Built-in ones are registered in the same way as those of modules.
  */
 export interface Registry
-  extends PromotionsExtensionPoint,
-    GeneratorRegistry,
-    StreamRegistry {
+  extends PromotionsExtensionPoint, GeneratorRegistry, StreamRegistry {
   readonly generator?: PipelineGenerator;
   readonly steps: ReadonlyMap<string, StepRunner>;
   readonly conditionSources: ReadonlyMap<string, ConditionSource>;

@@ -1,9 +1,9 @@
-import pLimit, { Limit } from 'p-limit';
+import pLimit, { LimitFunction } from 'p-limit';
 import { abortable } from '../lib/abortable';
 
 /** Limits the number of concurrent calls per host. */
 export class HostLimits {
-  readonly #hosts = new Map<string, { limit: Limit; calls: number }>();
+  readonly #hosts = new Map<string, { limit: LimitFunction; calls: number }>();
 
   constructor(private readonly callsPerHost: number) {}
 

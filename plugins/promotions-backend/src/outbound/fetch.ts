@@ -82,7 +82,7 @@ export async function checkedFetch(
         rules:
           next.url.origin === url.origin
             ? options.rules
-            : options.rulesOf?.(next.url) ?? NOT_GRANTED,
+            : (options.rulesOf?.(next.url) ?? NOT_GRANTED),
         connections: isReadOnly ? options.connections : undefined,
       });
       if (!isReadOnly) {

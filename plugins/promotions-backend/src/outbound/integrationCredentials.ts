@@ -84,8 +84,8 @@ export function integrationCredentials(
 
   return async url =>
     url.protocol === 'https:'
-      ? (await byType[integrations.byUrl(url)?.type ?? '']?.(url)) ??
-        byCloneHost(integrations, url)
+      ? ((await byType[integrations.byUrl(url)?.type ?? '']?.(url)) ??
+        byCloneHost(integrations, url))
       : undefined;
 }
 

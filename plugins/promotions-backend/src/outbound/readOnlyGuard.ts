@@ -67,8 +67,8 @@ export function readOnlyGuard(
       }
       return request.forge
         ? forge(request.forge.repository)
-        : reach.url(url) ??
-            reserved(url.host, 'refusal' in common.url(url.href));
+        : (reach.url(url) ??
+            reserved(url.host, 'refusal' in common.url(url.href)));
     },
     change({ credentials, registryPush, ...change }: Change) {
       const granted = common.repository(change.url.href, { registryPush });

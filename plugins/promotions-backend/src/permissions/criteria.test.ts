@@ -19,7 +19,7 @@ function conditional(conditions: PermissionCriteria<any>): PolicyDecision {
 
 describe('alwaysAllows', () => {
   const known = ({ rule: name }: { rule: string }) =>
-    ({ YES: true, NO: false }[name]);
+    ({ YES: true, NO: false })[name];
 
   it.each<[PermissionCriteria<any>, boolean]>([
     [yes, true],

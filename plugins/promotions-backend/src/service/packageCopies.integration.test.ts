@@ -14,7 +14,10 @@ const [own, other] = [loadCopy(), loadCopy()];
 
 /** The classes as 1.2.0 has them, without a marker. */
 class HostError extends Error {
-  constructor(message: string, readonly hostFailure?: string) {
+  constructor(
+    message: string,
+    readonly hostFailure?: string,
+  ) {
     super(message);
   }
 }

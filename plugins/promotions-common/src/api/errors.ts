@@ -17,7 +17,10 @@ export class PromotionRefusedError extends Error {
   /** HTTP status that Backstage's error handler responds with. */
   readonly statusCode = 409;
 
-  constructor(message: string, readonly decision: Decision) {
+  constructor(
+    message: string,
+    readonly decision: Decision,
+  ) {
     super(message);
   }
 }

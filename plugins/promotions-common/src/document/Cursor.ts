@@ -9,7 +9,10 @@ import { own } from '../lib/own';
  * of the document are invalid.
  */
 export class Cursor {
-  constructor(readonly value: unknown, readonly path: Path = []) {
+  constructor(
+    readonly value: unknown,
+    readonly path: Path = [],
+  ) {
     charge(0.2);
   }
 

@@ -86,7 +86,7 @@ function parametersOf(
   return Object.fromEntries(
     declared.map(([name, parameter]) => [
       name,
-      Object.hasOwn(args, name) ? args[name] : parameter.default ?? null,
+      Object.hasOwn(args, name) ? args[name] : (parameter.default ?? null),
     ]),
   );
 }

@@ -61,7 +61,7 @@ describe('reports a document error when', () => {
         - { name: qa, targets: [{ name: a }], requiredTargets: most }
       `),
       [
-        'spec.stages[0].requiredTargets 6:61 Expected `any`, `all`, or a whole number of targets.',
+        'spec.stages[0].requiredTargets 6:61 Expected a whole number, but got the number 1.5.',
         'spec.stages[1].requiredTargets 7:60 Expected `any`, `all`, or a whole number of targets.',
       ],
     ],

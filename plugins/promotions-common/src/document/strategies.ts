@@ -26,7 +26,7 @@ function changeSteps(promotion: PromotionDocument): StepDocument[] {
     case 'commit':
       return [...commitSteps(promotion), { uses: 'git-push', id: 'push' }];
     case 'external':
-      return promotion.update ?? promotion.kustomize
+      return (promotion.update ?? promotion.kustomize)
         ? changeSteps({ ...promotion, strategy: 'commit' })
         : [];
     case 'pull-request':

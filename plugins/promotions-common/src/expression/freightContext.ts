@@ -66,7 +66,7 @@ export function originsContext(
       return [
         freight.origin,
         ...requests.flatMap(({ origin, via }) =>
-          origin === freight.origin ? via ?? [] : [],
+          origin === freight.origin ? (via ?? []) : [],
         ),
       ].map(name => [name, value]);
     }),

@@ -3,8 +3,7 @@ import { ExpressionError } from './ExpressionError';
 
 /** Literal text or an expression. */
 export type TemplatePart =
-  | { kind: 'text'; text: string }
-  | { kind: 'expression'; source: string };
+  { kind: 'text'; text: string } | { kind: 'expression'; source: string };
 
 const OPEN = '${{';
 const ESCAPED = '$${{';

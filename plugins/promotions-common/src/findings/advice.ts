@@ -90,9 +90,9 @@ function mayFollowRestore(finding: Draft, facts: StageFacts): boolean {
     predatesPause(createdAt, facts.pausedSince);
   return Boolean(
     facts.automationPaused &&
-      !facts.current.some(it => it.adoptedFrom) &&
-      (FINDINGS[finding.kind].endsWith === 'match' ||
-        (isInGroup(finding, 'partway') && wasEndedByPause)),
+    !facts.current.some(it => it.adoptedFrom) &&
+    (FINDINGS[finding.kind].endsWith === 'match' ||
+      (isInGroup(finding, 'partway') && wasEndedByPause)),
   );
 }
 

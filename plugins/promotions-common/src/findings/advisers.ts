@@ -258,7 +258,7 @@ function checkOf({ promotionId, runId }: Draft, facts: StageFacts) {
   );
   return release && findBlocker(facts, release)
     ? 'fixBlocker'
-    : stallOf(work?.problem)?.check ?? 'checkRollout';
+    : (stallOf(work?.problem)?.check ?? 'checkRollout');
 }
 
 function isRollbackRequest({ promotionId }: Draft, { queue }: StageFacts) {

@@ -7,8 +7,10 @@ import { APPROVAL_OBSTACLES } from '../rules/gates/approval/obstacle';
 export type DatedWait = Wait & { since?: string };
 
 /** An approval that was rejected, or that too few users can give. */
-export interface BlockedApproval
-  extends Pick<DatedWait, 'freight' | 'gate' | 'since'> {
+export interface BlockedApproval extends Pick<
+  DatedWait,
+  'freight' | 'gate' | 'since'
+> {
   state: (typeof APPROVAL_OBSTACLES)[number];
   message?: string;
 }

@@ -44,7 +44,7 @@ function keyByNotification(finding: Draft, release: string | undefined) {
   const { kind, promotionId, runId, freight, cause } = finding;
   switch (FINDINGS[kind].notification) {
     case 'stage-failed':
-      return `${kind}/${promotionId ?? runId ? release : freight[0]}`;
+      return `${kind}/${(promotionId ?? runId) ? release : freight[0]}`;
     case 'promotion-ended':
       return `ended/${promotionId}`;
     case 'changed-outside':

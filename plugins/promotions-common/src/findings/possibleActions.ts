@@ -11,8 +11,10 @@ import { aboutPromotion, currentIds, Draft } from './Draft';
 import { objectionDuring, objectionIn, StageFacts } from './stageFacts';
 
 /** An action before it has its text. */
-export interface Advice
-  extends Pick<Draft, 'freight' | 'promotionId' | 'runId'> {
+export interface Advice extends Pick<
+  Draft,
+  'freight' | 'promotionId' | 'runId'
+> {
   kind: ActionKind;
   url?: string;
   /** Fills in the action's text. */

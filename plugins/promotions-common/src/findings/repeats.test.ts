@@ -14,7 +14,7 @@ const finding = (kind: string, message: string) =>
     summary: `${kind}: ${message}`,
     cause: { message },
     actions: [wait],
-  } as unknown as Finding);
+  }) as unknown as Finding;
 
 it('lists each cause and each action once', () => {
   const all = omitRepeats([

@@ -12,11 +12,7 @@ const CHARACTERS_PER_UNIT = 200;
 
 /** Categories of work. The budget error names the most expensive one. */
 export type Activity =
-  | 'size'
-  | 'steps'
-  | 'expressions'
-  | 'patterns'
-  | 'windows';
+  'size' | 'steps' | 'expressions' | 'patterns' | 'windows';
 
 /** Describes the work up to the next yield. */
 export interface Checkpoint {

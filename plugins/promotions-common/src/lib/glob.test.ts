@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { matchesGlob } from './glob';
 
 describe('matchesGlob', () => {
@@ -28,11 +28,11 @@ describe('matchesGlob', () => {
     expect(matchesGlob(pattern, text)).toBe(matches);
   });
 
-  it('agrees with the equivalent regular expression', () => {
+  it('agrees with the equivalent regular expression', async () => {
     const letters = fc
       .array(fc.constantFrom('a', 'b', '*', '?', '.'), { maxLength: 8 })
       .map(chars => chars.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(letters, letters, (pattern, text) => {
         const expression = pattern
           .replace(/\./g, '\\.')

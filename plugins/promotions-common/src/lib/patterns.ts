@@ -104,6 +104,6 @@ function foldedCodePoints(pattern: string): number {
   return Array.from(
     pattern.matchAll(/-(?:\\x\{([\da-fA-F]{1,8})\}|(.))/gsu),
     ([, hex, character]) =>
-      hex ? parseInt(hex, 16) : character.codePointAt(0) ?? 0,
+      hex ? parseInt(hex, 16) : (character.codePointAt(0) ?? 0),
   ).reduce((sum, end) => sum + end, 0);
 }

@@ -68,13 +68,7 @@ export type NotificationKind = (typeof NOTIFICATION_KINDS)[number];
 
 /** The event that ends a problem. The users who were notified of it are then notified again. */
 export type ProblemEnd =
-  | 'recovery'
-  | 'probe'
-  | 'release'
-  | 'match'
-  | 'progress'
-  | 'poll'
-  | 'resume';
+  'recovery' | 'probe' | 'release' | 'match' | 'progress' | 'poll' | 'resume';
 
 /** The columns of `FINDINGS`. All are required, and `null` means none. */
 export interface FindingTraits {

@@ -127,10 +127,7 @@ export type GenericArtifact = Fields<typeof genericArtifactFields>;
 
 /** @public */
 export type Artifact =
-  | ImageArtifact
-  | ChartArtifact
-  | CommitArtifact
-  | GenericArtifact;
+  ImageArtifact | ChartArtifact | CommitArtifact | GenericArtifact;
 
 /** @public */
 export const artifactSchema: Schema<Artifact> = z.discriminatedUnion('kind', [

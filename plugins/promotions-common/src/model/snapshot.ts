@@ -58,8 +58,10 @@ export interface AutoPromotion {
  *
  * @public
  */
-export interface AutoRollback
-  extends Pick<AutoPromotion, 'enabled' | 'policy'> {
+export interface AutoRollback extends Pick<
+  AutoPromotion,
+  'enabled' | 'policy'
+> {
   /** Milliseconds that a failure must last. Defaults to 0. */
   gracePeriod?: number;
   /** The kinds of failure that start a rollback. Defaults to all. */

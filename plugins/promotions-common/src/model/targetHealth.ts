@@ -4,8 +4,7 @@ import { goodStatus } from './conditionTypes';
 
 /** The health of what a target runs, whichever version that is. */
 export type TargetHealth =
-  | NonNullable<NonNullable<Condition['diagnosis']>['health']>
-  | 'unknown';
+  NonNullable<NonNullable<Condition['diagnosis']>['health']> | 'unknown';
 
 /** Reads a health condition, whose status is about one version. */
 export function targetHealth({

@@ -26,8 +26,10 @@ import { taskSource } from './taskAuthorization';
 import { endUnfinished, newTasks, taskFailed, withUpdates } from './tasks';
 
 /** The changes that a pass makes to one run. */
-export interface RunProgress
-  extends Pick<RunOutcome, 'run' | 'verifiedAt' | 'messages'> {
+export interface RunProgress extends Pick<
+  RunOutcome,
+  'run' | 'verifiedAt' | 'messages'
+> {
   tasksCreated: NewTask[];
   tasksUpdated: TaskUpdate[];
   timeline: PassChanges['timeline'];

@@ -85,13 +85,11 @@ describe('freight enters a control-flow stage', () => {
     ['first', [45, 20]],
     ['last', [20, 45]],
   ])('when its longest wait ended, if that is declared %s', (_, minutes) => {
-    const gates = minutes.map(
-      (m, n): Gate => ({
-        kind: 'wait',
-        name: `settle-${n}`,
-        duration: m * MINUTE,
-      }),
-    );
+    const gates = minutes.map((m, n): Gate => ({
+      kind: 'wait',
+      name: `settle-${n}`,
+      duration: m * MINUTE,
+    }));
     expect(entered({ gates })).toBe(minutesAgo(60 - 45));
   });
 

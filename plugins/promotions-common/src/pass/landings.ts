@@ -171,7 +171,7 @@ function listFailing(
     // For a release whose pods never became ready, the grace period is enough.
     const delay =
       run?.deploy === 'Progressing' && !findAtLanding(landing, failure)
-        ? records.gracePeriod ?? 0
+        ? (records.gracePeriod ?? 0)
         : minDuration;
     const from = toMillis(failure.since) + (failure.unhealthySince ? 0 : delay);
     return from <= toMillis(at);

@@ -16,13 +16,13 @@ const inPhase = (
 ) => tasksOf(all, run, phase);
 
 describe('in any scenario', () => {
-  it('a second pass has nothing to do', () => {
-    always(({ after }) => {
+  it('a second pass has nothing to do', async () => {
+    await always(({ after }) => {
       expect(Object.values(runPass(after).changes).flat()).toEqual([]);
     });
   });
 
-  it('the order of tasks and runs does not matter', () => {
+  it('the order of tasks and runs does not matter', async () => {
     const byId = (a: { id: string }, b: { id: string }) =>
       a.id.localeCompare(b.id);
     const sorted = ({ snapshot }: ReturnType<typeof runPass>) => ({
@@ -33,7 +33,7 @@ describe('in any scenario', () => {
         .map(condition => JSON.stringify(condition))
         .sort(),
     });
-    always(({ happened, planned }) => {
+    await always(({ happened, planned }) => {
       const { snapshot, now } = happened;
       const turned = {
         ...snapshot,
@@ -50,8 +50,8 @@ describe('in any scenario', () => {
     });
   });
 
-  it('a finished run changes only when it is rerun', () => {
-    always(({ before, what, after }) => {
+  it('a finished run changes only when it is rerun', async () => {
+    await always(({ before, what, after }) => {
       const now = new Map(after.snapshot.runs.map(run => [run.id, run]));
       const over = before.snapshot.runs
         .filter(isRunOver)
@@ -63,16 +63,16 @@ describe('in any scenario', () => {
     });
   });
 
-  it('a finished task does not change', () => {
-    always(({ before, after }) => {
+  it('a finished task does not change', async () => {
+    await always(({ before, after }) => {
       const now = new Map(after.snapshot.tasks.map(task => [task.id, task]));
       const ended = before.snapshot.tasks.filter(task => !isUnfinished(task));
       expect(ended.map(({ id }) => now.get(id))).toEqual(ended);
     });
   });
 
-  it('freight is verified only after all blocking tasks succeed', () => {
-    always(({ planned, after: { snapshot } }) => {
+  it('freight is verified only after all blocking tasks succeed', async () => {
+    await always(({ planned, after: { snapshot } }) => {
       for (const { freight } of planned.changes.verified) {
         const run = snapshot.runs.find(
           each => each.freight === freight && each.state !== 'Superseded',
@@ -86,8 +86,8 @@ describe('in any scenario', () => {
     });
   });
 
-  it('verification is permanent', () => {
-    always(({ before, after }) => {
+  it('verification is permanent', async () => {
+    await always(({ before, after }) => {
       const instants = (snapshot: PipelineSnapshot) =>
         snapshot.freight.map(({ id, status }) => [
           id,
@@ -101,8 +101,8 @@ describe('in any scenario', () => {
     });
   });
 
-  it('no task is created before earlier phases have passed', () => {
-    always(({ planned, after }) => {
+  it('no task is created before earlier phases have passed', async () => {
+    await always(({ planned, after }) => {
       for (const { task } of planned.changes.tasksCreated) {
         const run = after.snapshot.runs.find(({ id }) => id === task.runId);
         expect(run && hasPassed(run.deploy)).toBe(true);
@@ -113,8 +113,8 @@ describe('in any scenario', () => {
     });
   });
 
-  it('no task is created twice', () => {
-    always(({ after }) => {
+  it('no task is created twice', async () => {
+    await always(({ after }) => {
       const places = after.snapshot.tasks.map(
         ({ runId, phase, round, position }) =>
           JSON.stringify([runId, phase, round, position]),
@@ -123,8 +123,8 @@ describe('in any scenario', () => {
     });
   });
 
-  it('a finished run has no unfinished tasks', () => {
-    always(({ after: { snapshot } }) => {
+  it('a finished run has no unfinished tasks', async () => {
+    await always(({ after: { snapshot } }) => {
       const over = new Set(snapshot.runs.filter(isRunOver).map(({ id }) => id));
       expect(
         snapshot.tasks.filter(
@@ -134,8 +134,8 @@ describe('in any scenario', () => {
     });
   });
 
-  it("a run's state follows from its phases", () => {
-    always(({ after }) => {
+  it("a run's state follows from its phases", async () => {
+    await always(({ after }) => {
       for (const run of after.snapshot.runs) {
         const states = [run.deploy, run.verification, run.promotionTasks];
         const { overall, phases: ended } = aggregateRun(
@@ -153,9 +153,9 @@ describe('in any scenario', () => {
     });
   });
 
-  it('the pipeline wakes at the verification timeout', () => {
+  it('the pipeline wakes at the verification timeout', async () => {
     const later = '9999-01-01T00:00:00.000Z';
-    always(({ planned, after: { snapshot, now } }) => {
+    await always(({ planned, after: { snapshot, now } }) => {
       const run = runOf(snapshot);
       const end = run && verificationEndsAt(snapshot.pipeline.stages[0], run);
       const isUnderWay =

@@ -70,8 +70,9 @@ const PLANNERS = [
 ];
 
 /** @public */
-export interface Pass<S extends PipelineSnapshot = PipelineSnapshot>
-  extends Waking {
+export interface Pass<
+  S extends PipelineSnapshot = PipelineSnapshot,
+> extends Waking {
   changes: UntypedPassChanges;
   /** The snapshot with the changes, the problems of releases and the incidents. */
   snapshot: S;

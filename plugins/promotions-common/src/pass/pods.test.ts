@@ -52,7 +52,7 @@ class Shop {
       external: { steps: [] },
       healthy: ['Healthy'],
       conditions: targets.map(
-        target => ({ type: 'Healthy', target, config: {} } as never),
+        target => ({ type: 'Healthy', target, config: {} }) as never,
       ),
     };
     dev.promotion.steps = [];

@@ -50,7 +50,7 @@ export function trackRecovery(
     rolledBackBy(promotion).every(id =>
       facts.current.some(({ freight }) => freight === id),
     );
-  const recoveredAt = hasRecovered ? request?.recoveredAt ?? at : undefined;
+  const recoveredAt = hasRecovered ? (request?.recoveredAt ?? at) : undefined;
   return { hadProblem: true, recoveredAt };
 }
 

@@ -70,8 +70,8 @@ export function assessRequest(
     recovery.recoveredAt,
   );
   const decided = decision
-    ? findUpstreamWait(promotion, decision) ??
-      fromDecision(snapshot, promotion, decision)
+    ? (findUpstreamWait(promotion, decision) ??
+      fromDecision(snapshot, promotion, decision))
     : unattainable(
         `Stage ${promotion.stage} no longer accepts promotions. Withdraw the request, or restore the stage.`,
       );
@@ -83,9 +83,9 @@ export function assessRequest(
   const since =
     stored?.state === verdict.state
       ? stored.since
-      : (stored && now.toISOString()) ??
+      : ((stored && now.toISOString()) ??
         lastRejectionAt(openIn(decision)) ??
-        promotion.createdAt;
+        promotion.createdAt);
   const { declined, renewedAt } = stored ?? {};
   return {
     request: { ...verdict, since, declined, renewedAt, ...recovery },
@@ -266,8 +266,8 @@ function lastRejectionAt(open: Requirement[]): string | undefined {
   return open
     .flatMap(({ kind, since, approval }) =>
       kind === 'rejected'
-        ? since ?? []
-        : approval?.rejections.map(({ at }) => at) ?? [],
+        ? (since ?? [])
+        : (approval?.rejections.map(({ at }) => at) ?? []),
     )
     .sort(compareInstants)
     .at(-1);

@@ -160,7 +160,7 @@ function isLabel(uses: string, key: string, value: string): boolean {
     (uses === GIT_STEP.openRequest && key === 'sourceBranch');
   return isBranch
     ? value.includes('${{ promotion.id }}')
-    : TEXT_KEYS.get(uses)?.includes(key) ?? false;
+    : (TEXT_KEYS.get(uses)?.includes(key) ?? false);
 }
 
 /**

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { propertyRuns } from '../__testUtils__/propertyRuns';
 import {
   aCondition,
@@ -116,12 +116,18 @@ function originOf(id: string) {
 type Check = (planned: ReturnType<typeof pass>, now: Date) => void;
 
 function runScenario(scenario: ScenarioEvent[], check?: Check) {
-  return scenario.reduce<PipelineSnapshot>((snapshot, what, n) => {
-    const now = later(n * MINUTE);
-    const planned = pass(applyEvent(snapshot, what, now.toISOString()), now);
-    check?.(planned, now);
-    return planned.snapshot;
-  }, aSnapshot([stage], { autoPromotion: automatic('prod'), autoRollback: automatic('prod') }));
+  return scenario.reduce<PipelineSnapshot>(
+    (snapshot, what, n) => {
+      const now = later(n * MINUTE);
+      const planned = pass(applyEvent(snapshot, what, now.toISOString()), now);
+      check?.(planned, now);
+      return planned.snapshot;
+    },
+    aSnapshot([stage], {
+      autoPromotion: automatic('prod'),
+      autoRollback: automatic('prod'),
+    }),
+  );
 }
 
 const always = (check: Check) =>
@@ -139,14 +145,14 @@ const always = (check: Check) =>
   );
 
 describe('in any scenario, for a stage with `together`', () => {
-  it('a second pass has nothing to do', () => {
-    always(({ snapshot }, now) =>
+  it('a second pass has nothing to do', async () => {
+    await always(({ snapshot }, now) =>
       expect(changed(pass(snapshot, now))).toEqual([]),
     );
   });
 
-  it('no promotion starts with a rejected member or two of one origin', () => {
-    always(({ snapshot }, now) => {
+  it('no promotion starts with a rejected member or two of one origin', async () => {
+    await always(({ snapshot }, now) => {
       for (const { freight } of snapshot.promotions.filter(
         ({ startedAt }) => startedAt === now.toISOString(),
       )) {
@@ -160,8 +166,8 @@ describe('in any scenario, for a stage with `together`', () => {
     });
   });
 
-  it('a set has one state, and one task while it is in progress', () => {
-    always(({ snapshot }) => {
+  it('a set has one state, and one task while it is in progress', async () => {
+    await always(({ snapshot }) => {
       for (const set of currentSets(snapshot.current, stage)) {
         const runs = snapshot.runs.filter(run =>
           set.some(entry => isRunOf(run, entry)),
@@ -179,8 +185,8 @@ describe('in any scenario, for a stage with `together`', () => {
     });
   });
 
-  it('a set is rolled back as a whole', () => {
-    always(({ snapshot, changes }) => {
+  it('a set is rolled back as a whole', async () => {
+    await always(({ snapshot, changes }) => {
       for (const { promotion } of changes.promotionsCreated.filter(
         created => created.promotion.rollbackOf,
       )) {

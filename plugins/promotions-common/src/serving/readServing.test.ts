@@ -86,7 +86,7 @@ function toFacts(situation: Situation): VersionFacts {
   const stage = aStage('prod', {
     freight: origins.map(it => aRequest({}, it)),
     targets: targets.map(([name]) => name),
-    conditions: targets.map(([target]) => ({ ...watch, target } as never)),
+    conditions: targets.map(([target]) => ({ ...watch, target }) as never),
   });
   const at = minutesAgo(5);
   const facts = readVersionFacts(

@@ -55,9 +55,9 @@ export function findOriginReport(
   }
   const { reports = [] } = target;
   return origin === undefined
-    ? reports.find(() => target.freight === undefined) ?? target
-    : reports.find(item => item.origin === origin) ??
-        (reports.length === 0 ? target : undefined);
+    ? (reports.find(() => target.freight === undefined) ?? target)
+    : (reports.find(item => item.origin === origin) ??
+        (reports.length === 0 ? target : undefined));
 }
 
 /**

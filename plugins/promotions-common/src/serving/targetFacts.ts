@@ -18,8 +18,10 @@ import { findApplied, findOriginReport, reportAbout } from './reports';
 import { VersionFacts } from './versionFacts';
 
 /** The four facts of one origin on one target, and what they were read from. */
-export interface TargetRecord
-  extends Omit<TargetVersions, 'agreement' | 'incoming'> {
+export interface TargetRecord extends Omit<
+  TargetVersions,
+  'agreement' | 'incoming'
+> {
   report?: TargetReport;
   workloads: OwnWorkload[];
   /** The freight that was healthy before an attempt that has not succeeded, and so is a way back. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Artifact, Freight, FreightOrder } from '../model';
 import { compareFreight, freightOrder, withMadeAt } from './index';
 
@@ -250,8 +250,8 @@ describe('the order of freight', () => {
       ),
     );
 
-  it('is a total order', () => {
-    fc.assert(
+  it('is a total order', async () => {
+    await fc.assert(
       fc.property(freight, freight, freight, (a, b, c) => {
         expect(Math.sign(compareFreight(a, b))).toBe(
           -Math.sign(compareFreight(b, a)),
@@ -267,9 +267,9 @@ describe('the order of freight', () => {
     );
   });
 
-  it('puts higher versions first if there are no build times', () => {
+  it('puts higher versions first if there are no build times', async () => {
     const versions = fc.array(fc.nat({ max: 30 }), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(versions, minors => {
         const list = minors.map((minor, minute) =>
           createFreight(at(minute), [image(`1.${minor}`)]),
@@ -281,8 +281,8 @@ describe('the order of freight', () => {
     );
   });
 
-  it('uses a printable ASCII key, which all databases sort alike', () => {
-    fc.assert(
+  it('uses a printable ASCII key, which all databases sort alike', async () => {
+    await fc.assert(
       fc.property(freight, item => {
         expect(freightOrder(item)).toMatch(/^[ -~]+$/);
       }),

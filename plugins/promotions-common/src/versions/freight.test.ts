@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Artifact } from '../model';
 import {
   artifactRevisions,
@@ -67,8 +67,8 @@ describe('freightId', () => {
     );
   });
 
-  it('does not depend on the order of the artifacts', () => {
-    fc.assert(
+  it('does not depend on the order of the artifacts', async () => {
+    await fc.assert(
       fc.property(
         text,
         fc

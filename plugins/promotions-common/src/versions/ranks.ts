@@ -58,7 +58,7 @@ const COUNTER = /^\d+(?!\.?\d)/;
 export function versionRankOf(artifact: Artifact): Rank | undefined {
   const declared =
     artifact.kind === 'image' || artifact.kind === 'commit'
-      ? artifact.tag ?? ''
+      ? (artifact.tag ?? '')
       : artifact.version;
   // One in 40 short hashes has only digits, and would outrank the others.
   const text = declared.replace(LONG_NUMBER, digits =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compare } from 'semver';
 import { isInVersionRange, readVersion, readVersionRange } from './index';
 
@@ -99,7 +99,7 @@ describe('version sort keys', () => {
     expect(line('20260930120000')).not.toBe(line('1.0.0'));
   });
 
-  it('agrees with semantic versioning', () => {
+  it('agrees with semantic versioning', async () => {
     const number = fc.nat({ max: 1200 });
     const word = fc.oneof(
       number.map(String),
@@ -112,7 +112,7 @@ describe('version sort keys', () => {
           '-',
         ),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(version, version, (a, b) => {
         const order = key(a) < key(b) ? -1 : Number(key(a) > key(b));
         expect(order).toBe(compare(a, b));

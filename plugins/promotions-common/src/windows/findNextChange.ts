@@ -46,7 +46,7 @@ export function findNextChange(
   let cycle = startCycle(all, now, end + 1);
   let next = until;
   let cost = 0;
-  for (let at = now; at <= end && next < Infinity; ) {
+  for (let at = now; at <= end && next < Infinity;) {
     let units = rates.query;
     units += crosses(DAY, at, next) ? rates.day : 0;
     units += crosses(WEEK, at, next) ? zones.size * WEEK_COST : 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { propertyRuns } from '../__testUtils__/propertyRuns';
 import { Budget, runToEnd } from '../lib/budget';
 import { DAY } from './clock';
@@ -67,8 +67,8 @@ function matches(
     (months?.includes(day.month) ?? true) &&
     Boolean(
       (!dates && !weekdays) ||
-        dates?.some(item => day.dates.includes(item)) ||
-        weekdays?.some(item => day.weekdays.includes(item)),
+      dates?.some(item => day.dates.includes(item)) ||
+      weekdays?.some(item => day.weekdays.includes(item)),
     )
   );
 }
@@ -77,8 +77,8 @@ const windowOf = ({ dates, months, weekdays }: Schedule) =>
   allDay(`0 0 ${dates ?? '*'} ${months ?? '*'} ${weekdays ?? '*'}`);
 
 describe('monthly schedules', () => {
-  it('match a day-by-day calendar', () => {
-    fc.assert(
+  it('match a day-by-day calendar', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...CALENDARS),
         schedules,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { IANAZone } from 'luxon';
 import { propertyRuns } from '../__testUtils__/propertyRuns';
 import { evaluateWindows } from './evaluateWindows';
@@ -65,12 +65,12 @@ interface Field {
 const any: Field = { text: '*', has: () => true };
 
 const chosen = (min: number, max: number, maxLength: number) =>
-  fc.uniqueArray(fc.integer({ min, max }), { minLength: 1, maxLength }).map(
-    (values): Field => ({
+  fc
+    .uniqueArray(fc.integer({ min, max }), { minLength: 1, maxLength })
+    .map((values): Field => ({
       text: values.join(','),
       has: value => values.includes(value),
-    }),
-  );
+    }));
 
 const stepped = (max: number) =>
   fc
@@ -100,9 +100,8 @@ const schedules = fc.record({
   ),
 });
 
-type ChosenSchedule = typeof schedules extends fc.Arbitrary<infer T>
-  ? T
-  : never;
+type ChosenSchedule =
+  typeof schedules extends fc.Arbitrary<infer T> ? T : never;
 
 const durations = fc.oneof(
   fc.constantFrom(1, 15, 30, 59, 60, 61, 90, 8 * 60, 24 * 60, 26 * 60),
@@ -214,8 +213,8 @@ function minutesAllOpen(
 const RUNS = { seed: 2026, numRuns: propertyRuns(100) };
 
 describe('windows', () => {
-  it('match a minute-by-minute simulation', () => {
-    fc.assert(
+  it('match a minute-by-minute simulation', async () => {
+    await fc.assert(
       fc.property(cases, ({ clock, windows, minutes, allow, deny }) => {
         const { from } = clock;
         const open = minutesAllOpen(clock, windows);
@@ -237,8 +236,8 @@ describe('windows', () => {
     );
   });
 
-  it('give the same result in any order', () => {
-    fc.assert(
+  it('give the same result in any order', async () => {
+    await fc.assert(
       fc.property(
         cases.chain(given =>
           fc.record({
@@ -264,8 +263,8 @@ describe('windows', () => {
     );
   });
 
-  it('give the same result regardless of earlier queries', () => {
-    fc.assert(
+  it('give the same result regardless of earlier queries', async () => {
+    await fc.assert(
       fc.property(cases, ({ clock: { from }, minutes, allow, deny }) => {
         const instants = [...minutes, ...[...minutes].reverse()].map(
           (minute, n) => from + minute * MINUTE + n,

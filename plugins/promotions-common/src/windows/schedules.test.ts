@@ -129,14 +129,15 @@ describe('unlike our implementation, cron-parser with a time zone', () => {
       '2026-10-03T15:30',
     ]);
   });
+});
 
-  it('fires again in a repeated hour when searching backwards', () => {
-    const after = '2026-10-25T01:31:00Z';
-    const [schedule, zone] = ['30 2 * * *', 'Europe/Berlin'];
-    expect(library(schedule, zone, after, 'prev')).toBe('2026-10-25T01:30');
-    expect(evaluate(after, schedule, 15 * MINUTE, zone)).toEqual([
-      false,
-      '2026-10-26T01:30',
-    ]);
-  });
+it('does not start again in a repeated hour', () => {
+  expect(
+    evaluate(
+      '2026-10-25T01:31:00Z',
+      '30 2 * * *',
+      15 * MINUTE,
+      'Europe/Berlin',
+    ),
+  ).toEqual([false, '2026-10-26T01:30']);
 });

@@ -29,7 +29,7 @@ export function openSpans(
   const deny = windows.deny.map(compileWindow);
   const spans: Span[] = [];
   let queries = 0;
-  for (let at = range.from; at < range.to; ) {
+  for (let at = range.from; at < range.to;) {
     queries += allow.length + deny.length;
     if (spans.length >= MAX_SPANS || queries > MAX_QUERIES) {
       return { spans, cutAt: at };

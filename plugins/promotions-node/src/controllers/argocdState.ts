@@ -210,7 +210,7 @@ export function withClosedWindow<T extends Health>(health: T): T {
 
 function syncing(facts: ArgoCdFacts): Health {
   const { phase, message, health } = facts;
-  const progress = phase === 'Running' ? message ?? '' : '';
+  const progress = phase === 'Running' ? (message ?? '') : '';
   // With an error appended, the window is invalid and will never open.
   if (progress === 'Sync operation blocked by sync window') {
     return withClosedWindow(healthOf(facts));
@@ -300,7 +300,7 @@ function addsNoResource({ resources, results }: ArgoCdFacts): boolean {
 /** Other resources, such as a CronJob, can be Suspended permanently. */
 function isRolloutPaused(facts: ArgoCdFacts) {
   const named = unhealthyResources(facts);
-  const suspects = named.length > 0 ? named : facts.resources ?? [];
+  const suspects = named.length > 0 ? named : (facts.resources ?? []);
   return (
     facts.health === 'Suspended' &&
     suspects.some(({ kind }) => kind === 'Rollout')
@@ -378,7 +378,7 @@ function deploymentOf(
         : isApplied && !hookType && !status?.startsWith('Prune'),
     )
     .flatMap(({ images }) => images ?? []);
-  const failedResources = (isIncomplete ? results ?? [] : [])
+  const failedResources = (isIncomplete ? (results ?? []) : [])
     .filter(it => it.status === 'SyncFailed' || isFailure(it.hookPhase))
     .map(({ kind, name }) => `${kind} ${name}`);
   return {

@@ -132,7 +132,7 @@ function findDeployment(
       : status.lastAttemptedRevision;
   const hasFailed = cause.meaning === 'failed';
   // Checking again is no new deployment, even with a later commit.
-  const revision = hasFailed ? attempted : unhealthy ?? attempted;
+  const revision = hasFailed ? attempted : (unhealthy ?? attempted);
   // A revision that was ready can fail with new variables.
   const isSettled =
     revision === status.lastAppliedRevision && (hasFailed || !unhealthy);
@@ -161,8 +161,8 @@ function describeAttempt(status: Status, revision: string) {
   const { originRevision } =
     revision === status.lastAppliedRevision
       ? { originRevision: status.lastAppliedOriginRevision }
-      : status.history.find(item => item.metadata?.revision === revision)
-          ?.metadata ?? {};
+      : (status.history.find(item => item.metadata?.revision === revision)
+          ?.metadata ?? {});
   return {
     revisions: present({ revision, originRevision }),
     ...(status.lastAppliedOriginRevision &&

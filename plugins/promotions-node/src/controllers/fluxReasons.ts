@@ -107,5 +107,5 @@ export function fluxMeaning(cause: {
   const special = BY_MESSAGE.get(cause.reason);
   return special?.[0](cause.message)
     ? special[1]
-    : MEANINGS.get(cause.reason) ?? 'unknown';
+    : (MEANINGS.get(cause.reason) ?? 'unknown');
 }

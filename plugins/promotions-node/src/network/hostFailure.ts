@@ -2,10 +2,7 @@ import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-c
 
 /** A failure that affects every request to a host, whichever object it names. */
 export type HostFailure =
-  | 'noResponse'
-  | 'unavailable'
-  | 'credentialsRejected'
-  | 'proxyFailed';
+  'noResponse' | 'unavailable' | 'credentialsRejected' | 'proxyFailed';
 
 /** An error that states whether the whole host is affected. */
 export class HostError extends Error {

@@ -17,8 +17,10 @@ import {
 } from './proxyAgents';
 import { downloadStream, sendUpload } from './streams';
 
-export interface HttpRequest
-  extends Pick<OutboundRequest, 'upload' | 'stream'> {
+export interface HttpRequest extends Pick<
+  OutboundRequest,
+  'upload' | 'stream'
+> {
   url: URL;
   method: string;
   headers: Record<string, string>;
@@ -147,7 +149,7 @@ async function read(
     headers: Object.fromEntries(
       Object.entries(incoming.headers).map(([name, value]) => [
         name,
-        Array.isArray(value) ? value.join(', ') : value ?? '',
+        Array.isArray(value) ? value.join(', ') : (value ?? ''),
       ]),
     ),
   };

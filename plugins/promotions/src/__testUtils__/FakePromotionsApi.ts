@@ -101,7 +101,7 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
       stage?.desired?.some(it => it.freight.includes(freight.id));
     const overriders =
       isRecovery && !request.override && needsOverride(decision)
-        ? stage?.contacts?.override ?? []
+        ? (stage?.contacts?.override ?? [])
         : undefined;
     if (request.dryRun) {
       return { outcome: 'dryRun', decision, overriders, steps: STEPS };

@@ -3,11 +3,7 @@ import { PromotionRefusedError } from '@promotions/backstage-plugin-promotions-c
 
 /** User-facing category of a failed request. */
 export type ErrorKind =
-  | 'notAllowed'
-  | 'notFound'
-  | 'signedOut'
-  | 'unreachable'
-  | 'other';
+  'notAllowed' | 'notFound' | 'signedOut' | 'unreachable' | 'other';
 
 const KINDS: Record<string, ErrorKind> = {
   NotAllowedError: 'notAllowed',

@@ -69,7 +69,7 @@ export function gateApprovalOf(
   const place = { name: stage.name, environment: stage.environment?.name };
   const creator =
     freight && creatorOf(freight, place, requesterOf(stage, freight.id));
-  const early = (approval ? [] : freight?.status.approvals ?? []).filter(
+  const early = (approval ? [] : (freight?.status.approvals ?? [])).filter(
     it => it.stage === stage.name && it.gate === id,
   );
   return { gate, requirement, early, creator };

@@ -26,9 +26,7 @@ export interface PromotionWithOutcome {
 
 /** The problem of a release takes the place of its state. */
 type ReleaseStatus =
-  | ReleaseState
-  | NonNullable<ReleaseOutcome['problem']>
-  | 'Withdrawn';
+  ReleaseState | NonNullable<ReleaseOutcome['problem']> | 'Withdrawn';
 
 const TONES: Record<ReleaseStatus, Tone> = {
   unhealthy: 'danger',
@@ -50,7 +48,7 @@ export function releaseStatus(
   { state, problem }: ReleaseOutcome,
   promotion?: Promotion,
 ): ReleaseStatus {
-  return promotion && isWithdrawn(promotion) ? 'Withdrawn' : problem ?? state;
+  return promotion && isWithdrawn(promotion) ? 'Withdrawn' : (problem ?? state);
 }
 
 /** Whether a user or a service aborted the promotion before it started. */

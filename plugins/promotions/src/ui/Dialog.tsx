@@ -12,11 +12,10 @@ import { FooterContext, useFooter } from './Footer';
 import { themeClassName } from './themeClassName';
 import styles from './common.module.css';
 
-interface DialogProps
-  extends Pick<
-    PlainDialogProps,
-    'width' | 'isOpen' | 'isDismissable' | 'isKeyboardDismissDisabled'
-  > {
+interface DialogProps extends Pick<
+  PlainDialogProps,
+  'width' | 'isOpen' | 'isDismissable' | 'isKeyboardDismissDisabled'
+> {
   title: ReactNode;
   /** Disables the close button and, by default, closing by a click outside. */
   busy?: boolean;

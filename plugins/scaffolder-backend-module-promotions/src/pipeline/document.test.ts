@@ -1,5 +1,5 @@
 import { parsePipelineDocument } from '@promotions/backstage-plugin-promotions-common';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse } from 'yaml';
 import { pipelineDocument } from './document';
 import { deploymentFiles } from './request';
@@ -44,12 +44,9 @@ describe('user input', () => {
 
   it('is preserved for any string', async () => {
     await fc.assert(
-      fc.asyncProperty(
-        fc.string({ unit: 'grapheme', minLength: 1 }),
-        async text => {
-          expect(await described(text)).toBe(text);
-        },
-      ),
+      fc.property(fc.string({ unit: 'grapheme', minLength: 1 }), async text => {
+        expect(await described(text)).toBe(text);
+      }),
       { seed: 1 },
     );
   });

@@ -170,8 +170,9 @@ export class Outcomes {
       return;
     }
     const { stages } = await backend.board();
-    const [{ actions, summary }] = stages.find(it => it.name === stage)!
-      .findings!;
+    const [{ actions, summary }] = stages.find(
+      it => it.name === stage,
+    )!.findings!;
     const texts = [summary, ...actions.map(it => it.text)].join();
     const named = truth.commits.find(it => texts.includes(it.hash.slice(0, 8)));
     this.expect(

@@ -35,7 +35,10 @@ export class Team {
   readonly refusals: string[] = [];
   #defect?: Defect;
 
-  constructor(readonly backend: Backend, readonly setup: Setup) {
+  constructor(
+    readonly backend: Backend,
+    readonly setup: Setup,
+  ) {
     const { versions, causes } = emptyTruth();
     this.worlds = [STAGE, NEXT].map(stage => {
       const truth = { ...emptyTruth(), versions };

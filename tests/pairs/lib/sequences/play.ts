@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Backend, MINUTE, NEXT, STAGE } from '../Backend';
 import { checkClosure, checkNoSilence, findWayOut } from './ending';
 import { HAPPENINGS } from './happenings';
@@ -49,8 +49,11 @@ const sequences: fc.Arbitrary<Sequence> = fc
     }),
   );
 
-export function generateSequences(seed: number, count: number): Sequence[] {
-  return fc.sample(sequences, { seed, numRuns: count, unbiased: true });
+export function generateSequences(
+  seed: number,
+  count: number,
+): Promise<Sequence[]> {
+  return fc.sample(fc.noBias(sequences), { seed, numRuns: count });
 }
 
 /** Plays a sequence on a backend whose pipeline is empty. */

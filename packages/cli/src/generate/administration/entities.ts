@@ -29,7 +29,7 @@ export function entityFilter({
     ...identity,
     [LOCATION]: { $hasPrefix },
   }));
-  return filters.length > 1 ? { $any: filters } : filters[0] ?? identity;
+  return filters.length > 1 ? { $any: filters } : (filters[0] ?? identity);
 }
 
 /**

@@ -139,7 +139,7 @@ function withoutDeadEnds(all: Map<string, Request[]>): Map<string, Request[]> {
     all
       .get(stage)
       ?.some(each => each.warehouse === warehouse && live.has(each));
-  for (let size = -1; size !== live.size; ) {
+  for (let size = -1; size !== live.size;) {
     size = live.size;
     for (const request of [...all.values()].flat()) {
       const { direct, upstreams, warehouse, options } = request;

@@ -17,10 +17,9 @@ export const TEMPLATES = {
 export function copyTemplate(kind: keyof typeof TEMPLATES, folder: string) {
   const [name, template] = TEMPLATES[kind];
   const generator = dirname(require.resolve(`${name}/package.json`));
-  const { packageVersions } = require(join(
-    generator,
-    'dist/lib/versions.cjs.js',
-  ));
+  const { packageVersions } = require(
+    join(generator, 'dist/lib/versions.cjs.js'),
+  );
   fs.cpSync(join(generator, 'templates', template), folder, {
     recursive: true,
     filter: path => !/\/(\.yarn|public)$/.test(path),

@@ -170,7 +170,7 @@ async function summary(
     state,
     draft,
     html_url: repository.pullUrl(number),
-    merged_at: merged ? pull.mergedAt ?? new Date().toISOString() : null,
+    merged_at: merged ? (pull.mergedAt ?? new Date().toISOString()) : null,
     // Before the merge, GitHub reports its test merge commit here.
     merge_commit_sha: merged ?? 'f'.repeat(40),
     head: { label: `${repository.owner}:${head}`, ref: head, sha },

@@ -283,9 +283,9 @@ export class Shop {
 
   async waitForCondition(message: RegExp): Promise<void> {
     await this.waitFor(async () =>
-      (
-        await this.stage()
-      ).conditions.some(item => message.test(item.message ?? '')),
+      (await this.stage()).conditions.some(item =>
+        message.test(item.message ?? ''),
+      ),
     );
   }
 

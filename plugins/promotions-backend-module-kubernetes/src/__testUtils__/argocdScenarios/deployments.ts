@@ -54,9 +54,7 @@ export const deploymentScenarios: Scenario[] = [
 
       shop.argoCd.workloads.setRule(added, () => 'Ready');
       await shop.waitFor(async () =>
-        (
-          await shop.stage()
-        ).conditions.every(
+        (await shop.stage()).conditions.every(
           it =>
             it.type.includes(slow) ||
             it.status === (it.type === 'Drifted' ? 'False' : 'True'),

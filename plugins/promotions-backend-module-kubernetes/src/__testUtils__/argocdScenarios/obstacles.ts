@@ -87,9 +87,9 @@ export const obstacleScenarios: Scenario[] = [
       await shop.argoCd.withoutRepoServer(async () => {
         promotion = await shop.promote('2.0.0');
         await shop.waitFor(async () =>
-          (
-            await shop.promotion(promotion)
-          ).steps.some(({ message }) => message?.includes('Unavailable')),
+          (await shop.promotion(promotion)).steps.some(({ message }) =>
+            message?.includes('Unavailable'),
+          ),
         );
         // Longer than the refreshes that any other error gets.
         await shop.expectFor(25_000, async () =>

@@ -81,9 +81,9 @@ export const rollbackScenarios: Scenario[] = [
         : shop.startSync());
 
       const { kind, message } = await shop.waitFor(async () =>
-        (
-          await shop.timeline()
-        ).find(entry => /roll(ing )?back/i.test(entry.message ?? '')),
+        (await shop.timeline()).find(entry =>
+          /roll(ing )?back/i.test(entry.message ?? ''),
+        ),
       );
       expect(kind).toBe('rollback.refused');
       expect(message).toContain("before the failure: 'Deploy cart 9' by");

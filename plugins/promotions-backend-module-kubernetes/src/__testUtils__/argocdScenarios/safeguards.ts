@@ -81,9 +81,7 @@ export const safeguardScenarios: Scenario[] = [
           !shop.hasAutoSync && shop.backend.transport === 'kubernetes';
         if (integration === 'auto-sync' || isQueued) {
           await shop.waitFor(async () =>
-            (
-              await shop.stage()
-            ).conditions.some(
+            (await shop.stage()).conditions.some(
               ({ status, reason }) =>
                 health.includes(status) && reason === 'SyncWindowClosed',
             ),

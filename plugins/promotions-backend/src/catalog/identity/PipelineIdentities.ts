@@ -215,9 +215,9 @@ export class PipelineIdentities {
         found: index.of(subject),
       }));
       await this.#fingerprints.saveChecks(
-        (
-          await runInSlices(checks)
-        ).filter(({ subject, found }) => subject.unchecked || found.length > 0),
+        (await runInSlices(checks)).filter(
+          ({ subject, found }) => subject.unchecked || found.length > 0,
+        ),
         now,
       );
     }
@@ -227,7 +227,7 @@ export class PipelineIdentities {
   async #findEntities(refs: string[]): Promise<Map<string, Entity>> {
     const { catalog, auth } = this.options;
     const found = new Map<string, Entity>();
-    for (const remaining = [...new Set(refs)]; remaining.length > 0; ) {
+    for (const remaining = [...new Set(refs)]; remaining.length > 0;) {
       const entityRefs = remaining.splice(0, BATCH_SIZE);
       const { items } = await catalog.getEntitiesByRefs(
         { entityRefs, fields: ['metadata.name', 'metadata.annotations'] },

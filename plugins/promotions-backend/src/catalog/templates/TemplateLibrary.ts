@@ -19,16 +19,10 @@ import { ConfiguredTemplates } from './config';
 import { digest } from './digest';
 
 /** A template with all its versions, oldest first. */
-export interface LibraryTemplate
-  extends Pick<
-    TemplateSummary,
-    | 'name'
-    | 'rollout'
-    | 'rolloutSource'
-    | 'previous'
-    | 'changedBy'
-    | 'changedAt'
-  > {
+export interface LibraryTemplate extends Pick<
+  TemplateSummary,
+  'name' | 'rollout' | 'rolloutSource' | 'previous' | 'changedBy' | 'changedAt'
+> {
   versions: TemplateVersion[];
   /** Changes whenever the desired pipeline of any entity may have changed. */
   wave: string;

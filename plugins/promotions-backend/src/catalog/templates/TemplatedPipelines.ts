@@ -188,12 +188,10 @@ export class TemplatedPipelines {
     if (wakeAt) {
       dueAt?.(wakeAt.toISOString());
     }
-    return saved.map(
-      (summary, index): SavedPipeline => ({
-        summary,
-        pipeline: rendered[index].update.pipeline,
-      }),
-    );
+    return saved.map((summary, index): SavedPipeline => ({
+      summary,
+      pipeline: rendered[index].update.pipeline,
+    }));
   }
 }
 

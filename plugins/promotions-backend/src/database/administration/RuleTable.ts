@@ -53,7 +53,7 @@ export class RuleTable<Rule extends Policy | Freeze> {
   fromRows(rows: Row[]): Rule[] {
     const rules = this.#table
       .fromRows(rows)
-      .map(fields => ({ ...fields, source: 'database' } as unknown as Rule));
+      .map(fields => ({ ...fields, source: 'database' }) as unknown as Rule);
     return this.definition.direction === 'asc' ? rules : rules.reverse();
   }
 

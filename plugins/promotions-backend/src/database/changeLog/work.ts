@@ -33,8 +33,7 @@ import { isEnding } from '../tables/promotions';
 
 /** A promotion or task, with the environment that was recorded for it. */
 export type LoggedWork = { steps: StepRecord[]; environment?: string } & (
-  | { promotion: Promotion }
-  | { task: StageTask }
+  { promotion: Promotion } | { task: StageTask }
 );
 
 /** Records the promotions and tasks that the changes finish. */

@@ -14,11 +14,10 @@ import { Row } from '../tables/Table';
 import { SUBJECTS_TABLE } from './subjects';
 import { deployments } from './table';
 
-export interface DeploymentFilter
-  extends Pick<
-    DeploymentQuery,
-    'pipelineId' | 'final' | 'failed' | 'rollbacks'
-  > {
+export interface DeploymentFilter extends Pick<
+  DeploymentQuery,
+  'pipelineId' | 'final' | 'failed' | 'rollbacks'
+> {
   range: DeliveryRange;
   /** Current and former names. Also selects deployments without an environment. */
   environments?: string[];

@@ -243,7 +243,9 @@ function without(rows: string[][], others: string[][]): string[][] {
 
 /** Skips pipelines that the engine has locked; the next run picks them up. */
 async function markProjected(tx: Knex, ids: string[]): Promise<void> {
-  const unlocked = tx('pipelines').where(keyIn(tx, 'id', ids)).select('id');
+  const unlocked = tx('pipelines')
+    .where(keyIn(tx, 'id', ids))
+    .select('id');
   await tx('pipelines')
     .where(keyIn(tx, 'id', ids))
     .whereIn(

@@ -25,7 +25,8 @@ export type FacetValue = [facet: Facet, value: string];
 export type FleetOrder = 'name' | 'owner' | 'system';
 
 export interface FleetStage
-  extends Pick<Stage, 'labels' | 'environment' | 'formerNames'>,
+  extends
+    Pick<Stage, 'labels' | 'environment' | 'formerNames'>,
     Omit<
       MatrixStage,
       'current' | 'serving' | 'actual' | 'freeze' | 'promotable'
@@ -83,8 +84,10 @@ export interface Projected {
 }
 
 /** The fields of a row that exist even if the pipeline has no valid document. */
-export interface RowSource
-  extends Pick<PipelineSummary, 'id' | 'entityRef' | 'revision' | 'state'> {
+export interface RowSource extends Pick<
+  PipelineSummary,
+  'id' | 'entityRef' | 'revision' | 'state'
+> {
   entity: Partial<Entity>;
   /** Set if the document is invalid. */
   invalid?: { errors: DocumentError[]; since?: string };

@@ -6,9 +6,8 @@ import { WaitingStore } from './WaitingStore';
 
 describeEachDatabase('WaitingStore', databases => {
   it('finds waiting work only by its pull request, commit or due time', async () => {
-    const { store, engine, id, clock, ...setup } = await createTestEngine(
-      databases,
-    );
+    const { store, engine, id, clock, ...setup } =
+      await createTestEngine(databases);
     const freight = await setup.freight('1');
     await engine.createPromotion(id, { stage: 'dev', freight }, ADA);
     const at = clock.now.toISOString();

@@ -21,7 +21,11 @@ export function selectLocks(
   const requestedLocks = tx(locks.name)
     .where({ pipeline_id: pipelineId })
     .select('lock')
-    .union(tx(locks.name).where(keyIn(tx, 'lock', names)).select('lock'));
+    .union(
+      tx(locks.name)
+        .where(keyIn(tx, 'lock', names))
+        .select('lock'),
+    );
   const held = tx('held_locks as l')
     .join('pipelines as p', 'p.id', 'l.pipeline_id')
     .whereIn('l.lock', requestedLocks)

@@ -40,7 +40,7 @@ export class FingerprintStore {
 
   /** Fingerprints the pipelines that were stored by an earlier release. */
   async backfill(): Promise<void> {
-    for (let count = BACKFILL_PAGE_SIZE; count === BACKFILL_PAGE_SIZE; ) {
+    for (let count = BACKFILL_PAGE_SIZE; count === BACKFILL_PAGE_SIZE;) {
       count = await this.database.write(async tx => {
         const missing = () =>
           tx<PipelineRow>('pipelines')
@@ -99,7 +99,7 @@ export class FingerprintStore {
 
   async list(): Promise<Fingerprinted[]> {
     const all: Fingerprinted[] = [];
-    for (let count = PAGE_SIZE; count === PAGE_SIZE; ) {
+    for (let count = PAGE_SIZE; count === PAGE_SIZE;) {
       const rows = await this.database.single(async tx =>
         tx('pipelines')
           .where('id', '>', all.at(-1)?.id ?? '')
@@ -124,22 +124,19 @@ export class FingerprintStore {
           ),
       );
       all.push(
-        ...rows.map(
-          (row): Fingerprinted => ({
-            ...toStored(row),
-            entityRef: row.entity_ref,
-            marks: fromJson(row.fingerprint!),
-            unchecked: fromOptionalJson(row.unchecked),
-            createdAt: Number(row.created_at),
-            firstFreightAt: toNumber(row.first_freight_at),
-            isNewlyArchived: Boolean(row.newly_archived),
-            isConfirmedAsNew: row.confirmed_by !== null,
-            isUnconfirmed: row.resembles !== null,
-            hasHistory:
-              row.first_freight_at !== null || Boolean(row.restricted),
-            hasRestrictions: Boolean(row.restricted),
-          }),
-        ),
+        ...rows.map((row): Fingerprinted => ({
+          ...toStored(row),
+          entityRef: row.entity_ref,
+          marks: fromJson(row.fingerprint!),
+          unchecked: fromOptionalJson(row.unchecked),
+          createdAt: Number(row.created_at),
+          firstFreightAt: toNumber(row.first_freight_at),
+          isNewlyArchived: Boolean(row.newly_archived),
+          isConfirmedAsNew: row.confirmed_by !== null,
+          isUnconfirmed: row.resembles !== null,
+          hasHistory: row.first_freight_at !== null || Boolean(row.restricted),
+          hasRestrictions: Boolean(row.restricted),
+        })),
       );
       count = rows.length;
       await setImmediate();

@@ -106,7 +106,7 @@ export class Resemblances {
       const isCommon = (this.#users.get(mark)?.size ?? 0) > 2;
       for (const other of [
         ...(this.#gone.get(mark) ?? []),
-        ...(isCommon ? [] : this.#live.get(mark) ?? []),
+        ...(isCommon ? [] : (this.#live.get(mark) ?? [])),
       ]) {
         if (other !== subject && this.#isEvidence(mark, subject, other)) {
           entry(shared, other, []).push(mark);

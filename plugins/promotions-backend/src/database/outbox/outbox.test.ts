@@ -288,7 +288,7 @@ describePostgres('the outbox on several replicas', databases => {
 
     const sent: string[] = [];
     const send = async (from: Store, worker: string) => {
-      for (let idle = 0; idle < 20; ) {
+      for (let idle = 0; idle < 20;) {
         const claimed = await claim(from, worker, 7);
         idle = claimed.length === 0 ? idle + 1 : 0;
         sent.push(...kinds(claimed));

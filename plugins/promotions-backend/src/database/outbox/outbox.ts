@@ -42,8 +42,10 @@ interface OutboxRow {
 type ClaimedRow = OutboxRow & { entity_ref: string | null };
 
 /** The outbound effects of a pipeline change. */
-interface Outgoing
-  extends Pick<PipelineChanges, 'resolutions' | 'stagesWithFindings'> {
+interface Outgoing extends Pick<
+  PipelineChanges,
+  'resolutions' | 'stagesWithFindings'
+> {
   pipelineId: string;
   /** Entries that were appended to the timeline. */
   entries: TypedTimelineEntry[];
@@ -284,7 +286,9 @@ export async function saveReachedAudiences(
 
 /** Deletes entries that were sent. */
 export async function settleOutbox(tx: Knex, ids: string[]): Promise<void> {
-  await tx<OutboxRow>('outbox').where(keyIn(tx, 'id', ids)).delete();
+  await tx<OutboxRow>('outbox')
+    .where(keyIn(tx, 'id', ids))
+    .delete();
 }
 
 /**

@@ -59,7 +59,7 @@ export function identityColumns(
   const { marks, declaration } = identify(row);
   const before = new Set(
     stored?.document
-      ? fromOptionalJson<Mark[]>(stored.fingerprint) ?? identify(stored).marks
+      ? (fromOptionalJson<Mark[]>(stored.fingerprint) ?? identify(stored).marks)
       : [],
   );
   const pending = fromOptionalJson<Unchecked>(stored?.unchecked ?? null);

@@ -165,7 +165,7 @@ describePostgres('linked pipelines', databases => {
 
     await Promise.all(
       stores.map(async by => {
-        for (let idle = 0; remaining > 0 && idle < 50; ) {
+        for (let idle = 0; remaining > 0 && idle < 50;) {
           const due = await by.duePipelines(NOW, 10);
           await Promise.all(due.map(id => pass(by, id)));
           idle = due.length + holders.length > 0 ? 0 : idle + 1;

@@ -92,7 +92,7 @@ export async function changeRules<Rule extends FreezeScope>(
     after: changed.after && ruleWithCurrentNames(environments, changed.after),
   };
   const woken: string[] = [];
-  for (let after: string | undefined = ''; after !== undefined; ) {
+  for (let after: string | undefined = ''; after !== undefined;) {
     const page = await readPage(tx, after, rule, environments);
     const ids = page.affected.map(({ id }) => id);
     await wakePipelines(tx, now, ids);

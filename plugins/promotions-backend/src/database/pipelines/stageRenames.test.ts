@@ -18,15 +18,13 @@ const steps = Object.entries({
   'git-clone': { url: 'https://git.example.com/deploy' },
   update: {},
   'git-push': {},
-}).map(
-  ([uses, config]): StepDefinition => ({
-    id: uses,
-    uses,
-    with: config,
-    continueOnError: false,
-    retry: {},
-  }),
-);
+}).map(([uses, config]): StepDefinition => ({
+  id: uses,
+  uses,
+  with: config,
+  continueOnError: false,
+  retry: {},
+}));
 
 describeEachDatabase('a renamed stage', databases => {
   async function setUp() {

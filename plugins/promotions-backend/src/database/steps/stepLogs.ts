@@ -136,7 +136,9 @@ export async function allLines(tx: Knex, workId: string): Promise<LogLine[]> {
 }
 
 export async function deleteLines(tx: Knex, workIds: string[]): Promise<void> {
-  await tx<LogRow>('step_logs').where(keyIn(tx, 'work_id', workIds)).delete();
+  await tx<LogRow>('step_logs')
+    .where(keyIn(tx, 'work_id', workIds))
+    .delete();
 }
 
 function toLine(row: LogRow): LogLine {

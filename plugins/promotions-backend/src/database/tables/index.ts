@@ -70,11 +70,8 @@ type Tables = typeof TABLES;
 
 export type TableName = keyof Tables;
 
-export type ItemOf<Name extends TableName> = Tables[Name] extends Table<
-  infer Item
->
-  ? Item
-  : never;
+export type ItemOf<Name extends TableName> =
+  Tables[Name] extends Table<infer Item> ? Item : never;
 
 export type FactName = keyof typeof FACTS;
 

@@ -31,11 +31,10 @@ type Forwarded = typeof FORWARDED_FIELDS;
 /** Every field is optional, because an earlier release may have dropped it. */
 export type ForwardedData = {
   [K in TimelineKind]: K extends keyof Forwarded
-    ?
-        | Partial<
-            Pick<TimelineData[K], Forwarded[K][number] & keyof TimelineData[K]>
-          >
-        | undefined
+    ? | Partial<
+          Pick<TimelineData[K], Forwarded[K][number] & keyof TimelineData[K]>
+        >
+      | undefined
     : undefined;
 };
 

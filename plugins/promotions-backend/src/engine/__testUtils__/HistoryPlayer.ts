@@ -15,7 +15,7 @@ export interface Version {
 }
 
 const PERMISSIONS = {
-  stage: () => ({} as never),
+  stage: () => ({}) as never,
   createFreight: true,
   reject: true,
   refresh: true,
@@ -40,7 +40,10 @@ export class HistoryPlayer {
   readonly #id: string;
   #events = 0;
 
-  constructor(readonly twins: TwinEngines, readonly stages: Stage[]) {
+  constructor(
+    readonly twins: TwinEngines,
+    readonly stages: Stage[],
+  ) {
     this.#id = twins.setup.id;
   }
 

@@ -40,13 +40,11 @@ const ROLLS_BACK = {
     aPolicy('careful', { autoRollback: true, rollbackGracePeriod: 0 }),
   ],
 };
-const ENVIRONMENTS = ['production', 'test'].map(
-  (name): Environment => ({
-    ...(parseEnvironment({ name }) as { value: Environment }).value,
-    id: `config:${name}`,
-    source: 'configuration',
-  }),
-);
+const ENVIRONMENTS = ['production', 'test'].map((name): Environment => ({
+  ...(parseEnvironment({ name }) as { value: Environment }).value,
+  id: `config:${name}`,
+  source: 'configuration',
+}));
 
 const writing = (value: string, more: Stage = {}): Stage => ({
   environment: 'production',

@@ -5,12 +5,10 @@ import {
 import { freight } from '@promotions/testkit/fixtures';
 import { withApprovals } from './freightApprovals';
 
-const [first, second] = [1, 2].map(
-  (n): FreightWithStatus => ({
-    ...freight(n),
-    status: { currentlyIn: {}, verifiedIn: {}, clearedFor: {}, rejections: [] },
-  }),
-);
+const [first, second] = [1, 2].map((n): FreightWithStatus => ({
+  ...freight(n),
+  status: { currentlyIn: {}, verifiedIn: {}, clearedFor: {}, rejections: [] },
+}));
 
 const approval = (about: string, by: string): Approval => ({
   stage: 'prod',

@@ -1,6 +1,6 @@
 import { Pipeline } from '@promotions/backstage-plugin-promotions-common';
 import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import {
@@ -161,7 +161,7 @@ function stringifySorted(value: unknown): string {
 describeEachDatabase('the planned snapshot', databases => {
   it('equals the snapshot that is read back', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(actions, { minLength: 10, maxLength: 40 }),
         async history => {
           const setup = await createTestEngine(databases, {

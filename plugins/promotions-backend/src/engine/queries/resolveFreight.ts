@@ -145,7 +145,7 @@ async function findByName(
 function isSecondaryVersion({ artifacts }: Freight, version: string): boolean {
   const versions = artifacts.flatMap(artifact =>
     artifact.kind === 'image' || artifact.kind === 'commit'
-      ? artifact.tag ?? []
+      ? (artifact.tag ?? [])
       : artifact.version,
   );
   return versions.indexOf(version) > 0;

@@ -12,7 +12,7 @@ import {
   boardStages,
 } from '@promotions/testkit/engine';
 import { goodDocument, pipeline } from '@promotions/testkit/fixtures';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Random } from '../../execution/steps/__testUtils__/random';
 import { HistoryPlayer, Version } from '../__testUtils__/HistoryPlayer';
 import { TwinEngines } from '../__testUtils__/TwinEngines';

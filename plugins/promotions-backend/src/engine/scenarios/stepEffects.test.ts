@@ -8,9 +8,8 @@ import {
 
 describeEachDatabase("a step's message", databases => {
   it('is stored once, regardless of later timeline entries', async () => {
-    const { access, clock, id, advanceSeconds, store } = await createTestEngine(
-      databases,
-    );
+    const { access, clock, id, advanceSeconds, store } =
+      await createTestEngine(databases);
     const step = {
       pipelineId: id,
       stage: 'dev',
@@ -61,9 +60,8 @@ describeEachDatabase("a step's message", databases => {
   });
 
   it('is not stored after the step is aborted', async () => {
-    const { access, clock, id, freight, store } = await createTestEngine(
-      databases,
-    );
+    const { access, clock, id, freight, store } =
+      await createTestEngine(databases);
     const freightId = await freight('1.0.0');
     const stopped = new AbortController();
     stopped.abort(new Error('The step timed out.'));

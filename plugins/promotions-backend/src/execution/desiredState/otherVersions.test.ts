@@ -8,7 +8,7 @@ import { findOtherVersion, findStaleVersions } from './otherVersions';
 
 const digest = (n: number) => `sha256:${String(n).repeat(64)}`;
 const [D0, D1, D2, D9] = [0, 1, 2, 9].map(digest);
-const version = (...artifacts: Artifact[]) => ({ artifacts } as Freight);
+const version = (...artifacts: Artifact[]) => ({ artifacts }) as Freight;
 const repository = 'ghcr.io/acme/shop';
 const TAGS = ['1.0.0', '1.1.0', '1.2.0', '1.1.0-rc.1'];
 

@@ -31,7 +31,7 @@ export function declarationOf(
       target,
       repository,
       branch: own?.isProposal
-        ? own.destination?.branch ?? clonedBranch
+        ? (own.destination?.branch ?? clonedBranch)
         : branch,
     },
     fields: own?.fields ?? [],

@@ -19,7 +19,7 @@ const version = (id: string, api: string) =>
         digest: digestOf(id),
       },
     ],
-  } as Freight);
+  }) as Freight;
 
 /** Updates an object from one version to another, in which worker:1.0 is rebuilt. */
 function update(after: object, later: string[] = [], promotion = {}) {

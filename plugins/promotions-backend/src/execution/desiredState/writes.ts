@@ -12,8 +12,10 @@ import { declaredId, isMovedField } from './namedFields';
 import { WrittenValues } from './recordWrite';
 
 /** A completed or pending write to a branch by one promotion. */
-export interface Write
-  extends Pick<WritingStep, 'promotionId' | 'freight' | 'startedAt'> {
+export interface Write extends Pick<
+  WritingStep,
+  'promotionId' | 'freight' | 'startedAt'
+> {
   /** Absent if the step recorded none, as those of earlier releases did. */
   values?: WrittenValues;
   /** The commit on the branch. Absent until it is known to be there. */

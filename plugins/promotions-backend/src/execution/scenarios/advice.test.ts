@@ -133,7 +133,7 @@ describeAnyDatabase('advice', databases => {
       createFreight: false,
       reject: false,
       refresh: false,
-      stage: () => ({ promote: false } as never),
+      stage: () => ({ promote: false }) as never,
     };
     const { stages } = await setup.engine.board(
       setup.id,

@@ -401,7 +401,7 @@ describeAnyDatabase('a release in progress', databases => {
       const { promote, pass, card, waitForMessage, notifications } = setup;
       let result: Partial<StepResult> = {};
       const deploy = () =>
-        ({ status: 'Running', retryAfterMs: 1_000, ...result } as StepResult);
+        ({ status: 'Running', retryAfterMs: 1_000, ...result }) as StepResult;
       setup.startWorker({ runners: [runnerOf('deploy', deploy)] });
       const promotion = await promote('2.0.0');
       const waitFor = async (message: string, waitingFor?: string) => {

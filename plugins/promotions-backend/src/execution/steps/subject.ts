@@ -18,7 +18,7 @@ export function subjectFreight(context: {
   task?: StageTask;
 }): Freight[] {
   const { freight, promotion, task } = context;
-  const ids = task ? [task.freight] : promotion?.freight ?? [];
+  const ids = task ? [task.freight] : (promotion?.freight ?? []);
   return ids.flatMap(id => freight.find(item => item.id === id) ?? []);
 }
 

@@ -456,9 +456,9 @@ describeEachDatabase('a worker', databases => {
         setup.worker({ leaseMs: SHORT_LEASE_MS });
         const started = await setup.promote();
         const interrupted = await until(async () =>
-          (
-            await setup.store.getPromotion(started.id)
-          )?.steps.find(({ message }) => message),
+          (await setup.store.getPromotion(started.id))?.steps.find(
+            ({ message }) => message,
+          ),
         );
         expect(interrupted).toMatchObject({
           state: 'Running',

@@ -93,16 +93,14 @@ describe('the desired state after a promotion that did not succeed', () => {
       'Changed',
     ],
   ])('%s', (_, steps, expected) => {
-    const records = steps.map(
-      (step, index): StepRecord => ({
-        index,
-        id: `step-${index}`,
-        state: 'Succeeded',
-        attempts: 1,
-        consecutiveErrors: 0,
-        ...step,
-      }),
-    );
+    const records = steps.map((step, index): StepRecord => ({
+      index,
+      id: `step-${index}`,
+      state: 'Succeeded',
+      attempts: 1,
+      consecutiveErrors: 0,
+      ...step,
+    }));
     const runner = (uses: string) =>
       uses === 'http'
         ? httpRunner

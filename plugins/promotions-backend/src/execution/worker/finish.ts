@@ -40,8 +40,7 @@ const MAX_REPORTED_TARGETS = 3;
 
 /** The result of a session: the work has ended, or waits until `wakeAt`. */
 export type SessionResult =
-  | { phase: EndPhase }
-  | { phase: 'Running'; wakeAt: string };
+  { phase: EndPhase } | { phase: 'Running'; wakeAt: string };
 
 /**
  * Finishes work whose steps have all ended, after cleaning up what failed steps

@@ -10,7 +10,7 @@ const stage = (
   version: string,
   newer: number,
   more: Partial<FleetStage> = {},
-) => ({ current: [{ version, ...rank(newer) }], ...more } as FleetStage);
+) => ({ current: [{ version, ...rank(newer) }], ...more }) as FleetStage;
 
 it('measures `serving` against what serves, and the released field as before', () => {
   const dev = stage('1.1.0', 0, { serving: held('1.0.0', 1) });

@@ -101,7 +101,7 @@ export function createAttribution(
       const writer =
         recorded[unnamed.indexOf(found)] ??
         (found.tag ? undefined : merges?.get(found.commit));
-      return writer ? [writer] : found.writers ?? [];
+      return writer ? [writer] : (found.writers ?? []);
     });
   }
 

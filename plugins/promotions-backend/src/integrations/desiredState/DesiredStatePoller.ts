@@ -6,7 +6,7 @@ import {
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
-import pLimit from 'p-limit';
+import pLimit, { LimitFunction } from 'p-limit';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { hasVersionInGit } from '../../execution/desiredState/destinations';
@@ -149,7 +149,7 @@ export class DesiredStatePoller {
       const { heads } = await files.branches({ ...query, fresh: true });
       const since = (row: Row) =>
         this.#checked.get(keyOf(row)) ??
-        (row.error ? '' : row.searchedCommit ?? '');
+        (row.error ? '' : (row.searchedCommit ?? ''));
       const results = [];
       for (const onBranch of groupBy(rows, it => it.branch)) {
         const [{ branch }] = onBranch;
@@ -231,7 +231,7 @@ export class DesiredStatePoller {
   }
 
   /** @returns whether the work succeeded */
-  #once(name: string, limit: pLimit.Limit, run: () => Promise<boolean>) {
+  #once(name: string, limit: LimitFunction, run: () => Promise<boolean>) {
     const queued =
       this.#queued.get(name) ??
       limit(async () => {

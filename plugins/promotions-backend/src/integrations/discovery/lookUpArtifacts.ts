@@ -27,11 +27,9 @@ export async function lookUpArtifacts(
       .map(artifact =>
         queryRegistry(context, snapshot, tools =>
           lookUp(context, artifact, tools),
-        ).catch(
-          (error): Partial<LookupResults> => ({
-            failed: [{ artifact, error }],
-          }),
-        ),
+        ).catch((error): Partial<LookupResults> => ({
+          failed: [{ artifact, error }],
+        })),
       ),
   );
   return {

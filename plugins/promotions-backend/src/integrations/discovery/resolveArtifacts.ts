@@ -32,11 +32,10 @@ export async function resolveArtifacts(
   const origin = origins.find(
     ({ name }) => name === (request.origin ?? origins[0].name),
   );
-  const artifacts = request.artifacts.map(
-    (item): ArtifactInput =>
-      item.kind === 'image'
-        ? { ...item, name: item.name ?? subscriptionOf(origin, item)?.name }
-        : item,
+  const artifacts = request.artifacts.map((item): ArtifactInput =>
+    item.kind === 'image'
+      ? { ...item, name: item.name ?? subscriptionOf(origin, item)?.name }
+      : item,
   );
   const named = { ...request, artifacts };
   const lookingUp = lookUpArtifacts(

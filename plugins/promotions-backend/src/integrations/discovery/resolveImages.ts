@@ -104,7 +104,7 @@ export async function resolveImages(
   // A commit of the request takes precedence over the image's labels.
   const taken = request.artifacts.flatMap(artifact =>
     artifact.kind === 'commit'
-      ? artifact.name ?? defaultArtifactName(artifact)
+      ? (artifact.name ?? defaultArtifactName(artifact))
       : [],
   );
   return {

@@ -180,9 +180,8 @@ describeAnyDatabase('freight discovery', databases => {
   });
 
   it('times out a history or source that ignores its signal', async () => {
-    const { context, list, poll, notes, timelineNotes, versions } = await setUp(
-      databases,
-    );
+    const { context, list, poll, notes, timelineNotes, versions } =
+      await setUp(databases);
     const never = jest.fn().mockReturnValue(new Promise(() => {}));
     context.timeoutMs = 10;
     context.histories = [{ held: never, describe: never }];

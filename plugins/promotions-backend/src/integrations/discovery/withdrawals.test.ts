@@ -24,9 +24,8 @@ const ada = { ref: 'user:default/ada', kind: 'person' } as const;
 
 describeAnyDatabase('a source that only lists artifacts', databases => {
   it('withdraws and aborts nothing, and explains when it goes back', async () => {
-    const { poll, withdrawn, timelineNotes, engine, access, id } = await setUp(
-      databases,
-    );
+    const { poll, withdrawn, timelineNotes, engine, access, id } =
+      await setUp(databases);
     await poll(listing('1.0.0'));
     await poll(listing('1.0.0', '1.1.0', '1.2.0', '1.3.0'));
     const [{ id: freight }] = (await readSnapshot(access, id)).freight;

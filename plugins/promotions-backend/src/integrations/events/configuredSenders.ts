@@ -1,11 +1,10 @@
 import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
 import { EventSenders, ConfiguredSender } from './Sender';
 
-export interface SenderConfig
-  extends Pick<
-    ConfiguredSender,
-    'name' | 'secrets' | 'auth' | 'format' | 'mappings' | 'ask'
-  > {
+export interface SenderConfig extends Pick<
+  ConfiguredSender,
+  'name' | 'secrets' | 'auth' | 'format' | 'mappings' | 'ask'
+> {
   entities: EntityFilter;
 }
 

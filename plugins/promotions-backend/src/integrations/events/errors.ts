@@ -6,7 +6,10 @@ import { CustomErrorBase } from '@backstage/errors';
 export class EventRefusedError extends CustomErrorBase {
   override readonly name = 'EventRefusedError';
 
-  constructor(message: string, readonly statusCode: number) {
+  constructor(
+    message: string,
+    readonly statusCode: number,
+  ) {
     super(message);
   }
 }

@@ -101,9 +101,8 @@ describeEachDatabase('forge deployments', databases => {
 
 describeSqlite('a forge deployment', databases => {
   it('fails with the steps or the deployment, and is canceled when it is superseded', async () => {
-    const { forge, start, deploy, finish, release, report } = await reporting(
-      databases,
-    );
+    const { forge, start, deploy, finish, release, report } =
+      await reporting(databases);
     await start(1);
     await finish('dev');
     await start(2);

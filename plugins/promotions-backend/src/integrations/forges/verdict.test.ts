@@ -3,7 +3,7 @@ import { verdictOf } from './verdict';
 
 const statusesOf = (text: string) =>
   [...text.matchAll(/(\w+):(\w+)/g)].map(
-    ([, name, state]) => ({ name, state } as CommitStatus),
+    ([, name, state]) => ({ name, state }) as CommitStatus,
   );
 
 describe('commit statuses', () => {

@@ -138,9 +138,8 @@ describeEachDatabase('the end of a problem', databases => {
   });
 
   it('is sent for a removed stage and for a repaired document', async () => {
-    const { health, store, clock, settle, sent, pipeline } = await setUp(
-      databases,
-    );
+    const { health, store, clock, settle, sent, pipeline } =
+      await setUp(databases);
     await health('False');
     await store.savePipelineDocument(brokenDocument(), clock.now);
     await sent();

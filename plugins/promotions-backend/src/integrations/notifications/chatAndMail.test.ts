@@ -112,9 +112,8 @@ beforeAll(async () => {
   const ada = backend.as('ada');
   const { id } = await until(
     async () =>
-      (
-        await ada.listPipelines({ entityRef: 'component:default/shop' })
-      ).items[0],
+      (await ada.listPipelines({ entityRef: 'component:default/shop' }))
+        .items[0],
   );
   const { id: freight } = await ada.createFreight(id, {
     artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }],

@@ -210,9 +210,8 @@ describeAnyDatabase('trouble in a stage', databases => {
   });
 
   it('does not count the time in which the backend was down', async () => {
-    const { crash, wait, deliver, access, advanceSeconds } = await setUp(
-      databases,
-    );
+    const { crash, wait, deliver, access, advanceSeconds } =
+      await setUp(databases);
     await crash();
     advanceSeconds(60 * MINUTE);
     access.configured.upSince = access.now().toISOString();
@@ -229,9 +228,8 @@ describeAnyDatabase('trouble in a stage', databases => {
   });
 
   it('does not report a health check that fails during a rollout', async () => {
-    const { health, deliver, promote, complete, freight } = await setUp(
-      databases,
-    );
+    const { health, deliver, promote, complete, freight } =
+      await setUp(databases);
     await promote(await freight('3.0.0'));
     await health('False');
     await complete('3.0.0');

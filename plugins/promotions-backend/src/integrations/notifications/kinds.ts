@@ -83,7 +83,7 @@ export function findingKindOf(message: OutboxMessage): FindingKind | undefined {
   const state = dataOf(message, 'stage.failed')?.state;
   return (
     dataOf(message, 'finding')?.finding.kind ??
-    (isSilent ? undefined : state ?? EARLIER_KINDS[kind])
+    (isSilent ? undefined : (state ?? EARLIER_KINDS[kind]))
   );
 }
 

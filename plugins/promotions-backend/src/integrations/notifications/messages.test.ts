@@ -25,7 +25,7 @@ const entry = (kind: string, options: Partial<TimelineEntry> = {}) =>
     freight: 'f1',
     message: 'It went like this.',
     ...options,
-  } as OutboxMessage);
+  }) as OutboxMessage;
 
 const promotion = (options: Partial<Promotion> = {}): Promotion => ({
   id: 'p1',
@@ -55,7 +55,7 @@ const member = (origin: string, id = origin) =>
     id,
     origin,
     artifacts: [{ kind: 'generic', name: origin, version: '1' }],
-  } as Freight);
+  }) as Freight;
 
 function build(
   kind: NotificationKind,

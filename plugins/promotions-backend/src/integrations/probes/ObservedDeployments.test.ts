@@ -22,7 +22,7 @@ const watch = {
 };
 const baseProbe = { stage: 'dev', watch, askedBy: 'probe' as const };
 
-const source = () => ({ reportsDeployments: true } as ConditionSource);
+const source = () => ({ reportsDeployments: true }) as ConditionSource;
 const twoTargets = pipeline({
   stages: [
     {

@@ -240,10 +240,7 @@ async function comparesAsRepeat(
     outboundFor(requester.entity, { for: requester.reachedBy });
   return Boolean(
     target &&
-      (await deployments?.repeats.isRepeat(
-        { versions, target, outbound },
-        seen,
-      )),
+    (await deployments?.repeats.isRepeat({ versions, target, outbound }, seen)),
   );
 }
 

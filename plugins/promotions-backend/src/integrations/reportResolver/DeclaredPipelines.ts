@@ -24,8 +24,10 @@ export interface DeclaredPipeline {
   environments: ReadonlyMap<string, Environment>;
 }
 
-interface CacheEntry
-  extends Pick<DeclaredPipeline, 'places' | 'entity' | 'environments'> {
+interface CacheEntry extends Pick<
+  DeclaredPipeline,
+  'places' | 'entity' | 'environments'
+> {
   declared: number;
   /** The environments at the time the entry was cached. */
   allEnvironments: Environments;

@@ -11,7 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { LRUCache } from 'lru-cache';
-import pLimit, { Limit } from 'p-limit';
+import pLimit, { LimitFunction } from 'p-limit';
 import { Outbounds, stagesOf } from '../../outbound';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
@@ -50,7 +50,7 @@ export interface HistorySearchOptions {
 type SearchResults = Record<string, CommitReading>;
 
 interface SearchQueue {
-  limit: Limit;
+  limit: LimitFunction;
   size: number;
   /** Whether the last search that ended has failed. */
   isFailing?: boolean;

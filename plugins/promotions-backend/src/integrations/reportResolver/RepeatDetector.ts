@@ -24,11 +24,10 @@ import { matchImagesExactly } from './runningImages';
 const MAX_WAIT_MS = 5_000;
 
 /** The stored versions and target states of one stage. */
-export interface ReportedVersions
-  extends Pick<
-    WatchedSnapshot,
-    'current' | 'targets' | 'desiredStates' | 'freight'
-  > {
+export interface ReportedVersions extends Pick<
+  WatchedSnapshot,
+  'current' | 'targets' | 'desiredStates' | 'freight'
+> {
   /** Whether a promotion or a run waits for a deployment, which may be of any commit. */
   isReleasing: boolean;
 }

@@ -23,9 +23,8 @@ async function setUp(databases: TestDatabases) {
 
 describeEachDatabase('a stored report', databases => {
   it('counts as backlog until it is taken over from a stopped replica', async () => {
-    const { reports, store, access, events, advanceSeconds } = await setUp(
-      databases,
-    );
+    const { reports, store, access, events, advanceSeconds } =
+      await setUp(databases);
     await reports.resolveDue();
     expect(await events()).toEqual([]);
     expect(await store.readLag(access.now())).toMatchObject({
@@ -53,9 +52,8 @@ describeEachDatabase('a stored report', databases => {
   });
 
   it('reaches the engine once if two replicas resolve it', async () => {
-    const { id, engine, store, access, events, advanceSeconds } = await setUp(
-      databases,
-    );
+    const { id, engine, store, access, events, advanceSeconds } =
+      await setUp(databases);
     const [[report]] = await store.readReports([id]);
     advanceSeconds(10);
     await createTestResolver(access).resolveDue();

@@ -37,11 +37,10 @@ const NO_MATCH: EventOutcome = {
   message: 'No reported revision matches a promotion.',
 };
 
-export interface ReportResolverOptions
-  extends Pick<
-    HistorySearchOptions,
-    'histories' | 'outboundFor' | 'timeoutMs'
-  > {
+export interface ReportResolverOptions extends Pick<
+  HistorySearchOptions,
+  'histories' | 'outboundFor' | 'timeoutMs'
+> {
   access: PipelineAccess;
   observer: Pick<DesiredStateObserver, 'reader' | 'readCommits'>;
   intake?: Partial<IntakeLimits>;

@@ -83,9 +83,11 @@ describe('a version with an image', () => {
 });
 
 describe('a version without an image', () => {
-  const versions = ['2.0.0', '1.0.0'].map(
-    (version): Artifact => ({ kind: 'generic', name: 'shop', version }),
-  );
+  const versions = ['2.0.0', '1.0.0'].map((version): Artifact => ({
+    kind: 'generic',
+    name: 'shop',
+    version,
+  }));
 
   it.each([
     [['image', 'tag'], ['shop:1.0.0'], 'shop:1.0.0'],

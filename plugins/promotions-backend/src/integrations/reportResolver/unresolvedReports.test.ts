@@ -108,9 +108,8 @@ async function setUp(databases: TestDatabases, pipeline?: Pipeline) {
 
 describeEachDatabase('a new report', databases => {
   it('of a failure defers verification until it is resolved', async () => {
-    const { abandon, overtake, eventOf, run, retryAfter } = await setUp(
-      databases,
-    );
+    const { abandon, overtake, eventOf, run, retryAfter } =
+      await setUp(databases);
     const success = eventOf(PROMOTED, 'Succeeded');
     await abandon(eventOf(PROMOTED, 'Failed'));
 
@@ -159,9 +158,8 @@ describeSqlite('while git is down', databases => {
     messages.filter(it => it.includes('in dev/dev: Failed.'));
 
   it('the images decide once a search has timed out', async () => {
-    const { send, held, retryAfter, snapshot, reports } = await setUp(
-      databases,
-    );
+    const { send, held, retryAfter, snapshot, reports } =
+      await setUp(databases);
     held.mockReturnValue(new Promise(() => {}));
     const images = ['acme/app:1.0.0'];
     await send(LATER, 'Succeeded', {
@@ -195,9 +193,8 @@ describeSqlite('while git is down', databases => {
   });
 
   it('a failure that a replica of 1.1 overtakes is logged', async () => {
-    const { abandon, overtake, eventOf, retryAfter, messages } = await setUp(
-      databases,
-    );
+    const { abandon, overtake, eventOf, retryAfter, messages } =
+      await setUp(databases);
     await abandon(eventOf(PROMOTED, 'Failed'));
     await overtake(eventOf(PROMOTED, 'Succeeded'));
     await retryAfter(10);
@@ -267,9 +264,8 @@ describeSqlite('while git is down', databases => {
   });
 
   it('a deferred failure causes no searches and no passes for later repeats', async () => {
-    const { send, held, reports, eventOf, id, snapshot } = await setUp(
-      databases,
-    );
+    const { send, held, reports, eventOf, id, snapshot } =
+      await setUp(databases);
     await send(LATER, 'Failed');
     await send(PROMOTED, 'Succeeded');
 

@@ -47,17 +47,16 @@ export interface SourceQuery {
 }
 
 /** The pipeline on whose behalf a source is queried. */
-export interface Requester
-  extends Pick<
-    SourceContext<unknown>,
-    | 'stage'
-    | 'target'
-    | 'freight'
-    | 'candidate'
-    | 'copies'
-    | 'isGenerated'
-    | 'isExternal'
-  > {
+export interface Requester extends Pick<
+  SourceContext<unknown>,
+  | 'stage'
+  | 'target'
+  | 'freight'
+  | 'candidate'
+  | 'copies'
+  | 'isGenerated'
+  | 'isExternal'
+> {
   pipeline: PipelineIdentity;
   entity: Record<string, unknown>;
   /** The stages whose grants and environments apply, also to secrets. */

@@ -63,7 +63,7 @@ async function probeTwice(
   const context: ProbeContext = {
     access,
     logger: mockServices.logger.mock(),
-    outboundFor: () => ({} as Outbound),
+    outboundFor: () => ({}) as Outbound,
     secretsFor: noSecrets,
     source: () => source,
     withConcurrencyLimit: work => work(),

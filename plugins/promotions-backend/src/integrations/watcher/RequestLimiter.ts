@@ -1,4 +1,4 @@
-import pLimit, { Limit } from 'p-limit';
+import pLimit, { LimitFunction } from 'p-limit';
 import { WriteBatcher } from '../../lib/WriteBatcher';
 
 /** Polls that can start within this time are claimed in one batch. */
@@ -13,7 +13,7 @@ const SMOOTHING_FACTOR = 0.1;
  * duration.
  */
 export class RequestLimiter {
-  readonly #limit: Limit;
+  readonly #limit: LimitFunction;
   #averageMs = BATCH_WINDOW_MS;
 
   constructor(

@@ -371,9 +371,8 @@ describeSqlite('a watched condition', databases => {
   });
 
   it('expires when probing stops and recovers when it resumes', async () => {
-    const { probe, probes, id, condition, later, clock } = await setUp(
-      databases,
-    );
+    const { probe, probes, id, condition, later, clock } =
+      await setUp(databases);
     await probe();
     const expiresAt = new Date(clock.now.getTime() + WATCH.ttl).toISOString();
     expect((await readSnapshot(probes.access, id)).wakeAt).toBe(expiresAt);
@@ -402,9 +401,8 @@ describeSqlite('a watched condition', databases => {
   });
 
   it('records an expiry that no engine pass observed', async () => {
-    const { probe, probes, id, condition, later, clock } = await setUp(
-      databases,
-    );
+    const { probe, probes, id, condition, later, clock } =
+      await setUp(databases);
     await probe();
     const expiresAt = new Date(clock.now.getTime() + WATCH.ttl).toISOString();
     later(WATCH.ttl + 30_000);
@@ -450,7 +448,7 @@ describeSqlite('a watched condition', databases => {
     await probe();
     const { status, message } = (await condition())!;
     expect([status, message!.length]).toEqual(['ab', 2_000]);
-    answers(async () => ({} as ConditionReport));
+    answers(async () => ({}) as ConditionReport);
     await probe();
     expect((await condition())?.message).toContain('returned no status');
   });

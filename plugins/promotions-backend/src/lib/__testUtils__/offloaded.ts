@@ -16,7 +16,7 @@ export const offloaded = new OffloadedFunctions(
       Atomics.wait(started, 0, 1);
     },
     exhaustMemory(_: null) {
-      for (const chunks = []; ; ) {
+      for (const chunks = []; ;) {
         chunks.push(new Array(50_000).fill(0.5));
       }
     },

@@ -247,8 +247,7 @@ function outcomeOf(result: { value: unknown } | { error: unknown }): string {
     return 'Errored';
   }
   const stepResult = result.value as
-    | { status?: string; result?: { status?: string } }
-    | undefined;
+    { status?: string; result?: { status?: string } } | undefined;
   return stepResult?.status ?? stepResult?.result?.status ?? 'Unknown';
 }
 

@@ -87,8 +87,8 @@ export class Environments {
   find(name: string | undefined): Environment | undefined {
     return name === undefined
       ? undefined
-      : this.#strictestFirst.find(environment => environment.name === name) ??
-          this.all.find(({ formerNames }) => formerNames?.includes(name));
+      : (this.#strictestFirst.find(environment => environment.name === name) ??
+          this.all.find(({ formerNames }) => formerNames?.includes(name)));
   }
 
   /** Returns the current name for a former one, and other names unchanged. */

@@ -98,7 +98,7 @@ export function environmentsNamedBy(
   rule: Pick<Rule, 'environments' | 'gates'>,
 ): string[] {
   const ofGates = (rule.gates ?? []).flatMap(gate =>
-    'environment' in gate ? gate.environment ?? [] : [],
+    'environment' in gate ? (gate.environment ?? []) : [],
   );
   return [...new Set([...(rule.environments ?? []), ...ofGates])];
 }

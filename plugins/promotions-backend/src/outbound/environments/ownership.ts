@@ -107,7 +107,8 @@ export function ownsPart(
       coversBranch(repository, branch) &&
       (path === undefined
         ? repository.paths === undefined
-        : repository.paths?.some(pattern => coversPath(pattern, path)) ?? true),
+        : (repository.paths?.some(pattern => coversPath(pattern, path)) ??
+          true)),
   );
 }
 
@@ -136,7 +137,7 @@ function findReferencedPart(
     return undefined;
   }
   if (!owned.paths) {
-    return owned.branches ? branch ?? owned.branches[0] : '';
+    return owned.branches ? (branch ?? owned.branches[0]) : '';
   }
   // Paths may start with the clone directory, which is also among the paths.
   const folders = new Set([...paths].map(resolvedPath));

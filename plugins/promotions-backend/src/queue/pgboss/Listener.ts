@@ -75,7 +75,7 @@ export class Listener {
 
   async #run() {
     const { signal } = this.#stop;
-    for (let failures = 0; !signal.aborted; ) {
+    for (let failures = 0; !signal.aborted;) {
       try {
         await this.#listen(() => {
           failures = 0;

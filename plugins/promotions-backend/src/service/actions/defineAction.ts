@@ -5,8 +5,10 @@ import { ActionsZod } from './schemas';
 type Registration = Parameters<ActionsRegistryService['register']>[0];
 type Schema = ReturnType<Registration['schema']['input']>;
 
-export interface Action<Input extends Schema, Output extends Schema>
-  extends Pick<Registration, 'name' | 'title' | 'description' | 'attributes'> {
+export interface Action<
+  Input extends Schema,
+  Output extends Schema,
+> extends Pick<Registration, 'name' | 'title' | 'description' | 'attributes'> {
   schema: {
     input: (z: ActionsZod) => Input;
     output: (z: ActionsZod) => Output;

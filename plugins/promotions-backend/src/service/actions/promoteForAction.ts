@@ -129,8 +129,7 @@ export async function promoteForAction(
 
 function isFromMcp(credentials: BackstageCredentials): boolean {
   const principal = credentials.principal as BackstagePrincipalTypes[
-    | 'user'
-    | 'service'];
+    'user' | 'service'];
   const service = principal.type === 'user' ? principal.actor : principal;
   return service?.subject === 'plugin:mcp-actions';
 }

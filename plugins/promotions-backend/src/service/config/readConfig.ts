@@ -52,10 +52,7 @@ import { builtInConditionSources } from '../../execution/sources';
  * milliseconds.
  */
 export interface PromotionsConfig
-  extends GrantOptions,
-    LimitsConfig,
-    QueueConfig,
-    IntervalsConfig {
+  extends GrantOptions, LimitsConfig, QueueConfig, IntervalsConfig {
   documents: IntervalsConfig['documents'] & {
     /** Events service topics that report repository pushes. */
     pushTopics: string[];

@@ -113,7 +113,7 @@ async function listNewest(
   const problems = results.map(
     ({ state, newest }) =>
       state.error ??
-      (newest ? undefined : state.message ?? 'A subscription finds nothing.'),
+      (newest ? undefined : (state.message ?? 'A subscription finds nothing.')),
   );
   if (artifacts.length === 0 || artifacts.length < results.length) {
     return { problems };

@@ -109,5 +109,5 @@ function createdId({ status, body }: { status: number; body: unknown }) {
     id?: string;
     promotion?: { id: string };
   };
-  return status === 201 ? id ?? promotion?.id : undefined;
+  return status === 201 ? (id ?? promotion?.id) : undefined;
 }

@@ -22,12 +22,12 @@ export type OpenedCall<O extends Operation> = Input<O> &
 type Resource<Params> = Params extends { id: string; stage: string }
   ? { pipeline: VisiblePipeline; stage: Stage }
   : Params extends { id: string } | { taskId: string }
-  ? { pipeline: VisiblePipeline }
-  : Params extends { promotionId: string }
-  ? { pipeline: VisiblePipeline; stage: Stage; promotion: Promotion }
-  : Params extends { runId: string }
-  ? { pipeline: VisiblePipeline; stage: Stage | undefined }
-  : unknown;
+    ? { pipeline: VisiblePipeline }
+    : Params extends { promotionId: string }
+      ? { pipeline: VisiblePipeline; stage: Stage; promotion: Promotion }
+      : Params extends { runId: string }
+        ? { pipeline: VisiblePipeline; stage: Stage | undefined }
+        : unknown;
 
 /**
  * Opens the pipeline, stage, promotion, run or task in the path, if any.

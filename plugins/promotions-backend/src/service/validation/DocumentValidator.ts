@@ -28,11 +28,10 @@ import { runInSlices } from '../../lib/timeSlices';
 import { NO_ENVIRONMENTS } from '../../outbound/environments/Environments';
 import { unownedStageWarnings } from '../../outbound/environments/unownedStages';
 
-export interface DocumentValidatorOptions
-  extends Pick<
-    DocumentFilesOptions,
-    'registry' | 'reachFor' | 'environments' | 'maxBytes'
-  > {
+export interface DocumentValidatorOptions extends Pick<
+  DocumentFilesOptions,
+  'registry' | 'reachFor' | 'environments' | 'maxBytes'
+> {
   catalog: CatalogReader;
   auth: AuthService;
   store: Pick<Store, 'getPipelineDocument'>;

@@ -31,14 +31,11 @@ export const serviceRefs = {
 
 type Refs = typeof serviceRefs;
 
-type Instance<Ref> = Ref extends ServiceRef<
-  infer Service,
-  'root' | 'plugin',
-  infer Kind
->
-  ? Kind extends 'multiton'
-    ? Service[]
-    : Service
-  : never;
+type Instance<Ref> =
+  Ref extends ServiceRef<infer Service, 'root' | 'plugin', infer Kind>
+    ? Kind extends 'multiton'
+      ? Service[]
+      : Service
+    : never;
 
 export type Services = { [Name in keyof Refs]: Instance<Refs[Name]> };

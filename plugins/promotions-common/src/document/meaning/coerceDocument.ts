@@ -30,7 +30,7 @@ export function* coerceDocument(
   const textAt: TextAt = (path, value) =>
     typeof value === 'boolean' && isComparedStatus(path)
       ? capitalized(source.textAt(path))
-      : source.textAt(path) ?? String(value);
+      : (source.textAt(path) ?? String(value));
   const { value } = source;
   let { isChanged } = yield* coerceToSchema(
     pipelineDocumentSchema,

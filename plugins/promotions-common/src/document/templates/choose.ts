@@ -1,5 +1,5 @@
 import { FilterPredicate } from '@backstage/filter-predicates';
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import {
   DocumentError,
   TemplateAssignment,
@@ -123,6 +123,8 @@ function matches(predicate: unknown, entity: Record<string, unknown>): boolean {
  * raising the share never drops an entity.
  */
 function rankOf(template: string, entity: Record<string, unknown>): number {
-  const [a, b, c] = sha256(`${template} ${refOf(entity)}`);
+  const [a, b, c] = sha256(
+    new TextEncoder().encode(`${template} ${refOf(entity)}`),
+  );
   return ((a * 2 ** 16 + b * 2 ** 8 + c) / 2 ** 24) * 100;
 }

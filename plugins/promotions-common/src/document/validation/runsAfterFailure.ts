@@ -34,7 +34,7 @@ function valueAfterFailure({ exprKind: kind }: Expr): boolean | undefined {
     case '!_':
       return first === undefined ? undefined : !first;
     case '_&&_':
-      return values.includes(false) ? false : first ?? second;
+      return values.includes(false) ? false : (first ?? second);
     case '_||_':
       return values.includes(true) || (first === false ? second : undefined);
     case '_==_':

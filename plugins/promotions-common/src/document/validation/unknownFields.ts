@@ -97,7 +97,7 @@ export function unknownFields(
 
 function memberOf({ fields, rest }: Shape, key: string | undefined): Shape {
   if (key === undefined) {
-    return fields ? ANY : rest ?? ANY;
+    return fields ? ANY : (rest ?? ANY);
   }
   return fields?.get(key) ?? rest ?? ANY;
 }

@@ -69,7 +69,7 @@ export class SourceDocument {
     const trail = this.#follow(path);
     const { key, node } = trail.at(-1)!;
     const isMissingKey = at === 'key' && trail.length > path.length;
-    const place = isMissingKey || isEmpty(node) ? key ?? node : node;
+    const place = isMissingKey || isEmpty(node) ? (key ?? node) : node;
     const offset = [place, ...trail.map(step => step.node).reverse()]
       .map(offsetOf)
       .find(known => known !== undefined);

@@ -105,8 +105,9 @@ function startOf(line: string, at: number): number | undefined {
 /** Extracts the intended text from the rest of the line. */
 function textFrom(rest: string, inFlow: boolean): string {
   const text = inFlow
-    ? /^(?:\$\{\{.*?\}\}|'[^']*'|"[^"]*"|\([^)]*\)|[^,}\]])*/.exec(rest)?.[0] ??
-      ''
+    ? (/^(?:\$\{\{.*?\}\}|'[^']*'|"[^"]*"|\([^)]*\)|[^,}\]])*/.exec(
+        rest,
+      )?.[0] ?? '')
     : rest.replace(/\s#.*$/, '');
   return text.trim();
 }

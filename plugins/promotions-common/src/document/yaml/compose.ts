@@ -16,7 +16,10 @@ const LEXEMES_PER_SLICE = 1_000;
 
 /** Thrown when a file exceeds the parser limits. */
 export class UnreadableYamlError extends Error {
-  constructor(message: string, readonly offset: number) {
+  constructor(
+    message: string,
+    readonly offset: number,
+  ) {
     super(message);
   }
 }

@@ -78,9 +78,9 @@ function blockScalarError(node: Scalar, text: string): string | undefined {
   const isBlock =
     node.type === Scalar.BLOCK_FOLDED || node.type === Scalar.BLOCK_LITERAL;
   const [written, sign] = isBlock
-    ? /^([>|])[-+]?\d+[-+]?/.exec(
+    ? (/^([>|])[-+]?\d+[-+]?/.exec(
         text.slice(offsetOf(node), node.range?.[2]),
-      ) ?? []
+      ) ?? [])
     : [];
   return written && node.value === ''
     ? `Text that starts with \`${sign}\` must be in quotes. Use \`${quoted(

@@ -46,5 +46,5 @@ export function findExpectedWait(options: {
         ),
     )
     .map(({ name }) => waits.find(({ target = name }) => target === name));
-  return causes.every(Boolean) ? causes[0] ?? waits[0] : undefined;
+  return causes.every(Boolean) ? (causes[0] ?? waits[0]) : undefined;
 }

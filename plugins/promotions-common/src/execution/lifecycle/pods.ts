@@ -97,8 +97,8 @@ function assessTarget(target: Target, freight: string) {
   return {
     waiting:
       serving && !isIdle && !isRolledOut
-        ? describePods(own) ??
-          'Its workloads still have another version. If the deployment tool does not start by itself, start it'
+        ? (describePods(own) ??
+          'Its workloads still have another version. If the deployment tool does not start by itself, start it')
         : undefined,
     hasOtherVersion: Boolean(serving) && !isIdle && awake.length === 0,
     isCrashing: awake.some(areNewPodsFailing) || (isUnhealthy && !hasNeighbors),

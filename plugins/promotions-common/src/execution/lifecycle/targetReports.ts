@@ -25,7 +25,7 @@ function deployedBy({ phase, freight, running }: TargetReport) {
  */
 export function driftOf(target: TargetState): TargetReport | undefined {
   return target.drift
-    ? target.reports?.find(({ drift }) => drift) ?? target
+    ? (target.reports?.find(({ drift }) => drift) ?? target)
     : undefined;
 }
 

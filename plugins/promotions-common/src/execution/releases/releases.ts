@@ -32,12 +32,7 @@ export interface Release extends Pick<StageRun, 'progress' | 'problem'> {
    * `mismatched`: see {@link hasInitialMismatch}.
    */
   state:
-    | 'pending'
-    | 'open'
-    | 'mismatched'
-    | 'succeeded'
-    | 'failed'
-    | 'interrupted';
+    'pending' | 'open' | 'mismatched' | 'succeeded' | 'failed' | 'interrupted';
   since: string;
   isRollback: boolean;
   /** Whether only its tasks run again. */

@@ -91,7 +91,7 @@ function timeOfChange(step: StepRecord): string | undefined {
   if (typeof output?.mergedAt === 'string' && finishedAt) {
     return [output.mergedAt, finishedAt].sort()[0];
   }
-  return PUBLISHING.includes(uses) ? finishedAt : startedAt ?? finishedAt;
+  return PUBLISHING.includes(uses) ? finishedAt : (startedAt ?? finishedAt);
 }
 
 /** Whether the steps of a promotion have changed the stage's desired state. */
@@ -149,10 +149,10 @@ export function isHarmless(
   const written = runner?.writes?.(config);
   return Boolean(
     runner?.passive ||
-      runner?.preview ||
-      runner?.pure ||
-      written === 'nothing' ||
-      written === 'files',
+    runner?.preview ||
+    runner?.pure ||
+    written === 'nothing' ||
+    written === 'files',
   );
 }
 

@@ -78,7 +78,7 @@ export function targetsLeftOpen(steps: readonly StepRecord[]): string[] {
     state === 'Skipped' &&
     attempts > 0 &&
     output?.number !== 0
-      ? target ?? []
+      ? (target ?? [])
       : [],
   );
 }

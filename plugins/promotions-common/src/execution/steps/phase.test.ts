@@ -78,16 +78,14 @@ function ofTargets(text: string, uses = 'git-wait-for-pr') {
     const [target, state] = word.split(':');
     return { target, state: state.replace('?', '') as StepState };
   });
-  const definitions = text.split(' ').map(
-    (word, index): StepDefinition => ({
-      id: `${index}@${steps[index].target}`,
-      uses,
-      with: {},
-      retry: {},
-      continueOnError: word.endsWith('?'),
-      target: steps[index].target,
-    }),
-  );
+  const definitions = text.split(' ').map((word, index): StepDefinition => ({
+    id: `${index}@${steps[index].target}`,
+    uses,
+    with: {},
+    retry: {},
+    continueOnError: word.endsWith('?'),
+    target: steps[index].target,
+  }));
   return { steps, definitions };
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { BundleDocument } from '../../document/schema/bundles';
 import { StepDocument } from '../../document/schema/steps';
 import { StepRecord, StepState } from '../../model';
@@ -77,8 +77,8 @@ function run(parts: WorkParts & { ends: StepState[] }) {
   };
 }
 
-it('any bundling of steps without `if` runs as the flat list does', () => {
-  fc.assert(
+it('any bundling of steps without `if` runs as the flat list does', async () => {
+  await fc.assert(
     fc.property(trees, list => {
       const flat = run(bundled(leavesOf(list)));
       const cut = run(bundled(list));
@@ -93,8 +93,8 @@ it('any bundling of steps without `if` runs as the flat list does', () => {
   );
 });
 
-it('a step sees outputs only of earlier steps of its own target, each once', () => {
-  fc.assert(
+it('a step sees outputs only of earlier steps of its own target, each once', async () => {
+  await fc.assert(
     fc.property(trees, list => {
       const { steps, definitions } = run({
         ...bundled(list),
@@ -111,8 +111,8 @@ it('a step sees outputs only of earlier steps of its own target, each once', () 
   );
 });
 
-it('the second target runs like the first, unless that failed', () => {
-  fc.assert(
+it('the second target runs like the first, unless that failed', async () => {
+  await fc.assert(
     fc.property(trees, list => {
       const { steps, ran, phase } = run({
         ...bundled(list),

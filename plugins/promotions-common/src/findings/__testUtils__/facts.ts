@@ -12,7 +12,7 @@ const freight = [1, 2, 3].map(
       createdAt: at(n),
       origin: 'app',
       artifacts: [{ kind: 'generic', name: 'app', version: `${n}.0.0` }],
-    } as Freight),
+    }) as Freight,
 );
 
 export const run = (changes: object) => ({

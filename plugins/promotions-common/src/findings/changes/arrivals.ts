@@ -142,7 +142,7 @@ function findRelease(facts: StageFacts, arrivals: Arrival[]) {
   // A stage without targets is deployed before its controller has synced.
   const deployedAt =
     facts.targets.length > 0
-      ? run?.verifyingSince ?? run?.finishedAt
+      ? (run?.verifyingSince ?? run?.finishedAt)
       : undefined;
   const [first] = recent;
   if (first && !isFull && !recent.some(isRelease)) {

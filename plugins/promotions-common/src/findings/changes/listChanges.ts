@@ -255,7 +255,7 @@ function describeOtherVersions(
       title: `Version set to ${
         report.freight
           ? setNameIn(facts, [report.freight])
-          : report.value ?? report.revision
+          : (report.value ?? report.revision)
       } in the cluster`,
       target: facts.targets.length > 1 ? name : undefined,
       url: report.url,

@@ -92,7 +92,7 @@ export const checkPullRequests: Check = facts =>
       : warningAbout(facts, release);
     const detail = forPerson
       ? [status, purpose].filter(Boolean).join(' ') || undefined
-      : status ?? message;
+      : (status ?? message);
     const wait = draft(conflict ? 'mergeConflict' : 'waitingForMerge', {
       ...release.subject,
       since: conflict?.observedAt ?? lastTransitionAt,

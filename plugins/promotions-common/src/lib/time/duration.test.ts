@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatDuration, MAX_DURATION_MS, parseDuration } from './duration';
 
 const minute = 60_000;
@@ -115,8 +115,8 @@ describe('formatDuration', () => {
     expect(formatDuration(ms)).toBe(text);
   });
 
-  it('round-trips through parseDuration', () => {
-    fc.assert(
+  it('round-trips through parseDuration', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: MAX_DURATION_MS }), ms => {
         expect(parseDuration(formatDuration(ms))).toBe(ms);
       }),

@@ -79,7 +79,7 @@ export function parseDuration(text: string): number {
   const ms =
     trimmed.length > MAX_LENGTH
       ? undefined
-      : parseIso(trimmed.toUpperCase()) ?? parseAmounts(trimmed);
+      : (parseIso(trimmed.toUpperCase()) ?? parseAmounts(trimmed));
   if (ms === undefined) {
     throw new InputError(
       `'${shorten(trimmed)}' is not a duration. ${formatHint(trimmed)}`,

@@ -69,8 +69,8 @@ export function planProblems<S extends PipelineSnapshot>(
         assessHealth(records, release, now.getTime()),
         isReplaced
           ? {}
-          : assessBlocker(records, release, now) ??
-            assessStall(snapshot, release, deadline, now.getTime()),
+          : (assessBlocker(records, release, now) ??
+            assessStall(snapshot, release, deadline, now.getTime())),
       ];
       const [unhealthy, stall] = results.map(result => result.problem);
       const problem = unhealthy ? { ...unhealthy, stall } : stall;

@@ -27,7 +27,7 @@ export function verifiedBefore(
     const baseline = own(status.baselineOf ?? {}, stage);
     return baseline?.adopted
       ? baseline.replacedAt
-      : verified?.leftAt ?? verified?.verifiedAt ?? '';
+      : (verified?.leftAt ?? verified?.verifiedAt ?? '');
   };
   const found = snapshot.freight
     .filter(

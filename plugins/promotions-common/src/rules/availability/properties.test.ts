@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   aRequest,
   aStage,
@@ -81,8 +81,8 @@ const availableFrom = (stage: Stage, freight: FreightWithStatus): number => {
 };
 
 describe('availability', () => {
-  it('never decreases with more history', () => {
-    fc.assert(
+  it('never decreases with more history', async () => {
+    await fc.assert(
       fc.property(
         requests,
         histories([...LISTED, ...UNLISTED]),
@@ -124,8 +124,8 @@ describe('availability', () => {
     );
   });
 
-  it('starts exactly at availableAt and persists', () => {
-    fc.assert(
+  it('starts exactly at availableAt and persists', async () => {
+    await fc.assert(
       fc.property(requests, histories(LISTED), (request, history) => {
         const stage = prod(request);
         const freight = someFreight('f1', { status: history });
@@ -142,8 +142,8 @@ describe('availability', () => {
     );
   });
 
-  it('does not depend on the order of stages or requests', () => {
-    fc.assert(
+  it('does not depend on the order of stages or requests', async () => {
+    await fc.assert(
       fc.property(
         requests.chain(request =>
           fc.tuple(
@@ -172,8 +172,8 @@ describe('availability', () => {
     );
   });
 
-  it('is not met by unlisted stages', () => {
-    fc.assert(
+  it('is not met by unlisted stages', async () => {
+    await fc.assert(
       fc.property(requests, histories(UNLISTED), (request, history) => {
         const answer = evaluate(
           prod(request),
@@ -185,8 +185,8 @@ describe('availability', () => {
     );
   });
 
-  it('has a full sentence for every requirement', () => {
-    fc.assert(
+  it('has a full sentence for every requirement', async () => {
+    await fc.assert(
       fc.property(requests, histories(LISTED), (request, history) => {
         const { requirements, available } = evaluate(
           prod(request),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AvailabilityStrategy } from '../../model';
 import { requiredUpstreams } from './strategy';
 
@@ -38,8 +38,8 @@ describe('requiredUpstreams', () => {
     }
   });
 
-  it('is the smallest count that reaches the percentage', () => {
-    fc.assert(
+  it('is the smallest count that reaches the percentage', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 100 }),
         fc.integer({ min: 1, max: 50 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   aPromotion,
   aRequest,
@@ -527,7 +527,7 @@ describe('a candidate is skipped', () => {
 });
 
 describe('selecting', () => {
-  it('does not depend on input order', () => {
+  it('does not depend on input order', async () => {
     const freight = fc.uniqueArray(
       fc.record({
         id: fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'),
@@ -536,7 +536,7 @@ describe('selecting', () => {
       }),
       { selector: ({ id }) => id },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         freight.chain(list =>
           fc.tuple(

@@ -95,9 +95,9 @@ function outcome(selection: Selection, origin: string): Outcome {
     held(selection, origin) ??
     inFlight(selection, origin, freight) ??
     (freight
-      ? currentOrFailed(selection, freight, message) ??
+      ? (currentOrFailed(selection, freight, message) ??
         verifying(selection, origin) ??
-        failsUpstream(selection, [freight])
+        failsUpstream(selection, [freight]))
       : { reason: 'none' as const, message });
   const candidate = freight?.id ?? null;
   return skipped
@@ -133,8 +133,8 @@ function outcomeOfSet(
     // One new member may be the fix for the others.
     (tried.every(Boolean)
       ? tried[0]
-      : verifying(selection, members[0].origin) ??
-        failsUpstream(selection, members));
+      : (verifying(selection, members[0].origin) ??
+        failsUpstream(selection, members)));
   return origin => {
     const id = members.find(member => member.origin === origin)?.id ?? null;
     const candidate = id ?? selection.current(origin)?.id ?? null;

@@ -54,7 +54,7 @@ describe('approvals', () => {
 
 describe('requesterOf', () => {
   const promotion = (phase: Promotion['phase'], requestedBy: string) =>
-    ({ stage: 'prod', freight: ['f1'], phase, requestedBy } as Promotion);
+    ({ stage: 'prod', freight: ['f1'], phase, requestedBy }) as Promotion;
 
   it.each<[Promotion['phase'], string | undefined]>([
     ['Pending', 'user:default/ada'],

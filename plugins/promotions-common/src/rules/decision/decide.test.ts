@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   aCondition,
   aRequest,
@@ -304,9 +304,9 @@ describe('nextChangeAt and eligibleAt', () => {
   const sameStatuses = (a: Decision, b: Decision) =>
     JSON.stringify(statuses(a)) === JSON.stringify(statuses(b));
 
-  it('are exactly when the decision changes and becomes Eligible', () => {
+  it('are exactly when the decision changes and becomes Eligible', async () => {
     const minutes = fc.integer({ min: 0, max: 180 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.record({
           soak: minutes,

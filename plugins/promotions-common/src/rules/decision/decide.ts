@@ -148,9 +148,9 @@ function freightEvaluator(
 ): FreightEvaluator {
   const forStage = stageEvaluators(index, stage, freight);
   const requester = forStage.needsRequester
-    ? requestedBy ??
+    ? (requestedBy ??
       requesterOf(index.snapshot, stage.name, freight.id) ??
-      actor
+      actor)
     : undefined;
   return new FreightEvaluator(forStage, freight, requester);
 }

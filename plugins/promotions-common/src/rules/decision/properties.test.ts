@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { propertyRuns } from '../../__testUtils__/propertyRuns';
 import { MINUTE, NOW } from '../../__testUtils__/builders';
 import { Decision, PipelineSnapshot } from '../../model';
@@ -42,8 +42,8 @@ function minutesUntil(instant: number): number[] {
 }
 
 describe('any decision', () => {
-  it('reports exactly when it next changes', () => {
-    fc.assert(
+  it('reports exactly when it next changes', async () => {
+    await fc.assert(
       fc.property(worlds, world => {
         const taken = decideAt(world, now);
         const change = toTime(taken.nextChangeAt);
@@ -62,8 +62,8 @@ describe('any decision', () => {
     );
   });
 
-  it('reports exactly when it becomes Eligible', () => {
-    fc.assert(
+  it('reports exactly when it becomes Eligible', async () => {
+    await fc.assert(
       fc.property(worlds, world => {
         const taken = decideAt(world, now);
         fc.pre(taken.verdict !== 'Eligible');
@@ -83,8 +83,8 @@ describe('any decision', () => {
     );
   });
 
-  it('has no eligibleAt if it is already Eligible', () => {
-    fc.assert(
+  it('has no eligibleAt if it is already Eligible', async () => {
+    await fc.assert(
       fc.property(worlds, world => {
         // Few worlds are eligible, and a full decision for the others is slow.
         const { snapshot, stage, freight } = world;
@@ -98,8 +98,8 @@ describe('any decision', () => {
     );
   });
 
-  it('has a message and an accurate `until` for every requirement', () => {
-    fc.assert(
+  it('has a message and an accurate `until` for every requirement', async () => {
+    await fc.assert(
       fc.property(worlds, world => {
         for (const requirement of decideAt(world, now).requirements) {
           const { id, status, until, message } = requirement;
@@ -120,8 +120,8 @@ describe('any decision', () => {
     );
   });
 
-  it('is unaffected by caching', () => {
-    fc.assert(
+  it('is unaffected by caching', async () => {
+    await fc.assert(
       fc.property(
         worlds,
         fc.shuffledSubarray([0, 7, 60, 61, 200, 0]),
@@ -146,8 +146,8 @@ describe('any decision', () => {
     );
   });
 
-  it('agrees with the fast eligibility check', () => {
-    fc.assert(
+  it('agrees with the fast eligibility check', async () => {
+    await fc.assert(
       fc.property(worlds, world => {
         const { snapshot, stage, freight } = world;
         expect(createEligibility(snapshot, NOW)(stage, freight)).toBe(
@@ -158,49 +158,53 @@ describe('any decision', () => {
     );
   });
 
-  it('does not depend on input order', () => {
-    fc.assert(
-      fc.property(worlds, fc.infiniteStream(fc.nat()), (world, numbers) => {
-        const shuffle = <T>(items: T[]): T[] =>
-          items
-            .map(item => ({ item, key: numbers.next().value }))
-            .sort((a, b) => a.key - b.key)
-            .map(({ item }) => item);
-        const { snapshot } = world;
-        const shuffled: PipelineSnapshot = {
-          ...snapshot,
-          conditions: shuffle(snapshot.conditions),
-          approvals: shuffle(snapshot.approvals),
-          overrides: shuffle(snapshot.overrides),
-          locks: shuffle(snapshot.locks),
-          checks: shuffle(snapshot.checks),
-          dependencies: shuffle(snapshot.dependencies),
-          people: {
-            ...snapshot.people,
-            members: Object.fromEntries(
-              shuffle(Object.entries(snapshot.people.members)),
-            ),
-          },
-        };
-        const order = ({ requirements, ...rest }: Decision) => ({
-          ...rest,
-          statuses: requirements.map(({ id, status, until, message }) => ({
-            id,
-            status,
-            until,
-            message,
-          })),
-        });
-        expect(order(decideAt({ ...world, snapshot: shuffled }, now))).toEqual(
-          order(decideAt(world, now)),
-        );
-      }),
+  it('does not depend on input order', async () => {
+    await fc.assert(
+      fc.property(
+        worlds,
+        fc.iterator(fc.nat(), { minLength: Infinity }),
+        (world, numbers) => {
+          const shuffle = <T>(items: T[]): T[] =>
+            items
+              .map(item => ({ item, key: numbers.next().value! }))
+              .sort((a, b) => a.key - b.key)
+              .map(({ item }) => item);
+          const { snapshot } = world;
+          const shuffled: PipelineSnapshot = {
+            ...snapshot,
+            conditions: shuffle(snapshot.conditions),
+            approvals: shuffle(snapshot.approvals),
+            overrides: shuffle(snapshot.overrides),
+            locks: shuffle(snapshot.locks),
+            checks: shuffle(snapshot.checks),
+            dependencies: shuffle(snapshot.dependencies),
+            people: {
+              ...snapshot.people,
+              members: Object.fromEntries(
+                shuffle(Object.entries(snapshot.people.members)),
+              ),
+            },
+          };
+          const order = ({ requirements, ...rest }: Decision) => ({
+            ...rest,
+            statuses: requirements.map(({ id, status, until, message }) => ({
+              id,
+              status,
+              until,
+              message,
+            })),
+          });
+          expect(
+            order(decideAt({ ...world, snapshot: shuffled }, now)),
+          ).toEqual(order(decideAt(world, now)));
+        },
+      ),
       { numRuns: propertyRuns(150) },
     );
   });
 
-  it('is never made Eligible by overrides if the freight is unavailable', () => {
-    fc.assert(
+  it('is never made Eligible by overrides if the freight is unavailable', async () => {
+    await fc.assert(
       fc.property(worlds, world => {
         const { requirements, verdict } = decideAt(world, now);
         const availability = requirements.filter(({ id }) =>

@@ -122,7 +122,7 @@ function fromGate(id: string, gate: Gate, policy?: string): RuledGate {
     kind: gate.kind,
     gate,
     ...(policy === undefined ? {} : { policy }),
-    ...bindRule(gate, policy === undefined ? rule : rule.mandatory ?? rule),
+    ...bindRule(gate, policy === undefined ? rule : (rule.mandatory ?? rule)),
     // Hashed lazily.
     get fingerprint() {
       return gateFingerprint(gate);

@@ -38,8 +38,7 @@ export function outsideChangeIn({
   current,
   desired = [],
 }: Pick<StageContents, 'current' | 'desired'>):
-  | (DesiredState & { change: OutsideChange })
-  | undefined {
+  (DesiredState & { change: OutsideChange }) | undefined {
   const isCurrent = (id: string) => current.some(it => it.freight === id);
   return desired
     .flatMap(({ change, ...state }) => (change ? { ...state, change } : []))
@@ -149,6 +148,6 @@ export function driftCause(
   return running && report.expected && !freight.includes(report.expected)
     ? `${runningInstead(running, nameOf(report.expected))}${place}`
     : `${name} reports ${
-        report.freight ? nameOf(report.freight) : value ?? report.revision
+        report.freight ? nameOf(report.freight) : (value ?? report.revision)
       }`;
 }

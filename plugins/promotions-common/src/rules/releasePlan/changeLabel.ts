@@ -43,7 +43,7 @@ export function changeLabel([section, item, ...rest]: Segment[]): string {
     const path = pathOf([section, ...(item ? [item] : []), ...rest]);
     const [variable, ...fields] = path.split('.');
     const name = VARIABLES.get(variable);
-    return name ? join(name, fields.join('.')) : SECTIONS.get(path) ?? path;
+    return name ? join(name, fields.join('.')) : (SECTIONS.get(path) ?? path);
   }
   const name = `${noun} ${itemName(section.key, item)}`;
   const [field] = rest;

@@ -9,11 +9,10 @@ import { failedPhase, hasPassed } from '../../execution/lifecycle';
 import { CommitArtifact, Freight, StageRun } from '../../model';
 
 /** A stored deployment, which is retained longer than its promotion. */
-export interface DeploymentRecord
-  extends Omit<
-    Deployment,
-    'pipelineId' | 'entityRef' | 'environment' | 'archived' | 'external'
-  > {
+export interface DeploymentRecord extends Omit<
+  Deployment,
+  'pipelineId' | 'entityRef' | 'environment' | 'archived' | 'external'
+> {
   origin: string;
   /** The environment of the stage at the time, if it had one. */
   environment?: string;

@@ -12,7 +12,7 @@ const freight = [2, 1].map(
       artifacts: [{ kind: 'generic', name: 'app', version: `${n}.0.0` }],
       createdAt: `2026-01-0${n}T00:00:00.000Z`,
       status: { verifiedIn: n === 2 ? { prod: {} } : {}, rejections: [] },
-    } as unknown as FreightWithStatus),
+    }) as unknown as FreightWithStatus,
 );
 
 /** A partial stage, with the fields that the explanation reads. */

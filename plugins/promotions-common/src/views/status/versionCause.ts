@@ -63,9 +63,9 @@ export function attemptIn(
     queue.some(({ freight }) => freight.includes(id));
   return isRetried
     ? undefined
-    : about.find(it => !progress.includes(it)) ??
+    : (about.find(it => !progress.includes(it)) ??
         earlierFailure(board, stage, id) ??
-        progress.at(0);
+        progress.at(0));
 }
 
 /** A target whose later deployment has failed still runs the version. */

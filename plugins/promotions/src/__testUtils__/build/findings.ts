@@ -136,7 +136,7 @@ function toStage(stage: BoardStage): Stage {
       stage.healthy ??
       (stage.conditions.some(it => it.type === 'Healthy') ? ['Healthy'] : []),
     conditions: stage.conditions.map(
-      ({ type, target }) => ({ type, target } as ConditionWatch),
+      ({ type, target }) => ({ type, target }) as ConditionWatch,
     ),
     gates: stage.gates.map(({ gate }) => gate),
     promotion: {

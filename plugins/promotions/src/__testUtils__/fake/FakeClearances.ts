@@ -41,19 +41,17 @@ export class FakeClearances extends FakeAdministration {
     request: OverrideRequest,
   ): Promise<Override[]> {
     const { stage, freight, reason, expiresAt } = request;
-    const overrides = request.gates.map(
-      (gate): Override => ({
-        id: `override-of-${gate}`,
-        stage,
-        freight,
-        gate,
-        fingerprint: 'f',
-        by: this.me,
-        reason,
-        at: new Date().toISOString(),
-        expiresAt,
-      }),
-    );
+    const overrides = request.gates.map((gate): Override => ({
+      id: `override-of-${gate}`,
+      stage,
+      freight,
+      gate,
+      fingerprint: 'f',
+      by: this.me,
+      reason,
+      at: new Date().toISOString(),
+      expiresAt,
+    }));
     this.changeRequirements(id, request, requirement => {
       const override = overrides.find(({ gate }) => gate === requirement.id);
       return override

@@ -18,9 +18,10 @@ export function EnvironmentDialog(props: RuleDialogProps<Environment>) {
   const api = useApi(promotionsApiRef);
   const { rule } = props;
   const save = async (request: EnvironmentRequest) => {
-    await (rule
-      ? api.updateEnvironment?.(rule.id, request)
-      : api.createEnvironment?.(request)
+    await (
+      rule
+        ? api.updateEnvironment?.(rule.id, request)
+        : api.createEnvironment?.(request)
     )?.finally(props.onSettled);
     props.onClose();
   };

@@ -25,9 +25,8 @@ export function PolicyDialog(props: RuleDialogProps<Policy>) {
   const api = useApi(promotionsApiRef);
   const { rule } = props;
   const save = async (request: PolicyDraft) => {
-    await (rule
-      ? api.updatePolicy(rule.id, request)
-      : api.createPolicy(request)
+    await (
+      rule ? api.updatePolicy(rule.id, request) : api.createPolicy(request)
     ).finally(props.onSettled);
     props.onClose();
   };

@@ -27,6 +27,6 @@ export function useEnvironmentNames(
   const used = choices?.environments.filter(
     ({ name }) => !choices.stagesWithoutEnvironment?.includes(name),
   );
-  const upstreamFirst = declared.loading ? undefined : declared.data ?? used;
+  const upstreamFirst = declared.loading ? undefined : (declared.data ?? used);
   return upstreamFirst && [...upstreamFirst].reverse().map(({ name }) => name);
 }

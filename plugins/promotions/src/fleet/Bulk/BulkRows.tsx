@@ -49,7 +49,7 @@ export function BulkRows(props: {
       const result = results.get(row);
       const state: State = excluded.includes(row)
         ? 'leftOut'
-        : result?.state ?? row.offer;
+        : (result?.state ?? row.offer);
       const rank = STATES.indexOf(
         result?.state === 'failed' ? 'failed' : row.offer,
       );

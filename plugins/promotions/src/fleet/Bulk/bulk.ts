@@ -13,8 +13,7 @@ export type BulkAction = BulkQuery['action'];
  * An action on the selected pipelines, or on all pipelines that match a search.
  */
 export type BulkTask = { action: BulkAction } & (
-  | { pipeline: string[]; environment: string }
-  | { search: string }
+  { pipeline: string[]; environment: string } | { search: string }
 );
 
 export type PossibleRow = BulkRow & Required<Pick<BulkRow, 'freight'>>;

@@ -124,7 +124,7 @@ function Entries({ entries }: { entries: ChangeLogEntry[] }) {
             actor ? (
               <Actor actor={actor} />
             ) : (
-              author ?? t('changeLog.unknownActor')
+              (author ?? t('changeLog.unknownActor'))
             ),
         },
         {

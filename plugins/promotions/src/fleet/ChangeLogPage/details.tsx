@@ -23,7 +23,9 @@ export function detailsOf(t: Texts, entry: ChangeLogEntry) {
     reason && t('changeLog.reason', { reason }),
     message && <Sentence text={message} />,
     // The entry's own message names them too, but that of the outcome replaces it.
-    ...(entry.release?.message ? entry.unmet ?? [] : []).map(it => it.message),
+    ...(entry.release?.message ? (entry.unmet ?? []) : []).map(
+      it => it.message,
+    ),
     document?.location,
     document?.blob && `${t('changeLog.blob')}: ${document.blob}`,
     ...unknown.map(gap => t(`changeLog.unknown.${gap}`)),

@@ -79,7 +79,7 @@ function placement(rows: MatrixRow[], folded: string[]) {
   const findUsual = indexUsualEnvironments(rows, folded);
   return (row: MatrixRow, cell: MatrixCell): string =>
     folded.includes(cell.environment)
-      ? findUsual(row, cell) ?? FOLDED
+      ? (findUsual(row, cell) ?? FOLDED)
       : cell.environment;
 }
 

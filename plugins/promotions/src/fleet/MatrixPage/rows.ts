@@ -49,7 +49,7 @@ export function namesOf(row: MatrixRow): {
     pipeline:
       row.name === lastSegment(row.entityRef)
         ? undefined
-        : row.title ?? lastSegment(row.name),
+        : (row.title ?? lastSegment(row.name)),
   };
 }
 

@@ -31,7 +31,7 @@ export function History(props: {
         <HistoryFilters
           stages={
             props.stage === undefined
-              ? live.board?.stages.map(({ name }) => name) ?? []
+              ? (live.board?.stages.map(({ name }) => name) ?? [])
               : []
           }
           stage={chosen}

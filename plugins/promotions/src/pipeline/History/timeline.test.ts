@@ -16,7 +16,7 @@ const entry = (changes: Partial<TimelineEntry> = {}) =>
     actor: 'user:default/jane',
     message: 'The promotion of calm-fox to prod was requested.',
     ...changes,
-  } as TypedTimelineEntry);
+  }) as TypedTimelineEntry;
 
 describe('timeline entry', () => {
   it.each([

@@ -26,7 +26,7 @@ const image = (tag: string) =>
     repository: REPOSITORY,
     tag,
     digest: `sha256:${tag}`,
-  } as const);
+  }) as const;
 const commit = (name: string, subject: string) =>
   ({
     kind: 'commit',
@@ -34,7 +34,7 @@ const commit = (name: string, subject: string) =>
     repository: 'https://git.example.com/shop',
     commit: 'a'.repeat(40),
     subject,
-  } as const);
+  }) as const;
 
 /** Creates an API whose versions all have these artifacts. */
 function apiWith(artifacts: Artifact[], methods: Partial<PromotionsApi> = {}) {

@@ -18,9 +18,9 @@ export function useOpenStage(
   // Links with `view=approvals` do not always name the version.
   const linkedRequest =
     stage && state.view === 'approvals'
-      ? state.freight ??
+      ? (state.freight ??
         rankedRequests(stage)[0]?.freight.join() ??
-        stage.suggestion?.freight
+        stage.suggestion?.freight)
       : undefined;
   useEffect(() => {
     if (linkedRequest) {

@@ -134,7 +134,7 @@ function resultLabel(
   if (check.kind === 'task') {
     const { state, title, name } = check.task;
     return state === 'Succeeded'
-      ? title ?? name
+      ? (title ?? name)
       : t('stageCard.task', { name: title ?? name, state: t(`task.${state}`) });
   }
   return conditionLabel(t, check);

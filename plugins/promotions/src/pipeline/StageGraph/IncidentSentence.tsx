@@ -82,5 +82,5 @@ function summarizeCause(finding: Finding, targets: string[]) {
   // A stall begins with its duration, and then says what it waits for.
   return isInGroup(finding, 'stall') && second
     ? withCause(first.replace(/\.$/, ''), second)
-    : brief ?? first;
+    : (brief ?? first);
 }

@@ -21,5 +21,5 @@ export function useQueuedDecision(
   );
   const fallback =
     queued && queued === requestedRollback(stage) ? rollback : undefined;
-  return isSuggested ? suggestion : byStage.get(stage.name) ?? fallback;
+  return isSuggested ? suggestion : (byStage.get(stage.name) ?? fallback);
 }

@@ -59,7 +59,7 @@ export function useZoom(
   const isLong =
     !isNarrow && availableWidth / requiredWidth < MIN_READABLE_SCALE;
   const fitted = isLong ? 1 : Math.min(1, availableWidth / requiredWidth);
-  const scale = isNarrow ? 1 : chosen ?? fitted;
+  const scale = isNarrow ? 1 : (chosen ?? fitted);
   const isScaled = scale !== 1;
   const fitting = Math.floor(
     (availableWidth / scale + GAP) / (MIN_COLUMN_WIDTH + GAP),

@@ -50,7 +50,7 @@ export function TargetList(props: {
             run &&
             state.freight === run.freight &&
             !hasPassed(run.deploy);
-          const phase = isUpdated ? 'updated' : state?.phase ?? 'none';
+          const phase = isUpdated ? 'updated' : (state?.phase ?? 'none');
           return (
             <li key={name} className={styles.target} title={state?.message}>
               <StatusBadge

@@ -98,11 +98,10 @@ export function stageChecks(stage: BoardStage): StageCheck[] {
     ...reported.filter(check => isHealthCheck(stage, check)),
     ...ofRun,
     ...reported.filter(check => !isHealthCheck(stage, check)),
-  ].map(
-    (check): StageCheck =>
-      check.tone === 'success' && (!isGreen || check.otherFreight)
-        ? { ...check, tone: 'neutral' }
-        : check,
+  ].map((check): StageCheck =>
+    check.tone === 'success' && (!isGreen || check.otherFreight)
+      ? { ...check, tone: 'neutral' }
+      : check,
   );
   const { lead } = cardFindings(stage);
   return lead && !checks.some(({ finding }) => finding === lead)
@@ -196,7 +195,7 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
       status,
       tone: 'success',
       hasPassed: true,
-    } as const);
+    }) as const;
   const share = deployedShare(stage, run);
   const deployed: StageCheck[] =
     share && hasPassed(run.deploy)

@@ -14,9 +14,9 @@ export function useMayRollBack(stage: BoardStage | undefined): boolean {
     !request || (isStuck && user && user.ref !== request.requestedBy);
   return Boolean(
     (permissions?.promote && mayRequest) ||
-      (permissions?.override &&
-        !request?.request &&
-        rollback &&
-        canBreakGlass(rollback)),
+    (permissions?.override &&
+      !request?.request &&
+      rollback &&
+      canBreakGlass(rollback)),
   );
 }

@@ -123,7 +123,7 @@ export function RetryButton(props: RetryButtonProps) {
         {action}
       </Button>
       {start && !props.isLazy && <Hint>{startText(start)}</Hint>}
-      {isOpen ?? (wasPressed && !isBlocked) ? (
+      {(isOpen ?? (wasPressed && !isBlocked)) ? (
         <RetryDialog
           title={title}
           action={action}

@@ -8,7 +8,10 @@ const ARGUMENT = /\{\{\s*args\.([^\s{}]+)\s*\}\}/;
 
 /** An error in another field than the one that is read, such as an argument. */
 class UntranslatableAt extends Untranslatable {
-  constructor(readonly node: SourceNode, message: string) {
+  constructor(
+    readonly node: SourceNode,
+    message: string,
+  ) {
     super(message);
   }
 }

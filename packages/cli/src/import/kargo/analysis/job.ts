@@ -72,11 +72,11 @@ export const job: Provider = (settings, context) => {
       .items()
       .flatMap(item =>
         item.get('secretRef').exists
-          ? fields.constant(item.get('secretRef', 'name')) ?? []
-          : fields.reject(
+          ? (fields.constant(item.get('secretRef', 'name')) ?? [])
+          : (fields.reject(
               item,
               'Only `secretRef` is supported. Use `env` instead.',
-            ) ?? [],
+            ) ?? []),
       ),
     serviceAccount: fields.constant(
       pod.either('serviceAccountName', 'serviceAccount'),
@@ -201,8 +201,8 @@ function envOf(container: SourceNode, context: MetricContext) {
     env.set(
       item.get('name').required().string() ?? '',
       source.exists
-        ? context.fields.attempt(source, () => valueFrom(source, context)) ??
-            concat()
+        ? (context.fields.attempt(source, () => valueFrom(source, context)) ??
+            concat())
         : expand(item.get('value'), env, context),
     );
   }
@@ -224,7 +224,9 @@ function expand(
             if (index % 2 === 0) {
               return piece;
             }
-            return piece === '$$' ? '$' : env.get(piece.slice(2, -1)) ?? piece;
+            return piece === '$$'
+              ? '$'
+              : (env.get(piece.slice(2, -1)) ?? piece);
           })
       : [part],
   );

@@ -37,7 +37,7 @@ export class Insertions {
         .split(PLACEHOLDER)
         .map((piece, index) =>
           index % 2
-            ? this.values[Number(piece)] ?? `__inserted${piece}__`
+            ? (this.values[Number(piece)] ?? `__inserted${piece}__`)
             : piece,
         ),
     );

@@ -246,7 +246,7 @@ export function operation(left: Value, operator: string, right: Value): Value {
       )}`,
     {
       level,
-      type: level <= Level.relation ? 'boolean' : left.type ?? right.type,
+      type: level <= Level.relation ? 'boolean' : (left.type ?? right.type),
     },
   );
   const decisive = operator === '||';

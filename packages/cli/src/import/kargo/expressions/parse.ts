@@ -189,7 +189,7 @@ class Parser {
   }
 
   private postfix(start: Expr): Expr {
-    for (let object = start; ; ) {
+    for (let object = start; ;) {
       const optional = this.accept('?.');
       if (this.accept('[')) {
         object = this.index(object, optional);

@@ -104,7 +104,7 @@ export function withKargoType(value: Value): Value {
   if (/^-?\d+(\.\d+)?$/.test(known)) {
     return call(known.includes('.') ? 'double' : 'int', [value], 'number');
   }
-  return /^\s*[[{]/.test(known) ? parseJson(known) ?? value : value;
+  return /^\s*[[{]/.test(known) ? (parseJson(known) ?? value) : value;
 }
 
 function parseJson(text: string): Value | undefined {

@@ -35,7 +35,7 @@ const ESCAPED_CHARACTERS = new Map([
 /** Splits an expr-lang expression into tokens. */
 export function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
-  for (let position = 0; position < source.length; ) {
+  for (let position = 0; position < source.length;) {
     const { kind, text } = tokenAt(source, position);
     position += text.length;
     if (kind !== 'space') {

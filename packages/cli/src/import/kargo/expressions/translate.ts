@@ -155,7 +155,7 @@ export function member(owner: Value, key: Value, optional = false): Value {
     );
   }
   const found = read(owner, key);
-  const inherited = isOptional ? owner.guards ?? [] : [];
+  const inherited = isOptional ? (owner.guards ?? []) : [];
   return {
     ...found,
     isOptional,
@@ -170,7 +170,7 @@ function read(owner: Value, key: Value): Value {
   }
   if (name !== undefined && key.isLiteral) {
     return owner.entries
-      ? new Map(owner.entries).get(name) ?? NULL
+      ? (new Map(owner.entries).get(name) ?? NULL)
       : { ...path(owner, name), guards: [has(owner, name)] };
   }
   const value = element(owner, key);

@@ -108,7 +108,7 @@ export class Config {
       return map(this.entries().map(([key, item]) => [key, item.data()]));
     }
     return this.isTemplate()
-      ? this.template(withKargoType) ?? UNTRANSLATED
+      ? (this.template(withKargoType) ?? UNTRANSLATED)
       : literal(this.node.value() ?? null);
   }
 
@@ -127,7 +127,7 @@ export class Config {
   isSet(): boolean {
     return this.isTemplate()
       ? this.constant() === 'true'
-      : this.node.boolean() ?? false;
+      : (this.node.boolean() ?? false);
   }
 
   /** Reads an expression without `${{ }}`, which the step evaluates itself. */

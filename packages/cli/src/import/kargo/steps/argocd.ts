@@ -90,7 +90,7 @@ function readSource(source: Config, context: StepContext) {
     context.outputOf(source.get('desiredCommitFromStep'), 'commit') ??
     source.either('desiredRevision', 'desiredCommit').text();
   const targetRevision = source.get('updateTargetRevision').isSet()
-    ? desired ?? freightRevision(source, context)
+    ? (desired ?? freightRevision(source, context))
     : undefined;
   if (targetRevision && !desired) {
     source.node.changedOnce(

@@ -160,6 +160,8 @@ export async function movePromotions(
     ]);
   }
   await deleteLines(tx, ids);
-  await tx('promotions').where(keyIn(tx, 'id', ids)).delete();
+  await tx('promotions')
+    .where(keyIn(tx, 'id', ids))
+    .delete();
   return rows.length;
 }

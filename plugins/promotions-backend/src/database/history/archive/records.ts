@@ -75,6 +75,8 @@ export async function moveRows<
     })),
   );
   const ids = rows.map(({ id }) => id);
-  await tx(table).where(keyIn(tx, 'id', ids)).delete();
+  await tx(table)
+    .where(keyIn(tx, 'id', ids))
+    .delete();
   return rows.length;
 }

@@ -152,21 +152,19 @@ function overrideMember(
   assertRequested(stage, freight);
   const at = now.toISOString();
   const plan = currentPlan(snapshot, stage, freight);
-  const requested = [...fingerprints].map(
-    ([gate, fingerprint]): Override => ({
-      id: ulid(now.getTime()),
-      stage: stage.name,
-      freight: freight.id,
-      gate,
-      fingerprint,
-      plan: plan.digest,
-      by: actor.ref,
-      reason,
-      at,
-      expiresAt,
-      ...(promotionId && { promotionId }),
-    }),
-  );
+  const requested = [...fingerprints].map(([gate, fingerprint]): Override => ({
+    id: ulid(now.getTime()),
+    stage: stage.name,
+    freight: freight.id,
+    gate,
+    fingerprint,
+    plan: plan.digest,
+    by: actor.ref,
+    reason,
+    at,
+    expiresAt,
+    ...(promotionId && { promotionId }),
+  }));
   const result = requested.map(
     fresh =>
       snapshot.overrides.find(existing => isSame(existing, fresh)) ?? fresh,

@@ -80,7 +80,7 @@ export function holdAfter(
     const isRecovery = existing
       ? permissionToLift(existing) === 'promote'
       : rollback;
-    const earlier = rollback ? undefined : existing?.cause ?? existing?.after;
+    const earlier = rollback ? undefined : (existing?.cause ?? existing?.after);
     return hold(snapshot, {
       ...key,
       by: actor.ref,

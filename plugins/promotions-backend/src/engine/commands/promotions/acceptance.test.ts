@@ -14,7 +14,7 @@ import {
   TestEngine,
   TestEngineOptions,
 } from '@promotions/testkit/engine';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Actor } from '../../callers';
 
 const CI: Actor = { ref: 'external:ci', kind: 'service' };
@@ -168,7 +168,7 @@ describeAnyDatabase('a request that joins a pending promotion', databases => {
     const seen = new Set<string>();
 
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         scenario,
         async ({ version, pending, joining, hasOverride, replaces, actor }) => {
           const freight = versions[version];

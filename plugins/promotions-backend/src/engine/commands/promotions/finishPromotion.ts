@@ -27,8 +27,7 @@ import { endedEntry, EndPhase } from './endedEntry';
 
 /** The results of a promotion's steps. */
 export interface StepsReport
-  extends Pick<Promotion, 'message' | 'cause'>,
-    Pick<Landing, 'rollout'> {
+  extends Pick<Promotion, 'message' | 'cause'>, Pick<Landing, 'rollout'> {
   /** Conditions to watch after success, while the freight is in the stage. */
   healthChecks?: ConditionWatch[];
   /** Whether the steps changed the stage. Absent if they did not. */

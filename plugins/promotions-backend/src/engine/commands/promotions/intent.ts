@@ -29,12 +29,7 @@ export type IfBlocked =
   | { kind: 'overrideDespiteDecline'; gates: string[] };
 
 type Flag =
-  | 'rollback'
-  | 'mark'
-  | 'force'
-  | 'request'
-  | 'requestOverride'
-  | 'override';
+  'rollback' | 'mark' | 'force' | 'request' | 'requestOverride' | 'override';
 
 /** A request for a promotion, with named cases in place of the API's flags. */
 export interface PromotionIntent extends Omit<CreatePromotionRequest, Flag> {

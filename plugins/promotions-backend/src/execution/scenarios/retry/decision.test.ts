@@ -87,9 +87,8 @@ describeEachDatabase('the decision on a retry', databases => {
   });
 
   it('continues through a retry that was aborted before it started', async () => {
-    const { failAt, retry, retryToEnd, freeze, engine, ran } = await setUp(
-      databases,
-    );
+    const { failAt, retry, retryToEnd, freeze, engine, ran } =
+      await setUp(databases);
     const failed = await failAt('b');
     const lift = freeze();
     const pending = await retry(failed, { request: true });
@@ -100,9 +99,8 @@ describeEachDatabase('the decision on a retry', databases => {
   });
 
   it('keeps a rollback a rollback, unless a fix has arrived', async () => {
-    const { failAt, release, retry, retryToEnd, broken } = await setUp(
-      databases,
-    );
+    const { failAt, release, retry, retryToEnd, broken } =
+      await setUp(databases);
     await release('1.0.0');
     const bad = await release('2.0.0');
     const rollback = { from: bad.freight };
@@ -127,9 +125,8 @@ describeAnyDatabase('the decision on a retry', databases => {
   });
 
   it('refuses a promotion that succeeded or has not ended', async () => {
-    const { release, retry, freeze, engine, id, freight } = await setUp(
-      databases,
-    );
+    const { release, retry, freeze, engine, id, freight } =
+      await setUp(databases);
     await expect(retry(await release('1.0.0'))).rejects.toThrow('succeeded');
     freeze();
     const pending = await engine.createPromotion(

@@ -326,9 +326,8 @@ describeAnyDatabase('the steps of a retry', databases => {
   });
 
   it('start again a day after the first failure, however often it was retried', async () => {
-    const { failAt, retryToEnd, broken, knex, engine, access } = await setUp(
-      A_B,
-    );
+    const { failAt, retryToEnd, broken, knex, engine, access } =
+      await setUp(A_B);
     const first = await failAt('b');
     await knex('promotions').update({ finished_at: Date.now() - 23 * HOUR_MS });
     broken.add('b');

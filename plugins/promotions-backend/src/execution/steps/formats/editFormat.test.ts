@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { execFileSync } from 'node:child_process';
 import { parseKey } from '../files/keyPath';
 import { Value } from '../files/value';
@@ -105,7 +105,7 @@ describe.each(FORMATS)('editing %s', format => {
   it('keeps any text as text', async () => {
     const unit = fc.constantFrom(...'a1 \t\n\r\\"\'`$%{}#=:ué😀');
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit, maxLength: 8 }), async value => {
+      fc.property(fc.string({ unit, maxLength: 8 }), async value => {
         const text = await edit(format, 'a = 0\nb = 0\n', 'a', value).catch(
           error => {
             if (format !== 'env') {

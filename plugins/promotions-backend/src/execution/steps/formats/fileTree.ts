@@ -76,7 +76,7 @@ export function toJson(
   }
   return typeof node.value === 'number'
     ? readNumber(node.value, text.slice(node.start, node.end))
-    : node.items?.map(convert) ?? node.value ?? null;
+    : (node.items?.map(convert) ?? node.value ?? null);
 }
 
 /** Formats a character as `\u00e9`. */
@@ -100,6 +100,6 @@ export function unescape(text: string): string {
   return text.replace(/\\(u[\da-fA-F]{4}|U000[\da-fA-F]{5}|[^])/g, (_, code) =>
     code.length > 1
       ? String.fromCodePoint(parseInt(code.slice(1), 16))
-      : ESCAPES[code] ?? code,
+      : (ESCAPES[code] ?? code),
   );
 }

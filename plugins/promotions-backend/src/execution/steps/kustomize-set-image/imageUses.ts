@@ -80,7 +80,7 @@ export function applyPatch(
     ? usesInManifest(patch)
     : recordsIn(patch).flatMap(({ path, value }) => usesIn(value, `${path}`));
   return patched.reduce((all, { resource, container, pointer, ...image }) => {
-    const { kind, name } = isRecord(target) ? target : resource ?? {};
+    const { kind, name } = isRecord(target) ? target : (resource ?? {});
     const replaced = all.filter(
       it =>
         it.resource !== undefined &&
@@ -116,9 +116,11 @@ export function applyEntries(
   entries: Manifest[],
   isComplete: boolean,
 ): TracedUse[] {
-  const traced = uses.map(
-    (it): TracedUse => ({ ...it, names: [...it.names], entries: [] }),
-  );
+  const traced = uses.map((it): TracedUse => ({
+    ...it,
+    names: [...it.names],
+    entries: [],
+  }));
   for (const [index, { name, newName, newTag, digest }] of entries.entries()) {
     const matches = (use: ImageUse) => use.names.at(-1) === name;
     if (!isComplete && !traced.some(matches)) {

@@ -137,7 +137,7 @@ describeAnyDatabase('wait-for-approval', databases => {
       testEngine.id,
       { freightLimit: 1 },
       {
-        stage: () => ({} as never),
+        stage: () => ({}) as never,
         createFreight: true,
         reject: true,
         refresh: true,

@@ -188,8 +188,7 @@ function selectTargets({
   stage,
   target,
 }: StepContext<Config>):
-  | Pick<Stage, 'name' | 'targets' | 'requiredTargets'>
-  | { problem: string } {
+  Pick<Stage, 'name' | 'targets' | 'requiredTargets'> | { problem: string } {
   const names = targets ?? (target ? [target.name] : undefined);
   const selected = names
     ? stage.targets.filter(({ name }) => names.includes(name))

@@ -31,7 +31,10 @@ const TEMPLATE_BLOCK = /^[\t ]*\{\{/m;
 
 /** A YAML syntax error and its offset. */
 export class YamlSyntaxError extends Error {
-  constructor(message: string, readonly offset: number) {
+  constructor(
+    message: string,
+    readonly offset: number,
+  ) {
     super(message);
   }
 
@@ -109,7 +112,7 @@ function assertUniqueKeys(document: Document) {
 /** Returns a key as written in `set`, or `<<` for a merge key. */
 export function keyText(key: unknown): string {
   const value = isScalar(key) ? key.value : key;
-  return typeof value === 'symbol' ? value.description ?? '' : String(value);
+  return typeof value === 'symbol' ? (value.description ?? '') : String(value);
 }
 
 export function isMergeKey(key: unknown): boolean {

@@ -160,7 +160,7 @@ export function readArgoCd(
         sanitizeMessage(
           phase === 'Failed'
             ? `Application ${name} ${state.description}`
-            : event.message ?? '',
+            : (event.message ?? ''),
         ) || undefined,
     },
     ...((suspects || sources || images) && { candidates: deployment }),

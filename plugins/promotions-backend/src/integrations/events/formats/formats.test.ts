@@ -1,5 +1,5 @@
 import { operations } from '@promotions/backstage-plugin-promotions-common/engine';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import {
   ALERT,
@@ -433,9 +433,9 @@ describe('an arbitrary body', () => {
 
   it.each(EVENT_FORMATS)(
     'is parsed or rejected as %s, without unexpected errors',
-    format => {
+    async format => {
       const mappings = [{ name: '*-*', entityRef: 'a:$1', stage: '$2' }];
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.oneof(
             fc.jsonValue(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createHmac } from 'node:crypto';
 import request from 'supertest';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
@@ -348,7 +348,7 @@ describeAnyDatabase('a deployment event', databases => {
       fc.uint8Array({ maxLength: 200 }).map(bytes => Buffer.from(bytes)),
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         body,
         fc.constantFrom('cluster', 'flux', 'argocd'),
         // Avoid JSON, which the test client would serialize again.

@@ -183,7 +183,7 @@ export async function listInbox(
   const pipelines = new OpenPipelines(sources);
   const items: InboxItem[] = [];
   let { cursor } = query;
-  for (let seen = 0; ; ) {
+  for (let seen = 0; ;) {
     const page: Page<WaitInStage> = await pageOfVisible({
       limit: query.limit - items.length,
       cursor,

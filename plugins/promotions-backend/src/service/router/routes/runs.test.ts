@@ -131,9 +131,8 @@ describeSqlite('run routes', databases => {
   });
 
   it("return a run with its tasks and the caller's available actions", async () => {
-    const { get, id, runId, task, state, finishTask } = await withRun(
-      databases,
-    );
+    const { get, id, runId, task, state, finishTask } =
+      await withRun(databases);
     state.policy = benOnlyReads;
     const smoke = await task();
 
@@ -240,9 +239,8 @@ describeSqlite('run routes', databases => {
   });
 
   it('use the recorded stage if the document no longer has it', async () => {
-    const { get, post, runId, id, store, state, knex } = await withRun(
-      databases,
-    );
+    const { get, post, runId, id, store, state, knex } =
+      await withRun(databases);
     const row = await knex('pipelines').where({ id }).first();
     const document = JSON.parse(row.document);
     document.stages = document.stages.slice(1);
@@ -277,9 +275,8 @@ describeSqlite('run routes', databases => {
 
 describeSqlite('log routes', databases => {
   it('return pages and resume from a cursor', async () => {
-    const { get, promotionId, task, write, finishTask } = await withRun(
-      databases,
-    );
+    const { get, promotionId, task, write, finishTask } =
+      await withRun(databases);
     const work: WorkRef = { kind: 'task', id: (await task()).id };
     const path = `/tasks/${work.id}/log`;
     expect((await get(path)).body).toEqual({ items: [], ended: false });

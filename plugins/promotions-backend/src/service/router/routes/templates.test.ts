@@ -154,9 +154,9 @@ spec:
       .expect(201);
 
     const boards = await Promise.all(
-      (
-        await pipelines()
-      ).map(({ id }) => api.call('get', `/pipelines/${id}/board`)),
+      (await pipelines()).map(({ id }) =>
+        api.call('get', `/pipelines/${id}/board`),
+      ),
     );
 
     expect(boards.map(({ body }) => body.stages[0].environment?.name)).toEqual([

@@ -94,7 +94,7 @@ describeSqlite('objections', databases => {
         freight: subject,
       });
       expect(
-        ok ? body.decision.warnings?.[0].kind ?? 'no warning' : 'refused',
+        ok ? (body.decision.warnings?.[0].kind ?? 'no warning') : 'refused',
       ).toBe(forUser);
       // The requester has seen the warning.
       expect((await world.stage()).promotion?.abortRequestedBy).toBeUndefined();

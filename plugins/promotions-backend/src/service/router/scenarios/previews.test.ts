@@ -2,7 +2,7 @@ import { isPermission } from '@backstage/plugin-permission-common';
 import { promotionCreatePermission } from '@promotions/backstage-plugin-promotions-common';
 import { ADA, ALLOW, BEN, DENY } from '@promotions/testkit/api';
 import { describeSqlite } from '@promotions/testkit/databases';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ADMIN, EVE, requestWorld } from '../__testUtils__/requestWorld';
 
 type World = Awaited<ReturnType<typeof requestWorld>>;
@@ -88,7 +88,7 @@ describeSqlite('a dry run', databases => {
     const happening = fc.constantFrom(...Object.keys(HAPPENINGS));
     const step = fc.tuple(happening, happening, submission, user);
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(step, { minLength: 10, maxLength: 10 }),
         async steps => {
           const world = await requestWorld(await databases.create());
@@ -116,7 +116,7 @@ describeSqlite('a dry run', databases => {
     const step = fc.tuple(happening, submission, user);
     const steps = fc.array(step, { minLength: 3, maxLength: 3 });
     await fc.assert(
-      fc.asyncProperty(steps, fc.nat(2), async (all, first) => {
+      fc.property(steps, fc.nat(2), async (all, first) => {
         const world = await requestWorld(await databases.create());
         const { api, post, stage, settle, promote } = world;
         const windows = [{ to: '2099-01-01T00:00:00Z' }];

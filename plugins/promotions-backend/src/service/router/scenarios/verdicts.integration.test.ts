@@ -135,7 +135,7 @@ describeSqlite('the board, the API, policies and agents', databases => {
         items.map(each => [each.phase, each.requestedBy, each.freight]),
       ).toEqual(promotes ? [['Running', 'policy:ours', [freight]]] : []);
       expect(autoPromotion.reason).toBe(
-        promotes ? 'inFlight' : situation.skipped ?? 'none',
+        promotes ? 'inFlight' : (situation.skipped ?? 'none'),
       );
       expect(normalize(items[0]?.decision ?? decided)).toEqual(
         promotes ? recorded : expected,

@@ -24,8 +24,7 @@ export interface Checks {
 }
 
 export interface StepCheckContext
-  extends Omit<StepScopeOptions, 'origins'>,
-    Checks {
+  extends Omit<StepScopeOptions, 'origins'>, Checks {
   /** Variables whose values are already known. */
   known: Record<string, unknown>;
   /** Where the steps run. For a bundle, only known where it is used. */
@@ -72,7 +71,7 @@ export function declaredSteps(steps: Cursor[]): StepCursor[] {
 /** Returns the explicit or default id of each step. */
 export function idsOf(steps: readonly StepCursor[]): string[] {
   return steps.map(({ step }, index) =>
-    step.get('id').exists ? step.get('id').text ?? '' : defaultStepId(index),
+    step.get('id').exists ? (step.get('id').text ?? '') : defaultStepId(index),
   );
 }
 
