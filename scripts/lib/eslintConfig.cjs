@@ -11,7 +11,7 @@ const LITERAL_SPREAD = {
   message: 'Do not spread a literal. List its members directly.',
 };
 
-const IGNORED_PROPERTY = {
+const UNAWAITED_ASSERT = {
   selector:
     'ExpressionStatement > CallExpression[callee.object.name="fc"][callee.property.name="assert"]',
   message:
@@ -58,7 +58,7 @@ function withProjectRules(config) {
         'no-restricted-syntax': [
           ...restricted,
           LITERAL_SPREAD,
-          IGNORED_PROPERTY,
+          UNAWAITED_ASSERT,
         ],
       },
     }),

@@ -36,6 +36,14 @@ describe('the paths of a grant', () => {
     expect(refusal === undefined).toBe(isAllowed);
   });
 
+  it('do not cover a longer name of a folder that they exclude', async () => {
+    const grants = [grant('shared', { paths: ['apps/!(prod)*'] })];
+    const refusal = (path: string) => refusalOf(grants, { paths: [path] });
+
+    expect(await refusal('apps/dev/a.yaml')).toBeUndefined();
+    expect(await refusal('apps/production/a.yaml')).toBeDefined();
+  });
+
   it('name the first other file, the limit and the fix', async () => {
     const change = { paths: ['clusters/eu/podinfo.yaml', 'README.md'] };
 

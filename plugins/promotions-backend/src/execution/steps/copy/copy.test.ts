@@ -97,6 +97,7 @@ describe('copy', () => {
   it.each([
     ['*.log\n!keep.log\n# comment\nout/\nlink'],
     [['*.log', '!keep.log', 'out/', 'link']],
+    ['*.log\t\n!keep.log\nout/\nlink'],
   ])('skips the files that match %j', async ignore => {
     const files = ['a.yaml', 'b/c.log', 'b/keep.log'];
     files.forEach(file => work.write(file, ''));
