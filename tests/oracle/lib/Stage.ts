@@ -98,6 +98,9 @@ export class Stage {
       isNeighborReady: live.every(
         it => own.includes(it) || findReadyCondition(it),
       ),
+      isPastDeadline: status?.conditions?.some(
+        it => it.reason === 'ProgressDeadlineExceeded',
+      ),
       canary: status?.abort ? 'aborted' : (isPaused && 'paused') || undefined,
     };
   }
@@ -107,11 +110,6 @@ export class Stage {
     if (!isNeighborReady || pods.some(it => !it.isReady)) {
       this.past.unready.add(inTemplate);
     }
-  }
-
-  async hasExceededDeadline(): Promise<boolean> {
-    const { conditions = [] } = (await this.#getWorkload()).status ?? {};
-    return conditions.some(it => it.reason === 'ProgressDeadlineExceeded');
   }
 
   refresh(): Promise<void> {

@@ -49,8 +49,9 @@ export const EVENTS = {
     isPossible: ({ truth }) => truth.replicas > 0,
     async play(context) {
       const version = await release(context, { crashes: true });
-      await waitFor(`the deadline of ${version}`, () =>
-        context.service.dev.hasExceededDeadline(),
+      await waitFor(
+        `the deadline of ${version}`,
+        async () => (await context.service.dev.read()).isPastDeadline,
       );
       context.service.dev.past.missedDeadline.add(version);
       return version;

@@ -54,6 +54,7 @@ function check({ truth, view, rolledBack = [], metrics, ...others }: Case) {
 }
 
 const failing = { pods: [ready(OLD), crashing(NEW)] };
+const stuck = { ...failing, isPastDeadline: true };
 const mixed = { pods: [ready(OLD), ready(NEW)] };
 const unsynced = { inGit: '1.2.0' };
 const green = toned('success');
@@ -64,7 +65,7 @@ it.each<[string, Case]>([
   [
     'the predecessor of a crashing version',
     {
-      truth: failing,
+      truth: stuck,
       past: overdue,
       view: { headline: [OLD], ...toned('danger') },
     },
@@ -72,6 +73,10 @@ it.each<[string, Case]>([
   [
     'a crashing headline, without access to the pods',
     { truth: failing, canSeePods: false },
+  ],
+  [
+    'no warning before the next deadline of a version that has returned',
+    { truth: failing, past: overdue, canSeePods: false },
   ],
   [
     'a canary that names both versions',
@@ -119,7 +124,7 @@ it.each<[string, Case]>([
   ['calm: history has a rollback that nobody made', { rolledBack: [OLD] }],
   [
     'warned: board has no warning after a missed deadline',
-    { truth: failing, past: overdue, canSeePods: false },
+    { truth: stuck, past: overdue, canSeePods: false },
   ],
 ])('reports "%s"', (violation, item) => {
   expect(check(item)).toEqual([violation]);

@@ -94,6 +94,7 @@ function* checkCalm({ truth, past, claims, isExternal }: Observation) {
 function* checkWarned({ truth, past, claims }: Observation) {
   const { pods, inTemplate } = truth;
   const isStuck =
+    truth.isPastDeadline &&
     past.missedDeadline.has(inTemplate) &&
     pods.some(it => it.version === inTemplate && !it.isReady);
   const board = claims.views.filter(it => it.surface === 'board');

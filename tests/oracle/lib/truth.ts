@@ -9,6 +9,8 @@ export interface Truth {
   /** The workload's pods, sorted. Terminating pods are omitted. */
   pods: Array<{ version: string; isReady: boolean }>;
   isNeighborReady: boolean;
+  /** Whether the workload reports that its rollout has missed the deadline. */
+  isPastDeadline?: boolean;
   /** Set while a Rollout is in one of these states. */
   canary?: 'paused' | 'aborted';
 }
@@ -68,6 +70,7 @@ export function describeTruth(truth: Truth): string {
     `template ${truth.inTemplate}`,
     `pods [${pods.join(', ')}]`,
     ...(truth.isNeighborReady ? [] : ['neighbor not ready']),
+    ...(truth.isPastDeadline ? ['past its deadline'] : []),
     ...(truth.canary ? [`canary ${truth.canary}`] : []),
   ].join(', ');
 }
