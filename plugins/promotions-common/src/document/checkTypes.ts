@@ -1,5 +1,4 @@
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
+import { hashText } from '../lib/hashText';
 
 const MAX_TYPE_NAME_LENGTH = 48;
 const TYPE_PREFIXES = {
@@ -24,7 +23,7 @@ export function controllerCheckType(
 ): string {
   // Objects in different clusters often have the same name.
   const path = [cluster, namespace, kind, name].filter(Boolean).join('/');
-  const id = bytesToHex(sha256(new TextEncoder().encode(path))).slice(0, 6);
+  const id = hashText(path).slice(0, 6);
   return [TYPE_PREFIXES[uses], name.slice(0, MAX_TYPE_NAME_LENGTH), id].join(
     '.',
   );

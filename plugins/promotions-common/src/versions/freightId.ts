@@ -1,5 +1,4 @@
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
+import { hashText } from '../lib/hashText';
 import { Artifact } from '../model';
 
 /**
@@ -19,7 +18,7 @@ export function freightId(
 ): string {
   const versions = [...new Set(artifacts.map(canonicalForm))].sort();
   const form = JSON.stringify([origin, versions]);
-  return bytesToHex(sha256(new TextEncoder().encode(form)));
+  return hashText(form);
 }
 
 /** JSON keeps the fields unambiguous. Absent fields are null. */

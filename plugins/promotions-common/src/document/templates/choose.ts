@@ -1,10 +1,10 @@
 import { FilterPredicate } from '@backstage/filter-predicates';
-import { sha256 } from '@noble/hashes/sha2.js';
 import {
   DocumentError,
   TemplateAssignment,
   TemplateRollout,
 } from '../../model';
+import { hashText } from '../../lib/hashText';
 import { unknownNameMessage } from '../../lib/suggest';
 import {
   PIPELINE_REF_ANNOTATION,
@@ -123,8 +123,6 @@ function matches(predicate: unknown, entity: Record<string, unknown>): boolean {
  * raising the share never drops an entity.
  */
 function rankOf(template: string, entity: Record<string, unknown>): number {
-  const [a, b, c] = sha256(
-    new TextEncoder().encode(`${template} ${refOf(entity)}`),
-  );
-  return ((a * 2 ** 16 + b * 2 ** 8 + c) / 2 ** 24) * 100;
+  const prefix = hashText(`${template} ${refOf(entity)}`).slice(0, 6);
+  return (parseInt(prefix, 16) / 2 ** 24) * 100;
 }

@@ -1,6 +1,5 @@
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
 import { Freeze, Gate } from '../../model';
+import { hashText } from '../../lib/hashText';
 import { isRecord } from '../../lib/isRecord';
 
 /** Cached because checks need it in every decision. Gates are immutable. */
@@ -42,7 +41,7 @@ export function freezeFingerprint(
 
 /** Returns the SHA-256, in hex, of the value's canonical JSON. */
 export function fingerprint(value: unknown): string {
-  return bytesToHex(sha256(new TextEncoder().encode(canonicalJson(value))));
+  return hashText(canonicalJson(value));
 }
 
 /** Returns JSON in which the order of keys does not depend on the source. */
