@@ -264,7 +264,7 @@ function situationsOf(
         state: 'Progressing',
         deploy: 'Progressing',
         verification: 'Pending',
-        message: '0 of 1 targets ready (1 required).',
+        message: '0 of 1 target ready (1 required).',
       }),
       conditions: [
         ...unhealthy,
@@ -280,7 +280,7 @@ function situationsOf(
         state: 'Progressing',
         deploy: 'Progressing',
         verification: 'Pending',
-        message: '0 of 1 targets ready (1 required).',
+        message: '0 of 1 target ready (1 required).',
       }),
       ...target({ phase: 'Started', running: good }),
     },

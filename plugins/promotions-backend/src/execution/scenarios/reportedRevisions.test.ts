@@ -71,7 +71,7 @@ describeAnyDatabase('revisions that a promotion reports', databases => {
     const run = await promoted({}, [
       { uses: 'wait-for-deployment', id: 'wait' },
     ]);
-    await run.setup.waitForMessage(run.promotion, /0 of 1 targets? ready/);
+    await run.setup.waitForMessage(run.promotion, /0 of 1 target ready/);
     await run.setup.reportDeployment('eu', COMMIT, 'Succeeded');
     expect(await run.setup.waitForEnd(run.promotion)).toMatchObject({
       phase: 'Succeeded',

@@ -151,7 +151,8 @@ export function evaluateTargets(options: {
   ).sort((a, b) => a.receivedAt.localeCompare(b.receivedAt));
   const failed = reported.filter(target => target.phase === 'Failed');
   const required = stage.requiredTargets;
-  const count = `${succeeded.length} of ${stage.targets.length} targets`;
+  const total = stage.targets.length;
+  const count = `${succeeded.length} of ${total} target${total === 1 ? '' : 's'}`;
   if (succeeded.length >= required) {
     return {
       state: 'Succeeded',
@@ -171,7 +172,7 @@ export function evaluateTargets(options: {
           c.freight === freight,
       ),
   );
-  const possible = stage.targets.length - failed.length - declined.length;
+  const possible = total - failed.length - declined.length;
   if (failed.length > 0 && possible < required) {
     const why = failed
       .map(({ target, message }) => `${target}${parenthetical(message)}`)

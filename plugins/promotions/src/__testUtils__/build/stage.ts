@@ -21,7 +21,7 @@ export function makeRun(
     verification: 'Succeeded',
     promotionTasks: 'Succeeded',
     round: 1,
-    message: 'Deployed to 1 of 1 targets.',
+    message: 'Deployed to 1 of 1 target.',
     startedAt: ago(20),
     ...changes,
   };
