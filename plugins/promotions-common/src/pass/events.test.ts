@@ -385,6 +385,29 @@ describe('a stage with two origins', () => {
     ]);
   });
 
+  it('applies a late health check to both if they have one revision', () => {
+    const finished = { announcesChanges: true, unchecked: 'No check.' };
+    const passed = { announcesChanges: true, checked: true };
+    const { current } = start();
+    const { snapshot } = pass({
+      ...start(),
+      freight: [
+        someFreight('a1', version('7')),
+        someFreight('d1', { origin: 'db', ...version('7') }),
+      ],
+      current: current.map(it => ({ ...it, promotionId: 'p1' })),
+      events: events(
+        ['eu', '7', { at: minutesAgo(3), phase: 'Started' }],
+        ['eu', '7', { at: minutesAgo(1), diagnosis: finished }],
+        ['eu', '7', { at: minutesAgo(2), diagnosis: passed }],
+      ),
+    });
+    expect(snapshot.targets[0].reports?.map(it => it.diagnosis)).toEqual([
+      passed,
+      passed,
+    ]);
+  });
+
   it('orders reports per origin', () => {
     const { snapshot } = pass({
       ...start(),

@@ -30,8 +30,12 @@ const unready = (name: string) =>
 const [OLD, NEW] = ['a', 'b'].map(digit => digit.repeat(40));
 
 describeSqlite('a release that Flux reports with events', databases => {
-  /** Releases the first version, and ends the steps of the second. */
-  async function setUp(first: string, second: string, autoRollback = true) {
+  /** Releases the first version, if any, and ends the steps of the second. */
+  async function setUp(
+    first: string | undefined,
+    second: string,
+    autoRollback = true,
+  ) {
     const setup = await createTestEngine(databases, {
       pipeline: singleStagePipeline({
         stage: {
@@ -52,7 +56,9 @@ describeSqlite('a release that Flux reports with events', databases => {
         .freight.id;
     };
     const actions = releaseActions({ ...setup, freight });
-    await actions.release(first, 'dev');
+    if (first) {
+      await actions.release(first, 'dev');
+    }
     await actions.request(second, 'dev');
     await setup.finish('dev');
     const send =
@@ -132,33 +138,50 @@ describeSqlite('a release that Flux reports with events', databases => {
     expect((await kinds())[0]).toBe('deployFailed');
   });
 
-  // Each event has its message, and the seconds by which it is delayed.
-  it.each<[string, boolean, Array<[string, number?]>]>([
-    ['a slow run without a check', false, [[CHANGED], [SLOW]]],
-    ['a run whose start arrives late', false, [[SLOW], [CHANGED, 11]]],
-    ['a quick run with a check', true, [[CHANGED], [PASSED], [QUICK]]],
-    ['a check that arrives late', true, [[CHANGED], [QUICK], [PASSED, 1.5]]],
-    ['a check that is added later', true, [[CHANGED], [SLOW], [PASSED]]],
-  ])('after %s has checked workloads: %s', async (_, isChecked, events) => {
-    const { kustomize, kinds } = await setUp(OLD, NEW);
-    const send = (message: string, delay?: number) => {
+  /** Sends the events of a run. Each has its message, and the seconds by which it is delayed. */
+  async function sendRun(
+    { kustomize }: Awaited<ReturnType<typeof setUp>>,
+    events: Array<[string, number?]>,
+  ) {
+    for (const [message, delay] of events) {
       const isEnd = [SLOW, QUICK].includes(message);
       const reason = isEnd ? 'ReconciliationSucceeded' : 'Progressing';
-      return kustomize(reason, message, {}, delay);
-    };
-    const expected = isChecked
-      ? ['verified']
-      : ['verified', 'workloadsUnchecked'];
-    for (const [message, delay] of events) {
-      await send(message, delay);
+      await kustomize(reason, message, {}, delay);
     }
-    expect(await kinds()).toEqual(expected);
+  }
 
-    // Flux reports no check at an interval, or when it corrects drift.
-    for (const message of [QUICK, CHANGED, SLOW]) {
-      await send(message);
-    }
-    expect(await kinds()).toEqual(expected);
+  describe.each([
+    ['a later release', OLD],
+    ['the first release', undefined],
+  ])('as %s', (_release, first) => {
+    it.each<[string, boolean, Array<[string, number?]>]>([
+      ['a slow run without a check', false, [[CHANGED], [SLOW]]],
+      ['a run whose start arrives late', false, [[SLOW], [CHANGED, 11]]],
+      ['a late start in the same second', false, [[QUICK], [CHANGED, 1]]],
+      ['a quick run with a check', true, [[CHANGED], [PASSED], [QUICK]]],
+      ['a check that arrives late', true, [[CHANGED], [QUICK], [PASSED, 1.5]]],
+      ['a check that is added later', true, [[CHANGED], [SLOW], [PASSED]]],
+      ['a late check and start', true, [[SLOW], [PASSED, 2], [CHANGED, 12]]],
+      ['a late start and check', true, [[SLOW], [CHANGED, 11], [PASSED, 3]]],
+      ['a start after its check', true, [[PASSED], [SLOW], [CHANGED, 12]]],
+    ])('after %s has checked workloads: %s', async (_, isChecked, events) => {
+      const release = await setUp(first, NEW);
+      const expected = isChecked
+        ? ['verified']
+        : ['verified', 'workloadsUnchecked'];
+      await sendRun(release, events);
+      expect(await release.kinds()).toEqual(expected);
+
+      // Flux reports no check at an interval, or when it corrects drift.
+      await sendRun(release, [[QUICK], [CHANGED], [SLOW]]);
+      expect(await release.kinds()).toEqual(expected);
+    });
+  });
+
+  it('expects no check from a correction of drift whose start arrives late', async () => {
+    const release = await setUp(undefined, NEW);
+    await sendRun(release, [[QUICK], [QUICK], [CHANGED, 1]]);
+    expect(await release.kinds()).toEqual(['verified']);
   });
 
   it('waits for a change if the version is a variable', async () => {

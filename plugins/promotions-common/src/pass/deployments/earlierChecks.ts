@@ -21,8 +21,10 @@ export function withEarlierChecks<T extends Report>(
   const { checked, unchecked } = (earlier ?? before)?.diagnosis ?? {};
   const known = checked ? { checked } : unchecked && { unchecked };
   if (!report.diagnosis?.announcesChanges) {
-    return known && report.phase !== 'Succeeded'
-      ? { ...report, diagnosis: { ...report.diagnosis, ...known } }
+    // The `unchecked` of a start is only for `withLateEvent`.
+    const { unchecked: _, ...own } = report.diagnosis ?? {};
+    return report.phase !== 'Succeeded' && (report.diagnosis || known)
+      ? { ...report, diagnosis: { ...own, ...known } }
       : report;
   }
   const running = before && findApplied(before).freight;
@@ -31,9 +33,7 @@ export function withEarlierChecks<T extends Report>(
     !earlier?.unhealthySince &&
     running !== freight;
   const hasStarted = earlier && !earlier.diagnosis?.announcesChanges;
-  const isVariable = desiredStatesOf(snapshot, report.stage)
-    .flatMap(({ fields }) => fields)
-    .some(({ key = [] }) => /\bspec\.(postBuild|images)\./.test(key.join('.')));
+  const isVariable = isVersionVariable(snapshot, report.stage);
   // Flux reports a passed check only for a run that changes resources at a new
   // revision, or after a failed check. Any other run, such as one for a changed
   // variable, is silent with or without `wait`, so the last result stays. The
@@ -55,20 +55,50 @@ export function withEarlierChecks<T extends Report>(
     : { ...report, diagnosis };
 }
 
-/** Applies a passed health check that arrives after the success which followed it. */
-export function withLateCheck(
+function isVersionVariable(snapshot: PipelineSnapshot, stage: string) {
+  return desiredStatesOf(snapshot, stage)
+    .flatMap(({ fields }) => fields)
+    .some(({ key = [] }) => /\bspec\.(postBuild|images)\./.test(key.join('.')));
+}
+
+/**
+ * Corrects a stored success with an event of the same run that arrives after it.
+ * A passed health check marks the workloads as checked. The start of the run that
+ * brought the version shows that a check was due, so it adds the warning.
+ */
+export function withLateEvent(
+  snapshot: PipelineSnapshot,
   target: TargetState | undefined,
-  { revision, diagnosis }: Pick<TargetState, 'revision' | 'diagnosis'>,
+  event: Report & Pick<TargetState, 'revision' | 'at'>,
 ): TargetState | undefined {
-  const isCorrected = (report: TargetReport) =>
+  const isCorrectable = (report: TargetReport) =>
     report.phase === 'Succeeded' &&
-    report.revision === revision &&
-    report.diagnosis?.unchecked;
-  if (!target || !diagnosis?.checked || !isCorrected(target)) {
+    report.revision === event.revision &&
+    report.diagnosis?.announcesChanges &&
+    !report.diagnosis.checked;
+  if (!target || !isCorrectable(target)) {
     return undefined;
   }
+  const { checked, unchecked } = event.diagnosis ?? {};
+  // A start after the version's arrival corrects drift, for which Flux reports no check.
+  const arrival = target.changes?.filter(it => !it.sameVersion).at(-1);
+  const isCheckMissing =
+    event.phase === 'Started' &&
+    unchecked &&
+    !target.diagnosis?.unchecked &&
+    target.freight !== undefined &&
+    arrival?.at !== undefined &&
+    event.at <= arrival.at &&
+    !isVersionVariable(snapshot, event.stage);
+  if (!checked && !isCheckMissing) {
+    return undefined;
+  }
+  const diagnosis = {
+    announcesChanges: true,
+    ...(checked ? { checked } : { unchecked }),
+  };
   const reports = target.reports?.map(it =>
-    isCorrected(it) ? { ...it, diagnosis } : it,
+    isCorrectable(it) ? { ...it, diagnosis } : it,
   );
   return { ...target, diagnosis, ...(reports && { reports }) };
 }

@@ -13,7 +13,7 @@ import {
   TargetState,
 } from '../../model';
 import { formatList } from '../../lib/sentences';
-import { withEarlierChecks, withLateCheck } from './earlierChecks';
+import { withEarlierChecks, withLateEvent } from './earlierChecks';
 import { freightOfUnknown } from './sightings';
 import {
   isPromotedTo,
@@ -78,6 +78,11 @@ export function resolveReport(
     resolved,
     creates,
   });
+  if (!result.target) {
+    const target = withLateEvent(snapshot, previous, raw);
+    const message = `${result.message} The event arrived after the end of its run.`;
+    return target ? { ...result, target, message } : result;
+  }
   const freight =
     resolved.kind === 'freight'
       ? [resolved.freight, ...resolved.also].map(({ id }) => id)
@@ -90,7 +95,7 @@ export function resolveReport(
       (previous.firstSighting &&
         (previous.revision === raw.revision ||
           freight.some(id => reportAbout(previous, id)))));
-  const target = result.target && {
+  const target = {
     ...result.target,
     ...(changes.length > 0 && { changes }),
     ...(firstSighting && { firstSighting }),
@@ -127,7 +132,7 @@ function applyReport(
         drift,
         ...(value && { value }),
       }),
-    }) ?? withLateCheck(before, raw);
+    });
   if (resolved.kind === 'freight') {
     const { freight, also } = resolved;
     const hasDrifted = ({ id }: FreightWithStatus) =>

@@ -115,7 +115,7 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
       (phase === 'Failed' || reason === 'RollbackSucceeded') &&
       involvedObject.kind === 'HelmRelease' &&
       fluxCommand('reset', { ...involvedObject, kind: 'HelmRelease' }),
-    unchecked: phase === 'Succeeded' && describeUnchecked(event),
+    unchecked: describeUnchecked(event, phase),
     chartOnly:
       involvedObject.kind === 'HelmRelease' && key === 'revision' && CHART_ONLY,
   });
@@ -145,13 +145,14 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
   };
 }
 
-function describeUnchecked({
-  involvedObject: { kind, name },
-  message,
-}: z.output<typeof fluxEvent>) {
+/** A Kustomization's start has the warning too, because it can arrive after the end of its run. */
+function describeUnchecked(
+  { involvedObject: { kind, name }, message }: z.output<typeof fluxEvent>,
+  phase: DeploymentEvent['phase'],
+) {
   return kind === 'HelmRelease'
-    ? HELM_CHECKS_ONCE
-    : message.startsWith(RUN_FINISHED) &&
+    ? phase === 'Succeeded' && HELM_CHECKS_ONCE
+    : (phase === 'Started' || message.startsWith(RUN_FINISHED)) &&
         `Flux reported no health check for this version. Check that Kustomization ${name} has "wait: true".`;
 }
 
