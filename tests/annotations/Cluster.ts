@@ -108,6 +108,11 @@ export class Cluster {
       ]);
   }
 
+  /** Lets every pod of an existing namespace become ready, whatever its image. */
+  preventCrashes(namespace: string) {
+    this.#pods.setRule(namespace, () => undefined);
+  }
+
   /** Installs or upgrades a release with the real Helm. */
   async helm(namespace: string, release: string, objects: object[]) {
     await this.#createNamespace(namespace);

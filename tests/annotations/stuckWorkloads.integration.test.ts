@@ -55,9 +55,11 @@ beforeAll(async () => {
         jobTemplate: { spec: { template: { spec } } },
       },
     });
+  // With Kubernetes' default deadline, only the revert can fail their release.
   for (const region of ['eu', 'us']) {
-    await create('regions', 'web', {}, `regions-prod-${region}`);
+    await create('regions', 'web', { spec: {} }, `regions-prod-${region}`);
   }
+  cluster.preventCrashes('regions-prod-eu');
   const names = ['regions', 'canary', 'refused', 'paused', 'db', 'report'];
   portal = await startPortal({
     kubernetes: { clusters: ['test'] },
@@ -135,7 +137,14 @@ it('advises deleting the pod that blocks the revert of a StatefulSet', async () 
 it('fails a release that is undone in the one region where it crashed', async () => {
   await cluster.setImage('regions-prod-us', 'web', 'regions:1.1.13');
   await cluster.setImage('regions-prod-eu', 'web', 'regions:1.1.13');
-  await awaitFinding('regions', 'CrashLoopBackOff');
+  await until(async () =>
+    (await readStage('regions')).run?.recovery?.targets?.includes(
+      'regions-prod-us',
+    ),
+  );
+  await until(async () =>
+    (await readStage('regions')).run?.message.startsWith('1 of 2 targets'),
+  );
 
   await cluster.setImage('regions-prod-us', 'web', 'regions:1.0.0');
 
