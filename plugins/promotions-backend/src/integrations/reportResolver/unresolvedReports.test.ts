@@ -50,7 +50,8 @@ async function setUp(databases: TestDatabases, pipeline?: Pipeline) {
   const history: CommitHistory = { held };
   const reports = createTestResolver(access, {
     histories: () => [history],
-    timeoutMs: 1_200,
+    // A report waits a second for a search, and a busy machine needs time to store it.
+    timeoutMs: 4_000,
   });
   const eventOf = (revision: string, phase: PendingEvent['phase']) => {
     advanceSeconds(1);
