@@ -221,7 +221,11 @@ function compareValues(then: Schema, now: Schema, path: string): string[] {
   ];
 }
 
-/** A pattern that only adds surrounding whitespace or upper case is compatible. */
+/**
+ * A pattern that only adds surrounding whitespace or upper case is compatible,
+ * such as `^[hH][tT][tT][pP]` for `^http`. Inside a negation, upper case would
+ * reject more, so a pattern with one must not change its case.
+ */
 function comparePatterns(
   then: string | undefined,
   now: string,
@@ -232,7 +236,9 @@ function comparePatterns(
   const lowerCase = now.replace(/\[([a-z])([A-Z])\]/g, (pair, lower, upper) =>
     lower === upper.toLowerCase() ? lower : pair,
   );
-  return then !== undefined && [now, lowerCase].map(inner).includes(inner(then))
+  const hasNegation = /\[\^|\(\?<?!/.test(now);
+  const forms = hasNegation ? [now] : [now, lowerCase];
+  return then !== undefined && forms.map(inner).includes(inner(then))
     ? []
     : [`${path} must match ${now}`];
 }

@@ -93,6 +93,12 @@ describe('an input schema that now has', () => {
       [],
     ],
     [
+      'upper case in a negation',
+      object({ a: { ...text, pattern: '^(?!a)' } }),
+      object({ a: { ...text, pattern: '^(?![aA])' } }),
+      ['a must match ^(?![aA])'],
+    ],
+    [
       'surrounding whitespace in its pattern',
       object({ a: { ...text, pattern: '^a$' } }),
       object({ a: { ...text, pattern: '^\\s*(?:a)\\s*$' } }),
