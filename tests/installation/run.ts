@@ -16,7 +16,11 @@ import path from 'node:path';
 import { importScript } from '../e2e/Demo';
 import { AppKind, APPS } from './apps';
 import { promoteInContainer } from './container/promoteInContainer';
-import { expectSharedCopies, listHostVersions } from './copies';
+import {
+  expectAcceptedPeers,
+  expectSharedCopies,
+  listHostVersions,
+} from './copies';
 import { GettingStarted } from './GettingStarted';
 import { GitSource } from './GitSource';
 import { blocksOf } from './manual';
@@ -98,6 +102,7 @@ async function testApp(kind: AppKind, source: PackageSource) {
       await app.shell('yarn dedupe');
     }
     expectSharedCopies(app);
+    expectAcceptedPeers(app);
     if (kind.oldFrontend) {
       addToOldFrontend(app);
     }
