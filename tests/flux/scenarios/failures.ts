@@ -3,6 +3,20 @@ import { GRACE_SECONDS, Scenario } from '../lib/Scenario';
 import { expectFor, waitFor } from '../lib/waitFor';
 import { promoteCrashing } from './rollbacks';
 
+/**
+ * Promotes a 1.2.0 that does not become ready, and waits until Helm gives up.
+ * It does not wait for the new pod, which can be gone before a poll sees it:
+ * `CancelHealthCheckOnNewRevision` lets any reconciliation end the upgrade early.
+ */
+async function promoteUntilStalled(shop: Shop): Promise<string> {
+  const { site } = shop;
+  site.setUnready('1.2.0');
+  const id = await shop.promote('1.2.0');
+  await waitFor(async () => expect(await site.readVersion()).toBe('1.2.0'));
+  await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
+  return id;
+}
+
 export const failureScenarios: Scenario[] = [
   {
     title:
@@ -51,8 +65,7 @@ export const failureScenarios: Scenario[] = [
     async run(shop) {
       const { site } = shop;
       await shop.release('1.1.0');
-      const id = await promoteCrashing(shop);
-      await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
+      const id = await promoteUntilStalled(shop);
       site.setUnready();
       await shop.expectUndecided('1.2.0');
       await site.expectState({ git: '1.2.0', pods: ['1.1.0'] });
@@ -72,8 +85,7 @@ export const failureScenarios: Scenario[] = [
     async run(shop) {
       const { site } = shop;
       await shop.release('1.1.0');
-      await promoteCrashing(shop);
-      await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
+      await promoteUntilStalled(shop);
       await site.expectState({ git: '1.2.0', pods: ['1.1.0'] });
 
       const { actions } = await shop.waitForFinding(/Helm restored/);
@@ -95,8 +107,7 @@ export const failureScenarios: Scenario[] = [
     async run(shop) {
       const { site } = shop;
       await shop.release('1.1.0');
-      await promoteCrashing(shop);
-      await site.flux.waitForCondition(site.layout.deployer, 'Stalled');
+      await promoteUntilStalled(shop);
 
       // Promotions can see Helm's rollback before it sees that Flux has given up.
       await waitFor(async () => {
