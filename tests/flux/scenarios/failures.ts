@@ -1,5 +1,6 @@
 import { createDeployment } from '../lib/Manifest';
 import { GRACE_SECONDS, Scenario } from '../lib/Scenario';
+import { Shop } from '../lib/Shop';
 import { expectFor, waitFor } from '../lib/waitFor';
 import { promoteCrashing } from './rollbacks';
 
