@@ -8,6 +8,7 @@ import {
 } from './__testUtils__/useApp';
 
 const POLICY = `${BACKEND}/permission-policy`;
+const ADMINS = { admins: ['group:default/platform'] };
 const { createApp, read, write, edit, install } = useApp();
 
 const installAndListSteps = async () =>
@@ -22,19 +23,46 @@ it('keeps a policy of the app, and says how to extend it', async () => {
   expect(read(INDEX)).not.toContain(POLICY);
 });
 
-it('advises to enable permissions only after their plugin is added', async () => {
+it.each([
+  ['no permission plugin', ''],
+  ['permissions off', '$&'],
+])('only writes the roles for an app with %s', async (_, lines) => {
   edit(
     INDEX,
     /backend\.add\(\s*import\('@backstage\/plugin-permission[^;]*;/g,
-    '',
+    lines,
   );
   edit(CONFIG, '  enabled: true', '  enabled: false');
 
-  expect(await installAndListSteps()).toMatch(
-    /no permission plugin[^]*import\('@backstage\/plugin-permission-backend'\)[^]*permission-policy[^]*Only then[^]*enabled: true/,
+  expect(await installAndListSteps()).not.toMatch(/every user|enabled/);
+  expect(parse(read(CONFIG)).permission).toMatchObject({
+    enabled: false,
+    promotions: ADMINS,
+  });
+});
+
+it('writes the roles beside an RBAC plugin that is turned off', async () => {
+  edit(INDEX, ALLOW_ALL, '@backstage-community/plugin-rbac-backend');
+  edit(CONFIG, '  enabled: true', '  enabled: false');
+
+  expect(await installAndListSteps()).not.toContain('were not saved');
+  expect(parse(read(CONFIG)).permission.promotions).toMatchObject(ADMINS);
+});
+
+it('writes the given roles with --no-policy', async () => {
+  await install('--no-policy', '--admins', 'platform');
+
+  expect(read(INDEX)).toContain(ALLOW_ALL);
+  expect(parse(read(CONFIG)).permission.promotions).toMatchObject(ADMINS);
+});
+
+it('asks for roles in the upgrade of an app with permissions off', async () => {
+  edit(CONFIG, '  enabled: true', '  enabled: false');
+  await install('--no-policy');
+
+  expect((await install()).stdout).toContain(
+    'List groups under permission.promotions',
   );
-  expect(read(INDEX)).not.toContain(POLICY);
-  expect(parse(read(CONFIG)).permission.enabled).toBe(false);
 });
 
 it.each([
@@ -87,6 +115,7 @@ it('lists an unfinished step again in a second run', async () => {
 });
 
 it('follows an include, and never advises a key next to it', async () => {
+  edit(INDEX, ALLOW_ALL, './policy');
   edit(CONFIG, '  enabled: true', '  $include: config/access.yaml#permission');
   write('config/access.yaml', 'permission: { enabled: false }');
   const steps = await installAndListSteps();
@@ -98,6 +127,7 @@ it('follows an include, and never advises a key next to it', async () => {
 });
 
 it('names each file that may turn permissions off', async () => {
+  edit(INDEX, ALLOW_ALL, './policy');
   edit(CONFIG, '  enabled: true', '  enabled: false');
   write('app-config.production.yaml', 'permission:\n  enabled: ${AUTHZ}\n');
 

@@ -1,5 +1,4 @@
 import type { Node } from '@babel/types';
-import { stringify } from 'yaml';
 import { APP_CONFIG } from '../generate/appConfig';
 import { App } from './App';
 import { formatAdd, isInBackend } from './backend';
@@ -19,6 +18,9 @@ const PERMISSION_PLUGIN = '@backstage/plugin-permission-backend';
 const ALLOW_ALL = `${PERMISSION_PLUGIN}-module-allow-all-policy`;
 const POLICY_MODULE = `${BACKEND}/permission-policy`;
 
+const EXTEND_POLICY =
+  'Call createPromotionsPolicy from it, as "With your own policy" in docs/reference/access.md shows.';
+
 /** The RBAC plugins, each with the key that lists the plugins whose permissions it offers. */
 const RBAC_PLUGINS = {
   '@backstage-community/plugin-rbac-backend':
@@ -30,7 +32,7 @@ const RBAC_PLUGINS = {
  * Protects Promotions without changing what users can do in other plugins. A
  * backend has one policy, so only the allow-all policy is replaced.
  *
- * @param roles - absent to list the steps without editing a file
+ * @param roles - absent to keep the policy and the roles that the app has
  */
 export function setUpPermissions(app: App, backend: Workspace, roles?: Roles) {
   const has = (name: string) => isInBackend(app, backend, name);
@@ -38,23 +40,32 @@ export function setUpPermissions(app: App, backend: Workspace, roles?: Roles) {
   // An app cannot run with permissions on and without the plugin, so it then
   // gets the plugin from a package that is not in this repository.
   const hasPlugin =
-    rbac ||
     has(PERMISSION_PLUGIN) ||
     readDeployedConfigs(app).some(
       ({ config }) => config.permission?.enabled === true,
     );
-  if (!hasPlugin) {
-    app.manualSteps.push(describeMissingPlugin(backend));
-  } else if (rbac) {
-    app.manualSteps.push(describeRbac(rbac[1], roles), ...listDisabling(app));
-  } else if (has(POLICY_MODULE) || (roles && replaceAllowAll(app, backend))) {
-    app.manualSteps.push(...listDisabling(app), ...listGuestStep(app));
+  const disabling = listDisabling(app);
+  const usesRoles = !rbac || disabling.length > 0;
+  if (rbac) {
+    const unsaved = usesRoles ? undefined : roles;
+    app.manualSteps.push(describeRbac(rbac[1], unsaved), ...disabling);
+  } else if (
+    !hasPlugin ||
+    has(POLICY_MODULE) ||
+    (roles && replaceAllowAll(app, backend))
+  ) {
+    app.manualSteps.push(...listGuestStep(app));
+  } else if (has(ALLOW_ALL)) {
+    app.manualSteps.push(describeAllowAll(backend));
   } else {
-    const step = describeOwnPolicy(backend, has(ALLOW_ALL));
-    app.manualSteps.push(step, ...listDisabling(app));
+    app.manualSteps.push(
+      `Your permission policy was not changed, so it also decides who can promote. ${EXTEND_POLICY}`,
+      ...disabling,
+    );
   }
-  if (roles && !rbac) {
-    writeRoles(app, roles);
+  // With permissions off, the roles take effect in an upgraded app too.
+  if (usesRoles && (roles || disabling.length > 0)) {
+    writeRoles(app, roles ?? {});
   }
 }
 
@@ -95,33 +106,14 @@ function describeRbac(key: string, roles: Roles = {}): string {
   return `Your RBAC plugin decides who can use Promotions. Add \`promotions\` to ${key}, and grant its permissions as in docs/integrations/rbac.md.${unused}`;
 }
 
-function describeMissingPlugin(backend: Workspace): string {
-  const add = `yarn --cwd ${backend.folder} add ${PERMISSION_PLUGIN}`;
-  return [
-    `The backend has no permission plugin, so every user can do everything in Promotions. To protect production:`,
-    ...(backend.dependsOn(PERMISSION_PLUGIN)
-      ? []
-      : [`- Run \`${add}\`, with the version of your Backstage release.`]),
-    '- Add these lines to the backend. The policy allows everything in other plugins.',
-    indented(`${formatAdd(PERMISSION_PLUGIN)}\n${formatAdd(POLICY_MODULE)}`),
-    '- Only then, set this in the configuration. Without those lines, it breaks the catalog.',
-    indented(stringify({ permission: { enabled: true } })),
-  ].join('\n');
-}
-
-function describeOwnPolicy(backend: Workspace, hasAllowAll: boolean): string {
-  const call =
-    'Call createPromotionsPolicy from it, as "With your own policy" in docs/reference/access.md shows.';
-  if (!hasAllowAll) {
-    return `Your permission policy was not changed, so it also decides who can promote. ${call}`;
-  }
+function describeAllowAll(backend: Workspace): string {
   const files = backend.findImporters(ALLOW_ALL).map(({ file }) => file);
   return [
-    `With the allow-all policy, every user can do everything in Promotions. Remove ${ALLOW_ALL} from ${
+    `If permissions are on, the allow-all policy lets every user do everything in Promotions. Remove ${ALLOW_ALL} from ${
       files.join(' and ') || backend.file
     }, and add this in its place:`,
     indented(formatAdd(POLICY_MODULE)),
-    `If production has a policy of your own, keep that one. ${call}`,
+    `If production has a policy of your own, keep that one. ${EXTEND_POLICY}`,
   ].join('\n');
 }
 
@@ -138,7 +130,7 @@ function listDisabling(app: App): string[] {
           app,
           ['permission'],
           file,
-        )}. Otherwise, every user can do everything in Promotions.`,
+        )}. Otherwise, Promotions applies its recommended policy instead of yours.`,
     );
 }
 
