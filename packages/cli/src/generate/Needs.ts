@@ -7,6 +7,9 @@ export interface GeneratedPipeline {
 
 export const WHOLE_REPOSITORY = '';
 
+/** Stands for a file that the user must name in the generated document. */
+export const UNKNOWN_FILE = 'REPLACE-ME.yaml';
+
 /** Something that administrators must grant or configure for a pipeline. */
 export type Need = (
   | {
@@ -20,6 +23,8 @@ export type Need = (
       /** Whether a step pushes images or charts to it. */
       registryPush?: boolean;
     }
+  /** A file or folder that a stage writes, which its environment may own. */
+  | { type: 'destination'; url: string; path: string }
   /** `host` or `host:port` of an HTTP service or a registry. */
   | { type: 'host'; host: string }
   /** A name in `promotions.secrets`. `source` says where its value is today. */

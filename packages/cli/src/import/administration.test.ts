@@ -75,10 +75,10 @@ describe('grants', () => {
 
     expect(granted).toEqual({
       repositories: [
-        { url: `https://${IMAGE}`, paths: [] },
-        { url: 'https://docker.io/library/nginx', paths: [] },
-        { url: 'https://registry.example.com/charts/db', paths: [] },
-        { url: 'https://charts.example.com', paths: [] },
+        { url: `https://${IMAGE}` },
+        { url: 'https://docker.io/library/nginx' },
+        { url: 'https://registry.example.com/charts/db' },
+        { url: 'https://charts.example.com' },
       ],
       clusters: [
         { cluster: 'main', namespaces: ['argocd'], names: ['web'] },
@@ -106,7 +106,7 @@ describe('grants', () => {
       { inPath: 'src/a', outPath: 'src/web/${{ ctx.targetFreight.alias }}/a' },
       ['web'],
     ],
-    ['git-clear', { path: './src' }, undefined],
+    ['git-clear', { path: './src' }, ['**']],
   ])('limits the repository to what %s writes', (uses, config, paths) => {
     const clone = (repoURL: string, path: string) => ({
       uses: 'git-clone',
@@ -126,9 +126,9 @@ describe('grants', () => {
 
     expect(granted.repositories.slice(1)).toEqual([
       { url: REPOSITORY, paths },
-      { url: 'https://git.example.com/charts.git', paths: [] },
+      { url: 'https://git.example.com/charts.git' },
     ]);
-    expect(configuration.includes('write anywhere')).toBe(!paths);
+    expect(configuration.includes('write anywhere')).toBe(paths[0] === '**');
   });
 
   it('grants nothing for a step that was not imported', () => {
@@ -168,6 +168,69 @@ describe('grants', () => {
 
     expect(granted).toEqual(expected);
     expect(configuration).toContain(comment);
+  });
+});
+
+describe('environments', () => {
+  const update = (path: string) => ({
+    uses: 'yaml-update',
+    config: { path: `./src/${path}`, updates: [{ key: 'a', value: 'b' }] },
+  });
+  const OWN = 'web/${{ ctx.stage }}';
+
+  it.each([
+    ['its file', [update(`${OWN}.yaml`)], ['web/dev.yaml', 'web/prod.yaml']],
+    [
+      'its overlay',
+      [{ uses: 'kustomize-set-image', config: { path: `./src/${OWN}` } }],
+      ['web/dev', 'web/prod'],
+    ],
+    [
+      'no shared file',
+      [update(`${OWN}.yaml`), update('versions.yaml')],
+      ['web/dev.yaml', 'web/prod.yaml'],
+    ],
+    [
+      'no file that another stage parses',
+      [
+        {
+          uses: 'yaml-parse',
+          config: {
+            path: './src/web/prod.yaml',
+            outputs: [{ name: 'a', fromExpression: 'a' }],
+          },
+        },
+        update(`${OWN}.yaml`),
+      ],
+      ['web/dev.yaml'],
+    ],
+    [
+      'no folder that only contains its file',
+      [update(`${OWN}/\${{ ctx.targetFreight.alias }}.yaml`)],
+      [],
+    ],
+  ])('let a stage own %s', (_, edits, paths) => {
+    const checkout = [{ branch: 'main', path: './src' }];
+    const steps = [
+      { uses: 'git-clone', config: { repoURL: REPOSITORY, checkout } },
+      ...edits,
+      { uses: 'git-commit', config: { path: './src', message: 'Update' } },
+      { uses: 'git-push', config: { path: './src' } },
+    ];
+    const spec = { promotionTemplate: { spec: { steps } } };
+    const text = manifests(
+      warehouse('web', { subscriptions: [{ image: { repoURL: IMAGE } }] }),
+      stage('dev', [], spec),
+      stage('prod', ['dev'], spec),
+    );
+    const { configuration } = importPipelines([{ file: 'kargo.yaml', text }]);
+
+    expect(parse(configuration).promotions.environments ?? []).toEqual(
+      paths.map((path, index) => ({
+        name: ['dev', 'prod'][index],
+        owns: { repositories: [{ url: REPOSITORY, paths: [path] }] },
+      })),
+    );
   });
 });
 

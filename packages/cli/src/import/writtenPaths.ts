@@ -12,6 +12,8 @@ import { GeneratedPipeline, WHOLE_REPOSITORY } from '../generate/Needs';
 import { parseStages } from '../generate/parseStages';
 import { builtInKinds } from '../validate/builtInKinds';
 
+const KUSTOMIZATION = '[Kk]ustomization*';
+
 interface KnownStep {
   uses: string;
   config: Record<string, unknown>;
@@ -42,12 +44,22 @@ export function addWrittenPaths({ document, needs }: GeneratedPipeline): void {
       stage.promotion,
       ...(stage.promotionTasks ?? []),
       ...(stage.verification?.tasks ?? []),
-    ].flatMap(({ steps }) => writesOf(render(steps)));
+    ]
+      .flatMap(({ steps }) => writesOf(render(steps)))
+      .map(write => ({ ...write, stage: stage.name }));
   });
   for (const { url } of needs.ofType('repository')) {
-    const paths = writes
-      .filter(write => repositoryKey(write.url) === repositoryKey(url))
-      .map(({ path }) => path);
+    const own = writes.filter(
+      write => repositoryKey(write.url) === repositoryKey(url),
+    );
+    const paths = own.map(({ path }) => path);
+    for (const { stage, path } of own) {
+      // A step names the folder of an overlay, and not its kustomization.
+      const named = path.endsWith(KUSTOMIZATION)
+        ? resolvedPath(`${path}/..`)
+        : path;
+      needs.add({ type: 'destination', stage, url, path: named });
+    }
     needs.add({
       type: 'repository',
       url,
@@ -92,7 +104,7 @@ function writesOf(steps: KnownStep[]) {
 
 function filesWrittenBy({ uses, config }: KnownStep): string[] {
   if (uses === 'kustomize-set-image') {
-    return [`${config.path ?? '.'}/[Kk]ustomization*`];
+    return [`${config.path ?? '.'}/${KUSTOMIZATION}`];
   }
   const runner = builtInKinds().steps.get(uses) as StepRunner | undefined;
   const parsed = runner?.schema.config.safeParse(config).data ?? config;

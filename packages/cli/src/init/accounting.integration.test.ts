@@ -20,7 +20,7 @@ const flux = (kind: string, name: string, spec: object) => ({
   spec,
 });
 const ownedPaths = async () =>
-  (await read('app-config.promotions.yaml')).promotions.environments[0].owns
+  (await read('app-config.promotions.yaml')).promotions.environments.at(-1).owns
     .repositories[0].paths;
 
 describe('branches that are named for environments', () => {

@@ -14,6 +14,8 @@ import { listAt, textAt, valueAt } from './Manifests';
 export interface AppSettings {
   /** The name of the production environment. */
   environment: string;
+  /** The name of the environment of the stages before production. */
+  earlierEnvironment: string;
   /** The policy that requires an approval there for every pipeline. */
   approvalPolicy?: string;
   /** The permission policy's release managers, or else its admins. */
@@ -58,10 +60,11 @@ export async function readAppSettings(
   const app = valuesOf(await readIfExists(join(root, APP_CONFIG), io));
   const backend = resolve(io.cwd, root, 'packages/backend');
   const promotions = valueAt(valuesOf(existing), 'promotions');
+  const names = listAt(promotions, 'environments').map(
+    each => textAt(each, 'name') ?? '',
+  );
   const environment =
-    listAt(promotions, 'environments')
-      .map(each => textAt(each, 'name') ?? '')
-      .findLast(name => namesProduction([name])) ?? 'production';
+    names.findLast(name => namesProduction([name])) ?? 'production';
   const policy = listAt(promotions, 'policies').find(each =>
     requiresApproval(each, environment),
   );
@@ -71,6 +74,9 @@ export async function readAppSettings(
     .map(path => relative(io.cwd, path));
   return {
     environment,
+    // Only the first environment cannot take a file away from another one.
+    earlierEnvironment:
+      names.indexOf('pre-production') > 0 ? 'non-production' : 'pre-production',
     approvalPolicy: textAt(policy, 'name'),
     managers: ['releaseManagers', 'admins']
       .map(role => listAt(app, 'permission', 'promotions', role).map(String))

@@ -253,10 +253,61 @@ describe('init', () => {
       await init('shop');
 
       expect((await configured()).environments).toMatchObject([
+        { name: 'pre-production' },
         { name: 'shared' },
         { name: 'production' },
       ]);
     });
+
+    it('adds the earlier stages to the environment of another component', async () => {
+      const entry = (path: string) => ({ url: remote.url, paths: [path] });
+      const owns = { repositories: [entry('blog/dev')] };
+      await write({ environments: [{ name: 'pre-production', owns }] });
+      await init('shop');
+      await init('shop', '--force');
+
+      expect((await configured()).environments).toEqual([
+        {
+          name: 'pre-production',
+          owns: {
+            repositories: [entry('blog/dev'), entry('shop/overlays/dev')],
+          },
+        },
+        expect.objectContaining({ name: 'production' }),
+      ]);
+    });
+
+    it('does not move the earlier stages into a stricter pre-production', async () => {
+      const environments = [{ name: 'dev' }, { name: 'pre-production' }];
+      await write({ environments });
+      await init('shop');
+
+      expect((await configured()).environments).toEqual([
+        expect.objectContaining({ name: 'non-production' }),
+        ...environments,
+        expect.objectContaining({ name: 'production' }),
+      ]);
+    });
+
+    it.each([
+      [[], []],
+      [['stale'], ['--force']],
+    ])(
+      'keeps one read-only entry if its grant has the paths %j',
+      async (paths, options) => {
+        await write({});
+        await init('shop');
+        const edited = await configured();
+        edited.grants[0].repositories[1].paths = paths;
+        await write(edited);
+        await rm(join(cwd, 'promotions.yaml'));
+        await init('shop', ...options);
+
+        const { grants } = await configured();
+        expect(grants).toHaveLength(1);
+        expect(grants[0].repositories[1].paths ?? []).toEqual([]);
+      },
+    );
 
     it('uses the production environment and its approval', async () => {
       const gates = [{ name: 'release', approval: { count: 2 } }];
@@ -266,7 +317,10 @@ describe('init', () => {
 
       expect(stdout).toContain('The policy release already names');
       expect(await configured()).toMatchObject({
-        environments: [{ name: 'prod', owns: { repositories: [{}] } }],
+        environments: [
+          { name: 'pre-production' },
+          { name: 'prod', owns: { repositories: [{}] } },
+        ],
         policies: [...policies, { name: 'prod-upstream' }],
       });
     });

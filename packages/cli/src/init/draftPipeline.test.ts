@@ -47,7 +47,11 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
     component: 'shop',
     named: [],
     cluster: 'main',
-    app: { environment: 'production', catalogFiles: [] },
+    app: {
+      environment: 'production',
+      earlierEnvironment: 'pre-production',
+      catalogFiles: [],
+    },
     ...request,
   });
   const { guesses, needs } = drafted;
@@ -63,7 +67,9 @@ function draft(files: Files, request: Partial<Request> = {}, folder = '.') {
     prod: spec.stages.at(-1).promotion,
     guesses: [...guesses].join('\n'),
     granted: needs.ofType('repository')[0].paths,
-    production: needs.ofType('environment')[0],
+    production: needs
+      .ofType('environment')
+      .find(it => it.name === 'production')!,
     policies: needs.ofType('requirements'),
   };
 }

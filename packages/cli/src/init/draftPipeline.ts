@@ -14,7 +14,7 @@ import { describeFluxSettings } from './fluxSettings';
 import { lastSegment } from './imageValues';
 import { Draft, PipelineStage, Request } from './model';
 import { addRepositories, pipelineDocument } from './pipeline';
-import { addProduction } from './production';
+import { addEarlierEnvironment, addProduction } from './production';
 import { select } from './select';
 
 /** Finds a component's environments, and describes them as a pipeline. */
@@ -42,6 +42,7 @@ export function draftPipeline(request: Request) {
   [...notesAbout(draft), ...notes].forEach(it => it && draft.guesses.add(it));
   addRepositories(draft);
   addObjects(draft);
+  addEarlierEnvironment(draft);
   addProduction(draft);
   return { document: pipelineDocument(draft), draft, ...selection };
 }

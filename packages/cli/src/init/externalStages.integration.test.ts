@@ -82,7 +82,7 @@ it('grants only reading if all stages are external, and keeps production in its 
   );
   const place = { cluster: 'eu', namespaces: ['flux-system'] };
 
-  expect(grant.repositories[0]).toEqual({ url: URL, paths: [] });
+  expect(grant.repositories[0]).toEqual({ url: URL });
   expect(grant.clusters).toEqual([
     { ...place, names: ['shop-dev', 'shop-prod'] },
   ]);
@@ -90,7 +90,7 @@ it('grants only reading if all stages are external, and keeps production in its 
   expect(nextSteps).not.toContain('Annotate');
   expect(guesses).toContain('No approval or freeze can stop a release to prod');
 
-  const { owns } = promotions.environments[0];
+  const { owns } = promotions.environments.at(-1);
   const named = placesNamed(parsed[1], { name: '', id: '', entityRef: '' });
   expect(owns.clusters).toEqual([{ ...place, names: ['shop-prod'] }]);
   expect(owns.repositories[0].paths).toContain('apps/prod/pod.yaml');

@@ -155,7 +155,7 @@ it('copies the image to a stage that has a registry of its own', async () => {
   expect(grants[0].repositories).toContainEqual(
     expect.objectContaining({ url, allowRegistryPush: true }),
   );
-  expect(environments[0].owns.repositories).toContainEqual({
+  expect(environments.at(-1).owns.repositories).toContainEqual({
     url,
     branches: ['*'],
   });

@@ -12,6 +12,21 @@ const DEFAULT_APPROVERS = ['group:default/release'];
 
 const pathsOf = ({ fields }: PipelineStage) => fields.map(({ path }) => path);
 
+/**
+ * Declares the environment of the stages before production. Without one, the
+ * backend refuses their first push to a repository that has protected files.
+ */
+export function addEarlierEnvironment(draft: Draft): void {
+  const { app, stages, checkout, needs } = draft;
+  const earlier = stages.filter(({ isProduction }) => !isProduction);
+  const repositories = toRepositories(earlier, stages, checkout, pathsOf);
+  if (repositories.length > 0) {
+    const name = app.earlierEnvironment;
+    describeOwnership(name, repositories, draft);
+    needs.add({ type: 'environment', name, owns: { repositories } });
+  }
+}
+
 /** Protects the production stages with an environment and an approval. */
 export function addProduction(draft: Draft): void {
   const { app, needs, guesses } = draft;
@@ -29,12 +44,7 @@ export function addProduction(draft: Draft): void {
       names: [name],
     }));
   const files = ownedFiles(production, draft);
-  for (const { branches, paths = ['the whole repository'] } of files) {
-    const where = paths.join(', ') + (branches ? ` on branch ${branches}` : '');
-    guesses.add(
-      `The environment ${app.environment} owns ${where}. Its rules apply to every pipeline that writes there.`,
-    );
-  }
+  describeOwnership(app.environment, files, draft);
   needs.add({
     type: 'environment',
     name: app.environment,
@@ -54,6 +64,19 @@ export function addProduction(draft: Draft): void {
   guesses.add(
     `The policy ${app.environment}-upstream keeps a version of any pipeline out of ${app.environment} if it has failed in another stage, or an earlier stage is unhealthy with it.`,
   );
+}
+
+function describeOwnership(
+  environment: string,
+  repositories: ReturnType<typeof toRepositories>,
+  { guesses }: Draft,
+): void {
+  for (const { branches, paths = ['the whole repository'] } of repositories) {
+    const where = paths.join(', ') + (branches ? ` on branch ${branches}` : '');
+    guesses.add(
+      `The environment ${environment} owns ${where}. Its rules apply to every pipeline that writes there.`,
+    );
+  }
 }
 
 /** The policy applies to every pipeline, including those with wider grants. */
@@ -173,10 +196,25 @@ function ownedFiles(production: PipelineStage[], draft: Draft) {
           checkout.manifests.files.some(file => isInside(file, path)) &&
           !otherPaths.some(other => isInside(other, path)),
       );
-  return groupBy(production, it => it.branch).map(group => {
-    const paths = unique(
-      group.flatMap(stage => [...pathsOf(stage), ...inputsOf(stage)]),
-    );
+  return toRepositories(production, others, checkout, stage => [
+    ...pathsOf(stage),
+    ...inputsOf(stage),
+  ]);
+}
+
+/**
+ * The entries of `owns.repositories`, with one for each branch of the stages.
+ *
+ * @param others - an entry is limited to its branch if one of these has another
+ */
+function toRepositories(
+  stages: PipelineStage[],
+  others: PipelineStage[],
+  checkout: Checkout,
+  listPaths: (stage: PipelineStage) => string[],
+) {
+  return groupBy(stages, it => it.branch).map(group => {
+    const paths = unique(group.flatMap(listPaths));
     const [{ branch }] = group;
     const outermost = paths.filter(
       path => !paths.some(it => it !== path && isInside(path, it)),

@@ -1,11 +1,15 @@
-import { placesNamed } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  placesNamed,
+  repositoryKey,
+  resolvedPath,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { groupBy, nonEmpty, unique } from '../lists';
-import { GeneratedPipeline } from '../Needs';
+import { GeneratedPipeline, UNKNOWN_FILE, WHOLE_REPOSITORY } from '../Needs';
 import { parseStages } from '../parseStages';
 import { isGrantable, isGrantableCluster } from './grants';
 
 /**
- * Declares an environment for each stage name that has branches or cluster
+ * Declares an environment for each stage name that has branches, files or cluster
  * objects of its own. Owning a shared resource would move the other stages that
  * use it into the environment, or lock them out.
  *
@@ -46,23 +50,33 @@ export function inferEnvironments(pipelines: GeneratedPipeline[]) {
           ? [{ cluster, namespace, name }]
           : [],
     );
-    return branches.length + objects.length > 0
-      ? [{ ...stage, branches, objects }]
+    const files = findOwnFiles(stage, others).filter(
+      file => !branches.some(({ url }) => url === file.url),
+    );
+    return branches.length + files.length + objects.length > 0
+      ? [{ ...stage, branches, files, objects }]
       : [];
   });
 
   const environments = groupBy(owners, ({ name }) => name).map(group => ({
     name: group[0].name,
     owns: {
-      repositories: nonEmpty(
-        groupBy(
+      repositories: nonEmpty([
+        ...groupBy(
           group.flatMap(owner => owner.branches),
           ({ url }) => url,
         ).map(items => ({
           url: items[0].url,
           branches: unique(items.map(({ branch }) => branch)),
         })),
-      ),
+        ...groupBy(
+          group.flatMap(owner => owner.files),
+          ({ url }) => url,
+        ).map(items => ({
+          url: items[0].url,
+          paths: unique(items.map(({ path }) => path)),
+        })),
+      ]),
       clusters: nonEmpty(
         groupBy(
           group.flatMap(owner => owner.objects),
@@ -82,6 +96,33 @@ export function inferEnvironments(pipelines: GeneratedPipeline[]) {
   };
 }
 
+type DescribedStage = ReturnType<typeof describeStages>[number];
+
+/** The files and folders that a stage names in full, and that no other stage names or writes. */
+function findOwnFiles(stage: DescribedStage, others: DescribedStage[]) {
+  // A path in a step can start with the folder of the clone.
+  const namedPaths = ({ places }: DescribedStage) =>
+    [...places.paths].map(path => `/${resolvedPath(path)}/`.toLowerCase());
+  return stage.destinations.filter(({ url, path }) => {
+    const segments = `/${path}/`.toLowerCase();
+    const isUsedBy = (other: DescribedStage) =>
+      namedPaths(other).some(it => it.includes(segments)) ||
+      other.destinations.some(
+        it =>
+          repositoryKey(it.url) === repositoryKey(url) &&
+          (it.path === WHOLE_REPOSITORY || path.startsWith(`${it.path}/`)),
+      );
+    return (
+      isGrantable(url) &&
+      stage.places.addresses.has(url) &&
+      /^[\w.@ /-]+$/.test(path) &&
+      path !== UNKNOWN_FILE &&
+      namedPaths(stage).some(it => it.endsWith(segments)) &&
+      !others.some(isUsedBy)
+    );
+  });
+}
+
 /** The resources of each stage, as the backend finds them. */
 function describeStages(pipeline: GeneratedPipeline) {
   const { name } = pipeline.document.metadata;
@@ -89,5 +130,8 @@ function describeStages(pipeline: GeneratedPipeline) {
     pipeline,
     name: stage.name,
     places: placesNamed(stage, { name, id: name, entityRef: name }),
+    destinations: pipeline.needs
+      .ofType('destination')
+      .filter(need => need.stage === stage.name),
   }));
 }

@@ -5,6 +5,8 @@ import {
 import { groupBy, nonEmpty, unique } from '../lists';
 import { Needs, WHOLE_REPOSITORY } from '../Needs';
 
+export const ALL_PATHS = '**';
+
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 
 /** Whether a URL is free of placeholders, wildcards and credentials. */
@@ -45,7 +47,7 @@ export function grantedResources(needs: Needs) {
     const paths = unique(
       repositories.flatMap(need => (need.url === url && need.paths) || []),
     );
-    return paths.includes(WHOLE_REPOSITORY) ? undefined : paths;
+    return paths.includes(WHOLE_REPOSITORY) ? [ALL_PATHS] : nonEmpty(paths);
   };
   const hosts = unique(needs.ofType('host').map(({ host }) => host));
   const isHost = (host: string) =>

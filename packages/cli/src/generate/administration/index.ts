@@ -5,7 +5,7 @@ import { toYaml } from '../toYaml';
 import { groupAutomatedStages } from './automation';
 import { Entity, entityFilter, LOCATION } from './entities';
 import { inferEnvironments } from './environments';
-import { grantedResources, jobAllowances } from './grants';
+import { ALL_PATHS, grantedResources, jobAllowances } from './grants';
 import { mergeConfiguration, MergeTarget } from './merge';
 
 /**
@@ -125,7 +125,7 @@ function grantTasks(
     repositories.length > 0 &&
       'Add `credentials` to private repositories whose host has no integration.',
     ...repositories
-      .filter(({ paths }) => !paths)
+      .filter(({ paths }) => paths?.includes(ALL_PATHS))
       .map(
         ({ url }) =>
           `The steps need to write anywhere in ${url}. If other teams use it, move the files to a folder, and list that in \`paths\`.`,

@@ -164,7 +164,7 @@ function mergeEntries(
   }
 }
 
-/** Keeps the credentials that were added to the repositories of a grant. */
+/** Keeps the credentials that were added to the repositories of a grant, but never its `paths`. */
 function keepRepositories(earlier: YAMLMap, grant: YAMLMap): void {
   const [before, after] = [earlier, grant].map(it => it.get('repositories'));
   if (isSeq(before) && isSeq(after)) {
@@ -172,7 +172,11 @@ function keepRepositories(earlier: YAMLMap, grant: YAMLMap): void {
     for (const item of after.items.filter(isMap)) {
       const old = before.items.find(it => urlOf(it) === urlOf(item));
       const added = isMap(old) ? old.items : [];
-      item.items.push(...added.filter(({ key }) => !item.has(`${key}`)));
+      item.items.push(
+        ...added.filter(
+          ({ key }) => `${key}` !== 'paths' && !item.has(`${key}`),
+        ),
+      );
     }
     after.flow = false;
   }
@@ -206,8 +210,15 @@ function isIndirect(map: YAMLMap): boolean {
 }
 
 function hasSameContents(a: YAMLMap, b: YAMLMap): boolean {
-  return isDeepStrictEqual(
-    { ...a.toJSON(), name: undefined },
-    { ...b.toJSON(), name: undefined },
-  );
+  const [first, second] = [a, b].map(entry => {
+    const contents = { ...entry.toJSON(), name: undefined };
+    // A granted repository is read-only both without `paths` and with an empty list.
+    for (const repository of [contents.repositories ?? []].flat()) {
+      if (repository?.paths?.length === 0) {
+        delete repository.paths;
+      }
+    }
+    return contents;
+  });
+  return isDeepStrictEqual(first, second);
 }

@@ -137,8 +137,8 @@ describe("Kargo's defaults and special values", () => {
       '${{ outputs.copy.repository }}:${{ outputs.copy.tag }}',
     );
     expect(promotions.grants[0].repositories.slice(-2)).toEqual([
-      { url: 'https://build.example.com/web', paths: [] },
-      { url: 'https://docker.io/shop/web', paths: [], allowRegistryPush: true },
+      { url: 'https://build.example.com/web' },
+      { url: 'https://docker.io/shop/web', allowRegistryPush: true },
     ]);
   });
 
@@ -151,7 +151,6 @@ describe("Kargo's defaults and special values", () => {
     );
     expect(promotions.grants[0].repositories).toContainEqual({
       url: 'https://charts.example.com/a/b',
-      paths: [],
     });
   });
 

@@ -10,7 +10,7 @@ export function reportPermissions(
 ): void {
   needs.add({
     type: 'note',
-    text: "Kargo's roles are not imported. Your permission policy decides who may promote, and the policy of a new app allows every user.",
+    text: "Kargo's roles are not imported. With the recommended permission policy, a component's owners and the `releaseManagers` under `permission.promotions` may promote.",
   });
   for (const { group, kind, name, node } of members) {
     if (group !== 'rbac.authorization.k8s.io' || !kind.endsWith('Role')) {

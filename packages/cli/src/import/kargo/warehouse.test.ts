@@ -176,10 +176,10 @@ describe('Warehouse', () => {
       { chart: { chart: 'redis', constraint: ANY } },
     ]);
     expect(configuration.grants[0].repositories).toEqual([
-      { url: 'https://docker.io/library/nginx', paths: [] },
-      { url: 'https://registry.example.com/nginx', paths: [] },
-      { url: 'https://registry.example.com/charts/web', paths: [] },
-      { url: 'https://charts.example.com', paths: [] },
+      { url: 'https://docker.io/library/nginx' },
+      { url: 'https://registry.example.com/nginx' },
+      { url: 'https://registry.example.com/charts/web' },
+      { url: 'https://charts.example.com' },
     ]);
   });
 

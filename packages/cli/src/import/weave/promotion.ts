@@ -1,5 +1,5 @@
 import type { StageDocument } from '@promotions/backstage-plugin-promotions-common';
-import { Needs } from '../../generate/Needs';
+import { Needs, UNKNOWN_FILE } from '../../generate/Needs';
 import { SourceNode } from '../SourceNode';
 import { Marker, pathInRepository } from './markers';
 
@@ -135,7 +135,7 @@ function readUpdates(node: SourceNode, context: Context): Update[] {
         `No imported file has the marker {"$promotion": "${markerId}"}. Import again with the manifests of this repository, or set \`update\` of ${stage} yourself.`,
       );
     return [
-      { path: 'REPLACE-ME.yaml', set: { 'spec.chart.spec.version': VERSION } },
+      { path: UNKNOWN_FILE, set: { 'spec.chart.spec.version': VERSION } },
     ];
   }
   const updates = new Map<string, Update>();

@@ -104,7 +104,10 @@ export function useInit(defaults: CliOptions = {}) {
   ): Promise<Pipeline> {
     const { promotions } = await read(report.files.configuration, folder);
     const { spec } = await read(report.files.document, folder);
-    const owned = promotions.environments?.[0].owns.repositories[0].paths ?? [];
+    const owned =
+      promotions.environments?.find(
+        ({ name }: { name: string }) => name === 'production',
+      )?.owns.repositories[0].paths ?? [];
     return { ...report, owned, image: spec.image?.repository ?? spec.image };
   }
 
