@@ -50,7 +50,7 @@ spec:
         approvers:
           title: Approvers
           type: array
-          description: Leave empty to allow any user with the permission. Users cannot approve their own promotions.
+          description: Leave empty to allow the users who may promote to the stage. Users cannot approve their own promotions.
           items:
             type: string
           ui:field: MultiEntityPicker
@@ -128,4 +128,12 @@ spec:
         entityRef: ${{ parameters.component }}
     text:
       - title: Next steps
-        content: Merge the pull request. You can then create and promote versions on the component's _Promotions_ tab.
+        content: |
+          {% if steps.pipeline.output.grant -%}
+          Ask an administrator to add this entry to `promotions.grants`, so that promotions can write the version files:
+
+          ```yaml
+          ${{ steps.pipeline.output.grant }}```
+
+          {% endif -%}
+          Merge the pull request. You can then create and promote versions on the component's _Promotions_ tab.

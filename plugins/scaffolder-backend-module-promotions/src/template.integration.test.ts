@@ -188,6 +188,36 @@ metadata:
     });
   });
 
+  it('shows the grant for the version files, if the pipeline writes any', async () => {
+    const nextSteps = async (deployment: string) => {
+      const stages = [{ name: 'dev' }, { name: 'prod' }];
+      const values = { component: SHOP, stages, deployment };
+      const { output } = await scaffolder.run(TEMPLATE, values);
+      return (output.text as Array<{ content: string }>)[0].content;
+    };
+
+    const [, grant] = /```yaml\n([^]*)\n```/.exec(await nextSteps('commit'))!;
+    expect(parse(grant)).toEqual([
+      {
+        name: 'shop',
+        entities: {
+          kind: 'Component',
+          'metadata.namespace': 'default',
+          'metadata.name': 'shop',
+          'metadata.annotations.backstage.io/managed-by-location':
+            'url:https://github.example.com/acme/shop/blob/main/services/shop/catalog-info.yaml',
+        },
+        repositories: [
+          {
+            url: 'https://github.example.com/acme/shop',
+            paths: ['deploy/dev/values.yaml', 'deploy/prod/values.yaml'],
+          },
+        ],
+      },
+    ]);
+    expect(await nextSteps('reported')).toMatch(/^Merge the pull request/);
+  });
+
   it('escapes user input, and updates its pull request on a rerun', async () => {
     const text = `It's "ours": \${{ 1 + 1 }} # {{ no }}\n- comment`;
     const values = {

@@ -16,6 +16,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { ComponentRepository } from '../pipeline/ComponentRepository';
 import { pipelineDocument } from '../pipeline/document';
+import { formatGrant } from '../pipeline/grant';
 import { deploymentFiles, DEPLOYMENTS } from '../pipeline/request';
 import { annotate } from '../yaml/annotate';
 
@@ -62,7 +63,9 @@ export function createAddPipelineAction(options: {
           z
             .array(z.string())
             .optional()
-            .describe('Users and groups. Default: anyone with the permission'),
+            .describe(
+              'Users and groups. Default: users who may promote to the stage',
+            ),
         file: z =>
           z
             .string()
@@ -100,6 +103,13 @@ export function createAddPipelineAction(options: {
             ),
         branch: z => z.string().describe('Target branch of the pull request'),
         files: z => z.array(z.string()).describe('Paths of the written files'),
+        grant: z =>
+          z
+            .string()
+            .optional()
+            .describe(
+              'The entry, as YAML, that an administrator must add to promotions.grants. Absent if the pipeline writes nothing',
+            ),
       },
     },
     async handler(ctx) {
@@ -171,6 +181,13 @@ export function createAddPipelineAction(options: {
       ctx.output('repoUrl', repository.repoUrl);
       ctx.output('branch', repository.file.branch);
       ctx.output('files', [...files.keys()]);
+      if (values.length > 0) {
+        const url = otherRepository ?? own.toString();
+        ctx.output(
+          'grant',
+          formatGrant(entity, { name: pipeline, url, paths: values }),
+        );
+      }
     },
   });
 }
