@@ -53,7 +53,9 @@ beforeAll(async () => {
         grants: [
           {
             name: 'git',
-            repositories: [{ url: remote.url, allowLoopback: true }],
+            repositories: [
+              { url: remote.url, paths: STAGES, allowLoopback: true },
+            ],
           },
         ],
       },

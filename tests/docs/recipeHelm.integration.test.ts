@@ -31,7 +31,9 @@ beforeAll(async () => {
     repository: remote.url,
     argocd: undefined,
   };
-  const repositories = [{ url: remote.url, allowLoopback: true }];
+  const repositories = [
+    { url: remote.url, paths: ['**'], allowLoopback: true },
+  ];
   backend = await startHappyBackend({
     features: [MODULES.git],
     documents: {

@@ -136,7 +136,9 @@ const gitRef = (name: string) => ({
 });
 
 async function start(stage: object, clusters = grant.clusters) {
-  const repositories = [{ url: remote.url, allowLoopback: true }];
+  const repositories = [
+    { url: remote.url, paths: ['**'], allowLoopback: true },
+  ];
   backend = await startHappyBackend({
     features: [
       MODULES.git,

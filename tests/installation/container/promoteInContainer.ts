@@ -106,7 +106,9 @@ export async function promoteInContainer(
         grants: [
           {
             name: 'deployments',
-            repositories: [{ url: repository, allowLoopback: true }],
+            repositories: [
+              { url: repository, paths: ['**'], allowLoopback: true },
+            ],
           },
         ],
       },

@@ -65,7 +65,14 @@ function pipelineConfig(repository: string, credentials: object): string {
       grants: [
         {
           name: 'deployments',
-          repositories: [{ url: repository, credentials, allowLoopback: true }],
+          repositories: [
+            {
+              url: repository,
+              paths: ['**'],
+              credentials,
+              allowLoopback: true,
+            },
+          ],
         },
       ],
       templates: {

@@ -23,7 +23,9 @@ let backend: RunningBackend;
 
 beforeAll(async () => {
   remote = await Remote.start({}, { 'prod.yaml': 'tag: 0.9.0\n' });
-  const repositories = [{ url: remote.url, allowLoopback: true }];
+  const repositories = [
+    { url: remote.url, paths: ['**'], allowLoopback: true },
+  ];
   backend = await startBackend({
     features: [gitModule],
     documents: { shop: pipelineDocument(remote.url) },
