@@ -25,7 +25,21 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
 function start(database: BenchDatabase, port: number): Promise<Backend> {
   process.env.COMPONENTS = String(COMPONENTS);
   process.env.APP_CONFIG_backend_auth_externalAccess = JSON.stringify([
-    { type: 'static', options: { token: TOKEN, subject: 'bench' } },
+    {
+      type: 'static',
+      options: { token: TOKEN, subject: 'bench' },
+      accessRestrictions: [
+        {
+          plugin: 'promotions',
+          permission: [
+            'promotions.pipeline.read',
+            'promotions.stage.read',
+            'promotions.freight.create',
+            'promotions.template.manage',
+          ],
+        },
+      ],
+    },
   ]);
   const documents = [1, 2].map(version =>
     fs.readFileSync(

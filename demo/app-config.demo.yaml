@@ -93,10 +93,12 @@ promotions:
       entities: { kind: Component }
       repositories:
         - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
+          paths: [dev, 'staging*', prod, eu, us]
           allowLoopback: true
         - url: http://localhost:${PROMOTIONS_DEMO_GIT_PORT:-7008}/images/*
           allowLoopback: true
         - url: http://127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}/git/*
+          paths: [dev, 'staging*', prod, eu, us]
           allowLoopback: true
           # The GitHub module requires a token; the simulation accepts any.
           credentials: { username: x-access-token, password: not-a-real-token }

@@ -167,7 +167,7 @@ export function promotionsConfig(host: string, mode: Mode) {
         name: 'gitops',
         entities: { kind: 'Component', 'metadata.namespace': 'default' },
         repositories: [
-          { url, allowLoopback: true },
+          { url, paths: ['{entity}'], allowLoopback: true },
           { url: `http://${host}/acme/*`, allowLoopback: true },
         ],
         clusters: [applications],

@@ -14,7 +14,9 @@ export class Fleet {
   ) {}
 
   static async start(remote: Remote, files: string[]): Promise<Fleet> {
-    const repositories = [{ url: remote.url, allowLoopback: true }];
+    const repositories = [
+      { url: remote.url, paths: ['**'], allowLoopback: true },
+    ];
     const backend = await startBackend({
       features: [gitModule],
       documents: Object.fromEntries(

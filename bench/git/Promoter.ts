@@ -37,7 +37,9 @@ export class Promoter {
   static async start(remote: Remote): Promise<Promoter> {
     const { baseUrl } = remote.server;
     const documentUrl = `${baseUrl}/raw/${remote.repo}/document/promotions.yaml`;
-    const repositories = [{ url: remote.url, allowLoopback: true }];
+    const repositories = [
+      { url: remote.url, paths: ['**'], allowLoopback: true },
+    ];
     const backend = await startBackend({
       features: [gitModule],
       entities: [pipelineComponent('bench', documentUrl)],

@@ -20,6 +20,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const MAX_SIGNAL_WAIT_MS = 2_000;
 
+/** The users who act in the stories. Mocked users have no groups, so each needs the roles by name. */
+const ACTORS = ['ada', 'ben', 'wanda', 'rita', 'rolf', 'sam'].map(
+  name => `user:default/${name}`,
+);
+
 export type HistoryBackend = Awaited<ReturnType<typeof startBackend>>;
 
 /**
@@ -32,6 +37,10 @@ export async function startBackend(port: number) {
     APP_CONFIG_backend_listen_host: '127.0.0.1',
     APP_CONFIG_backend_listen_port: String(port),
     APP_CONFIG_permission_enabled: 'false',
+    APP_CONFIG_permission_promotions: JSON.stringify({
+      admins: ACTORS,
+      releaseManagers: ACTORS,
+    }),
     APP_CONFIG_events_useEventBus: 'never',
     // They would be weeks old when a user reads them.
     APP_CONFIG_promotions_notifications_enabled: 'false',
