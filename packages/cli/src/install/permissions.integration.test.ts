@@ -24,14 +24,16 @@ it('keeps a policy of the app, and says how to extend it', async () => {
 });
 
 it.each([
-  ['no permission plugin', ''],
-  ['permissions off', '$&'],
-])('only writes the roles for an app with %s', async (_, lines) => {
-  edit(
-    INDEX,
-    /backend\.add\(\s*import\('@backstage\/plugin-permission[^;]*;/g,
-    lines,
-  );
+  ['no permission plugin', false],
+  ['permissions off', true],
+])('only writes the roles for an app with %s', async (_, hasPlugin) => {
+  if (!hasPlugin) {
+    edit(
+      INDEX,
+      /backend\.add\(\s*import\('@backstage\/plugin-permission[^;]*;/g,
+      '',
+    );
+  }
   edit(CONFIG, '  enabled: true', '  enabled: false');
 
   expect(await installAndListSteps()).not.toMatch(/every user|enabled/);
@@ -46,13 +48,6 @@ it('writes the roles beside an RBAC plugin that is turned off', async () => {
   edit(CONFIG, '  enabled: true', '  enabled: false');
 
   expect(await installAndListSteps()).not.toContain('were not saved');
-  expect(parse(read(CONFIG)).permission.promotions).toMatchObject(ADMINS);
-});
-
-it('writes the given roles with --no-policy', async () => {
-  await install('--no-policy', '--admins', 'platform');
-
-  expect(read(INDEX)).toContain(ALLOW_ALL);
   expect(parse(read(CONFIG)).permission.promotions).toMatchObject(ADMINS);
 });
 

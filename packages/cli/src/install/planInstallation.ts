@@ -1,12 +1,7 @@
 import { APP_CONFIG } from '../generate/appConfig';
 import { App, UnsupportedAppError } from './App';
 import { addToBackend, isInBackend } from './backend';
-import {
-  addOwnSection,
-  readAppConfig,
-  Roles,
-  writeRoles,
-} from './configuration';
+import { addOwnSection, readAppConfig, Roles } from './configuration';
 import { checkDatabase } from './database';
 import { addToFrontend } from './frontend';
 import { updateImages } from './image';
@@ -74,12 +69,9 @@ export function planInstallation(
       `${folder} is another frontend, and was not changed. If you deploy it, add Promotions to it as "Install by hand" in docs/operations/install-options.md describes.`,
     );
   }
-  const isGivenRoles = Object.keys(roles).length > 0;
   if (policy) {
-    const mayEdit = !isUpgrade || isGivenRoles;
+    const mayEdit = !isUpgrade || Object.keys(roles).length > 0;
     setUpPermissions(app, backend, mayEdit ? roles : undefined);
-  } else if (isGivenRoles) {
-    writeRoles(app, roles);
   }
   addOwnSection(app);
   updateImages(app, { backend, frontend }, vendorFolder);
