@@ -88,8 +88,8 @@ export interface Config {
         url: string;
         /**
          * Files and folders that pipelines may change, such as `apps/{entity}`.
-         * `{entity}` and `{namespace}` are the entity's name and namespace. An
-         * empty list makes the git repository read-only. Default: all files.
+         * `{entity}` and `{namespace}` are the entity's name and namespace.
+         * `**` is every file. Default: none, so the repository is read-only.
          */
         paths?: string[];
         /**
@@ -671,7 +671,7 @@ export interface Config {
   permission?: {
     /**
      * Roles of the recommended permission policy. Each lists groups or users,
-     * such as `group:default/release`.
+     * such as `group:default/release`. They also apply if permissions are off.
      */
     promotions?: {
       /**

@@ -79,7 +79,9 @@ beforeAll(async () => {
       grants: [
         {
           name: 'shop',
-          repositories: [{ url: remote.url, allowLoopback: true }],
+          repositories: [
+            { url: remote.url, paths: ['**'], allowLoopback: true },
+          ],
           clusters: [...clusters('shop-prod'), ...clusters('redis-prod')],
         },
       ],

@@ -53,6 +53,7 @@ export async function startShop({ pipelines, config }: ShopOptions) {
   );
   const repositories = [remote.url, `${registry.url}/acme/*`].map(url => ({
     url,
+    paths: ['**'],
     allowLoopback: true,
   }));
   const backend = await startBackend({

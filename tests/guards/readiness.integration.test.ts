@@ -101,8 +101,7 @@ it('names what an administrator must set up, and writes nothing', async () => {
     annotations: expect.stringMatching(/^ok/),
     file: expect.stringMatching(/^ok/),
     version: expect.stringMatching(/^unchecked: .*1.1.0.*add `spec.image`/),
-    environment: expect.stringMatching(/^open: .*outside every environment/),
-    permissions: expect.stringMatching(/^open: .*`permission.enabled: true`/),
+    environment: 'ok: The stage belongs to no environment.',
   });
   expect(await granted.served('for-each-ref')).toBe(before);
 });
@@ -177,10 +176,4 @@ it('adds the list to `validate --json`, and keeps its exit code', async () => {
   expect(JSON.parse(stdout).readiness[0].items).toContainEqual(
     expect.objectContaining({ check: 'file', status: 'open' }),
   );
-});
-
-it('warns of a stage outside every environment in `promote`', async () => {
-  const { stderr } = await run('promote shop prod 1.1.0');
-
-  expect(stderr).toMatch(/Warning: .*prod.* deploys outside every environment/);
 });

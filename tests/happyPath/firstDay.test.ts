@@ -28,7 +28,9 @@ it('verifies a first promotion over the version in git, also after CI reports th
     repository: remote.url,
     update: { path: 'dev.yaml', set: { tag: '${{ freight.version }}' } },
   };
-  const repositories = [{ url: remote.url, allowLoopback: true }];
+  const repositories = [
+    { url: remote.url, paths: ['**'], allowLoopback: true },
+  ];
   backend = await startHappyBackend({
     features: [gitModule],
     documents: { shop: toDocument({ stages: [{ name: 'dev', promotion }] }) },

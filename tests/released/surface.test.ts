@@ -2,6 +2,12 @@ import { missing } from './lib/missing';
 import { readReleased, releases } from './lib/stored';
 import { readSurface, Surface } from './lib/surface';
 
+/** The breaking changes for which the changelog has an upgrade step. */
+const UPGRADE_STEPS = [
+  'GET /pipelines/{id}/board has incompatible output: stages[].environmentWarning was removed',
+  'GET /health has incompatible output: cutStreams was array and is number',
+];
+
 describe('the project', () => {
   let now: Surface;
   beforeAll(async () => {
@@ -11,7 +17,9 @@ describe('the project', () => {
   it.each(releases())('is backward compatible with %s', release => {
     const then = JSON.parse(readReleased(release, 'surface.json'));
 
-    expect(missing(then, now)).toEqual([]);
+    expect(
+      missing(then, now).filter(it => !UPGRADE_STEPS.includes(it)),
+    ).toEqual([]);
   });
 });
 

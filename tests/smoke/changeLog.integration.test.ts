@@ -109,7 +109,9 @@ async function start({ database }: TestDatabase) {
         grants: [
           {
             name: 'deployments',
-            repositories: [{ ...repository, allowLoopback: true }],
+            repositories: [
+              { ...repository, paths: ['**'], allowLoopback: true },
+            ],
           },
         ],
       },

@@ -57,7 +57,9 @@ beforeAll(async () => {
         grants: [
           {
             name: 'deployments',
-            repositories: [{ url: remote.url, allowLoopback: true }],
+            repositories: [
+              { url: remote.url, paths: ['**'], allowLoopback: true },
+            ],
           },
         ],
       },

@@ -94,7 +94,10 @@ describe('the render strategy, with git, Kustomize and Helm', () => {
           grants: [
             {
               name: 'deploy',
-              repositories: [{ url, allowLoopback: true }, github.grant],
+              repositories: [
+                { url, paths: ['**'], allowLoopback: true },
+                github.grant,
+              ],
             },
           ],
           environments: [{ name: 'production', owns }],

@@ -106,6 +106,10 @@ export function createProgram(lazy: Lazy, program = new Command()): Command {
         '--entity <ref>',
         "validate on the server, with this entity's grants",
       )
+      .option(
+        '--environment <name...>',
+        'environments that are managed through the API',
+      )
       .option('--strict', 'fail on warnings too')
       .option('--json', 'print JSON'),
   ).action(lazy(() => import('./validate/command')));

@@ -48,7 +48,9 @@ it('six stages concurrently change adjacent lines of one file, and all succeed',
         grants: [
           {
             name: 'deployments',
-            repositories: [{ url: remote.url, allowLoopback: true }],
+            repositories: [
+              { url: remote.url, paths: ['**'], allowLoopback: true },
+            ],
           },
         ],
       },

@@ -64,7 +64,9 @@ describeAnyDatabase('a retry with a git server', databases => {
           init: async ({ promotions }) => promotions.addStepRunner(sync),
         }),
     });
-    const repositories = [{ url: remote.url, allowLoopback: true }];
+    const repositories = [
+      { url: remote.url, paths: ['**'], allowLoopback: true },
+    ];
     const backend = await startBackend({
       features: [gitModule, syncModule],
       documents: { podinfo: documentFor(remote.url) },

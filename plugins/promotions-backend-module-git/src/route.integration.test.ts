@@ -68,7 +68,9 @@ spec:
         grants: [
           {
             name: 'git',
-            repositories: [{ url: remote.url, allowLoopback: true }],
+            repositories: [
+              { url: remote.url, paths: ['**'], allowLoopback: true },
+            ],
           },
         ],
         environments: [

@@ -36,6 +36,7 @@ beforeAll(async () => {
   const repositories = [
     {
       url: deploy.url,
+      paths: ['**'],
       allowLoopback: true,
       credentials: { username: 'bot', password },
     },

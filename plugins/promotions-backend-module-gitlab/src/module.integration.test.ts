@@ -42,7 +42,13 @@ async function start(
   const events = mockServices.events();
   const credentials = { username: 'oauth2', password: TOKEN };
   const repositories = [
-    { url: gitlab.url, allowLoopback: true, credentials, ...grant },
+    {
+      url: gitlab.url,
+      paths: ['**'],
+      allowLoopback: true,
+      credentials,
+      ...grant,
+    },
   ];
   backend = await startBackend({
     features: [

@@ -141,7 +141,7 @@ beforeAll(async () => {
     { url: `${registry.url}/charts/*` },
     { url: classic(), credentials },
     { url: `${mirror.url}/open/*` },
-  ].map(grant => ({ ...grant, allowLoopback: true }));
+  ].map(grant => ({ ...grant, paths: ['**'], allowLoopback: true }));
   backend = await startBackend({
     features: [gitModule, helmModule],
     documents: {

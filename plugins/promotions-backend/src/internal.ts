@@ -18,6 +18,7 @@ export { toStoredEntity } from './database/pipelines/storedEntity';
 export { Comparer } from './integrations/comparison/Comparer';
 /** @internal */
 export {
+  configuredEnvironments,
   environmentWarnings,
   policyWarnings,
   readConfig,
@@ -29,6 +30,8 @@ export { groupOrUser } from './engine/administration/schemas';
 export { readPolicySettings } from './permissions/policy/settings';
 /** @internal */
 export { Environments } from './outbound/environments/Environments';
+/** @internal */
+export { findInvalidRules } from './outbound/environments/invalidRules';
 /** @internal */
 export { buildBoard } from './engine/queries/board';
 /** @internal */

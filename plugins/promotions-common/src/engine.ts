@@ -27,6 +27,7 @@ export * from './lib/isRecord';
 export * from './lib/keyPath';
 export * from './lib/memoize';
 export * from './lib/packageCopies';
+export * from './lib/pathSegments';
 export * from './lib/pause';
 export * from './lib/replaceNames';
 export * from './lib/sentences';
@@ -34,6 +35,7 @@ export * from './lib/suggest';
 export * from './lib/time';
 export type * from './model';
 export {
+  approvalIncidentKey,
   describeExternal,
   ENGINE_ACTOR,
   isControlFlow,

@@ -66,6 +66,7 @@ export interface PromotionsEvent extends PromotionsEventPayload {
     | 'freight.withdrawn'
     | 'gate.approvalWithdrawn'
     | 'gate.approved'
+    | 'gate.approverDenied'
     | 'gate.overridden'
     | 'gate.overrideRevoked'
     | 'gate.rejected'

@@ -1,4 +1,3 @@
-import { EngineHealth } from '@promotions/backstage-plugin-promotions-common';
 import { WatchedCondition } from './sources';
 
 /** The part of a watched condition that is not in the stable API. */
@@ -20,13 +19,12 @@ export interface WakeContext {
   wake?(): Promise<void>;
 }
 
-export type CutStream = NonNullable<EngineHealth['cutStreams']>[number];
-
 /** The part of the extension point that adds a module's streams to the health. Not in the stable API. */
 export interface StreamRegistry {
   addStreamMonitor(monitor: StreamMonitor): void;
 }
 
 export interface StreamMonitor {
-  listCutStreams(): CutStream[];
+  /** Counts the hosts whose streams are cut repeatedly. */
+  countCutStreams(): number;
 }

@@ -149,6 +149,7 @@ export class Suite {
     const all = [...this.#components];
     const repositories = all.map(([, { remote }]) => ({
       url: remote.url,
+      paths: ['**'],
       allowLoopback: true,
     }));
     const clusters = Object.values(CLUSTERS).map(cluster => ({

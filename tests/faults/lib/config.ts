@@ -74,7 +74,11 @@ export function replicaConfig(options: ConfigOptions): object {
         {
           name: 'faults',
           repositories: [
-            { url: `${options.gitUrl}/git/*`, allowLoopback: true },
+            {
+              url: `${options.gitUrl}/git/*`,
+              paths: ['**'],
+              allowLoopback: true,
+            },
             ...(github ? [github.grant] : []),
           ],
           hosts: [{ host: effectsHost, allowLoopback: true }],

@@ -113,7 +113,9 @@ export class ScenarioSuite {
       name,
       entities: { 'metadata.name': name },
     });
-    const allow = ({ url }: { url: string }) => [{ url, allowLoopback: true }];
+    const allow = ({ url }: { url: string }) => [
+      { url, paths: ['**'], allowLoopback: true },
+    ];
     return {
       limits: { drain: '1s', promotions: 20 },
       senders: [SENDER],

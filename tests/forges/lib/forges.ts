@@ -120,7 +120,7 @@ async function startGitlab() {
     url: `${gitlab.url}.git`,
     documentUrl: gitlab.rawUrl('promotions.yaml'),
     integrations: { gitlab: [gitlab.integration] },
-    grant: { url: gitlab.url, allowLoopback: true, credentials },
+    grant: { url: gitlab.url, paths: ['**'], allowLoopback: true, credentials },
     commit: (files: Record<string, string>) => gitlab.commit(files),
     countPullRequests: () => requests.all.length,
     listStates: () => requests.all.map(({ state }) => state),

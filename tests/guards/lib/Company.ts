@@ -1,3 +1,4 @@
+import { databaseServiceFactory } from '@backstage/backend-defaults/database';
 import { permissionsServiceFactory } from '@backstage/backend-defaults/permissions';
 import { permissionsRegistryServiceFactory } from '@backstage/backend-defaults/permissionsRegistry';
 import {
@@ -40,13 +41,20 @@ import {
   manifests,
 } from './teams';
 
+/** The recommended policy decides in both cases, so the guards must hold in both. */
+export const PERMISSIONS = ['off', 'on'] as const;
+
 export interface CompanyOptions {
+  /** The value of `permission.enabled`. With `off`, there is no permission plugin. */
+  permissions: (typeof PERMISSIONS)[number];
+  /** Replaces keys of `permission.promotions`. */
+  roles?: Yaml;
   setUp: keyof typeof SET_UPS;
   /** Keeps the policies that promote automatically. */
   automatic?: boolean;
   /** Edits the `promotions` configuration, as an administrator would. */
   configure?(promotions: Yaml, company: Company): void;
-  /** The permission policy. Defaults to the recommended one. */
+  /** The permission policy, if permissions are on. Defaults to the recommended one. */
   policy?: BackendFeature;
   /** The components in the catalog. Defaults to those of both teams. */
   components?(company: Company): Entity[];
@@ -76,6 +84,9 @@ export class Company {
   readonly #documents: Record<string, string> = {};
   readonly #started: Array<{ stop(): Promise<void> }> = [];
   #registryUrl!: string;
+  #promotions: Yaml;
+  #options!: CompanyOptions;
+  #databases!: string;
 
   async start(options: CompanyOptions): Promise<void> {
     const github = this.#own(await TestGithub.start());
@@ -100,14 +111,25 @@ export class Company {
     this.generated = documents;
     COMPONENTS.forEach(n => (this.#documents[n] = stringify(documents[n])));
     options.configure?.(promotions, this);
-    for (const entry of promotions.grants.flatMap(
-      (grant: Yaml) => grant.repositories,
-    )) {
-      entry.allowLoopback = true;
-      entry.credentials =
-        entry.url === url ? github.grant.credentials : undefined;
-    }
-    this.backend = this.#own(await this.#startBackend(promotions, options));
+    this.#promotions = promotions;
+    this.#options = options;
+    this.#databases = join(repositories.root, 'databases');
+    this.backend = await this.#startBackend(promotions, options);
+    this.#own({ stop: () => this.backend.stop() });
+  }
+
+  /** Restarts the backend on its database, with an edited copy of the first configuration. */
+  async restart(
+    edit: (promotions: Yaml) => void = () => {},
+    options: Partial<CompanyOptions> = {},
+  ): Promise<void> {
+    const promotions = JSON.parse(JSON.stringify(this.#promotions));
+    edit(promotions);
+    await this.backend.stop();
+    this.backend = await this.#startBackend(promotions, {
+      ...this.#options,
+      ...options,
+    });
   }
 
   /** Also cleans up after a failed start. */
@@ -158,8 +180,13 @@ export class Company {
     const owner = this.backend.as(GROUPS[name][0]);
     const { id } = await this.pipeline(name);
     const { promotion } = await owner.createPromotion(id, { stage, freight });
+    return this.ended(promotion!.id);
+  }
+
+  /** Waits for the end of a promotion. */
+  ended(id: string) {
     return until(async () => {
-      const current = await owner.getPromotion(promotion!.id);
+      const current = await this.backend.serviceClient.getPromotion(id);
       return hasPromotionEnded(current) && current;
     }, 60_000);
   }
@@ -169,20 +196,29 @@ export class Company {
     return this.github.repo.git('for-each-ref');
   }
 
-  #startBackend(
-    promotions: Yaml,
-    { automatic, components, policy: permissionPolicy }: CompanyOptions,
-  ) {
-    const policies = promotions.policies.filter(
+  #startBackend(promotions: Yaml, options: CompanyOptions) {
+    const { automatic, components, permissions, roles } = options;
+    const { cloneUrl, grant: forge } = this.github;
+    for (const entry of promotions.grants.flatMap(
+      (grant: Yaml) => grant.repositories,
+    )) {
+      entry.allowLoopback = true;
+      entry.credentials =
+        entry.url === cloneUrl ? forge.credentials : undefined;
+    }
+    const policies = promotions.policies?.filter(
       (policy: Yaml) => automatic || !policy.autoPromotion,
     );
+    const connection = { directory: this.#databases };
     const config = {
       integrations: { github: [this.github.integration] },
+      backend: { database: { client: 'better-sqlite3', connection } },
       permission: {
-        enabled: true,
+        enabled: permissions === 'on',
         promotions: {
           admins: ['group:default/platform'],
           releaseManagers: ['group:default/release'],
+          ...roles,
         },
       },
       promotions: {
@@ -197,8 +233,10 @@ export class Company {
         gitModule,
         githubModule,
         ociModule,
-        permissionPlugin,
-        permissionPolicy ?? policyModule,
+        ...(permissions === 'on'
+          ? [permissionPlugin, options.policy ?? policyModule]
+          : []),
+        databaseServiceFactory,
         actingAuth,
         permissionsServiceFactory,
         permissionsRegistryServiceFactory,

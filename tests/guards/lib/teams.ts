@@ -7,9 +7,10 @@ export const FIRST_VERSION = '1.0.0';
 
 /** The members of each group. A component belongs to the group of its name. */
 export const GROUPS: Record<string, string[]> = {
-  orders: ['olga'],
+  orders: ['olga', 'otto'],
   payments: ['paul'],
   release: ['rita', 'ravi'],
+  leads: ['rita'],
   platform: ['adam'],
   visitors: ['vera'],
 };

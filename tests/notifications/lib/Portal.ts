@@ -56,7 +56,9 @@ export class Portal {
       this.originals[name] = documentOf(name, cases[index], this.remote.url);
       this.documents.set(name, this.originals[name]);
     });
-    const repositories = [{ url: this.remote.url, allowLoopback: true }];
+    const repositories = [
+      { url: this.remote.url, paths: ['**'], allowLoopback: true },
+    ];
     this.backend = await startBackend({
       features: [
         gitModule,

@@ -177,7 +177,7 @@ export class Portal {
     const { services, deployer, databaseFolder } = this.options;
     const repositories = services
       .flatMap(it => [it.repository.remote.url, `http://${it.image}`])
-      .map(url => ({ url, allowLoopback: true }));
+      .map(url => ({ url, paths: ['**'], allowLoopback: true }));
     const clusters = [CLUSTERS.api, CLUSTERS.own].map(cluster => ({
       cluster,
       namespaces: ['*'],

@@ -236,10 +236,6 @@ export class StageRelease {
     const { view, views } = situation;
     const warnings = views.flatMap(it => listCautions(it.decision));
     warnings.forEach(({ message }) => progress.note(`Warning: ${message}`));
-    const { environmentWarning } = view.stage;
-    if (environmentWarning) {
-      progress.note(`Warning: ${environmentWarning}`);
-    }
     if (view.decision.verdict === 'Waiting' && mode !== 'rollback') {
       const ids = views.map(it => it.freight.id);
       await warnOfLikelyFailure(this.#session, view.stage, ids);

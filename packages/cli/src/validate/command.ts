@@ -12,6 +12,7 @@ import { validateOffline } from './validateOffline';
 export interface ValidateOptions extends ServerOptions {
   config?: string[];
   entity?: string;
+  environment?: string[];
   strict?: boolean;
   json?: boolean;
 }
@@ -46,7 +47,7 @@ export async function run(
     readiness.push(...(error ? [] : await checkReadiness(text, options, io)));
   }
   if (configFiles.length > 0) {
-    results.push(await validateConfigFiles(configFiles, io));
+    results.push(await validateConfigFiles(configFiles, options, io));
   }
   const hasFailed = results.some(
     ({ valid, warnings }) => !valid || (options.strict && warnings.length > 0),
@@ -81,13 +82,21 @@ export async function run(
 }
 
 /** Returns one result, because the backend reads the files merged. */
-async function validateConfigFiles(files: string[], io: Io) {
+async function validateConfigFiles(
+  files: string[],
+  options: ValidateOptions,
+  io: Io,
+) {
   for (const file of files) {
     // Reports a missing file as a usage error.
     await readText(file, io);
   }
   const { validateConfig } = await import('./validateConfig');
-  const { errors, warnings, unsetVariables } = await validateConfig(files, io);
+  const { errors, warnings, unsetVariables } = await validateConfig(
+    files,
+    io,
+    options.environment,
+  );
   if (unsetVariables.length > 0) {
     print(
       io.stderr,

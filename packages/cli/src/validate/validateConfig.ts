@@ -4,8 +4,10 @@ import { helmConfigReaders } from '@promotions/backstage-plugin-promotions-backe
 import { kubernetesConfigReaders } from '@promotions/backstage-plugin-promotions-backend-module-kubernetes/internal';
 import { ociConfigReaders } from '@promotions/backstage-plugin-promotions-backend-module-oci/internal';
 import {
+  configuredEnvironments,
   Environments,
   environmentWarnings,
+  findInvalidRules,
   policyWarnings,
   readConfig,
   readPolicySettings,
@@ -25,6 +27,9 @@ import { Io } from '../io';
 import { builtInKinds } from './builtInKinds';
 import { hasPlaceholder, loadConfig, unsetVariables } from './loadConfig';
 
+const API_ADVICE =
+  ' If it is managed through the API, pass its name to --environment.';
+
 interface ConfigValidation {
   errors: string[];
   warnings: string[];
@@ -35,10 +40,13 @@ interface ConfigValidation {
 /**
  * Merges configuration files as Backstage does, with later ones taking
  * precedence, and runs the readers that the backend runs when it starts.
+ *
+ * @param apiEnvironments - names of the environments that are not in the files
  */
 export async function validateConfig(
   files: string[],
   { cwd, env }: Pick<Io, 'cwd' | 'env'>,
+  apiEnvironments: string[] = [],
 ): Promise<ConfigValidation> {
   const configs: AppConfig[] = [];
   try {
@@ -53,7 +61,7 @@ export async function validateConfig(
 
   const config = ConfigReader.fromConfigs(configs);
   const data = config.getOptional() ?? {};
-  const { errors, warnings } = runReaders(config);
+  const { errors, warnings } = runReaders(config, apiEnvironments);
   const actual = errors.map(error => withoutUnset(error, data));
   return {
     errors: actual.flatMap(message => message ?? []),
@@ -96,20 +104,31 @@ function withoutUnset(error: Error, data: unknown): string | undefined {
   return isUnset({ path, message }) ? undefined : message;
 }
 
-function runReaders(config: Config) {
+function runReaders(config: Config, apiEnvironments: string[]) {
   const kinds = withCustomKinds(builtInKinds());
   const errors = new Map<string, Error>();
   const warnings: string[] = [];
   const readers: Array<(config: Config) => unknown> = [
     () => {
       const settings = readConfig(config, kinds);
+      const environments = new Environments([
+        ...settings.environments,
+        ...configuredEnvironments(apiEnvironments.map(name => ({ name }))),
+      ]);
       warnings.push(
         ...policyWarnings(settings.policies),
-        ...environmentWarnings(
-          settings,
-          new Environments(settings.environments),
-        ),
+        ...environmentWarnings(settings, environments),
       );
+      for (const { message } of findInvalidRules(
+        settings,
+        environments,
+        new Date(),
+      )) {
+        const advice = settings.misspelledKeys.includes(message)
+          ? ''
+          : API_ADVICE;
+        errors.set(message, new Error(message + advice));
+      }
     },
     () => warnings.push(...suspiciousKeyWarnings(config)),
     () => readTemplates(config, kinds),

@@ -49,6 +49,9 @@ export async function createTestAuthorizer(
 
   return createAuthorizer({
     ...services,
+    config: mockServices.rootConfig({
+      data: { permission: { enabled: true } },
+    }),
     permissionsRegistry,
     userInfo: {
       getUserInfo: async credentials => {

@@ -102,7 +102,6 @@ export function createRouterServices(
       },
       previewer,
       environments: environments.current,
-      arePermissionsEnabled: true,
       maxBytes: 1024 * 1024,
     }),
   };

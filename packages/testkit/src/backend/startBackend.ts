@@ -13,6 +13,7 @@ import {
 import { Entity } from '@backstage/catalog-model';
 import { ConfigReader } from '@backstage/config';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { JsonObject } from '@backstage/types';
 import promotionsPlugin from '@promotions/backstage-plugin-promotions-backend';
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
@@ -20,6 +21,7 @@ import { setTemporaryDirectory } from '@promotions/backstage-plugin-promotions-n
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { administratorHttpAuth } from './administratorToken';
 import { documentReader, documentUrlOf } from './documentReader';
 import { createMemoryDatabases } from './memoryDatabases';
 import { RecordingLogger } from './RecordingLogger';
@@ -29,7 +31,7 @@ const PIPELINE_REF = 'promotions/pipeline-ref';
 export interface BackendOptions {
   /** Modules, other plugins and services. A service replaces the default one. */
   features?: BackendFeature[];
-  /** Root configuration. It is merged over the defaults. */
+  /** Root configuration. It is merged over the defaults. Without `permission`, a policy allows everything. */
   config?: object;
   /** Entities of the mock catalog. `false` if `features` has the real catalog. */
   entities?: Entity[] | false;
@@ -89,12 +91,16 @@ export async function startBackend(options: BackendOptions = {}) {
     ...(options.entities || []),
   ];
   const hosts = documentHosts(entities);
+  const allowsAll =
+    !('permission' in config) &&
+    !features.some(item => provides(item, coreServices.permissions.id));
   const defaults = {
     app: { baseUrl: 'http://localhost:3000' },
     backend: {
       baseUrl: 'http://localhost:7007',
       reading: { allow: hosts.map(host => ({ host })) },
     },
+    ...(allowsAll && { permission: { enabled: true } }),
     promotions: { workingDirectory },
   };
   const merged = ConfigReader.fromConfigs([
@@ -111,6 +117,10 @@ export async function startBackend(options: BackendOptions = {}) {
     }),
     mockServices.rootConfig.factory({ data: merged.get<JsonObject>() }),
     provideService(coreServices.scheduler, scheduler),
+    administratorHttpAuth,
+    ...(allowsAll
+      ? [mockServices.permissions.factory({ result: AuthorizeResult.ALLOW })]
+      : []),
     ...(documents
       ? [provideService(coreServices.urlReader, documentReader(documents))]
       : []),
@@ -149,7 +159,16 @@ export async function startBackend(options: BackendOptions = {}) {
     url,
     /** Client of Backstage's default mock user. */
     client: clientWith(mockCredentials.user.token()),
+    /** Client of a service token that lists every permission. */
     serviceClient,
+    /** Client of a service token without `accessRestrictions`. */
+    asService: (subject: string) =>
+      clientWith(
+        mockCredentials.service.token({
+          onBehalfOf: mockCredentials.service(subject),
+          targetPluginId: 'promotions',
+        }),
+      ),
     /** Client of `user:default/<name>`. */
     as: (name: string) =>
       clientWith(mockCredentials.user.token(`user:default/${name}`)),

@@ -6,6 +6,7 @@ import {
 const person = (name: string): Actor => ({
   ref: `user:default/${name}`,
   kind: 'person',
+  mayPromote: () => true,
 });
 
 export const ADA = person('ada');

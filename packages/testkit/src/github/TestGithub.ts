@@ -49,6 +49,7 @@ export class TestGithub extends SimulatedGithub {
     };
     this.grant = {
       url: `${baseUrl}/git/*`,
+      paths: ['**'],
       allowLoopback: true,
       credentials: CREDENTIALS,
     };

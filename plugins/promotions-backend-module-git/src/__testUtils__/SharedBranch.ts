@@ -99,7 +99,9 @@ export async function startOnBranch(
         grants: [
           {
             name: 'git',
-            repositories: [{ url: remote.url, allowLoopback: true }],
+            repositories: [
+              { url: remote.url, paths: ['**'], allowLoopback: true },
+            ],
           },
         ],
       },

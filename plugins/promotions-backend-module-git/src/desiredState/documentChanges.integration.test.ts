@@ -40,7 +40,9 @@ async function setUp(origins: string[]) {
   );
   cleanUps.push(() => remote.stop());
   const documents = { shop: documentFor(remote.url, origins, 'a.yaml') };
-  const repositories = [{ url: remote.url, allowLoopback: true }];
+  const repositories = [
+    { url: remote.url, paths: ['**'], allowLoopback: true },
+  ];
   const backend = await startBackend({
     features: [gitModule],
     documents,

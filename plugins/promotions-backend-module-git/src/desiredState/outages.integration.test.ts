@@ -48,7 +48,9 @@ beforeAll(async () => {
     },
   });
   const credentials = { username: 'bot', password: 'the-password' };
-  const repositories = [{ url: remote.url, allowLoopback: true, credentials }];
+  const repositories = [
+    { url: remote.url, paths: ['**'], allowLoopback: true, credentials },
+  ];
   backend = await startBackend({
     features: [gitModule],
     documents: { shop },

@@ -112,7 +112,9 @@ describe('concurrent promotions to one branch', () => {
       date: new Date('2020-01-01'),
       format: 'object',
     });
-    const repositories = [{ url: remote.url, allowLoopback: true }];
+    const repositories = [
+      { url: remote.url, paths: ['**'], allowLoopback: true },
+    ];
     backend = await startBackend({
       features: [gitModule, undeclaredModule],
       documents: { app: documentFor(remote.url) },

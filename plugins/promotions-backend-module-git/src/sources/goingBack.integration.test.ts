@@ -63,7 +63,9 @@ beforeAll(async () => {
           {
             name: 'all',
             entities: { kind: 'Component' },
-            repositories: [{ url: remote.url, allowLoopback: true }],
+            repositories: [
+              { url: remote.url, paths: ['**'], allowLoopback: true },
+            ],
           },
         ],
       },

@@ -9,7 +9,10 @@ import {
   StepResult,
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
-import { MergeWait } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  MergeWait,
+  ResolvedRepository,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { Forge, Forges } from '../forges/Forges';
 import {
@@ -136,6 +139,20 @@ async function poll(
   }
   if (request.state !== 'open') {
     return finishRequest(access, request, context);
+  }
+  // The grant has changed since the push. Failing would discard the pull
+  // request's reviews, so wait until an administrator has restored it.
+  const readOnly = (access as ResolvedRepository).readOnlyRefusal?.();
+  if (readOnly) {
+    const message = `Pull request #${number} cannot be merged yet. ${readOnly}`;
+    return {
+      status: 'Running',
+      message,
+      output: outputOf(request),
+      conditions: [conditionOf(request, context, message)],
+      waitingFor: 'person',
+      retryAfterMs: intervalMs,
+    };
   }
   await assertMayMerge(access, request, signal);
   await assertMergesApprovedVersion(access, request, context);

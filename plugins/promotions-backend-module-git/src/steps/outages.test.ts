@@ -52,7 +52,9 @@ beforeAll(async () => {
     },
     { 'README.md': '' },
   );
-  const repositories = [{ url: remote.url, allowLoopback: true }];
+  const repositories = [
+    { url: remote.url, paths: ['**'], allowLoopback: true },
+  ];
   const podinfo = JSON.stringify({
     apiVersion: 'promotions/v1alpha1',
     kind: 'Pipeline',

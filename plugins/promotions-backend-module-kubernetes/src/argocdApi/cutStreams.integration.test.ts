@@ -73,7 +73,7 @@ afterEach(async () => {
 });
 
 const untilReported = ({ monitor }: ApiPortal) =>
-  until(() => monitor.listCutStreams().length > 0);
+  until(() => monitor.countCutStreams() > 0);
 
 it('logs the cuts once, and then misses no change and downloads nothing again', async () => {
   const portal = argoCd.connect();
@@ -153,7 +153,7 @@ it('withdraws the report and returns to one stream without the timeout', async (
   await untilReported(portal);
 
   argoCd.hasTimeout = false;
-  await until(() => portal.monitor.listCutStreams().length === 0);
+  await until(() => portal.monitor.countCutStreams() === 0);
   await until(() => argoCd.open.size === 1);
   expect(portal.instance.stream.isLive).toBe(true);
 });
@@ -192,15 +192,13 @@ it("names the instance and the setting in the backend's health", async () => {
   try {
     const health = () => backend.client.getHealth();
     await until(async () => Boolean((await health()).cutStreams));
-    expect(await health()).toMatchObject({
-      status: 'ok',
-      cutStreams: [
-        {
-          name: 'Argo CD main',
-          message: expect.stringContaining('`timeout: 0s`'),
-        },
-      ],
-    });
+    const report = await health();
+    expect(report).toMatchObject({ status: 'ok', cutStreams: 1 });
+    // The route needs no token, so only the log names the instance.
+    expect(JSON.stringify(report)).not.toMatch(/Argo CD|main/);
+    expect(JSON.stringify(backend.log)).toMatch(
+      /Argo CD main: .*`timeout: 0s`/,
+    );
   } finally {
     await backend.stop();
   }

@@ -350,7 +350,7 @@ describe('with changes that affect all clients', () => {
     await world.create('cut');
     const portal = world.portal({ url: (await world.relay(4_000)).url });
     await portal.waitFor('cut', /Missing/);
-    await until(() => portal.monitor.listCutStreams().length > 0);
+    await until(() => portal.monitor.countCutStreams() > 0);
     const downloads = jest.spyOn(portal.instance.cache, 'keepOnly');
 
     await world.sync('cut');

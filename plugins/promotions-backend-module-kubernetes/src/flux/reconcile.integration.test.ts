@@ -698,7 +698,7 @@ describe('verification in a backend', () => {
     };
     const grant = {
       name: 'shop',
-      repositories: [{ url: remote.url, allowLoopback: true }],
+      repositories: [{ url: remote.url, paths: ['**'], allowLoopback: true }],
       clusters: [{ cluster: 'test', namespaces: [namespace] }],
     };
     const backend = await startBackend({

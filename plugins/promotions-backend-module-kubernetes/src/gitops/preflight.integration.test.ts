@@ -193,7 +193,7 @@ it('blocks on an unknown cluster after any step, and accepts a promotion once it
   ).toMatchObject({ outcome: 'created' });
 });
 
-it("warns of a file that the grant's paths omit", async () => {
+it("is blocked by a file that the grant's paths omit", async () => {
   response = UNCONFIGURED;
   const url = `${plugin.url}/deploy.git`;
   const repositories = [{ url, paths: ['other'], allowLoopback: true }];
@@ -205,8 +205,12 @@ it("warns of a file that the grant's paths omit", async () => {
     },
   );
 
-  expect((await why()).decision?.setupWarning).toContain(
-    'may not change values.yaml',
+  expect((await why()).decision?.requirements).toContainEqual(
+    expect.objectContaining({
+      id: 'access',
+      status: 'Unmet',
+      message: expect.stringContaining('`paths: [other, values.yaml]`'),
+    }),
   );
 });
 

@@ -1,8 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
-import {
-  CutStream,
-  StreamMonitor,
-} from '@promotions/backstage-plugin-promotions-node/engine';
+import { StreamMonitor } from '@promotions/backstage-plugin-promotions-node/engine';
 import { ClusterError } from '../cluster';
 
 /** A restart cuts a stream too, but not this often in a row. */
@@ -26,19 +23,16 @@ export function isCut(error: unknown): boolean {
 
 /** Reports each host whose streams are cut repeatedly, once for all its streams. */
 export class CutMonitor implements StreamMonitor {
-  readonly #hosts = new Map<
-    string,
-    { report: CutStream; counters: Set<CutCounter> }
-  >();
+  readonly #hosts = new Map<string, Set<CutCounter>>();
 
   constructor(private readonly logger: LoggerService) {}
 
-  listCutStreams(): CutStream[] {
-    return [...this.#hosts.values()].map(it => it.report);
+  countCutStreams(): number {
+    return this.#hosts.size;
   }
 
   /**
-   * @param name - the host, as in `Argo CD main`. The health shows it without a token.
+   * @param name - the host, as in `Argo CD main`.
    * @param route - the requests that a proxy must not limit
    */
   createCounter(name: string, route: string): CutCounter {
@@ -61,19 +55,16 @@ export class CutMonitor implements StreamMonitor {
   }
 
   #report(name: string, route: string, counter: CutCounter) {
-    let host = this.#hosts.get(name);
-    if (!host) {
+    const counters = this.#hosts.get(name) ?? new Set();
+    if (counters.size === 0) {
       const message = `${name}: the event stream is cut repeatedly, probably by a proxy. Turn off the response timeout for ${route}. Envoy's default is 15 seconds: set the route's \`timeout: 0s\`, or \`timeouts.request: 0s\` in an HTTPRoute.`;
-      const since = new Date().toISOString();
-      host = { report: { name, since, message }, counters: new Set() };
-      this.#hosts.set(name, host);
       this.logger.warn(message);
     }
-    host.counters.add(counter);
+    this.#hosts.set(name, counters.add(counter));
   }
 
   #withdraw(name: string, counter: CutCounter) {
-    const counters = this.#hosts.get(name)?.counters;
+    const counters = this.#hosts.get(name);
     if (counters?.delete(counter) && counters.size === 0) {
       this.#hosts.delete(name);
     }

@@ -79,13 +79,13 @@ it.concurrent.each<[string, number, Parameters<typeof start>[0]]>([
     expect(logger.warn.mock.calls).toEqual([
       [expect.stringMatching(/^Cluster main: .*`timeout: 0s`/)],
     ]);
-    await until(() => monitor.listCutStreams().length === 0);
+    await until(() => monitor.countCutStreams() === 0);
   },
 );
 
 it.concurrent('does not rely on watches that break at once', async () => {
   const { lists, monitor, stop } = await start(res => res.destroy());
-  await until(() => monitor.listCutStreams().length > 0).finally(stop);
+  await until(() => monitor.countCutStreams() > 0).finally(stop);
 
   expect(lists.length).toBeGreaterThan(2);
 });

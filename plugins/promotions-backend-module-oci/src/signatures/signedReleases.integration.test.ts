@@ -116,7 +116,7 @@ beforeAll(async () => {
   const check = { uses: 'signature', with: { key: 'release' }, ttl: '2s' };
   const repositories = [
     { url: `${proxy.url}/*`, allowLoopback: true, allowRegistryPush: true },
-    { url: remote.url, allowLoopback: true },
+    { url: remote.url, paths: ['**'], allowLoopback: true },
   ];
   const hosts = [{ host: new URL(ci.url).host, allowLoopback: true }];
   backend = await startBackend({

@@ -87,6 +87,7 @@ import {
 import { listStoredEntities } from './pipelines/storedEntity';
 import * as versionFields from './promotions/versionFields';
 import * as writers from './promotions/writers';
+import { listInvitations } from './gates/invitations';
 import { listWaits } from './gates/waits';
 import { readWorkFacts } from './promotions/workFacts';
 import { listEnvironments } from './tables/environments';
@@ -299,6 +300,7 @@ export class Store {
   // Administration
   getOverride = this.single(getOverride);
   listWaits = this.single(listWaits);
+  listInvitations = this.single(listInvitations);
   allPolicies = this.single(policies.all);
   allFreezes = this.single(freezes.all);
   listPolicies = this.single(policies.list);

@@ -10,6 +10,11 @@ export interface Actor {
   kind: 'person' | 'service';
   /** The stage, as it was when the caller's permission was checked. */
   permitted?: Pick<Stage, 'environment'>;
+  /**
+   * Whether the caller may promote to the stage, which an approval without
+   * `from` requires. Optional. Defaults to no.
+   */
+  mayPromote?(stage: string): boolean;
 }
 
 /** The caller of a board query. */

@@ -64,8 +64,8 @@ export interface Outbounds {
     entity: Record<string, unknown>,
     stage?: Stage,
   ): DocumentReach & {
-    /** Why a file of a granted git repository may not be changed. */
-    file?(repository: string, path: string): string | undefined;
+    /** Why the files of a granted git repository may not be changed. With none, why it is read-only. */
+    files?(repository: string, paths: string[]): string | undefined;
     /** Why the images of a repository, given by its URL, may not be read. */
     registry?(url: string): string | undefined;
   };
@@ -251,6 +251,8 @@ export function createOutbounds(options: {
         integrationKey: type ? `integrations.${type}` : 'integrations',
       }),
       pauses,
+      readOnlyRefusal: () =>
+        permissions.changeRefusal(url, { branch: '', paths: [] }),
       addresses: addresses?.map(({ address }) => address),
       ...(permissions.allowsBypass(url) && { allowBypass: true }),
       refusal: change => {
@@ -344,12 +346,12 @@ export function createOutbounds(options: {
       return {
         repository: url => refusalOf(permissions.repository(url)),
         url: url => refusalOf(permissions.url(url)),
-        file: (text, path) => {
+        files: (text, paths) => {
           const granted = permissions.repository(text);
           return 'url' in granted
             ? permissions.changeRefusal(granted.url, {
                 branch: '',
-                paths: [path],
+                paths,
               })
             : undefined;
         },

@@ -4,7 +4,7 @@ import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/eng
 /** A granted repository, or all repositories below a path. */
 export interface GrantedRepositoryConfig {
   url: string;
-  /** Patterns of the files that git steps may change. Defaults to all. */
+  /** Patterns of the files that git steps may change. Defaults to none. */
   paths?: string[];
   /** Name pattern of the forge environments that promotions are reported to. */
   deployments?: string;

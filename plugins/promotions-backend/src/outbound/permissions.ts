@@ -16,7 +16,7 @@ import { AddressRules } from './addresses';
 import { coversCluster, describeClusterResource } from './clusters';
 import { RepositoryCredentials } from './integrationCredentials';
 import { forgeApi, isBelow, isGraphqlOf } from './forgeApi';
-import { coversHost, coversRepository, mayCoverRepository } from './patterns';
+import { coversHost, coversRepository } from './patterns';
 import { servesRegistry } from './registries';
 import { coversTopic, isReservedTopic } from './topics';
 import {
@@ -25,7 +25,7 @@ import {
   parseRepositoryUrl,
   redactUrl,
 } from './urls';
-import { WritablePaths } from './writablePaths';
+import { describePathsToAdd, WritablePaths } from './writablePaths';
 
 type RegistryAccess = NonNullable<OutboundRequest['registry']>;
 
@@ -43,9 +43,7 @@ export type Permission =
  */
 export interface Permissions {
   repository(url: string, options?: { registryPush?: boolean }): Permission;
-  /** The limit on writes to an allowed git repository, if there is one. */
-  writablePaths(repository: URL): WritablePaths | undefined;
-  /** Returns why a change to an allowed git repository exceeds that limit. */
+  /** Returns why the grants' `paths` do not allow a change to a git repository. */
   changeRefusal(repository: URL, change: GitChange): string | undefined;
   url(url: string): Permission;
   /** Checks a URL of the API of the repository's forge. */
@@ -74,8 +72,8 @@ export interface Permissions {
 }
 
 /**
- * Combines all grants that select the entity. The entity's own repository is
- * always allowed.
+ * Combines all grants that select the entity. The entity's own repository can
+ * always be read.
  */
 export function permissionsFor(
   entity: Record<string, unknown>,
@@ -98,7 +96,7 @@ export function permissionsFor(
       grant.environments.some(name => environments.has(name)),
   );
   const secretNames = () => new Set(grants.flatMap(grant => grant.secrets));
-  const describeGrantToAdd = (key: string, setting?: string) => {
+  const describeGrantToAdd = (edit: string) => {
     const elsewhere = selecting
       .filter(grant => !grants.includes(grant))
       .map(
@@ -106,8 +104,7 @@ export function permissionsFor(
           `"${grant.name}" only in ${formatList(grant.environments ?? [])}`,
       );
     const found = [...grants.map(grant => `"${grant.name}"`), ...elsewhere];
-    const suffix = setting ? `, with \`${setting}\`,` : '';
-    return `add it to \`${key}\`${suffix} in a grant of \`promotions.grants\` that selects this entity (${
+    return `${edit} in a grant of \`promotions.grants\` that selects this entity (${
       found.length > 0 ? `selected by ${found.join(', ')}` : 'selected by none'
     }).`;
   };
@@ -115,8 +112,7 @@ export function permissionsFor(
     `The pipelines of ${refOf(entity)} may not ${action}.`;
   const notGranted = (action: string, key: string, setting?: string) =>
     `${mayNot(action)} Ask an administrator to ${describeGrantToAdd(
-      key,
-      setting,
+      `add it to \`${key}\`${setting ? `, with \`${setting}\`,` : ''}`,
     )}`;
   const byHost = (url: URL): Permission => {
     const grant = grants
@@ -157,45 +153,34 @@ export function permissionsFor(
             ),
           };
     });
-  const writablePaths = (url: URL) => {
+  const changeRefusal = (url: URL, { paths, inherited }: GitChange) => {
     const entries = grants
       .flatMap(({ repositories }) => repositories)
       .filter(item => coversRepository(item.url, url));
-    // Registering an entity from a shared repository must not unlock all of it.
-    const isLimited =
-      entries.length > 0
-        ? entries.every(({ paths }) => paths)
-        : options.grants
-            .flatMap(({ repositories }) => repositories)
-            .some(it => it.paths?.length && mayCoverRepository(it.url, url));
-    const granted = entries.flatMap(({ paths = [] }) => paths);
-    return isLimited ? new WritablePaths(granted, nameOf(entity)) : undefined;
+    const granted = entries.flatMap(item => item.paths ?? []);
+    const writable = new WritablePaths(granted, nameOf(entity));
+    const { patterns } = writable;
+    const denied = inherited ? [] : writable.listDenied(paths);
+    if (denied.length === 0 && patterns.length > 0) {
+      return undefined;
+    }
+    const limit =
+      patterns.length > 0
+        ? `they are limited to ${formatList(patterns)}`
+        : 'they may only read it';
+    const file = paths?.find(it => denied.includes(it)) ?? 'files';
+    const address = redactUrl(url);
+    // Paths in an entry with a wildcard would apply to other repositories too.
+    const entry = entries.find(item => !item.url.endsWith('*'));
+    return [
+      mayNot(`change ${file} in ${address}: ${limit}`),
+      'If the pipeline document is right, ask an administrator to',
+      describeGrantToAdd(describePathsToAdd(address, entry, denied)),
+    ].join(' ');
   };
   return {
     repository,
-    writablePaths,
-    changeRefusal: (url, { paths, inherited }) => {
-      const writable = writablePaths(url);
-      if (!writable) {
-        return undefined;
-      }
-      const { patterns } = writable;
-      const denied = inherited
-        ? undefined
-        : (paths ?? ['every file']).find(path => !writable.covers(path));
-      if (denied === undefined && patterns.length > 0) {
-        return undefined;
-      }
-      const limit =
-        patterns.length > 0
-          ? `they are limited to ${formatList(patterns)}`
-          : 'it is read-only for them';
-      return [
-        mayNot(`change ${denied ?? 'anything'} in ${redactUrl(url)}: ${limit}`),
-        'Correct the path in the pipeline document, or ask an administrator to',
-        describeGrantToAdd('repositories[].paths'),
-      ].join(' ');
-    },
+    changeRefusal,
     forgeEnvironment: text => {
       const granted = repository(text);
       return 'refusal' in granted

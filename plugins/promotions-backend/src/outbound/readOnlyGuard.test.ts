@@ -27,6 +27,7 @@ const config = readConfig(
           repositories: [
             {
               url: 'https://git.example.com/shop/reports',
+              paths: ['**'],
               allowRegistryPush: true,
             },
             { url: IMAGES },
@@ -43,7 +44,7 @@ const config = readConfig(
           environments: ['production'],
           clusters: [{ cluster: 'us', namespaces: ['shop'] }],
           repositories: [
-            { url: REPOSITORY },
+            { url: REPOSITORY, paths: ['**'] },
             { url: IMAGES, allowRegistryPush: true },
           ],
           secrets: ['token'],

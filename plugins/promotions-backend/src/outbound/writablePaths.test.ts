@@ -48,7 +48,7 @@ describe('the paths of a grant', () => {
     const change = { paths: ['clusters/eu/podinfo.yaml', 'README.md'] };
 
     expect(await refusalOf(shared, change)).toBe(
-      `The pipelines of component:default/podinfo may not change README.md in ${url}: they are limited to apps/default/podinfo and clusters/*/podinfo.yaml. Correct the path in the pipeline document, or ask an administrator to add it to \`repositories[].paths\` in a grant of \`promotions.grants\` that selects this entity (selected by "shared").`,
+      `The pipelines of component:default/podinfo may not change README.md in ${url}: they are limited to apps/default/podinfo and clusters/*/podinfo.yaml. If the pipeline document is right, ask an administrator to set \`paths: ['apps/{namespace}/{entity}', 'clusters/*/{entity}.yaml', README.md]\` for this repository in a grant of \`promotions.grants\` that selects this entity (selected by "shared").`,
     );
   });
 
@@ -57,11 +57,24 @@ describe('the paths of a grant', () => {
     expect(await refusalOf(shared, { inherited: true })).toBeUndefined();
   });
 
-  it('make a repository read-only if there are none', async () => {
-    const grants = [grant('read', { paths: [] })];
+  it.each([{}, { paths: [] }])(
+    'make a repository read-only if there are none: %j',
+    async entry => {
+      const grants = [grant('read', entry)];
 
-    expect(await refusalOf(grants, { paths: [] })).toContain('read-only');
-    expect(await refusalOf(grants, { inherited: true })).toContain('read-only');
+      for (const change of [{ paths: [] }, { inherited: true }, {}]) {
+        expect(await refusalOf(grants, change)).toContain('may only read it');
+      }
+    },
+  );
+
+  it.each([
+    ['**', true],
+    ['??', false],
+  ])('cover unknown files with %s: %s', async (path, isAllowed) => {
+    const refusal = await refusalOf([grant('all', { paths: [path] })], {});
+
+    expect(refusal === undefined).toBe(isAllowed);
   });
 
   it('do not limit pushes to a registry', async () => {
@@ -75,7 +88,7 @@ describe('the paths of a grant', () => {
 
   it.each([
     ['adds its paths', { paths: ['docs'] }, {}, true],
-    ['without paths allows all', {}, {}, true],
+    ['without paths adds nothing', {}, {}, false],
     ['for another repository adds nothing', { url: OWN }, {}, false],
     [
       'for other entities adds nothing',
@@ -96,18 +109,15 @@ describe('the paths of a grant', () => {
     expect(refusal === undefined).toBe(isAllowed);
   });
 
-  it("close an entity's own repository once it is divided by paths", async () => {
-    const others = { entities: { 'metadata.name': 'shop' } };
-    const withPaths = (list?: string[]) =>
-      refusalOf(
-        [grant('shop', { url: OWN, paths: list }, others)],
-        { paths: ['a'] },
-        OWN,
-      );
+  it("are needed in an entity's own repository too", async () => {
+    const change = { paths: ['a'] };
 
-    expect(await withPaths(['shop'])).toContain('read-only');
-    expect(await withPaths([])).toBeUndefined();
-    expect(await withPaths(undefined)).toBeUndefined();
+    expect(await refusalOf([], change, OWN)).toContain(
+      `add \`{url: ${OWN}, paths: [a]}\` to \`repositories\``,
+    );
+    expect(
+      await refusalOf([grant('own', { url: OWN, ...change })], change, OWN),
+    ).toBeUndefined();
   });
 
   it.each(['apps/{name}', '../a', '.', '', 'a//b'])('reject %j', path => {

@@ -1,5 +1,11 @@
 import { escape, Minimatch } from 'minimatch';
 import { z } from 'zod';
+import { formatInline } from '../lib/formatInline';
+
+/** The pattern that covers a whole repository. */
+const ALL_FILES = '**';
+
+const MAX_LISTED_PATHS = 20;
 
 const PLACEHOLDER = /\{(entity|namespace)\}/g;
 
@@ -13,7 +19,7 @@ export const grantedPath = z
   .transform(path => path.replace(/^\.?\/|\/$/g, ''))
   .refine(
     path => path.split('/').every(segment => !/^\.{0,2}$/.test(segment)),
-    'must be a file or folder in the repository, such as `apps/{entity}`. To allow all files, omit `paths`',
+    'must be a file or folder in the repository, such as `apps/{entity}`. To allow all files, use `**`',
   );
 
 /** The files that an entity's pipelines may change in one repository. */
@@ -33,6 +39,18 @@ export class WritablePaths {
     this.patterns = [...new Set(granted.map(fill))];
   }
 
+  /**
+   * Lists the files that no pattern covers.
+   *
+   * @param paths - Optional. Defaults to any file.
+   */
+  listDenied(paths: readonly string[] | undefined): string[] {
+    if (!paths) {
+      return this.patterns.includes(ALL_FILES) ? [] : [ALL_FILES];
+    }
+    return paths.filter(path => !this.covers(path));
+  }
+
   /** A folder covers its contents. Unlike ownership, this is case-sensitive. */
   covers(path: string): boolean {
     this.#matchers ??= this.patterns
@@ -48,4 +66,25 @@ export class WritablePaths {
       );
     return this.#matchers.some(matcher => matcher.match(path));
   }
+}
+
+/**
+ * Describes the edit of a grant that allows changing the files.
+ *
+ * @param entry - the repository's entry in that grant, if it has one
+ * @param files - empty if the steps do not say which files they change
+ */
+export function describePathsToAdd(
+  url: string,
+  entry: { paths?: string[] } | undefined,
+  files: readonly string[],
+): string {
+  const added = files.length > 0 ? files : [ALL_FILES];
+  const paths = [...(entry?.paths ?? []), ...added.slice(0, MAX_LISTED_PATHS)];
+  const narrower = added.includes(ALL_FILES)
+    ? ', or with only the folders that it writes,'
+    : '';
+  return entry
+    ? `set \`paths: ${formatInline(paths)}\`${narrower} for this repository`
+    : `add \`${formatInline({ url, paths })}\`${narrower} to \`repositories\``;
 }

@@ -3,8 +3,6 @@ import {
   BackstageCredentials,
   LoggerService,
   PermissionsRegistryService,
-  PermissionsService,
-  UserInfoService,
 } from '@backstage/backend-plugin-api';
 import {
   RELATION_OWNED_BY,
@@ -12,8 +10,6 @@ import {
 } from '@backstage/catalog-model';
 import {
   AuthorizeResult,
-  isReadPermission,
-  Permission,
   createPermission,
   PolicyDecision,
 } from '@backstage/plugin-permission-common';
@@ -32,7 +28,10 @@ import { Caller } from './Caller';
 import { CallerRelations } from './CallerRelations';
 import { createConditionCheck } from './conditionWarnings';
 import { ownersIn } from './criteria';
-import { MCP_IS_READ_ONLY, MCP_SERVICE } from './mcp';
+import {
+  createPermissionSources,
+  PermissionSourceOptions,
+} from './permissionSources';
 import {
   ownersOf,
   promotionsPipelineResourceRef,
@@ -52,16 +51,12 @@ const entityReadPermission = createPermission({
   resourceType: 'catalog-entity',
 });
 
-export interface AuthorizerOptions {
+export interface AuthorizerOptions extends PermissionSourceOptions {
   auth: Pick<AuthService, 'isPrincipal' | 'getOwnServiceCredentials'>;
-  permissions: PermissionsService;
   permissionsRegistry: Pick<PermissionsRegistryService, 'getPermissionRuleset'>;
   catalog: Pick<CatalogService, 'getEntitiesByRefs' | 'getEntities'>;
-  userInfo: UserInfoService;
   environments?: () => Promise<Environments>;
   logger?: LoggerService;
-  /** Whether service tokens may write through MCP. Defaults to false. */
-  allowMcpServiceWrites?: boolean;
 }
 
 /** Creates a {@link Caller} from credentials. */
@@ -77,6 +72,7 @@ export interface Authorizer {
 export function createAuthorizer(options: AuthorizerOptions): Authorizer {
   const { auth, permissions, permissionsRegistry, catalog } = options;
   const { environments = noEnvironments } = options;
+  const sourceFor = createPermissionSources(options);
   const checkConditions = createConditionCheck(environments, options.logger);
   const pipelineRules = permissionsRegistry.getPermissionRuleset(
     promotionsPipelineResourceRef,
@@ -100,13 +96,9 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
       : [];
   return {
     for: credentials => {
-      const actor = actorOf(credentials);
-      const isReadOnly =
-        actor.ref === MCP_SERVICE && !options.allowMcpServiceWrites;
-      const isBarred = (permission: Permission) =>
-        isReadOnly && !isReadPermission(permission);
-      return new Caller(actor, {
-        denialReason: isReadOnly ? MCP_IS_READ_ONLY : undefined,
+      const source = sourceFor(credentials);
+      return new Caller(actorOf(credentials), {
+        ...source,
         environments,
         appliesToPipeline,
         appliesToStage,
@@ -116,24 +108,9 @@ export function createAuthorizer(options: AuthorizerOptions): Authorizer {
           () => ownershipOf(credentials),
         ),
         decide: async needed => {
-          const decisions = await retryOnLostConnection(() =>
-            permissions.authorizeConditional(
-              needed.map(permission => ({ permission })),
-              { credentials },
-            ),
-          );
+          const decisions = await source.decide(needed);
           await checkConditions(decisions);
-          return decisions.map((decision, index) =>
-            isBarred(needed[index])
-              ? { result: AuthorizeResult.DENY }
-              : decision,
-          );
-        },
-        allows: async permission => {
-          const [{ result }] = await retryOnLostConnection(() =>
-            permissions.authorize([{ permission }], { credentials }),
-          );
-          return result === AuthorizeResult.ALLOW && !isBarred(permission);
+          return decisions;
         },
         readsAllEntities: async () => {
           if (auth.isPrincipal(credentials, 'service')) {

@@ -2,6 +2,7 @@ import { NotAllowedError, NotFoundError } from '@backstage/errors';
 import {
   AuthorizeResult,
   BasicPermission,
+  Permission,
   PolicyDecision,
 } from '@backstage/plugin-permission-common';
 import {
@@ -202,7 +203,7 @@ export class Caller {
   /** @throws NotAllowedError */
   async assert(permission: BasicPermission): Promise<void> {
     if (!(await this.may(permission))) {
-      throw this.#denial(`Permission denied: requires ${permission.name}.`);
+      throw this.#denial(permission, '.');
     }
   }
 
@@ -230,9 +231,7 @@ export class Caller {
     pipeline: PipelineIdentity & { name: string },
   ): Promise<void> {
     if (!(await this.#mayInPipeline(permission, pipeline))) {
-      throw this.#denial(
-        `Permission denied: requires ${permission.name} in pipeline ${pipeline.name}.`,
-      );
+      throw this.#denial(permission, ` in pipeline ${pipeline.name}.`);
     }
   }
 
@@ -250,7 +249,8 @@ export class Caller {
       const environment = environments.find(stage.environment);
       const former = stage.formerNames?.join(', ');
       throw this.#denial(
-        `Permission denied: requires ${permission.name} in stage ${stage.name}${
+        permission,
+        ` in stage ${stage.name}${
           former ? `, also as ${former}` : ''
         }.${environment ? ` ${describeMembership(environment)}` : ''}`,
       );
@@ -265,6 +265,16 @@ export class Caller {
   ): Promise<boolean> {
     const may = await this.#stageCheck(permission, pipeline);
     return may(stage);
+  }
+
+  /** Returns the actor for the engine's checks of approvals in these stages. */
+  async asApprover(
+    pipeline: PipelineIdentity,
+    stages: NamedStage[],
+  ): Promise<Actor> {
+    const may = await this.#stageCheck(promotionCreatePermission, pipeline);
+    const names = stages.filter(may).map(({ name }) => name);
+    return { ...this.actor, mayPromote: stage => names.includes(stage) };
   }
 
   /** Whether the caller could have the permission in any stage. */
@@ -302,11 +312,11 @@ export class Caller {
     };
   }
 
-  #denial(message: string): NotAllowedError {
-    const { denialReason } = this.#sources;
-    return new NotAllowedError(
-      denialReason ? `${message} ${denialReason}` : message,
-    );
+  /** @param place - follows the name of the permission, and ends the sentence */
+  #denial(permission: Permission, place: string): NotAllowedError {
+    const message = `Permission denied: requires ${permission.name}${place}`;
+    const advice = this.#sources.explainDenial(permission);
+    return new NotAllowedError(advice ? `${message} ${advice}` : message);
   }
 
   #environments(): Promise<Environments> {

@@ -1,5 +1,6 @@
 import {
   BasicPermission,
+  Permission,
   PolicyDecision,
 } from '@backstage/plugin-permission-common';
 import {
@@ -22,8 +23,8 @@ export type NamedStage = Pick<
 
 /** The dependencies of a {@link Caller}. */
 export interface CallerSources {
-  /** Added to every denial, if the cause is not the permission policy. */
-  denialReason?: string;
+  /** Says how the caller could get a permission that is denied, if that is known. */
+  explainDenial(permission: Permission): string | undefined;
   /**
    * Returns the caller's decisions in the order of the permissions, using one
    * request.

@@ -5,7 +5,7 @@ import {
   PolicyDecision,
 } from '@backstage/plugin-permission-common';
 import { Environments } from '../outbound/environments/Environments';
-import { unknownEnvironmentWarnings } from '../outbound/environments/unknownNames';
+import { describeUnknownEnvironments } from '../outbound/environments/unknownNames';
 import { promotionsStageRules } from './rules';
 
 /**
@@ -24,7 +24,7 @@ export function createConditionCheck(
     if (names.length === 0) {
       return;
     }
-    for (const warning of unknownEnvironmentWarnings(
+    for (const warning of describeUnknownEnvironments(
       await environments(),
       names,
     )) {

@@ -83,7 +83,7 @@ describe('reports a gate error when', () => {
         '[0].approval.count 9:30 A count of 0 requires no approval. Use at least 1, or remove the requirement.',
         '[1].approval.count 10:30 Expected a whole number, but got the number 1.5.',
         '[2].approval.count 11:30 Expected a number, but got text.',
-        '[3].approval.from 12:29 The list is empty. Add users, groups or `owner`, or omit `from` to allow anyone with the permission.',
+        '[3].approval.from 12:29 The list is empty. Add users, groups or `owner`, or omit `from` to allow any user who may promote.',
         '[4].approval.count 13:30 `count` is 3, but `from` lists only 2 users. Use at most 2, or add approvers.',
         '[4].approval.from[1] 13:52 Duplicate approver `user:default/ada`. Remove it.',
         '[5].approval.count 14:30 `count` is 2, but `from` lists only 1 user. Use at most 1, or add approvers.',

@@ -16,7 +16,7 @@ import { hasFailingPods, readServing } from '../serving';
 import { findCanaryRetry, forCanary } from './canaryAdvice';
 import { runsInFinalStage } from './checks/heldBack';
 import { findReadError } from './checks/sources';
-import { findMissingRules, hasRecovered } from './checks/waits';
+import { findMissingRules, hasInvalidRule, hasRecovered } from './checks/waits';
 import { Draft } from './Draft';
 import {
   afterFailedTasks,
@@ -94,10 +94,10 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
     needs === 'nobody' ? 'wait' : hasRecovered(facts) && 'reconsiderRollback',
     'merge',
   ],
-  mergeBlock: ({ needs }) =>
+  mergeBlock: ({ needs }, facts) =>
     needs === 'nobody'
       ? ['waitForMergeBlock', 'overrideMergeBlock']
-      : ['restoreStage', 'abort'],
+      : [hasInvalidRule(facts) ? 'fixSetup' : 'restoreStage', 'abort'],
   wait: ({ needs }, facts) =>
     findMissingRules(facts)
       ? ['restoreStage', 'abort']

@@ -55,7 +55,7 @@ export const approvalProgressFields = {
   from: z
     .array(text)
     .describe(
-      "The gate's approvers. If empty, anyone with the permission can approve.",
+      "The gate's approvers. If empty, any user who may promote can approve.",
     ),
   approvals: z.array(approvalSchema).describe('Approvals that count.'),
   rejections: z

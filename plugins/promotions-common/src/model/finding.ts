@@ -100,10 +100,17 @@ export type Incident = {
   release?: string;
   /** For an approval, the users who were notified. For an alarm, the keys of its incidents. */
   notified?: string[];
+  /** For an approval, the invited users whom the permission policy has denied. */
+  denied?: string[];
   startedAt: string;
   /** Only a downtime and an alarm are stored after their end. */
   endedAt?: string;
 };
+
+/** Returns the key of the incident that lasts while an approval is waited for. */
+export function approvalIncidentKey(wait: { freight: string; gate: string }) {
+  return `approval/${wait.freight}/${wait.gate}`;
+}
 
 /** The key of the incident in which a stage is down. The delivery metrics read it. */
 export const DOWNTIME = 'unhealthy';

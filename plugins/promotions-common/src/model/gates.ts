@@ -61,7 +61,7 @@ export interface ApprovalGate extends GateScope {
   count: number;
   /**
    * Full, lowercase entity refs of users and groups, or `owner` for the
-   * entity's owner. If empty, anyone with the permission can approve.
+   * entity's owner. If empty, any user who may promote can approve.
    */
   from: string[];
   /** If true, the requester's own approval does not count. */

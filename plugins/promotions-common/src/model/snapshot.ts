@@ -69,6 +69,21 @@ export interface AutoRollback extends Pick<
 }
 
 /**
+ * A gap in the configuration that blocks a stage.
+ *
+ * @ignore Only the deprecated `PipelineSnapshot` refers to it.
+ */
+export interface AccessProblem {
+  /**
+   * `grant`: the stage pushes where it may only read. `rule`: a rule that may be
+   * meant for it cannot apply. `destination`: it would write to a new place
+   * outside every environment.
+   */
+  cause: 'grant' | 'rule' | 'destination';
+  message: string;
+}
+
+/**
  * All the state of one pipeline that a decision, board or pass needs.
  *
  * @public
@@ -221,6 +236,8 @@ export interface PipelineSnapshot {
     string,
     Array<{ message: string; blocks: boolean; isUnchecked?: boolean }>
   >;
+  /** By stage name, what an administrator must fix before a promotion. */
+  accessProblems?: Record<string, AccessProblem[]>;
   /** Each approver's latest decision at each gate. */
   approvals: Approval[];
   /** Running steps that request approval. Defaults to none. */

@@ -56,6 +56,7 @@ export interface TimelineData {
   'freight.withdrawn': undefined;
   'gate.approvalWithdrawn': ApprovalData;
   'gate.approved': ApprovalData;
+  'gate.approverDenied': undefined;
   'gate.overridden': OverrideData & {
     reason: string;
     expiresAt: string;

@@ -1,20 +1,24 @@
 import { DatedWait } from '../findings/approvalFacts';
 import { Draft } from '../findings/Draft';
-import { Incident, PipelineSnapshot, Stage, Wait } from '../model';
+import {
+  approvalIncidentKey,
+  Incident,
+  PipelineSnapshot,
+  Stage,
+  Wait,
+} from '../model';
 import { findStepApproval, stageGates } from '../rules/decision';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { APPROVAL_OBSTACLES } from '../rules/gates/approval/obstacle';
 
-function keyOf({ freight, gate }: Wait): string {
-  return `approval/${freight}/${gate}`;
-}
-
 function storedOf({ waits = [], incidents }: PipelineSnapshot, wait: Wait) {
-  const key = keyOf(wait);
+  const key = approvalIncidentKey(wait);
   const incident = incidents?.find(
     it => it.stage === wait.stage && it.key === key,
   );
-  const stored = waits.find(it => it.stage === wait.stage && keyOf(it) === key);
+  const stored = waits.find(
+    it => it.stage === wait.stage && approvalIncidentKey(it) === key,
+  );
   return {
     incident,
     isSameWait: stored?.key === wait.key,
@@ -29,7 +33,8 @@ export function isBlockedApproval(
   waits: readonly Wait[],
 ) {
   return waits.some(
-    it => it.stage === stage && keyOf(it) === key && isObstacle(it),
+    it =>
+      it.stage === stage && approvalIncidentKey(it) === key && isObstacle(it),
   );
 }
 
@@ -84,10 +89,11 @@ export function nextApprovalIncidents(
     }
     incidents.push({
       stage: stage.name,
-      key: keyOf(wait),
+      key: approvalIncidentKey(wait),
       freight: [freight],
       startedAt: incident?.startedAt ?? now.toISOString(),
       ...(notified && { notified }),
+      ...(incident?.denied && { denied: incident.denied }),
     });
   }
   return { incidents, notify };

@@ -41,7 +41,7 @@ function actions(
     gateApproval: item,
     me: jane,
     owners: [],
-    permitted: true,
+    permissions: { approve: true, promote: true },
     requestedBy: undefined,
     now: new Date(),
     ...changes,
@@ -58,7 +58,11 @@ describe('approvalActions', () => {
   });
 
   it('allows nothing without the permission', () => {
-    expect(actions(gateApproval(), { permitted: false })).toEqual({
+    expect(
+      actions(gateApproval(), {
+        permissions: { approve: false, promote: true },
+      }),
+    ).toEqual({
       approve: false,
       reject: false,
       why: 'forbidden',

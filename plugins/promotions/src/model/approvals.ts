@@ -76,7 +76,7 @@ export function gateApprovalOf(
 }
 
 /**
- * Returns the approvers of a gate. Empty means any user with the permission.
+ * Returns the approvers of a gate. Empty means any user who may promote.
  */
 export function approversOf(
   { gate, requirement }: GateApproval,
@@ -96,21 +96,24 @@ export function approvalActions(options: {
   gateApproval: GateApproval;
   me: CurrentUser;
   owners: string[];
-  /** Whether the user has the approve permission for the stage. */
-  permitted: boolean;
+  /** The user's permissions in the stage. */
+  permissions: Pick<BoardStage['permissions'], 'approve' | 'promote'>;
   /** Requester of the pending promotion, if any. */
   requestedBy: string | undefined;
   now: Date;
 }): ApprovalActions {
-  const { gateApproval, me, owners, permitted, requestedBy, now } = options;
+  const { gateApproval, me, owners, permissions, requestedBy, now } = options;
   const none = { approve: false, reject: false };
-  if (!permitted) {
+  if (!permissions.approve) {
     return { ...none, why: 'forbidden' };
   }
   const ref = me.ref.toLowerCase();
   const mine =
     ownDecision(gateApproval.requirement.approval, ref) ??
     gateApproval.early.find(({ by }) => by.toLowerCase() === ref);
+  if (gateApproval.gate.from.length === 0 && !permissions.promote) {
+    return { ...none, mine, why: 'forbidden' };
+  }
   const people = approversOf(gateApproval, owners);
   if (
     people.length > 0 &&

@@ -4,7 +4,7 @@ import {
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  AVAILABILITY_KINDS,
+  canOverride,
   isOpen,
   needsOverride,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -17,7 +17,7 @@ import { jointRequirements } from './freightSets';
 export interface OverrideOptions {
   /** Gates and freezes that are unmet or not evaluated. */
   choices: Requirement[];
-  /** Unmet availability requirements, which cannot be overridden. */
+  /** Unmet requirements that cannot be overridden. */
   availability: Requirement[];
 }
 
@@ -30,8 +30,8 @@ export function overrideOptions(
     .filter(({ status }) => status !== 'Met' && status !== 'Overridden')
     .filter(({ id }) => only?.some(({ gate }) => gate === id) ?? true);
   return {
-    choices: open.filter(({ kind }) => !AVAILABILITY_KINDS.includes(kind)),
-    availability: open.filter(({ kind }) => AVAILABILITY_KINDS.includes(kind)),
+    choices: open.filter(canOverride),
+    availability: open.filter(it => !canOverride(it)),
   };
 }
 

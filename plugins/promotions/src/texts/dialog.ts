@@ -68,7 +68,7 @@ export const dialogTexts = {
       'This overrides the selected requirements. Your name and reason are recorded in the history.',
     availabilityTitle: 'Some requirements cannot be overridden',
     availability:
-      'Rejections always apply. Skipping upstream stages and soak time is a separate action with its own permission.',
+      'Rejections and missing access always apply. Skipping upstream stages and soak time is a separate action with its own permission.',
     passOver: 'Requirements to override',
     passOverNone: 'Select at least one requirement.',
     notAsked: 'Checked later, and may also block the promotion.',

@@ -141,7 +141,7 @@ export const formTexts = {
     count: 'Required approvals',
     expiresAfter: 'Approvals expire after',
     approvers: 'Approvers',
-    approversHelp: 'Leave empty to allow anyone with the permission.',
+    approversHelp: 'Leave empty to allow any user who may promote.',
     preventSelfApproval: 'Prevent self-approval',
     environment: 'Environment',
     soak: 'Soak time',

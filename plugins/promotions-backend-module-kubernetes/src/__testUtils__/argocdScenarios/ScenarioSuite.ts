@@ -128,6 +128,7 @@ export class ScenarioSuite {
   #config(argoCdUrl: string) {
     const repositories = [...this.#remotes.values()].map(({ url }) => ({
       url,
+      paths: ['**'],
       allowLoopback: true,
     }));
     const clusters = Object.values(CLUSTERS).map(cluster => ({

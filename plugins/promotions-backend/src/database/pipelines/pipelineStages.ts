@@ -8,7 +8,10 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
-import { ruleWithCurrentNames } from '../../outbound/environments/currentNames';
+import {
+  Rule as GatedRule,
+  ruleWithCurrentNames,
+} from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
 import { recordStoredRule, RuleState } from '../changeLog/rules';
 import { keyIn } from '../sql/dialect';
@@ -91,6 +94,9 @@ export async function changeRules<Rule extends FreezeScope>(
       changed.before && ruleWithCurrentNames(environments, changed.before),
     after: changed.after && ruleWithCurrentNames(environments, changed.after),
   };
+  if (reachesOtherStages(rule, environments)) {
+    await wakePipelines(tx, now);
+  }
   const woken: string[] = [];
   for (let after: string | undefined = ''; after !== undefined;) {
     const page = await readPage(tx, after, rule, environments);
@@ -111,6 +117,23 @@ export async function changeRules<Rule extends FreezeScope>(
     await setImmediate();
   }
   return woken;
+}
+
+/**
+ * Whether the change can block or unblock stages that the rule does not select. A
+ * policy that protects an environment also blocks new destinations beside it, and a
+ * rule that named an unknown environment has blocked the stages of all environments.
+ */
+function reachesOtherStages(
+  { before, after }: ChangedRule<GatedRule>,
+  environments: Environments,
+): boolean {
+  return [before, after].some(
+    rule =>
+      rule?.environments &&
+      (rule.gates?.length ||
+        rule.environments.some(it => !environments.find(it))),
+  );
 }
 
 interface AffectedPipeline {

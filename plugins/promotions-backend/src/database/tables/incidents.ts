@@ -11,6 +11,7 @@ export const incidents = new Table<Incident>({
     freight: json('freight'),
     release: text('release_key', ''),
     notified: json('notified'),
+    denied: json('denied'),
     startedAt: instant('started_at'),
     endedAt: instant('ended_at'),
   },

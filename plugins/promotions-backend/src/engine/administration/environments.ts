@@ -172,6 +172,12 @@ async function rulesUsing(
         name,
         environments: [...environments, ...(selection?.environments ?? [])],
       })),
+    setting: [
+      {
+        name: 'permission.promotions.reservedEnvironments',
+        environments: [...(configured.reservedEnvironments ?? [])],
+      },
+    ],
     grant: configured.grants ?? [],
     'chat channel': configured.chat ?? [],
   };

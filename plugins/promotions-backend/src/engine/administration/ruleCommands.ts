@@ -1,11 +1,16 @@
+import { InputError } from '@backstage/errors';
 import {
   Freeze,
   Page,
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
+import { isFreezeOver } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
 import { Precondition } from '../../database/administration/conflicts';
 import { DescribeStage } from '../../database/Store';
+import { environmentsNamedBy } from '../../outbound/environments/currentNames';
+import { Environments } from '../../outbound/environments/Environments';
+import { describeUnknownEnvironments } from '../../outbound/environments/unknownNames';
 import { Actor } from '../callers';
 import { PipelineAccess } from '../changePipeline';
 import {
@@ -72,6 +77,7 @@ export function ruleCommands<
     };
     const rule = parse(replaced ? (fields as Request) : request, audit, access);
     assertNameIsFree(rule, sources(access).configured);
+    await assertEnvironmentsExist(access, rule, now);
     return rule;
   };
   const changeOf = (rule: Rule, now: Date, { ref: actor }: Actor) =>
@@ -122,4 +128,26 @@ export function ruleCommands<
       orNotFound(await sources(access).delete(id, ...change), kind, id);
     },
   };
+}
+
+/** @throws InputError if the rule names an environment that does not exist */
+async function assertEnvironmentsExist(
+  { configured, store }: PipelineAccess,
+  rule: Policy | Freeze,
+  now: Date,
+): Promise<void> {
+  const names = environmentsNamedBy(rule);
+  // An update must be able to end a freeze whose environment has been removed.
+  if (names.length === 0 || ('windows' in rule && isFreezeOver(rule, now))) {
+    return;
+  }
+  // Not from the cache, because another replica may just have created one.
+  const environments = new Environments([
+    ...(configured.environments ?? []),
+    ...(await store.listEnvironments()),
+  ]);
+  const problems = describeUnknownEnvironments(environments, names);
+  if (problems.length > 0) {
+    throw new InputError(`environments: ${problems.join(' ')}`);
+  }
 }

@@ -1,9 +1,7 @@
 import {
   ApprovalGate,
   Environment,
-  Freeze,
   Gate,
-  Policy,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   CompleteSnapshot,
@@ -18,15 +16,18 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   factsWithCurrentNames,
+  Rule,
   ruleWithCurrentNames,
 } from '../../outbound/environments/currentNames';
 import {
   AssignedPipeline,
+  Environments,
   NO_ENVIRONMENTS,
 } from '../../outbound/environments/Environments';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
+import { Restrictions } from '../../outbound/environments/invalidRules';
 import { ownsPart, urlOf } from '../../outbound/environments/ownership';
-import { StoredSnapshot } from '../../database/Store';
+import { Store, StoredSnapshot } from '../../database/Store';
 import { SnapshotOptions } from '../../database/snapshots/snapshot';
 import { Registry } from '../registry';
 import { EntityLookup, withAbsentDependencies } from './absentDependencies';
@@ -48,9 +49,7 @@ export type EngineSnapshot = CompleteSnapshot &
   > & { readOptions?: ReadOptions };
 
 /** The parts of the configuration that affect decisions. */
-export interface ConfiguredRules {
-  policies: readonly Policy[];
-  freezes: readonly Freeze[];
+export interface ConfiguredRules extends Restrictions {
   /** Set in a preview, whose `policies` and `freezes` include the stored ones. */
   replacesStored?: boolean;
   environments?: readonly Environment[];
@@ -86,12 +85,27 @@ export interface People extends EntityLookup {
   ): Promise<PeopleDirectory>;
 }
 
+/** A pipeline whose stages are assigned to environments. It need not be stored. */
+export type AccessSubject = Pick<
+  PipelineSnapshot,
+  'pipelineId' | 'entityRef' | 'entity' | 'pipeline'
+> &
+  Pick<AssignedPipeline, 'memberships'>;
+
 /** Dependencies of {@link withRules}. */
 export interface RulesAccess {
   configured: ConfiguredRules;
   people: People;
   /** Optional. Defaults to no environments. */
   environments?: Pick<EnvironmentCache, 'current' | 'from' | 'invalidate'>;
+  /** Finds the gaps in the configuration that block stages. See `AccessChecker`. */
+  accessChecker?: {
+    check(
+      subject: AccessSubject,
+      rules: Restrictions,
+      environments: Environments,
+    ): Promise<NonNullable<PipelineSnapshot['accessProblems']>>;
+  };
   /** Condition sources available to the `check` gates of policies. */
   registry: ParseGatesOptions['registry'];
 }
@@ -101,6 +115,45 @@ export function administrationGates({
   configured,
 }: Pick<RulesAccess, 'configured'>): Gate[] {
   return configured.policies.flatMap(policy => policy.gates);
+}
+
+/** Returns the configured and the stored rules, with the current names of environments. */
+export function combineRules(
+  configured: ConfiguredRules,
+  stored: Pick<Restrictions, 'policies' | 'freezes'>,
+  environments: Environments,
+): Restrictions {
+  const combine = <T extends Rule>(own: readonly T[], added: readonly T[]) =>
+    [...own, ...(configured.replacesStored ? [] : added)].map(rule =>
+      ruleWithCurrentNames(environments, rule),
+    );
+  return {
+    policies: combine(configured.policies, stored.policies),
+    freezes: combine(configured.freezes, stored.freezes),
+    reservedEnvironments: configured.reservedEnvironments?.map(name =>
+      environments.currentName(name),
+    ),
+    misspelledKeys: configured.misspelledKeys,
+  };
+}
+
+/** Reads the rules that apply now, for a caller that has no snapshot. */
+export async function readRules({
+  configured,
+  environments: cache,
+  store,
+}: Pick<RulesAccess, 'configured' | 'environments'> & {
+  store: Pick<Store, 'allPolicies' | 'allFreezes'>;
+}) {
+  const environments = (await cache?.current()) ?? NO_ENVIRONMENTS;
+  const stored = {
+    policies: await store.allPolicies(),
+    freezes: await store.allFreezes(),
+  };
+  return {
+    environments,
+    rules: combineRules(configured, stored, environments),
+  };
 }
 
 /**
@@ -113,7 +166,8 @@ export async function withRules(
     people,
     environments: environmentCache,
     registry,
-  }: Pick<RulesAccess, 'configured' | 'people' | 'environments'> & {
+    accessChecker,
+  }: Omit<RulesAccess, 'registry'> & {
     registry?: Pick<Registry, 'steps'>;
   },
   { pipeline: declared, ...rest }: StoredSnapshot,
@@ -128,14 +182,14 @@ export async function withRules(
   });
   const stored = factsWithCurrentNames(environments, { ...rest, pipeline });
   const { policies, allFreezes, environments: _all, ...snapshot } = stored;
-  const added = <T>(rules: T[]) => (configured.replacesStored ? [] : rules);
+  const all = combineRules(
+    configured,
+    { policies, freezes: allFreezes },
+    environments,
+  );
   const rulesOf = rulesForEntity({
-    policies: [...configured.policies, ...added(policies)].map(policy =>
-      ruleWithCurrentNames(environments, policy),
-    ),
-    freezes: [...configured.freezes, ...added(allFreezes)]
-      .filter(freeze => !isFreezeOver(freeze, now))
-      .map(freeze => ruleWithCurrentNames(environments, freeze)),
+    policies: all.policies,
+    freezes: all.freezes.filter(freeze => !isFreezeOver(freeze, now)),
     entity: stored.entity,
   });
   const rules = stored.pipeline.stages.map(
@@ -173,6 +227,11 @@ export async function withRules(
     dependencies: await withAbsentDependencies(people, stored, gates),
     pausedSince: configured.pausedSince,
     setupProblems: {},
+    accessProblems: await accessChecker?.check(
+      { ...snapshot, memberships },
+      all,
+      environments,
+    ),
     releaseDefaults: configured.releases,
     upSince: configured.upSince,
     overrideContacts: configured.contacts?.override ?? [],

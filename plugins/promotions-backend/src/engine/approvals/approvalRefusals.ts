@@ -2,6 +2,7 @@ import {
   Approval,
   ApprovalGate,
   FreightWithStatus,
+  promotionCreatePermission,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -15,10 +16,11 @@ import {
   resolveApprovers,
   StepApproval,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { Actor } from '../callers';
 
 /**
  * Returns why the user may not approve or reject at the gate, or undefined if
- * they may. Does not check permissions.
+ * they may. Does not check the permission to approve.
  */
 export function refusalOf(
   snapshot: PipelineSnapshot,
@@ -54,7 +56,7 @@ export function stepRefusalOf(
   });
 }
 
-type Vote = Pick<Approval, 'by' | 'decision'>;
+type Vote = Pick<Approval, 'decision'> & { actor: Actor };
 
 function refusal(
   snapshot: PipelineSnapshot,
@@ -68,7 +70,12 @@ function refusal(
     subject: string;
   },
 ): string | undefined {
-  const { gate, vote, freight, stage, requestedBy, subject } = options;
+  const { gate, freight, stage, requestedBy, subject } = options;
+  const { actor, decision } = options.vote;
+  const vote = { by: actor.ref, decision };
+  if (gate.from.length === 0 && !actor.mayPromote?.(stage)) {
+    return `${subject} of ${stage} names no approvers, so it requires ${promotionCreatePermission.name} in ${stage}. To let other users approve, list them in its \`from\`.`;
+  }
   const unavailable = approversUnavailable(snapshot, gate);
   if (unavailable) {
     return unavailable;

@@ -17,6 +17,8 @@ import {
   queryPipeline,
 } from '../changePipeline';
 import { otherMembers } from '../lookup';
+import { NO_ENVIRONMENTS } from '../../outbound/environments/Environments';
+import { listSubstituteApprovers } from './invitees';
 
 /** The approvals that freight is waiting for. */
 export interface PendingApproval {
@@ -36,6 +38,8 @@ export interface PendingApproval {
    * not approve.
    */
   except: string[];
+  /** Replace the owners as the recipients of an approval without `from`. */
+  substitutes?: string[];
 }
 
 /**
@@ -50,12 +54,20 @@ export async function pendingApproval(
   stageName: string,
   freightId: string,
 ): Promise<PendingApproval | undefined> {
-  return queryPipeline(
-    access,
-    pipelineId,
-    snapshot => pendingIn(snapshot, stageName, freightId, access.now()),
-    { freight: [freightId] },
-  );
+  const environments =
+    (await access.environments?.current()) ?? NO_ENVIRONMENTS;
+  const query = (snapshot: EngineSnapshot) => {
+    const pending = pendingIn(snapshot, stageName, freightId, access.now());
+    const substitutes = listSubstituteApprovers(
+      access.configured,
+      environments,
+      snapshot.memberships?.get(stageName)?.environment.name,
+    );
+    return pending && substitutes.length > 0
+      ? { ...pending, substitutes }
+      : pending;
+  };
+  return queryPipeline(access, pipelineId, query, { freight: [freightId] });
 }
 
 function pendingIn(

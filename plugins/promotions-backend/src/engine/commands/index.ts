@@ -24,3 +24,4 @@ export { updateFreight } from './freight/updateFreight';
 export { withdrawApproval } from './gates/withdrawApproval';
 export { withdrawClearing } from './freight/withdrawClearing';
 export { saveTaskProgress } from './stageRuns/saveTaskProgress';
+export { recordApproverAccess } from './gates/recordApproverAccess';

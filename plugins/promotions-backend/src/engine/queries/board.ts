@@ -12,8 +12,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { firstPageOf } from '../../database/freight/freight';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
-import { NO_ENVIRONMENTS } from '../../outbound/environments/Environments';
-import { unownedStageWarnings } from '../../outbound/environments/unownedStages';
 import { Store } from '../../database/Store';
 import { readAsks } from './boardAsks';
 import { buildStage } from './boardStage';
@@ -57,11 +55,6 @@ export async function readBoard(
         },
         freight: await readBoardFreight(store, snapshot, { limit, cursor }),
         discovery,
-        unowned: unownedStageWarnings(
-          (await access.environments?.current()) ?? NO_ENVIRONMENTS,
-          snapshot.pipeline,
-          { id: pipelineId, entityRef: snapshot.entityRef },
-        ),
         asks: await readAsks(store, snapshot, now()),
         permissions,
         contacts: access.configured.contacts,
@@ -124,8 +117,6 @@ export function* buildBoard(options: {
   snapshot: EngineSnapshot;
   freight: BoardFreight;
   discovery?: DiscoveryNotes;
-  /** The warnings of stages outside every environment, by name. */
-  unowned?: Map<string, string>;
   asks: Decision[];
   permissions: BoardPermissions;
   contacts?: Contacts;

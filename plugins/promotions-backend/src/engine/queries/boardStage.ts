@@ -65,7 +65,6 @@ import { rerunnablePhases } from './getRun';
 export function buildStage(options: {
   snapshot: EngineSnapshot;
   stage: Stage;
-  unowned?: Map<string, string>;
   permissions: BoardPermissions;
   contacts?: Contacts;
   now: Date;
@@ -121,7 +120,6 @@ export function buildStage(options: {
     ? passingView({ snapshot, stage, now, hidden })
     : autoPromotionView({ snapshot, stage, now, hidden }, suggestion);
   const { environment } = environmentOf(snapshot, stage);
-  const environmentWarning = options.unowned?.get(stage.name);
   const contacts =
     options.contacts && findContacts(options.contacts, environment);
   const shown = {
@@ -143,7 +141,6 @@ export function buildStage(options: {
     labels: stage.labels,
     ...(links.length > 0 && { links }),
     ...(environment && { environment }),
-    ...(environmentWarning && { environmentWarning }),
     ...(contacts && { contacts }),
     controlFlow,
     ...(stage.external && { external: true }),

@@ -205,12 +205,12 @@ function canApproveStep(
   request: StepApproval,
   freight: FreightWithStatus,
   requirement: Requirement,
-  { ref }: Actor,
+  actor: Actor,
 ): boolean {
   return (
-    waitsFor(requirement, ref) &&
+    waitsFor(requirement, actor.ref) &&
     stepRefusalOf(snapshot, request, freight, {
-      by: ref,
+      actor,
       decision: 'approve',
     }) === undefined
   );
@@ -246,17 +246,17 @@ function canApproveGate(
   stage: Stage,
   freight: FreightWithStatus,
   requirement: Requirement,
-  { ref }: Actor,
+  actor: Actor,
 ): boolean {
   const { id, kind } = requirement;
-  if (kind !== 'approval' || !waitsFor(requirement, ref)) {
+  if (kind !== 'approval' || !waitsFor(requirement, actor.ref)) {
     return false;
   }
   const gate = stageGates(snapshot, stage).find(each => each.id === id)?.gate;
   return (
     gate?.kind === 'approval' &&
     refusalOf(snapshot, stage, freight, gate, {
-      by: ref,
+      actor,
       decision: 'approve',
     }) === undefined
   );

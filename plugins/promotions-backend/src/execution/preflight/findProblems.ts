@@ -30,7 +30,7 @@ type KnownStep = ReturnType<typeof knownSteps>[number];
 /** What the checks need to know, which is also available for a document that is not stored. */
 export type CheckedPipeline = Parameters<typeof pushesOf>[1];
 
-/** The result of checking one step, or the granted paths. */
+/** The result of checking one step. */
 export interface CheckResult {
   uses?: string;
   /** The subject of the problems. A check ends with the first subject that has any. */
@@ -112,22 +112,12 @@ export async function findProblems(
     }
   }
 
-  // A step can declare several candidates for its file, so one granted is enough.
-  // Only a warning, because the push itself is refused before it changes anything.
-  const unwritable = pushesForTarget(pushes)
-    .map(({ repository, fields }) =>
-      fields.map(({ path }) => reach.file?.(repository, path)),
-    )
-    .flatMap(refusals => (refusals.every(Boolean) && refusals[0]) || [])
-    .map(message => ({ message, blocks: false }));
-  const ofSteps = all.filter(includes).map(async known => ({
-    uses: known.step.uses,
-    ...(await check(known)),
-  }));
-  return [
-    { topic: 'grant', problems: unwritable },
-    ...(await Promise.all(ofSteps)),
-  ];
+  return Promise.all(
+    all.filter(includes).map(async known => ({
+      uses: known.step.uses,
+      ...(await check(known)),
+    })),
+  );
 }
 
 function isRequired({ step }: KnownStep): boolean {

@@ -182,7 +182,12 @@ async function propose(
   const inbox =
     caller.actor.kind === 'service'
       ? []
-      : inboxIn(snapshot, names, caller.actor, now);
+      : inboxIn(
+          snapshot,
+          names,
+          await caller.asApprover(pipeline.summary, stages),
+          now,
+        );
   return all.flatMap(target => {
     const waiting = proposeApprovals(target, inbox);
     if (waiting.length > 0) {

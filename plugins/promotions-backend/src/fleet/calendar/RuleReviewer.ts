@@ -18,7 +18,7 @@ import {
   ruleWithCurrentNames,
 } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
-import { unknownEnvironmentWarnings } from '../../outbound/environments/unknownNames';
+import { describeUnknownEnvironments } from '../../outbound/environments/unknownNames';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { currentRules } from './currentRules';
 import { overruledWarnings } from './overruledWarnings';
@@ -68,7 +68,7 @@ export class RuleReviewer {
     const scan = await this.#scan(caller, active);
     return rules.map(rule => {
       const warnings = [
-        ...unknownEnvironmentWarnings(environments, environmentsNamedBy(rule)),
+        ...describeUnknownEnvironments(environments, environmentsNamedBy(rule)),
         ...scopeWarnings(rule, scan, environments),
         ...('gates' in rule
           ? overruledWarnings(rule, scan.matched.get(rule) ?? [])

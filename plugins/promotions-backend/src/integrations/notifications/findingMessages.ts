@@ -131,13 +131,13 @@ function toApprovers(
   if (!approval || approval.requirements.length === 0) {
     return undefined;
   }
-  const { requirements, step, promotion, except } = approval;
+  const { requirements, step, promotion, except, substitutes } = approval;
   const member =
     members.length > 1 && members.find(it => it.id === entry.freight);
   const approvers = requirements.flatMap(({ who = [] }) => {
     // Users with a permission cannot be listed, so fall back to the owners.
     const people = who.filter(ref => !ref.startsWith('permission:'));
-    return people.length > 0 ? people : [pipeline.entityRef];
+    return people.length > 0 ? people : (substitutes ?? [pipeline.entityRef]);
   });
   return {
     ...draft,

@@ -24,6 +24,7 @@ const EVENT_KINDS: ByMessage<NotificationKind> = {
   'promotion.aborted': 'promotion-ended',
   'release.succeeded': 'promotion-ended',
   'release.superseded': 'promotion-ended',
+  'gate.approverDenied': 'approval-wanted',
   'step.notified': 'pipeline-message',
   'document.broken': 'document-broken',
   'stage.madeExternal': 'changed-outside',

@@ -10,7 +10,14 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { dataOf } from '../../database/types/outboxMessages';
 import { isTransientFailure } from '../../lib/isTransientFailure';
-import { MessageDraft, Subject, toOwners, users, versionOf } from './Subject';
+import {
+  MessageDraft,
+  promoter,
+  Subject,
+  toOwners,
+  users,
+  versionOf,
+} from './Subject';
 import { asPlainText } from './escape';
 import { findingDraft } from './findingMessages';
 import { findingKindOf, NotificationKind } from './kinds';
@@ -37,6 +44,7 @@ const EVENT_DRAFTS: Partial<
     subject.entry.kind === 'release.superseded'
       ? releaseSuperseded(subject)
       : promotionEnded(subject),
+  'approval-wanted': approverDenied,
   'rolled-back': autoRollbackRequested,
   'changed-outside': subject =>
     subject.entry.kind === 'stage.madeExternal'
@@ -86,6 +94,27 @@ export function messageFor(
 
 export function titlePrefixOf(pipeline: Subject['pipeline']): string {
   return `${titleOf(pipeline)}: `;
+}
+
+/** Notifies the requester, unless the finding of an unattainable request does. */
+function approverDenied(subject: Subject): MessageDraft | undefined {
+  const { entry, promotion } = subject;
+  if (promotion?.request?.state === 'unattainable') {
+    return undefined;
+  }
+  const owners = toOwners(subject);
+  const requester = promoter(promotion);
+  return {
+    ...owners,
+    to: requester.length > 0 ? requester : owners.to,
+    title: `An approver cannot approve ${versionOf(subject)} for ${entry.stage}.`,
+    body: [
+      entry.message,
+      'Ask another approver, or ask an administrator to change the policy.',
+    ],
+    severity: 'high',
+    scope: [...owners.scope, 'denied'],
+  };
 }
 
 /** The findings of the rollback follow, such as a pull request to merge. */

@@ -91,6 +91,12 @@ export class Environments {
           this.all.find(({ formerNames }) => formerNames?.includes(name)));
   }
 
+  findStrictest(
+    matches: (environment: Environment) => boolean,
+  ): Environment | undefined {
+    return this.#strictestFirst.find(matches);
+  }
+
   /** Returns the current name for a former one, and other names unchanged. */
   currentName<T extends string | undefined>(name: T): string | T {
     return this.find(name)?.name ?? name;

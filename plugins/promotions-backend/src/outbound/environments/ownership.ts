@@ -127,7 +127,7 @@ export function ownsAnythingOn(
  * The owned path or branch that a stage references. Empty for the whole
  * repository.
  */
-function findReferencedPart(
+export function findReferencedPart(
   owned: OwnedRepository,
   { paths, branches }: NamedPlaces,
 ): string | undefined {

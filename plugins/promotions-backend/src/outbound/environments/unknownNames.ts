@@ -1,8 +1,8 @@
 import { didYouMean } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Environments } from './Environments';
 
-/** Returns a warning for each name that refers to no environment. */
-export function unknownEnvironmentWarnings(
+/** Returns a message for each name that refers to no environment. */
+export function describeUnknownEnvironments(
   known: Environments,
   names: readonly string[],
 ): string[] {
@@ -12,7 +12,8 @@ export function unknownEnvironmentWarnings(
     .map(
       name =>
         `Unknown environment \`${name}\`.${
-          didYouMean(name, declared) || ' Declare it, or correct the name.'
+          didYouMean(name, declared) ||
+          ` Correct the name, or add \`- name: ${name}\` to \`promotions.environments\`.`
         }`,
     );
 }

@@ -14,20 +14,14 @@ import {
   PolicyQueryUser,
 } from '@backstage/plugin-permission-node';
 import {
-  changeLogReadPermission,
-  environmentManagePermission,
-  freezeManagePermission,
   gateApprovePermission,
-  gateOverridePermission,
   pipelineReadPermission,
-  policyManagePermission,
   promotionAbortPermission,
   promotionCreatePermission,
   promotionsPermissions,
   RESOURCE_TYPE_PROMOTIONS_PIPELINE,
   RESOURCE_TYPE_PROMOTIONS_STAGE,
   stageReadPermission,
-  templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   createPromotionsPipelineConditionalDecision,
@@ -35,14 +29,8 @@ import {
   promotionsPipelineConditions,
   promotionsStageConditions,
 } from '../rules';
+import { listRoles } from './roles';
 import { PolicySettings, readPolicySettings } from './settings';
-
-const ADMINISTRATION = [
-  gateOverridePermission,
-  policyManagePermission,
-  templateManagePermission,
-  environmentManagePermission,
-];
 
 /**
  * Creates the recommended permission policy for use in your own policy. It is
@@ -70,53 +58,43 @@ export function createPromotionsPolicy(options: {
       return allowIf(false);
     }
     const info = await options.userInfo.getUserInfo(user.credentials);
-    return decide(permission, info.ownershipEntityRefs, settings);
+    return decideForUser(permission, info.ownershipEntityRefs, settings);
   };
 }
 
-function decide(
+/** @param claims - the entity refs of the user and of the user's groups */
+export function decideForUser(
   permission: Permission,
   claims: string[],
   settings: PolicySettings,
 ): PolicyDecision {
   const is = (...permissions: Permission[]) =>
     permissions.some(each => isPermission(permission, each));
-  const isIn = (members: string[]) =>
-    claims.some(claim => members.includes(claim.toLowerCase()));
-  const isAdmin = isIn(settings.admins);
-  const isManager = isIn(settings.releaseManagers);
-
   if (!is(...promotionsPermissions)) {
     return allowIf(false);
   }
-  if (is(changeLogReadPermission)) {
-    return allowIf(isIn(settings.auditors));
-  }
-  // Each approval lists its own approvers.
+  // An approval also requires a place in its `from`, or the permission to promote.
   if (is(pipelineReadPermission, stageReadPermission, gateApprovePermission)) {
     return allowIf(true);
   }
-  if (is(...ADMINISTRATION)) {
-    return allowIf(isAdmin);
-  }
-  if (is(freezeManagePermission)) {
-    return allowIf(isAdmin || isManager);
+  const members = listRoles(permission).flatMap(role => settings[role]);
+  if (claims.some(claim => members.includes(claim.toLowerCase()))) {
+    return allowIf(true);
   }
   if (isResourcePermission(permission, RESOURCE_TYPE_PROMOTIONS_PIPELINE)) {
-    return isManager
-      ? allowIf(true)
-      : createPromotionsPipelineConditionalDecision(
-          permission,
-          promotionsPipelineConditions.isEntityOwner({ claims }),
-        );
+    return createPromotionsPipelineConditionalDecision(
+      permission,
+      promotionsPipelineConditions.isEntityOwner({ claims }),
+    );
   }
-  if (isResourcePermission(permission, RESOURCE_TYPE_PROMOTIONS_STAGE)) {
-    return !isManager && is(promotionCreatePermission, promotionAbortPermission)
-      ? createPromotionsStageConditionalDecision(
-          permission,
-          ownedStages(claims, settings.reservedEnvironments),
-        )
-      : allowIf(isManager);
+  if (
+    isResourcePermission(permission, RESOURCE_TYPE_PROMOTIONS_STAGE) &&
+    is(promotionCreatePermission, promotionAbortPermission)
+  ) {
+    return createPromotionsStageConditionalDecision(
+      permission,
+      ownedStages(claims, settings.reservedEnvironments),
+    );
   }
   return allowIf(false);
 }

@@ -10,7 +10,9 @@ const permission = {
 
 describe('readContacts', () => {
   it('names nobody for an unknown permission policy', () => {
-    expect(readContacts(new ConfigReader({}))).toEqual({
+    expect(
+      readContacts(new ConfigReader({ permission: { enabled: true } })),
+    ).toEqual({
       promote: [],
       override: [],
       environmentOwnersPromote: false,

@@ -2,7 +2,10 @@ import { Config } from '@backstage/config';
 import { z } from 'zod';
 import { Contacts } from '../../engine/administration/rules';
 import { check, groupOrUser } from '../../engine/administration/schemas';
-import { readPolicySettings } from '../../permissions/policy/settings';
+import {
+  readPolicySettings,
+  usesRoles,
+} from '../../permissions/policy/settings';
 
 const members = z.array(groupOrUser).optional();
 
@@ -20,7 +23,6 @@ export function readContacts(rootConfig: Config): Contacts {
   return {
     promote: own.promote ?? roles.releaseManagers,
     override: own.override ?? roles.admins,
-    environmentOwnersPromote:
-      !own.promote && rootConfig.has('permission.promotions'),
+    environmentOwnersPromote: !own.promote && usesRoles(rootConfig),
   };
 }

@@ -9,7 +9,7 @@ import { readTemplates } from '../../catalog/templates/config';
 import { readPolicySettings } from '../../permissions/policy/settings';
 import { HISTORY, LIMITS, OUTBOX } from './limits';
 import { EVENTS } from './senders';
-import { suspiciousKeyWarnings } from './suspiciousKeys';
+import { findMisspelledKeys, suspiciousKeyWarnings } from './suspiciousKeys';
 
 const declared = fs.readFileSync(
   path.join(__dirname, '../../../config.d.ts'),
@@ -63,6 +63,10 @@ function withValue(key: string, value: unknown) {
 const allKeys = declaredKeys();
 const keys = allKeys.filter(key => key.startsWith('promotions.'));
 
+const RULE_KEYS = ['policies', 'freezes', 'environments'].map(
+  key => `promotions.${key}`,
+);
+
 describe('declared configuration', () => {
   it.each(allKeys)('is read: %s', key => {
     // A value that is invalid for every key.
@@ -81,16 +85,27 @@ describe('declared configuration', () => {
     ).toEqual([]);
   });
 
-  it.each(keys.filter(key => key.split('.').length <= 3))(
-    'is suggested for a misspelling: %s',
-    key => {
-      expect(suspiciousKeyWarnings(withValue(`${key}x`, 1))).toEqual([
-        `Unknown configuration key \`${key}x\` is ignored. Did you mean \`${key
-          .split('.')
-          .pop()}\`?`,
-      ]);
-    },
-  );
+  it.each(
+    keys.filter(key => key.split('.').length <= 3 && !RULE_KEYS.includes(key)),
+  )('is suggested for a misspelling: %s', key => {
+    expect(suspiciousKeyWarnings(withValue(`${key}x`, 1))).toEqual([
+      `Unknown configuration key \`${key}x\` is ignored. Did you mean \`${key
+        .split('.')
+        .pop()}\`?`,
+    ]);
+  });
+
+  it.each([
+    ...RULE_KEYS.map(key => [`${key}x`, key]),
+    ['promotions.policy', 'promotions.policies'],
+    ['promotions.Environment', 'promotions.environments'],
+    ['promotions.limits.freezes', 'promotions.freezes'],
+  ])('is an error for a misspelling that loses rules: %s', (key, meant) => {
+    expect(findMisspelledKeys(withValue(key, 1))).toEqual([
+      expect.stringContaining(`Change it to \`${meant}\``),
+    ]);
+    expect(suspiciousKeyWarnings(withValue(key, 1))).toEqual([]);
+  });
 
   it('is checked for ambiguous time zones', () => {
     const freezes = [{ windows: [{ from: '2026-12-24', timeZone: 'BST' }] }];

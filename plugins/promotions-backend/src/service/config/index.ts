@@ -1,4 +1,8 @@
-export { policyWarnings, environmentWarnings } from './rules';
+export {
+  configuredEnvironments,
+  policyWarnings,
+  environmentWarnings,
+} from './rules';
 export { readConfig } from './readConfig';
 export type { PromotionsConfig } from './readConfig';
 export { withUnsetVariableHints } from './unsetVariables';

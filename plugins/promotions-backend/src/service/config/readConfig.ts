@@ -40,6 +40,8 @@ import {
   topics,
   withUniqueSecrets,
 } from './senders';
+import { findMisspelledKeys } from './suspiciousKeys';
+import { readPolicySettings } from '../../permissions/policy/settings';
 import { grantedCluster } from '../../outbound/clusters';
 import { GRANTED_TOPIC_PATTERN, isReservedTopic } from '../../outbound/topics';
 import { grantedPath } from '../../outbound/writablePaths';
@@ -65,6 +67,9 @@ export interface PromotionsConfig
   environments: Environment[];
   policies: Policy[];
   freezes: Freeze[];
+  /** See `findMisspelledKeys`. */
+  misspelledKeys: string[];
+  reservedEnvironments: string[];
   mcp: { allowServiceWrites?: boolean };
   workingDirectory: string;
   /** When the backend started, if `pauseAutomation` is set. */
@@ -205,6 +210,8 @@ export function readConfig(
       configuredPolicies(read('policies', rules, []), registry),
     ),
     freezes: unique('freezes', configuredFreezes(read('freezes', rules, []))),
+    misspelledKeys: findMisspelledKeys(rootConfig),
+    reservedEnvironments: readPolicySettings(rootConfig).reservedEnvironments,
     mcp: {
       allowServiceWrites: config?.getOptionalBoolean('mcp.allowServiceWrites'),
     },

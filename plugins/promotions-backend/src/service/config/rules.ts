@@ -14,9 +14,9 @@ import {
   parsePolicy,
   PolicyFields,
 } from '../../engine/administration/schemas';
-import { environmentsNamedBy } from '../../outbound/environments/currentNames';
 import { Environments } from '../../outbound/environments/Environments';
-import { unknownEnvironmentWarnings } from '../../outbound/environments/unknownNames';
+import { isRestriction } from '../../outbound/environments/invalidRules';
+import { describeUnknownEnvironments } from '../../outbound/environments/unknownNames';
 
 export function configuredPolicies(
   values: unknown[],
@@ -61,18 +61,23 @@ export function policyWarnings(policies: readonly Policy[]): string[] {
     );
 }
 
-/** Warns about configured rules that reference an unknown environment. */
+/**
+ * Warns about unknown environments in the entries that allow something, and then
+ * allow less. For the others, see `findInvalidRules`.
+ */
 export function environmentWarnings(
-  config: Record<
-    'policies' | 'freezes' | 'grants' | 'chat',
+  config: { policies: readonly Policy[] } & Record<
+    'grants' | 'chat',
     ReadonlyArray<{ name: string; environments?: string[] }>
   >,
   environments: Environments,
 ): string[] {
-  return (['policies', 'freezes', 'grants', 'chat'] as const).flatMap(key =>
-    config[key].flatMap(rule =>
-      unknownEnvironmentWarnings(environments, environmentsNamedBy(rule)).map(
-        warning => `promotions.${key}: ${rule.name}: ${warning}`,
+  const { grants, chat } = config;
+  const policies = config.policies.filter(policy => !isRestriction(policy));
+  return Object.entries({ policies, grants, chat }).flatMap(([key, rules]) =>
+    rules.flatMap(({ name, environments: names = [] }) =>
+      describeUnknownEnvironments(environments, names).map(
+        warning => `promotions.${key}: ${name}: ${warning}`,
       ),
     ),
   );

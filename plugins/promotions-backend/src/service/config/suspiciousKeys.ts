@@ -1,6 +1,7 @@
 import { Config } from '@backstage/config';
 import {
   didYouMean,
+  suggest,
   windowWarnings,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { HISTORY, LIMITS, OUTBOX } from './limits';
@@ -44,22 +45,33 @@ const TOP_LEVEL = [
   'oci',
 ];
 
-/**
- * Warns about unknown keys and ambiguous time zones under `promotions`. Any
- * module may add a top-level key, so only a near miss is reported there.
- */
+/** The keys that hold rules, by each name that is close to them. */
+const RULE_KEYS = new Map([
+  ['policies', 'policies'],
+  ['policy', 'policies'],
+  ['freezes', 'freezes'],
+  ['environments', 'environments'],
+]);
+
+interface UnknownKey {
+  parent: string;
+  key: string;
+  /** The keys that are valid in its place. */
+  known: string[];
+}
+
+/** Warns about unknown keys and ambiguous time zones under `promotions`. */
 export function suspiciousKeyWarnings(rootConfig: Config): string[] {
   const config = rootConfig.getOptionalConfig('promotions');
-  const misspelled = (config?.keys() ?? []).filter(
-    key => !TOP_LEVEL.includes(key) && didYouMean(key, TOP_LEVEL),
-  );
   return [
-    ...misspelled.map(key => unknownKey('promotions', key, TOP_LEVEL)),
-    ...Object.entries(SECTIONS).flatMap(([section, known]) =>
-      (config?.getOptionalConfig(section)?.keys() ?? [])
-        .filter(key => !known.includes(key))
-        .map(key => unknownKey(`promotions.${section}`, key, known)),
-    ),
+    ...listUnknownKeys(rootConfig)
+      .filter(it => !findRuleKey(it))
+      // Any module may add a top-level key, so only a near miss is reported there.
+      .filter(it => it.known !== TOP_LEVEL || suggest(it.key, TOP_LEVEL))
+      .map(
+        ({ parent, key, known }) =>
+          `Unknown configuration key \`${parent}.${key}\` is ignored.${didYouMean(key, known)}`,
+      ),
     ...['freezes', 'policies'].flatMap(key =>
       windowWarnings(config?.getOptional(key)).map(
         warning => `promotions.${key}: ${warning}`,
@@ -68,9 +80,31 @@ export function suspiciousKeyWarnings(rootConfig: Config): string[] {
   ];
 }
 
-function unknownKey(parent: string, key: string, known: string[]): string {
-  return `Unknown configuration key \`${parent}.${key}\` is ignored.${didYouMean(
-    key,
-    known,
-  )}`;
+/**
+ * Returns an error for each key that is a misspelling of `policies`, `freezes`
+ * or `environments`, or is one of them at the wrong indentation.
+ */
+export function findMisspelledKeys(rootConfig: Config): string[] {
+  return listUnknownKeys(rootConfig).flatMap(unknown => {
+    const meant = findRuleKey(unknown);
+    return meant
+      ? `Unknown configuration key \`${unknown.parent}.${unknown.key}\`, so its rules cannot apply. Change it to \`promotions.${meant}\`.`
+      : [];
+  });
+}
+
+function listUnknownKeys(rootConfig: Config): UnknownKey[] {
+  const sections = Object.entries(SECTIONS).map(
+    ([name, known]) => [`promotions.${name}`, known] as const,
+  );
+  return [['promotions', TOP_LEVEL] as const, ...sections].flatMap(
+    ([parent, known]) =>
+      (rootConfig.getOptionalConfig(parent)?.keys() ?? [])
+        .filter(key => !known.includes(key))
+        .map(key => ({ parent, key, known })),
+  );
+}
+
+function findRuleKey({ key, known }: UnknownKey): string | undefined {
+  return RULE_KEYS.get(suggest(key, [...RULE_KEYS.keys(), ...known]) ?? '');
 }

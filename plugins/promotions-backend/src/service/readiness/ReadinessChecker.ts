@@ -1,6 +1,7 @@
 import { Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
 import {
+  DocumentError,
   Pipeline,
   Stage,
   StageReadiness,
@@ -11,6 +12,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import pLimit from 'p-limit';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
+import { readRules } from '../../engine/administration/rules';
 import {
   readSnapshot,
   readSnapshotIfDeclared,
@@ -37,7 +39,7 @@ import { stagesOf } from '../../outbound';
 import { Environments } from '../../outbound/environments/Environments';
 import { findMessages, listAccessItems } from './accessItems';
 import { findNextVersion, Subject } from './nextVersion';
-import { assessEnvironment, assessPermissions } from './protectionItems';
+import { assessEnvironment } from './environmentItem';
 import { describeOtherValues } from './runningVersion';
 import { describeSharedFields } from './sharedFields';
 
@@ -54,7 +56,6 @@ interface Options extends Pick<PreflightDependencies, 'outbounds'> {
   discovery: DiscoveryContext;
   previewer: Pick<Previewer, 'checkFiles'>;
   environments(): Promise<Environments>;
-  arePermissionsEnabled: boolean;
   maxBytes: number;
 }
 
@@ -71,11 +72,53 @@ export class ReadinessChecker {
     const stage = findStage(stored, name);
     assertTakesPromotions(stage);
     assertActive(stored);
-    return this.#enqueue({ ...stored, stored, polls: new Map() }, stage);
+    const { memberships = new Map() } = stored;
+    return this.#enqueue(
+      { ...stored, memberships, stored, polls: new Map() },
+      stage,
+    );
   }
 
   /** Checks the stages of a document to which no promotion has succeeded yet. */
   async checkDocument(owner: Entity, document: string) {
+    const stages: StageReadiness[] = [];
+    for (const subject of await this.#listSubjects(owner, document)) {
+      for (const stage of subject.pipeline.stages.filter(takesPromotions)) {
+        if (
+          stages.length < MAX_STAGES_PER_DOCUMENT &&
+          !(await this.#hasPromoted(subject, stage))
+        ) {
+          stages.push(await this.#enqueue(subject, stage));
+        }
+      }
+    }
+    return { stages };
+  }
+
+  /** Lists the gaps in the configuration that would block the stages of a document. */
+  async listAccessErrors(
+    owner: Entity,
+    document: string,
+  ): Promise<DocumentError[]> {
+    const subjects = await this.#listSubjects(owner, document);
+    const found = await Promise.all(subjects.map(it => this.#checkAccess(it)));
+    const messages = found
+      .flatMap(byStage => Object.values(byStage).flat())
+      .map(({ message }) => message);
+    // The fix is in the configuration, so the errors have no line in the document.
+    const place = { path: '', line: 0, column: 0 };
+    return [...new Set(messages)].map(message => ({ ...place, message }));
+  }
+
+  async #checkAccess(subject: Subject) {
+    const { access } = this.options.discovery;
+    const { rules, environments } = await readRules(access);
+    return (
+      (await access.accessChecker?.check(subject, rules, environments)) ?? {}
+    );
+  }
+
+  async #listSubjects(owner: Entity, document: string): Promise<Subject[]> {
     const { registry, maxBytes, discovery } = this.options;
     const { store } = discovery.access;
     const entity = toStoredEntity(owner);
@@ -90,24 +133,13 @@ export class ReadinessChecker {
     });
     // An entity's only document continues its only pipeline, whatever its name.
     const isOnly = known.length === 1 && pipelines.length === 1;
-    const stages: StageReadiness[] = [];
-    for (const declared of pipelines) {
-      const { id = '' } =
-        known.find(it => isOnly || it.name === declared.name) ?? {};
-      const subject = await this.#toSubject(
-        { pipelineId: id, entityRef, entity },
-        declared,
-      );
-      for (const stage of subject.pipeline.stages.filter(takesPromotions)) {
-        if (
-          stages.length < MAX_STAGES_PER_DOCUMENT &&
-          !(await this.#hasPromoted(subject, stage))
-        ) {
-          stages.push(await this.#enqueue(subject, stage));
-        }
-      }
-    }
-    return { stages };
+    return Promise.all(
+      pipelines.map(declared => {
+        const { id = '' } =
+          known.find(it => isOnly || it.name === declared.name) ?? {};
+        return this.#toSubject({ pipelineId: id, entityRef, entity }, declared);
+      }),
+    );
   }
 
   async #toSubject(
@@ -118,9 +150,9 @@ export class ReadinessChecker {
     const { pipelineId: id, entityRef } = owner;
     const stored = await readSnapshotIfDeclared(access, id, { partial: true });
     const environments = await this.options.environments();
-    const { pipeline } = environments.assign(declared, { id, entityRef });
+    const assigned = environments.assign(declared, { id, entityRef });
     const freight = stored?.freight ?? [];
-    return { ...owner, pipeline, freight, stored, polls: new Map() };
+    return { ...owner, ...assigned, freight, stored, polls: new Map() };
   }
 
   async #hasPromoted({ pipelineId }: Subject, { name }: Stage) {
@@ -159,10 +191,15 @@ export class ReadinessChecker {
       findNextVersion(discovery, subject, stage),
       this.#listWithoutCredentials(subject, stage, pushes),
     ]);
+    const problems = (await this.#checkAccess(subject))[stage.name] ?? [];
+    const missingGrants = [
+      ...findMessages({ checks }, 'grant'),
+      ...problems.filter(it => it.cause === 'grant').map(it => it.message),
+    ];
     const canTry =
       next.freight.length > 0 &&
       pushes.length > 0 &&
-      findMessages({ checks }, 'grant').length === 0;
+      missingGrants.length === 0;
     const files = canTry
       ? await previewer.checkFiles(stage, {
           pipeline: stagesOf(subject).pipeline,
@@ -176,13 +213,13 @@ export class ReadinessChecker {
         ? await describeOtherValues(subject, stage, pushes, files.original)
         : []),
     ];
-    const environments = await this.options.environments();
     return {
       pipeline: subject.pipeline.name,
       stage: stage.name,
       items: [
         ...listAccessItems({
           checks,
+          missingGrants,
           files,
           pushes,
           withoutCredentials,
@@ -191,11 +228,7 @@ export class ReadinessChecker {
         { check: 'version', ...next.outcome },
         {
           check: 'environment',
-          ...assessEnvironment(environments, subject, stage),
-        },
-        {
-          check: 'permissions',
-          ...assessPermissions(this.options.arePermissionsEnabled),
+          ...assessEnvironment(subject, stage, problems),
         },
       ],
     };

@@ -7,6 +7,8 @@ import { Item, ok, open, Outcome, unchecked } from './items';
 /** What the checks of a stage's steps have found. */
 export interface AccessFacts {
   checks: CheckResult[];
+  /** Why the grants do not allow the steps, or their writes. */
+  missingGrants: string[];
   /** Absent without a version to try, or without the grant. */
   files?: FileCheck;
   pushes: DeclaredPush[];
@@ -45,7 +47,7 @@ export function findMessages(
 
 function assessGrant(facts: AccessFacts): Outcome {
   return (
-    open(findMessages(facts, 'grant')) ??
+    open(facts.missingGrants) ??
     ok('The grants cover everything that is known before a promotion.')
   );
 }
@@ -113,7 +115,7 @@ function assessFile(facts: AccessFacts): Outcome {
     );
   }
   return unchecked(
-    findMessages(facts, 'grant').length > 0
+    facts.missingGrants.length > 0
       ? 'Fix the grant first.'
       : 'There is no version to try.',
   );

@@ -13,6 +13,7 @@ import {
   suggestFreight,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isDeepStrictEqual } from 'node:util';
+import { AccessSubject } from '../../engine/administration/rules';
 import { EngineSnapshot, querySnapshot } from '../../engine/changePipeline';
 import { CheckedPipeline } from '../../execution/preflight/findProblems';
 import {
@@ -23,11 +24,12 @@ import { readStates } from '../../integrations/discovery/readStates';
 import { ok, open, Outcome, unchecked } from './items';
 
 /** A pipeline as a document declares it, with what is stored of it so far. */
-export type Subject = CheckedPipeline & {
-  stored?: EngineSnapshot;
-  /** The polls that its stages share, by origin. */
-  polls: Map<string, ReturnType<typeof listNewest>>;
-};
+export type Subject = CheckedPipeline &
+  AccessSubject & {
+    stored?: EngineSnapshot;
+    /** The polls that its stages share, by origin. */
+    polls: Map<string, ReturnType<typeof listNewest>>;
+  };
 
 /** Finds the freight that a first promotion would have, and says whether later versions arrive. */
 export async function findNextVersion(

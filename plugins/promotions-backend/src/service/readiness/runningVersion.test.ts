@@ -7,6 +7,7 @@ const [running, inFile] = [freight(1), freight(2)];
 const push = {
   step: 0,
   isProposal: false,
+  files: [],
   fields: [{ path: 'values.yaml', key: ['tag'] }],
 };
 const files = new Map([['values.yaml', { hash: 'a', text: 'tag: 1.0.2' }]]);

@@ -47,10 +47,11 @@ type CheckResult<Name> = [Name] extends [undefined]
   ? unknown
   : Awaited<ReturnType<(typeof permissionChecks)[Name & PermissionCheck]>>;
 
-/** Permissions that a response reports, to enable buttons. */
-const REPORTED_PERMISSIONS: Record<string, PromotionsPermission[]> = {
+/** Further permissions that an operation checks, or reports to enable buttons. */
+const FURTHER_PERMISSIONS: Record<string, PromotionsPermission[]> = {
   getBoard: boardPermissions,
-  listInbox: [gateOverridePermission],
+  listInbox: [gateOverridePermission, promotionCreatePermission],
+  approve: [promotionCreatePermission],
   getRun: [promotionCreatePermission, promotionAbortPermission],
 };
 
@@ -131,6 +132,6 @@ function batchedPermissions({
     pipelineReadPermission,
     stageReadPermission,
     ...(permission ? [permission] : []),
-    ...(REPORTED_PERMISSIONS[id] ?? []),
+    ...(FURTHER_PERMISSIONS[id] ?? []),
   ];
 }

@@ -17,6 +17,7 @@ import { confirmationRefusal } from '../../catalog/identity/permissions';
 import { withFreightIds } from '../../engine/queries/resolveFreight';
 import { assertMayLift, assertMayReject } from '../../permissions/rejections';
 import { fileAccess } from './fileAccess';
+import { checkInvitations } from './checkInvitations';
 import type { HandlerSources } from './handlers';
 import { OpenedCall } from './openResource';
 
@@ -66,6 +67,19 @@ export const permissionChecks = {
       await caller.assertInStage(gateOverridePermission, summary, stage);
     }
     return { actor };
+  },
+
+  async asApprover(
+    { caller, pipeline, body }: Call<'approve'>,
+    permission: StagePermission,
+    sources: HandlerSources,
+  ) {
+    const { summary } = pipeline;
+    const stage = pipeline.stage(body.stage);
+    await checkInvitations(sources, caller, summary.id);
+    const permitted = await caller.assertInStage(permission, summary, stage);
+    const approver = await caller.asApprover(summary, [stage]);
+    return { actor: { ...approver, ...permitted } };
   },
 
   async orPendingApproval(

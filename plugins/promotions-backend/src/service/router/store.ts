@@ -15,6 +15,7 @@ export type RouterStore = Pick<
   | 'listConditionTransitions'
   | 'listFreight'
   | 'listFreightByVersion'
+  | 'listInvitations'
   | 'listLog'
   | 'listPipelineEntities'
   | 'listPipelines'

@@ -25,8 +25,6 @@ import { isTemplateRef } from '../../database/identityMatching/locations';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { Store } from '../../database/Store';
 import { runInSlices } from '../../lib/timeSlices';
-import { NO_ENVIRONMENTS } from '../../outbound/environments/Environments';
-import { unownedStageWarnings } from '../../outbound/environments/unownedStages';
 
 export interface DocumentValidatorOptions extends Pick<
   DocumentFilesOptions,
@@ -57,18 +55,11 @@ export class DocumentValidator {
     const { registry, reachFor, maxBytes } = this.options;
     const entity = toStoredEntity(owner);
     const environments = await this.options.environments?.();
-    const identity = { id: '', entityRef: stringifyEntityRef(owner) };
     return runInSlices(
       validateDocument(document, registry, {
         entity,
         reach: reachFor(entity),
         environments: environments?.names(),
-        checkStages: pipeline =>
-          unownedStageWarnings(
-            environments ?? NO_ENVIRONMENTS,
-            pipeline,
-            identity,
-          ),
         maxBytes,
       }),
     );
@@ -78,7 +69,6 @@ export class DocumentValidator {
   async warningsOf({
     id,
     name,
-    entityRef,
     document,
   }: PipelineSummary): Promise<DocumentError[]> {
     const { store, registry, maxBytes } = this.options;
@@ -87,28 +77,19 @@ export class DocumentValidator {
     if (source === undefined || !pipeline || pipeline.generated) {
       return [];
     }
-    const unowned = unownedStageWarnings(
-      (await this.options.environments?.()) ?? NO_ENVIRONMENTS,
-      pipeline,
-      { id, entityRef },
-    );
     const mandatory = (await this.options.mandatoryGates?.(id)) ?? {};
     const signedStages = Object.keys(mandatory).filter(stage =>
       mandatory[stage].some(
         ({ gate }) => gate.kind === 'check' && gate.uses === 'signature',
       ),
     );
-    const key = hash(
-      'sha256',
-      `${name}\n${signedStages}\n${[...unowned.keys()]}\n${source}`,
-    );
+    const key = hash('sha256', `${name}\n${signedStages}\n${source}`);
     const warnings = await this.#warnings.get(key, () =>
       runInSlices(
         findWarnings(source, registry, {
           maxBytes,
           pipeline: name,
           signedStages,
-          stageWarnings: () => unowned,
         }),
       ),
     );

@@ -66,7 +66,7 @@ function* findOverlap(
   selected: Pipeline[],
   byRepository: Map<string, VersionFile[]>,
 ) {
-  for (const { url, paths } of grant.repositories) {
+  for (const { url, paths = [] } of grant.repositories) {
     const covered = yield* mapInSlices(byRepository, ([repository, list]) =>
       URL.canParse(repository) && coversRepository(url, new URL(repository))
         ? list
@@ -74,9 +74,9 @@ function* findOverlap(
     );
     const files = covered.flat();
     for (const { entityRef, entity } of selected) {
-      const writable = paths && new WritablePaths(paths, nameOf(entity));
+      const writable = new WritablePaths(paths, nameOf(entity));
       const file = files.find(
-        it => it.entityRef !== entityRef && (writable?.covers(it.path) ?? true),
+        it => it.entityRef !== entityRef && writable.covers(it.path),
       );
       if (file) {
         return `Grant \`${grant.name}\` lets ${entityRef} change ${file.path} in ${file.repository}, which ${file.entityRef} deploys. Narrow its \`paths\` or \`entities\`.`;

@@ -16,7 +16,7 @@ import { bindStoredApprovals } from '../../engine/approvals/bindStoredApprovals'
 import { bindStoredTasks } from '../../engine/approvals/bindStoredTasks';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
-import { readHealth, failingSenders } from '../../engine/queries/health';
+import { failingSenders } from '../../engine/queries/health';
 import { createEngine, EngineHooks } from '../../engine/createEngine';
 import { createRegistry } from '../../engine/registry';
 import { Fleet } from '../../fleet/scope';
@@ -28,6 +28,7 @@ import { SharedJobs } from '../../queue/SharedJobs';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { StageReaderOptions } from '../../execution/desiredState/StageReader';
 import { lookUpArtifacts } from '../../integrations/discovery/lookUpArtifacts';
+import { AccessChecker } from '../../execution/preflight/AccessChecker';
 import { SetupChecker } from '../../execution/preflight/SetupChecker';
 import { serviceConditionSources } from '../../execution/sources';
 import { engineSteps } from '../../execution/steps/engineSteps';
@@ -38,6 +39,8 @@ import { withQuietCatalogOutages } from '../../lib/catalogOutage';
 import { withCauses } from '../../lib/withCauses';
 import { Telemetry } from '../../lib/telemetry';
 import { ReportResolver } from '../../integrations/reportResolver/ReportResolver';
+import { AccessAudit } from '../validation/AccessAudit';
+import { createHealthCheck } from './health';
 import { Services } from './services';
 
 /** Callbacks through which the engine notifies the rest of the backend. */
@@ -108,25 +111,6 @@ export async function createCore(
   const polledSenders = config.senders.flatMap(({ ask, name }) =>
     ask ? [name] : [],
   );
-  const health = async () => {
-    const cutStreams = registry.streamMonitors.flatMap(it =>
-      it.listCutStreams(),
-    );
-    return {
-      ...(await readHealth(
-        store,
-        now(),
-        config.health.behindAfterMs,
-        polledSenders,
-      )),
-      catalog: catalogMonitor.health(),
-      ...(cutStreams.length > 0 && { cutStreams }),
-      ...(config.pausedSince && { automationPaused: true }),
-      version,
-      commit,
-    };
-  };
-  telemetry.watchQueues(health);
   telemetry.watchSenders(polledSenders, () =>
     failingSenders(store, polledSenders, now()),
   );
@@ -158,7 +142,14 @@ export async function createCore(
     timeoutMs: config.discovery.timeoutMs,
     logger,
   });
+  const accessChecker = new AccessChecker({
+    steps: registry.steps,
+    outbounds,
+    store,
+    now,
+  });
   const access: PipelineAccess = {
+    accessChecker,
     store,
     now,
     telemetry,
@@ -176,6 +167,20 @@ export async function createCore(
     forges: reporter,
     written: listener.written,
   };
+  const accessAudit = new AccessAudit(access, accessChecker, logger);
+  (await accessAudit.listInvalidRules()).forEach(text =>
+    logger.error(`Promotions are blocked. ${text}`),
+  );
+  const health = createHealthCheck({
+    store,
+    config,
+    registry,
+    catalogMonitor,
+    accessAudit,
+    polledSenders,
+    now,
+  });
+  telemetry.watchQueues(health);
   const fleet = new Fleet(access, environmentCache, logger).scheduleCatchUp(
     services,
   );
@@ -250,6 +255,7 @@ export async function createCore(
     reporter,
     reports,
     setupChecker,
+    accessAudit,
     observer,
     /** Separate, because it keeps running while steps finish at shutdown. */
     stepObserver: new DesiredStateObserver(observing),

@@ -12,12 +12,18 @@ export function digestRules({ config, registry }: Core): string {
     policies: config.policies,
     freezes: config.freezes,
     environments: config.environments,
+    misspelledKeys: config.misspelledKeys,
+    reservedEnvironments: config.reservedEnvironments,
     overrides: config.overrides,
     releases: config.releases,
     contacts: config.contacts,
     pausedSince: config.pausedSince,
     // Their other fields contain credentials.
-    grants: config.grants.map(it => [it.name, it.environments]),
+    grants: config.grants.map(it => [
+      it.name,
+      it.environments,
+      it.repositories.map(({ url, paths }) => [url, paths]),
+    ]),
     chat: config.chat.map(it => [it.name, it.environments]),
   };
   const modules = [

@@ -110,6 +110,13 @@ export function runInBackground(
       fn: () => store.wakeReleasesInProgress(now()),
     });
     await scheduler.scheduleTask({
+      id: 'audit-access',
+      frequency: { minutes: 5 },
+      timeout: { minutes: 10 },
+      scope: 'local',
+      fn: () => parts.accessAudit.scan(),
+    });
+    await scheduler.scheduleTask({
       id: 'audit-grants',
       frequency: { hours: 24 },
       initialDelay: { minutes: 5 },

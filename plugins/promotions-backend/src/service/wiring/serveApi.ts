@@ -39,8 +39,6 @@ export async function serveApi(parts: Core & Workers & Watching & Documents) {
       discovery: parts.discovery,
       previewer,
       environments,
-      arePermissionsEnabled:
-        services.config.getOptionalBoolean('permission.enabled') ?? false,
       maxBytes: config.documents.maxBytes,
     }),
     grantAudit: parts.grantAudit,

@@ -11,6 +11,8 @@ export type PermissionCheck =
   | 'andReadEverything'
   /** Also requires the permission to override, if the body has `override`. */
   | 'andOverrideIfRequested'
+  /** An approval without `from` also requires the permission to promote. */
+  | 'asApprover'
   /** Not required if the freight is waiting for the caller's approval. */
   | 'orPendingApproval'
   /** The permission to promote is enough unless the hold is deliberate. */

@@ -42,8 +42,9 @@ export const approvalOperations = {
     tag,
     summary: 'Approve or reject at an approval gate or step',
     description:
-      'Only your latest decision counts, and an approval is valid only for the current plan. An approval does not satisfy the `upstream` and `soak` requirements; clear the freight to skip them.',
+      'An approval without `from` also requires `promotions.promotion.create`. Only your latest decision counts, and an approval is valid only for the current plan. An approval does not satisfy the `upstream` and `soak` requirements; clear the freight to skip them.',
     permission: gateApprovePermission,
+    check: 'asApprover',
     params: pipelineParams,
     body: approveSchema,
     result: decisionSchema,

@@ -61,11 +61,12 @@ export const serviceOperations = {
     path: '/health',
     tag: 'service',
     summary: 'Get the health of the engine',
-    description: 'Contains only numbers, so monitoring does not need a token.',
+    description:
+      'Contains only numbers and states, so monitoring does not need a token.',
     access: 'public',
     result: engineHealthSchema,
     success: { 200: 'The size and age of the backlog.' },
-    refusals: { 503: 'The engine is `down`.' },
+    refusals: { 503: 'The engine is `down` or `misconfigured`.' },
   }),
 };
 

@@ -194,11 +194,6 @@ export const boardStageFields = {
   environment: stageEnvironment
     .optional()
     .describe('The environment whose rules apply to the stage.'),
-  environmentWarning: text
-    .optional()
-    .describe(
-      'Set if the stage has no environment, although environments own other paths of its repository.',
-    ),
   controlFlow: flag,
   external: flag
     .optional()

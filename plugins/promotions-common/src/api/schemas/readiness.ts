@@ -24,7 +24,7 @@ export const stageReadinessSchema: Schema<StageReadiness> = z.object({
   items: z.array(
     z.object({
       check: text.describe(
-        '`grant`, `credentials`, `annotations`, `file`, `version`, `environment`, `permissions`, or `steps` for any other problem of a step. Later versions may add checks.',
+        '`grant`, `credentials`, `annotations`, `file`, `version`, `environment`, or `steps` for any other problem of a step. Later versions may add checks.',
       ),
       status: z.enum(['ok', 'open', 'unchecked']),
       message: text.describe('For an open item, the cause and the fix.'),

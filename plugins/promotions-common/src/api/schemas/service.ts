@@ -9,7 +9,7 @@ import {
 
 /** @public */
 export const engineHealthFields = {
-  status: z.enum(['ok', 'behind', 'down']),
+  status: z.enum(['ok', 'behind', 'misconfigured', 'down']),
   at: timestamp,
   version: z
     .string()
@@ -29,13 +29,23 @@ export const engineHealthFields = {
     .describe(
       'Whether the replica that responded can read the catalog. Does not affect `status`.',
     ),
-  cutStreams: z
-    .array(
-      z.object({ name: z.string(), since: timestamp, message: z.string() }),
-    )
+  invalidRules: z
+    .number()
     .optional()
     .describe(
-      'The Argo CD instances and clusters whose event streams to this replica are cut repeatedly. Absent if there are none. Does not affect `status`.',
+      'The number of mistakes in rules that block promotions. If there are any, `status` is `misconfigured`.',
+    ),
+  readOnlyPipelines: z
+    .number()
+    .optional()
+    .describe(
+      'The number of pipelines that push where their grants only let them read. Absent if there are none. Does not affect `status`.',
+    ),
+  cutStreams: z
+    .number()
+    .optional()
+    .describe(
+      'The number of Argo CD instances and clusters whose event streams to this replica are cut repeatedly. Absent if there are none. Does not affect `status`.',
     ),
   queues: z
     .array(

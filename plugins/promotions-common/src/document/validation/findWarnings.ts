@@ -28,8 +28,6 @@ export function* findWarnings(
     pipeline?: string;
     /** The stages in which a policy requires a signature. */
     signedStages?: string[];
-    /** Returns further warnings for a pipeline, by stage name. */
-    stageWarnings?(pipeline: string): Map<string, string> | undefined;
   } = {},
 ): Generator<void, DocumentError[]> {
   const { maxBytes = DEFAULT_MAX_BYTES, allowCustomKinds, pipeline } = options;
@@ -57,13 +55,6 @@ export function* findWarnings(
       const expanded = expandShorthands(spec);
       for (const { path } of unusedSharedKeys(spec, expanded)) {
         warn(path, UNUSED_SHARED_KEY);
-      }
-      const byStage = options.stageWarnings?.(name ?? '');
-      for (const stage of expanded.get('stages').items()) {
-        const message = byStage?.get(stage.get('name').text ?? '');
-        if (message) {
-          warn(stage.get('name').path, message);
-        }
       }
       yield* new PipelineLinter(expanded, registry, {
         allowCustomKinds,

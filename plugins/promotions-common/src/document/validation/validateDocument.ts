@@ -16,8 +16,6 @@ export interface ValidateDocumentOptions extends ParsePipelineOptions {
    * unknown kind is a warning, unless it resembles a known one.
    */
   allowCustomKinds?: boolean;
-  /** Returns further warnings for a valid pipeline, by stage name. */
-  checkStages?(pipeline: Pipeline): Map<string, string>;
 }
 
 /**
@@ -30,18 +28,8 @@ export function* validateDocument(
   options: ValidateDocumentOptions = {},
 ): Generator<void, DocumentValidation> {
   const kinds = options.allowCustomKinds ? withCustomKinds(registry) : registry;
-  const { errors = [], pipelines } = yield* parseForEntity(
-    text,
-    kinds,
-    options,
-  );
-  const warnings = yield* findWarnings(text, registry, {
-    ...options,
-    stageWarnings(name) {
-      const pipeline = pipelines?.find(it => it.name === name);
-      return pipeline && options.checkStages?.(pipeline);
-    },
-  });
+  const { errors = [] } = yield* parseForEntity(text, kinds, options);
+  const warnings = yield* findWarnings(text, registry, options);
   const places = new Set(errors.map(({ line, path }) => `${line} ${path}`));
   return {
     errors,

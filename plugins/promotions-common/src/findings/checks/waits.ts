@@ -10,7 +10,7 @@ import {
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
 import { awaitsPerson } from '../../execution/steps/pullRequests';
 import { stallOf } from '../../model/problem';
-import { MISSING_RULES } from '../../rules/decision';
+import { INVALID_RULE, MISSING_RULES } from '../../rules/decision';
 import { driftedTargets } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
@@ -69,7 +69,9 @@ export const checkPullRequests: Check = facts =>
           ...release.subject,
           since: facts.promotion?.progress?.at,
           cause: { url: open[0].url, message: block },
-          ...(findMissingRules(facts) && { needs: 'requester' }),
+          ...((findMissingRules(facts) || hasInvalidRule(facts)) && {
+            needs: 'requester',
+          }),
         })
       : [];
     const conflict = open.find(({ reason }) => reason === 'Conflict');
@@ -110,6 +112,12 @@ export function findMissingRules({ promotion }: StageFacts) {
   return promotion?.progress?.mergeBlockers?.find(
     it => it.gate === MISSING_RULES,
   );
+}
+
+/** Whether a rule that cannot apply blocks the merge of the running promotion. */
+export function hasInvalidRule({ promotion }: StageFacts): boolean {
+  const blockers = promotion?.progress?.mergeBlockers ?? [];
+  return blockers.some(it => it.gate === INVALID_RULE);
 }
 
 /** Whether git and the targets have a new version whose pull request is still open. */

@@ -1,8 +1,13 @@
 import { CompleteSnapshot, MergeBlocker, Promotion } from '../../model';
+import { listAccessProblems } from '../gates/access';
 import { isRollbackPromotion } from '../rollbackMarks';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
 import { nextChange } from './instants';
-import { MISSING_RULES, whyRulesAreMissing } from './missingRules';
+import {
+  INVALID_RULE,
+  MISSING_RULES,
+  whyRulesAreMissing,
+} from './missingRules';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { memberDecisions } from '../memberDecisions';
 
@@ -25,6 +30,16 @@ export function mergeBlockers(
   if (missing) {
     return {
       blockers: [{ gate: MISSING_RULES, message: missing }],
+      nextChangeAt: null,
+    };
+  }
+  // The rule may be the freeze or the approval that was meant for this stage.
+  const invalid = listAccessProblems(snapshot, promotion.stage).find(
+    ({ cause }) => cause === 'rule',
+  );
+  if (invalid) {
+    return {
+      blockers: [{ gate: INVALID_RULE, message: invalid.message }],
       nextChangeAt: null,
     };
   }

@@ -8,6 +8,9 @@ import {
 /** The `gate` of a merge blocker that no override lifts. */
 export const MISSING_RULES = 'rules:missing';
 
+/** The `gate` of a merge blocker that lasts until an administrator corrects a rule. */
+export const INVALID_RULE = 'rules:invalid';
+
 export const PIPELINE_ARCHIVED = 'The catalog no longer declares the pipeline.';
 
 type WorkKind = 'promotion' | 'task';

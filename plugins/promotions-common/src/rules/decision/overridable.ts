@@ -1,13 +1,21 @@
 import { Decision, Requirement, RequirementKind } from '../../model';
+import { isAccessProblem } from '../gates/access';
 import { memberDecisions } from '../memberDecisions';
 
-/** The built-in requirements, which cannot be overridden. */
-export const AVAILABILITY_KINDS: readonly RequirementKind[] = [
+/** The requirements that say whether freight is available to a stage. */
+const AVAILABILITY_KINDS: readonly RequirementKind[] = [
   'origin',
   'rejected',
   'upstream',
   'soak',
 ];
+
+export function canOverride(requirement: Requirement): boolean {
+  return (
+    !AVAILABILITY_KINDS.includes(requirement.kind) &&
+    !isAccessProblem(requirement)
+  );
+}
 
 /**
  * Returns the open requirements that only an override lifts soon. Empty if
@@ -24,9 +32,9 @@ export function requirementsToOverride(decision: Decision): Requirement[] {
       kind === 'window' ||
       approval?.unattainable,
   );
-  return open.some(({ kind }) => AVAILABILITY_KINDS.includes(kind))
-    ? []
-    : [...new Map(blocking.map(item => [item.id, item])).values()];
+  return open.every(canOverride)
+    ? [...new Map(blocking.map(item => [item.id, item])).values()]
+    : [];
 }
 
 export function needsOverride(decision: Decision): boolean {

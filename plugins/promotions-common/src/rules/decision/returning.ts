@@ -94,6 +94,10 @@ export function directionOf(
 
 /** Returns the gate as it applies in that direction. */
 export function gateFor(direction: Direction, gate: RuledGate): RuledGate {
+  // Without the grant, the push of a rollback would be refused too.
+  if (gate.accessProblem?.cause === 'grant') {
+    return gate;
+  }
   const isWaived =
     gate.policy === undefined
       ? direction !== 'forward' &&

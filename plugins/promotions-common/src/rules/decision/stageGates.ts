@@ -1,3 +1,4 @@
+import { ACCESS, accessRule, listAccessProblems } from '../gates/access';
 import { freezeRule } from '../gates/freeze';
 import {
   EVALUATION_CLASSES,
@@ -9,6 +10,7 @@ import {
 import { ruleOf } from '../gates/ruleOf';
 import { blockingSetup, setupRule } from '../gates/setup';
 import {
+  AccessProblem,
   Freeze,
   Gate,
   PipelineSnapshot,
@@ -30,6 +32,8 @@ export interface StageGate {
   /** Unset for a freeze, and for the check of the stage's setup. */
   readonly gate?: Gate;
   readonly freeze?: Freeze;
+  /** Set if only a change of the configuration can meet it. */
+  readonly accessProblem?: AccessProblem;
   /** Name of the policy that adds it. */
   readonly policy?: string;
   /** Binds overrides and check results to this version of the gate. */
@@ -61,7 +65,7 @@ const RESERVED = ['origin', 'rejected', 'upstream', 'soak'];
 export function stageGates(
   snapshot: Pick<
     PipelineSnapshot,
-    'mandatoryGates' | 'freezes' | 'setupProblems'
+    'mandatoryGates' | 'freezes' | 'setupProblems' | 'accessProblems'
   >,
   stage: Stage,
 ): StageGate[] {
@@ -72,7 +76,7 @@ export function stageGates(
 export function ruledGates(
   snapshot: Pick<
     PipelineSnapshot,
-    'mandatoryGates' | 'freezes' | 'setupProblems'
+    'mandatoryGates' | 'freezes' | 'setupProblems' | 'accessProblems'
   >,
   stage: Stage,
 ): RuledGate[] {
@@ -86,6 +90,9 @@ export function ruledGates(
     ),
     ...(own(snapshot.freezes, stage.name) ?? []).map(freeze =>
       fromFreeze(unique(`freeze/${freeze.name}`, taken), freeze),
+    ),
+    ...listAccessProblems(snapshot, stage.name).map(problem =>
+      fromAccessProblem(unique(ACCESS, taken), problem),
     ),
     ...(setup ? [fromSetup(unique('setup', taken), setup)] : []),
   ];
@@ -149,6 +156,16 @@ function fromSetup(id: string, message: string): RuledGate {
     kind: 'check',
     fingerprint: 'setup',
     ...bindRule(message, setupRule),
+  };
+}
+
+function fromAccessProblem(id: string, problem: AccessProblem): RuledGate {
+  return {
+    id,
+    kind: 'check',
+    accessProblem: problem,
+    fingerprint: ACCESS,
+    ...bindRule(problem, accessRule),
   };
 }
 

@@ -26,6 +26,11 @@ export interface DeclaredWrite {
   /** Whether it pushes to the branch of a pull request for the destination. */
   isProposal: boolean;
   fields: StepVersionField[];
+  /**
+   * The files of those fields, with one list for each step. A step changes one
+   * file of its list, such as `kustomization.yaml` or `kustomization.yml`.
+   */
+  files: string[][];
 }
 
 type Config = Record<string, unknown>;
@@ -75,17 +80,21 @@ export function declaredWrites(options: {
         .find(({ config }) => pathOf(config.path) === directory);
       const request = proposingStep(push, steps);
       const prefix = directory ? `${directory}/` : '';
-      const fields = before
-        .flatMap(step => fieldsOf(runnerOf(step.uses), step.config, images))
-        .filter(({ path }) => path.startsWith(prefix))
-        .map(field => ({ ...field, path: field.path.slice(prefix.length) }))
-        .filter(field => !hasTemplate(field));
+      const byStep = before.map(step =>
+        fieldsOf(runnerOf(step.uses), step.config, images)
+          .filter(({ path }) => path.startsWith(prefix))
+          .map(field => ({ ...field, path: field.path.slice(prefix.length) }))
+          .filter(field => !hasTemplate(field)),
+      );
       return {
         step: push.index,
         target: push.target,
         destination: clone && destinationOf(clone, push, request),
         isProposal: isProposal(push, steps),
-        fields,
+        fields: byStep.flat(),
+        files: byStep
+          .filter(fields => fields.length > 0)
+          .map(fields => [...new Set(fields.map(({ path }) => path))]),
       };
     });
 }

@@ -162,7 +162,7 @@ describe('probing an approval gate', () => {
     ]) {
       expect(message(2, names)).toBe('Approved by bob and dan.');
       expect(message(3, names)).toBe(
-        'Waiting for 1 more approval from anyone with permission.',
+        'Waiting for 1 more approval from any user who may promote.',
       );
     }
     expect(message(1, ['dan'])).toBe('Approved by dan.');

@@ -13,7 +13,7 @@ const OWNER = 'owner';
  */
 export interface Approvers {
   /**
-   * True if the gate lists no approvers, so anyone with the permission can
+   * True if the gate lists no approvers, so any user who may promote can
    * approve.
    */
   anyone: boolean;
@@ -32,7 +32,7 @@ export interface Approvers {
 /**
  * Resolves `from` to users, expanding nested groups and `owner`.
  *
- * @param from - The gate's `from`. If empty, anyone with the permission can
+ * @param from - The gate's `from`. If empty, any user who may promote can
  * approve.
  *
  * @public

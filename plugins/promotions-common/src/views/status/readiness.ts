@@ -9,7 +9,6 @@ export const READINESS_TITLES: Partial<Record<string, string>> = {
   steps: 'Steps',
   version: 'Next version',
   environment: 'Environment',
-  permissions: 'Permissions',
 };
 
 /** Whether the stage takes promotions, and has its version from none. */

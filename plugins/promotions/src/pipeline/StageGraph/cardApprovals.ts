@@ -72,7 +72,7 @@ export function approvableMembers(options: {
         me,
         // An evaluated requirement lists the owners by name.
         owners: [],
-        permitted: stage.permissions.approve,
+        permissions: stage.permissions,
         requestedBy: requesterOf(stage, member.freight, id),
         now: new Date(),
       }).approve

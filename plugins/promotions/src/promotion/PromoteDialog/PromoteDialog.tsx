@@ -26,7 +26,6 @@ import { PromotionAhead } from './PromotionAhead';
 import { SideEffects } from './SideEffects';
 import { StepsPreview } from './StepsPreview';
 import { PreviewWarning } from '../Changes';
-import { EnvironmentWarning } from './EnvironmentWarning';
 import { FreightChanges } from './FreightChanges';
 import { DraftDialogProps, draftFreightIds } from './props';
 import styles from './PromoteDialog.module.css';
@@ -222,7 +221,6 @@ function PromotionPreview(
           freight={draftFreightIds(props)}
         />
       )}
-      {wouldRun && <EnvironmentWarning stage={stage} />}
       <PromotionAhead {...props} answer={answer} marked={marked} />
       <SideEffects {...props} effect={answer.effect} />
       {state.kind !== 'loading' && (

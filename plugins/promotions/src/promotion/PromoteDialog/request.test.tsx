@@ -51,9 +51,8 @@ describe('promotion requests', () => {
     expect(within(dialog).queryByText('Promote')).toBeNull();
   });
 
-  it('says first that the preview fails, and that the stage has no environment', async () => {
-    const environmentWarning = 'It deploys outside every environment.';
-    const api = new FakePromotionsApi(guardedBoard({ environmentWarning }));
+  it('says first that the preview fails', async () => {
+    const api = new FakePromotionsApi(guardedBoard());
     api.preview = { files: [], message: 'No such key.', fails: true };
 
     const dialog = await openDialog(api);
@@ -61,7 +60,6 @@ describe('promotion requests', () => {
     expect(await dialog.findByRole('alert')).toHaveTextContent(
       'This promotion is likely to failNo such key.',
     );
-    expect(dialog.getByText(environmentWarning)).toBeVisible();
   });
 
   it('lists the waiting requirements and who is notified', async () => {

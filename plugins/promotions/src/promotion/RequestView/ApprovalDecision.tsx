@@ -49,7 +49,7 @@ export function ApprovalDecision(
     gateApproval,
     me: me.data,
     owners,
-    permitted: stage.permissions.approve,
+    permissions: stage.permissions,
     requestedBy: requesterOf(stage, freight, gate),
     now: new Date(),
   });

@@ -103,7 +103,7 @@ export async function approve(
       if (unavailable) {
         throw new ServiceUnavailableError(unavailable);
       }
-      const vote = { by: actor.ref, decision };
+      const vote = { actor, decision };
       const refused = stepApproval
         ? stepRefusalOf(snapshot, stepApproval, freight, vote)
         : refusalOf(snapshot, stage, freight, gate, vote);

@@ -221,7 +221,18 @@ function fingerprintsOf(
           `${field}: ${id} is a built-in requirement and cannot be overridden. ${AVAILABILITY[id]}`,
         );
       }
-      return [id, findGate(snapshot, stage, id, field).fingerprint];
+      const { accessProblem, fingerprint } = findGate(
+        snapshot,
+        stage,
+        id,
+        field,
+      );
+      if (accessProblem) {
+        throw new InputError(
+          `${field}: ${id} cannot be overridden. ${accessProblem.message}`,
+        );
+      }
+      return [id, fingerprint];
     }),
   );
 }

@@ -42,7 +42,7 @@ const config = z.strictObject({
     .max(MAX_APPROVERS)
     .default([])
     .describe(
-      'Allowed approvers: users, groups (including subgroups) and `owner`. Defaults to anyone with the permission',
+      'Allowed approvers: users, groups (including subgroups) and `owner`. Defaults to any user who may promote',
     ),
   preventSelfApproval: z
     .boolean()

@@ -202,7 +202,7 @@ export async function hiddenWorld(database: TestDatabase) {
     }),
     state.now,
   );
-  const ada = { ref: ADA, kind: 'person' } as const;
+  const ada = { ref: ADA, kind: 'person', mayPromote: () => true } as const;
   const { engine, pass } = api;
   const createFreight = async (
     pipelineId: string,

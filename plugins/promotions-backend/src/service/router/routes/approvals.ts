@@ -1,15 +1,20 @@
 import { withFreightIds } from '../../../engine/queries/resolveFreight';
 import { pipelineFilter } from '../../../permissions/visibility';
+import { checkInvitations } from '../checkInvitations';
 import { DEFAULT_PAGE_SIZE, Handlers, HandlerSources } from '../handlers';
 import { listInbox } from './inbox';
 
 /** Handlers for gate approvals and overrides. */
-export function approvalHandlers({ engine, store }: HandlerSources): Handlers {
+export function approvalHandlers(sources: HandlerSources): Handlers {
+  const { engine, store } = sources;
   return {
     async listInbox({ caller, query, isAllowedAnywhere }) {
       const { limit = DEFAULT_PAGE_SIZE, cursor } = query;
       const pipeline =
         query.pipeline && (await pipelineFilter(store, caller, query.pipeline));
+      if (cursor === undefined) {
+        await checkInvitations(sources, caller, pipeline);
+      }
       return isAllowedAnywhere
         ? listInbox({ engine, store, caller }, { pipeline, limit, cursor })
         : { items: [] };

@@ -204,10 +204,14 @@ describeEachDatabase('version search and bulk actions', databases => {
     expect(await plan('promote', dev)).toEqual(
       item(/^refused.*promotion.create/),
     );
+    expect(await plan('reject', bad)).toEqual(item(/^refused.*freight.reject/));
+    api.state.policy = ({ name }) => (name.endsWith('.approve') ? DENY : ALLOW);
     expect(await plan('approve', staging, BEN)).toEqual(
       item(/^refused.*gate.approve/),
     );
-    expect(await plan('reject', bad)).toEqual(item(/^refused.*freight.reject/));
+    // The gate has no `from`, so it waits only for users who may promote.
+    api.state.policy = ({ name }) => (name.endsWith('.create') ? DENY : ALLOW);
+    expect(await plan('approve', staging, BEN)).toEqual(item(/^nothing/));
   });
 
   it('lists open requirements only if they are the reason for a refusal', async () => {

@@ -143,7 +143,7 @@ class OpenPipelines {
     const items = await engine.inboxOf(
       pipelineId,
       await stagesWith(gateApprovePermission),
-      caller.actor,
+      await caller.asApprover(pipeline.summary, pipeline.allStages),
       await stagesWith(gateOverridePermission),
     );
     const narrow = await pipeline.narrowing(items);

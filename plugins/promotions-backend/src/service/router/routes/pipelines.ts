@@ -95,8 +95,15 @@ export function pipelineHandlers({
       return (await pipeline.narrowing()).summary(refreshed);
     },
 
-    validateDocument: ({ entity, body }) =>
-      validator.validate(entity, body.document),
+    async validateDocument({ entity, body: { document } }) {
+      const validation = await validator.validate(entity, document);
+      return validation.errors.length > 0
+        ? validation
+        : {
+            ...validation,
+            errors: await readiness.listAccessErrors(entity, document),
+          };
+    },
 
     checkDocumentReadiness: ({ entity, body }) =>
       readiness.checkDocument(entity, body.document),

@@ -37,7 +37,8 @@ export function addPublicRoutes(
   const health = withShortCache(context.health);
   router.get(expressPath(operations.getHealth), async (_request, response) => {
     const result = await health();
-    response.status(result.status === 'down' ? 503 : 200).json(result);
+    const hasFailed = ['down', 'misconfigured'].includes(result.status);
+    response.status(hasFailed ? 503 : 200).json(result);
   });
 }
 

@@ -25,11 +25,11 @@ export const approvalGateSchema = z
       .array(approverField)
       .min(1, {
         error:
-          'The list is empty. Add users, groups or `owner`, or omit `from` to allow anyone with the permission.',
+          'The list is empty. Add users, groups or `owner`, or omit `from` to allow any user who may promote.',
       })
       .max(MAX_APPROVERS)
       .describe(
-        'Who may approve: users, groups with all their subgroups, and `owner`. Default: anyone with the permission.',
+        'Who may approve: users, groups with all their subgroups, and `owner`. Default: any user who may promote.',
       )
       .optional(),
     preventSelfApproval: z

@@ -10,6 +10,9 @@ import {
 /** A user whose approval would be a self-approval. */
 export type Author = 'requester' | 'creator';
 
+export const DENIED_MESSAGE =
+  'Too few approvers are allowed to approve. Ask an administrator to give them promotions.gate.approve and read access in the permission policy.';
+
 interface NeededAuthor {
   author: Author;
   /** Whether a promotion is open. Otherwise, the decision is hypothetical. */
@@ -94,7 +97,7 @@ function waiting(
 
   const more = approvals.length === 0 ? '' : ' more';
   const fromClause = approvers.anyone
-    ? ' from anyone with permission'
+    ? ' from any user who may promote'
     : ` from ${approverNames(from, approvers)}`;
   const tooFew =
     !approvers.anyone && approvers.users.size < count

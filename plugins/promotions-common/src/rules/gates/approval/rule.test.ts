@@ -56,7 +56,7 @@ describe('an approval gate', () => {
   it('waits and reports the number of missing approvals', () => {
     expect(evaluate({ count: 2 }, [])).toMatchObject({
       status: 'Waiting',
-      message: 'Waiting for 2 approvals from anyone with permission.',
+      message: 'Waiting for 2 approvals from any user who may promote.',
       who: ['permission:promotions.gate.approve'],
       approval: { count: 2, missing: 2, approvals: [], from: [] },
     });
@@ -65,7 +65,7 @@ describe('an approval gate', () => {
   it('is met by the required number of distinct users', () => {
     expect(evaluate({ count: 2 }, [approve('bob', 9)])).toMatchObject({
       status: 'Waiting',
-      message: 'Waiting for 1 more approval from anyone with permission.',
+      message: 'Waiting for 1 more approval from any user who may promote.',
       approval: { missing: 1 },
     });
     expect(

@@ -7,13 +7,18 @@ import {
 import { compareApprovals } from '../../decision/gateDecisions';
 import { Approvers, isApprover } from '../../lookup/approvers';
 import { SnapshotIndex } from '../../lookup/SnapshotIndex';
-import { Approval, ApprovalGate, ApprovalProgress } from '../../../model';
+import {
+  Approval,
+  ApprovalGate,
+  approvalIncidentKey,
+  ApprovalProgress,
+} from '../../../model';
 import { changesSince, coversPlan, isStale } from '../../releasePlan/binding';
 import { own } from '../../../lib/own';
 import { formatRoundedDuration } from '../../../lib/sentences';
 import { toInstant } from '../../../lib/time/instant';
 import { GateResult, GateContext, GateRule } from '../GateRule';
-import { approvalMessage, Author } from './message';
+import { approvalMessage, Author, DENIED_MESSAGE } from './message';
 
 /** The `who` of a gate that lists no approvers. */
 const APPROVE_PERMISSION = 'permission:promotions.gate.approve';
@@ -36,7 +41,8 @@ export const approvalRule: GateRule<ApprovalGate> = {
     const { index, stage, freight } = context;
     return index.approvals(stage.name, freight.id).length === 0 &&
       !excludedCreator(gate, context) &&
-      !neededAuthor(gate, context)
+      !neededAuthor(gate, context) &&
+      listDenied(context).length === 0
       ? evaluateUndecided(gate, context)
       : evaluateDecisions(gate, context);
   },
@@ -94,22 +100,25 @@ function evaluateDecisions(
   const { approvals, rejections, missing } = progress;
   const excluded = neededAuthor(gate, context);
   const creator = excludedCreator(gate, context);
+  const isDenied = lacksPermittedApprovers(gate, progress, context);
   const unattainable =
     missing > 0 &&
     !approvers.anyone &&
-    (approvers.users.size < gate.count || excluded !== undefined);
+    (approvers.users.size < gate.count || excluded !== undefined || isDenied);
   const status = statusOf(gate, progress, approvers);
   // Undefined if there are too few approvals.
   const last = approvals[Math.max(0, gate.count - 1)];
   const since = (rejections[0] ?? last)?.at;
   return {
     ...status,
-    message: approvalMessage(
-      gate,
-      progress,
-      approvers,
-      excluded && { author: excluded, isRequested: isRequested(context) },
-    ),
+    message: isDenied
+      ? DENIED_MESSAGE
+      : approvalMessage(
+          gate,
+          progress,
+          approvers,
+          excluded && { author: excluded, isRequested: isRequested(context) },
+        ),
     ...(since ? { since } : {}),
     who: approvers.anyone ? [APPROVE_PERMISSION] : approvers.named,
     approval: {
@@ -119,6 +128,39 @@ function evaluateDecisions(
       ...(unattainable && { unattainable }),
     },
   };
+}
+
+/** Lists the invited users whom the permission policy was seen to deny. */
+function listDenied({ index, stage, freight, id }: GateContext): string[] {
+  const key = approvalIncidentKey({ freight: freight.id, gate: id });
+  const incident = index.snapshot.incidents?.find(
+    it => it.stage === stage.name && it.key === key,
+  );
+  return incident?.denied ?? [];
+}
+
+/** Whether too few approvers remain without those whom the permission policy denies. */
+function lacksPermittedApprovers(
+  gate: ApprovalGate,
+  { approvals, rejections, missing }: ApprovalProgress,
+  context: GateContext,
+): boolean {
+  const { users } = context.index.approvers(gate.from);
+  const denied = listDenied(context).filter(user => users.has(user));
+  if (denied.length === 0 || rejections.length > 0) {
+    return false;
+  }
+  const authors = gate.preventSelfApproval
+    ? [context.requestedBy, excludedCreator(gate, context)]
+    : [];
+  const unavailable = [
+    ...denied,
+    ...authors,
+    ...approvals.map(it => it.by),
+  ].map(ref => normalizeRef(ref ?? ''));
+  return (
+    [...users].filter(user => !unavailable.includes(user)).length < missing
+  );
 }
 
 /** Returns the creator of the freight, if that is an approver who may not approve. */

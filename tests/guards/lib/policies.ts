@@ -4,7 +4,7 @@ import {
 } from '@backstage/backend-plugin-api';
 import {
   AuthorizeResult,
-  isPermission,
+  PolicyDecision,
 } from '@backstage/plugin-permission-common';
 import { policyExtensionPoint } from '@backstage/plugin-permission-node/alpha';
 import { freightRejectPermission } from '@promotions/backstage-plugin-promotions-common';
@@ -16,9 +16,28 @@ import {
 
 /** The recommended policy, in which one user may reject in all but these stages. */
 export function rejectsExceptIn(userRef: string, names: string[]) {
+  return withException(
+    userRef,
+    freightRejectPermission.name,
+    createPromotionsStageConditionalDecision(freightRejectPermission, {
+      not: promotionsStageConditions.hasStage({ names }),
+    }),
+  );
+}
+
+/** The recommended policy, in which one user lacks one permission. */
+export function deniesTo(userRef: string, permission: string) {
+  return withException(userRef, permission, { result: AuthorizeResult.DENY });
+}
+
+function withException(
+  userRef: string,
+  permission: string,
+  decision: PolicyDecision,
+) {
   return createBackendModule({
     pluginId: 'permission',
-    moduleId: 'stage-names',
+    moduleId: 'exception',
     register(reg) {
       reg.registerInit({
         deps: {
@@ -33,11 +52,8 @@ export function rejectsExceptIn(userRef: string, names: string[]) {
               const info =
                 user && (await userInfo.getUserInfo(user.credentials));
               return info?.userEntityRef === userRef &&
-                isPermission(request.permission, freightRejectPermission)
-                ? createPromotionsStageConditionalDecision(
-                    freightRejectPermission,
-                    { not: promotionsStageConditions.hasStage({ names }) },
-                  )
+                request.permission.name === permission
+                ? decision
                 : ((await decide(request, user)) ?? {
                     result: AuthorizeResult.ALLOW,
                   });

@@ -1,0 +1,35 @@
+import { BackstageServicePrincipal } from '@backstage/backend-plugin-api';
+import { Permission } from '@backstage/plugin-permission-common';
+import {
+  environmentManagePermission,
+  freezeManagePermission,
+  freightApprovePermission,
+  gateOverridePermission,
+  policyManagePermission,
+  templateManagePermission,
+} from '@promotions/backstage-plugin-promotions-common';
+
+/**
+ * The permissions that bypass or change the rules. Backstage gives a token
+ * without `accessRestrictions` every permission, although most such tokens were
+ * created for another plugin, for example to ingest catalog entities.
+ */
+const EXPLICIT_ONLY: Permission[] = [
+  gateOverridePermission,
+  freightApprovePermission,
+  freezeManagePermission,
+  policyManagePermission,
+  environmentManagePermission,
+  templateManagePermission,
+];
+
+/** Returns why the token lacks a permission that it has only if it lists it. */
+export function findTokenRefusal(
+  { accessRestrictions }: BackstageServicePrincipal,
+  { name }: Permission,
+): string | undefined {
+  return EXPLICIT_ONLY.some(it => it.name === name) &&
+    !accessRestrictions?.permissionNames?.includes(name)
+    ? `A service token has it only if its entry in \`backend.auth.externalAccess\` lists it: \`accessRestrictions: [{ plugin: promotions, permission: [promotions.pipeline.read, promotions.stage.read, ${name}] }]\`. Also list the other permissions that the token needs.`
+    : undefined;
+}

@@ -1,0 +1,72 @@
+import { Entity } from '@backstage/catalog-model';
+import {
+  gateApprovePermission,
+  promotionCreatePermission,
+  stageReadPermission,
+} from '@promotions/backstage-plugin-promotions-common';
+import { listSubstituteApprovers } from '../../engine/approvals/invitees';
+import { Caller } from '../../permissions/Caller';
+import { ownersOf } from '../../permissions/resources';
+import type { HandlerSources } from './handlers';
+
+/**
+ * Compares the caller's permissions with the approvals to which the caller was
+ * invited, so that a requester does not wait for a user who cannot approve.
+ *
+ * @param pipelineId - Optional. Defaults to all pipelines.
+ */
+export async function checkInvitations(
+  { engine, store, fleet, changes }: HandlerSources,
+  caller: Caller,
+  pipelineId?: string,
+): Promise<void> {
+  const user = caller.actor.ref.toLowerCase();
+  const invitations =
+    caller.actor.kind === 'person'
+      ? await store.listInvitations(user, pipelineId)
+      : [];
+  if (invitations.length === 0) {
+    return;
+  }
+  const environments = await fleet.environments.current();
+  const claims = await caller.relations.ownership();
+  const declared = await store.readDeclared([
+    ...new Set(invitations.map(it => it.pipelineId)),
+  ]);
+  for (const invitation of invitations) {
+    const { pipelineId: id, entityRef, notified, denied = [] } = invitation;
+    const { pipeline: document, entity = {} } =
+      declared.find(it => it.id === id) ?? {};
+    // An approval without `from` invites the owners, and lists no users.
+    const isNamed = notified?.length !== 0;
+    const isOwner = ownersOf(entity as Entity).some(it => claims.includes(it));
+    if (!isNamed && !isOwner) {
+      continue;
+    }
+    const pipeline = { id, entityRef };
+    const stages = await caller.stagesOf(pipeline, document);
+    const stage = stages.find(({ name }) => name === invitation.stage);
+    const substitutes = listSubstituteApprovers(
+      changes.access.configured,
+      environments,
+      stage?.environment,
+    );
+    if (!stage || (!isNamed && substitutes.length > 0)) {
+      continue;
+    }
+    const needed = [
+      stageReadPermission,
+      gateApprovePermission,
+      ...(isNamed ? [] : [promotionCreatePermission]),
+    ];
+    caller.prepare(needed);
+    const isReadable = (await caller.readable([pipeline])).length > 0;
+    const allowed = await Promise.all(
+      needed.map(permission => caller.mayInStage(permission, pipeline, stage)),
+    );
+    const isDenied = !isReadable || allowed.includes(false);
+    if (isDenied !== denied.includes(user)) {
+      await engine.recordApproverAccess(invitation, user, isDenied);
+    }
+  }
+}
