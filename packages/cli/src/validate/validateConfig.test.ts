@@ -70,6 +70,26 @@ it.each([
   expect(code).toBe(0);
 });
 
+const GATES = [{ name: 'review', approval: { count: 1 } }];
+const FOR_PROD = { name: 'p', environments: ['prod'], gates: GATES };
+
+it.each([
+  [{ policies: [FOR_PROD] }, 'Unknown environment `prod`'],
+  [{ policy: [{ name: 'p', gates: GATES }] }, '`promotions.policies`'],
+])('fails for a rule that cannot apply: %j', async (promotions, message) => {
+  const { code, stdout } = await validate({ promotions });
+
+  expect(stdout).toContain(message);
+  expect(code).toBe(1);
+});
+
+it('accepts an environment that is managed through the API', async () => {
+  await write('app-config.yaml', { promotions: { policies: [FOR_PROD] } });
+  const args = ['validate', 'app-config.yaml', '--environment', 'prod'];
+
+  expect(await runCli(args, { cwd })).toMatchObject({ code: 0 });
+});
+
 it('accepts a custom source in a policy', async () => {
   const gates = [{ name: 'scan', check: { uses: 'acme-scanner' } }];
   const { stdout } = await validate({
