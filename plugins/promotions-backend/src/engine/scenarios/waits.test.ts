@@ -108,7 +108,7 @@ describeEachDatabase('a waiting promotion', databases => {
       );
     await approve(RITA);
     expect(await phaseOf(setup, promotionId)).toBe('Pending');
-    await approve({ ref: 'user:default/uma', kind: 'person' });
+    await approve({ ...RITA, ref: 'user:default/uma' });
     await setup.settle();
     expect(await phaseOf(setup, promotionId)).toBe('Running');
     expect((await waits()).items).toEqual([]);

@@ -17,24 +17,33 @@ import {
 } from '@promotions/testkit/api';
 
 describeSqlite('an approver who may not promote', databases => {
-  /** One version waits for any approver in prod, and for Ada in vault. */
+  /** One version waits for Ben and Cy in prod, and for Ada in vault. */
   async function setUp(...denied: Permission[]) {
     const entity = component('shop');
     const api = await createTestApi(await databases.create(), {
       entities: [
         entity,
-        {
+        ...['ada', 'ben', 'cy'].map(name => ({
           apiVersion: 'backstage.io/v1alpha1',
           kind: 'User',
-          metadata: { name: 'ada', namespace: 'default' },
+          metadata: { name, namespace: 'default' },
           spec: {},
-        },
+        })),
       ],
     });
     const { id } = await api.declare('shop', entity, {
       stages: [
         declared('dev', []),
-        declared('prod', [], [openApprovalGate('release', { count: 2 })]),
+        declared(
+          'prod',
+          [],
+          [
+            openApprovalGate('release', {
+              count: 2,
+              from: [BEN, 'user:default/cy'],
+            }),
+          ],
+        ),
         declared('vault', [], [openApprovalGate('release', { from: [ADA] })]),
       ],
     });

@@ -34,10 +34,6 @@ describeAnyDatabase('warnings', databases => {
     [{ entities: { 'spec.owner': { $in: ['Group:team-a'] } } }, undefined],
     [{ entities: { 'spec.owner': 'user:default/team-a' } }, [NOTHING]],
     [
-      { environments: ['prodution'] },
-      ['Unknown environment `prodution`. Did you mean `production`?', NOTHING],
-    ],
-    [
       { selection: { environments: ['prodution'] } },
       [
         'Unknown environment or stage `prodution`. Did you mean `production`?',
@@ -83,19 +79,29 @@ describeAnyDatabase('warnings', databases => {
     expect((await call('get', '/freezes')).body.items).toEqual([body]);
   });
 
-  it('name the unknown environment in a gate of a policy', async () => {
-    const { call, id, freight } = await start();
-    const { body } = await call('post', '/policies').send({
-      name: 'route',
-      gates: [{ name: 'gate', verifiedIn: { environment: 'prodution' } }],
-    });
-    const warning =
-      'Unknown environment `prodution`. Did you mean `production`?';
-    expect(body.warnings).toEqual([warning]);
-    await freight('1.0.0');
-    expect((await call('get', `/pipelines/${id}/board`)).text).toContain(
-      warning,
+  it.each([
+    [
+      '/freezes',
+      {
+        reason: 'Outage.',
+        windows: [{ from: '2000-01-01T00:00:00Z' }],
+        environments: ['prodution'],
+      },
+    ],
+    [
+      '/policies',
+      { gates: [{ name: 'gate', verifiedIn: { environment: 'prodution' } }] },
+    ],
+  ])('are errors for an unknown environment in %s', async (path, fields) => {
+    const { call } = await start();
+    const { body } = await call('post', path)
+      .send({ name: 'rule', ...fields })
+      .expect(400);
+
+    expect(body.error.message).toContain(
+      'Unknown environment `prodution`. Did you mean `production`?',
     );
+    expect((await call('get', path)).body.items).toEqual([]);
   });
 
   it.each([
