@@ -127,7 +127,10 @@ beforeAll(async () => {
     },
     promotions: {
       grants: [
-        { name: 'shop', repositories: [{ url: git.url, allowLoopback: true }] },
+        {
+          name: 'shop',
+          repositories: [{ url: git.url, paths: ['**'], allowLoopback: true }],
+        },
       ],
     },
   });

@@ -91,6 +91,7 @@ beforeAll(async () => {
             name: 'git',
             repositories: Object.keys(keys).map(host => ({
               url: `https://${host}/git/deploy`,
+              paths: ['**'],
             })),
           },
         ],

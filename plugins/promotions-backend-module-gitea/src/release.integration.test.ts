@@ -104,7 +104,9 @@ beforeAll(async () => {
   });
 
   restoreEnvironment = setEnvironment(network.environment);
-  const repositories = [{ url: `https://${HOST}/acme/*`, deployments: true }];
+  const repositories = [
+    { url: `https://${HOST}/acme/*`, paths: ['**'], deployments: true },
+  ];
   backend = await startBackend({
     features: [
       gitModule,

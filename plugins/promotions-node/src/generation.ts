@@ -21,7 +21,7 @@ export interface GeneratedSpec<State = unknown> extends Pick<
 export interface DraftAccess {
   /** @param image - an image repository, without a tag */
   mayPoll(image: string): boolean;
-  mayChange(repository: string, folder: string): boolean;
+  mayFillIn(repository: string, folder: string): boolean;
 }
 
 /** The start of a team's own document. */

@@ -91,9 +91,7 @@ export async function startBackend(options: BackendOptions = {}) {
     ...(options.entities || []),
   ];
   const hosts = documentHosts(entities);
-  const allowsAll =
-    !('permission' in config) &&
-    !features.some(item => provides(item, coreServices.permissions.id));
+  const allowsAll = !('permission' in config);
   const defaults = {
     app: { baseUrl: 'http://localhost:3000' },
     backend: {

@@ -25,7 +25,7 @@ function draft(
   return draftSpec(
     stages,
     new Map(stages.map(({ members }, n) => [members[0], images[n]])),
-    { mayPoll: () => true, mayChange: (_, folder) => folder === 'prod' },
+    { mayPoll: () => true, mayFillIn: (_, folder) => folder === 'prod' },
   );
 }
 

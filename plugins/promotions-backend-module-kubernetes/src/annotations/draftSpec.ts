@@ -59,7 +59,7 @@ function findSources(targets: Target[], access: DraftAccess): GitSource[] {
       repository === sources[0].repository &&
       branch === sources[0].branch &&
       tool === sources[0].tool &&
-      access.mayChange(repository, path),
+      access.mayFillIn(repository, path),
   );
   return isUsable && sources.length === targets.length ? sources : [];
 }

@@ -19,7 +19,7 @@ const COMMENT_LINE = /\S.{0,88}(?=\s|$)|\S+/g;
 
 /** The grant checks that a draft needs. Each returns its refusal. */
 export interface DraftReach extends DocumentReach {
-  file?(repository: string, path: string): string | undefined;
+  files?(repository: string, paths: string[]): string | undefined;
   registry?(url: string): string | undefined;
 }
 
@@ -33,13 +33,15 @@ export function createDraftAccess(
   return {
     mayPoll: image =>
       freightSources.has('image') && !reach.registry?.(registryUrl(image)),
-    mayChange: (repository, folder) =>
+    mayFillIn: (repository, folder) =>
       steps.has(GIT_STEP.clone) &&
       !reach.repository(repository) &&
-      // A grant can name the folder, or only the file that a promotion changes.
-      [folder, `${folder}/kustomization.yaml`].some(
-        path => !reach.file?.(repository, path),
-      ),
+      // A grant without `paths` reads every folder, which an external stage needs.
+      (reach.files?.(repository, []) !== undefined ||
+        // A grant can name the folder, or only the file that a promotion changes.
+        [folder, `${folder}/kustomization.yaml`].some(
+          path => !reach.files?.(repository, [path]),
+        )),
   };
 }
 

@@ -17,6 +17,7 @@ const MINUTE = 60_000;
 const person = (n: number): Actor => ({
   ref: `user:default/person-${n}`,
   kind: 'person',
+  mayPromote: () => true,
 });
 
 /** Requests a promotion to dev that waits for approvals. */

@@ -36,7 +36,7 @@ const config = readConfig(
       grants: [
         {
           name: 'all',
-          repositories: [{ url: 'https://git.example.com/*' }],
+          repositories: [{ url: 'https://git.example.com/*', paths: ['**'] }],
           secrets: ['prod_token', 'dev_token'],
         },
       ],
