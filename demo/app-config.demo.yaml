@@ -203,5 +203,4 @@ promotions:
       entities: { metadata.name: search }
       environments: [production]
       autoRollback: true
-      rollbackOn: [deployment, verification, health]
       rollbackGracePeriod: 5s

@@ -378,7 +378,8 @@ export interface Config {
       autoRollback?: boolean;
       /**
        * The kinds of failure that start an automatic rollback: deployment,
-       * verification, health and steps. Default: all four.
+       * verification, health and steps. Default: the first three, and steps if
+       * the steps of the stage are what deploys.
        */
       rollbackOn?: Array<'deployment' | 'verification' | 'health' | 'steps'>;
       /**

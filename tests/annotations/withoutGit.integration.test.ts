@@ -27,7 +27,9 @@ beforeEach(async () => {
       grants: [
         {
           name: 'shop',
-          repositories: [{ url: `${argoCd.url}/gitops`, allowLoopback: true }],
+          repositories: [
+            { url: `${argoCd.url}/gitops`, paths: ['**'], allowLoopback: true },
+          ],
           clusters: [{ cluster: 'main', namespaces: ['argocd'] }],
         },
       ],

@@ -91,7 +91,12 @@ beforeAll(async () => {
     },
     config: {
       promotions: {
-        grants: [{ name: 'git', repositories: [{ url, allowLoopback: true }] }],
+        grants: [
+          {
+            name: 'git',
+            repositories: [{ url, paths: ['**'], allowLoopback: true }],
+          },
+        ],
         environments: [
           {
             name: 'production',

@@ -45,7 +45,7 @@ export {
 } from './model';
 export { isManualHold, permissionToLift } from './model/actors';
 export {
-  RECOMMENDED_ROLLBACK_TRIGGERS,
+  DEFAULT_ROLLBACK_TRIGGERS,
   ROLLBACK_TRIGGERS,
 } from './model/administration';
 export * from './model/annotations';

@@ -2,7 +2,6 @@ import { coreServices } from '@backstage/backend-plugin-api';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { Entity } from '@backstage/catalog-model';
 import ociModule from '@promotions/backstage-plugin-promotions-backend-module-oci';
-import policyModule from '@promotions/backstage-plugin-promotions-backend/permission-policy';
 import { documentReader, provideService } from '@promotions/testkit/backend';
 import { CompanyNetwork, setEnvironment } from '@promotions/testkit/net';
 import { ImageRepository } from '@promotions/testkit/registry';
@@ -50,7 +49,7 @@ const RELEASE_GROUP: Entity = {
   relations: [{ type: 'hasMember', targetRef: 'user:default/manager' }],
 };
 
-/** The manual's example company, with a real Gitea, Argo CD and permission plugin. */
+/** The manual's example company, with a real Gitea and Argo CD. Permissions are off, as in the manual. */
 export class Company {
   readonly world = new ApiWorld();
   readonly documents: Record<string, string> = {};
@@ -117,7 +116,7 @@ export class Company {
       entities: [this.component, RELEASE_GROUP],
       features: [
         ociModule,
-        ...createPermissionFeatures(policyModule, USERS),
+        ...createPermissionFeatures(undefined, USERS),
         provideService(
           coreServices.urlReader,
           documentReader(this.documents, () => `${SOURCE}/promotions.yaml`),

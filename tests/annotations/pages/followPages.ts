@@ -184,7 +184,6 @@ export function followPages(layout: Layout) {
       'file ok',
       'version ok',
       'environment ok',
-      'permissions ok',
     ]);
     expect(await company.readGit(company.production[0])).toContain(first);
   });

@@ -11,15 +11,15 @@ import { actingAuth, provideService } from '@promotions/testkit/backend';
 /**
  * Returns Backstage's permission plugin with a policy module. Sign-in is simulated.
  *
+ * @param policyModule - undefined for an app without the permission plugin
  * @param users - the groups of each user
  */
 export function createPermissionFeatures(
-  policyModule: BackendFeature,
+  policyModule: BackendFeature | undefined,
   users: Record<string, string[]>,
 ): BackendFeature[] {
   return [
-    permissionPlugin,
-    policyModule,
+    ...(policyModule ? [permissionPlugin, policyModule] : []),
     actingAuth,
     permissionsServiceFactory,
     permissionsRegistryServiceFactory,

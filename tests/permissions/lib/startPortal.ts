@@ -15,11 +15,11 @@ metadata: { name: shop }
 spec:
   stages:
     - name: dev
-      gates: [{ name: review, approval: {} }]
+      gates: [{ name: review, approval: { from: ['group:default/everyone'] } }]
       targets: [{ name: dev }]
     - name: live
       environment: production
-      gates: [{ name: review, approval: {} }]
+      gates: [{ name: review, approval: { from: ['group:default/everyone'] } }]
       targets: [{ name: live }]`;
 
 /** The parent of each group that has one. */
@@ -104,5 +104,11 @@ function createEntities(users: Record<string, string[]>) {
     },
     spec: { type: 'test', owner: 'team', lifecycle: 'production' },
   };
-  return [...groups, component];
+  const everyone = {
+    apiVersion,
+    kind: 'Group',
+    metadata: { name: 'everyone' },
+    spec: { type: 'test', children: [], members: Object.keys(users) },
+  };
+  return [...groups, everyone, component];
 }

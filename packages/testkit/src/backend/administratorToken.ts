@@ -23,7 +23,7 @@ export const administratorHttpAuth = createServiceFactory({
     httpAuth.credentials = (async (request, options) => {
       const credentials = await authenticate(request, options);
       const { subject } = credentials.principal as BackstageServicePrincipal;
-      return subject === DEFAULT_SUBJECT
+      return plugin.getId() === 'promotions' && subject === DEFAULT_SUBJECT
         ? mockCredentials.service(subject, {
             permissionNames: promotionsPermissions.map(({ name }) => name),
           })

@@ -71,7 +71,9 @@ export function releaseScenario(
     forge.publicOrigin = `https://${FORGE_HOST}`;
     restoreEnvironment = setEnvironment(network.environment);
     const { features, integrations, credentials } = options;
-    const repositories = [{ url: `${forge.origin}/*`, credentials }];
+    const repositories = [
+      { url: `${forge.origin}/*`, paths: ['**'], credentials },
+    ];
     backend = await startBackend({
       features: [...features, provideService(eventsServiceRef, events)],
       documents: { shop: documentFor(forge.cloneUrl) },

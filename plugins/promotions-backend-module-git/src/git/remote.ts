@@ -104,11 +104,11 @@ export async function listBranches(
   };
 }
 
-/** Returns the name of a remote's default branch. */
-export async function defaultBranch(
+/** Returns the name of a remote's default branch, if it has one. */
+export async function findDefaultBranch(
   access: Access,
   call: { cwd: string; signal?: AbortSignal },
-): Promise<string> {
+): Promise<string | undefined> {
   const output = await translateErrors(access, () =>
     gitOutput(['ls-remote', '--quiet', '--symref', '--', access.url, 'HEAD'], {
       ...call,
@@ -116,7 +116,15 @@ export async function defaultBranch(
       env: NO_REPOSITORY,
     }),
   );
-  const branch = DEFAULT_BRANCH.exec(output)?.[1];
+  return DEFAULT_BRANCH.exec(output)?.[1];
+}
+
+/** Like {@link findDefaultBranch}, but throws if there is none. */
+export async function defaultBranch(
+  access: Access,
+  call: { cwd: string; signal?: AbortSignal },
+): Promise<string> {
+  const branch = await findDefaultBranch(access, call);
   if (!branch) {
     throw new TerminalError(
       `${repositoryName(access.url)} has no default branch. Specify a branch.`,

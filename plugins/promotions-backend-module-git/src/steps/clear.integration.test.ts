@@ -37,6 +37,8 @@ describe('git-clear on a shared branch', () => {
       pipeline = shop,
       stage = 'dev',
       depth = undefined as number | undefined,
+      rollback = undefined as { from: string[] } | undefined,
+      targetBranch = undefined as string | undefined,
     } = {},
   ) {
     const id = `p${count++}`;
@@ -57,11 +59,14 @@ describe('git-clear on a shared branch', () => {
     const context = {
       workDir,
       pipeline,
-      promotion: { id },
+      promotion: { id, rollback },
       stage: { name: stage },
     };
     await build(context);
-    await pushWithRestarts({}, context, build);
+    const pushed = await pushWithRestarts({ targetBranch }, context, build);
+    if (pushed.status === 'Errored') {
+      throw new Error(pushed.message);
+    }
     return (await remote.served('ls-tree', '-r', '--name-only', branch)).split(
       '\n',
     );
@@ -85,6 +90,48 @@ describe('git-clear on a shared branch', () => {
       'shop/patch',
       'v2/a',
     ]);
+  });
+
+  describe('with hand-written files on the default branch', () => {
+    const refusal = /Cannot delete "README.md" from the default branch "main"/;
+    let shared: BareRemote;
+    beforeEach(async () => {
+      shared = remote;
+      remote = await BareRemote.start();
+    });
+    afterEach(async () => {
+      await remote.stop();
+      remote = shared;
+    });
+
+    it.each([
+      ['its clone', 'main', undefined],
+      ['a clone of another branch', 'stage', 'main'],
+    ])('fails before it pushes %s', async (_, branch, targetBranch) => {
+      const before = await remote.served('for-each-ref');
+
+      await expect(
+        promote(branch, [{}, 'a'], { targetBranch }),
+      ).rejects.toThrow(refusal);
+      expect(await remote.served('for-each-ref')).toBe(before);
+    });
+
+    it('replaces its own files, if the others are kept', async () => {
+      const clear = { keep: ['README.md'] };
+      await promote('main', [clear, 'a']);
+
+      expect(await promote('main', [clear, 'b'])).toEqual(['README.md', 'b']);
+    });
+
+    it('rolls back, and keeps them', async () => {
+      await promote('main', ['a']);
+      const rollback = { from: ['newer'] };
+
+      expect(await promote('main', [{}, 'b'], { rollback })).toEqual([
+        'README.md',
+        'b',
+      ]);
+    });
   });
 
   it('keeps what an earlier step of the promotion rendered', async () => {

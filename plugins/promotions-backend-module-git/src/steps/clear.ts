@@ -1,4 +1,8 @@
 import {
+  isRollbackPromotion,
+  repositoryKey,
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import {
   createStepRunner,
   safePath,
   StepContext,
@@ -14,7 +18,8 @@ import {
   isHandedOver,
   listAddedFiles,
 } from '../git/fileWriters';
-import { fetchRefs, resolveAccess } from '../git/remote';
+import { handWrittenError } from '../git/handWrittenFiles';
+import { fetchRefs, findDefaultBranch, resolveAccess } from '../git/remote';
 import { inScratchRepository } from '../git/scratchRepository';
 import { Writer, writerOf } from '../git/trailers';
 import { WorkRepository } from '../git/WorkRepository';
@@ -76,20 +81,39 @@ export const gitClearRunner = createStepRunner({
     const tree = await clone.git(['ls-tree', '-r', '-z', '--name-only', base]);
     const files = tree.stdout.split('\0').filter(it => it && !isKept(it));
     const own = writerOf(context, true);
-    const obsolete = await withHistory(clone, context, async history => {
-      if (!clone.isDetached) {
-        await assertNotWrittenByOthers(history, own, { branch, files, only });
-      }
-      // After an earlier `git-clear`, steps may have rendered the files again.
-      return only && !clone.isRendered
-        ? findRenderedBefore(history, own, { files, only })
-        : [];
-    });
+    const deleted = files.filter(file => isInside(file, only));
+    const { writes, obsolete } = await withHistory(
+      clone,
+      context,
+      async history => ({
+        writes: clone.isDetached
+          ? undefined
+          : await findOwnWrites(history, own, { branch, deleted, only }),
+        // After an earlier `git-clear`, steps may have rendered the files again.
+        obsolete:
+          only && !clone.isRendered
+            ? await findRenderedBefore(history, own, { files, only })
+            : [],
+      }),
+    );
+    const handWritten = await selectProtected(
+      clone,
+      context,
+      only || !writes ? [] : deleted.filter(file => !writes.has(file)),
+    );
     const names = only ? [...obsolete, only] : await readdir(directory);
     for (const name of names.filter(it => it !== '.git' && !isKept(it))) {
       // Symlinks are removed, not followed.
       const parent = await safePath(directory, dirname(name));
       await rm(join(parent, basename(name)), { recursive: true, force: true });
+    }
+    if (handWritten.length > 0) {
+      await clone.git(
+        ['checkout', base, '--pathspec-from-file=-', '--pathspec-file-nul'],
+        {
+          input: handWritten.map(file => `:(literal)${file}`).join('\0'),
+        },
+      );
     }
     await clone.markCleared(only ? 'clearedPath' : 'cleared');
     return {
@@ -133,13 +157,53 @@ async function withHistory<T>(
   });
 }
 
-/** Pipelines that share a branch would delete each other's resources. */
-async function assertNotWrittenByOthers(
+/**
+ * Protects the files that no promotion wrote, if the clone changes the default branch.
+ *
+ * @returns the files that a rollback keeps, because nothing may stop it
+ * @throws TerminalError in any other promotion
+ */
+async function selectProtected(
+  clone: WorkRepository,
+  context: Context,
+  files: string[],
+): Promise<string[]> {
+  const { url, branch, directory: cwd } = clone;
+  const pushes = (context.declaredPushes?.() ?? []).filter(
+    it => repositoryKey(it.repository) === repositoryKey(url),
+  );
+  // A stage can clear a clone of `main`, and push the result to its own branch.
+  const goesElsewhere =
+    pushes.length > 0 && pushes.every(it => (it.branch ?? branch) !== branch);
+  if (files.length === 0 || goesElsewhere) {
+    return [];
+  }
+  const access = await resolveAccess(context.outbound, url);
+  const { signal, promotion } = context;
+  if (branch !== (await findDefaultBranch(access, { cwd, signal }))) {
+    return [];
+  }
+  if (!isRollbackPromotion(promotion)) {
+    throw handWrittenError(files[0], branch);
+  }
+  return files;
+}
+
+/**
+ * Finds the last write of each file that a promotion has written.
+ *
+ * @throws TerminalError if another pipeline wrote one, because pipelines that
+ * share a branch would delete each other's resources
+ */
+async function findOwnWrites(
   history: History,
   own: Writer,
-  { branch, files, only }: { branch: string; files: string[]; only?: string },
-): Promise<void> {
-  const deleted = files.filter(file => isInside(file, only));
+  {
+    branch,
+    deleted,
+    only,
+  }: { branch: string; deleted: string[]; only?: string },
+) {
   const writes = await findLastWrites(history, deleted, [only ?? '.']);
   const handedOver = new Set<string>();
   // Newest first, so one handover covers the pipeline's other files too.
@@ -155,6 +219,7 @@ async function assertNotWrittenByOthers(
     }
     handedOver.add(write.name);
   }
+  return writes;
 }
 
 /** Finds the files that the stage rendered to other paths than `only`. */

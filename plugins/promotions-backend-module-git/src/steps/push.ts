@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { Forges } from '../forges/Forges';
 import { assertMayPush } from '../git/changedPaths';
+import { assertKeepsHandWritten } from '../git/handWrittenFiles';
 import { CommitterFor } from '../git/identity';
 import { resolveAccess } from '../git/remote';
 import { WorkRepository } from '../git/WorkRepository';
@@ -114,6 +115,18 @@ export function createGitPushRunner(
         );
         const access = await resolveAccess(context.outbound, repository.url);
         const branch = targetBranchOf(repository, context);
+        if (
+          repository.isCleared &&
+          branch !== repository.branch &&
+          !context.config.generateTargetBranch
+        ) {
+          await assertKeepsHandWritten(
+            access,
+            repository,
+            branch,
+            context.signal,
+          );
+        }
         const committer = await committerFor(repository.url);
         const push: Push = { repository, access, branch, committer, context };
         await (context as PushContext).beforePush?.({

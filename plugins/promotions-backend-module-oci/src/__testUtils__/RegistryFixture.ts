@@ -183,7 +183,7 @@ export class RegistryFixture {
     const repositories = [
       { url: `${this.proxy.url}/acme/*`, credentials },
       { url: `${this.proxy.url}/public/*` },
-      { url: `${this.git.baseUrl}/git/*` },
+      { url: `${this.git.baseUrl}/git/*`, paths: ['**'] },
     ].map(item => ({ ...item, allowLoopback: true }));
     this.#backend = await startBackend({
       features: [

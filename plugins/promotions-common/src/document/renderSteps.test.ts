@@ -126,36 +126,3 @@ describe('the render strategy', () => {
     ]);
   });
 });
-
-describe('the warning about clearing a default branch', () => {
-  const render = (keys: string) =>
-    documentWith(`source: { repository: '${URL}-src' }, ${keys}`);
-  const clear = (clone: string, config = '', push = '') =>
-    stages(`
-    - name: prod
-      promotion:
-        steps:
-          - { uses: git-clone, with: { url: '${URL}', path: ./out, ${clone} } }
-          - { uses: git-clear, with: { path: out, ${config} } }
-          - { uses: git-push, with: { path: out, ${push} } }
-  `);
-
-  it.each([
-    [render(`${HELM}, branch: main`), ['branch']],
-    [render('helm: { path: a, outPath: ./ }, branch: master'), ['branch']],
-    [render('helm: { path: a, outPath: shop }, branch: main'), []],
-    [render(HELM), []],
-    [clear(''), ['steps[1]']],
-    [clear('branch: main'), ['steps[1]']],
-    [clear('branch: main', 'only: shop'), []],
-    [clear('branch: stage/prod'), []],
-    [clear('', '', 'targetBranch: stage/prod'), []],
-  ])('case %#', (document, keys) => {
-    expect(runToEnd(findWarnings(document, registry))).toMatchObject(
-      keys.map(key => ({
-        path: `spec.stages[0].promotion.${key}`,
-        message: expect.stringContaining('default branch'),
-      })),
-    );
-  });
-});

@@ -62,10 +62,10 @@ export const ROLLBACK_TRIGGERS = [
 export type RollbackTrigger = (typeof ROLLBACK_TRIGGERS)[number];
 
 /**
- * The triggers of new and generated policies. `steps` is omitted, because a
- * failed chat message would roll back a healthy version.
+ * The triggers of a policy without `rollbackOn`. In a stage whose steps are what
+ * deploys, `steps` counts too.
  */
-export const RECOMMENDED_ROLLBACK_TRIGGERS: readonly RollbackTrigger[] = [
+export const DEFAULT_ROLLBACK_TRIGGERS: readonly RollbackTrigger[] = [
   'deployment',
   'verification',
   'health',
@@ -98,7 +98,7 @@ export const policyFields = {
     .array(z.enum(ROLLBACK_TRIGGERS))
     .optional()
     .describe(
-      'The kinds of failure that start an automatic rollback. Defaults to all.',
+      'The kinds of failure that start an automatic rollback. Defaults to `deployment`, `verification` and `health`, and also `steps` if the steps are what deploys.',
     ),
   rollbackGracePeriod: z
     .number()

@@ -175,8 +175,7 @@ export const ACTIONS = {
     'Wait for that tool, or set {{freight}} where it reads the version of {{stage}}.',
   waitForWindow:
     'Wait until the sync window opens. The release then continues.',
-  waitForMergeBlock:
-    'Wait until the freeze ends or the window opens. The promotion then continues.',
+  waitForMergeBlock: 'Wait until the block ends. The promotion then continues.',
   waitForPerson: 'The release continues once that is resolved.',
   waitForPromotion: 'Wait for the promotion, or withdraw its request.',
   waitForRollback: 'Wait for the rollback, or abort it.',

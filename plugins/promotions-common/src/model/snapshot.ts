@@ -64,7 +64,7 @@ export interface AutoRollback extends Pick<
 > {
   /** Milliseconds that a failure must last. Defaults to 0. */
   gracePeriod?: number;
-  /** The kinds of failure that start a rollback. Defaults to all. */
+  /** The kinds of failure that start a rollback. For the default, see `listRollbackTriggers`. */
   triggers?: Policy['rollbackOn'];
 }
 

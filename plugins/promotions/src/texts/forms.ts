@@ -88,7 +88,7 @@ export const formTexts = {
       verification: 'A test or a blocking task fails.',
       health: 'The stage becomes unhealthy after a release.',
       steps:
-        'Any step fails after the change, even a chat message. Select this if an HTTP request or a Job deploys.',
+        'Any step fails after the change, even a chat message. By default, it counts only where the steps deploy.',
     },
     gracePeriod: 'Grace period',
     gracePeriodHelp:

@@ -27,7 +27,7 @@ export function translateProjectSpec(
     if (rollback.exists) {
       rollback.ignore();
       rollback.changed(
-        'The selected phases are not imported. The `rollbackOn` of the generated policy lists the failures that start a rollback. Open source Kargo ignores this field, so remove the policy if you do not want it.',
+        'The selected phases are not imported. To choose the failures that start a rollback, set `rollbackOn` in the generated policy. Open source Kargo ignores this field, so remove the policy if you do not want it.',
       );
     }
     if (promotes && !stages.some(matches)) {

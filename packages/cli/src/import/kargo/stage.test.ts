@@ -206,7 +206,7 @@ describe('promotion policies', () => {
   });
 });
 
-it('rolls back on failed steps only where a request is the deployment', () => {
+it('leaves the failures that start a rollback to the default', () => {
   const http = { uses: 'http', config: { url: 'https://ci.example.com' } };
   const sync = { uses: 'argocd-update', config: { apps: [{ name: 'web' }] } };
   const running = (...steps: object[]) => ({
@@ -223,9 +223,6 @@ it('rolls back on failed steps only where a request is the deployment', () => {
     stage('qa', ['dev'], running(http, http)),
     stage('prod', ['qa'], running(http, http)),
   );
-  const recommended = ['deployment', 'verification', 'health'];
-  expect(configuration.policies).toMatchObject([
-    { autoRollback: true, rollbackOn: recommended },
-    { stages: ['qa', 'prod'], rollbackOn: [...recommended, 'steps'] },
-  ]);
+  expect(configuration.policies).toMatchObject([{ autoRollback: true }]);
+  expect(configuration.policies?.[0]).not.toHaveProperty('rollbackOn');
 });

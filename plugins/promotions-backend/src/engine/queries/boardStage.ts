@@ -17,7 +17,7 @@ import {
   describeRollbackByHand,
   displayVersion,
   finalStages,
-  findStepsAfterDeployment,
+  listRollbackTriggers,
   formatList,
   hasAutoPromotion,
   hasPromotionEnded,
@@ -39,14 +39,12 @@ import {
   requestFor,
   requireAllFreight,
   returnsTo,
-  ROLLBACK_TRIGGERS,
   RollbackTrigger,
   selectCandidates,
   stageFacts,
   stageFailures,
   stageFindings,
   stageGates,
-  stepName,
   suggestFreight,
   takesPromotions,
   toServingView,
@@ -353,12 +351,8 @@ function autoRollbackView(
         : 'There is no version to roll back.',
     };
   }
-  const {
-    enabled = false,
-    policy,
-    gracePeriod = 0,
-    triggers = [...ROLLBACK_TRIGGERS],
-  } = of(snapshot.autoRollback, stage) ?? {};
+  const setting = of(snapshot.autoRollback, stage) ?? { enabled: false };
+  const { enabled, policy, gracePeriod = 0 } = setting;
   if (enabled && snapshot.pausedSince) {
     return { enabled: false, policy, message: AUTOMATION_PAUSED };
   }
@@ -367,17 +361,17 @@ function autoRollbackView(
       gracePeriod > 0
         ? ` and the failure lasts ${formatDuration(gracePeriod)}`
         : '';
+    const triggers = listRollbackTriggers(setting, stage);
     const subjects = formatList(
       triggers.map(it => TRIGGER_SUBJECTS[it]),
       'or',
     );
-    const note = triggers.includes('steps') ? describeLaterSteps(stage) : '';
     return {
       enabled,
       policy,
       gracePeriod,
       triggers,
-      message: `If ${subjects} fails${duration}, the policy ${policy} rolls ${stage.name} back once, to the last good version.${note}`,
+      message: `If ${subjects} fails${duration}, the policy ${policy} rolls ${stage.name} back once, to the last good version.`,
     };
   }
   return {
@@ -387,20 +381,6 @@ function autoRollbackView(
       ? `The policy ${policy} disables automatic rollback of ${stage.name}.`
       : `No policy rolls ${stage.name} back automatically.`,
   };
-}
-
-/** Returns sentences to append, or nothing if no step follows the deployment. */
-function describeLaterSteps({ name, promotion }: Stage): string {
-  const steps = findStepsAfterDeployment(promotion.steps);
-  const names = [...new Set(steps.map(step => `\`${stepName(step)}\``))];
-  if (names.length === 0) {
-    return '';
-  }
-  const effect =
-    names.length === 1
-      ? `The step ${names[0]} runs after the deployment. If it fails`
-      : `The steps ${formatList(names)} run after the deployment. If one fails`;
-  return ` ${effect}, ${name} is rolled back. To avoid this, set \`continueOnError\` on the step, or set the policy's \`rollbackOn\` without \`steps\`.`;
 }
 
 function of<T>(record: Record<string, T>, stage: Stage): T | undefined {

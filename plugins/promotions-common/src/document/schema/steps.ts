@@ -30,7 +30,7 @@ export const stepSchema = z
       'Configuration of the step, or parameters of the bundle. `${{ }}` contains a CEL expression.',
     ).optional(),
     if: expressionField(
-      'CEL expression. The step runs only if it is true. Default: `success()`.',
+      'CEL expression. The step runs only if it is true. It implies `success()`, unless it calls a status function.',
       baseScope,
     ).optional(),
     continueOnError: z

@@ -11,14 +11,8 @@ import { templateExpressions } from '../../expression';
 import { parseExpression } from '../../expression/syntax';
 import { Work } from '../../lib/budget';
 import { mayBeCustom } from './customKinds';
-import {
-  clearsDefaultBranch,
-  clearsDefaultBranchWarning,
-  rendersOverDefaultBranch,
-} from './defaultBranch';
 import { foreignExpressions, invalidKeys, refusedPaths } from './literals';
 import { Outputs } from './Outputs';
-import { RUNS_AFTER_FAILURE, runsAfterFailure } from './runsAfterFailure';
 import {
   ANY,
   HTTP_RESPONSE,
@@ -37,7 +31,6 @@ export class PipelineLinter {
   readonly #variables: Variables;
   readonly #httpVariables: Variables;
   readonly #outputs: Outputs;
-  readonly #visitedBundles = new Set<string>();
 
   constructor(
     private readonly spec: Cursor,
@@ -118,26 +111,16 @@ export class PipelineLinter {
         yield* this.#templates(value, variables);
       }
     }
-    if (rendersOverDefaultBranch(promotion)) {
-      const { path } = promotion.get('branch');
-      this.options.warn(path, clearsDefaultBranchWarning('outPath'));
-    }
     const steps = promotion.get('steps').items();
     const vars = promotion.get('vars').value;
     yield* this.#steps(steps, variables);
     yield* this.#paths(stepsOf(stage), vars);
     yield* this.#order(steps);
-    // The steps of one target follow those of the previous target.
-    yield* this.#conditions(
-      steps,
-      promotion.get('forEachTarget').value === true,
-    );
     for (const { tasks } of phasesOf(stage)) {
       for (const task of tasks) {
         yield* this.#steps([task], variables);
         yield* this.#paths(declaredSteps([task]), vars);
         yield* this.#order([task]);
-        yield* this.#conditions([task], false);
         this.#abortSteps(task);
       }
     }
@@ -183,9 +166,6 @@ export class PipelineLinter {
     const variables = new Map(outer).set('outputs', outputs);
     for (const step of steps) {
       this.#kind(step.get('uses'), 'steps');
-      if (clearsDefaultBranch(step, steps)) {
-        this.options.warn(step.path, clearsDefaultBranchWarning('only'));
-      }
       const tested = yield* this.#expression(step.get('if'), variables);
       yield* this.#templates(step.get('with'), variables, tested);
       if (step.get('uses').text === 'http') {
@@ -225,29 +205,6 @@ export class PipelineLinter {
         .map(([, output]) => output),
     ]) {
       yield* this.#expression(expression, this.#httpVariables);
-    }
-  }
-
-  /** @param afterFailure - whether a failure can precede the first step */
-  *#conditions(steps: Cursor[], afterFailure: boolean): Work {
-    let mayHaveFailed = afterFailure;
-    for (const step of steps) {
-      yield;
-      const { path, text } = step.get('if');
-      const parsed = text && attempt(() => parseExpression(text));
-      if (parsed && mayHaveFailed && runsAfterFailure(parsed)) {
-        this.options.warn(path, RUNS_AFTER_FAILURE);
-      }
-      // The steps of a bundle with an `if` see only each other's failures.
-      const inherits = mayHaveFailed && !parsed;
-      const bundle = usedBundle(step);
-      const visit = `${inherits} ${bundle}`;
-      if (bundle !== undefined && !this.#visitedBundles.has(visit)) {
-        this.#visitedBundles.add(visit);
-        const inner = this.spec.get('tasks').get(bundle).get('steps');
-        yield* this.#conditions(inner.items(), inherits);
-      }
-      mayHaveFailed ||= step.get('continueOnError').value !== true;
     }
   }
 

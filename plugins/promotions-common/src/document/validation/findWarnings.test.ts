@@ -217,46 +217,6 @@ describe('unknown fields', () => {
   });
 });
 
-describe('an if that runs a step after a failure', () => {
-  const first = { uses: 'push', id: 'push' };
-  const isProd = { uses: 'notify', if: "stage.name == 'prod'" };
-  const warning = expect.stringContaining('after an earlier step has failed');
-  const of = (steps: object[], spec?: object) =>
-    warningsOf({ promotion: { steps } }, spec);
-
-  it.each([
-    'true',
-    "stage.name == 'prod'",
-    "success() && stage.name == 'a' || stage.name == 'b'",
-  ])('is reported: %s', condition => {
-    expect(of([first, { uses: 'notify', if: condition }])).toEqual([warning]);
-  });
-
-  it.each([
-    'false',
-    "stage.name == 'prod' && success()",
-    "success() && (stage.name == 'a' || stage.name == 'b')",
-    "always() && stage.name == 'prod'",
-    'failure()',
-    "!success() && stage.name == 'prod'",
-    "status('push') == 'Failed'",
-  ])('is not reported: %s', condition => {
-    expect(of([first, { uses: 'notify', if: condition }])).toEqual([]);
-  });
-
-  it('is not reported if no failure can precede the step', () => {
-    expect(of([{ ...first, continueOnError: true }, isProd])).toEqual([]);
-  });
-
-  it('is reported in a bundle, unless the `if` of its use covers it', () => {
-    const spec = { tasks: { send: { steps: [isProd] } } };
-    const use = { uses: 'task:send' };
-
-    expect(of([first, use], spec)).toEqual([warning]);
-    expect(of([first, { ...use, if: 'failure()' }], spec)).toEqual([]);
-  });
-});
-
 it('reports a chain of too many bundles without following it', () => {
   const bundles = Array.from(
     { length: 2000 },

@@ -10,8 +10,11 @@ describe('decideStart', () => {
     [undefined, 'a:Errored b:Succeeded', 'Skipped'],
     [undefined, 'a:Errored?', 'start'],
     [undefined, 'a:Aborted?', 'Skipped'],
-    // With a condition, which alone decides
-    ['true', 'a:Failed', 'start'],
+    // A condition implies `success()`, unless it calls a status function
+    ['true', 'a:Failed', 'Skipped'],
+    ['true', 'a:Failed?', 'start'],
+    ["'always()' != ''", 'a:Failed', 'Skipped'],
+    ["status('a') == 'Failed'", 'a:Failed', 'start'],
     ['false', '', 'Skipped'],
     ['always()', 'a:Failed', 'start'],
     ['success()', 'a:Failed', 'Skipped'],

@@ -1,4 +1,5 @@
 import { evaluateExpression, ExpressionError } from '../../expression';
+import { parseExpression } from '../../expression/syntax';
 import { StepBundle, StepState } from '../../model';
 import { earlierSteps, stateAt } from './earlier';
 import { hasFailedStep } from './phase';
@@ -13,6 +14,8 @@ import {
 import { definitionsOf, StepWork, variablesForCondition } from './variables';
 import { abortedAt } from './abortSteps';
 
+const EARLIER_FAILURE = 'An earlier step failed.';
+
 /**
  * Whether a step should start.
  *
@@ -23,15 +26,15 @@ export type StartDecision =
   | { start: false; state: 'Skipped' | 'Errored'; message: string };
 
 /**
- * Evaluates a step's `if`, once, before its first attempt. Without one, the
- * step starts unless an earlier step failed without `continueOnError`. An `if`
- * that is invalid or not a boolean is an error.
+ * Evaluates a step's `if`, once, before its first attempt. The step is skipped if
+ * an earlier step failed without `continueOnError`, unless its `if` calls a status
+ * function. An `if` that is invalid or not a boolean is an error.
  *
  * A bundle's `if` is evaluated first, against the steps before the bundle. If
  * it is false, all of the bundle's steps are skipped. If it is true, they
  * consider only failures within the bundle.
  *
- * An `if` can call `always()`, `success()`, `failure()`, `aborted()` and
+ * The status functions are `always()`, `success()`, `failure()`, `aborted()` and
  * `status('id')`, which returns the state of an earlier step or bundle.
  *
  * @public
@@ -53,7 +56,7 @@ export function decideStart(work: StepWork, index: number): StartDecision {
     });
   }
   return hasFailedStep(earlierSteps(definitions, work.steps, place))
-    ? skipped('An earlier step failed.')
+    ? skipped(EARLIER_FAILURE)
     : { start: true };
 }
 
@@ -86,10 +89,16 @@ function evaluateCondition(
 ): StartDecision {
   let result: unknown;
   try {
+    const functions = conditionFunctions(work, place);
+    const called = parseExpression(condition).names.functions;
+    const checksStatus = Object.keys(functions).some(name => called.has(name));
+    if (!checksStatus && functions.failure()) {
+      return skipped(EARLIER_FAILURE);
+    }
     result = evaluateExpression(
       condition,
       variablesForCondition(work, place, condition),
-      { functions: conditionFunctions(work, place) },
+      { functions },
     );
   } catch (error) {
     if (!(error instanceof ExpressionError)) {

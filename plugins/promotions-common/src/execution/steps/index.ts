@@ -1,6 +1,6 @@
 export * from './abort';
 export * from './abortSteps';
-export * from './afterDeployment';
+export * from './rollbackTriggers';
 export * from './cause';
 export * from './condition';
 export * from './effects';

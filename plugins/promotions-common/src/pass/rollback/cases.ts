@@ -1,3 +1,4 @@
+import { listRollbackTriggers } from '../../execution/steps/rollbackTriggers';
 import { hasPassed } from '../../execution/lifecycle';
 import {
   Failure,
@@ -37,8 +38,10 @@ export interface RollbackCase {
 export function listCases(
   snapshot: CompleteSnapshot,
   stage: Stage,
-  { triggers, gracePeriod = 0 }: AutoRollback,
+  setting: AutoRollback,
 ): RollbackCase[] {
+  const { gracePeriod = 0 } = setting;
+  const triggers = listRollbackTriggers(setting, stage);
   const facts = stageFacts(snapshot, stage);
   const failures = listFailures(facts);
   // A new attempt gets its chance first.
@@ -47,7 +50,7 @@ export function listCases(
   }
   const all = failures
     .filter(({ state }) => state === 'failed')
-    .filter(it => it.triggers.some(each => triggers?.includes(each) ?? true))
+    .filter(it => it.triggers.some(each => triggers.includes(each)))
     .flatMap(failure => {
       const timed =
         failure.cause === 'health'

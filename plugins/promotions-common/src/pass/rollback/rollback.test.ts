@@ -375,7 +375,8 @@ describe('automatic rollback', () => {
   });
 
   it.each<[RollbackTrigger[] | undefined, string[]]>([
-    [undefined, ['deployment', 'verification', 'health', 'steps']],
+    // The stage only pushes, so its steps are not what deploys.
+    [undefined, ['deployment', 'verification', 'health']],
     [['deployment'], ['deployment']],
     [['verification'], ['verification']],
     [['health'], ['health']],

@@ -2,6 +2,7 @@ import { FilterPredicate } from '@backstage/filter-predicates';
 import {
   AutoPromotion,
   AutoRollback,
+  DEFAULT_ROLLBACK_TRIGGERS,
   Freeze,
   FreezeScope,
   MandatoryGate,
@@ -147,7 +148,9 @@ function combineRollbacks(settings: AutoRollback[]): AutoRollback {
     return setting;
   }
   const triggers = ROLLBACK_TRIGGERS.filter(trigger =>
-    settings.every(it => it.triggers?.includes(trigger) ?? true),
+    settings.every(it =>
+      (it.triggers ?? DEFAULT_ROLLBACK_TRIGGERS).includes(trigger),
+    ),
   );
   return triggers.length > 0
     ? { ...setting, triggers }

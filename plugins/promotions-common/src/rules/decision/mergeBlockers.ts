@@ -1,4 +1,9 @@
-import { CompleteSnapshot, MergeBlocker, Promotion } from '../../model';
+import {
+  CompleteSnapshot,
+  MergeBlocker,
+  Promotion,
+  RequirementKind,
+} from '../../model';
 import { listAccessProblems } from '../gates/access';
 import { isRollbackPromotion } from '../rollbackMarks';
 import { FreightEvaluator, stageEvaluators } from './evaluate';
@@ -14,7 +19,7 @@ import { memberDecisions } from '../memberDecisions';
 type ClosedGates = { blockers: MergeBlocker[]; nextChangeAt: string | null };
 
 /**
- * Returns the freezes and closed windows that keep the pull requests of a
+ * Returns the freezes, closed windows and upstream failures that keep the pull requests of a
  * running promotion from being merged, and when that can change. Rules that
  * cannot be evaluated block it too. Nothing blocks a rollback that has started.
  */
@@ -43,14 +48,20 @@ export function mergeBlockers(
       nextChangeAt: null,
     };
   }
-  return listClosedGates(snapshot, promotion, now);
+  // A pull request can stay open for days, in which the version can fail upstream.
+  return listClosedGates(snapshot, promotion, now, ['noUpstreamFailure']);
 }
 
-/** Evaluates the freezes and windows of a release that has started, with or without a promotion. */
+/**
+ * Evaluates the freezes and windows of a release that has started, with or without a promotion.
+ *
+ * @param otherKinds - further kinds of requirement to evaluate
+ */
 export function listClosedGates(
   snapshot: CompleteSnapshot,
   promotion: Pick<Promotion, 'stage' | 'freight'> & Partial<Promotion>,
   now: Date,
+  otherKinds: RequirementKind[] = [],
 ): ClosedGates {
   const index = snapshotIndex(snapshot);
   const stage = index.stage(promotion.stage)!;
@@ -68,7 +79,7 @@ export function listClosedGates(
         it =>
           (promotion.id !== undefined && it.promotionId === promotion.id) ||
           usedAtStart.includes(it.id),
-      ).requirementsOfKinds(['freeze', 'window'], now.getTime()),
+      ).requirementsOfKinds(['freeze', 'window', ...otherKinds], now.getTime()),
     );
   // The members of a set share their gates.
   const messages = new Map(

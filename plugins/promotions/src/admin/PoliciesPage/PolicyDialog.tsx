@@ -1,7 +1,6 @@
 import { Checkbox, Radio, RadioGroup } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
 import { Policy } from '@promotions/backstage-plugin-promotions-common';
-import { RECOMMENDED_ROLLBACK_TRIGGERS } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { RuleDialogProps } from '../RuleForm/useRuleEditor';
 import { useTexts } from '../../texts/useTexts';
@@ -92,16 +91,6 @@ export function PolicyDialog(props: RuleDialogProps<Policy>) {
   );
 }
 
-/**
- * Returns the triggers to start with when the user turns on automatic rollback.
- * A policy that already rolls back keeps its setting, even if that is absent.
- */
-function chooseInitialTriggers(stored?: Policy): Policy['rollbackOn'] {
-  return stored?.autoRollback || stored?.rollbackOn
-    ? stored.rollbackOn
-    : [...RECOMMENDED_ROLLBACK_TRIGGERS];
-}
-
 function AutomationFields(props: {
   field: Field<PolicyDraft>;
   stored?: Policy;
@@ -169,7 +158,7 @@ function AutomationFields(props: {
           field.set({
             ...field.value,
             autoRollback: value,
-            rollbackOn: value ? chooseInitialTriggers(stored) : undefined,
+            rollbackOn: value ? stored?.rollbackOn : undefined,
             rollbackGracePeriod: value ? rollbackGracePeriod : undefined,
             overwriteOutsideChanges:
               value || autoPromotion ? overwrites : undefined,

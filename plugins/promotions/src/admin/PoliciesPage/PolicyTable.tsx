@@ -1,6 +1,9 @@
 import { ReactNode } from 'react';
 import { Policy } from '@promotions/backstage-plugin-promotions-common';
-import { ROLLBACK_TRIGGERS } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  DEFAULT_ROLLBACK_TRIGGERS,
+  ROLLBACK_TRIGGERS,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { useLanguage } from '../../texts/useLanguage';
 import { useTexts } from '../../texts/useTexts';
 import { durationText } from '../../model/time';
@@ -60,8 +63,8 @@ function Effects({ policy }: { policy: Policy }) {
   const promotes = policy.maxAutoChange
     ? (`policies.promotesUpTo.${policy.maxAutoChange}` as const)
     : 'policies.promotes';
-  const triggers = ROLLBACK_TRIGGERS.filter(
-    it => policy.rollbackOn?.includes(it) ?? true,
+  const triggers = ROLLBACK_TRIGGERS.filter(it =>
+    (policy.rollbackOn ?? DEFAULT_ROLLBACK_TRIGGERS).includes(it),
   ).map(it => t(`policies.trigger.${it}`));
   const settings = [
     autoPromotion !== undefined &&

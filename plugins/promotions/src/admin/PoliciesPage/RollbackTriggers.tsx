@@ -1,5 +1,6 @@
 import { Checkbox } from '@backstage/ui';
 import {
+  DEFAULT_ROLLBACK_TRIGGERS,
   ROLLBACK_TRIGGERS,
   RollbackTrigger,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -11,17 +12,19 @@ import styles from './RollbackTriggers.module.css';
 /** Selects the kinds of failure that start an automatic rollback. */
 export function RollbackTriggers(props: {
   field: Field<RollbackTrigger[] | undefined>;
-  /** Whether the stored policy has the key. If not, selecting all omits it. */
+  /** Whether the stored policy has the key. If not, selecting the default omits it. */
   isStored: boolean;
 }) {
   const t = useTexts();
   const { field, isStored } = props;
-  const selected: readonly RollbackTrigger[] = field.value ?? ROLLBACK_TRIGGERS;
+  const selected: readonly RollbackTrigger[] =
+    field.value ?? DEFAULT_ROLLBACK_TRIGGERS;
   const select = (trigger: RollbackTrigger, isSelected: boolean) => {
     const next = ROLLBACK_TRIGGERS.filter(it =>
       it === trigger ? isSelected : selected.includes(it),
     );
-    const isDefault = !isStored && next.length === ROLLBACK_TRIGGERS.length;
+    const isDefault =
+      !isStored && next.join() === DEFAULT_ROLLBACK_TRIGGERS.join();
     field.set(isDefault ? undefined : next);
   };
   return (

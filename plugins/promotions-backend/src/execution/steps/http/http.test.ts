@@ -394,7 +394,15 @@ describe('http', () => {
     expect(await run(success, { status: 201 })).toMatchObject({
       status: 'Failed',
     });
-    expect(await run(failure, { status: 404 })).toMatchObject({
+    expect(await run(failure, { status: 204 })).toMatchObject({
+      status: 'Succeeded',
+    });
+    expect(await run(failure, { status: 502 })).toMatchObject({
+      status: 'Failed',
+    });
+    expect(
+      await run({ ...failure, expect: 404 }, { status: 404 }),
+    ).toMatchObject({
       status: 'Succeeded',
     });
     expect(

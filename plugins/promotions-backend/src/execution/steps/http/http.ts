@@ -242,9 +242,8 @@ function resultOf(options: HttpConfig, response: OutboundResponse): HttpResult {
     )}.`;
     return { ...failed(message), terminal: true };
   }
-  // Check the status if `expect` is set or there are no expressions.
-  const byStatus =
-    expect !== undefined || (!successExpression && !failureExpression);
+  // A `successExpression` can accept any status, such as 404 after a deletion.
+  const byStatus = expect !== undefined || !successExpression;
   if (byStatus && !isExpected(response.status, expect)) {
     const summary = describeUnexpectedStatus(response.status, expect);
     return failed(`The server ${summary}.`);

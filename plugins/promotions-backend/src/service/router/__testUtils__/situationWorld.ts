@@ -23,7 +23,11 @@ const OURS = autoPromotionPolicy('ours', {
   entities: { 'metadata.name': 'podinfo' },
 });
 
-const person = (ref: string): Actor => ({ ref, kind: 'person' });
+const person = (ref: string): Actor => ({
+  ref,
+  kind: 'person',
+  mayPromote: () => true,
+});
 
 /** Operations for setting up a scenario. */
 export interface SituationWorld {

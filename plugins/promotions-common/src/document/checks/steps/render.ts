@@ -5,7 +5,7 @@ import { Report } from '../../Report';
 import { PULL_REQUEST_KEYS } from '../../schema/pullRequests';
 import { formatValue } from '../../../lib/suggest';
 
-export const USUAL_DEFAULT_BRANCHES = ['main', 'master'];
+const USUAL_DEFAULT_BRANCHES = ['main', 'master'];
 
 /** Checks the keys of the `render` strategy that depend on each other. */
 export function checkRender(promotion: Cursor, report: Report) {
@@ -50,7 +50,7 @@ export function checkRender(promotion: Cursor, report: Report) {
 }
 
 /** Returns a path of the renderer, with a trailing slash. Empty for the root. */
-export function rendererPath(promotion: Cursor, key: 'path' | 'outPath') {
+function rendererPath(promotion: Cursor, key: 'path' | 'outPath') {
   const helm = promotion.get('helm');
   const renderer = helm.exists ? helm : promotion.get('kustomize');
   return pathSegments(renderer.get(key).text ?? '')
