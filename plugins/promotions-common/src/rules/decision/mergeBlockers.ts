@@ -16,6 +16,10 @@ import {
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { memberDecisions } from '../memberDecisions';
 
+/** Names no stage, because the pull request and every reader of this stage show it. */
+const UPSTREAM_FAILURE =
+  'The version has failed in another stage, and is not known to have recovered.';
+
 type ClosedGates = { blockers: MergeBlocker[]; nextChangeAt: string | null };
 
 /**
@@ -85,7 +89,10 @@ export function listClosedGates(
   const messages = new Map(
     requirements
       .filter(({ status }) => status === 'Waiting' || status === 'Unmet')
-      .map(({ id, message }) => [id, message]),
+      .map(({ id, kind, message }) => [
+        id,
+        kind === 'noUpstreamFailure' ? UPSTREAM_FAILURE : message,
+      ]),
   );
   return {
     blockers: [...messages].map(([gate, message]) => ({ gate, message })),

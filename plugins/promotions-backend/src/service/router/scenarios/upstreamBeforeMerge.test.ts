@@ -1,0 +1,29 @@
+import { describeSqlite } from '@promotions/testkit/databases';
+import { aPolicy } from '@promotions/testkit/engine';
+import { createWorld, RAISE } from '../__testUtils__/objectionWorld';
+
+describeSqlite('a promotion under noUpstreamFailure', databases => {
+  it('may not merge while its version fails upstream', async () => {
+    const world = await createWorld(await databases.create());
+    const { api } = world;
+    const gates = [{ kind: 'noUpstreamFailure' as const, name: 'failures' }];
+    api.state.configured.policies = [
+      aPolicy('upstream', { stages: ['prod'], gates }),
+    ];
+    const { id } = await world.promote(world.subject);
+    const readBlockers = () => api.engine.readMergeBlockers(api.id, id);
+    expect(await readBlockers()).toEqual([]);
+
+    await RAISE.failedUpstream(world);
+    expect(await readBlockers()).toEqual([
+      {
+        gate: 'upstream/failures',
+        message: expect.not.stringContaining('dev'),
+      },
+    ]);
+
+    await world.verifyAgain('dev');
+    await world.verify('dev');
+    expect(await readBlockers()).toEqual([]);
+  });
+});
