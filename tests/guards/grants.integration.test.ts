@@ -39,7 +39,7 @@ async function expectRefusal(company: Company, steps: Yaml[], path: string) {
 
   expect(phase).not.toBe('Succeeded');
   expect(message).toContain(`may not change ${path} in`);
-  expect(message).toMatch(new RegExp(`paths: \\[.*${path}\\]`));
+  expect(message).toContain('to repositories of');
   expect(await company.refs()).toEqual(before);
 }
 

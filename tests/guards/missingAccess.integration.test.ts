@@ -47,8 +47,7 @@ async function validate(
 }
 
 /** Parses the YAML that a refusal prints. */
-const lineIn = (message: string) =>
-  parse(/`(\{.*?\}|paths: .*?)`/.exec(message)![1]);
+const lineIn = (message: string) => parse(/`(\{url: .*?\})`/.exec(message)![1]);
 
 describe.each(PERMISSIONS)('with permissions %s', permissions => {
   describe('a grant without paths', () => {
@@ -68,9 +67,7 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
 
       expect([code, body.readOnlyPipelines]).toEqual([200, 1]);
       expect(JSON.stringify(body)).not.toContain('orders');
-      expect(takeLoggedErrors(company)).toContain(
-        `paths: [${overlayPath('orders', 'prod')}]`,
-      );
+      expect(takeLoggedErrors(company)).toContain("paths: ['{entity}/prod']");
       expect(await validate(company)).toContain('they may only read it');
     });
 
@@ -94,9 +91,12 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
 
     it('prints the line that allows the promotion', async () => {
       const line = lineIn(await refuse(company, 'dev', '1.3.0'));
-      await company.restart(it => Object.assign(gitopsOf(it), line));
+      await company.restart(promotions => {
+        withoutPaths(promotions);
+        promotions.grants[0].repositories.push(line);
+      });
 
-      expect(line).toEqual({ paths: [overlayPath('orders', 'dev')] });
+      expect(line.paths).toEqual(['{entity}/dev']);
       expect((await company.promote('orders', 'dev', '1.3.0')).phase).toBe(
         'Succeeded',
       );
@@ -115,7 +115,7 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
       await company.publish('orders', '1.4.0');
 
       expect(await refuse(company, 'dev', '1.4.0')).toContain(
-        'may not change payments/dev/',
+        'may not change payments/dev ',
       );
     });
   });
@@ -252,6 +252,14 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
         'in an environment that its editor chose',
         { environment: 'pre-production' },
       ],
+      [
+        'that names a folder of staging',
+        { promotion: { vars: { from: 'orders/staging' } } },
+      ],
+      [
+        'whose branch depends on the version',
+        { promotion: { branch: '${{ freight.alias }}' } },
+      ],
     ])('is refused %s', async (_, keys) => {
       await declare({ name: 'ap', ...keys });
 
@@ -279,7 +287,10 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
 
     it('stays open to a stage that has written it, but only that destination', async () => {
       await company.restart(promotions => (promotions.policies = []));
-      await declare({ name: 'lab' });
+      await declare({
+        name: 'lab',
+        promotion: { strategy: 'pull-request', merge: true },
+      });
       await company.promote('orders', 'lab', '1.1.0');
       await company.restart();
       expect((await company.promote('orders', 'lab', '1.2.0')).phase).toBe(
@@ -291,9 +302,12 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
         promotion: { kustomize: { path: 'orders/ap' } },
       });
       await company.publish('orders', '1.3.0');
-      expect(await refuse(company, 'lab', '1.3.0')).toContain(
-        'would write orders/ap',
-      );
+      // A new version, the current one, and an earlier one.
+      for (const version of ['1.3.0', '1.2.0', '1.1.0']) {
+        expect(await refuse(company, 'lab', version)).toContain(
+          'would write orders/ap',
+        );
+      }
     });
   });
 
@@ -318,6 +332,12 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
 
     it.each([
       ['a read-only grant', withoutPaths, '1.1.0', 'may only read it'],
+      [
+        'a grant for other files',
+        (it: Yaml) => (gitopsOf(it).paths = ['orders/dev']),
+        '1.1.5',
+        'limited to orders/dev',
+      ],
       ['a rule that cannot apply', misspelled, '1.2.0', 'Unknown environment'],
     ])('keeps its pull request during %s', async (_, edit, version, cause) => {
       await company.declare('orders', spec => {

@@ -64,6 +64,7 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
       }
     }
     expect(await company.refs()).toEqual(before);
+    expect(await client.listPermissions()).toEqual({ permissions: [] });
     expect(
       (await client.getBoard('orders')).stages[0].permissions,
     ).toMatchObject({ promote: false, override: false });
@@ -77,6 +78,9 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
         await refusalOf(company.backend.as(user).deleteFreeze(id)),
       ).toContain('promotions.freeze.manage');
     }
+    expect(await company.backend.as('rita').listPermissions()).toEqual({
+      permissions: ['promotions.freeze.manage'],
+    });
     await company.backend.as('adam').deleteFreeze(id);
   });
 

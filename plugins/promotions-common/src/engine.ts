@@ -80,6 +80,7 @@ export * from './rules/desired';
 export * from './rules/excludedTags';
 export * from './rules/finalStages';
 export { isRejection } from './rules/gates/approval/obstacle';
+export { isAccessProblem } from './rules/gates/access';
 export * from './rules/gates/freeze';
 export * from './rules/gates/window';
 export * from './rules/isMuted';

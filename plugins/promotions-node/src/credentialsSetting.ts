@@ -7,8 +7,6 @@ export interface ResolvedRepository extends GrantedRepository {
   integrationKey?: string;
   /** The backend's rate limit pauses, which all clients of a forge's API obey. */
   pauses?: ForgePauses;
-  /** Returns the error message if no grant lists `paths` in the git repository. */
-  readOnlyRefusal?(): string | undefined;
 }
 
 /** Names the setting that has the credentials of a repository. */

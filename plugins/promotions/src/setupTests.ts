@@ -6,7 +6,6 @@ import {
   getConfig,
   prettyDOM,
 } from '@testing-library/react';
-import { SWRConfig } from 'swr';
 import { hideLibraryWarnings } from './__testUtils__/libraryWarnings';
 
 // In simulated time: above the 3 s polls that tests wait for, and below the
@@ -50,7 +49,4 @@ afterEach(() => {
   act(() => jest.runOnlyPendingTimers());
   jest.useRealTimers();
   jest.restoreAllMocks();
-  // `usePermission` stores its decisions in the global cache of SWR.
-  const { cache } = SWRConfig.defaultValue;
-  Array.from(cache.keys()).forEach(key => cache.delete(key));
 });

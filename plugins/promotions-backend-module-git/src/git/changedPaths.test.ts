@@ -1,6 +1,6 @@
 import { BareRemote, git } from '@promotions/testkit/git';
 import { runStep } from '../__testUtils__/Flow';
-import { assertMayMerge, assertMayPush } from './changedPaths';
+import { findMergeRefusal, assertMayPush } from './changedPaths';
 import { WorkRepository } from './WorkRepository';
 
 describe('a merge into a partly owned branch', () => {
@@ -25,11 +25,11 @@ describe('a merge into a partly owned branch', () => {
           ? undefined
           : 'It belongs to production.',
     };
-    const refusal = await assertMayMerge(
+    const refusal = await findMergeRefusal(
       access,
       { targetBranch: 'main', head },
       new AbortController().signal,
-    ).catch(error => error.message);
+    );
     expect(refusal).toBe(isAllowed ? undefined : 'It belongs to production.');
   });
 });

@@ -98,25 +98,22 @@ export async function assertMayPropose(
   throwIfDenied(access.refusal({ branch, paths }));
 }
 
-/**
- * @throws TerminalError if the merge changes a path that the step may not
- * change
- */
-export async function assertMayMerge(
+/** Returns the error message if the merge changes a path that the step may not change. */
+export async function findMergeRefusal(
   access: Access,
   request: { targetBranch: string; head: string },
   signal: AbortSignal,
-): Promise<void> {
+): Promise<string | undefined> {
   const { targetBranch: branch, head } = request;
   if (access.refusal?.({ branch }) === undefined) {
-    return;
+    return undefined;
   }
   // A pull request that waits for its checks is polled repeatedly.
   const key = `${access.url} ${branch} ${head}`;
   const paths =
     mergePathsCache.get(key) ?? (await pathsOfMerge(access, request, signal));
   mergePathsCache.set(key, paths);
-  throwIfDenied(access.refusal({ branch, paths }));
+  return access.refusal({ branch, paths });
 }
 
 /** @throws TerminalError if a merge would deploy a version that is not approved */

@@ -11,15 +11,16 @@ import {
 } from '@promotions/backstage-plugin-promotions-node';
 import {
   MergeWait,
-  ResolvedRepository,
+  PushContext,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
 import { Forge, Forges } from '../forges/Forges';
 import {
-  assertMayMerge,
   assertMergesApprovedVersion,
+  findMergeRefusal,
   readMergeTrailers,
 } from '../git/changedPaths';
+import { Access } from '../git/environment';
 import { onlyAddsTarget } from '../git/updatedHead';
 import { leaseBranch, waitingForBranch } from '../push/branchLease';
 import { mayBeLagging, readHeads, waitForForge } from './forgeLag';
@@ -140,21 +141,7 @@ async function poll(
   if (request.state !== 'open') {
     return finishRequest(access, request, context);
   }
-  // The grant has changed since the push. Failing would discard the pull
-  // request's reviews, so wait until an administrator has restored it.
-  const readOnly = (access as ResolvedRepository).readOnlyRefusal?.();
-  if (readOnly) {
-    const message = `Pull request #${number} cannot be merged yet. ${readOnly}`;
-    return {
-      status: 'Running',
-      message,
-      output: outputOf(request),
-      conditions: [conditionOf(request, context, message)],
-      waitingFor: 'person',
-      retryAfterMs: intervalMs,
-    };
-  }
-  await assertMayMerge(access, request, signal);
+  const refusal = await findLostAccess(access, request, context);
   await assertMergesApprovedVersion(access, request, context);
   const blocked = await applyMergeBlock(forge, context, request, intervalMs);
   if (blocked) {
@@ -164,6 +151,17 @@ async function poll(
         ? conflictResult(request, context)
         : blocked;
     return { ...blocked, conditions };
+  }
+  if (refusal) {
+    const message = `Pull request #${number} cannot be merged yet. ${refusal}`;
+    return {
+      status: 'Running',
+      message,
+      output: outputOf(request),
+      conditions: [conditionOf(request, context, message)],
+      waitingFor: 'person',
+      retryAfterMs: intervalMs,
+    };
   }
   const { targetBranch: branch } = request;
   const lease = await leaseBranch(context, { url: access.url, branch });
@@ -222,6 +220,29 @@ async function poll(
       request.conflict === 'suspected' &&
       conflictResult(request, context)),
   };
+}
+
+/**
+ * Returns why the promotion may no longer merge the commit that it was allowed to
+ * push. Failing would discard the reviews, so the step waits for an administrator.
+ *
+ * @throws TerminalError if it may not merge a commit that it has not pushed
+ */
+async function findLostAccess(
+  access: Access,
+  request: PullRequest,
+  { left = [], config: { commit }, signal }: Context & PushContext,
+): Promise<string | undefined> {
+  const refusal = await findMergeRefusal(access, request, signal);
+  const isOwn = left.some(
+    ({ branch, revision }) =>
+      branch === request.sourceBranch &&
+      [request.head, commit].includes(revision),
+  );
+  if (refusal !== undefined && !isOwn) {
+    throw new TerminalError(refusal);
+  }
+  return refusal;
 }
 
 /** Returns the condition's reason, which decides what may supersede the promotion. */

@@ -209,7 +209,7 @@ it("is blocked by a file that the grant's paths omit", async () => {
     expect.objectContaining({
       id: 'access',
       status: 'Unmet',
-      message: expect.stringContaining('`paths: [other, values.yaml]`'),
+      message: expect.stringContaining('paths: [values.yaml]}'),
     }),
   );
 });

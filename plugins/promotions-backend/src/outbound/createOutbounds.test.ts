@@ -27,7 +27,6 @@ describe('a repository', () => {
       credentials,
       addresses: ['93.184.216.34'],
       refusal: expect.any(Function),
-      readOnlyRefusal: expect.any(Function),
     });
   });
 

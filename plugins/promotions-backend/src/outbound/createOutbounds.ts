@@ -251,8 +251,6 @@ export function createOutbounds(options: {
         integrationKey: type ? `integrations.${type}` : 'integrations',
       }),
       pauses,
-      readOnlyRefusal: () =>
-        permissions.changeRefusal(url, { branch: '', paths: [] }),
       addresses: addresses?.map(({ address }) => address),
       ...(permissions.allowsBypass(url) && { allowBypass: true }),
       refusal: change => {

@@ -25,7 +25,7 @@ import {
   parseRepositoryUrl,
   redactUrl,
 } from './urls';
-import { describePathsToAdd, WritablePaths } from './writablePaths';
+import { describeEntryToAdd, WritablePaths } from './writablePaths';
 
 type RegistryAccess = NonNullable<OutboundRequest['registry']>;
 
@@ -170,12 +170,16 @@ export function permissionsFor(
         : 'they may only read it';
     const file = paths?.find(it => denied.includes(it)) ?? 'files';
     const address = redactUrl(url);
-    // Paths in an entry with a wildcard would apply to other repositories too.
-    const entry = entries.find(item => !item.url.endsWith('*'));
+    // The first matching entry has the credentials, so the new one must follow it.
+    const grant = grants.find(it => it.repositories.includes(entries[0]));
+    const entry = describeEntryToAdd(address, denied, nameOf(entity));
     return [
       mayNot(`change ${file} in ${address}: ${limit}`),
       'If the pipeline document is right, ask an administrator to',
-      describeGrantToAdd(describePathsToAdd(address, entry, denied)),
+      grant
+        ? `append ${entry} to \`repositories\` of "${grant.name}" in \`promotions.grants\`.`
+        : describeGrantToAdd(`add ${entry} to \`repositories\``),
+      'It applies to every entity that the grant selects.',
     ].join(' ');
   };
   return {

@@ -48,7 +48,13 @@ describe('the paths of a grant', () => {
     const change = { paths: ['clusters/eu/podinfo.yaml', 'README.md'] };
 
     expect(await refusalOf(shared, change)).toBe(
-      `The pipelines of component:default/podinfo may not change README.md in ${url}: they are limited to apps/default/podinfo and clusters/*/podinfo.yaml. If the pipeline document is right, ask an administrator to set \`paths: ['apps/{namespace}/{entity}', 'clusters/*/{entity}.yaml', README.md]\` for this repository in a grant of \`promotions.grants\` that selects this entity (selected by "shared").`,
+      `The pipelines of component:default/podinfo may not change README.md in ${url}: they are limited to apps/default/podinfo and clusters/*/podinfo.yaml. If the pipeline document is right, ask an administrator to append \`{url: ${url}, paths: [README.md]}\` to \`repositories\` of "shared" in \`promotions.grants\`. It applies to every entity that the grant selects.`,
+    );
+  });
+
+  it('suggest the placeholder, so that a shared grant opens no folder to other teams', async () => {
+    expect(await refusalOf(shared, { paths: ['teams/podinfo/dev'] })).toContain(
+      "paths: ['teams/{entity}/dev']",
     );
   });
 

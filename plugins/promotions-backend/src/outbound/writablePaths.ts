@@ -69,22 +69,27 @@ export class WritablePaths {
 }
 
 /**
- * Describes the edit of a grant that allows changing the files.
+ * Describes a repository entry that allows changing the files. Entries add up, so
+ * the lines for several stages do not conflict. `{entity}` keeps a grant that
+ * selects many entities from giving them each other's files.
  *
- * @param entry - the repository's entry in that grant, if it has one
  * @param files - empty if the steps do not say which files they change
  */
-export function describePathsToAdd(
+export function describeEntryToAdd(
   url: string,
-  entry: { paths?: string[] } | undefined,
   files: readonly string[],
+  { name }: { name: string },
 ): string {
-  const added = files.length > 0 ? files : [ALL_FILES];
-  const paths = [...(entry?.paths ?? []), ...added.slice(0, MAX_LISTED_PATHS)];
-  const narrower = added.includes(ALL_FILES)
+  const paths = (files.length > 0 ? files : [ALL_FILES])
+    .slice(0, MAX_LISTED_PATHS)
+    .map(path =>
+      path
+        .split('/')
+        .map(it => (it === name ? '{entity}' : it))
+        .join('/'),
+    );
+  const narrower = paths.includes(ALL_FILES)
     ? ', or with only the folders that it writes,'
     : '';
-  return entry
-    ? `set \`paths: ${formatInline(paths)}\`${narrower} for this repository`
-    : `add \`${formatInline({ url, paths })}\`${narrower} to \`repositories\``;
+  return `\`${formatInline({ url, paths })}\`${narrower}`;
 }

@@ -68,7 +68,9 @@ export function createPermissionSources(
     return {
       ...(isEnabled ? portal : applyRoles(settings, userInfo, credentials)),
       explainDenial: permission =>
-        hasRoles ? describeMissingRole(permission, ref) : undefined,
+        hasRoles
+          ? describeMissingRole(permission, ref, { isCertain: !isEnabled })
+          : undefined,
     };
   };
 }

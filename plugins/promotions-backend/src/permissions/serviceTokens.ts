@@ -25,11 +25,18 @@ const EXPLICIT_ONLY: Permission[] = [
 
 /** Returns why the token lacks a permission that it has only if it lists it. */
 export function findTokenRefusal(
-  { accessRestrictions }: BackstageServicePrincipal,
+  { subject, accessRestrictions }: BackstageServicePrincipal,
   { name }: Permission,
 ): string | undefined {
-  return EXPLICIT_ONLY.some(it => it.name === name) &&
-    !accessRestrictions?.permissionNames?.includes(name)
-    ? `A service token has it only if its entry in \`backend.auth.externalAccess\` lists it: \`accessRestrictions: [{ plugin: promotions, permission: [promotions.pipeline.read, promotions.stage.read, ${name}] }]\`. Also list the other permissions that the token needs.`
-    : undefined;
+  if (
+    !EXPLICIT_ONLY.some(it => it.name === name) ||
+    accessRestrictions?.permissionNames?.includes(name)
+  ) {
+    return undefined;
+  }
+  // Backstage issues the tokens of backend plugins, which have no restrictions.
+  const remedy = subject.startsWith('plugin:')
+    ? 'A backend plugin must call on behalf of a user, or with a static token whose entry'
+    : 'A service token has it only if its entry';
+  return `${remedy} in \`backend.auth.externalAccess\` lists it: \`accessRestrictions: [{ plugin: promotions, permission: [promotions.pipeline.read, promotions.stage.read, ${name}] }]\`. Also list the other permissions that the token needs.`;
 }

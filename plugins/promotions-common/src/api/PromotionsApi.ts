@@ -281,5 +281,7 @@ export interface PromotionsApi {
   getDocumentWarnings?(
     id: string,
   ): Promise<Pick<DocumentValidation, 'warnings'>>;
+  /** Lists the caller's permissions that apply to no pipeline or stage. */
+  listPermissions(): Promise<{ permissions: string[] }>;
   getHealth(): Promise<EngineHealth>;
 }

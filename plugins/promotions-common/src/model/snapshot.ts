@@ -81,6 +81,8 @@ export interface AccessProblem {
    */
   cause: 'grant' | 'rule' | 'destination';
   message: string;
+  /** Whether it also blocks a rollback. */
+  stopsRollback: boolean;
 }
 
 /**

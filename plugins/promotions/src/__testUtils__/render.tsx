@@ -1,3 +1,4 @@
+import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { ReactElement } from 'react';
 import {
   coreExtensionData,
@@ -77,10 +78,11 @@ export function renderOnEntity(
 export function renderPage(
   path: string,
   api: FakePromotionsApi,
-  options: Parameters<typeof mockApis.permission>[0] = {},
+  options: { authorize?: AuthorizeResult } = {},
   fleet: Partial<FleetApi> = {},
 ) {
   const analytics = mockApis.analytics();
+  api.isAdministrator = options.authorize !== AuthorizeResult.DENY;
   renderTestApp({
     features: [promotionsPlugin, withoutSidebar],
     apis: [
@@ -88,7 +90,6 @@ export function renderPage(
       [promotionsFleetApiRef, fleet],
       catalogApiMock({ entities: people }),
       mockApis.identity({ userEntityRef: api.me }),
-      mockApis.permission(options),
       analytics,
     ],
     mountedRoutes: entityPage,

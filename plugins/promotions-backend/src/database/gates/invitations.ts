@@ -1,5 +1,6 @@
 import { Incident } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
+import { fromJson } from '../sql/rows';
 import { incidents } from '../tables/incidents';
 import { Row } from '../tables/Table';
 
@@ -7,6 +8,7 @@ import { Row } from '../tables/Table';
 export interface Invitation extends Incident {
   pipelineId: string;
   entityRef: string;
+  entity: Record<string, unknown>;
 }
 
 /**
@@ -35,12 +37,13 @@ export async function listInvitations(
       pattern,
       pattern,
     ])
-    .select<Row[]>('i.*', 'p.entity_ref');
+    .select<Row[]>('i.*', 'p.entity_ref', 'p.entity');
   return rows
     .map(row => ({
       ...incidents.fromRow(row),
       pipelineId: String(row.pipeline_id),
       entityRef: String(row.entity_ref),
+      entity: fromJson<Record<string, unknown>>(String(row.entity)),
     }))
     .filter(
       ({ notified, denied }) =>

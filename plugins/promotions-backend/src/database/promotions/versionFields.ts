@@ -51,7 +51,6 @@ export interface WritingStep {
   startedAt: string;
   /** Whether what it pushed may have reached its branch, or still can. */
   mayLand: boolean;
-  isRollback?: boolean;
   index: number;
   target?: string;
   left: OutsideRevision[];
@@ -66,8 +65,6 @@ interface WritingStepRow {
   phase: string;
   started_at: Millis;
   desired_state: string | null;
-  rollback_details: string | null;
-  rollback_of: string | null;
   position: number;
   target: string | null;
   left_outside: string | null;
@@ -129,8 +126,6 @@ export async function readWritingSteps(
       'p.phase',
       'p.started_at',
       'p.desired_state',
-      'p.rollback_details',
-      'p.rollback_of',
       's.position',
       's.target',
       's.left_outside',
@@ -147,9 +142,6 @@ export async function readWritingSteps(
       row.phase === 'Running' ||
       row.phase === 'Succeeded' ||
       row.desired_state !== null,
-    ...((row.rollback_details ?? row.rollback_of) !== null && {
-      isRollback: true,
-    }),
     index: row.position,
     target: optional(row.target),
     left: fromOptionalJson<OutsideRevision[]>(row.left_outside) ?? [],

@@ -90,7 +90,7 @@ export type AccessSubject = Pick<
   PipelineSnapshot,
   'pipelineId' | 'entityRef' | 'entity' | 'pipeline'
 > &
-  Pick<AssignedPipeline, 'memberships'>;
+  Pick<AssignedPipeline, 'memberships'> & { revision?: number };
 
 /** Dependencies of {@link withRules}. */
 export interface RulesAccess {

@@ -1,6 +1,7 @@
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   AccessProblem,
+  isAccessProblem,
   matchingStages,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -29,15 +30,15 @@ import { listWrittenPlaces, WrittenPlace } from './writtenPlaces';
 
 interface Options extends Pick<Registry, 'steps'> {
   outbounds: Pick<Outbounds, 'reachFor'>;
-  store: Pick<Store, 'readWritingSteps'>;
+  store: Pick<Store, 'readWritingSteps' | 'readDecisions'>;
   now(): Date;
 }
 
 /** What follows from a stage's document and the grants alone. */
 interface StageWrites {
   places: WrittenPlace[];
-  /** Why the grants do not allow one of the writes. */
-  refusal?: string;
+  /** Why the grants do not allow them, for each repository. */
+  refusals: AccessProblem[];
 }
 
 /**
@@ -47,12 +48,15 @@ interface StageWrites {
 export class AccessChecker {
   /** Keyed by a hash of the document and the entity. */
   readonly #writes = new Cache<StageWrites[]>();
-  /** The destinations that a stage is known to have written. */
-  readonly #written = new Cache<true>();
+  /** The last result for a stage's unowned destinations. Once they are written, it is final. */
+  readonly #destinations = new Cache<{
+    revision?: number;
+    problem?: AccessProblem;
+  }>();
 
   constructor(private readonly options: Options) {}
 
-  /** Returns the problems by stage name, at most one for each cause. */
+  /** Returns the problems by stage name. */
   async check(
     subject: AccessSubject,
     rules: Restrictions,
@@ -62,30 +66,26 @@ export class AccessChecker {
     const writes = await this.listWrites(subject);
     const found: Array<[string, AccessProblem[]]> = [];
     for (const [index, stage] of subject.pipeline.stages.entries()) {
-      const { places, refusal } = writes[index];
+      const { places, refusals } = writes[index];
       const rule = invalid.find(
         ({ scope }) =>
           matchingStages(scope, subject.entity, [stage]).length > 0,
       );
-      const unwritten = await this.#listUnwritten(
-        subject,
-        stage,
-        listUnownedDestinations(subject, stage, places, {
-          rules,
-          environments,
-        }),
-      );
-      const problems: AccessProblem[] = [];
-      if (rule) {
-        problems.push({ cause: 'rule', message: rule.message });
-      }
-      if (refusal) {
-        problems.push({ cause: 'grant', message: refusal });
-      }
-      if (unwritten.length > 0) {
-        const message = describeUnowned(subject, stage, unwritten);
-        problems.push({ cause: 'destination', message });
-      }
+      const unowned = listUnownedDestinations(subject, stage, places, {
+        rules,
+        environments,
+      });
+      const problems: AccessProblem[] = [
+        rule
+          ? {
+              cause: 'rule' as const,
+              message: rule.message,
+              stopsRollback: false,
+            }
+          : [],
+        refusals,
+        (await this.#checkDestinations(subject, stage, unowned)) ?? [],
+      ].flat();
       if (problems.length > 0) {
         found.push([stage.name, problems]);
       }
@@ -112,38 +112,76 @@ export class AccessChecker {
     const { steps, outbounds } = this.options;
     const places = listWrittenPlaces(uses => steps.get(uses), subject, stage);
     const reach = outbounds.reachFor(subject.entity, stage);
-    const [refusal] = groupBy(places, it => it.repository).flatMap(group => {
+    const refusals = groupBy(places, it => it.repository).flatMap(group => {
       const [{ repository }] = group;
-      const denied = group
-        .flatMap(({ files }) => files)
-        .filter(candidates =>
-          candidates.every(path => reach.files?.(repository, [path])),
-        )
-        .map(([path]) => path);
-      return reach.files?.(repository, [...new Set(denied)]) ?? [];
+      const findRefusal = (selected: WrittenPlace[]) => {
+        const denied = selected
+          .flatMap(({ files }) => files)
+          .filter(({ candidates }) =>
+            candidates.every(path => reach.files?.(repository, [path])),
+          );
+        const paths = [...new Set(denied.map(({ path }) => path))];
+        return selected.length > 0 && reach.files?.(repository, paths);
+      };
+      const message = findRefusal(group);
+      // The push of a rollback would be refused too, but it needs no task.
+      const stopsRollback = Boolean(
+        findRefusal(group.filter(it => !it.isTask)),
+      );
+      return message ? { cause: 'grant' as const, message, stopsRollback } : [];
     });
-    return { places, refusal };
+    return { places, refusals };
   }
 
-  async #listUnwritten(
-    { pipelineId }: AccessSubject,
+  async #checkDestinations(
+    { pipelineId, revision }: AccessSubject,
     stage: Stage,
     destinations: UnownedDestination[],
-  ): Promise<UnownedDestination[]> {
-    const key = JSON.stringify([pipelineId, stage.name, destinations]);
-    if (destinations.length === 0 || this.#written.has(key)) {
-      return [];
+  ): Promise<AccessProblem | undefined> {
+    if (destinations.length === 0) {
+      return undefined;
     }
-    const steps = await this.options.store.readWritingSteps(
-      pipelineId,
-      stage.name,
-    );
+    const key = JSON.stringify([pipelineId, stage.name, destinations]);
+    const cached = this.#destinations.get(key);
+    if (
+      cached &&
+      (!cached.problem || (revision && cached.revision === revision))
+    ) {
+      return cached.problem;
+    }
+    const steps = await this.#readOwnWrites(pipelineId, stage.name);
     const unwritten = destinations.flatMap(
       it => findUnwritten(it, steps) ?? [],
     );
-    if (unwritten.length === 0) {
-      this.#written.set(key, true);
-    }
-    return unwritten;
+    const problem =
+      unwritten.length > 0
+        ? {
+            cause: 'destination' as const,
+            message: describeUnowned(stage, unwritten),
+            // A stage that has written elsewhere was redirected by an edit. Its
+            // earlier versions never ran here, so promoting one is a first release.
+            stopsRollback: steps.length > 0,
+          }
+        : undefined;
+    this.#destinations.set(
+      key,
+      { revision, problem },
+      estimateBytes(problem ?? {}),
+    );
+    return problem;
+  }
+
+  /** Omits rollbacks that were exempt from this check, which must not open a destination. */
+  async #readOwnWrites(pipelineId: string, stage: string) {
+    const { store } = this.options;
+    const steps = await store.readWritingSteps(pipelineId, stage);
+    const decisions = await store.readDecisions(
+      steps.map(it => it.promotionId),
+    );
+    return steps.filter(
+      ({ mayLand, promotionId }) =>
+        mayLand &&
+        !decisions.get(promotionId)?.requirements.some(isAccessProblem),
+    );
   }
 }

@@ -2,20 +2,16 @@ import { Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   formatList,
   matchingStages,
-  NamedPlaces,
-  placesNamed,
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { posix } from 'node:path';
 import { WritingStep } from '../../database/promotions/versionFields';
 import { AccessSubject } from '../../engine/administration/rules';
 import { formatInline } from '../../lib/formatInline';
-import { stagesOf } from '../../outbound';
+import { groupBy } from '../../lib/groupBy';
 import { Environments } from '../../outbound/environments/Environments';
 import { Restrictions } from '../../outbound/environments/invalidRules';
 import {
-  findReferencedPart,
-  ownsPart,
+  mayOwnFile,
   ownsRepository,
   urlOf,
 } from '../../outbound/environments/ownership';
@@ -39,11 +35,7 @@ export function listUnownedDestinations(
   places: WrittenPlace[],
   { rules, environments }: { rules: Restrictions; environments: Environments },
 ): UnownedDestination[] {
-  const membership = memberships.get(stage.name);
-  // With a reason, an administrator has assigned one of the stage's resources.
-  if (membership?.reason !== undefined) {
-    return [];
-  }
+  const { environment, reason } = memberships.get(stage.name) ?? {};
   const isProtected = (name: string) =>
     rules.reservedEnvironments?.includes(name) ||
     rules.policies.some(
@@ -56,79 +48,75 @@ export function listUnownedDestinations(
     );
   return places.flatMap(place => {
     const url = place.isDestination ? urlOf(place.repository) : undefined;
-    // Any editor can set `environment`, so it counts only if it is strict enough.
+    // Any editor can put a stage into `staging`, by setting `environment` or by
+    // naming one of its resources. So that counts only if it is strict enough.
     const strictest =
       url &&
       environments.findStrictest(
         it =>
-          it === membership?.environment ||
-          (ownsRepository(it, url, 'part') && Boolean(isProtected(it.name))),
+          it === environment ||
+          (ownsRepository(it, url, 'part') && isProtected(it.name)),
       );
-    if (!strictest || strictest === membership?.environment) {
+    if (!strictest || strictest === environment) {
       return [];
     }
     // The push itself is refused if another environment owns a file.
-    const { branch = '' } = place;
     const files = place.files.filter(
-      candidates =>
+      ({ candidates }) =>
         !candidates.some(path =>
-          environments.all.some(it => ownsPart(it, { url, branch, path })),
+          environments.all.some(it =>
+            mayOwnFile(it, { url, branch: place.branch, path }),
+          ),
         ),
     );
-    return files.length > 0 || place.files.length === 0
-      ? { ...place, files, beside: strictest.name }
-      : [];
+    // If the files are unknown, they may be the resource that the environment owns.
+    const isUnowned =
+      place.files.length > 0 ? files.length > 0 : reason === undefined;
+    return isUnowned ? { ...place, files, beside: strictest.name } : [];
   });
 }
 
 /** Returns the part of the destination that none of the steps has written, if any. */
-export function findUnwritten<Place extends WrittenPlace>(
-  place: Place,
+export function findUnwritten(
+  place: UnownedDestination,
   steps: WritingStep[],
-): Place | undefined {
+): UnownedDestination | undefined {
   const isOnBranch = (it: { repository?: string; branch?: string }) =>
     repositoryKey(it.repository ?? place.repository) ===
       repositoryKey(place.repository) &&
     it.branch === (place.branch ?? it.branch);
-  // Nothing blocks a rollback, so it must not open a destination for releases.
-  const writes = steps.filter(
-    ({ mayLand, isRollback, record, left }) =>
-      mayLand && !isRollback && (record ? [record] : left).some(isOnBranch),
+  const promotions = groupBy(steps, it => it.promotionId);
+  // Only a push has a record of its files. A merge has none, and neither has a
+  // promotion that a restore has adopted, which counts for its whole branch.
+  const isAdopted = promotions.some(
+    own =>
+      own.every(({ record }) => !record) &&
+      own.some(({ left }) => left.some(isOnBranch)),
   );
-  // A write without a record, such as one that a restore has adopted, names no files.
+  const records = steps.flatMap(it => it.record ?? []).filter(isOnBranch);
+  const written = records.flatMap(({ fields }) => fields.map(it => it.path));
   const files = place.files.filter(
-    candidates =>
-      !writes.some(
-        ({ record }) =>
-          record?.fields.some(({ path }) => candidates.includes(path)) ?? true,
-      ),
+    ({ candidates }) => !candidates.some(path => written.includes(path)),
   );
-  return writes.length === 0 || files.length > 0
-    ? { ...place, files }
-    : undefined;
+  return isAdopted || (records.length > 0 && files.length === 0)
+    ? undefined
+    : { ...place, files };
 }
 
 export function describeUnowned(
-  subject: AccessSubject,
-  stage: Stage,
+  { name }: Stage,
   destinations: UnownedDestination[],
 ): string {
   const [{ repository, branch, beside }] = destinations;
   const url = redactUrl(new URL(repository));
-  const named = placesNamed(stage, stagesOf(subject).pipeline);
   const paths = [
     ...new Set(
       destinations
         .filter(it => it.repository === repository)
-        .flatMap(({ files }) => files)
-        .map(([file]) => findPathToOwn(url, file, named)),
+        .flatMap(({ files }) => files.map(({ path }) => path)),
     ),
   ];
-  const example = {
-    url,
-    ...(branch && { branches: [branch] }),
-    paths: [stage.name],
-  };
+  const example = { url, ...(branch && { branches: [branch] }), paths: [name] };
   const [place, entry] =
     paths.length > 0
       ? [formatList(paths), `\`${formatInline({ url, paths })}\``]
@@ -136,17 +124,5 @@ export function describeUnowned(
           'files',
           `the folder or branch that it writes, as in \`${formatInline(example)}\`,`,
         ];
-  return `${stage.name} would write ${place} in ${url} for the first time, outside every environment, so the rules of ${beside} would not apply. Ask an administrator to add ${entry} to \`owns.repositories\` of ${beside}, or of another entry in \`promotions.environments\`.`;
-}
-
-/**
- * A stage joins an environment only through a path that its steps name. For
- * `kustomize`, that is the folder and not the file.
- */
-function findPathToOwn(url: string, file: string, named: NamedPlaces): string {
-  const folder = posix.dirname(file);
-  return folder === '.' ||
-    findReferencedPart({ url, paths: [file] }, named) !== undefined
-    ? file
-    : folder;
+  return `${name} would write ${place} in ${url} for the first time, outside every environment, so the rules of ${beside} would not apply. Ask an administrator to add ${entry} to \`owns.repositories\` of the environment that it is part of, in \`promotions.environments\`.`;
 }

@@ -8,22 +8,41 @@ import {
   hasTemplate,
   knownSteps,
   knownValues,
+  NamedPlaces,
   pathSegments,
+  placesNamed,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { posix } from 'node:path';
 import { AccessSubject } from '../../engine/administration/rules';
 import { stagesOf } from '../../outbound';
-import { declaredPushes } from '../desiredState/declaredPushes';
+import { findReferencedPart } from '../../outbound/environments/ownership';
+import { DeclaredPush, declaredPushes } from '../desiredState/declaredPushes';
 import { pushesOf } from '../desiredState/destinations';
+
+const OTHER_WRITES = [GIT_STEP.tag, GIT_STEP.openRequest, GIT_STEP.merge];
+
+/** A file in which a step writes the version. */
+export interface WrittenFile {
+  /** The step changes one of these, such as `kustomization.yaml` or `kustomization.yml`. */
+  candidates: string[];
+  /**
+   * The path to grant or to own. It is the folder if the step names that, because
+   * it may then change other files there, such as a chart's lock file.
+   */
+  path: string;
+}
 
 /** A place in git that a stage changes, as far as its document says. */
 export interface WrittenPlace {
   repository: string;
   /** Absent for the default branch, and if it is unknown. */
   branch?: string;
-  /** See `DeclaredWrite.files`. Empty if the steps do not name their files. */
-  files: string[][];
-  /** Whether the stage's promotions push their version there. */
+  /** Empty if the steps do not name their files. */
+  files: WrittenFile[];
+  /** Whether the stage deploys its version there. */
   isDestination: boolean;
+  /** Whether only a task writes it, after the promotion. */
+  isTask: boolean;
 }
 
 /** Lists the places that the promotions and the tasks of a stage change. */
@@ -38,48 +57,68 @@ export function listWrittenPlaces(
     ...(stage.verification?.tasks ?? []),
     ...(stage.promotionTasks ?? []),
   ].map(({ steps }) => steps);
-  const ofPromotion = stage.external
-    ? []
-    : pushesOf(runnerOf, { ...subject, freight: [] }, stage);
-  const ofTasks = tasks.flatMap(steps =>
-    declaredPushes(runnerOf, stage, steps, { pipeline, entity, freight: [] }),
-  );
-  const resolve = (steps: StepDefinition[]) =>
-    knownSteps(
-      { ...stage, promotion: { ...stage.promotion, steps } },
-      knownValues(stage, pipeline, entity),
-    );
-  return [
-    ...[...ofPromotion, ...ofTasks].flatMap(push =>
-      push.destination
+  const known = knownValues(stage, pipeline, entity);
+  const named = placesNamed(stage, pipeline);
+  const listPlaces = (
+    steps: StepDefinition[],
+    pushes: DeclaredPush[],
+    isTask: boolean,
+  ): WrittenPlace[] => {
+    const pushed = pushes.flatMap(({ repository, destination, files }) =>
+      repository
         ? {
-            ...push.destination,
-            files: push.files,
-            isDestination: ofPromotion.includes(push),
+            repository,
+            branch: destination?.branch,
+            files: files.map(it => toWrittenFile(repository, it, named)),
+            isDestination: !isTask || files.length > 0,
+            isTask,
           }
         : [],
+    );
+    const others = steps.some(({ uses }) => OTHER_WRITES.includes(uses))
+      ? listOtherRepositories(
+          knownSteps(
+            { ...stage, promotion: { ...stage.promotion, steps } },
+            known,
+          ),
+        )
+      : [];
+    return pushed.concat(
+      others.map(repository => ({
+        repository,
+        branch: undefined,
+        files: [],
+        isDestination: false,
+        isTask,
+      })),
+    );
+  };
+  const facts = { pipeline, entity, freight: [] };
+  const pushes = stage.external
+    ? []
+    : pushesOf(runnerOf, { ...subject, freight: [] }, stage);
+  return [
+    ...listPlaces(stage.promotion.steps, pushes, false),
+    ...tasks.flatMap(steps =>
+      listPlaces(steps, declaredPushes(runnerOf, stage, steps, facts), true),
     ),
-    ...[stage.promotion.steps, ...tasks]
-      .filter(steps => steps.some(({ uses }) => WRITING_STEPS.includes(uses)))
-      .flatMap(steps => listChangedRepositories(resolve(steps)))
-      .map(repository => ({ repository, files: [], isDestination: false })),
   ];
 }
 
-const WRITING_STEPS = [
-  GIT_STEP.push,
-  GIT_STEP.tag,
-  GIT_STEP.openRequest,
-  GIT_STEP.merge,
-];
+function toWrittenFile(
+  url: string,
+  candidates: string[],
+  named: NamedPlaces,
+): WrittenFile {
+  const [file] = candidates;
+  const folder = posix.dirname(file);
+  const isNamed =
+    findReferencedPart({ url, paths: [file] }, named) !== undefined;
+  return { candidates, path: isNamed || folder === '.' ? file : folder };
+}
 
-/**
- * Also finds tags, pull requests without a push, and pushes to a branch whose
- * name depends on the version.
- */
-function listChangedRepositories(
-  steps: ReturnType<typeof knownSteps>,
-): string[] {
+/** Lists the repositories in which the steps create tags, or open or merge pull requests. */
+function listOtherRepositories(steps: ReturnType<typeof knownSteps>): string[] {
   const known = steps.map(({ step: { uses, target }, config }) => {
     const { path = '', url, repository } = Object(config);
     const folder = pathSegments(String(path)).join('/');
@@ -87,7 +126,7 @@ function listChangedRepositories(
   });
   const clones = known.filter(({ uses }) => uses === GIT_STEP.clone);
   return known
-    .filter(({ uses }) => WRITING_STEPS.includes(uses))
+    .filter(({ uses }) => OTHER_WRITES.includes(uses))
     .map(
       ({ repository, folder, target }) =>
         repository ??

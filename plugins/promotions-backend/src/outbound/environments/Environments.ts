@@ -92,7 +92,7 @@ export class Environments {
   }
 
   findStrictest(
-    matches: (environment: Environment) => boolean,
+    matches: (environment: Environment) => unknown,
   ): Environment | undefined {
     return this.#strictestFirst.find(matches);
   }

@@ -112,6 +112,19 @@ export function ownsPart(
   );
 }
 
+/** Like {@link ownsPart}, but an unknown branch may be any branch. */
+export function mayOwnFile(
+  { owns }: Owner,
+  { url, branch, path }: { url: URL; branch?: string; path: string },
+): boolean {
+  return owns.repositories.some(
+    repository =>
+      isOfRepository(repository, url) &&
+      (branch === undefined || coversBranch(repository, branch)) &&
+      (repository.paths?.some(pattern => coversPath(pattern, path)) ?? true),
+  );
+}
+
 /** Whether the environment may own any file on the branch. */
 export function ownsAnythingOn(
   { owns }: Owner,

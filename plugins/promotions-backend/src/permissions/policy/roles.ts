@@ -49,14 +49,19 @@ export function listRoles({ name }: Permission): Role[] {
   );
 }
 
-/** Names the configuration key that would give the user the permission. */
+/**
+ * Names the configuration key that would give the user the permission.
+ *
+ * @param options - `isCertain` if no other policy can be the one that decides
+ */
 export function describeMissingRole(
   permission: Permission,
   userRef: string,
+  { isCertain }: { isCertain: boolean },
 ): string | undefined {
   const [role] = listRoles(permission);
   return (
     role &&
-    `To allow it, an administrator adds \`${userRef}\`, or one of your groups, to \`${POLICY_KEY}.${role}\`.`
+    `To allow it${isCertain ? '' : ' under the recommended policy'}, an administrator adds \`${userRef}\`, or one of your groups, to \`${POLICY_KEY}.${role}\`.`
   );
 }

@@ -4,6 +4,7 @@ import {
   promotionCreatePermission,
   stageReadPermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { Invitation } from '../../database/gates/invitations';
 import { listSubstituteApprovers } from '../../engine/approvals/invitees';
 import { Caller } from '../../permissions/Caller';
 import { ownersOf } from '../../permissions/resources';
@@ -21,28 +22,28 @@ export async function checkInvitations(
   pipelineId?: string,
 ): Promise<void> {
   const user = caller.actor.ref.toLowerCase();
-  const invitations =
+  const candidates =
     caller.actor.kind === 'person'
       ? await store.listInvitations(user, pipelineId)
       : [];
+  const claims =
+    candidates.length > 0 ? await caller.relations.ownership() : [];
+  const invitations = candidates.filter(
+    it =>
+      namesApprovers(it) ||
+      ownersOf(it.entity as Entity).some(owner => claims.includes(owner)),
+  );
   if (invitations.length === 0) {
     return;
   }
   const environments = await fleet.environments.current();
-  const claims = await caller.relations.ownership();
   const declared = await store.readDeclared([
     ...new Set(invitations.map(it => it.pipelineId)),
   ]);
   for (const invitation of invitations) {
-    const { pipelineId: id, entityRef, notified, denied = [] } = invitation;
-    const { pipeline: document, entity = {} } =
-      declared.find(it => it.id === id) ?? {};
-    // An approval without `from` invites the owners, and lists no users.
-    const isNamed = notified?.length !== 0;
-    const isOwner = ownersOf(entity as Entity).some(it => claims.includes(it));
-    if (!isNamed && !isOwner) {
-      continue;
-    }
+    const { pipelineId: id, entityRef, denied = [] } = invitation;
+    const document = declared.find(it => it.id === id)?.pipeline;
+    const isNamed = namesApprovers(invitation);
     const pipeline = { id, entityRef };
     const stages = await caller.stagesOf(pipeline, document);
     const stage = stages.find(({ name }) => name === invitation.stage);
@@ -69,4 +70,9 @@ export async function checkInvitations(
       await engine.recordApproverAccess(invitation, user, isDenied);
     }
   }
+}
+
+/** An approval without `from` invites the owners, and lists no users. */
+function namesApprovers({ notified }: Invitation): boolean {
+  return notified?.length !== 0;
 }

@@ -51,7 +51,9 @@ export class AccessAudit {
             entity,
             ...environments.assign(pipeline, { id, entityRef }),
           }));
-        const refusals = new Set(writes?.flatMap(it => it.refusal ?? []));
+        const refusals = new Set(
+          writes?.flatMap(it => it.refusals.map(({ message }) => message)),
+        );
         if (refusals.size > 0) {
           found.set(id, [...refusals].join('\n'));
         }

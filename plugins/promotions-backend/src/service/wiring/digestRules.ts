@@ -4,7 +4,7 @@ import { currentBuild } from '../../lib/build';
 import { Core } from './core';
 
 /** Identifies the inputs of a pass that only a restart can change. */
-export function digestRules({ config, registry }: Core): string {
+export function digestRules({ config, registry, services }: Core): string {
   const rules: Record<
     Exclude<keyof ConfiguredRules, 'replacesStored' | 'upSince'>,
     unknown
@@ -26,12 +26,15 @@ export function digestRules({ config, registry }: Core): string {
     ]),
     chat: config.chat.map(it => [it.name, it.environments]),
   };
+  const selectors = services.config
+    .getOptionalConfigArray('promotions.grants')
+    ?.map(grant => grant.getOptional('entities'));
   const modules = [
     ...registry.steps.keys(),
     ...registry.conditionSources.keys(),
   ];
   return hash(
     'sha256',
-    JSON.stringify([currentBuild(), rules, modules.sort()]),
+    JSON.stringify([currentBuild(), rules, selectors, modules.sort()]),
   );
 }

@@ -36,6 +36,15 @@ export const serviceOperations = {
       503: 'The event could not be stored. Retry after the number of seconds in `Retry-After`.',
     },
   }),
+  listPermissions: operation({
+    id: 'listPermissions',
+    method: 'get',
+    path: '/permissions',
+    tag: 'service',
+    summary: 'List your permissions that apply to no pipeline or stage',
+    result: z.object({ permissions: z.array(z.string()) }),
+    success: { 200: 'The names of the permissions.' },
+  }),
   getOpenApi: operation({
     id: 'getOpenApi',
     method: 'get',

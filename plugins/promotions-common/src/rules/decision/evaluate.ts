@@ -3,6 +3,7 @@ import { assessAvailability } from '../availability/assess';
 import { availabilityRequirements } from '../availability/requirements';
 import { toArtifactWait } from '../availability/missingArtifacts';
 import { findAwaitedArtifacts } from './awaitedArtifacts';
+import { listAccessProblems } from '../gates/access';
 import { EVALUATION_CLASSES, GateContext } from '../gates/GateRule';
 import {
   FreightWithStatus,
@@ -14,7 +15,7 @@ import {
 import { isStale } from '../releasePlan/binding';
 import { GateEvaluator, Purpose } from './GateEvaluator';
 import { withStaleOverrides } from './overrides';
-import { directionOf, gateFor } from './returning';
+import { directionOf, gateFor, returnsTo } from './returning';
 import { SharedGates } from './SharedGates';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { ruledGates } from './stageGates';
@@ -51,9 +52,13 @@ export function stageEvaluators(
 ): StageEvaluators {
   const direction = directionOf(index, stage, freight);
   const hotfix = hotfixStatus(index, stage, freight);
+  const isRollback =
+    listAccessProblems(index.snapshot, stage.name).length > 0 &&
+    returnsTo(index.snapshot, stage.name, freight);
+  const course = isRollback ? `${direction} rollback` : direction;
   const key = freight.via
-    ? `${direction} ${hotfix.isHotfix} ${hotfix.reason}`
-    : direction;
+    ? `${course} ${hotfix.isHotfix} ${hotfix.reason}`
+    : course;
   let byStage = caches.get(index);
   if (!byStage) {
     byStage = new Map();
@@ -67,7 +72,10 @@ export function stageEvaluators(
   let evaluators = variants.get(key);
   if (!evaluators) {
     const gates = ruledGates(index.snapshot, stage).map(
-      gate => new GateEvaluator(gateFor(direction, scopedGate(hotfix, gate))),
+      gate =>
+        new GateEvaluator(
+          gateFor(direction, scopedGate(hotfix, gate), isRollback),
+        ),
     );
     evaluators = {
       index,

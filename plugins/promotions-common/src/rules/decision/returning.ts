@@ -37,6 +37,12 @@ const WAIVED_FOR_BASELINE: GateResult = Object.freeze({
   message: 'Not required: this stage has already had the version.',
 });
 
+const WAIVED_ACCESS: GateResult = Object.freeze({
+  status: 'Met',
+  message: 'Not required: this stage has already had the version.',
+  details: { access: true },
+});
+
 /**
  * How freight would enter a stage. `moved` is a return to freight that the stage
  * verified outside its present environment: the document's editor can move a
@@ -92,11 +98,23 @@ export function directionOf(
     : 'moved';
 }
 
-/** Returns the gate as it applies in that direction. */
-export function gateFor(direction: Direction, gate: RuledGate): RuledGate {
-  // Without the grant, the push of a rollback would be refused too.
-  if (gate.accessProblem?.cause === 'grant') {
-    return gate;
+/**
+ * Returns the gate as it applies in that direction.
+ *
+ * @param isRollback - see {@link returnsTo}. Only access problems depend on it.
+ */
+export function gateFor(
+  direction: Direction,
+  gate: RuledGate,
+  isRollback = false,
+): RuledGate {
+  if (gate.accessProblem) {
+    const { cause, stopsRollback } = gate.accessProblem;
+    // Promoting the current version again undoes a failed promotion. But at a
+    // new destination, it would be the first release.
+    const goesBack =
+      isRollback || (direction !== 'forward' && cause !== 'destination');
+    return goesBack && !stopsRollback ? waived(gate, WAIVED_ACCESS) : gate;
   }
   const isWaived =
     gate.policy === undefined

@@ -17,6 +17,8 @@ export interface DeclaredWrite {
   /** Index of the step. */
   step: number;
   target?: string;
+  /** Absent if it is known only during a promotion. */
+  repository?: string;
   /** Absent if the repository or branch is known only during a promotion. */
   destination?: {
     repository: string;
@@ -78,6 +80,7 @@ export function declaredWrites(options: {
       const clone = before
         .filter(({ uses }) => uses === GIT_STEP.clone)
         .find(({ config }) => pathOf(config.path) === directory);
+      const url = clone?.config.url;
       const request = proposingStep(push, steps);
       const prefix = directory ? `${directory}/` : '';
       const byStep = before.map(step =>
@@ -89,6 +92,8 @@ export function declaredWrites(options: {
       return {
         step: push.index,
         target: push.target,
+        ...(typeof url === 'string' &&
+          !hasTemplate(url) && { repository: url }),
         destination: clone && destinationOf(clone, push, request),
         isProposal: isProposal(push, steps),
         fields: byStep.flat(),

@@ -1,4 +1,5 @@
 import {
+  administrationPermissions,
   ArchivedRecord,
   EngineHealth,
   LogLine,
@@ -82,6 +83,14 @@ export class FakeRuns extends FakeClearances {
 
   async listArchive(): Promise<Page<ArchivedRecord>> {
     return { items: [] };
+  }
+
+  /** Whether the user has the permissions that apply to no pipeline or stage. */
+  isAdministrator = true;
+
+  async listPermissions() {
+    const granted = this.isAdministrator ? administrationPermissions : [];
+    return { permissions: granted.map(({ name }) => name) };
   }
 
   async getHealth(): Promise<EngineHealth> {

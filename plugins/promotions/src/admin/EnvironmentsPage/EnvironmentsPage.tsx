@@ -1,6 +1,6 @@
 import { useApi } from '@backstage/core-plugin-api';
-import { usePermission } from '@backstage/plugin-permission-react';
 import { environmentManagePermission } from '@promotions/backstage-plugin-promotions-common';
+import { useIsAllowed } from '../../data/useIsAllowed';
 import { promotionsApiRef } from '../../api';
 import { usePages } from '../../data/usePages';
 import { useRuleEditor } from '../RuleForm/useRuleEditor';
@@ -14,9 +14,8 @@ import { EnvironmentDialog } from './EnvironmentDialog';
 export function EnvironmentsPage() {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
-  const { allowed } = usePermission({
-    permission: environmentManagePermission,
-  });
+  const isAllowed = useIsAllowed();
+  const allowed = isAllowed(environmentManagePermission);
   const pages = usePages(
     async query => (await api.listEnvironments?.(query)) ?? { items: [] },
   );

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { Alert, Button, Flex } from '@backstage/ui';
 import { useApi } from '@backstage/core-plugin-api';
-import { usePermission } from '@backstage/plugin-permission-react';
 import {
   Freeze,
   freezeManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { useIsAllowed } from '../../data/useIsAllowed';
 import { promotionsApiRef } from '../../api';
 import { usePages } from '../../data/usePages';
 import { useRuleEditor } from '../RuleForm/useRuleEditor';
@@ -20,7 +20,8 @@ import { NewFreezeDialog } from './NewFreezeDialog';
 export function FreezesPage() {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
-  const { allowed } = usePermission({ permission: freezeManagePermission });
+  const isAllowed = useIsAllowed();
+  const allowed = isAllowed(freezeManagePermission);
   const [creating, setCreating] = useState(false);
   const [created, setCreated] = useState<Freeze>();
   const pages = usePages(query => api.listFreezes(query));

@@ -1,6 +1,6 @@
 import { useApi } from '@backstage/core-plugin-api';
-import { usePermission } from '@backstage/plugin-permission-react';
 import { policyManagePermission } from '@promotions/backstage-plugin-promotions-common';
+import { useIsAllowed } from '../../data/useIsAllowed';
 import { promotionsApiRef } from '../../api';
 import { usePages } from '../../data/usePages';
 import { useRuleEditor } from '../RuleForm/useRuleEditor';
@@ -14,7 +14,8 @@ import { PolicyTable } from './PolicyTable';
 export function PoliciesPage() {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
-  const { allowed } = usePermission({ permission: policyManagePermission });
+  const isAllowed = useIsAllowed();
+  const allowed = isAllowed(policyManagePermission);
   const pages = usePages(query => api.listPolicies(query));
   const editor = useRuleEditor(pages);
   const { loadMore } = pages;

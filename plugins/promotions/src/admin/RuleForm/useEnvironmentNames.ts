@@ -1,9 +1,9 @@
 import { useApi } from '@backstage/core-plugin-api';
-import { usePermission } from '@backstage/plugin-permission-react';
 import {
   environmentManagePermission,
   FleetChoices,
 } from '@promotions/backstage-plugin-promotions-common';
+import { useIsAllowed } from '../../data/useIsAllowed';
 import { promotionsApiRef } from '../../api';
 import { usePolling } from '../../data/usePolling';
 
@@ -16,9 +16,8 @@ export function useEnvironmentNames(
   choices: FleetChoices | undefined,
 ): string[] | undefined {
   const api = useApi(promotionsApiRef);
-  const { allowed } = usePermission({
-    permission: environmentManagePermission,
-  });
+  const isAllowed = useIsAllowed();
+  const allowed = isAllowed(environmentManagePermission);
   const declared = usePolling({
     key: '',
     enabled: kind === 'policy' && allowed,

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { usePermission } from '@backstage/plugin-permission-react';
 import { Button, Select } from '@backstage/ui';
 import { freezeManagePermission } from '@promotions/backstage-plugin-promotions-common';
+import { useIsAllowed } from '../../data/useIsAllowed';
 import { useEnvironmentTitle } from '../../data/environmentTitles';
 import { useTexts } from '../../texts/useTexts';
 import { BulkTask } from './bulk';
@@ -21,7 +21,8 @@ export function BulkBar(props: {
   const { selection, environments, onDone } = props;
   const t = useTexts();
   const titleOf = useEnvironmentTitle();
-  const mayFreeze = usePermission({ permission: freezeManagePermission });
+  const isAllowed = useIsAllowed();
+  const mayFreeze = isAllowed(freezeManagePermission);
   const [chosen, setChosen] = useState<string>();
   const [task, setTask] = useState<BulkTask>();
   const [freezing, setFreezing] = useState(false);
@@ -56,7 +57,7 @@ export function BulkBar(props: {
           {t(`bulk.action.${action}`)}
         </Button>
       ))}
-      {mayFreeze.allowed && (
+      {mayFreeze && (
         <Button
           size="small"
           variant="secondary"

@@ -5,7 +5,6 @@ import {
   SubRouteRef,
   useRouteRef,
 } from '@backstage/frontend-plugin-api';
-import { usePermission } from '@backstage/plugin-permission-react';
 import { Link } from '@backstage/ui';
 import {
   changeLogReadPermission,
@@ -14,6 +13,7 @@ import {
   policyManagePermission,
   templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { useIsAllowed } from '../../data/useIsAllowed';
 import { promotionsFleetApiRef } from '../../api';
 import { Inbox } from '../../promotion/ApprovalsPage/useInbox';
 import { useTexts } from '../../texts/useTexts';
@@ -44,15 +44,12 @@ export function FleetNav({ inbox }: { inbox: Inbox | undefined }) {
           number: `${count}${inbox?.more ? '+' : ''}`,
         })
       : t('nav.approvals');
-  const mayAudit = usePermission({ permission: changeLogReadPermission });
-  const mayFreeze = usePermission({ permission: freezeManagePermission });
-  const maySetPolicies = usePermission({ permission: policyManagePermission });
-  const maySetEnvironments = usePermission({
-    permission: environmentManagePermission,
-  });
-  const maySetTemplates = usePermission({
-    permission: templateManagePermission,
-  });
+  const isAllowed = useIsAllowed();
+  const mayAudit = isAllowed(changeLogReadPermission);
+  const mayFreeze = isAllowed(freezeManagePermission);
+  const maySetPolicies = isAllowed(policyManagePermission);
+  const maySetEnvironments = isAllowed(environmentManagePermission);
+  const maySetTemplates = isAllowed(templateManagePermission);
   return (
     <nav aria-label={t('nav.label')} className={styles.nav}>
       <ul>
@@ -61,24 +58,22 @@ export function FleetNav({ inbox }: { inbox: Inbox | undefined }) {
         <NavLink to={calendarRouteRef} label={t('calendar.title')} filtered />
         <NavLink to={approvalsRouteRef} label={approvals} />
         <NavLink to={metricsRouteRef} label={t('delivery.nav')} filtered />
-        {mayAudit.allowed && (
+        {mayAudit && (
           <NavLink to={changeLogRouteRef} label={t('changeLog.title')} />
         )}
       </ul>
       <ul>
-        {mayFreeze.allowed && (
-          <NavLink to={freezesRouteRef} label={t('nav.freezes')} />
-        )}
-        {maySetPolicies.allowed && (
+        {mayFreeze && <NavLink to={freezesRouteRef} label={t('nav.freezes')} />}
+        {maySetPolicies && (
           <NavLink to={policiesRouteRef} label={t('nav.policies')} />
         )}
-        {maySetEnvironments.allowed && (
+        {maySetEnvironments && (
           <NavLink to={environmentsRouteRef} label={t('nav.environments')} />
         )}
-        {maySetTemplates.allowed && maySetPolicies.allowed && (
+        {maySetTemplates && maySetPolicies && (
           <NavLink to={templatesRouteRef} label={t('templates.title')} />
         )}
-        {maySetTemplates.allowed && api.getGenerationReport && (
+        {maySetTemplates && api.getGenerationReport && (
           <NavLink to={generationRouteRef} label={t('generationReport.nav')} />
         )}
       </ul>

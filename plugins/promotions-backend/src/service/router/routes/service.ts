@@ -1,4 +1,5 @@
 import {
+  administrationPermissions,
   EngineHealth,
   openApiDocument,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -12,6 +13,13 @@ export function serviceHandlers({ baseUrl }: HandlerSources): Handlers {
   // Generated on the first request, because that is slow and rarely needed.
   let openApi: Record<string, unknown> | undefined;
   return {
+    async listPermissions({ caller }) {
+      const allowed = await Promise.all(
+        administrationPermissions.map(it => caller.may(it)),
+      );
+      const granted = administrationPermissions.filter((_, at) => allowed[at]);
+      return { permissions: granted.map(({ name }) => name) };
+    },
     getOpenApi: async () => (openApi ??= openApiDocument({ url: baseUrl })),
   };
 }

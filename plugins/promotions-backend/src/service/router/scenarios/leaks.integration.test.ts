@@ -308,6 +308,7 @@ function requestsFor({
     ],
     deleteEnvironment: [{ params: { environmentId: 'config:ours' } }],
     receiveDeploymentEvent: [],
+    listPermissions: [{}],
     getOpenApi: [{}],
     getPipelineSchema: [{}],
     getHealth: [{}],
