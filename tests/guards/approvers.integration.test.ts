@@ -153,7 +153,7 @@ describe("an approver whom the portal's policy denies", () => {
           it => it.kind === 'gate.approverDenied' && it.promotionId === id,
         ),
       ).toHaveLength(1);
-      await owner.abortPromotion(id, {});
+      await owner.abortPromotion(id);
     },
   );
 });

@@ -16,6 +16,11 @@ const releasePolicy = ({ policies }: Yaml) =>
 const misspelled = (promotions: Yaml) =>
   (releasePolicy(promotions).environments = ['prod']);
 
+const rename = (from: string, to: string) => (promotions: Yaml) => {
+  promotions[to] = promotions[from] ?? [];
+  delete promotions[from];
+};
+
 /** Returns why the owner's promotion is refused, and checks that git is unchanged. */
 async function refuse(
   company: Company,
@@ -129,10 +134,6 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
       }
       await company.publish('orders', '1.3.0');
     });
-    const rename = (from: string, to: string) => (promotions: Yaml) => {
-      promotions[to] = promotions[from] ?? [];
-      delete promotions[from];
-    };
     const freeze = {
       name: 'winter',
       reason: 'Holidays',
@@ -143,7 +144,7 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
       [
         'a policy',
         misspelled,
-        'The policy `release` in `promotions.policies` cannot apply. Unknown environment `prod`',
+        'The policy `release` in `promotions.policies` cannot apply. Unknown environment `prod`. Use one of: `pre-production`, `production`.',
         {},
       ],
       [
@@ -394,5 +395,42 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
       expect((await company.ended(id)).phase).toBe('Succeeded');
       expect(await production()).toContain('1.3.0');
     });
+
+    it.each([
+      ['an environment', misspelled, '1.4'],
+      ['`policies`', rename('policies', 'polices'), '1.5'],
+      ['`environments`', rename('environments', 'enviroments'), '1.6'],
+    ])(
+      'needs its approval for a rollback after a typo in %s',
+      async (_, edit, minor) => {
+        const [unapproved, current] = [`${minor}.0`, `${minor}.1`];
+        await company.restart();
+        await company.declare(
+          'orders',
+          spec => (spec.stages = [{ name: 'prod' }]),
+        );
+        await company.publish('orders', unapproved);
+        const target = { stage: 'prod', freight: unapproved };
+        const { promotion } =
+          await company.backend.serviceClient.createPromotion('orders', {
+            ...target,
+            override: [GATE],
+            reason: 'Urgent',
+          });
+        await company.ended(promotion!.id);
+        await company.ended(await approve(current));
+        await company.restart(edit);
+
+        expect(
+          await refuse(company, 'prod', unapproved, { rollback: true }),
+        ).toContain('Waiting for 1 approval');
+
+        await company.backend
+          .as('rita')
+          .approve('orders', { ...target, gate: GATE, decision: 'approve' });
+        await company.promote('orders', 'prod', unapproved);
+        expect(await production()).toContain(unapproved);
+      },
+    );
   });
 });

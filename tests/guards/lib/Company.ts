@@ -45,8 +45,8 @@ import {
 export const PERMISSIONS = ['off', 'on'] as const;
 
 export interface CompanyOptions {
-  /** The value of `permission.enabled`. With `off`, there is no permission plugin. */
-  permissions: (typeof PERMISSIONS)[number];
+  /** The value of `permission.enabled`. With `off`, there is no permission plugin. Defaults to `on`. */
+  permissions?: (typeof PERMISSIONS)[number];
   /** Replaces keys of `permission.promotions`. */
   roles?: Yaml;
   setUp: keyof typeof SET_UPS;
@@ -197,7 +197,7 @@ export class Company {
   }
 
   #startBackend(promotions: Yaml, options: CompanyOptions) {
-    const { automatic, components, permissions, roles } = options;
+    const { automatic, components, permissions = 'on', roles } = options;
     const { cloneUrl, grant: forge } = this.github;
     for (const entry of promotions.grants.flatMap(
       (grant: Yaml) => grant.repositories,

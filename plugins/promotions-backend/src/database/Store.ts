@@ -87,7 +87,7 @@ import {
 import { listStoredEntities } from './pipelines/storedEntity';
 import * as versionFields from './promotions/versionFields';
 import * as writers from './promotions/writers';
-import { readDecisions } from './promotions/decisions';
+import { listAppliedPolicies, readDecisions } from './promotions/decisions';
 import { listInvitations } from './gates/invitations';
 import { listWaits } from './gates/waits';
 import { readWorkFacts } from './promotions/workFacts';
@@ -234,6 +234,7 @@ export class Store {
   // Desired state
   savePushRecord = this.single(versionFields.savePushRecord);
   readDecisions = this.single(readDecisions);
+  listAppliedPolicies = this.single(listAppliedPolicies);
   readWritingSteps = this.single(versionFields.readWritingSteps);
   readDesiredStates = this.single(versionFields.readDesiredStates);
   listDesiredStates = this.single(versionFields.listDesiredStates);

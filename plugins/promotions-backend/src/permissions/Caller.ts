@@ -203,7 +203,7 @@ export class Caller {
   /** @throws NotAllowedError */
   async assert(permission: BasicPermission): Promise<void> {
     if (!(await this.may(permission))) {
-      throw this.#denial(permission, '.');
+      throw this.denial(permission, '.');
     }
   }
 
@@ -231,7 +231,7 @@ export class Caller {
     pipeline: PipelineIdentity & { name: string },
   ): Promise<void> {
     if (!(await this.#mayInPipeline(permission, pipeline))) {
-      throw this.#denial(permission, ` in pipeline ${pipeline.name}.`);
+      throw this.denial(permission, ` in pipeline ${pipeline.name}.`);
     }
   }
 
@@ -248,7 +248,7 @@ export class Caller {
       const environments = await this.#environments();
       const environment = environments.find(stage.environment);
       const former = stage.formerNames?.join(', ');
-      throw this.#denial(
+      throw this.denial(
         permission,
         ` in stage ${stage.name}${
           former ? `, also as ${former}` : ''
@@ -313,7 +313,7 @@ export class Caller {
   }
 
   /** @param place - follows the name of the permission, and ends the sentence */
-  #denial(permission: Permission, place: string): NotAllowedError {
+  denial(permission: Permission, place: string): NotAllowedError {
     const message = `Permission denied: requires ${permission.name}${place}`;
     const advice = this.#sources.explainDenial(permission);
     return new NotAllowedError(advice ? `${message} ${advice}` : message);

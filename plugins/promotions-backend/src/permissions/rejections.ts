@@ -33,8 +33,9 @@ export async function assertMayReject(
     ),
   );
   if (!allowed.every(Boolean)) {
-    throw new NotAllowedError(
-      `Permission denied: a pipeline-wide rejection requires ${freightRejectPermission.name} in every stage.`,
+    throw caller.denial(
+      freightRejectPermission,
+      ' in every stage, for a pipeline-wide rejection.',
     );
   }
 }

@@ -23,15 +23,18 @@ const EXPLICIT_ONLY: Permission[] = [
   templateManagePermission,
 ];
 
-/** Returns why the token lacks a permission that it has only if it lists it. */
+/** Returns how to give the token a permission that it lacks because it does not list it. */
 export function findTokenRefusal(
   { subject, accessRestrictions }: BackstageServicePrincipal,
   { name }: Permission,
 ): string | undefined {
-  if (
-    !EXPLICIT_ONLY.some(it => it.name === name) ||
-    accessRestrictions?.permissionNames?.includes(name)
-  ) {
+  const listed = accessRestrictions?.permissionNames;
+  if (listed) {
+    return listed.includes(name)
+      ? undefined
+      : `Add it to \`permission\` in the \`accessRestrictions\` of this token, in \`backend.auth.externalAccess\`.`;
+  }
+  if (!EXPLICIT_ONLY.some(it => it.name === name)) {
     return undefined;
   }
   // Backstage issues the tokens of backend plugins, which have no restrictions.

@@ -4,8 +4,6 @@ import { errorsOf } from './__testUtils__/errorsOf';
 import { StepKind } from './registry';
 import { parsePipelineDocument } from './parse';
 import { promotionSteps } from '../pass/promotions';
-import { runToEnd } from '../lib/budget';
-import { findWarnings } from './validation/findWarnings';
 import { effectiveConfig } from './effectiveConfig';
 
 const URL = 'https://g.example.com/app';

@@ -2,6 +2,7 @@ import {
   ApprovalGate,
   Environment,
   Gate,
+  Policy,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   CompleteSnapshot,
@@ -105,6 +106,11 @@ export interface RulesAccess {
       rules: Restrictions,
       environments: Environments,
     ): Promise<NonNullable<PipelineSnapshot['accessProblems']>>;
+    listRetainedPolicies(
+      subject: AccessSubject,
+      rules: Restrictions,
+      environments: Environments,
+    ): Promise<Map<string, Policy[]>>;
   };
   /** Condition sources available to the `check` gates of policies. */
   registry: ParseGatesOptions['registry'];
@@ -114,7 +120,8 @@ export interface RulesAccess {
 export function administrationGates({
   configured,
 }: Pick<RulesAccess, 'configured'>): Gate[] {
-  return configured.policies.flatMap(policy => policy.gates);
+  const { policies, misplacedPolicies = [] } = configured;
+  return [...policies, ...misplacedPolicies].flatMap(policy => policy.gates);
 }
 
 /** Returns the configured and the stored rules, with the current names of environments. */
@@ -134,6 +141,7 @@ export function combineRules(
       environments.currentName(name),
     ),
     misspelledKeys: configured.misspelledKeys,
+    misplacedPolicies: configured.misplacedPolicies,
   };
 }
 
@@ -192,8 +200,18 @@ export async function withRules(
     freezes: all.freezes.filter(freeze => !isFreezeOver(freeze, now)),
     entity: stored.entity,
   });
+  const subject = { ...snapshot, memberships };
+  const retained = await accessChecker?.listRetainedPolicies(
+    subject,
+    all,
+    environments,
+  );
   const rules = stored.pipeline.stages.map(
-    stage => [stage.name, rulesOf(stage)] as const,
+    stage =>
+      [
+        stage.name,
+        withGatesOf(retained?.get(stage.name) ?? [], rulesOf(stage)),
+      ] as const,
   );
   const byStage = <K extends keyof StageRules>(key: K) =>
     Object.fromEntries(
@@ -227,11 +245,7 @@ export async function withRules(
     dependencies: await withAbsentDependencies(people, stored, gates),
     pausedSince: configured.pausedSince,
     setupProblems: {},
-    accessProblems: await accessChecker?.check(
-      { ...snapshot, memberships },
-      all,
-      environments,
-    ),
+    accessProblems: await accessChecker?.check(subject, all, environments),
     releaseDefaults: configured.releases,
     upSince: configured.upSince,
     overrideContacts: configured.contacts?.override ?? [],
@@ -244,6 +258,13 @@ export async function withRules(
         ? { owners: [], members: {}, unknownUsers: [] }
         : await people.directoryFor(stored.entity, approvals),
   };
+}
+
+function withGatesOf(policies: Policy[], rules: StageRules): StageRules {
+  const added = policies
+    .filter(({ name }) => !rules.mandatoryGates.some(it => it.policy === name))
+    .flatMap(({ name, gates }) => gates.map(gate => ({ policy: name, gate })));
+  return { ...rules, mandatoryGates: [...rules.mandatoryGates, ...added] };
 }
 
 /** Lists the files that external stages read, and that the environment owns. */

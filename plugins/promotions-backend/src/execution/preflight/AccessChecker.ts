@@ -1,4 +1,4 @@
-import { Stage } from '@promotions/backstage-plugin-promotions-common';
+import { Policy, Stage } from '@promotions/backstage-plugin-promotions-common';
 import {
   AccessProblem,
   isAccessProblem,
@@ -18,6 +18,7 @@ import { Outbounds } from '../../outbound';
 import { Environments } from '../../outbound/environments/Environments';
 import {
   findInvalidRules,
+  listDetachedPolicies,
   Restrictions,
 } from '../../outbound/environments/invalidRules';
 import {
@@ -30,7 +31,10 @@ import { listWrittenPlaces, WrittenPlace } from './writtenPlaces';
 
 interface Options extends Pick<Registry, 'steps'> {
   outbounds: Pick<Outbounds, 'reachFor'>;
-  store: Pick<Store, 'readWritingSteps' | 'readDecisions'>;
+  store: Pick<
+    Store,
+    'readWritingSteps' | 'readDecisions' | 'listAppliedPolicies'
+  >;
   now(): Date;
 }
 
@@ -91,6 +95,31 @@ export class AccessChecker {
       }
     }
     return Object.fromEntries(found);
+  }
+
+  /**
+   * Returns, by stage name, the policies that applied there until a mistake
+   * detached them. That does not block a rollback, which would otherwise lose
+   * its approval.
+   */
+  async listRetainedPolicies(
+    { pipelineId, pipeline }: AccessSubject,
+    rules: Restrictions,
+    environments: Environments,
+  ): Promise<Map<string, Policy[]>> {
+    const detached = listDetachedPolicies(rules, environments);
+    const retained = new Map<string, Policy[]>();
+    for (const { name } of detached.length > 0 ? pipeline.stages : []) {
+      const applied = await this.options.store.listAppliedPolicies(
+        pipelineId,
+        name,
+      );
+      retained.set(
+        name,
+        detached.filter(policy => applied.includes(policy.name)),
+      );
+    }
+    return retained;
   }
 
   /** Lists the writes of each stage, in the order of the stages. */

@@ -16,6 +16,8 @@ export interface Restrictions {
   reservedEnvironments?: readonly string[];
   /** Errors about configuration keys that were probably meant to hold rules. */
   misspelledKeys?: readonly string[];
+  /** The policies under such keys. */
+  misplacedPolicies?: readonly Policy[];
 }
 
 /** A rule that was meant to restrict promotions, but cannot apply as it is written. */
@@ -68,6 +70,19 @@ export function findInvalidRules(
       reservedEnvironments,
     ),
   ];
+}
+
+/** Lists the policies whose requirements a mistake keeps from some of their stages. */
+export function listDetachedPolicies(
+  { policies, misplacedPolicies = [] }: Restrictions,
+  environments: Environments,
+): Policy[] {
+  return [
+    ...policies.filter(policy =>
+      policy.environments?.some(name => !environments.find(name)),
+    ),
+    ...misplacedPolicies,
+  ].filter(({ gates }) => gates.length > 0);
 }
 
 /**

@@ -62,6 +62,6 @@ export function describeMissingRole(
   const [role] = listRoles(permission);
   return (
     role &&
-    `To allow it${isCertain ? '' : ' under the recommended policy'}, an administrator adds \`${userRef}\`, or one of your groups, to \`${POLICY_KEY}.${role}\`.`
+    `To allow it${isCertain ? '' : ' under the recommended policy'}, an administrator adds \`${userRef}\`, or one of your groups, to \`${POLICY_KEY}.${role}\`. That role applies to all components and stages.`
   );
 }

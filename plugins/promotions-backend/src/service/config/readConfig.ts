@@ -24,6 +24,7 @@ import {
   configuredEnvironments,
   configuredFreezes,
   configuredPolicies,
+  misplacedPolicies,
   rejectLegacyKey,
 } from './rules';
 import {
@@ -40,7 +41,7 @@ import {
   topics,
   withUniqueSecrets,
 } from './senders';
-import { findMisspelledKeys } from './suspiciousKeys';
+import { findMisspelledKeys, readMisplacedPolicies } from './suspiciousKeys';
 import { readPolicySettings } from '../../permissions/policy/settings';
 import { grantedCluster } from '../../outbound/clusters';
 import { GRANTED_TOPIC_PATTERN, isReservedTopic } from '../../outbound/topics';
@@ -69,6 +70,7 @@ export interface PromotionsConfig
   freezes: Freeze[];
   /** See `findMisspelledKeys`. */
   misspelledKeys: string[];
+  misplacedPolicies: Policy[];
   reservedEnvironments: string[];
   mcp: { allowServiceWrites?: boolean };
   workingDirectory: string;
@@ -211,6 +213,10 @@ export function readConfig(
     ),
     freezes: unique('freezes', configuredFreezes(read('freezes', rules, []))),
     misspelledKeys: findMisspelledKeys(rootConfig),
+    misplacedPolicies: misplacedPolicies(
+      readMisplacedPolicies(rootConfig),
+      registry,
+    ),
     reservedEnvironments: readPolicySettings(rootConfig).reservedEnvironments,
     mcp: {
       allowServiceWrites: config?.getOptionalBoolean('mcp.allowServiceWrites'),

@@ -34,6 +34,19 @@ export function configuredPolicies(
   }));
 }
 
+/** Omits invalid entries, because their key is already an error. */
+export function misplacedPolicies(
+  values: unknown[],
+  registry: ParseGatesOptions['registry'],
+): Policy[] {
+  return values.flatMap((value, position) => {
+    const parsed = parsePolicy(value, { registry });
+    return parsed.problems
+      ? []
+      : { ...parsed.value, ...configured(value), position };
+  });
+}
+
 export function configuredFreezes(values: unknown[]): Freeze[] {
   return values.map((value, index) => ({
     ...orThrow<FreezeFields>(

@@ -93,6 +93,13 @@ export function findMisspelledKeys(rootConfig: Config): string[] {
   });
 }
 
+/** Returns the entries under the misspellings of `policies`. */
+export function readMisplacedPolicies(rootConfig: Config): unknown[] {
+  return listUnknownKeys(rootConfig)
+    .filter(it => findRuleKey(it) === 'policies')
+    .flatMap(({ parent, key }) => rootConfig.get<unknown>(`${parent}.${key}`));
+}
+
 function listUnknownKeys(rootConfig: Config): UnknownKey[] {
   const sections = Object.entries(SECTIONS).map(
     ([name, known]) => [`promotions.${name}`, known] as const,

@@ -13,6 +13,7 @@ export function digestRules({ config, registry, services }: Core): string {
     freezes: config.freezes,
     environments: config.environments,
     misspelledKeys: config.misspelledKeys,
+    misplacedPolicies: config.misplacedPolicies,
     reservedEnvironments: config.reservedEnvironments,
     overrides: config.overrides,
     releases: config.releases,
