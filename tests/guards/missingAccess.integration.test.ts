@@ -172,6 +172,12 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
         {},
       ],
       [
+        'the key `reservedEnvironments`',
+        it => (it.reservedEnvironments = ['production']),
+        'Change it to `permission.promotions.reservedEnvironments`',
+        {},
+      ],
+      [
         'a reserved environment',
         () => {},
         'reservedEnvironments` cannot apply',
@@ -283,6 +289,24 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
 
       expect(await refuse(company, 'ap', '1.1.0')).toContain(
         'Waiting for 1 approval',
+      );
+    });
+
+    it("is refused production's file, even if no environment owns it", async () => {
+      await company.restart(({ environments }) => {
+        environments[1].owns.repositories = [
+          { url: 'https://git.example.com/mistyped' },
+        ];
+      });
+      await company.declare('orders', spec => {
+        spec.stages = [
+          { name: 'test', promotion: { kustomize: { path: 'orders/prod' } } },
+          { name: 'prod', environment: 'production' },
+        ];
+      });
+
+      expect(await refuse(company, 'test', '1.1.0')).toContain(
+        'the rules of production would not apply',
       );
     });
 

@@ -80,7 +80,7 @@ cases:
         - Errored
         - Skipped
       ran: []
-  - name: a step with a true condition runs after a failure, and one without is skipped
+  - name: a true condition without a status function does not run a step after a failure
     input:
       steps:
         - id: a
@@ -92,10 +92,9 @@ cases:
       phase: Failed
       steps:
         - Failed
-        - Succeeded
+        - Skipped
       ran:
         - a
-        - b
   - name: a skipped step does not clear the failure
     input:
       steps:

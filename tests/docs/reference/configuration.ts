@@ -37,7 +37,7 @@ function sectionsOf(packageName: string, root: Schema) {
     );
   return fields.filter(isSection).map(section => {
     const { key } = section;
-    const name = key.slice(key.lastIndexOf('.') + 1);
+    const name = key.replace(/^promotions\./, '');
     const nested = fieldsOf({ properties: { [name]: section.schema } }, root);
     const text = paragraphs(
       `## ${key}`,

@@ -69,7 +69,13 @@ export function createPermissionSources(
       ...(isEnabled ? portal : applyRoles(settings, userInfo, credentials)),
       explainDenial: permission =>
         hasRoles
-          ? describeMissingRole(permission, ref, { isCertain: !isEnabled })
+          ? describeMissingRole(permission, ref, {
+              isCertain: !isEnabled,
+              ownersHaveIt:
+                decideForUser(permission, [ref], settings).result ===
+                AuthorizeResult.CONDITIONAL,
+              reserved: settings.reservedEnvironments,
+            })
           : undefined,
     };
   };

@@ -4,6 +4,7 @@ import {
   environmentManagePermission,
   freezeManagePermission,
   freightApprovePermission,
+  gateApprovePermission,
   gateOverridePermission,
   policyManagePermission,
   templateManagePermission,
@@ -29,7 +30,8 @@ export function findTokenRefusal(
   { name }: Permission,
 ): string | undefined {
   const listed = accessRestrictions?.permissionNames;
-  if (listed) {
+  // No token can approve, so adding that permission would not help.
+  if (listed && name !== gateApprovePermission.name) {
     return listed.includes(name)
       ? undefined
       : `Add it to \`permission\` in the \`accessRestrictions\` of this token, in \`backend.auth.externalAccess\`.`;

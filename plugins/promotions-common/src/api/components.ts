@@ -23,7 +23,7 @@ import {
 } from './operations/pipelines';
 import { promotionPageSchema } from './operations/promotions';
 import { runPageSchema } from './operations/runs';
-import { jsonDocumentSchema } from './operations/service';
+import { jsonDocumentSchema, permissionListSchema } from './operations/service';
 import { conditionTransitionPageSchema } from './operations/stages';
 import * as model from '../model';
 import * as schemas from './schemas';
@@ -95,6 +95,7 @@ const namedSchemas: Record<string, z.ZodType> = {
   DocumentValidation: schemas.documentValidationSchema,
   DocumentWarnings: schemas.documentWarningsSchema,
   ValidateDocumentRequest: schemas.validateDocumentSchema,
+  PermissionList: permissionListSchema,
   PipelineIdentity: schemas.pipelineIdentitySchema,
   PipelinePage: pipelinePageSchema,
   PipelineSummary: schemas.pipelineSummarySchema,

@@ -111,7 +111,8 @@ export const ACTIONS = {
     "Fix the origin's address or credentials. It is polled again automatically.",
   includeTags: '{{fix}}',
   publish: 'Publish artifacts that meet the criteria, or create a version.',
-  fixSetup: 'Fix the setup. It is checked again within a minute.',
+  fixSetup:
+    'Fix the setup. It is checked again within a minute, but a change to app-config needs a restart.',
   resumeAll:
     'A restored database may lack rejections and freezes, so check for those before you promote manually. An administrator must repeat them, run `promotions catch-up` and remove `promotions.pauseAutomation`.',
   checkRequirement:

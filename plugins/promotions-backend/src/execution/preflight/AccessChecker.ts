@@ -68,14 +68,20 @@ export class AccessChecker {
   ): Promise<Record<string, AccessProblem[]>> {
     const invalid = findInvalidRules(rules, environments, this.options.now());
     const writes = await this.listWrites(subject);
+    const placesOf = new Map(
+      subject.pipeline.stages.map(({ name }, index) => [
+        name,
+        writes[index].places,
+      ]),
+    );
     const found: Array<[string, AccessProblem[]]> = [];
     for (const [index, stage] of subject.pipeline.stages.entries()) {
-      const { places, refusals } = writes[index];
+      const { refusals } = writes[index];
       const rule = invalid.find(
         ({ scope }) =>
           matchingStages(scope, subject.entity, [stage]).length > 0,
       );
-      const unowned = listUnownedDestinations(subject, stage, places, {
+      const unowned = listUnownedDestinations(subject, stage, placesOf, {
         rules,
         environments,
       });

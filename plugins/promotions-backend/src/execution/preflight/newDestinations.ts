@@ -28,11 +28,13 @@ export interface UnownedDestination extends WrittenPlace {
  * Selects the destinations to which the stage would deploy without the rules that
  * protect the same repository. For example, `production` owns `eu/` and requires
  * an approval, and the stage writes `ap/`.
+ *
+ * @param placesOf - the places that each stage of the pipeline writes
  */
 export function listUnownedDestinations(
   { entity, memberships }: AccessSubject,
   stage: Stage,
-  places: WrittenPlace[],
+  placesOf: ReadonlyMap<string, WrittenPlace[]>,
   { rules, environments }: { rules: Restrictions; environments: Environments },
 ): UnownedDestination[] {
   const { environment, reason } = memberships.get(stage.name) ?? {};
@@ -46,7 +48,16 @@ export function listUnownedDestinations(
           { ...stage, environment: name },
         ]).length > 0,
     );
-  return places.flatMap(place => {
+  // An environment may own only the Application or the cluster of its stage.
+  const deploysFrom = (name: string, { fields }: WrittenPlace) =>
+    [...memberships].some(
+      ([other, membership]) =>
+        membership.environment?.name === name &&
+        placesOf
+          .get(other)
+          ?.some(it => it.fields.some(field => fields.includes(field))),
+    );
+  return (placesOf.get(stage.name) ?? []).flatMap(place => {
     const url = place.isDestination ? urlOf(place.repository) : undefined;
     // Any editor can put a stage into `staging`, by setting `environment` or by
     // naming one of its resources. So that counts only if it is strict enough.
@@ -55,7 +66,8 @@ export function listUnownedDestinations(
       environments.findStrictest(
         it =>
           it === environment ||
-          (ownsRepository(it, url, 'part') && isProtected(it.name)),
+          (isProtected(it.name) &&
+            (ownsRepository(it, url, 'part') || deploysFrom(it.name, place))),
       );
     if (!strictest || strictest === environment) {
       return [];

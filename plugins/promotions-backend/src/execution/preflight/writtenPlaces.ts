@@ -11,6 +11,7 @@ import {
   NamedPlaces,
   pathSegments,
   placesNamed,
+  repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { posix } from 'node:path';
 import { AccessSubject } from '../../engine/administration/rules';
@@ -39,6 +40,8 @@ export interface WrittenPlace {
   branch?: string;
   /** Empty if the steps do not name their files. */
   files: WrittenFile[];
+  /** Identifies each version field, with its repository and branch. */
+  fields: string[];
   /** Whether the stage deploys its version there. */
   isDestination: boolean;
   /** Whether only a task writes it, after the promotion. */
@@ -64,16 +67,25 @@ export function listWrittenPlaces(
     pushes: DeclaredPush[],
     isTask: boolean,
   ): WrittenPlace[] => {
-    const pushed = pushes.flatMap(({ repository, destination, files }) =>
-      repository
-        ? {
-            repository,
-            branch: destination?.branch,
-            files: files.map(it => toWrittenFile(repository, it, named)),
-            isDestination: !isTask || files.length > 0,
-            isTask,
-          }
-        : [],
+    const pushed = pushes.flatMap(
+      ({ repository, destination, files, fields }) =>
+        repository
+          ? {
+              repository,
+              branch: destination?.branch,
+              files: files.map(it => toWrittenFile(repository, it, named)),
+              fields: fields.map(({ path, key }) =>
+                JSON.stringify([
+                  repositoryKey(repository),
+                  destination?.branch,
+                  path,
+                  key,
+                ]),
+              ),
+              isDestination: !isTask || files.length > 0,
+              isTask,
+            }
+          : [],
     );
     const others = steps.some(({ uses }) => OTHER_WRITES.includes(uses))
       ? listOtherRepositories(
@@ -88,6 +100,7 @@ export function listWrittenPlaces(
         repository,
         branch: undefined,
         files: [],
+        fields: [],
         isDestination: false,
         isTask,
       })),

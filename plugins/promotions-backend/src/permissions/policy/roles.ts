@@ -1,4 +1,7 @@
-import { Permission } from '@backstage/plugin-permission-common';
+import {
+  isResourcePermission,
+  Permission,
+} from '@backstage/plugin-permission-common';
 import {
   changeLogReadPermission,
   conditionReportPermission,
@@ -13,8 +16,10 @@ import {
   policyManagePermission,
   promotionAbortPermission,
   promotionCreatePermission,
+  RESOURCE_TYPE_PROMOTIONS_STAGE,
   templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
+import { formatList } from '@promotions/backstage-plugin-promotions-common/engine';
 import { POLICY_KEY } from './settings';
 
 /** The permissions that each role of the recommended policy has everywhere. */
@@ -49,19 +54,30 @@ export function listRoles({ name }: Permission): Role[] {
   );
 }
 
-/**
- * Names the configuration key that would give the user the permission.
- *
- * @param options - `isCertain` if no other policy can be the one that decides
- */
+interface Situation {
+  /** Whether no other policy can be the one that decides. */
+  isCertain: boolean;
+  ownersHaveIt: boolean;
+  reserved: string[];
+}
+
+/** Names the configuration key that would give the user the permission. */
 export function describeMissingRole(
   permission: Permission,
   userRef: string,
-  { isCertain }: { isCertain: boolean },
+  { isCertain, ownersHaveIt, reserved }: Situation,
 ): string | undefined {
   const [role] = listRoles(permission);
+  const exceptions =
+    reserved.length > 0 &&
+    isResourcePermission(permission, RESOURCE_TYPE_PROMOTIONS_STAGE)
+      ? `, except in the reserved ${formatList(reserved)}`
+      : '';
+  const owners = ownersHaveIt
+    ? ` A component's owners need no role${exceptions}.`
+    : '';
   return (
     role &&
-    `To allow it${isCertain ? '' : ' under the recommended policy'}, an administrator adds \`${userRef}\`, or one of your groups, to \`${POLICY_KEY}.${role}\`. That role applies to all components and stages.`
+    `To allow it for all components${isCertain ? '' : ' under the recommended policy'}, an administrator adds \`${userRef}\`, or one of your groups, to \`${POLICY_KEY}.${role}\`.${owners}`
   );
 }

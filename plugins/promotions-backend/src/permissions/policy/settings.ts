@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { check, groupOrUser } from '../../engine/administration/schemas';
 
 export const POLICY_KEY = 'permission.promotions';
+export const RESERVED_KEY = `${POLICY_KEY}.reservedEnvironments`;
 
 const members = z.array(groupOrUser).default([]);
 

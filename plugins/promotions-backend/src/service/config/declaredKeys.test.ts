@@ -100,11 +100,26 @@ describe('declared configuration', () => {
     ['promotions.policy', 'promotions.policies'],
     ['promotions.Environment', 'promotions.environments'],
     ['promotions.limits.freezes', 'promotions.freezes'],
+    ...['promotions', 'permission'].map(parent => [
+      `${parent}.reservedEnvironments`,
+      'permission.promotions.reservedEnvironments',
+    ]),
   ])('is an error for a misspelling that loses rules: %s', (key, meant) => {
     expect(findMisspelledKeys(withValue(key, 1))).toEqual([
       expect.stringContaining(`Change it to \`${meant}\``),
     ]);
     expect(suspiciousKeyWarnings(withValue(key, 1))).toEqual([]);
+  });
+
+  it("is not confused with another plugin's top-level key", () => {
+    expect(
+      findMisspelledKeys(withValue('policies', [{ name: 'retention' }])),
+    ).toEqual([]);
+    expect(
+      findMisspelledKeys(
+        withValue('policies', [{ name: 'release', gates: [] }]),
+      ),
+    ).toEqual([expect.stringContaining('`promotions.policies`')]);
   });
 
   it('is checked for ambiguous time zones', () => {

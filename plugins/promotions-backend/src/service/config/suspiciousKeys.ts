@@ -4,6 +4,7 @@ import {
   suggest,
   windowWarnings,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { RESERVED_KEY } from '../../permissions/policy/settings';
 import { HISTORY, LIMITS, OUTBOX } from './limits';
 import { EVENTS } from './senders';
 
@@ -45,13 +46,31 @@ const TOP_LEVEL = [
   'oci',
 ];
 
+const POLICIES = 'promotions.policies';
+const FREEZES = 'promotions.freezes';
+
 /** The keys that hold rules, by each name that is close to them. */
 const RULE_KEYS = new Map([
-  ['policies', 'policies'],
-  ['policy', 'policies'],
-  ['freezes', 'freezes'],
-  ['environments', 'environments'],
+  ['policies', POLICIES],
+  ['policy', POLICIES],
+  ['freezes', FREEZES],
+  ['environments', 'promotions.environments'],
+  ['reservedEnvironments', RESERVED_KEY],
 ]);
+
+/**
+ * Where a rule ends up with too little indentation. Other plugins may use these
+ * keys, so only an entry with a field of such a rule counts.
+ */
+const OUTDENTED = [
+  {
+    path: 'policies',
+    meant: POLICIES,
+    fields: ['gates', 'autoPromotion', 'maxAutoChange'],
+  },
+  { path: 'freezes', meant: FREEZES, fields: ['windows'] },
+  { path: 'permission.reservedEnvironments', meant: RESERVED_KEY },
+];
 
 interface UnknownKey {
   parent: string;
@@ -81,23 +100,34 @@ export function suspiciousKeyWarnings(rootConfig: Config): string[] {
 }
 
 /**
- * Returns an error for each key that is a misspelling of `policies`, `freezes`
- * or `environments`, or is one of them at the wrong indentation.
+ * Returns an error for each key that is a misspelling of a key that holds rules,
+ * or is one of them in the wrong place.
  */
 export function findMisspelledKeys(rootConfig: Config): string[] {
-  return listUnknownKeys(rootConfig).flatMap(unknown => {
-    const meant = findRuleKey(unknown);
-    return meant
-      ? `Unknown configuration key \`${unknown.parent}.${unknown.key}\`, so its rules cannot apply. Change it to \`promotions.${meant}\`.`
-      : [];
-  });
+  return listMisplacedKeys(rootConfig).map(
+    ({ path, meant }) =>
+      `Unknown configuration key \`${path}\`, so its rules cannot apply. Change it to \`${meant}\`.`,
+  );
 }
 
-/** Returns the entries under the misspellings of `policies`. */
+/** Returns the entries under the misspelled or misplaced `policies`. */
 export function readMisplacedPolicies(rootConfig: Config): unknown[] {
-  return listUnknownKeys(rootConfig)
-    .filter(it => findRuleKey(it) === 'policies')
-    .flatMap(({ parent, key }) => rootConfig.get<unknown>(`${parent}.${key}`));
+  return listMisplacedKeys(rootConfig)
+    .filter(({ meant }) => meant === POLICIES)
+    .flatMap(({ path }) => rootConfig.getOptional<unknown>(path));
+}
+
+function listMisplacedKeys(rootConfig: Config) {
+  const misspelled = listUnknownKeys(rootConfig).flatMap(unknown => {
+    const meant = findRuleKey(unknown);
+    return meant ? { path: `${unknown.parent}.${unknown.key}`, meant } : [];
+  });
+  const outdented = OUTDENTED.filter(({ path, fields }) =>
+    [rootConfig.getOptional(path) ?? []]
+      .flat()
+      .some(entry => fields?.some(it => it in Object(entry)) ?? true),
+  );
+  return [...misspelled, ...outdented];
 }
 
 function listUnknownKeys(rootConfig: Config): UnknownKey[] {

@@ -63,7 +63,9 @@ export class AccessAudit {
       ([id, it]) => this.#readOnly.get(id) !== it,
     );
     this.#readOnly = found;
-    added.forEach(([, refusals]) => this.logger.error(refusals));
+    added
+      .flatMap(([, refusals]) => refusals.split('\n'))
+      .forEach(refusal => this.logger.error(refusal));
     if (added.length > 0) {
       this.logger.error(
         `Pipelines that cannot promote or roll back until their grants list \`paths\`: ${found.size}.`,

@@ -8,6 +8,10 @@ import { operation } from './operation';
 
 export const jsonDocumentSchema = z.record(z.string(), z.unknown());
 
+export const permissionListSchema = z.object({
+  permissions: z.array(z.string()),
+});
+
 export const serviceOperations = {
   receiveDeploymentEvent: operation({
     id: 'receiveDeploymentEvent',
@@ -42,7 +46,7 @@ export const serviceOperations = {
     path: '/permissions',
     tag: 'service',
     summary: 'List your permissions that apply to no pipeline or stage',
-    result: z.object({ permissions: z.array(z.string()) }),
+    result: permissionListSchema,
     success: { 200: 'The names of the permissions.' },
   }),
   getOpenApi: operation({
