@@ -86,6 +86,42 @@ describeAnyDatabase('changes outside Promotions', databases => {
     expect(await remote.file('shop/prod.yaml')).toContain('tag: 1.1.0');
   });
 
+  it('leaves the first promotion to a user if the value in git has no order', async () => {
+    const { remote, shop, setByHand, poll } = await setUp(
+      { prod: {} },
+      { policies: AUTOMATIC },
+    );
+    await shop.stageWhen('prod', ({ desired }) => desired);
+    await setByHand('prod', 'f3a91bc');
+    await poll();
+    const forgotten = await shop.release('1.0.0');
+
+    const { findings } = await shop.stageWhen('prod', ({ autoPromotion }) =>
+      autoPromotion.message.includes(
+        'f3a91bc in git, which may be newer than 1.0.0',
+      ),
+    );
+    expect(findings!.map(({ kind }) => kind)).toContain('manual');
+    expect(await remote.file('shop/prod.yaml')).toContain('f3a91bc');
+
+    await shop.promote('prod', forgotten);
+    const next = await shop.release('1.1.0');
+    await shop.stageWhen('prod', ({ current }) => current[0]?.freight === next);
+  });
+
+  it('overwrites a placeholder automatically', async () => {
+    const { shop, setByHand, poll } = await setUp(
+      { prod: {} },
+      { policies: AUTOMATIC },
+    );
+    await setByHand('prod', 'none');
+    await poll();
+    const first = await shop.release('1.0.0');
+
+    const { current } = await shop.stageWhen('prod', it => it.current[0]);
+    expect(current[0].freight).toBe(first);
+  });
+
   it('does not verify a version whose tag was set back, until it is promoted again', async () => {
     const { remote, shop, setByHand } = await setUp(
       { staging: TARGET, prod: {} },

@@ -6,6 +6,7 @@ export * from './color';
 export * from './compare';
 export * from './created';
 export * from './fields/fieldChanges';
+export * from './fields/placeholders';
 export * from './fields/publicValues';
 export * from './fields/versionsHeld';
 export * from './freightId';

@@ -1,4 +1,10 @@
-import { displayVersion, heldOrder, versionsInGit } from '../../versions';
+import {
+  displayVersion,
+  heldOrder,
+  holdsUnorderedValue,
+  requestFor,
+  versionsInGit,
+} from '../../versions';
 import {
   CurrentFreight,
   DesiredState,
@@ -123,8 +129,8 @@ export function whyProtected(
 }
 
 /**
- * Explains that git has a newer version which no promotion wrote, so that a
- * policy would take the stage back without knowing it.
+ * Explains that git has a version which no promotion wrote, and which is or may
+ * be newer, so that a policy would take the stage back without knowing it.
  */
 export function whyBehindGit(
   snapshot: PipelineSnapshot,
@@ -132,7 +138,42 @@ export function whyBehindGit(
   freight: Freight,
 ): string | undefined {
   const newer = describeNewerInGit(snapshot, stage, freight);
-  return newer && `${newer} A policy never downgrades.`;
+  return newer
+    ? `${newer} A policy never downgrades.`
+    : describeUnknownOrder(snapshot, stage, freight);
+}
+
+/** After the first promotion, such a value is an outside change, which pauses automation. */
+function describeUnknownOrder(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  freight: Freight,
+): string | undefined {
+  if (
+    !isFirstPromotion(snapshot, stage, freight) ||
+    mayOverwrite(snapshot, stage) ||
+    requestFor(stage, freight)?.sources.selection === 'MatchUpstream'
+  ) {
+    return undefined;
+  }
+  const state = desiredStatesOf(snapshot, stage.name).find(each =>
+    holdsUnorderedValue(snapshot, stage, each, freight),
+  );
+  return (
+    state &&
+    `${stage.name} has ${heldName(snapshot, versionsInGit(snapshot, stage, state))} in git, which may be newer than ${displayVersion(freight)}. Promote a version manually once, and the policy continues from there.`
+  );
+}
+
+/** After a takeover, the stage has the version that another tool deployed. */
+function isFirstPromotion(
+  { current }: PipelineSnapshot,
+  stage: Stage,
+  { origin }: Freight,
+): boolean {
+  return !current.some(
+    it => it.stage === stage.name && it.origin === origin && !it.external,
+  );
 }
 
 function describeNewerInGit(
@@ -140,13 +181,7 @@ function describeNewerInGit(
   stage: Stage,
   freight: Freight,
 ): string | undefined {
-  // After a takeover, the stage has the version that another tool deployed.
-  const isFirst = !snapshot.current.some(
-    entry =>
-      entry.stage === stage.name &&
-      entry.origin === freight.origin &&
-      !entry.external,
-  );
+  const isFirst = isFirstPromotion(snapshot, stage, freight);
   const state = desiredStatesOf(snapshot, stage.name).find(
     each =>
       (each.change ? !mayOverwrite(snapshot, stage) : isFirst) &&

@@ -11,10 +11,12 @@ import {
 import { mainOrigins } from '../alternatives';
 import { compareFreight } from '../compare';
 import { requireFreight } from '../partial';
+import { parseReference } from '../reference';
 import { revisionNames } from '../revision';
 import { readVersion, Version } from '../version';
 import { versionScorer, wordsOf } from '../versionScorer';
 import { withJoinedDigests } from './fieldChanges';
+import { isPlaceholder } from './placeholders';
 import { isPublicValue } from './publicValues';
 
 /** The versions of a pipeline, and where they were promoted. */
@@ -176,11 +178,8 @@ export function heldOrder(
     return order === 0 ? undefined : ORDERS[Number(order > 0)];
   }
   const own = freight.artifacts.flatMap(it => comparable(versionText(it)));
-  const isOnlyOrigin = mainOrigins(stage.freight).length === 1;
-  const versions = state.fields
-    .filter(field => !isFileHash(field))
-    .filter(({ origin }) => isOnlyOrigin || origin === freight.origin)
-    .flatMap(({ value = '' }) => revisionNames(value))
+  const versions = listValues(stage, state, freight)
+    .flatMap(value => revisionNames(value))
     .flatMap(comparable);
   return ORDERS.find(order =>
     versions.some(({ line, key }) => {
@@ -191,6 +190,52 @@ export function heldOrder(
       );
     }),
   );
+}
+
+/**
+ * Whether the desired state has a value that may be newer than the freight: one
+ * that is no version of the origin, no placeholder, and has no order.
+ */
+export function holdsUnorderedValue(
+  snapshot: KnownVersions,
+  stage: Pick<Stage, 'name' | 'freight'>,
+  state: HeldFields,
+  freight: Freight,
+): boolean {
+  const ids = versionsInGit(snapshot, stage, state).freight;
+  const isReal = (value: string) => {
+    const {
+      repository,
+      tag = repository ? '' : value,
+      digest,
+    } = parseReference(value);
+    return digest !== undefined || !isPlaceholder(tag);
+  };
+  return (
+    state.error === undefined &&
+    !snapshot.freight.some(
+      it => it.origin === freight.origin && ids.includes(it.id),
+    ) &&
+    listValues(
+      stage,
+      { ...state, fields: withoutLabels(state.fields) },
+      freight,
+    ).some(isReal) &&
+    heldOrder(snapshot, stage, state, freight) === undefined
+  );
+}
+
+/** Lists the values of the fields that hold the freight's origin. */
+function listValues(
+  stage: Pick<Stage, 'freight'>,
+  { fields }: HeldFields,
+  freight: Freight,
+): string[] {
+  const isOnlyOrigin = mainOrigins(stage.freight).length === 1;
+  return fields
+    .filter(field => !isFileHash(field))
+    .filter(({ origin }) => isOnlyOrigin || origin === freight.origin)
+    .map(({ value = '' }) => value);
 }
 
 /** A build number, such as `4`, is of another line than `1.2.0`. */

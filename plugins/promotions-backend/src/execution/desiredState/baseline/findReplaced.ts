@@ -6,6 +6,7 @@ import {
   artifactRevisions,
   artifactSlot,
   isFileHash,
+  isPlaceholder,
   isPublicValue,
   versionScorer,
   parseReference,
@@ -13,9 +14,8 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { WrittenField } from '../../../database/promotions/versionFields';
 
-/** Excludes the placeholders of a service that was never deployed. */
-const VERSION =
-  /^(?!(?:none|placeholder|todo|changeme|0\.0\.0)$)\w[\w.+-]{0,127}$/i;
+const isVersion = (text: string) =>
+  /^\w[\w.+-]{0,127}$/.test(text) && !isPlaceholder(text);
 
 /** A field that a promotion set to one of its artifacts. */
 interface Replacement {
@@ -104,7 +104,7 @@ function earlierArtifact({
     replaced.endsWith(suffix)
       ? replaced.slice(prefix.length, replaced.length - suffix.length)
       : '';
-  const version = VERSION.exec(inner)?.[0];
+  const version = isVersion(inner) ? inner : undefined;
   const { kind, name } = artifact;
   if (kind === 'image') {
     const [written, earlier] = [value, replaced].map(parseReference);
@@ -115,7 +115,7 @@ function earlierArtifact({
       version ||
       (written.repository === earlier.repository &&
         (written.tag ?? artifact.tag) === artifact.tag);
-    return isWritable && (tag ? VERSION.test(tag) : digest)
+    return isWritable && (tag ? isVersion(tag) : digest)
       ? { kind, name, repository: artifact.repository, tag, digest }
       : undefined;
   }
