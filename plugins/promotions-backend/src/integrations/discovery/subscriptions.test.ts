@@ -1,4 +1,7 @@
 import { describeAnyDatabase } from '@promotions/testkit/databases';
+import { artifactVersion } from '@promotions/backstage-plugin-promotions-common';
+import { ADA } from '@promotions/testkit/engine';
+import { readSnapshot } from '../../engine/changePipeline';
 import { createFreight } from '../../engine/commands/freight/createFreight';
 import { chart, image, REPOSITORY, SECRET, setUp } from './__testUtils__/setUp';
 
@@ -95,6 +98,87 @@ describeAnyDatabase('freight discovery', databases => {
       a: { artifacts: [build('a', '1', 5)] },
       b: { artifacts: [build('b', '1', 0)] },
     };
+
+    describe('that share their tags', () => {
+      const pushed = (name: string, tag: string) => ({
+        [name]: {
+          artifacts: [
+            { ...image(tag), name, repository: `registry.example.com/${name}` },
+          ],
+        },
+      });
+
+      async function start(criteria?: string) {
+        const world = await setUp(databases, ['api', 'worker'], criteria);
+        const finishAll = async () => {
+          await world.engine.settle();
+          const { promotions } = await readSnapshot(world.access, world.id);
+          if (promotions.some(({ phase }) => phase === 'Running')) {
+            await world.engine.finish('dev');
+          }
+        };
+        const push = async (name: string, tag: string) => {
+          await world.poll(pushed(name, tag));
+          await finishAll();
+        };
+        await push('api', '1.0.0');
+        await push('worker', '1.0.0');
+        const deployed = async () => {
+          const { freight, current } = await readSnapshot(
+            world.access,
+            world.id,
+          );
+          const { artifacts } = freight.find(
+            it => it.id === current[0].freight,
+          )!;
+          return artifacts.map(artifactVersion).join(' ');
+        };
+        return { ...world, push, deployed };
+      }
+
+      it('promotes no half of a release', async () => {
+        const { push, deployed } = await start();
+
+        for (const [last, next] of [
+          ['1.0.0', '1.1.0'],
+          ['1.1.0', '1.2.0'],
+        ]) {
+          await push('api', next);
+          expect(await deployed()).toBe(`${last} ${last}`);
+          await push('worker', next);
+          expect(await deployed()).toBe(`${next} ${next}`);
+        }
+      });
+
+      it('promotes them separately once a user has', async () => {
+        const { push, deployed, engine, access, id } = await start();
+        await push('api', '1.1.0');
+        const { freight } = await readSnapshot(access, id);
+        const half = freight.find(
+          it => artifactVersion(it.artifacts[0]) === '1.1.0',
+        )!;
+
+        const { decision } = await engine.engine.createPromotion(
+          id,
+          { stage: 'dev', freight: half.id },
+          ADA,
+        );
+        await engine.finish('dev');
+        await push('api', '1.2.0');
+
+        expect(decision.notes).toMatchObject([
+          { message: expect.stringContaining('api 1.1.0 and worker 1.0.0') },
+        ]);
+        expect(await deployed()).toBe('1.2.0 1.0.0');
+      });
+
+      it('follows the criteria instead, if the origin has any', async () => {
+        const { push, deployed } = await start('true');
+        await push('api', '1.1.0');
+
+        expect(await deployed()).toBe('1.1.0 1.0.0');
+      });
+    });
 
     it('starts over when a removed subscription returns', async () => {
       const { poll, versions } = await setUp(databases, ['a', 'b']);

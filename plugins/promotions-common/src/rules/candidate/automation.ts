@@ -12,6 +12,7 @@ import { isAdoptedIn } from '../baseline';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { describeObjection, EFFECTS, objectionsTo } from '../objections';
 import { whyOverChangeLimit } from './changeLimit';
+import { describeSplitImages } from './splitImages';
 
 /** The fields of a snapshot that pause automatic promotion to every stage. */
 const PIPELINE_PAUSES = [
@@ -89,6 +90,12 @@ export function whyManualOnly(
     return `${displayVersion(
       freight,
     )} needs a manual promotion: it is older than the adopted version.`;
+  }
+  const split =
+    freight.id !== promoted?.id &&
+    describeSplitImages(snapshotIndex(snapshot), freight);
+  if (split) {
+    return `Waiting for the other image of ${displayVersion(freight)}. ${split} If they now differ on purpose, promote it manually.`;
   }
   const stored = promoted && snapshotIndex(snapshot).freight(promoted.id);
   const accepted = stored ? objectionsTo(snapshot, stage, stored) : [];

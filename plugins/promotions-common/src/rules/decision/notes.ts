@@ -2,6 +2,7 @@ import { compareInstants } from '../../lib/time/instant';
 import { Decision, FreightWithStatus, Stage } from '../../model';
 import { displayVersion, freightMadeAt } from '../../versions';
 import { describeMissingArtifacts } from '../availability/missingArtifacts';
+import { describeSplitImages } from '../candidate/splitImages';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { findRolledBackBetween } from '../objections/earlierRollbacks';
 import {
@@ -29,6 +30,7 @@ export function listNotes(...subject: Parameters<NoteRule>): DecisionNote[] {
     noteUnhealthy,
     noteUnproven,
     noteImagesLeftBehind,
+    noteSplitImages,
   ].flatMap(rule => rule(...subject));
 }
 
@@ -87,4 +89,11 @@ function noteImagesLeftBehind(
       message: `An earlier stage runs ${name} with the same tag, but the version does not contain it. It stays at ${tag} here, unless the steps write it. To promote both images, subscribe to both in one origin.`,
     }),
   );
+}
+
+function noteSplitImages(
+  ...[index, , freight]: Parameters<NoteRule>
+): ReturnType<NoteRule> {
+  const message = describeSplitImages(index, freight);
+  return message ? { kind: 'imageStaysBehind', message } : [];
 }

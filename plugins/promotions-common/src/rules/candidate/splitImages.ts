@@ -1,0 +1,74 @@
+import { formatList } from '../../lib/sentences';
+import { FreightWithStatus } from '../../model';
+import { declaredOrigin, imagesIn, requireFreight } from '../../versions';
+import { SnapshotIndex } from '../lookup/SnapshotIndex';
+
+/** The number of earlier versions that must have had one tag for both images. */
+const COMPARED_VERSIONS = 3;
+
+/**
+ * Describes the images of discovered freight that have different tags, although
+ * the earlier versions had one. CI pushes them one after the other, so a poll can
+ * find half of a release.
+ */
+export function describeSplitImages(
+  index: SnapshotIndex,
+  freight: FreightWithStatus,
+): string | undefined {
+  const origin = index.snapshot.pipeline.origins.find(
+    ({ name }) => name === declaredOrigin(freight),
+  );
+  if (!origin || origin.criteria !== undefined || !isTentative(freight)) {
+    return undefined;
+  }
+  const images = imagesIn([freight]);
+  const split = images
+    .flatMap((a, n) => images.slice(n + 1).map(b => [a, b]))
+    .filter(([a, b]) => a.tag !== b.tag)
+    .find(pair =>
+      hadOneTag(
+        index,
+        freight,
+        pair.map(it => it.name),
+      ),
+    );
+  return (
+    split &&
+    `It has ${formatList(split.map(({ name, tag }) => `${name} ${tag}`))}, but earlier versions had one tag for both.`
+  );
+}
+
+/** Whether nobody chose this combination, by creating or promoting it. */
+function isTentative({ createdBy, status }: FreightWithStatus): boolean {
+  return (
+    createdBy.startsWith('origin:') &&
+    Object.keys({ ...status.currentlyIn, ...status.verifiedIn }).length === 0
+  );
+}
+
+/** Skips the halves of earlier releases, which would otherwise end the rule. */
+function hadOneTag(
+  index: SnapshotIndex,
+  freight: FreightWithStatus,
+  names: string[],
+): boolean {
+  const all = index.loaded(freight.origin);
+  let matches = 0;
+  for (let n = all.indexOf(freight) + 1; n < all.length; n++) {
+    requireFreight(index.snapshot, { recent: n + 1 });
+    const [a, b] = imagesIn([all[n]]).filter(it => names.includes(it.name));
+    if (a?.tag !== undefined && a.tag === b?.tag) {
+      if (++matches === COMPARED_VERSIONS) {
+        return true;
+      }
+    } else if (!isTentative(all[n])) {
+      return false;
+    }
+  }
+  if (
+    index.snapshot.gaps?.newestOmitted.some(it => it.origin === freight.origin)
+  ) {
+    requireFreight(index.snapshot, { recent: Infinity });
+  }
+  return matches > 0;
+}
