@@ -38,6 +38,7 @@ import {
 import { Actor } from '../../callers';
 import { withoutStatus } from '../../lookup';
 import { withdrawalOf } from '../../withdrawal';
+import { assertComplete } from './assertComplete';
 import { completeFreight } from './completeFreight';
 import {
   LookupResults,
@@ -58,6 +59,8 @@ export interface FreightDraft extends CreateFreightRequest {
   confirmed?: Artifact[];
   mismatches?: TagMismatch[];
   lookups?: LookupResults;
+  /** Set if a caller names the artifacts, and a new version must have all of the origin's. */
+  isRequested?: boolean;
   /** Messages for the timeline, if the freight is new. */
   notes?: string[];
 }
@@ -83,7 +86,7 @@ export async function createFreight(
   const [creation] = await createAllFreight(
     access,
     pipelineId,
-    [request],
+    [{ ...request, isRequested: true }],
     actor,
   );
   return creation;
@@ -379,6 +382,12 @@ export async function findOrBuildFreight(
   if (same) {
     const isCompleted = !own.includes(same);
     return { freight: withoutStatus(same), created: false, isCompleted };
+  }
+  if (request.isRequested) {
+    assertComplete(
+      pipeline.origins.find(it => it.name === origin)!,
+      artifacts,
+    );
   }
   request.mismatches?.forEach(it => assertKnownImage(snapshot, it));
   if (request.alias) {
