@@ -55,6 +55,22 @@ describe('suggestRollback', () => {
     expect(back('v1')).toBeUndefined();
   });
 
+  it('suggests a version that another stage has rolled back only if there is no other', () => {
+    const mark = {
+      kind: 'user' as const,
+      by: 'user:default/ada',
+      at: minutesAgo(1),
+      promotionId: 'p',
+    };
+    const [bad1, bad2] = [v1, v2].map(it => ({
+      ...it,
+      status: { ...it.status, rolledBackFrom: { dev: mark } },
+    }));
+
+    expect(back('v3', { freight: [v1, bad2, v3] })?.freight).toBe('v1');
+    expect(back('v3', { freight: [bad1, bad2, v3] })?.freight).toBe('v2');
+  });
+
   it('skips rejected and failed versions', () => {
     expect(back('v3', { freight: [v1, rejected(v2), v3] })?.freight).toBe('v1');
     const failed: StageRun = {

@@ -1,6 +1,13 @@
-import { Decision, Freight, PipelineSnapshot, Stage } from '../../model';
+import {
+  Decision,
+  Freight,
+  FreightWithStatus,
+  PipelineSnapshot,
+  Stage,
+} from '../../model';
 import { decideTogether, memberDecisions } from '../../rules/decision';
 import { isRejection } from '../../rules/gates/approval/obstacle';
+import { findEffect, objectionsTo } from '../../rules/objections';
 import { isOpen } from '../gates';
 import { findWayBack } from './findWayBack';
 import { isWayBack } from './verifiedBefore';
@@ -29,7 +36,7 @@ export function suggestRollback(options: {
   avoid?: (freight: Freight) => boolean;
 }): Decision | undefined {
   const { snapshot, stage, now, actor, from, avoid } = options;
-  const members = findWayBack(snapshot, stage, {
+  const members = findBestWayBack(snapshot, stage, {
     from,
     accepts: it => isWayBack(snapshot, stage, it) && !avoid?.(it),
   });
@@ -51,4 +58,21 @@ export function suggestRollback(options: {
   const avoidsMore = (it: Freight) =>
     rejected.includes(it.id) || Boolean(avoid?.(it));
   return suggestRollback({ ...options, avoid: avoidsMore }) ?? decision;
+}
+
+/** Passes over a version with an objection, if the same origins have one without. */
+function findBestWayBack(
+  ...[snapshot, stage, options]: Parameters<typeof findWayBack>
+) {
+  const isLastResort = (it: FreightWithStatus) =>
+    findEffect(objectionsTo(snapshot, stage, it), 'wayBack', 'lastResort');
+  const nearest = findWayBack(snapshot, stage, options);
+  if (!nearest?.some(isLastResort)) {
+    return nearest;
+  }
+  const good = findWayBack(snapshot, stage, {
+    ...options,
+    accepts: it => options.accepts(it) && !isLastResort(it),
+  });
+  return good?.some(it => it.origin === nearest[0].origin) ? good : nearest;
 }

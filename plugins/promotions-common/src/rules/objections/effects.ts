@@ -20,8 +20,8 @@ export interface Effects {
   policy: 'no' | 'manual' | 'yes';
   promote: UserEffect;
   rollBack: UserEffect | 'forceIfMissing';
-  /** Whether Roll back offers it. */
-  wayBack: 'no' | 'yes';
+  /** Whether Roll back offers it. With `lastResort`, only if there is no other. */
+  wayBack: 'no' | 'lastResort' | 'yes';
   /**
    * `skip` tries an earlier version. `no` notifies the owners instead, because
    * that would take the stage further back than its failure justifies.
@@ -70,13 +70,13 @@ export const EFFECTS: Record<ObjectionKind, Effects> = {
     stops: 'all',
   },
   rolledBackHere: { ...ROLLED_BACK, wayBack: 'no', autoRollback: 'skip' },
-  rolledBack: { ...ROLLED_BACK, wayBack: 'yes', autoRollback: 'no' },
+  rolledBack: { ...ROLLED_BACK, wayBack: 'lastResort', autoRollback: 'no' },
   // The version may be the fix.
   rolledBackArtifact: {
     ...ROLLED_BACK,
     suggest: 'warn',
     policy: 'manual',
-    wayBack: 'yes',
+    wayBack: 'lastResort',
     autoRollback: 'yes',
     stops: 'allButRollbacks',
   },
@@ -86,7 +86,7 @@ export const EFFECTS: Record<ObjectionKind, Effects> = {
     policy: 'manual',
     promote: 'warn',
     rollBack: 'warn',
-    wayBack: 'yes',
+    wayBack: 'lastResort',
     autoRollback: 'yes',
     stops: 'automatic',
   },

@@ -41,16 +41,17 @@ const TABLE: Record<
     409,
     ['user', 'policy', 'rollback'],
   ],
-  rolledBack: [false, 'nothing', 'rolledBack', true, 201, ['user', 'policy']],
+  rolledBack: [false, 'nothing', 'rolledBack', false, 201, ['user', 'policy']],
   rolledBackArtifact: [
     true,
     'refused',
     'rolledBack',
+    // The objection ends once the stage has moved beyond the version.
     true,
     201,
     ['user', 'policy'],
   ],
-  failedUpstream: [true, 'go', 'failedUpstream', true, 201, ['policy']],
+  failedUpstream: [true, 'go', 'failedUpstream', false, 201, ['policy']],
   loweredUpstream: [true, 'go', 'no warning', true, 201, ['policy']],
   baseline: [false, 'nothing', 'no warning', true, 201, []],
 };
