@@ -14,6 +14,8 @@ import {
   listUnreachedTargets,
   isReleaseInProgress,
   setName,
+  isRollbackPromotion,
+  supersededBy,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { randomUUID } from 'node:crypto';
 import {
@@ -186,8 +188,12 @@ export class StageRelease {
     freight,
   }: VersionInStage): Promise<string | undefined> {
     const { client, pipeline } = this.#session;
-    const open = [stage.promotion, ...stage.queue].find(promotion =>
-      this.#options.members.every(({ id }) => promotion?.freight.includes(id)),
+    const open = [stage.promotion, ...stage.queue].find(
+      promotion =>
+        !promotion?.abortRequestedBy &&
+        this.#options.members.every(({ id }) =>
+          promotion?.freight.includes(id),
+        ),
     );
     // If a value in the cluster overrides the promoted version, its run waits for
     // a deployment that never comes. Only another promotion ends that run.
@@ -279,8 +285,12 @@ export class StageRelease {
       return { text: `${text} ${note}`.trim(), done: true };
     }
     if (!isReleaseInProgress(state)) {
-      const outcome = state === 'Superseded' ? 'superseded' : 'failed';
-      throw new CliError(outcome, `${text} ${message}`.trim());
+      const isOvertaken =
+        state === 'Superseded' && !(await this.#yieldedToRollback(promotion));
+      throw new CliError(
+        isOvertaken ? 'superseded' : 'failed',
+        `${text} ${message}`.trim(),
+      );
     }
     if (promotion.planChange) {
       throw confirmationRequired(promotion.stage, promotion.planChange);
@@ -290,6 +300,15 @@ export class StageRelease {
         ? await this.#whyPending(promotion)
         : (runningStep(promotion) ?? message);
     return { text: `${text} ${detail}`.trim() };
+  }
+
+  /** CI jobs tolerate a newer version, but must fail if theirs was undone. */
+  async #yieldedToRollback(promotion: Promotion): Promise<boolean> {
+    const id = supersededBy(promotion);
+    return (
+      id !== undefined &&
+      isRollbackPromotion(await this.#session.client.getPromotion(id))
+    );
   }
 
   /** Names the targets that a successful release did not wait for. */

@@ -80,13 +80,16 @@ export async function promotionOfId(
   return id ? (await store.getPromotion(id))?.promotion : undefined;
 }
 
-/** Returns the pending or running promotion that includes all this freight. */
+/** Returns the pending or running promotion that includes all this freight, unless it is being aborted. */
 export function findOpenPromotion(
   { promotions }: PipelineSnapshot,
   target: PromotionTarget,
 ): Promotion | undefined {
   return promotions.find(
-    it => matchesTarget(it, target) && !hasPromotionEnded(it),
+    it =>
+      matchesTarget(it, target) &&
+      !hasPromotionEnded(it) &&
+      !it.abortRequestedBy,
   );
 }
 
