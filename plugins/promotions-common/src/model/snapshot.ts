@@ -73,7 +73,7 @@ export interface AutoRollback extends Pick<
  *
  * @ignore Only the deprecated `PipelineSnapshot` refers to it.
  */
-export interface AccessProblem {
+export type AccessProblem = {
   /**
    * `grant`: the stage pushes where it may only read. `rule`: a rule that may be
    * meant for it cannot apply. `destination`: it would write to a new place
@@ -83,7 +83,7 @@ export interface AccessProblem {
   message: string;
   /** Whether it also blocks a rollback. */
   stopsRollback: boolean;
-}
+};
 
 /**
  * All the state of one pipeline that a decision, board or pass needs.

@@ -35,7 +35,7 @@ export async function checkFreight(
   const { freight, created } = await findOrBuildFreight(
     access,
     snapshot,
-    { ...draft, isRequested: true },
+    draft,
     { createdAt: access.now().toISOString(), createdBy: actor.ref },
   );
   // Creating a retracted version restores it, and creating a baseline lists it.

@@ -91,12 +91,6 @@ export function whyManualOnly(
       freight,
     )} needs a manual promotion: it is older than the adopted version.`;
   }
-  const split =
-    freight.id !== promoted?.id &&
-    describeSplitImages(snapshotIndex(snapshot), freight);
-  if (split) {
-    return `Waiting for the other image of ${displayVersion(freight)}. ${split} If they now differ on purpose, promote it manually.`;
-  }
   const stored = promoted && snapshotIndex(snapshot).freight(promoted.id);
   const accepted = stored ? objectionsTo(snapshot, stage, stored) : [];
   const objection = objectionsTo(snapshot, stage, freight).find(
@@ -104,8 +98,14 @@ export function whyManualOnly(
       EFFECTS[kind].policy === 'manual' &&
       !accepted.some(it => it.kind === kind),
   );
-  return objection
-    ? describeObjection(freight, objection)
+  if (objection) {
+    return describeObjection(freight, objection);
+  }
+  const split =
+    freight.id !== promoted?.id &&
+    describeSplitImages(snapshotIndex(snapshot), freight);
+  return split
+    ? `Waiting for the other image of ${displayVersion(freight)}. ${split} If they now differ on purpose, promote it manually.`
     : whyOverChangeLimit(snapshot, stage, freight, promoted);
 }
 

@@ -86,7 +86,7 @@ export async function createFreight(
   const [creation] = await createAllFreight(
     access,
     pipelineId,
-    [{ ...request, isRequested: true }],
+    [request],
     actor,
   );
   return creation;

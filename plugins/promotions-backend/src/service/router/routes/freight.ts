@@ -1,3 +1,4 @@
+import { CreateFreightRequest } from '@promotions/backstage-plugin-promotions-common';
 import { checkFreight } from '../../../engine/queries/checkFreight';
 import {
   resolveFreight,
@@ -14,6 +15,10 @@ export function freightHandlers({
   listOriginArtifacts,
   changes: { access },
 }: HandlerSources): Handlers {
+  const toDraft = async (id: string, request: CreateFreightRequest) => ({
+    ...((await resolver?.(id, request)) ?? request),
+    isRequested: true,
+  });
   return {
     async listFreight({ pipeline, query }) {
       const limit = query.limit ?? FREIGHT_PAGE_SIZE;
@@ -23,7 +28,7 @@ export function freightHandlers({
     },
 
     async createFreight({ pipeline: { id }, actor, body }) {
-      const draft = (await resolver?.(id, body)) ?? body;
+      const draft = await toDraft(id, body);
       const { freight, created } = await engine.createFreight(id, draft, actor);
       return created ? new Created(freight) : freight;
     },
@@ -33,7 +38,7 @@ export function freightHandlers({
     }),
 
     async checkFreight({ pipeline: { id }, actor, body }) {
-      const draft = (await resolver?.(id, body)) ?? body;
+      const draft = await toDraft(id, body);
       return checkFreight(access, id, draft, actor);
     },
 
