@@ -306,8 +306,7 @@ export class StageRelease {
   async #yieldedToRollback(promotion: Promotion): Promise<boolean> {
     const id = supersededBy(promotion);
     return (
-      id !== undefined &&
-      isRollbackPromotion(await this.#session.client.getPromotion(id))
+      !!id && isRollbackPromotion(await this.#session.client.getPromotion(id))
     );
   }
 

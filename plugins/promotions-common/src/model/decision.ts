@@ -221,7 +221,7 @@ export const memberDecisionFields = {
     )
     .optional()
     .describe(
-      'Facts to consider before promoting. Unlike `warnings`, they stop no script. A policy waits only for `unproven` and `unhealthyUpstream`.',
+      'Facts to consider before promoting. Unlike `warnings`, they stop no script. A policy waits only for `unproven`, `unhealthyUpstream`, and an `imageStaysBehind` that names two images of the version.',
     ),
   overwrites: text
     .optional()

@@ -109,21 +109,28 @@ export class AccessChecker {
    * its approval.
    */
   async listRetainedPolicies(
-    { pipelineId, pipeline }: AccessSubject,
+    { pipelineId, pipeline, entity }: AccessSubject,
     rules: Restrictions,
     environments: Environments,
   ): Promise<Map<string, Policy[]>> {
     const detached = listDetachedPolicies(rules, environments);
     const retained = new Map<string, Policy[]>();
-    for (const { name } of detached.length > 0 ? pipeline.stages : []) {
-      const applied = await this.options.store.listAppliedPolicies(
-        pipelineId,
-        name,
+    for (const stage of pipeline.stages) {
+      const matching = detached.filter(
+        it =>
+          matchingStages({ ...it, environments: undefined }, entity, [stage])
+            .length > 0,
       );
-      retained.set(
-        name,
-        detached.filter(policy => applied.includes(policy.name)),
-      );
+      if (matching.length > 0) {
+        const applied = await this.options.store.listAppliedPolicies(
+          pipelineId,
+          stage.name,
+        );
+        retained.set(
+          stage.name,
+          matching.filter(({ name }) => applied.includes(name)),
+        );
+      }
     }
     return retained;
   }

@@ -133,7 +133,22 @@ describeAnyDatabase('freight discovery', databases => {
           )!;
           return artifacts.map(artifactVersion).join(' ');
         };
-        return { ...world, push, deployed };
+        const promoteHalf = async () => {
+          const { id, access, engine } = world;
+          const { freight } = await readSnapshot(access, id);
+          const half = freight.find(
+            it => artifactVersion(it.artifacts[0]) === '1.1.0',
+          )!;
+          const request = { stage: 'dev', freight: half.id };
+          const { decision } = await engine.engine.createPromotion(
+            id,
+            request,
+            ADA,
+          );
+          await finishAll();
+          return decision;
+        };
+        return { push, deployed, promoteHalf };
       }
 
       it('promotes no half of a release', async () => {
@@ -151,25 +166,25 @@ describeAnyDatabase('freight discovery', databases => {
       });
 
       it('promotes them separately once a user has', async () => {
-        const { push, deployed, engine, access, id } = await start();
+        const { push, deployed, promoteHalf } = await start();
         await push('api', '1.1.0');
-        const { freight } = await readSnapshot(access, id);
-        const half = freight.find(
-          it => artifactVersion(it.artifacts[0]) === '1.1.0',
-        )!;
-
-        const { decision } = await engine.engine.createPromotion(
-          id,
-          { stage: 'dev', freight: half.id },
-          ADA,
-        );
-        await engine.finish('dev');
+        const decision = await promoteHalf();
         await push('api', '1.2.0');
 
         expect(decision.notes).toMatchObject([
           { message: expect.stringContaining('api 1.1.0 and worker 1.0.0') },
         ]);
         expect(await deployed()).toBe('1.2.0 1.0.0');
+      });
+
+      it('keeps waiting after a user has promoted a half too early', async () => {
+        const { push, deployed, promoteHalf } = await start();
+        await push('api', '1.1.0');
+        await promoteHalf();
+        await push('worker', '1.1.0');
+        await push('api', '1.2.0');
+
+        expect(await deployed()).toBe('1.1.0 1.1.0');
       });
 
       it('follows the criteria instead, if the origin has any', async () => {

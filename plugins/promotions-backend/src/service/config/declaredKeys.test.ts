@@ -98,6 +98,7 @@ describe('declared configuration', () => {
   it.each([
     ...RULE_KEYS.map(key => [`${key}x`, key]),
     ['promotions.policy', 'promotions.policies'],
+    ['promotions._policies', 'promotions.policies'],
     ['promotions.Environment', 'promotions.environments'],
     ['promotions.limits.freezes', 'promotions.freezes'],
     ...['promotions', 'permission'].map(parent => [

@@ -1,4 +1,5 @@
 import { Config } from '@backstage/config';
+import { JsonObject } from '@backstage/types';
 import {
   didYouMean,
   suggest,
@@ -47,6 +48,7 @@ const TOP_LEVEL = [
 ];
 
 const POLICIES = 'promotions.policies';
+const ENVIRONMENTS = 'promotions.environments';
 const FREEZES = 'promotions.freezes';
 
 /** The keys that hold rules, by each name that is close to them. */
@@ -54,7 +56,7 @@ const RULE_KEYS = new Map([
   ['policies', POLICIES],
   ['policy', POLICIES],
   ['freezes', FREEZES],
-  ['environments', 'promotions.environments'],
+  ['environments', ENVIRONMENTS],
   ['reservedEnvironments', RESERVED_KEY],
 ]);
 
@@ -69,6 +71,7 @@ const OUTDENTED = [
     fields: ['gates', 'autoPromotion', 'maxAutoChange'],
   },
   { path: 'freezes', meant: FREEZES, fields: ['windows'] },
+  { path: 'environments', meant: ENVIRONMENTS, fields: ['owns'] },
   { path: 'permission.reservedEnvironments', meant: RESERVED_KEY },
 ];
 
@@ -114,16 +117,27 @@ export function findMisspelledKeys(rootConfig: Config): string[] {
 export function readMisplacedPolicies(rootConfig: Config): unknown[] {
   return listMisplacedKeys(rootConfig)
     .filter(({ meant }) => meant === POLICIES)
-    .flatMap(({ path }) => rootConfig.getOptional<unknown>(path));
+    .flatMap<unknown>(({ value }) => value);
 }
 
 function listMisplacedKeys(rootConfig: Config) {
   const misspelled = listUnknownKeys(rootConfig).flatMap(unknown => {
+    const { parent, key } = unknown;
     const meant = findRuleKey(unknown);
-    return meant ? { path: `${unknown.parent}.${unknown.key}`, meant } : [];
+    // Backstage refuses to look up a key such as `_policies`.
+    return meant
+      ? {
+          path: `${parent}.${key}`,
+          meant,
+          value: rootConfig.get<JsonObject>(parent)[key],
+        }
+      : [];
   });
-  const outdented = OUTDENTED.filter(({ path, fields }) =>
-    [rootConfig.getOptional(path) ?? []]
+  const outdented = OUTDENTED.map(it => ({
+    ...it,
+    value: rootConfig.getOptional(it.path),
+  })).filter(({ value, fields }) =>
+    [value ?? []]
       .flat()
       .some(entry => fields?.some(it => it in Object(entry)) ?? true),
   );

@@ -46,22 +46,32 @@ function isTentative({ createdBy, status }: FreightWithStatus): boolean {
   );
 }
 
-/** Skips the halves of earlier releases, which would otherwise end the rule. */
+/**
+ * Skips the halves of earlier releases, which would otherwise end the rule. One
+ * that was deployed is a half too, if the next version has completed it.
+ */
 function hadOneTag(
   index: SnapshotIndex,
   freight: FreightWithStatus,
   names: string[],
 ): boolean {
   const all = index.loaded(freight.origin);
+  const tagsAt = (n: number) =>
+    new Set(
+      names.map(name => imagesIn([all[n]]).find(it => it.name === name)?.tag),
+    );
+  const sharedTagAt = (n: number) =>
+    tagsAt(n).size === 1 ? [...tagsAt(n)][0] : undefined;
   let matches = 0;
   for (let n = all.indexOf(freight) + 1; n < all.length; n++) {
     requireFreight(index.snapshot, { recent: n + 1 });
-    const [a, b] = imagesIn([all[n]]).filter(it => names.includes(it.name));
-    if (a?.tag !== undefined && a.tag === b?.tag) {
+    const next = sharedTagAt(n - 1);
+    const isHalf = isTentative(all[n]) || (next && tagsAt(n).has(next));
+    if (sharedTagAt(n) !== undefined) {
       if (++matches === COMPARED_VERSIONS) {
         return true;
       }
-    } else if (!isTentative(all[n])) {
+    } else if (!isHalf) {
       return false;
     }
   }

@@ -177,18 +177,9 @@ export function heldOrder(
     const order = held ? compareFreight(held, freight) : 0;
     return order === 0 ? undefined : ORDERS[Number(order > 0)];
   }
-  const own = freight.artifacts.flatMap(it => comparable(versionText(it)));
-  const versions = listValues(stage, state, freight)
-    .flatMap(value => revisionNames(value))
-    .flatMap(comparable);
+  const fields = listFields(stage, state, freight);
   return ORDERS.find(order =>
-    versions.some(({ line, key }) => {
-      const sameLine = own.filter(version => version.line === line);
-      return (
-        sameLine.length > 0 &&
-        sameLine.every(it => (order === 'newer' ? it.key < key : it.key > key))
-      );
-    }),
+    fields.some(({ value = '' }) => hasOrder(value, order, freight)),
   );
 }
 
@@ -203,39 +194,66 @@ export function holdsUnorderedValue(
   freight: Freight,
 ): boolean {
   const ids = versionsInGit(snapshot, stage, state).freight;
-  const isReal = (value: string) => {
-    const {
-      repository,
-      tag = repository ? '' : value,
-      digest,
-    } = parseReference(value);
-    return digest !== undefined || !isPlaceholder(tag);
-  };
-  return (
-    state.error === undefined &&
-    !snapshot.freight.some(
+  if (
+    state.error !== undefined ||
+    snapshot.freight.some(
       it => it.origin === freight.origin && ids.includes(it.id),
-    ) &&
-    listValues(
-      stage,
-      { ...state, fields: withoutLabels(state.fields) },
-      freight,
-    ).some(isReal) &&
-    heldOrder(snapshot, stage, state, freight) === undefined
+    )
+  ) {
+    return false;
+  }
+  const fields = withoutLabels(
+    withJoinedDigests(listFields(stage, state, freight)),
+  );
+  // The steps may also set keys that hold no version.
+  const versions = fields.some(isPublicValue)
+    ? fields.filter(isPublicValue)
+    : fields;
+  return versions.some(
+    ({ value = '' }) =>
+      !isEmptyReference(value) &&
+      !versionScorer(value)(freight) &&
+      !hasOrder(value, 'older', freight),
   );
 }
 
-/** Lists the values of the fields that hold the freight's origin. */
-function listValues(
+function isEmptyReference(value: string): boolean {
+  const {
+    repository,
+    tag = repository ? '' : value,
+    digest,
+  } = parseReference(value);
+  return digest === undefined && isPlaceholder(tag);
+}
+
+/** Lists the fields that hold the freight's origin. */
+function listFields(
   stage: Pick<Stage, 'freight'>,
   { fields }: HeldFields,
   freight: Freight,
-): string[] {
+): VersionField[] {
   const isOnlyOrigin = mainOrigins(stage.freight).length === 1;
   return fields
     .filter(field => !isFileHash(field))
-    .filter(({ origin }) => isOnlyOrigin || origin === freight.origin)
-    .map(({ value = '' }) => value);
+    .filter(({ origin }) => isOnlyOrigin || origin === freight.origin);
+}
+
+/** Which artifact a value stands for is unknown, so it must have that order to all. */
+function hasOrder(
+  value: string,
+  order: (typeof ORDERS)[number],
+  { artifacts }: Freight,
+): boolean {
+  const own = artifacts.flatMap(it => comparable(versionText(it)));
+  return revisionNames(value)
+    .flatMap(comparable)
+    .some(({ line, key }) => {
+      const sameLine = own.filter(version => version.line === line);
+      return (
+        sameLine.length > 0 &&
+        sameLine.every(it => (order === 'newer' ? it.key < key : it.key > key))
+      );
+    });
 }
 
 /** A build number, such as `4`, is of another line than `1.2.0`. */

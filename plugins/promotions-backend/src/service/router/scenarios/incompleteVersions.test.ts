@@ -32,4 +32,29 @@ describeSqlite('a version that a caller creates', databases => {
     );
     await create(REPOSITORIES).expect(201);
   });
+
+  it('needs a commit of the subscribed repository', async () => {
+    const url = 'https://example.com/config.git';
+    const { call, id } = await createTestApi(await databases.create(), {
+      pipeline: pipeline({
+        origins: [
+          {
+            name: 'app',
+            creation: 'Manual',
+            subscriptions: [{ uses: 'git', config: { url } }],
+          },
+        ],
+        stages: [stage('dev')],
+      }),
+    });
+    const create = (repository: string) =>
+      call('post', `/pipelines/${id}/freight`).send({
+        artifacts: [{ kind: 'commit', repository, commit: 'a'.repeat(40) }],
+      });
+
+    const { body } = await create('https://example.com/source').expect(400);
+
+    expect(body.error.message).toContain('0 of 1 commit artifacts');
+    await create('https://example.com/config').expect(201);
+  });
 });
