@@ -41,7 +41,7 @@ function empty(page: string, path: string, text: string): Screen {
     name: `${page} empty`,
     path,
     mockApi: route =>
-      route.request().url().endsWith('/fleet/choices')
+      /\/(fleet\/choices|permissions)$/.test(route.request().url())
         ? route.continue()
         : route.fulfill({ json: { items: [] } }),
     ready: `text=${text}`,

@@ -125,7 +125,9 @@ describeSqlite('declared permissions', databases => {
             pipelineReadPermission,
             stageReadPermission,
             permission,
-            check === 'andManagePolicies' ? policyManagePermission : undefined,
+            check === 'andManagePolicies' || check === 'orCatalogPlugin'
+              ? policyManagePermission
+              : undefined,
           )(requested),
       );
       if (status === 403 || status >= 500) {

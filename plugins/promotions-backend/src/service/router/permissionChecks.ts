@@ -25,20 +25,35 @@ type Call<Id extends keyof typeof operations> = OpenedCall<
   (typeof operations)[Id]
 >;
 
+/** Backstage issues a plugin's tokens, so they cannot list a permission. */
+const CATALOG_PLUGIN = 'service:plugin:catalog';
+
+async function andManagePolicies(
+  { caller }: Pick<Call<'listTemplates'>, 'caller'>,
+  permission: BasicPermission,
+) {
+  await caller.assert(permission);
+  // Permission policies often allow unknown permissions, and a template runs
+  // with the grants of every component.
+  await caller.assert(policyManagePermission);
+  return {};
+}
+
 /**
  * The checks that an operation can declare instead of the default one. Each
  * throws if the caller is not allowed. Its result is passed to the handler.
  */
 export const permissionChecks = {
-  async andManagePolicies(
-    { caller }: Call<'listTemplates'>,
+  andManagePolicies,
+
+  /** Its processor annotates the entities that have a template, or they would have no tab. */
+  async orCatalogPlugin(
+    call: Call<'listTemplateAssignments'>,
     permission: BasicPermission,
   ) {
-    await caller.assert(permission);
-    // Permission policies often allow unknown permissions, and a template runs
-    // with the grants of every component.
-    await caller.assert(policyManagePermission);
-    return {};
+    return call.caller.actor.ref === CATALOG_PLUGIN
+      ? {}
+      : andManagePolicies(call, permission);
   },
 
   async andReadEverything(

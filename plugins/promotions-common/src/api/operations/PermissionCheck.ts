@@ -13,6 +13,8 @@ export type PermissionCheck =
   | 'andOverrideIfRequested'
   /** An approval without `from` also requires the permission to promote. */
   | 'asApprover'
+  /** Like `andManagePolicies`, but the catalog plugin needs no permission. */
+  | 'orCatalogPlugin'
   /** Not required if the freight is waiting for the caller's approval. */
   | 'orPendingApproval'
   /** The permission to promote is enough unless the hold is deliberate. */

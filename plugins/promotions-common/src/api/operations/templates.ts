@@ -31,6 +31,7 @@ export const templateOperations = {
   }),
   listTemplateAssignments: operation({
     ...administration,
+    check: 'orCatalogPlugin',
     id: 'listTemplateAssignments',
     method: 'get',
     path: '/templates/assignments',

@@ -6,6 +6,7 @@ import {
   coreServices,
   createServiceFactory,
 } from '@backstage/backend-plugin-api';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import request from 'supertest';
@@ -134,6 +135,29 @@ describeSqlite('a service with a restricted token', databases => {
       expect(hidden).toEqual([hint, hint]);
       expect(await errorsFor('build', 'missing')).toEqual(hidden);
       expect(await errorsFor('agent', 'missing')).not.toContainEqual(hint);
+    } finally {
+      await backend.stop();
+    }
+  });
+});
+
+describe('a backend plugin', () => {
+  it('reads the assignments of templates only if it is the catalog', async () => {
+    const backend = await startBackend({});
+    const readAs = (subject: string) =>
+      request(backend.server)
+        .get('/api/promotions/templates/assignments')
+        .set(
+          'Authorization',
+          mockCredentials.service.header({
+            onBehalfOf: mockCredentials.service(subject),
+            targetPluginId: 'promotions',
+          }),
+        );
+
+    try {
+      await readAs('plugin:catalog').expect(200);
+      await readAs('plugin:search').expect(403);
     } finally {
       await backend.stop();
     }
