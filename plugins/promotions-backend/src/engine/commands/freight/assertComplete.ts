@@ -12,8 +12,9 @@ import {
 const KIND_BY_SOURCE = { image: 'image', chart: 'chart', git: 'commit' };
 
 /**
- * The steps expect an artifact from each subscription. This compares numbers,
- * because a caller may name a mirror of an image or a chart.
+ * Refuses a version that has only some of the artifacts of its origin, because the
+ * steps expect all. One that has none is pushed instead of them, such as the image
+ * of a subscribed repository.
  *
  * @throws InputError
  */
@@ -21,21 +22,37 @@ export function assertComplete(
   { name, subscriptions }: Origin,
   artifacts: Artifact[],
 ): void {
-  for (const [source, kind] of Object.entries(KIND_BY_SOURCE)) {
+  const kinds = Object.entries(KIND_BY_SOURCE).map(([source, kind]) => {
     const needed = subscriptions
       .filter(({ uses }) => uses === source)
       .map(({ config }) => String(config.repository ?? config.url));
-    // An image's labels add its source commit, which is not that of another repository.
-    const given = artifacts.filter(
-      it =>
-        it.kind === kind &&
-        (it.kind !== 'commit' ||
-          needed.map(repositoryKey).includes(repositoryKey(it.repository))),
-    ).length;
-    if (given < needed.length) {
-      throw new InputError(
-        `artifacts: origin ${name} subscribes to ${formatList(needed)}, but the version has ${given} of ${needed.length} ${kind} artifacts. Name one for each subscription, even if it has not changed.`,
-      );
-    }
+    return { kind, needed, given: countArtifacts(artifacts, kind, needed) };
+  });
+  const short = kinds.find(({ needed, given }) => given < needed.length);
+  if (
+    short &&
+    kinds.some(({ needed, given }) => needed.length > 0 && given > 0)
+  ) {
+    const { kind, needed, given } = short;
+    throw new InputError(
+      `artifacts: origin ${name} subscribes to ${formatList(needed)}, but the version has ${given} of ${needed.length} ${kind} artifacts. Name one for each subscription, even if it has not changed.`,
+    );
   }
+}
+
+/**
+ * An image or a chart may come from a mirror. A commit must be of a subscribed
+ * repository, because an image's labels add that of its source.
+ */
+function countArtifacts(
+  artifacts: Artifact[],
+  kind: string,
+  repositories: string[],
+): number {
+  const keys = repositories.map(repositoryKey);
+  return artifacts.filter(
+    it =>
+      it.kind === kind &&
+      (it.kind !== 'commit' || keys.includes(repositoryKey(it.repository))),
+  ).length;
 }

@@ -41,7 +41,10 @@ describeSqlite('a version that a caller creates', databases => {
           {
             name: 'app',
             creation: 'Manual',
-            subscriptions: [{ uses: 'git', config: { url } }],
+            subscriptions: [
+              { uses: 'image', config: { repository: REPOSITORIES[0] } },
+              { uses: 'git', config: { url } },
+            ],
           },
         ],
         stages: [stage('dev')],
@@ -49,7 +52,10 @@ describeSqlite('a version that a caller creates', databases => {
     });
     const create = (repository: string) =>
       call('post', `/pipelines/${id}/freight`).send({
-        artifacts: [{ kind: 'commit', repository, commit: 'a'.repeat(40) }],
+        artifacts: [
+          { kind: 'image', repository: REPOSITORIES[0], tag: '1.0.0' },
+          { kind: 'commit', repository, commit: 'a'.repeat(40) },
+        ],
       });
 
     const { body } = await create('https://example.com/source').expect(400);
