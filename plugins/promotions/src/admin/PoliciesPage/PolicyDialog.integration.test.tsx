@@ -139,7 +139,6 @@ describe('PolicyDialog', () => {
         entities: { 'spec.owner': { $in: ['team-a'] } },
         labels: { risk: 'high' },
         autoRollback: true,
-        rollbackOn: ['deployment', 'verification', 'health'],
         rollbackGracePeriod: 300_000,
         gates: [
           {
@@ -201,14 +200,14 @@ describe('PolicyDialog', () => {
 
     it('are not added to a policy unless they change', async () => {
       const api = await open('Edit', ours({ autoRollback: true }));
-      expect(trigger('step')).toBeChecked();
+      expect(trigger('step')).not.toBeChecked();
       await turnRollback('Off');
       await turnRollback('On');
       await userEvent.click(trigger('step'));
       await userEvent.click(trigger('step'));
       await save();
       expect(api.policies[0].rollbackOn).toBeUndefined();
-      await screen.findByText(/^Rolls back on: .*, failed step$/);
+      await screen.findByText(/^Rolls back on: .*, failed health check$/);
     });
 
     it('start without steps, and are dropped with automatic rollback', async () => {
