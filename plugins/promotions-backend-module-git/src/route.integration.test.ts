@@ -74,8 +74,10 @@ spec:
           },
         ],
         environments: [
+          owning('lab', 'lab'),
           owning('staging', 'staging'),
-          owning('production', 'prod'),
+          // If it owned a part of the repository, `pretend` could not write at all.
+          { name: 'production' },
         ],
         policies: [
           { name: 'release', environments: ['production'], gates: [route] },

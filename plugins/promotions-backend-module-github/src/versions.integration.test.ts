@@ -57,7 +57,10 @@ spec:
         update: { path: values.yaml, set: { tag: '\${{ freight.version }}' } }
 `,
   });
-  await repo.commit({}, { branch: 'env/dev', from: 'main' });
+  await repo.commit(
+    { 'values.yaml': 'tag: none\n' },
+    { branch: 'env/dev', from: 'main' },
+  );
   backend = await startGithubBackend(github, {
     promotions: {
       discovery: { interval: '1s' },

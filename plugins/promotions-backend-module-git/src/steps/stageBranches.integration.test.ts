@@ -88,7 +88,16 @@ describe('a rendered stage branch', () => {
 
   it('is replaced, not merged, by a cleared clone of another branch', async () => {
     await remote.commit('Other', { other: 'other' }, 'target');
-    await (await prepare('main', ['a'])).push({ targetBranch: 'target' });
+    const declaredPushes = () => [
+      {
+        repository: remote.url,
+        branch: 'target',
+        isProposal: false,
+        fields: [],
+      },
+    ];
+    const { push } = await prepare('main', ['a'], { declaredPushes });
+    await push({ targetBranch: 'target' });
     expect(await filesOf('target')).toEqual(['a']);
   });
 

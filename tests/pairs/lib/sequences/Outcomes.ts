@@ -124,6 +124,10 @@ export class Outcomes {
       .slice(stays.indexOf(target) + 1, -1)
       .map(it => it.version)
       .filter(it => it !== present.version && history.isVerified(it))
+      .filter(
+        it =>
+          by === 'policy' || !this.#findMarkedElsewhere(history).includes(it),
+      )
       .find(it => !this.#mayBeMarked(history, it, promotion));
     this.expect(
       !skipped,
@@ -230,6 +234,15 @@ export class Outcomes {
   #findMarked({ world }: History): string[] {
     return world.backend.snapshot.freight
       .filter(({ status }) => status.rolledBackFrom?.[world.stage])
+      .map(({ id }) => world.versionOf({ freight: id }));
+  }
+
+  /** The advice passes over these. The other stage's checks cover whether its marks are right. */
+  #findMarkedElsewhere({ world }: History): string[] {
+    return world.backend.snapshot.freight
+      .filter(({ status }) =>
+        Object.keys(status.rolledBackFrom ?? {}).some(it => it !== world.stage),
+      )
       .map(({ id }) => world.versionOf({ freight: id }));
   }
 
