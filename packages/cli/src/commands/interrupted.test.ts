@@ -8,7 +8,10 @@ import { z } from 'zod';
 import { CliBackend, startCliBackend } from '../__testUtils__/cliBackend';
 
 /** A step ignores an abort until this settles. */
-const job = Promise.withResolvers<void>();
+let endJob: () => void;
+const job = new Promise<void>(resolve => {
+  endJob = resolve;
+});
 let startedJobs = 0;
 
 const slowJob = createBackendModule({
@@ -25,7 +28,7 @@ const slowJob = createBackendModule({
             schema: { config: z.object({}) },
             async run() {
               startedJobs++;
-              await job.promise;
+              await job;
               return { status: 'Succeeded' };
             },
           }),
@@ -49,7 +52,7 @@ it('promotes a version again while its promotion is being aborted', async () => 
   await cli.run('abort again dev');
 
   await cli.run('promote again dev 1.0.0');
-  job.resolve();
+  endJob();
 
   await until(async () =>
     (await cli.promotions('again', 'dev')).every(it => it.finishedAt),

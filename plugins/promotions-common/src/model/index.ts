@@ -1,3 +1,4 @@
+export * from './accessProblem';
 export * from './administration';
 export * from './change';
 export * from './clearance';

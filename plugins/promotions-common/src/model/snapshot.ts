@@ -1,3 +1,4 @@
+import { AccessProblem } from './accessProblem';
 import { Freeze, MandatoryGate, Policy } from './administration';
 import { Appended } from './appended';
 import { ChangeReading } from './change';
@@ -67,23 +68,6 @@ export interface AutoRollback extends Pick<
   /** The kinds of failure that start a rollback. For the default, see `listRollbackTriggers`. */
   triggers?: Policy['rollbackOn'];
 }
-
-/**
- * A gap in the configuration that blocks a stage.
- *
- * @ignore Only the deprecated `PipelineSnapshot` refers to it.
- */
-export type AccessProblem = {
-  /**
-   * `grant`: the stage pushes where it may only read. `rule`: a rule that may be
-   * meant for it cannot apply. `destination`: it would write to a new place
-   * outside every environment.
-   */
-  cause: 'grant' | 'rule' | 'destination';
-  message: string;
-  /** Whether it also blocks a rollback. */
-  stopsRollback: boolean;
-};
 
 /**
  * All the state of one pipeline that a decision, board or pass needs.

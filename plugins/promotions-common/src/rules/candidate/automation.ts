@@ -9,10 +9,10 @@ import {
 } from '../../model';
 import { compareFreight, displayVersion } from '../../versions';
 import { isAdoptedIn } from '../baseline';
+import { describeSplitImages } from '../decision/splitImages';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { describeObjection, EFFECTS, objectionsTo } from '../objections';
 import { whyOverChangeLimit } from './changeLimit';
-import { describeSplitImages } from './splitImages';
 
 /** The fields of a snapshot that pause automatic promotion to every stage. */
 const PIPELINE_PAUSES = [

@@ -2,7 +2,6 @@ import { compareInstants } from '../../lib/time/instant';
 import { Decision, FreightWithStatus, Stage } from '../../model';
 import { displayVersion, freightMadeAt } from '../../versions';
 import { describeMissingArtifacts } from '../availability/missingArtifacts';
-import { describeSplitImages } from '../candidate/splitImages';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { findRolledBackBetween } from '../objections/earlierRollbacks';
 import {
@@ -13,6 +12,7 @@ import {
 import { findUnhealthyUpstreams } from '../objections/upstreamHealth';
 import { findAwaitedArtifacts, findNeededArtifacts } from './awaitedArtifacts';
 import { findImagesLeftBehind } from './imagesLeftBehind';
+import { describeSplitImages } from './splitImages';
 
 export type DecisionNote = NonNullable<Decision['notes']>[number];
 

@@ -156,8 +156,8 @@ describe('a backend plugin', () => {
         );
 
     try {
-      await readAs('plugin:catalog').expect(200);
-      await readAs('plugin:search').expect(403);
+      expect((await readAs('plugin:catalog')).status).toBe(200);
+      expect((await readAs('plugin:search')).status).toBe(403);
     } finally {
       await backend.stop();
     }
