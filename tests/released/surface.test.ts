@@ -2,10 +2,10 @@ import { missing } from './lib/missing';
 import { readReleased, releases } from './lib/stored';
 import { readSurface, Surface } from './lib/surface';
 
-/** The breaking changes for which the changelog has an upgrade step. */
+/** The breaking changes for which the changelog has an upgrade step, in routes and in types. */
 const UPGRADE_STEPS = [
-  'GET /pipelines/{id}/board has incompatible output: stages[].environmentWarning was removed',
-  'GET /health has incompatible output: cutStreams was array and is number',
+  '.environmentWarning was removed',
+  'cutStreams was array and is number',
 ];
 
 describe('the project', () => {
@@ -18,7 +18,9 @@ describe('the project', () => {
     const then = JSON.parse(readReleased(release, 'surface.json'));
 
     expect(
-      missing(then, now).filter(it => !UPGRADE_STEPS.includes(it)),
+      missing(then, now).filter(
+        it => !UPGRADE_STEPS.some(step => it.endsWith(step)),
+      ),
     ).toEqual([]);
   });
 });
