@@ -32,6 +32,12 @@ interface Release {
 }
 
 const RELEASES: Release[] = [
+  {
+    version: '1.5.0',
+    commit: 'bea13a379',
+    waitsForGit: true,
+    knowsLinks: true,
+  },
   { version: '1.4.0', commit: '4091133d', waitsForGit: true, knowsLinks: true },
   { version: '1.3.0', commit: 'cd0dd8dd', waitsForGit: true, knowsLinks: true },
   { version: '1.2.0', commit: '14f0b5e3', waitsForGit: true, knowsLinks: true },

@@ -59,7 +59,14 @@ export function replicaConfig(options: ConfigOptions): object {
       ],
     },
     ...(github && { integrations: { github: [github.integration] } }),
-    permission: { enabled: false },
+    permission: {
+      enabled: false,
+      promotions: {
+        releaseManagers: ['ada', 'ben', 'cleo'].map(
+          name => `user:default/${name}`,
+        ),
+      },
+    },
     catalog: {
       rules: [{ allow: ['Component'] }],
       processingInterval: { hours: 24 },
