@@ -1,9 +1,5 @@
-import { mockCredentials } from '@backstage/backend-test-utils';
-import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
-import { RunningBackend, startBackend } from '@promotions/testkit/backend';
 import { until } from '@promotions/testkit/engine';
-import { Remote } from '@promotions/testkit/git';
-import { runCli } from '../__testUtils__/runCli';
+import { GitBackend, startGitBackend } from '../__testUtils__/gitBackend';
 
 const pipelineDocument = (url: string) => `
 apiVersion: promotions/v1alpha1
@@ -18,33 +14,16 @@ spec:
         update: { path: prod.yaml, set: { tag: '\${{ freight.version }}' } }
 `;
 
-let remote: Remote;
-let backend: RunningBackend;
+let remote: GitBackend['remote'];
+let backend: GitBackend['backend'];
+let cli: GitBackend['cli'];
+let stop: GitBackend['stop'];
 
 beforeAll(async () => {
-  remote = await Remote.start({}, { 'prod.yaml': 'tag: 0.9.0\n' });
-  const repositories = [
-    { url: remote.url, paths: ['**'], allowLoopback: true },
-  ];
-  backend = await startBackend({
-    features: [gitModule],
-    documents: { shop: pipelineDocument(remote.url) },
-    config: { promotions: { grants: [{ name: 'git', repositories }] } },
-  });
+  ({ remote, backend, cli, stop } = await startGitBackend(pipelineDocument));
 });
 
-afterAll(async () => {
-  await backend.stop();
-  await remote.stop();
-});
-
-const cli = (line: string) =>
-  runCli(line.split(' '), {
-    env: {
-      PROMOTIONS_URL: backend.baseUrl,
-      PROMOTIONS_TOKEN: mockCredentials.service.token(),
-    },
-  });
+afterAll(() => stop());
 
 const matrixStageWhen = (state: string) =>
   until(async () => {
