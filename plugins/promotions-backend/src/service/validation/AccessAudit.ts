@@ -1,4 +1,5 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
+import { isDeepStrictEqual } from 'node:util';
 import { inBatches } from '../../database/sql/rows';
 import { readRules } from '../../engine/administration/rules';
 import { PipelineAccess } from '../../engine/changePipeline';
@@ -12,7 +13,7 @@ import { findInvalidRules } from '../../outbound/environments/invalidRules';
  */
 export class AccessAudit {
   /** The refusals of the last scan, by pipeline ID. */
-  #readOnly = new Map<string, string>();
+  #readOnly = new Map<string, string[]>();
 
   constructor(
     private readonly access: PipelineAccess,
@@ -39,7 +40,7 @@ export class AccessAudit {
     const refs = new Map(
       (await store.listStoredEntities()).map(it => [it.id, it.entityRef]),
     );
-    const found = new Map<string, string>();
+    const found = new Map<string, string[]>();
     for (const ids of inBatches([...refs.keys()])) {
       for (const { id, entity, pipeline } of await store.readDeclared(ids)) {
         const entityRef = refs.get(id)!;
@@ -55,16 +56,16 @@ export class AccessAudit {
           writes?.flatMap(it => it.refusals.map(({ message }) => message)),
         );
         if (refusals.size > 0) {
-          found.set(id, [...refusals].join('\n'));
+          found.set(id, [...refusals]);
         }
       }
     }
     const added = [...found].filter(
-      ([id, it]) => this.#readOnly.get(id) !== it,
+      ([id, it]) => !isDeepStrictEqual(this.#readOnly.get(id), it),
     );
     this.#readOnly = found;
     added
-      .flatMap(([, refusals]) => refusals.split('\n'))
+      .flatMap(([, refusals]) => refusals)
       .forEach(refusal => this.logger.error(refusal));
     if (added.length > 0) {
       this.logger.error(

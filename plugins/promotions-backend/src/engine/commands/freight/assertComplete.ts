@@ -8,7 +8,7 @@ import {
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
-/** What a custom source returns is not known before it has found something. */
+/** The artifact kind of each built-in source. Custom sources declare none, so they are not checked. */
 const KIND_BY_SOURCE = { image: 'image', chart: 'chart', git: 'commit' };
 
 /**
