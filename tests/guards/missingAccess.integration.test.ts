@@ -310,6 +310,25 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
       );
     });
 
+    it('is refused the file that production has written, after its stage was removed', async () => {
+      await company.restart(promotions => {
+        promotions.environments[1].owns.repositories = [];
+        releasePolicy(promotions).gates = [
+          { name: 'open', expression: 'true' },
+        ];
+      });
+      await declare({ name: 'prod', environment: 'production' });
+      await company.promote('orders', 'prod', '1.1.0');
+      await declare({
+        name: 'qa',
+        promotion: { kustomize: { path: 'orders/prod' } },
+      });
+
+      expect(await refuse(company, 'qa', '1.2.0')).toContain(
+        'the rules of production would not apply',
+      );
+    });
+
     it('stays open to a stage that has written it, but only that destination', async () => {
       await company.restart(promotions => (promotions.policies = []));
       await declare({

@@ -74,7 +74,6 @@ spec:
           },
         ],
         environments: [
-          owning('lab', 'lab'),
           owning('staging', 'staging'),
           // If it owned a part of the repository, `pretend` could not write at all.
           { name: 'production' },

@@ -7,6 +7,8 @@ export interface ResolvedRepository extends GrantedRepository {
   integrationKey?: string;
   /** The backend's rate limit pauses, which all clients of a forge's API obey. */
   pauses?: ForgePauses;
+  /** Whether the stage's environment owns files on the branch. `refusal` records a change of them, so it needs the paths. */
+  ownsFilesOn?(branch: string): boolean;
 }
 
 /** Names the setting that has the credentials of a repository. */

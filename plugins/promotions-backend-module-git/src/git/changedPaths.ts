@@ -27,6 +27,14 @@ const mergeTrailers = new ResultCache<string>();
 /** Heads whose versions a step has checked, since it polls repeatedly. */
 const checkedHeads = new Cache<true>();
 
+/** Whether a change of the branch must be checked file by file, which costs a git process or a fetch. */
+function dependsOnPaths(
+  access: Access,
+  branch: string,
+): access is Access & Required<Pick<Access, 'refusal'>> {
+  return Boolean(access.refusal?.({ branch }) ?? access.ownsFilesOn?.(branch));
+}
+
 /**
  * Checks a push of a branch or a tag.
  *
@@ -40,7 +48,7 @@ export async function assertMayPush(
   push: { ref: string; remote?: string; tip: string; withHistory?: boolean },
 ): Promise<void> {
   const { ref, remote, tip, withHistory } = push;
-  if (access.refusal?.({ branch: ref }) === undefined) {
+  if (!dependsOnPaths(access, ref)) {
     return;
   }
   const { base, branch: cloned } = repository;
@@ -86,7 +94,7 @@ export async function assertMayPropose(
   signal: AbortSignal,
 ): Promise<void> {
   const { sourceBranch, targetBranch: branch } = request;
-  if (access.refusal?.({ branch }) === undefined) {
+  if (!dependsOnPaths(access, branch)) {
     return;
   }
   const head = `refs/heads/${sourceBranch}`;
@@ -105,7 +113,7 @@ export async function findMergeRefusal(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const { targetBranch: branch, head } = request;
-  if (access.refusal?.({ branch }) === undefined) {
+  if (!dependsOnPaths(access, branch)) {
     return undefined;
   }
   // A pull request that waits for its checks is polled repeatedly.
@@ -179,6 +187,29 @@ export function pathsOfMerge(
       paths.push(await listPaths(['diff', ...NAMES, base, HEAD, '--'], call));
     }
     return [...new Set(paths.flat())];
+  });
+}
+
+/** Returns the head of the target branch, if it already has each file as `head` has changed it. */
+export function findCommitWithChanges(
+  access: Access,
+  request: { targetBranch: string; head: string },
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  return inScratchRepository(signal, async call => {
+    const [base] = await fetchMerge(
+      access,
+      request,
+      ['--filter=blob:none'],
+      call,
+    );
+    const diff = (from: string) =>
+      listPaths(['diff', ...NAMES, from, HEAD, '--'], call);
+    const changed = base ? await diff(base) : [];
+    const differing = await diff(TARGET);
+    return changed.length > 0 && !changed.some(it => differing.includes(it))
+      ? gitOutput(['rev-parse', TARGET], call)
+      : undefined;
   });
 }
 

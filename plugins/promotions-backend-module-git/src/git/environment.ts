@@ -22,6 +22,8 @@ export interface Access {
   /** The IP addresses that the host resolved to when it was validated. */
   addresses?: string[];
   refusal?: GrantedRepository['refusal'];
+  /** See `ResolvedRepository`. */
+  ownsFilesOn?(branch: string): boolean;
 }
 
 // Variables for locating programs and temporary files.

@@ -237,6 +237,7 @@ export class Store {
   listAppliedPolicies = this.single(listAppliedPolicies);
   readWritingSteps = this.single(versionFields.readWritingSteps);
   readDesiredStates = this.single(versionFields.readDesiredStates);
+  listEnvironmentPushes = this.single(versionFields.listEnvironmentPushes);
   listDesiredStates = this.single(versionFields.listDesiredStates);
   listStoredEntities = this.single(listStoredEntities);
 

@@ -26,6 +26,7 @@ describe('a repository', () => {
       pauses: expect.anything(),
       credentials,
       addresses: ['93.184.216.34'],
+      ownsFilesOn: expect.any(Function),
       refusal: expect.any(Function),
     });
   });

@@ -23,7 +23,12 @@ import {
   noEnvironments,
   PipelineIdentity,
 } from './environments/Environments';
-import { ownsCluster, ownsPart, ownsUrl } from './environments/ownership';
+import {
+  ownsAnythingOn,
+  ownsCluster,
+  ownsPart,
+  ownsUrl,
+} from './environments/ownership';
 import { Connections } from './Connections';
 import { checkedFetch } from './fetch';
 import { HostLimits } from './HostLimits';
@@ -253,6 +258,12 @@ export function createOutbounds(options: {
       pauses,
       addresses: addresses?.map(({ address }) => address),
       ...(permissions.allowsBypass(url) && { allowBypass: true }),
+      ownsFilesOn: branch =>
+        own.some(
+          each =>
+            ownsAnythingOn(each, { url, branch }) &&
+            !ownsPart(each, { url, branch }),
+        ),
       refusal: change => {
         const refusal =
           (registryPush ? undefined : permissions.changeRefusal(url, change)) ??

@@ -155,6 +155,27 @@ export async function readWritingSteps(
   );
 }
 
+/** Lists what the last successful promotion of each stage of these environments has pushed, in all pipelines. */
+export async function listEnvironmentPushes(
+  tx: Knex,
+  environments: string[],
+): Promise<Array<PushRecord & { environment: string }>> {
+  const latest = tx('promotions')
+    .whereIn('environment', environments)
+    .where({ phase: 'Succeeded' })
+    .groupBy('pipeline_id', 'stage')
+    .max('id');
+  const rows = await tx('promotions as p')
+    .join('promotion_steps as s', 's.promotion_id', 'p.id')
+    .whereIn('p.id', latest)
+    .whereNotNull('s.version_fields')
+    .select<Row[]>('p.environment', 's.version_fields');
+  return rows.map(row => ({
+    ...fromJson<PushRecord>(String(row.version_fields)),
+    environment: String(row.environment),
+  }));
+}
+
 async function readAdoptedWrites(
   tx: Knex,
   pipelineId: string,

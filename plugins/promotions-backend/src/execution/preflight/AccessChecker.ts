@@ -24,6 +24,7 @@ import {
 import {
   describeUnowned,
   findUnwritten,
+  findWritingEnvironment,
   listUnownedDestinations,
   UnownedDestination,
 } from './newDestinations';
@@ -33,7 +34,10 @@ interface Options extends Pick<Registry, 'steps'> {
   outbounds: Pick<Outbounds, 'reachFor'>;
   store: Pick<
     Store,
-    'readWritingSteps' | 'readDecisions' | 'listAppliedPolicies'
+    | 'readWritingSteps'
+    | 'listEnvironmentPushes'
+    | 'readDecisions'
+    | 'listAppliedPolicies'
   >;
   now(): Date;
 }
@@ -54,6 +58,7 @@ export class AccessChecker {
   readonly #writes = new Cache<StageWrites[]>();
   /** The last result for a stage's unowned destinations. Once they are written, it is final. */
   readonly #destinations = new Cache<{
+    isFinal: boolean;
     revision?: number;
     problem?: AccessProblem;
   }>();
@@ -187,7 +192,7 @@ export class AccessChecker {
     const cached = this.#destinations.get(key);
     if (
       cached &&
-      (!cached.problem || (revision && cached.revision === revision))
+      (cached.isFinal || (revision && cached.revision === revision))
     ) {
       return cached.problem;
     }
@@ -195,11 +200,21 @@ export class AccessChecker {
     const unwritten = destinations.flatMap(
       it => findUnwritten(it, steps) ?? [],
     );
+    const { stricter } = unwritten.find(it => !it.beside) ?? {};
+    const pushes = stricter
+      ? await this.options.store.listEnvironmentPushes(stricter)
+      : [];
+    const refused = unwritten
+      .map(it => ({
+        ...it,
+        beside: it.beside ?? findWritingEnvironment(it, pushes),
+      }))
+      .filter(it => it.beside);
     const problem =
-      unwritten.length > 0
+      refused.length > 0
         ? {
             cause: 'destination' as const,
-            message: describeUnowned(stage, unwritten),
+            message: describeUnowned(stage, refused),
             // A stage that has written elsewhere was redirected by an edit. Its
             // earlier versions never ran here, so promoting one is a first release.
             stopsRollback: steps.length > 0,
@@ -207,7 +222,7 @@ export class AccessChecker {
         : undefined;
     this.#destinations.set(
       key,
-      { revision, problem },
+      { isFinal: unwritten.length === 0, revision, problem },
       estimateBytes(problem ?? {}),
     );
     return problem;

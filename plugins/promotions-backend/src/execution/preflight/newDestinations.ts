@@ -4,7 +4,10 @@ import {
   matchingStages,
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { WritingStep } from '../../database/promotions/versionFields';
+import {
+  PushRecord,
+  WritingStep,
+} from '../../database/promotions/versionFields';
 import { AccessSubject } from '../../engine/administration/rules';
 import { formatInline } from '../../lib/formatInline';
 import { groupBy } from '../../lib/groupBy';
@@ -16,16 +19,18 @@ import {
   urlOf,
 } from '../../outbound/environments/ownership';
 import { redactUrl } from '../../outbound/urls';
-import { WrittenPlace } from './writtenPlaces';
+import { identifyField, WrittenPlace } from './writtenPlaces';
 
-/** A destination that no environment owns, beside the files of a protected one. */
+/** A destination that no environment owns, of a stage that is outside a protected environment. */
 export interface UnownedDestination extends WrittenPlace {
-  /** Name of the strictest protected environment in the repository. */
-  beside: string;
+  /** Names of the protected environments that are stricter than the stage's own, strictest first. */
+  stricter: string[];
+  /** The first of them that is known to deploy from the same repository. */
+  beside?: string;
 }
 
 /**
- * Selects the destinations to which the stage would deploy without the rules that
+ * Selects the destinations to which the stage may deploy without the rules that
  * protect the same repository. For example, `production` owns `eu/` and requires
  * an approval, and the stage writes `ap/`.
  *
@@ -57,21 +62,19 @@ export function listUnownedDestinations(
           .get(other)
           ?.some(it => it.fields.some(field => fields.includes(field))),
     );
+  // Any editor can put a stage into `staging`, by setting `environment` or by
+  // naming one of its resources. So that counts only if it is strict enough.
+  const stricter = environments
+    .listStricter(environment)
+    .filter(it => isProtected(it.name));
   return (placesOf.get(stage.name) ?? []).flatMap(place => {
     const url = place.isDestination ? urlOf(place.repository) : undefined;
-    // Any editor can put a stage into `staging`, by setting `environment` or by
-    // naming one of its resources. So that counts only if it is strict enough.
-    const strictest =
-      url &&
-      environments.findStrictest(
-        it =>
-          it === environment ||
-          (isProtected(it.name) &&
-            (ownsRepository(it, url, 'part') || deploysFrom(it.name, place))),
-      );
-    if (!strictest || strictest === environment) {
+    if (!url || stricter.length === 0) {
       return [];
     }
+    const beside = stricter.find(
+      it => ownsRepository(it, url, 'part') || deploysFrom(it.name, place),
+    )?.name;
     // The push itself is refused if another environment owns a file.
     const files = place.files.filter(
       ({ candidates }) =>
@@ -84,8 +87,30 @@ export function listUnownedDestinations(
     // If the files are unknown, they may be the resource that the environment owns.
     const isUnowned =
       place.files.length > 0 ? files.length > 0 : reason === undefined;
-    return isUnowned ? { ...place, files, beside: strictest.name } : [];
+    return isUnowned && (beside || place.fields.length > 0)
+      ? { ...place, files, beside, stricter: stricter.map(it => it.name) }
+      : [];
   });
+}
+
+/**
+ * Finds the stricter environment whose promotions have written a field of the destination.
+ * Its stage may be in another pipeline, and its `owns` may lack the file or have a typo.
+ */
+export function findWritingEnvironment(
+  { stricter, fields }: UnownedDestination,
+  pushes: Array<PushRecord & { environment: string }>,
+): string | undefined {
+  const hasWritten = ({ repository, branch, ...push }: PushRecord) =>
+    push.fields
+      .map(({ path, key, declaredKey }) => ({ path, key: declaredKey ?? key }))
+      .flatMap(it =>
+        [branch, undefined].map(on => identifyField(repository, on, it)),
+      )
+      .some(it => fields.includes(it));
+  return stricter.find(name =>
+    pushes.some(it => it.environment === name && hasWritten(it)),
+  );
 }
 
 /** Returns the part of the destination that none of the steps has written, if any. */

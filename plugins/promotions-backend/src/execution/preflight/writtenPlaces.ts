@@ -74,13 +74,8 @@ export function listWrittenPlaces(
               repository,
               branch: destination?.branch,
               files: files.map(it => toWrittenFile(repository, it, named)),
-              fields: fields.map(({ path, key }) =>
-                JSON.stringify([
-                  repositoryKey(repository),
-                  destination?.branch,
-                  path,
-                  key,
-                ]),
+              fields: fields.map(it =>
+                identifyField(repository, destination?.branch, it),
               ),
               isDestination: !isTask || files.length > 0,
               isTask,
@@ -116,6 +111,15 @@ export function listWrittenPlaces(
       listPlaces(steps, declaredPushes(runnerOf, stage, steps, facts), true),
     ),
   ];
+}
+
+/** @param branch - undefined for the default branch, and if it is unknown */
+export function identifyField(
+  repository: string,
+  branch: string | undefined,
+  { path, key }: { path: string; key?: string[] },
+): string {
+  return JSON.stringify([repositoryKey(repository), branch, path, key]);
 }
 
 function toWrittenFile(

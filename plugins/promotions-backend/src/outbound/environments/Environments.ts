@@ -91,10 +91,10 @@ export class Environments {
           this.all.find(({ formerNames }) => formerNames?.includes(name)));
   }
 
-  findStrictest(
-    matches: (environment: Environment) => unknown,
-  ): Environment | undefined {
-    return this.#strictestFirst.find(matches);
+  /** Lists the environments that take precedence over this one, strictest first. Without one, all. */
+  listStricter(environment: Environment | undefined): readonly Environment[] {
+    const position = this.#strictestFirst.findIndex(it => it === environment);
+    return this.#strictestFirst.slice(0, position < 0 ? undefined : position);
   }
 
   /** Returns the current name for a former one, and other names unchanged. */
