@@ -374,6 +374,11 @@ export interface Config {
        * not run yet. Default: false.
        */
       allowIdleUpstream?: boolean;
+      /**
+       * Whether to promote a version from a stage whose workloads nothing
+       * watches. Default: false.
+       */
+      allowUnwatchedUpstream?: boolean;
       /** Whether to roll back automatically. Default: not specified. */
       autoRollback?: boolean;
       /**

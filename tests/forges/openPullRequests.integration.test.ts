@@ -109,3 +109,46 @@ it.concurrent.each([{}, { merge: true }])(
       expect(forge.listStates()).toEqual(['open']);
     }),
 );
+
+it.concurrent.each([{}, { merge: true }])(
+  'closes a pull request whose version a person has committed, with %j',
+  strategy =>
+    play(strategy, async ({ forge, portal, propose }) => {
+      const promotion = await propose(await portal.release('1.0.0'));
+
+      await forge.commit({ 'prod.yaml': 'tag: 1.0.0\n' });
+      await portal.refresh();
+
+      expect(await portal.awaitEnd(promotion)).toMatchObject({
+        phase: 'Succeeded',
+        message: expect.not.stringContaining('Step'),
+      });
+      expect(forge.listStates()).toEqual(['closed']);
+      await until(
+        async () =>
+          (await portal.readStages())[0].findings?.[0].kind === 'committed',
+      );
+      await propose(await portal.release('1.1.0'));
+    }),
+);
+
+it.concurrent(
+  'notices at once that a person has committed another version while a pull request waits',
+  () =>
+    play({}, async ({ forge, portal, propose }) => {
+      const first = await propose(await portal.release('1.0.0'));
+      await forge.repo.merge(1);
+      await portal.awaitEnd(first);
+      await propose(await portal.release('1.1.0'));
+
+      await forge.commit({ 'prod.yaml': 'tag: 1.0.1\n' });
+      await portal.refresh();
+
+      await until(async () =>
+        (await portal.readStages())[0].findings?.some(
+          it => it.kind === 'changedOutside',
+        ),
+      );
+      expect(forge.listStates()).toEqual(['closed', 'open']);
+    }),
+);

@@ -21,7 +21,7 @@ const toDocument = (spec: object) =>
     spec,
   });
 
-it('verifies a first promotion over the version in git, also after CI reports that version', async () => {
+it('completes a first promotion over the version in git, also after CI reports that version', async () => {
   const remote = await BareRemote.start({}, { 'dev.yaml': 'tag: 1.0.0\n' });
   const promotion = {
     strategy: 'commit',
@@ -46,11 +46,11 @@ it('verifies a first promotion over the version in git, also after CI reports th
     await client.createFreight('shop', withVersion('1.1.0'));
     await client.createPromotion('shop', { stage: 'dev', freight: '1.1.0' });
     await until(async () => (await client.getBoard('shop')).freight[1]);
-    await until(async () => (await listKinds()).includes('verified'));
+    await until(async () => (await listKinds()).includes('committed'));
     await happyPath.check();
 
     await serviceClient.createFreight('shop', withVersion('1.0.0'));
-    expect(await listKinds()).toEqual(['verified']);
+    expect(await listKinds()).toEqual(['committed']);
   } finally {
     await remote.stop();
   }

@@ -294,6 +294,16 @@ describe('a pull request is not merged', () => {
     },
   );
 
+  it("for a person if a protected branch shows no rule to an administrator's token", async () => {
+    repo.requiresReview = false;
+    repo.mayBypass = true;
+    repo.requiredChecks.protection = ['ci'];
+    repo.statuses = [{ context: 'ci', state: 'success' }];
+    repo.mergeableState = 'blocked';
+    const answer = await merge();
+    expect(answer.state === 'waiting' && answer.unattended).toBeUndefined();
+  });
+
   it('for a person because of one temporary GraphQL error', async () => {
     repo.requiresReview = false;
     repo.requiredChecks.protection = ['ci'];

@@ -35,11 +35,7 @@ export async function requiredChecks(
   branch: string,
   rules: BranchRule[] | undefined,
 ): Promise<string[] | undefined> {
-  const name = encodeURIComponent(branch);
-  const found = await api.askIfAllowed(
-    { path: `/branches/${name}` },
-    branchSchema,
-  );
+  const found = await readBranch(api, branch);
   return (
     (found || rules) && [
       ...(found?.protection?.required_status_checks?.contexts ?? []),
@@ -50,4 +46,10 @@ export async function requiredChecks(
       ),
     ]
   );
+}
+
+/** @returns undefined if the credentials cannot read it */
+export function readBranch(api: GithubApi, branch: string) {
+  const path = `/branches/${encodeURIComponent(branch)}`;
+  return api.askIfAllowed({ path }, branchSchema);
 }

@@ -1,5 +1,6 @@
 import { ResultCache } from '@promotions/backstage-plugin-promotions-node/engine';
 import { z } from 'zod';
+import { readBranch } from './checks';
 import { GithubApi } from './GithubApi';
 import { queryNode } from './graphql';
 import { GithubPullRequest } from './responses';
@@ -43,6 +44,14 @@ export function requiresOnlyChecks(
       id: pull.node_id,
       subject: 'branch protection',
     });
-    return isComplete && onlyChecksSchema.safeParse(data).success;
+    const { node } = onlyChecksSchema.safeParse(data).data ?? {};
+    if (!isComplete || !node) {
+      return false;
+    }
+    // The rule is also null for an administrator's token on a protected branch.
+    return (
+      node.baseRef.refUpdateRule !== null ||
+      (await readBranch(api, pull.base.ref))?.protection?.enabled === false
+    );
   });
 }

@@ -105,6 +105,7 @@ export const combinedStatusSchema = z.object({
 export const branchSchema = z.object({
   protection: z
     .object({
+      enabled: z.boolean().optional(),
       required_status_checks: z
         .object({ contexts: z.array(z.string()) })
         .optional(),

@@ -142,6 +142,8 @@ export interface PushContext {
   beforePush?(push: PlannedPush): Promise<void>;
   /** Returns what blocks a merge right now. Absent in tasks and previews. */
   mergeBlockers?(): Promise<MergeBlocker[]>;
+  /** Whether the stage's branch was last seen with the promoted versions. Absent in tasks and previews. */
+  isInGit?(): Promise<boolean>;
   /** @throws if the change sets another version than the promoted one */
   beforeMerge?(merge: PlannedMerge): Promise<void>;
   /** @throws if the change sets another version than the promoted one */

@@ -58,9 +58,16 @@ export interface StepContext<TConfig> {
   shippedChanges?(): Promise<FreightChanges[]>;
   /**
    * Returns this step's output from the last successful promotion of the same
-   * freight to the stage, if that is among its last 200.
+   * freight to the stage.
    */
   earlierOutput?(): Promise<Record<string, unknown> | undefined>;
+  /**
+   * Returns the outputs of the steps with the same `uses`, from the successful
+   * promotions of the same freight to the upstream stages and to this one, newest first.
+   */
+  upstreamOutputs?(): Promise<
+    Array<{ isUpstream: boolean; output: Record<string, unknown> }>
+  >;
   /**
    * Returns this step's outputs from the stage's recent promotions of any
    * freight, newest first. The list ends with the first that succeeded.

@@ -47,7 +47,7 @@ async function verifyWithoutPods(shop: Shop, hoursAgo: number) {
   const freight = await shop.create('1.0.0');
   const at = new Date(Date.now() - hoursAgo * 3_600_000).toISOString();
   await shop.portal.write(shop.id, {
-    verified: [{ stage: 'prod', freight, at, unproven: true }],
+    verified: [{ stage: 'prod', freight, at, evidenceGap: 'idle' }],
   });
   // Any change starts a pass.
   await shop.reportHealth('True');

@@ -6,6 +6,8 @@ export interface DeployedObject {
   name: string;
   service: string;
   stage: string;
+  /** The directory. Defaults to the name of the stage. */
+  path?: string;
   repository: string;
   isAutomated: boolean;
 }

@@ -53,11 +53,18 @@ async function connect(argoCd: ArgoCd): Promise<Deployer> {
     workloads: argoCd.workloads,
     api: { url: api.url, token: api.tokens.promotions },
     async create(object) {
-      const { name, service, stage, repository, isAutomated } = object;
+      const {
+        name,
+        service,
+        stage,
+        repository,
+        isAutomated,
+        path = stage,
+      } = object;
       await argoCd.createApplication(
         { name, labels: { service }, annotations: buildAnnotations(object) },
         {
-          source: { repoURL: repository, targetRevision: 'main', path: stage },
+          source: { repoURL: repository, targetRevision: 'main', path },
           ...(isAutomated && { syncPolicy: { automated: {} } }),
         },
       );

@@ -37,7 +37,7 @@ export function buildFiles(setup: Setup, image: string) {
   };
 }
 
-function buildDeployment(
+export function buildDeployment(
   name: string,
   image: string,
   replicas?: number,

@@ -9,6 +9,11 @@ const NO_MARK = [
   'only deploy an older version, without marking the newer one',
 ] as const;
 
+const SOURCE_HEAD = [
+  '--source-head',
+  'render the head of the source instead of the tested commit',
+] as const;
+
 /** Collects the values of an option that can be repeated. */
 export const collect = (value: string, values: string[] = []) => [
   ...values,
@@ -64,6 +69,7 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
       'allow a current, older, rolled-back, removed or missing version',
     )
     .option(...NO_MARK)
+    .option(...SOURCE_HEAD)
     .option('--plan <digest>', 'confirm the changed plan of a waiting request')
     .action(lazy(() => import('./promote')));
   withReleaseOptions(withWaitOptions(promote, 'an approval or time'));
@@ -91,6 +97,7 @@ export function declareServerCommands(program: Command, lazy: Lazy): Command[] {
     .argument('[version]', 'defaults to the last good version')
     .option('--force', 'allow a version whose tag was deleted')
     .option(...NO_MARK)
+    .option(...SOURCE_HEAD)
     .action(lazy(() => import('./rollback')));
   withReleaseOptions(
     withWaitOptions(rollback, 'an approval, time or an override'),

@@ -7,6 +7,7 @@ interface Options extends CommonOptions {
   with?: string[];
   force?: boolean;
   mark?: boolean;
+  sourceHead?: boolean;
   wait?: boolean;
   request?: boolean;
   reason?: string;

@@ -30,6 +30,7 @@ import {
 interface Options extends CommonOptions {
   force?: boolean;
   mark?: boolean;
+  sourceHead?: boolean;
   wait?: boolean;
   request?: boolean;
   reason?: string;

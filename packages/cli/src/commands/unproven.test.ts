@@ -12,16 +12,24 @@ describeSqlite('a version that has not run', databases => {
   it('is explained by status and why, and promoted with a warning', async () => {
     const { database } = await databases.create();
     cli = await startCliBackend(['auto'], { database });
-    // Its verification task waits, so only the stored verification counts.
+    // No promotion brings it to dev, so only the stored verification counts.
+    await cli.backend.client.setHold('auto', {
+      stage: 'dev',
+      origin: 'default',
+    });
     const { id: freight } = await cli.backend.client.createFreight('auto', {
       artifacts: [{ kind: 'generic', name: 'app', version: '1.0.0' }],
-      labels: { slow: 'yes' },
     });
     const { id } = (await cli.backend.client.getBoard('auto')).pipeline;
     const store = await Store.create({ database });
     const now = new Date();
     const verified = [
-      { stage: 'dev', freight, at: now.toISOString(), unproven: true },
+      {
+        stage: 'dev',
+        freight,
+        at: now.toISOString(),
+        evidenceGap: 'idle' as const,
+      },
     ];
     // The engine writes too, so the revision can be outdated.
     await until(async () => {
@@ -34,13 +42,13 @@ describeSqlite('a version that has not run', databases => {
 
     for (const command of ['status auto', 'why auto staging']) {
       const { stdout } = await cli.run(command);
-      expect(stdout).toContain('waiting for the first ready pod of 1.0.0.');
+      expect(stdout).toContain('1.0.0 is not known to have run');
       expect(stdout).toMatch(/Scale up an earlier stage.*allowIdleUpstream/);
     }
     const { stdout, stderr, code } = await cli.run(
       'promote auto staging 1.0.0',
     );
-    expect(stdout + stderr).toContain('Warning: It has not run yet');
+    expect(stdout + stderr).toContain('Warning: It is not known to have run');
     expect(code).toBe(0);
   });
 });

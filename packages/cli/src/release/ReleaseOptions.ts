@@ -15,6 +15,7 @@ export interface ReleaseOptions {
   force?: boolean;
   /** False only deploys an older version. */
   mark?: boolean;
+  sourceHead?: boolean;
   reason?: string;
   /** The reviewed plan. Confirms a waiting request whose plan has changed. */
   plan?: string;

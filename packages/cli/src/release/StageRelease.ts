@@ -393,6 +393,7 @@ function toRequest(situation: ReleaseSituation) {
     reason,
     plan,
     ...goalFields(options),
+    ...(options.sourceHead && { sourceHead: true }),
     request: wait || endsWait(situation) || request,
     // These two are omitted unless needed, because an older backend rejects them.
     requestOverride:

@@ -15,6 +15,7 @@ import {
   needsOverride,
   outsideChangeIn,
   setName,
+  isMergeAwaitingUpstream,
   toGoal,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
@@ -97,10 +98,18 @@ function chooseForOpenPromotion(
   const { stage, decision, explanation } = view;
   const pending = stage.queue.find(({ id }) => id === promotionId);
   const open = [stage.promotion, pending].find(it => it?.id === promotionId);
-  if (open && differsInMarks(open, toGoal(goalFields(options)))) {
+  if (
+    open &&
+    (differsInMarks(open, toGoal(goalFields(options))) ||
+      (options.sourceHead && !open.sourceHead))
+  ) {
     return { kind: 'resubmit' };
   }
-  if (options.force && pending?.request?.awaitsUpstream) {
+  if (
+    options.force &&
+    open &&
+    (open.request?.awaitsUpstream || isMergeAwaitingUpstream(open))
+  ) {
     return { kind: 'confirm', promotionId };
   }
   if (pending && mayRenew(situation, pending)) {
@@ -148,7 +157,11 @@ function needsPromotion(situation: ReleaseSituation): boolean {
   const isCurrent = members.every(({ id }) =>
     view.stage.current.some(entry => entry.freight === id),
   );
-  return !isCurrent || (mode === 'promote' && force) || needsRepair(situation);
+  return (
+    !isCurrent ||
+    (mode === 'promote' && (force || options.sourceHead)) ||
+    needsRepair(situation)
+  );
 }
 
 /** Whether the version is current, but git or the cluster does not reflect that. */

@@ -5,7 +5,6 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   createStepRunner,
-  isTerminal,
   safePath,
   StepContext,
   TerminalError,
@@ -31,6 +30,7 @@ import { SpareCheckouts } from '../git/SpareCheckouts';
 import { WorkRepository } from '../git/WorkRepository';
 import { Arrivals } from '../push/Arrivals';
 import { OUTAGE_DEFAULTS, retryingOnlyOutages } from './outages';
+import { cloneTestedCommit, describeHead } from './testedCommit';
 
 const config = z
   .strictObject({
@@ -62,7 +62,7 @@ const config = z
       .boolean()
       .optional()
       .describe(
-        "Whether to check out the version's commit of this repository. If it has none, `branch` is used, and a rollback uses the commit that the version last had in the stage. Default: false",
+        "Whether to check out the version's commit of this repository. If it has none, the commit that the upstream stage used for the version, or in the first stage `branch`. A rollback uses the commit that the version last had in the stage. Default: false",
       ),
     path: z.string().default('.').describe('Path in the working directory'),
     depth: z
@@ -92,6 +92,12 @@ const output = z.object({
     .string()
     .describe('Branch that was checked out. Empty for a commit or tag'),
   path: z.string().describe('Directory of the clone'),
+  source: z
+    .string()
+    .optional()
+    .describe(
+      'For a source whose commit later stages reuse, its repository and branch',
+    ),
 });
 
 interface CloneServices {
@@ -161,15 +167,18 @@ export const createGitCloneRunner = (
           committer: await committerFor(url),
           date: stepOwner(context).createdAt,
         });
-      const isRestoring =
+      const source =
         !isDetached &&
-        context.promotion?.rollback !== undefined &&
         !context.task &&
         (fromFreight || isSource) &&
-        !isPushed(context, path);
-      const restored = isRestoring && (await cloneEarlier(context, cloner));
+        !isPushed(context, path)
+          ? `${repositoryKey(url)}#${named.branch ?? ''}`
+          : undefined;
+      const tested =
+        source &&
+        (await cloneTestedCommit(context, { cloner, access, source }));
       const { branch, commit, created } =
-        restored ||
+        tested ||
         (await (isDetached
           ? cloner.revision({
               commit: named.commit,
@@ -185,11 +194,13 @@ export const createGitCloneRunner = (
           ? `Branch "${branch}" of ${repositoryName(
               url,
             )} does not exist yet, and starts empty.`
-          : describeClone(url, { branch, tag: named.tag }, commit) +
-            (isRestoring && !restored
-              ? ' The commit that this version had is no longer available, so the rollback includes later changes.'
-              : ''),
-        output: { commit, branch, path },
+          : [
+              describeClone(url, { branch, tag: named.tag }, commit),
+              source && (tested ? tested.note : describeHead(context)),
+            ]
+              .filter(Boolean)
+              .join(' '),
+        output: { commit, branch, path, ...(source && { source }) },
       };
     }),
   });
@@ -205,19 +216,6 @@ function isPushed({ stage, alias }: StepContext<unknown>, path: string) {
       step.uses === 'git-push' &&
       names.map(normalize).includes(normalize(step.with.path)),
   );
-}
-
-/** The head of a source may have changes that were never released. */
-async function cloneEarlier(context: StepContext<unknown>, cloner: Cloner) {
-  const earlier = output.safeParse(await context.earlierOutput?.()).data;
-  try {
-    return earlier && (await cloner.revision({ commit: earlier.commit }));
-  } catch (error) {
-    if (isTerminal(error)) {
-      return undefined;
-    }
-    throw error;
-  }
 }
 
 /** Prefers the promoted freight to the stage's freight of other origins. */

@@ -21,7 +21,10 @@ export async function readHeads(
   return refs.map(ref => heads.get(ref));
 }
 
-/** A forge can still report a pull request as open after an earlier step has merged it. */
+/**
+ * A forge can still report a pull request as open after an earlier step has merged it.
+ * One that an earlier step has closed as needless counts as merged too.
+ */
 export function withRecordedMerge(
   request: PullRequest,
   { state }: StepContext<unknown>,
@@ -29,7 +32,7 @@ export function withRecordedMerge(
   const merged = Object.values(state)
     .map(output => mergedOutput.safeParse(output).data)
     .find(output => output?.url === request.url && output.commit);
-  return merged && request.state === 'open'
+  return merged && request.state !== 'merged'
     ? { ...request, state: 'merged', mergeCommit: merged.commit }
     : request;
 }

@@ -38,7 +38,11 @@ import {
 import { branchRefusal } from './pullRequestBranch';
 import { surviveForgeFaults, wasSeen } from './pullRequestFaults';
 import { isRetargeted } from './pullRequestMarkers';
-import { finishRequest, retargetedResult } from './pullRequestResult';
+import {
+  closeIfNeedless,
+  finishRequest,
+  retargetedResult,
+} from './pullRequestResult';
 import { assertTargetUnchanged } from './renderedTarget';
 
 /** Delay before the result of a branch update is checked. */
@@ -140,6 +144,10 @@ async function poll(
   }
   if (request.state !== 'open') {
     return finishRequest(access, request, context);
+  }
+  const needless = await closeIfNeedless(forge, request, context);
+  if (needless) {
+    return needless;
   }
   const refusal = await findLostAccess(access, request, context);
   await assertMergesApprovedVersion(access, request, context);

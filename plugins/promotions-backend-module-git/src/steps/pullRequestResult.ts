@@ -2,6 +2,10 @@ import {
   PullRequest,
   StepContext,
 } from '@promotions/backstage-plugin-promotions-node';
+import { escapeForgeText } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PushContext } from '@promotions/backstage-plugin-promotions-node/engine';
+import { Forge } from '../forges/Forges';
+import { findCommitWithChanges } from '../git/changedPaths';
 import { Access } from '../git/environment';
 import { ignoredBlockers } from './mergeBlock';
 import { conditionOf, mergedRevisions, outputOf, stateOf } from './pullRequest';
@@ -36,6 +40,44 @@ export async function finishRequest(
   return isMerged && !isMixed
     ? { ...result, status: 'Succeeded' as const }
     : { ...result, status: 'Failed' as const, terminal: true };
+}
+
+/**
+ * Closes an open pull request whose changes another commit has already made. The
+ * promotion then continues with that commit, as it would after a merge.
+ *
+ * @returns the result of the step, if the pull request has ended
+ */
+export async function closeIfNeedless(
+  { provider, call }: Forge,
+  request: PullRequest,
+  context: StepContext<unknown> & PushContext,
+) {
+  const { repository: access, signal } = call;
+  const { number, targetBranch } = request;
+  const commit =
+    provider.close &&
+    (await context.isInGit?.()) &&
+    (await findCommitWithChanges(access, request, signal));
+  if (!commit) {
+    return undefined;
+  }
+  const cause = `Branch "${targetBranch}" already has its changes at ${commit.slice(0, 8)}.`;
+  const ended = await provider.close!(call, {
+    number,
+    comment: escapeForgeText(`No longer needed. ${cause}`, 'markdown'),
+  });
+  // A forge can report a merge later than git shows it.
+  if (ended.state === 'merged') {
+    return finishRequest(access, ended, context);
+  }
+  const merged = { ...ended, state: 'merged' as const, mergeCommit: commit };
+  const message = `Pull request #${number} was closed as needless. ${cause}`;
+  return {
+    ...(await finishRequest(access, merged, context)),
+    message,
+    conditions: [conditionOf(merged, context, message)],
+  };
 }
 
 /** The result for a pull request whose merge changes another branch than the stage's. */

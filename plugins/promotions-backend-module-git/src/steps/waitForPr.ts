@@ -19,7 +19,11 @@ import {
 } from './pullRequest';
 import { surviveForgeFaults, wasSeen } from './pullRequestFaults';
 import { isRetargeted } from './pullRequestMarkers';
-import { finishRequest, retargetedResult } from './pullRequestResult';
+import {
+  closeIfNeedless,
+  finishRequest,
+  retargetedResult,
+} from './pullRequestResult';
 import { assertTargetUnchanged } from './renderedTarget';
 
 /** Time for which a suspected conflict must persist. */
@@ -89,6 +93,10 @@ export function createWaitForPrRunner(forges: Forges) {
             return request.state === 'merged' && mergedAt
               ? { ...ended, output: { ...ended.output, mergedAt } }
               : ended;
+          }
+          const needless = await closeIfNeedless(forge, request, context);
+          if (needless) {
+            return needless;
           }
           await assertTargetUnchanged(call.repository, request, context);
           const blocked = await applyMergeBlock(

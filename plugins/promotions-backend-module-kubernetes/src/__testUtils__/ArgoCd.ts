@@ -70,7 +70,13 @@ export class ArgoCd {
   /** @param persistHealth - the setting `controller.resource.health.persist` */
   static async start({ persistHealth = false } = {}): Promise<ArgoCd> {
     const plane = await ControlPlane.start({
-      controllers: ['deployment', 'replicaset', 'job', 'garbagecollector'],
+      controllers: [
+        'deployment',
+        'replicaset',
+        'statefulset',
+        'job',
+        'garbagecollector',
+      ],
     });
     const argoCd = new ArgoCd(plane, persistHealth);
     try {

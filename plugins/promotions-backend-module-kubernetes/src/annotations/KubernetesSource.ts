@@ -180,9 +180,14 @@ export class KubernetesSource implements MemberSource {
       .flatMap(it => {
         const listing = listings.find(({ cluster }) => cluster === it.cluster);
         // Only a complete list shows that workloads were deleted.
-        if (!listing?.isComplete(it.namespace, it.kinds)) {
-          return listing || mayLackClusters ? it : [];
+        if (
+          listing
+            ? !listing.isComplete(it.namespace, it.kinds)
+            : mayLackClusters
+        ) {
+          return it;
         }
+        // Backstage omits a cluster from its list after one failed DNS lookup, so that counts as missing too.
         const { missingSince = new Date().toISOString() } = it;
         const isRegrouped = found.some(
           other =>
@@ -208,6 +213,10 @@ export class KubernetesSource implements MemberSource {
     selector: string,
   ): Member {
     const running = workloads.filter(it => isLongRunning(it.kind));
+    const main = running.length > 0 ? running : workloads;
+    const { repositories: initRepositories } = describeImages(
+      main.flatMap(it => it.initImages ?? []),
+    );
     const labels = workloads
       .flatMap(it => Object.entries(it.labels))
       .filter(([key]) => this.#isTableLabel(key))
@@ -227,9 +236,8 @@ export class KubernetesSource implements MemberSource {
         ),
       ),
       destination: { name: cluster, namespace },
-      ...describeImages(
-        (running.length > 0 ? running : workloads).flatMap(it => it.images),
-      ),
+      ...describeImages(main.flatMap(it => it.images)),
+      ...(initRepositories?.length && { initRepositories }),
     };
   }
 
@@ -250,7 +258,12 @@ export class KubernetesSource implements MemberSource {
       const labels = Object.entries(it.labels).filter(
         ([key]) => this.#selectorLabels.has(key) || this.#isTableLabel(key),
       );
-      return [labels, it.entityRef, describeImages(it.images)];
+      return [
+        labels,
+        it.entityRef,
+        describeImages(it.images),
+        describeImages(it.initImages ?? []),
+      ];
     });
     if (!isDeepStrictEqual(before, after)) {
       this.#listener?.();

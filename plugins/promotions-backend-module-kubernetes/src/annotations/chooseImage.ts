@@ -46,7 +46,13 @@ export function chooseImage(
 
 function findNamed(members: Member[], name: string) {
   const found = members
-    .map(it => [it, selectImages(it.repositories!, name)] as const)
+    .map(it => {
+      const main = selectImages(it.repositories!, name);
+      return [
+        it,
+        main.length > 0 ? main : selectImages(it.initRepositories ?? [], name),
+      ] as const;
+    })
     .filter(([, matches]) => matches.length > 0);
   return found.length > 0 && found.every(([, all]) => all.length === 1)
     ? new Map(found.map(([member, [repository]]) => [member, repository]))

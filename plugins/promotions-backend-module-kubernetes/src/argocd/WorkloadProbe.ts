@@ -27,7 +27,7 @@ export class WorkloadProbe {
     context: ReadContext,
   ): Promise<ApplicationState> {
     const { workloadList: list } = seen;
-    if (!list || list.hasFlagger) {
+    if (!list) {
       return seen;
     }
     // Scheduled workloads matter only if they name the version.

@@ -68,12 +68,14 @@ export function listWorkloads(
   const inGit = items.some(it => it.outOfSync) && facts.comparedRevisions;
   const isRolledOut =
     health === 'Healthy' &&
+    !hasFlagger(status?.resources ?? []) &&
     ![...(resources ?? []), ...(results ?? [])].some(it =>
       BATCH_KINDS.test(it.kind ?? ''),
     ) &&
     items.every(
-      ({ outOfSync, syncedImages }) =>
+      ({ kind, outOfSync, syncedImages }) =>
         !outOfSync &&
+        !(mayRetainPods(kind) && hasOtherTag(syncedImages, images ?? [])) &&
         syncedImages.length > 0 &&
         syncedImages.every(it => images?.includes(it)),
     );
@@ -109,20 +111,40 @@ export function inferWorkloads(list: WorkloadList): SeenWorkload[] {
   return items
     .filter(it => isLongRunning(it.kind) && it.syncedImages.length > 0)
     .map(({ kind, name, syncedImages: images, outOfSync }) => {
-      const isIdle =
+      const lacksPods =
         health === 'Healthy' &&
         podImages !== undefined &&
         images.some(
           it => !podImages.some(pod => mayBeItsPod(it, pod, outOfSync)),
         );
+      // Argo CD calls it healthy although OnDelete or Flagger has kept the previous pods.
+      const retainsPods =
+        lacksPods &&
+        (list.hasFlagger || mayRetainPods(kind)) &&
+        hasOtherTag(images, podImages);
       return {
         kind,
         name,
         images,
-        ...(isIdle && { state: 'idle' as const }),
+        ...(retainsPods
+          ? { retainsPods: 'unknown' as const }
+          : lacksPods && { state: 'idle' as const }),
         ...(outOfSync && { outOfSync }),
       };
     });
+}
+
+function mayRetainPods(kind: string): boolean {
+  return kind === 'StatefulSet' || kind === 'DaemonSet';
+}
+
+/** Whether a pod has another version of one of the images. */
+function hasOtherTag(synced: string[], podImages: string[]): boolean {
+  return podImages.some(
+    pod =>
+      synced.some(it => mayBeItsPod(it, pod, 'changed')) &&
+      !synced.some(it => mayBeItsPod(it, pod, undefined)),
+  );
 }
 
 /**

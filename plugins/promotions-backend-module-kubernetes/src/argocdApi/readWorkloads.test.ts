@@ -74,14 +74,59 @@ it('counts no terminating or finished pod', async () => {
   expect(pods).toEqual([{ images: [NEW], ready: 0, total: 1 }]);
 });
 
-it('does not know what serves with the strategy OnDelete', async () => {
-  const { state } = await read(
-    ['StatefulSet', 'Healthy'],
-    { template: template(NEW), updateStrategy: { type: 'OnDelete' } },
-    pod(SET, OLD),
-  );
-  expect(state).toBeUndefined();
-});
+it.each([
+  ['onDelete', { type: 'OnDelete' }],
+  ['partition', { type: 'RollingUpdate', rollingUpdate: { partition: 1 } }],
+])(
+  'reports the pods that a healthy StatefulSet retains: %s',
+  async (retainsPods, updateStrategy) => {
+    const workload = await read(
+      ['StatefulSet', 'Healthy'],
+      { replicas: 2, template: template(NEW), updateStrategy },
+      pod(SET, OLD),
+      pod(SET, NEW),
+    );
+    expect(workload).toMatchObject({
+      state: 'progressing',
+      retainsPods,
+      pods: [{ images: [OLD], isOld: true }, { images: [NEW] }],
+    });
+  },
+);
+
+it.each([
+  [
+    'has rejected',
+    OLD,
+    {
+      state: 'progressing',
+      retainsPods: 'flagger',
+      pods: [{ images: [NEW], ready: 1, isOld: true }],
+    },
+  ],
+  ['has promoted', NEW, { state: 'rolledOut' }],
+])(
+  "shows what Flagger's primary serves after it %s the original",
+  async (_, image, expected) => {
+    const primary = { kind: 'Deployment', name: 'web-primary' };
+    const workload = await read(
+      ['Deployment', 'Healthy'],
+      { replicas: 0, template: template(image) },
+      {
+        ...primary,
+        health: { status: 'Healthy' },
+        parentRefs: [{ kind: 'Canary', name: 'web' }],
+      },
+      { kind: 'ReplicaSet', name: 'web-primary-1', parentRefs: [primary] },
+      pod('ReplicaSet web-primary-1', NEW),
+    );
+    expect(workload).toMatchObject({
+      name: 'web',
+      images: [image],
+      ...expected,
+    });
+  },
+);
 
 it('takes a DaemonSet without nodes for idle', async () => {
   const spec = { template: template(NEW) };

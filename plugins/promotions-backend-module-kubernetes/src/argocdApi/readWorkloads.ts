@@ -1,4 +1,6 @@
 import { isLongRunning } from '@promotions/backstage-plugin-promotions-node/engine';
+import { ResourceRef } from '../argocd/application';
+import { namePrimary, withPrimary } from '../workloads/flagger';
 import { ListedWorkload } from '../argocd/workloads';
 import { ObjectName } from '../watch/ObjectIndex';
 import {
@@ -45,17 +47,50 @@ export async function readWorkloads(
     const { live, target } = findResource(managed, ref) ?? {};
     const node = findResource(tree, ref);
     if (live) {
-      all.push({
+      const seen = {
         kind,
         name,
         images: listImages(live.spec),
         ...(outOfSync && { outOfSync }),
         ...(outOfSync && target && { imagesInGit: listImages(target.spec) }),
         ...(node && (await readPods(source, tree, node, live))),
-      });
+      };
+      all.push(await addPrimary(source, tree, seen, ref));
     }
   }
   return all;
+}
+
+/** The tree has Flagger's copy of a workload as a child of the Canary. */
+async function addPrimary(
+  source: Source,
+  tree: TreeNode[],
+  original: SeenWorkload,
+  ref: ResourceRef,
+): Promise<SeenWorkload> {
+  const node = findResource(tree, { ...ref, name: namePrimary(original) });
+  if (!node?.parentRefs?.some(it => it.kind === 'Canary')) {
+    return original;
+  }
+  const pods = listAllPods(tree, node);
+  // A DaemonSet has no ReplicaSet that would have its template.
+  const containers = original.images.map(image => ({ image }));
+  const template =
+    node.kind === 'DaemonSet' ? { spec: { containers } } : undefined;
+  const primary = await readPods(source, tree, node, {
+    spec: { replicas: pods.length, template },
+  });
+  return withPrimary(
+    original,
+    { kind: original.kind, name: original.name, images: [], ...primary },
+    pods.filter(it => it.isReady).length,
+  );
+}
+
+function listAllPods(tree: TreeNode[], workload: TreeNode) {
+  return [workload, ...listReplicaSets(tree, workload)].flatMap(it =>
+    listPods(tree, it),
+  );
 }
 
 async function readPods(
@@ -64,15 +99,11 @@ async function readPods(
   workload: TreeNode,
   { spec }: PodOwner,
 ): Promise<Partial<SeenWorkload>> {
-  // Its pods keep their template until a user deletes them.
-  if (
-    !isLongRunning(workload.kind) ||
-    spec?.updateStrategy?.type === 'OnDelete'
-  ) {
+  if (!isLongRunning(workload.kind)) {
     return {};
   }
   const sets = listReplicaSets(tree, workload);
-  const pods = [workload, ...sets].flatMap(it => listPods(tree, it));
+  const pods = listAllPods(tree, workload);
   const health = workload.health?.status;
   // A Rollout that refers to a Deployment has no template of its own.
   const images =
@@ -84,17 +115,21 @@ async function readPods(
   if (replicas === 0 && health !== 'Progressing') {
     return { images, state: 'idle' };
   }
-  if (health === 'Healthy' && pods.some(it => it.isReady)) {
+  const byImages = sets.length > 0 ? undefined : groupByImages(pods, images);
+  const hasOldPods = byImages?.some(it => it.isOld);
+  if (health === 'Healthy' && pods.some(it => it.isReady) && !hasOldPods) {
     return { images, state: 'rolledOut' };
   }
+  const { type, rollingUpdate } = spec?.updateStrategy ?? {};
+  const retainsPods =
+    type === 'OnDelete' ? 'onDelete' : rollingUpdate?.partition && 'partition';
   return {
     images,
     state: health === 'Degraded' ? 'failed' : 'progressing',
+    ...(hasOldPods && retainsPods && { retainsPods }),
     replicas,
     pods:
-      sets.length > 0
-        ? groupByReplicaSet(await readSets(source, tree, sets), images)
-        : groupByImages(pods, images),
+      byImages ?? groupByReplicaSet(await readSets(source, tree, sets), images),
   };
 }
 

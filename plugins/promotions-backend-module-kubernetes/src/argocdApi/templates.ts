@@ -8,7 +8,7 @@ import { ArgoCdClient } from './ArgoCdClient';
 export interface PodOwner {
   spec?: PodSpecOwner & {
     replicas?: number;
-    updateStrategy?: { type?: string };
+    updateStrategy?: { type?: string; rollingUpdate?: { partition?: number } };
   };
 }
 

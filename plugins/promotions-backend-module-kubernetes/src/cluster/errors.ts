@@ -99,7 +99,7 @@ export function credentialRequired(
   provider: ClientSideProvider,
 ): ClusterError {
   return new ClusterError(
-    `No credential for cluster ${cluster}, and its authProvider \`${provider}\` requires a signed-in user. Ask an administrator to add a token for the cluster to \`${CREDENTIALS_KEY}\`. For read-only access, the authProvider \`${CLIENT_SIDE_PROVIDERS[provider]}\` also works.`,
+    `No credential for cluster ${cluster}, and its authProvider \`${provider}\` requires a signed-in user. Ask an administrator to add a token for the cluster to \`${CREDENTIALS_KEY}\`. For read-only access, the authProvider \`${CLIENT_SIDE_PROVIDERS[provider]}\` also works${provider === 'oidc' ? ', unless the cluster comes from the catalog' : ''}.`,
     { terminal: true },
   );
 }

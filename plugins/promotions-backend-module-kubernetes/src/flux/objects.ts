@@ -57,6 +57,7 @@ export interface FluxObject extends KubeObject {
     suspend?: boolean;
     wait?: boolean;
     healthChecks?: unknown[];
+    healthCheckExprs?: unknown[];
     /** In a HelmChart, its name or its path in the source. */
     chart?: unknown;
     valuesFiles?: string[];

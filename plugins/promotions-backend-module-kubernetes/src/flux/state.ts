@@ -13,7 +13,6 @@ import {
   fluxCommand,
   FluxMeaning,
   FluxReading,
-  HELM_CHECKS_ONCE,
   listUnready,
   namesOwnResource,
   pickSet,
@@ -21,7 +20,11 @@ import {
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { WatchedKind } from '../watch/ObjectIndex';
 import { controllerText, sharedWith } from '../watch/objects';
-import { FluxInventory, readInventory } from './workloads';
+import {
+  describeUncheckedCanary,
+  FluxInventory,
+  readInventory,
+} from './workloads';
 import { identifyAttempt, isReconciling } from './attempts';
 import {
   currentCondition,
@@ -190,8 +193,7 @@ function buildReport(
       notApplied: deployment?.phase === 'Failed' && !deployment.applied,
       resources: resources.length > 0 && resources,
       unchecked:
-        describeUnchecked(kind, object) ??
-        (kind === 'HelmRelease' && HELM_CHECKS_ONCE),
+        describeUnchecked(kind, object) ?? describeUncheckedCanary(object),
     }),
     // Flux reconciles at each interval, which must not interrupt a period of health.
     provisional: meaning === 'progressing' || meaning === 'transient',

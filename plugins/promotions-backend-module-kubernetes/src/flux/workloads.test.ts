@@ -1,4 +1,8 @@
-import { readInventory, withWorkloads } from './workloads';
+import {
+  describeUncheckedCanary,
+  readInventory,
+  withWorkloads,
+} from './workloads';
 
 const metadata = { name: 'shop', namespace: 'apps' };
 const withEntries = (...ids: string[]) => ({
@@ -18,14 +22,22 @@ it('takes the workloads of an inventory, and no kind of another group', () => {
   ]);
 });
 
-it('knows no workloads under Flagger, which keeps the Deployment at zero', () => {
-  const object = withEntries(
-    'a_web_apps_Deployment',
-    'a_web_flagger.app_Canary',
-  );
+it.each(['a_web_flagger.app_Canary', 'a_api_argoproj.io_Rollout'])(
+  "reads the workloads beside %s, which Flux's own check does not cover",
+  id => {
+    const object = withEntries('a_web_apps_Deployment', id);
 
-  expect(readInventory('Kustomization', object)).toBeUndefined();
-});
+    expect(readInventory('Kustomization', object)?.items).toContainEqual({
+      kind: 'Deployment',
+      namespace: 'a',
+      name: 'web',
+    });
+    expect(describeUncheckedCanary(object)).toContain('promotions-workloads');
+    expect(
+      describeUncheckedCanary(withEntries('a_web_apps_Deployment')),
+    ).toBeUndefined();
+  },
+);
 
 it('selects the workloads of a HelmRelease without an inventory by their labels', () => {
   const spec = {

@@ -9,7 +9,7 @@ import { ObjectLocation } from '../watch/objects';
 import { combineHealth } from '../workloads/combineHealth';
 import { sortImages } from '../workloads/images';
 import { selectImages } from '../workloads/imageVersion';
-import { hasFlagger, selectWorkloadRefs } from '../workloads/kinds';
+import { hasCanaryController, selectWorkloadRefs } from '../workloads/kinds';
 import { describeFailingPods } from '../workloads/pods';
 import { Inventory, InventoryReading } from '../workloads/ToolWorkloads';
 import {
@@ -42,14 +42,25 @@ export function readInventory(
       ? { destination, mark, items: { namespace, selector: mark } }
       : undefined;
   }
-  const resources = (status.inventory.entries ?? []).map(({ id }) => {
+  const items = selectWorkloadRefs(listResources({ status }));
+  return items.length > 0 ? { destination, mark, items } : undefined;
+}
+
+/** Flux calls a Rollout or a Flagger Canary ready whatever its analysis finds. */
+export function describeUncheckedCanary(
+  object: FluxObject,
+): string | undefined {
+  return hasCanaryController(listResources(object)) &&
+    !object.spec?.healthCheckExprs
+    ? `Flux does not check the canary of ${object.metadata.name}. Ask an administrator to bind the role promotions-workloads.`
+    : undefined;
+}
+
+function listResources({ status }: Pick<FluxObject, 'status'>) {
+  return (status?.inventory?.entries ?? []).map(({ id }) => {
     const [namespace, name, ...type] = id.split('_');
     return { namespace, name, group: type.at(-2), kind: type.at(-1) };
   });
-  const items = selectWorkloadRefs(resources);
-  return items.length > 0 && !hasFlagger(resources)
-    ? { destination, mark, items }
-    : undefined;
 }
 
 export function toInventory({ mark, ...inventory }: FluxInventory): Inventory {

@@ -39,6 +39,8 @@ export class ObjectWatch<T> {
 
   /** The cluster does not allow this watch. */
   isForbidden = false;
+  /** Whether a list has succeeded, so that polling works even if the watch is forbidden. */
+  mayList = false;
   /** Why the last attempt has failed, until one succeeds. */
   error?: unknown;
 
@@ -152,6 +154,7 @@ export class ObjectWatch<T> {
       await this.#assertAllowed();
     }
     let resourceVersion = await this.#list();
+    this.mayList = true;
     const listedAt = performance.now();
     this.error = undefined;
     this.#setState('live');

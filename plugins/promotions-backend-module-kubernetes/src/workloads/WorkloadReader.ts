@@ -1,12 +1,23 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Workload } from '@promotions/backstage-plugin-promotions-common/engine';
-import { isLongRunning } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  isLongRunning,
+  ResultCache,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { isRefusal } from '../cluster/errors';
+import { REFUSED_RETRY_MS } from '../watch/ObjectWatch';
 import { RereadCache } from '../watch/RereadCache';
+import { namePrimary, withPrimary } from './flagger';
 import { WORKLOAD_KINDS, workloadKind, WorkloadKind } from './kinds';
 import { PodGroup, SeenWorkload } from './pods';
-import { Dependent, readPods } from './readPods';
-import { judgeWorkload, ROLLED_OUT, RolloutStatus } from './rollout';
+import { Dependent, readPods, REPLICA_SETS } from './readPods';
+import {
+  findRetention,
+  judgeWorkload,
+  NOT_PROMOTED,
+  ROLLED_OUT,
+  RolloutStatus,
+} from './rollout';
 import { WorkloadState } from './state';
 import { Caller, WorkloadQuery, WorkloadWatches } from './WorkloadWatches';
 
@@ -23,6 +34,8 @@ export interface SelectedWorkloads {
   workloads: WorkloadState[];
   /** The kinds that the account may not list. */
   refused: WorkloadKind[];
+  /** Set if a matching ReplicaSet belongs to a Rollout that the account may not list. */
+  hidesRollout?: boolean;
 }
 
 type PodReading = { pods?: PodGroup[]; unread?: string };
@@ -30,6 +43,9 @@ type PodReading = { pods?: PodGroup[]; unread?: string };
 /** Reads the workloads of the Kubernetes plugin's clusters. Its callers check what a pipeline may see. */
 export class WorkloadReader {
   readonly #pods = new RereadCache<PodReading>();
+  readonly #hiddenRollouts = new ResultCache<boolean>({
+    ttlMs: REFUSED_RETRY_MS,
+  });
 
   /** @param accounts - the preferred one first */
   constructor(
@@ -77,7 +93,23 @@ export class WorkloadReader {
         a.name < b.name ? -1 : Number(a.name > b.name),
       ),
       refused: refused.sort(),
+      ...(refused.includes('Rollout') &&
+        query.selector &&
+        (await this.#hidesRollout(query)) && { hidesRollout: true }),
     };
+  }
+
+  #hidesRollout(query: WorkloadQuery): Promise<boolean> {
+    const { cluster, namespace, selector } = query;
+    const place = { cluster, namespace, selector };
+    return this.#hiddenRollouts.get(JSON.stringify(place), async () => {
+      const sets = await this.#use(place, it =>
+        it.list<Dependent>(REPLICA_SETS, place),
+      ).catch(error => (isRefusal(error) ? [] : Promise.reject(error)));
+      return sets.some(({ metadata }) =>
+        metadata.ownerReferences?.some(it => it.kind === 'Rollout'),
+      );
+    });
   }
 
   /** Adds the pods of the workloads whose counts fall short. The others cost no request. */
@@ -86,8 +118,13 @@ export class WorkloadReader {
     all: WorkloadState[],
     caller: Caller,
   ): Promise<InspectedWorkload[]> {
+    const isCopy = ({ isFlaggerPrimary, namespace, name }: WorkloadState) =>
+      isFlaggerPrimary &&
+      all.some(it => it.namespace === namespace && namePrimary(it) === name);
     return Promise.all(
-      joinTemplates(all).map(it => this.#inspect(cluster, it, caller)),
+      joinTemplates(all)
+        .filter(it => !isCopy(it))
+        .map(it => this.#inspectWithPrimary(cluster, it, caller)),
     );
   }
 
@@ -112,6 +149,35 @@ export class WorkloadReader {
     );
   }
 
+  async #inspectWithPrimary(
+    cluster: string,
+    state: WorkloadState,
+    caller: Caller,
+  ): Promise<InspectedWorkload> {
+    const { kind, namespace } = state;
+    const name = namePrimary(state);
+    const [own, copy] = await Promise.all([
+      this.#inspect(cluster, state, caller),
+      name
+        ? this.get(kind, { cluster, namespace, name }, caller).catch(error =>
+            isRefusal(error) ? undefined : Promise.reject(error),
+          )
+        : undefined,
+    ]);
+    if (!copy?.isFlaggerPrimary) {
+      return own;
+    }
+    const primary = await this.#inspect(cluster, copy, caller);
+    const seen = withPrimary(own.seen, primary.seen, copy.progress!.available);
+    const isWaiting = seen.retainsPods && primary.health.status === 'True';
+    return {
+      ...primary,
+      state,
+      seen,
+      ...(isWaiting && { health: NOT_PROMOTED }),
+    };
+  }
+
   async #inspect(
     cluster: string,
     state: WorkloadState,
@@ -124,22 +190,19 @@ export class WorkloadReader {
       progress?.isObserved &&
       progress.cannotCreatePods &&
       byCounts.reason !== ROLLED_OUT;
+    const retainsPods = progress && findRetention(progress);
     const seen = {
       kind,
       name,
       images,
       ...(cannotCreatePods && { cannotCreatePods }),
+      ...(retainsPods && { retainsPods }),
     };
     if (state.templateOwner && images.length === 0) {
       const unread = `Rollout ${name} takes its template from Deployment ${state.templateOwner}, which this pipeline cannot read. Give it the Rollout's labels, or add it to the grant.`;
       return { state, seen, health: byCounts, unread };
     }
-    if (
-      !progress ||
-      progress.isOnDelete ||
-      progress.partition ||
-      (await this.#isReplacedByFlagger(cluster, state, caller))
-    ) {
+    if (!progress) {
       return { state, seen, health: byCounts };
     }
     if (byCounts.reason === ROLLED_OUT) {
@@ -169,21 +232,6 @@ export class WorkloadReader {
       seen: { ...seen, state: phase, replicas: progress.desired, pods },
       health,
     };
-  }
-
-  /** Between releases, Flagger keeps a Deployment at zero replicas, and serves from a copy that it owns. */
-  async #isReplacedByFlagger(
-    cluster: string,
-    { kind, namespace, name, progress }: WorkloadState,
-    caller: Caller,
-  ) {
-    const copy = { cluster, namespace, name: `${name}-primary` };
-    return (
-      kind === 'Deployment' &&
-      progress?.desired === 0 &&
-      (await this.get(kind, copy, caller).catch(() => undefined))
-        ?.isFlaggerPrimary
-    );
   }
 
   async #readPods(cluster: string, state: WorkloadState): Promise<PodReading> {
@@ -233,13 +281,14 @@ export function describeMissingRight(
   )} in ${place}cluster ${cluster}. Ask an administrator to bind the role promotions-workloads there.`;
 }
 
-/** Few clusters have Rollouts, so their right is named only if the other kinds have no workload with pods. */
+/** Few clusters have Rollouts, so their right is named only if one exists, or if the other kinds have no workload with pods. */
 export function listMissingKinds({
   workloads,
   refused,
+  hidesRollout,
 }: SelectedWorkloads): WorkloadKind[] {
   const hasPods = workloads.some(it => it.progress?.desired !== 0);
-  return refused.filter(it => it !== 'Rollout' || !hasPods);
+  return refused.filter(it => it !== 'Rollout' || hidesRollout || !hasPods);
 }
 
 export function describeRefusedKinds(

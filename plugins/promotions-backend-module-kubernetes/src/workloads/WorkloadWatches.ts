@@ -125,7 +125,7 @@ export class WorkloadWatches {
     }
     // A role for the whole cluster often lacks a kind. Trying each namespace would only be refused again.
     if (!name && (await open('Deployment'))?.isLive) {
-      return { watch: clusterWide, isLastResort: true };
+      return { watch: clusterWide, isLastResort: !clusterWide.mayList };
     }
     return { watch: namespace ? await open(kind, namespace) : clusterWide };
   }

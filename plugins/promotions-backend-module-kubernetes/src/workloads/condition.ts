@@ -100,13 +100,32 @@ export function kubernetesCondition(reader: WorkloadReader, rule?: AccessRule) {
       }
       const all = await access.reader.inspect(
         config.cluster,
-        workloads,
+        workloads.map(it => withInitImages(it, config.revisionFrom ?? [])),
         context,
       );
-      return buildReport(config, all, unread);
+      const report = buildReport(config, all, unread);
+      // The other workloads can be healthy while that Rollout rejects the version.
+      return selected.hidesRollout
+        ? { ...report, diagnosis: { ...report.diagnosis, unchecked: unread } }
+        : report;
     },
   });
   return withSharedSystem(clusterName, source);
+}
+
+/** An init container counts only if it alone has a named image, as when it copies the app into a stock server. */
+function withInitImages(
+  workload: WorkloadState,
+  from: string | string[],
+): WorkloadState {
+  const { images, initImages = [] } = workload;
+  const named = [from]
+    .flat()
+    .filter(it => selectSources(images, it).length === 0);
+  return {
+    ...workload,
+    images: sortImages([...images, ...selectSources(initImages, named)]),
+  };
 }
 
 async function useGrants(
@@ -253,10 +272,8 @@ function findDeployment(
   own: InspectedWorkload[],
   sources: string[],
 ): SeenDeployment | undefined {
-  const isRolledOut = ({ health, state }: InspectedWorkload) =>
-    health.reason === ROLLED_OUT &&
-    !(state.progress?.isOnDelete && state.progress.outdated) &&
-    state.progress?.partition !== 'all';
+  const isRolledOut = (it: InspectedWorkload) =>
+    it.health.reason === ROLLED_OUT;
   const unfailed = own.every(isRolledOut) ? 'Succeeded' : 'Started';
   const failed = own.filter(it => it.health.status === 'False');
   const phase = failed.length > 0 ? 'Failed' : unfailed;

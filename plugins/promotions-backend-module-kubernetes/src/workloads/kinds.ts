@@ -38,7 +38,14 @@ export function selectWorkloadRefs(resources: Listed[]): WorkloadRef[] {
   });
 }
 
-/** Flagger serves from a copy of the Deployment, and keeps the original at zero replicas. */
+/** Whether a controller that Flux cannot assess decides what serves. */
+export function hasCanaryController(resources: Listed[]): boolean {
+  return (
+    hasFlagger(resources) ||
+    selectWorkloadRefs(resources).some(it => it.kind === 'Rollout')
+  );
+}
+
 export function hasFlagger(resources: Listed[]): boolean {
   return resources.some(
     ({ group, kind }) => group === 'flagger.app' && kind === 'Canary',

@@ -57,7 +57,7 @@ export interface Progress {
   /** Its pods keep their template until a user deletes them. */
   isOnDelete?: boolean;
   /** Set if a partition keeps some or all pods on the previous template. */
-  partition?: 'some' | 'all';
+  isPartitioned?: boolean;
   hasOldPods?: boolean;
   /** The rollout itself leaves no pod running for a while. */
   expectsDowntime?: boolean;
@@ -139,8 +139,7 @@ const READERS = {
             )
           : oldPods,
       expectsDowntime: isUpdating && desired === 1 && partition === 0,
-      ...(isUpdating &&
-        partition > 0 && { partition: partition < desired ? 'some' : 'all' }),
+      ...(isUpdating && partition > 0 && { isPartitioned: true }),
     };
   },
   DaemonSet({ status = {} }) {

@@ -10,7 +10,10 @@ import {
 } from './pods';
 import { WorkloadState } from './state';
 
-const REPLICA_SETS: Kind = { apiVersion: 'apps/v1', plural: 'replicasets' };
+export const REPLICA_SETS: Kind = {
+  apiVersion: 'apps/v1',
+  plural: 'replicasets',
+};
 
 /** The reasons of a waiting container that are no normal part of its start. */
 const FAILING = /^Err|(Error|BackOff)$|^InvalidImageName$/;
@@ -53,7 +56,9 @@ export async function readPods(
     hasSets ? list(REPLICA_SETS) : [],
   ]);
   const listLive = (owner?: string) =>
-    selectOwned(pods, owner).filter(isLive).map(toLivePod);
+    selectOwned(pods, owner)
+      .filter(isLive)
+      .map(it => toLivePod(it, images));
   if (!hasSets) {
     return groupByImages(listLive(uid), images);
   }
@@ -61,7 +66,7 @@ export async function readPods(
     selectOwned(sets, uid)
       .sort((a, b) => readRevision(b) - readRevision(a))
       .map(it => ({
-        images: listImages(it.spec),
+        images: listImages(it.spec, images),
         pods: listLive(it.metadata.uid),
       })),
     images,
@@ -91,7 +96,10 @@ function isLive({ metadata, status }: Dependent): boolean {
   );
 }
 
-function toLivePod({ spec, status = {} }: Dependent): LivePod {
+function toLivePod(
+  { spec, status = {} }: Dependent,
+  template: string[],
+): LivePod {
   const { containerStatuses = [], initContainerStatuses = [] } = status;
   const isReady = (status.conditions ?? []).some(
     it => it.type === 'Ready' && it.status === 'True',
@@ -100,7 +108,7 @@ function toLivePod({ spec, status = {} }: Dependent): LivePod {
     .filter(it => !it.ready && !isReady)
     .map(findReason)
     .find(it => it && /^\w+$/.test(it));
-  return { images: listImages(spec), isReady, reason };
+  return { images: listImages(spec, template), isReady, reason };
 }
 
 function findReason({ state = {}, lastState }: ContainerStatus) {

@@ -24,6 +24,15 @@ const UNOBSERVED: RolloutStatus = {
     'is not ready: its controller has not observed the latest change',
 };
 
+/** The workloads do not show whether Flagger's analysis is still due, or has failed. */
+export const NOT_PROMOTED: RolloutStatus = {
+  status: 'Unknown',
+  reason: 'Progressing',
+  description:
+    'has a version that Flagger has not promoted, so its primary serves the previous one. The status of its Canary says why',
+  diagnosis: { health: 'healthy' },
+};
+
 const CANNOT_CREATE_PODS = `cannot create pods (${FAILED_CREATE}). The events of its ReplicaSet name the cause, such as a full quota`;
 
 /**
@@ -99,12 +108,27 @@ export function judgeWorkload(
   const isDown = staysBelowMinimum(progress) && !progress.hasOldPods;
   const status =
     (isDown && findUnavailable(progress)) ||
-    describeProgress(
-      progress.isOnDelete ? { ...progress, outdated: undefined } : progress,
-    );
+    describeProgress({
+      ...progress,
+      outdated: progress.isPartitioned
+        ? 'its partition keeps pods on the previous template'
+        : progress.outdated,
+    });
   return kind === 'Rollout' && status.reason === DEPLOYMENT_PAUSED
     ? { ...status, reason: ROLLOUT_PAUSED }
     : status;
+}
+
+/** Returns why pods of an earlier template stay until a user acts, if any do. */
+export function findRetention(progress: Progress) {
+  const { isObserved, desired, isOnDelete, outdated, isPartitioned } = progress;
+  if (!isObserved || desired === 0) {
+    return undefined;
+  }
+  if (isOnDelete && outdated) {
+    return 'onDelete' as const;
+  }
+  return isPartitioned ? ('partition' as const) : undefined;
 }
 
 function describeMissedDeadline({ cannotCreatePods }: Progress): RolloutStatus {

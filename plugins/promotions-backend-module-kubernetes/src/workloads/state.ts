@@ -1,6 +1,6 @@
 import { KubeObject } from '../cluster';
 import { annotationOf } from '../watch/objects';
-import { listImages } from './images';
+import { listImages, listInitImages } from './images';
 import { WorkloadKind, WorkloadRef } from './kinds';
 import {
   LabelSelector,
@@ -15,6 +15,7 @@ export interface WorkloadState extends WorkloadRef {
   labels: Record<string, string>;
   /** Of its template. */
   images: string[];
+  initImages?: string[];
   /** Absent for a CronJob. */
   progress?: Progress;
   /** Whether a CronJob starts no Jobs. */
@@ -48,6 +49,7 @@ export function toWorkloadState(
     uid,
     labels,
     images: listImages(spec),
+    initImages: listInitImages(spec),
     progress: readProgress(kind, workload),
     isSuspended: spec.suspend,
     podSelector: spec.selector && formatSelector(spec.selector),

@@ -26,6 +26,8 @@ import { digestOf, findWithdrawals, tagOf, Withdrawals } from './withdrawals';
 type Cursor = Progress & {
   watched: string;
   rotation?: number;
+  /** See `Withdrawals`. */
+  firstDigests?: Record<string, string>;
   /** Time of the last routine poll with a full check, in milliseconds. */
   checkedAt?: number;
   /**
@@ -108,6 +110,17 @@ export async function discover(
       watched: before.watched,
       ...progress,
       rotation,
+      ...(selection.kind === 'chart' && {
+        firstDigests: {
+          ...Object.fromEntries(
+            [...selected.lower, ...selected.builds].map(it => [
+              it.tag,
+              it.digest,
+            ]),
+          ),
+          ...checked.firstDigests,
+        },
+      }),
       checkedAt,
       inherited: selected.inherited,
       newest: selected.builds.at(-1) ?? selected.previous,
@@ -163,6 +176,7 @@ async function checkKnown(poll: Poll, tags: string[]) {
     rotation: before.rotation ?? 0,
     isFull,
     newest: before.newest?.tag,
+    firstDigests: { ...before.firstDigests },
   });
   return { ...withdrawals, checkedAt };
 }

@@ -75,8 +75,9 @@ function whyUnused(selection: Selection): string {
   return `Published before the first poll, ${overLimit}, or a lower tag that the origin would order as newer.`;
 }
 
-function movedNote({ kind, tag }: TaggedBuild): string {
+function movedNote({ kind, tag }: TaggedBuild): string | undefined {
+  // A chart is withdrawn instead, which has an entry of its own.
   return kind === 'chart'
-    ? `Chart ${tag} was overwritten, so its content differs from what was verified. Publish changes under a new version.`
+    ? undefined
     : `Tag ${tag} moved to another image, which counts as a new version. The earlier version keeps its digest.`;
 }

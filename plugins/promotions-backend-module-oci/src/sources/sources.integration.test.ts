@@ -184,7 +184,7 @@ it.each(['semver', 'newest-build'])(
   },
 );
 
-it('finds a chart in a registry, and reports when it is overwritten', async () => {
+it('finds a chart in a registry, and withdraws it while it is overwritten', async () => {
   const repository = fixture.repository('acme/chart');
   const publish = async (content: string) =>
     repository.manifest('1.0.0_b7', {
@@ -213,7 +213,11 @@ it('finds a chart in a registry, and reports when it is overwritten', async () =
     },
   ]);
   await publish('two');
-  expect((await poll()).notes).toEqual([
-    expect.stringContaining('was overwritten'),
-  ]);
+  const withdrawn = [
+    { reason: expect.stringContaining('was published again') },
+  ];
+  expect(await poll()).toMatchObject({ withdrawn });
+  expect(await poll()).toMatchObject({ withdrawn });
+  await publish('one');
+  expect((await poll()).withdrawn).toEqual([]);
 });

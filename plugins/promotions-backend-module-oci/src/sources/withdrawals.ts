@@ -19,6 +19,8 @@ export interface Withdrawals extends Required<
   moved: string[];
   /** Where the next poll continues the rotation. */
   rotation: number;
+  /** For charts, the first digest of each known version. */
+  firstDigests: Record<string, string>;
 }
 
 export function tagOf(artifact: Artifact): string {
@@ -49,12 +51,14 @@ export async function findWithdrawals(
     rotation,
     isFull,
     newest,
+    firstDigests,
   }: {
     known: KnownArtifact[];
     listed: string[];
     rotation: number;
     isFull: boolean;
     newest?: string;
+    firstDigests: Record<string, string>;
   },
 ): Promise<Withdrawals> {
   const byTag = new Map<string, KnownArtifact[]>();
@@ -71,8 +75,7 @@ export async function findWithdrawals(
           items.some(({ withdrawn }) => !withdrawn) === offered,
       )
       .map(([tag]) => tag);
-  // A chart is identified by its version alone.
-  const present = selection.kind === 'image' ? tagsWhere(true, true) : [];
+  const present = tagsWhere(true, true);
   const others = present.slice(NEWEST_CHECKED);
   const start = rotation < others.length ? rotation : 0;
   const next = others.length > OTHERS_CHECKED ? start + OTHERS_CHECKED : 0;
@@ -81,6 +84,9 @@ export async function findWithdrawals(
     restored: [],
     moved: [],
     rotation: isFull ? next : start,
+    firstDigests: Object.fromEntries(
+      Object.entries(firstDigests).filter(([tag]) => byTag.has(tag)),
+    ),
   };
   const checked = isFull
     ? [
@@ -98,6 +104,8 @@ export async function findWithdrawals(
     const digest = await buildIndex.digest(tag).catch(() => null);
     if (digest === null) {
       break;
+    } else if (digest !== undefined && selection.kind === 'chart') {
+      compareChart(result, { tag, digest, items });
     } else if (digest !== undefined) {
       compareDigests(result, selection, { tag, digest, items });
     } else if (!isListed.has(tag)) {
@@ -114,18 +122,39 @@ export async function findWithdrawals(
   return result;
 }
 
-function compareDigests(
+/** A chart is deployed by its version alone, so other content under that number cannot become another version. */
+function compareChart(
   result: Withdrawals,
-  { kind, select }: Selection,
   {
     tag,
     digest,
     items,
   }: { tag: string; digest: string; items: KnownArtifact[] },
 ): void {
-  const current = items.find(
-    ({ artifact }) => kind === 'chart' || digestOf(artifact) === digest,
-  );
+  const first = (result.firstDigests[tag] ||= digest);
+  if (digest && digest !== first) {
+    const reason = `Chart ${tag} was published again with other content. Publish changes under a new version.`;
+    // Also if it is withdrawn already, because each poll returns the newest chart again.
+    result.withdrawn.push(
+      ...items.map(({ artifact }) => ({ artifact, reason })),
+    );
+  } else {
+    result.restored.push(
+      ...items.filter(it => it.withdrawn).map(it => it.artifact),
+    );
+  }
+}
+
+function compareDigests(
+  result: Withdrawals,
+  { select }: Selection,
+  {
+    tag,
+    digest,
+    items,
+  }: { tag: string; digest: string; items: KnownArtifact[] },
+): void {
+  const current = items.find(({ artifact }) => digestOf(artifact) === digest);
   if (!current) {
     result.moved.push(tag);
   } else if (current.withdrawn) {

@@ -24,6 +24,7 @@ import {
   withRules,
   ReadOptions,
 } from './administration/rules';
+import type { Comparer } from '../integrations/comparison/Comparer';
 import { InputRefresher, MAX_REFRESH_MS } from './InputRefresher';
 import { Decide, planChange } from './planChange';
 import { listActiveStages, SetupChecks, withSetupChecked } from './setup';
@@ -78,6 +79,7 @@ export interface PipelineAccess extends RulesAccess {
   written(pipelineId: string, planned: FollowUpWork): void;
   /** Returns the cached results of the pipeline's commit lookups. */
   readings?(pipelineId: string): PipelineSnapshot['readings'];
+  comparer?: Pick<Comparer, 'compare'>;
   refresher?: InputRefresher;
   setup?: SetupChecks;
 }

@@ -8,6 +8,7 @@ import { toMillis } from '../lib/time/instant';
 import { ActionKind, FindingKind } from '../model';
 import { FINDINGS, isInGroup } from '../model/findingKinds';
 import { stallOf } from '../model/problem';
+import { isMergeAwaitingUpstream } from '../rules/decision';
 import { driftedTargets, outsideChangeIn } from '../rules/desired';
 import { isArtifactWait } from '../rules/availability';
 import { isSetupProblem } from '../rules/gates/setup';
@@ -33,10 +34,10 @@ import { isPaused } from './workloadAdvice';
 type AdviserName = Extract<(typeof FINDINGS)[FindingKind]['actions'], string>;
 type Adviser = (finding: Draft, facts: StageFacts, all: Draft[]) => Candidates;
 
-const FIRST_RUN_ADVICE = {
-  idle: 'runFirst',
-  starting: 'awaitFirstRun',
-  failing: 'fixFirstRun',
+const EVIDENCE_ADVICE = {
+  idle: undefined,
+  unwatched: 'checkWorkloads',
+  oldPods: 'updateWorkload',
 } as const;
 
 /** The rules that `FINDINGS` names where the actions depend on the facts. */
@@ -49,7 +50,10 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
     finding.runId !== undefined && 'rollBack',
   ],
   deploying: whileDeploying,
-  firstRun: (_, { unproven }) => [FIRST_RUN_ADVICE[unproven!.firstRun]],
+  policyWait: (_, { policyWait }) => [policyWait!.obstacle.action],
+  evidence: (_, { missingEvidence: missing }) => [
+    missing && EVIDENCE_ADVICE[missing.gap],
+  ],
   unknownHealth: afterUnknownHealth,
   deployment: (finding, facts) => afterFailure(finding, facts, 'promoteAgain'),
   lateDeployment: (_, { lastInterrupted }) => [
@@ -96,7 +100,12 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
   ],
   mergeBlock: ({ needs }, facts) =>
     needs === 'nobody'
-      ? ['waitForMergeBlock', 'overrideMergeBlock']
+      ? [
+          'waitForMergeBlock',
+          facts.promotion && isMergeAwaitingUpstream(facts.promotion)
+            ? 'startAnyway'
+            : 'overrideMergeBlock',
+        ]
       : [hasInvalidRule(facts) ? 'fixSetup' : 'restoreStage', 'abort'],
   wait: ({ needs }, facts) =>
     findMissingRules(facts)

@@ -32,7 +32,7 @@ export function occurrenceOf(finding: Draft, facts: StageFacts): IncidentKey {
     return { key: `${kind}/${promotionId ?? freight[0]}/${renewedAt}` };
   }
   // One incident covers all waiting versions, and must not hide a stall or `heldBack`.
-  if (kind === 'unproven') {
+  if (kind === 'unproven' || kind === 'manual') {
     return { key: kind };
   }
   return FINDINGS[kind].notification === 'stage-stalled'

@@ -9,7 +9,10 @@ import { stepCause } from '../execution/steps/cause';
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../execution/steps/phase';
 import { isOpenPullRequest } from '../execution/steps/pullRequests';
 import { comparePending } from '../execution/steps/queueOrder';
-import { findSuperseders } from '../execution/steps/superseding';
+import {
+  CONTROLLER_STEPS,
+  findSuperseders,
+} from '../execution/steps/superseding';
 import { own } from '../lib/own';
 import { compareInstants, compareText } from '../lib/time/instant';
 import {
@@ -35,11 +38,14 @@ import {
 } from '../model';
 import { StageLink } from '../model/link';
 import { ApplyingRejection } from '../rules/availability/rejections';
-import { findUnprovenWait, UnprovenWait } from '../rules/candidate/unproven';
+import { findPolicyWait, PolicyWait } from '../rules/candidate/policyWait';
+import {
+  assessEvidence,
+  MissingEvidence,
+} from '../rules/evidence/assessEvidence';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { ExcludedTags, findExcludedTags } from '../rules/excludedTags';
 import { finalStages } from '../rules/finalStages';
-import { uncheckedSetup } from '../rules/gates/setup';
 import {
   describeObjection,
   Objection,
@@ -47,6 +53,9 @@ import {
   objectionsSince,
   stops,
 } from '../rules/objections';
+import { describeUnrestored } from '../rules/decision/unrestoredArtifacts';
+import { rolledBackBy } from '../rules/rollbackMarks';
+import { currentSets } from '../versions/sets';
 import { approvalFacts, BlockedApproval } from './approvalFacts';
 
 /** Everything that the findings of a stage follow from. */
@@ -104,12 +113,16 @@ export interface StageFacts extends StageRecords {
   isAutomatic?: boolean;
   /** Whether its policy overwrites changes made outside Promotions. */
   overwritesChanges?: boolean;
-  unproven?: UnprovenWait;
+  policyWait?: PolicyWait;
+  /** Why nothing shows that all of the stage runs its current freight. */
+  missingEvidence?: MissingEvidence;
+  /** What the rollback that brought the current freight could not restore. */
+  unrestored?: string;
+  /** Whether it only changes git, and learns nothing of the deployment. */
+  isOnlyGit?: boolean;
   /** In milliseconds. */
   progressDeadline?: number;
   overrideContacts?: string[];
-  /** Why the setup check expects a release to succeed even if its workloads fail. */
-  uncheckedSetup?: string;
 
   // These take decisions or expressions, so callers add them only where they are shown.
   links?: StageLink[];
@@ -127,7 +140,6 @@ export interface StageFacts extends StageRecords {
     enabled: boolean;
     reason?: string;
     message: string;
-    manualReason?: string;
   };
 }
 
@@ -240,12 +252,56 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
     pausedSince: source.pausedSince,
     isAutomatic: own(source.autoPromotion, name)?.enabled,
     overwritesChanges: own(source.autoPromotion, name)?.overwriteOutsideChanges,
-    unproven: findUnprovenWait(source, stage),
+    policyWait: findPolicyWait(source, stage),
+    missingEvidence: findCurrentGap(source, stage),
+    unrestored: findUnrestored(source, current, last.lastSuccess),
+    isOnlyGit:
+      stage.targets.length === 0 &&
+      !stage.promotion.steps.some(({ uses }) =>
+        CONTROLLER_STEPS.includes(uses),
+      ),
     progressDeadline:
       stage.progressDeadline ?? source.releaseDefaults?.progressDeadline,
     overrideContacts: source.overrideContacts,
-    uncheckedSetup: uncheckedSetup(source, stage),
   };
+}
+
+/** A verification keeps its evidence, unless a source now reports why it proves nothing. */
+function findCurrentGap(
+  snapshot: CompleteSnapshot,
+  stage: Stage,
+): MissingEvidence | undefined {
+  const index = snapshotIndex(snapshot);
+  const isUnproven = (id: string) =>
+    own(index.freight(id)?.status.verifiedIn ?? {}, stage.name)?.unproven;
+  return currentSets(snapshot.current, stage)
+    .map(set => set.map(it => it.freight))
+    .flatMap(ids => {
+      const evidence = assessEvidence(snapshot, stage, ids);
+      return 'gap' in evidence && (evidence.isReported || ids.some(isUnproven))
+        ? evidence
+        : [];
+    })
+    .at(0);
+}
+
+function findUnrestored(
+  snapshot: CompleteSnapshot,
+  current: CurrentFreight[],
+  last: Promotion | undefined,
+): string | undefined {
+  const resolve = (ids: string[]) =>
+    ids.flatMap(id => snapshotIndex(snapshot).freight(id) ?? []);
+  const restored = current
+    .filter(it => it.promotionId === last?.id)
+    .map(it => it.freight);
+  return resolve(last ? rolledBackBy(last) : [])
+    .flatMap(from =>
+      resolve(restored).map(to =>
+        describeUnrestored(snapshot.pipeline, from, to),
+      ),
+    )
+    .find(Boolean);
 }
 
 function rejectionsIn(

@@ -497,7 +497,7 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
   ],
   finishing: [
     run({ state: 'Progressing', promotionTasks: 'Progressing' }),
-    '2.0.0 is verified in prod, and its tasks are running.',
+    'The promotion tasks of 2.0.0 are running in prod.',
     'wait v2',
   ],
   running: [{ runs: [] }, '2.0.0 is deployed to prod.'],
@@ -532,10 +532,13 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     { controlFlow: true },
     'Versions pass through prod when its requirements are met.',
   ],
-  workloadsUnchecked: [
-    health({ status: 'True', diagnosis: { unchecked: 'Set wait.' } }),
-    'Nothing watches the workloads of prod: Set wait.',
-    'checkWorkloads',
+  committed: [
+    {
+      isOnlyGit: true,
+      missingEvidence: { gap: 'unwatched', message: 'nothing watches it' },
+    },
+    '2.0.0 is committed for prod: nothing watches it.',
+    'checkWorkloads v2',
   ],
   syncWindow: [
     { promotion, waitingSteps: [{ waitingFor: 'window' }] },
@@ -640,18 +643,28 @@ const CASES: Record<StageKind, [object, string, ...string[]]> = {
     {
       ...ready,
       autoPromotion: { enabled: true, reason: 'none', message: 'Waiting.' },
-      unproven: {
-        firstRun: 'idle',
+      policyWait: {
         newest: ['v3'],
-        freight: ['v3'],
         since: at(30),
+        obstacle: {
+          message: 'It has not run.',
+          action: 'runFirst',
+          isWait: true,
+        },
       },
     },
-    'Automatic promotion to prod is waiting for the first ready pod of 3.0.0.',
+    'Automatic promotion to prod is waiting: It has not run.',
     'runFirst v3',
   ],
   manual: [
-    { ...ready, autoPromotion: { enabled: true, manualReason: 'Major.' } },
+    {
+      ...ready,
+      policyWait: {
+        newest: ['v3'],
+        since: at(30),
+        obstacle: { message: 'Major.', action: 'promote' },
+      },
+    },
     'No policy promotes 3.0.0 to prod: Major.',
     'promote v3',
   ],
@@ -916,6 +929,16 @@ it('reports a version that has not run once, and needs the owners after a day', 
   expect(findings(facts, 24 * 60 + 30)).toMatchObject([
     { kind: 'unproven', tone: 'warning', needs: 'owners' },
     { kind: 'verified' },
+  ]);
+});
+
+it('needs the owners after a day for a version that a policy leaves to a user', () => {
+  const [facts] = CASES.manual;
+  const needs = (minutes: number) =>
+    findings(facts, minutes).find(it => it.kind === 'manual')?.needs;
+  expect([needs(24 * 60 + 29), needs(24 * 60 + 30)]).toEqual([
+    'nobody',
+    'owners',
   ]);
 });
 

@@ -24,11 +24,11 @@ import {
   checkPauses,
   checkSetup,
   checkStarved,
-  checkUnproven,
+  checkPolicyWait,
 } from './checks/automation';
 import { checkCanaries } from './checks/canaries';
 import { checkUnknownFailure } from './checks/external';
-import { checkHealth, checkUncheckedWorkloads } from './checks/health';
+import { checkHealth } from './checks/health';
 import { checkHeldBack } from './checks/heldBack';
 import { checkDrift, checkGit, checkUnreached } from './checks/outsideChanges';
 import {
@@ -101,12 +101,11 @@ const OTHER_CHECKS: Check[] = [
   checkExcludedTags,
   checkHeldBack,
   checkPauses,
-  checkUnproven,
+  checkPolicyWait,
   checkManual,
   checkSetup,
   checkStarved,
   checkBehindPromotion,
-  checkUncheckedWorkloads,
 ];
 
 /** The checks about promotions and automation, which an external stage does not have. */

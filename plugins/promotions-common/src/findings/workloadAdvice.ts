@@ -25,6 +25,8 @@ const ADVICE = {
   cannotCreatePods: 'allowPods',
   blockingPod: 'deletePod',
   failed: 'checkPods',
+  onDelete: 'deletePods',
+  partition: 'lowerPartition',
 } as const satisfies Record<string, ActionKind>;
 
 /** Returns the action for a workload that keeps the finding from ending by itself. */

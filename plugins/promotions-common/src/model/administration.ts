@@ -91,6 +91,11 @@ export const policyFields = {
     .describe(
       'Whether to promote a version that was verified without pods, and has not run yet. Applies with `autoPromotion: true`. Default: false.',
     ),
+  allowUnwatchedUpstream: flag
+    .optional()
+    .describe(
+      'Whether to promote a version from a stage whose workloads nothing watches. Applies with `autoPromotion: true`. Default: false.',
+    ),
   autoRollback: flag
     .optional()
     .describe('If absent, the policy does not affect automatic rollback.'),

@@ -49,6 +49,12 @@ const diagnosis = z.object({
     .describe(
       'Workloads that still run although git no longer has them, such as `Deployment web`.',
     ),
+  leftoverImages: z
+    .array(text)
+    .optional()
+    .describe(
+      'Beside `leftovers`, the images of pods that the last sync did not apply.',
+    ),
   sourceError: z
     .boolean()
     .optional()
@@ -99,7 +105,7 @@ export const conditionFields = {
   diagnosis: diagnosis
     .optional()
     .describe(
-      'Details from the source. While the status is `True`, only `changes`, `leftovers`, `sourceError`, `notApplied`, `unchecked` and `unreadWorkloads`.',
+      'Details from the source. While the status is `True`, only `changes`, `leftovers`, `leftoverImages`, `sourceError`, `notApplied`, `unchecked` and `unreadWorkloads`.',
     ),
   workloads: z
     .array(workloadSchema)

@@ -214,6 +214,8 @@ export const memberDecisionFields = {
           'predatesRollback',
           'unhealthyUpstream',
           'unproven',
+          'splitImages',
+          'artifactStays',
         ]),
         stage: text.optional().describe('The other stage that it is about.'),
         message: text,
@@ -221,7 +223,7 @@ export const memberDecisionFields = {
     )
     .optional()
     .describe(
-      'Facts to consider before promoting. Unlike `warnings`, they stop no script. A policy waits only for `unproven`, `unhealthyUpstream`, and an `imageStaysBehind` that names two images of the version.',
+      'Facts to consider before promoting. Unlike `warnings`, they stop no script. A policy waits only for `unproven`, `unhealthyUpstream` and `splitImages`.',
     ),
   overwrites: text
     .optional()

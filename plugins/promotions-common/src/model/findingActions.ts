@@ -23,6 +23,14 @@ export const ACTIONS = {
     'Pause automation in the previous stage until a version qualifies, or shorten the soak time.',
   runFirst:
     'Scale up an earlier stage, or promote {{freight}} to {{stage}} manually. If the service is idle by design, an administrator can set `allowIdleUpstream: true` in the policy.',
+  watchUpstream:
+    'Let the earlier stage watch its deployment, or promote {{freight}} to {{stage}} manually. If nothing is meant to watch it, an administrator can set `allowUnwatchedUpstream: true` in the policy.',
+  updateUpstream:
+    'Update or delete the workload that the earlier stage names, or promote {{freight}} to {{stage}} manually.',
+  awaitImage:
+    'Wait for the other image. If their tags now differ on purpose, promote {{freight}} to {{stage}} manually.',
+  updateWorkload:
+    'Update or delete that workload. If it is meant to differ, leave it out with the `kubernetes` key of {{stage}}.',
   keep: 'Keep {{freight}} by promoting it to {{stage}}{{obstacle}}.',
   keepRunning:
     'To keep {{value}} in {{stage}}, create a version for it, and promote that.',
@@ -89,6 +97,8 @@ export const ACTIONS = {
   withdraw: 'If the request is no longer needed, withdraw it.',
   overrideMergeBlock:
     'If it cannot wait, ask {{who}} to override the requirement for {{freight}} in {{stage}}.',
+  startAnyway:
+    'To release {{freight}} despite the failure, select Start anyway on the Promotions tab, or use promote --force.',
   removeOverride:
     'If nobody changed the cluster, remove what overrides the version, such as another value or an .argocd-source file. Then promote {{freight}} to {{stage}} again.',
   investigate:
@@ -100,7 +110,7 @@ export const ACTIONS = {
   fixHealthCheck:
     'Check the health source of {{stage}}, and that Promotions can read it.',
   checkWorkloads:
-    'Make the deployment tool wait for the workloads of {{stage}}, or add a health check for them.',
+    'To verify {{stage}}, let Promotions read its workloads through `argocd`, `flux` or `kubernetes`, or add a verification task.',
   fixSource:
     'Fix the reported cause, so that the manifests of {{stage}} can be read.',
   fixApply:
@@ -155,6 +165,10 @@ export const ACTIONS = {
     'Find out why {{workload}} cannot create pods in {{stage}}: run `kubectl get events --field-selector reason=FailedCreate` in its namespace. Then raise the quota, or fix what was refused.',
   deletePod:
     'Delete the failing pod of {{workload}} in {{stage}}. The rollout then continues.',
+  deletePods:
+    '{{workload}} has the update strategy OnDelete. Delete its pods in {{stage}}, so that they start with the new version.',
+  lowerPartition:
+    'Lower the partition of {{workload}} in {{stage}} to 0, so that all its pods get the new version.',
   resumeRollout:
     'Resume the paused Deployment in {{stage}} with `kubectl rollout resume`.',
   awaitFirstRun:

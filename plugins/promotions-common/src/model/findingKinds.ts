@@ -387,7 +387,7 @@ export const FINDINGS = {
   finishing: {
     ...RUN,
     label: 'Running tasks',
-    sentence: '{{freight}} is verified in {{stage}}, and its tasks are running',
+    sentence: 'The promotion tasks of {{freight}} are running in {{stage}}',
     state: 'finishing',
   },
 
@@ -400,12 +400,21 @@ export const FINDINGS = {
     isOnTarget: true,
   },
 
-  // A stage has one of these five if nothing else describes what it runs.
+  // A stage has one of these if nothing else describes what it runs.
   running: {
     ...AT_REST,
     label: 'Deployed',
     sentence: '{{freight}} is deployed to {{stage}}',
     tone: 'success',
+    actions: 'evidence',
+    state: 'running',
+  },
+  committed: {
+    ...AT_REST,
+    label: 'Committed',
+    sentence: '{{freight}} is committed for {{stage}}',
+    tone: 'neutral',
+    actions: 'evidence',
     state: 'running',
   },
   adopted: {
@@ -497,14 +506,6 @@ export const FINDINGS = {
     label: 'Git not applied',
     sentence: 'The deployment tool cannot apply the last change to {{stage}}',
     actions: ['fixApply'],
-  },
-  workloadsUnchecked: {
-    ...NOTE,
-    label: 'Workloads not checked',
-    sentence: 'Nothing watches the workloads of {{stage}}',
-    tone: 'neutral',
-    actions: ['checkWorkloads'],
-    group: 'doubt',
   },
   syncWindow: {
     ...WAITING,
@@ -603,10 +604,9 @@ export const FINDINGS = {
   // Its check raises `tone` and `needs` after a day. Until then it is no problem.
   unproven: {
     ...WAITING,
-    label: 'Waiting for a first run',
-    sentence:
-      'Automatic promotion to {{stage}} is waiting for the first ready pod of {{freight}}',
-    actions: 'firstRun',
+    label: 'Automation waiting',
+    sentence: 'Automatic promotion to {{stage}} is waiting',
+    actions: 'policyWait',
     notification: 'stage-stalled',
     endsWith: 'poll',
   },
@@ -615,6 +615,8 @@ export const FINDINGS = {
     label: 'Manual promotion required',
     sentence: 'No policy promotes {{freight}} to {{stage}}',
     actions: ['promote'],
+    notification: 'stage-stalled',
+    endsWith: 'poll',
     cause: 'manual',
   },
   allPaused: {

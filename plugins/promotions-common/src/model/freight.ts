@@ -241,6 +241,10 @@ export const clearingFields = {
 /** @public */
 export type Clearing = Fields<typeof clearingFields>;
 
+const evidenceGapSchema = z.enum(['idle', 'unwatched', 'oldPods']);
+
+export type EvidenceGap = z.infer<typeof evidenceGapSchema>;
+
 /** @public */
 export const freightStatusFields = {
   currentlyIn: z
@@ -275,7 +279,12 @@ export const freightStatusFields = {
         unproven: flag
           .optional()
           .describe(
-            'Set while the version was only verified without pods, and has not run in any stage.',
+            'Set while nothing shows that the version has run in the stage.',
+          ),
+        evidenceGap: evidenceGapSchema
+          .optional()
+          .describe(
+            'Why it is unproven. `idle`: the stage has no ready pod. `unwatched`: nothing reports on its workloads. `oldPods`: a workload keeps another version. Default: `idle`.',
           ),
       }),
     )

@@ -219,6 +219,11 @@ export const promotionFields = {
   rollback: rollbackSchema
     .optional()
     .describe('Present if the promotion is a rollback.'),
+  sourceHead: flag
+    .optional()
+    .describe(
+      "Set if it renders the head of the source's branch, at its requester's choice.",
+    ),
   retryOf: text.optional().describe('Id of the promotion that it retries.'),
   retryStart: retryStartSchema
     .optional()

@@ -41,6 +41,12 @@ export const workloadSchema = z.object({
   cannotCreatePods: flag
     .optional()
     .describe('Set if a quota or an admission policy refuses its pods.'),
+  retainsPods: z
+    .enum(['onDelete', 'partition', 'flagger', 'unknown'])
+    .optional()
+    .describe(
+      'Set while it keeps pods of an earlier template that no rollout replaces, with the cause.',
+    ),
   outOfSync: z
     .enum(['behind', 'changed'])
     .optional()

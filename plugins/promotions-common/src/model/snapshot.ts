@@ -50,8 +50,10 @@ export interface AutoPromotion {
   maxAutoChange?: 'patch' | 'minor';
   /** Whether policies may overwrite changes made outside Promotions. */
   overwriteOutsideChanges?: boolean;
-  /** Whether the policy promotes versions that have not run yet. */
+  /** Whether the policy promotes from a stage that is scaled to zero. */
   allowIdleUpstream?: boolean;
+  /** Whether the policy promotes from a stage whose workloads nothing watches. */
+  allowUnwatchedUpstream?: boolean;
 }
 
 /**

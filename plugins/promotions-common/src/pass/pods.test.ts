@@ -236,12 +236,12 @@ describe('a stage that sleeps', () => {
     ['with', ROLLED_OUT, 0],
     ['without', UNSEEN, 60],
   ])(
-    'verifies in gray, and feeds a policy after the first pod, %s access to the pods',
+    'is only deployed, and feeds a policy after the first pod, %s access to the pods',
     (_, awake, seconds) => {
       const shop = new Shop().see('2.0', SUCCEEDED, IDLE);
       expect(shop.progress).toBe('verified');
       expect(shop.finding).toMatchObject({
-        summary: '2.0 is verified in dev: scaled to zero.',
+        summary: '2.0 is deployed to dev: scaled to zero.',
         tone: 'neutral',
         needs: 'nobody',
       });
@@ -254,7 +254,7 @@ describe('a stage that sleeps', () => {
   );
 
   it.each([
-    ['runFirst', SUCCEEDED, IDLE, 'verified it without pods'],
+    ['runFirst', SUCCEEDED, IDLE, 'scaled to zero'],
     ['awaitFirstRun', STARTED, UNSEEN, 'not yet known to be ready'],
     ['fixFirstRun', STARTED, CRASHING, 'have been failing'],
     ['fixFirstRun', DEGRADED, UNSEEN, 'have been failing'],

@@ -72,7 +72,7 @@ describe('the promotion tasks phase', () => {
     const { changes, snapshot } = pass(
       prodWith({ promotionTasks: [aTask('tag')] }),
     );
-    expect(changes.verified).toEqual([
+    expect(changes.verified).toMatchObject([
       { stage: 'prod', freight: 'f1', at: minutesAgo(5) },
     ]);
     expect(tasksIn(snapshot)).toEqual({ tag: 'Pending' });

@@ -9,6 +9,7 @@ import {
   Requirement,
 } from '../model';
 import {
+  awaitsUpstream,
   decideTogether,
   memberDecisions,
   requirementsToOverride,
@@ -22,7 +23,7 @@ import {
 import { isAfterRequest, listCautions } from '../rules/objections';
 import { PlanToRun, planToRun } from '../rules/releasePlan/pending';
 import { isAutomaticPromotion } from '../rules/releasePlan/requests';
-import { isRollbackPromotion, promotionNoun } from '../rules/rollbackMarks';
+import { promotionNoun } from '../rules/rollbackMarks';
 import { memberName } from '../versions/name';
 import { isOpen } from './gates';
 import { isOutdatedByRecovery, trackRecovery } from './recovery';
@@ -155,21 +156,12 @@ function whySuspended(
   return undefined;
 }
 
-/**
- * Delays a request that is ready, while its version fails in an earlier stage. A rollback
- * cannot wait, and a request that was made ready has shown the failure to its requester.
- */
+/** Delays a request that is otherwise ready. */
 function findUpstreamWait(
   promotion: Promotion,
   decision: Decision,
 ): Verdict | undefined {
-  const isAccepted =
-    isReadyButFailing(promotion.decision) && !promotion.request?.awaitsUpstream;
-  const isWaiting =
-    isReadyButFailing(decision) &&
-    !isAccepted &&
-    !isRollbackPromotion(promotion);
-  return isWaiting
+  return decision.verdict === 'Eligible' && awaitsUpstream(promotion, decision)
     ? {
         state: 'waiting',
         awaitsUpstream: true,
@@ -177,15 +169,6 @@ function findUpstreamWait(
           'The version has failed in an earlier stage. The promotion starts when it is healthy there again, or when a user starts it.',
       }
     : undefined;
-}
-
-function isReadyButFailing(decision: Decision): boolean {
-  return (
-    decision.verdict === 'Eligible' &&
-    listCautions(decision).some(
-      ({ kind }) => kind === 'failedUpstream' || kind === 'unhealthyUpstream',
-    )
-  );
 }
 
 function fromDecision(

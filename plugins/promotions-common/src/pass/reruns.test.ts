@@ -92,7 +92,7 @@ describe('rerunning', () => {
     };
     const { changes, snapshot } = rerun(fixed, 'verification');
     expect(runIn(snapshot).state).toBe('Succeeded');
-    expect(changes.verified).toEqual([
+    expect(changes.verified).toMatchObject([
       { stage: 'prod', freight: 'f1', at: later(MINUTE).toISOString() },
     ]);
   });

@@ -203,7 +203,7 @@ describe('the timeline of a run', () => {
       {
         ...rest,
         kind: 'stage.verified',
-        message: 'alias-f1 was verified in prod.',
+        message: 'alias-f1 passed prod, but nothing shows that it ran there.',
       },
     ]);
     const again = pass(

@@ -8,7 +8,6 @@ import {
   hasPassed,
   isUnfinished,
   isVerifiedIn,
-  PodEvidence,
   promotionOfRun,
   TASK_PHASES,
   tasksOf,
@@ -27,6 +26,11 @@ import {
   TargetState,
   TaskPhase,
 } from '../model';
+import {
+  assessEvidence,
+  findMissingEvidence,
+  MissingEvidence,
+} from '../rules/evidence/assessEvidence';
 import { isAdoptedIn } from '../rules/baseline';
 import { hasReturned } from '../rules/rollbackMarks';
 import { withCause } from '../lib/sentences';
@@ -159,6 +163,16 @@ function planSet(
   changes.tasksCreated.push(...progress.tasksCreated);
   changes.tasksUpdated.push(...progress.tasksUpdated);
   changes.timeline.push(...progress.timeline);
+  const missing = progress.verifiedAt
+    ? findMissingEvidence(
+        assessEvidence(
+          context.snapshot,
+          stage,
+          set.map(it => it.freight),
+        ),
+        context.now,
+      )
+    : undefined;
   // Notifications are about the first member. Keep the leader first regardless
   // of document order, because only its run is marked as aborted rather than
   // failed.
@@ -172,7 +186,7 @@ function planSet(
     if (JSON.stringify(stored[n]) !== JSON.stringify(run)) {
       changes.runs.push(run);
     }
-    verify(context, entry, { ...progress, run, pods }, changes);
+    verify(context, entry, { ...progress, run, missing }, changes);
     changes.verified.push(
       ...planLateVerification(context, entry, {
         stage,
@@ -342,7 +356,7 @@ function superseded(
 function verify(
   { snapshot, now }: PassContext,
   { stage, freight: id, external }: CurrentFreight,
-  { run, verifiedAt, pods }: RunProgress & { pods: PodEvidence },
+  { run, verifiedAt, missing }: RunProgress & { missing?: MissingEvidence },
   changes: PassChanges,
 ) {
   const freight = snapshot.freight.find(f => f.id === id);
@@ -371,7 +385,7 @@ function verify(
       at: verifiedAt,
       ...(environment !== undefined && { environment, deployed }),
       ...(external && { external: true }),
-      ...(pods.isUnproven && { unproven: true }),
+      ...(missing && { evidenceGap: missing.gap }),
     });
   } else if (run.round === 1) {
     return;
@@ -383,9 +397,9 @@ function verify(
     stage,
     freight: id,
     promotionId: promotionOfRun(run),
-    message: `${displayVersion(freight)} was verified in ${stage}${
-      again ? ' again' : ''
-    }.`,
+    message: missing
+      ? `${displayVersion(freight)} passed ${stage}, but nothing shows that it ran there.`
+      : `${displayVersion(freight)} was verified in ${stage}${again ? ' again' : ''}.`,
   });
 }
 

@@ -2,7 +2,7 @@ import { assessAvailability } from '../rules/availability/assess';
 import { isArtifactWait } from '../rules/availability/missingArtifacts';
 import { suggestFreight } from '../rules/candidate';
 import { findHold, whyNotAutomatic } from '../rules/candidate/automation';
-import { whyPolicySkips } from '../rules/candidate/unproven';
+import { findPolicyObstacle } from '../rules/candidate/policyObstacle';
 import { isSuspect } from '../rules/objections';
 import { nextTogether } from '../rules/candidate/together';
 import { decideTogether, memberDecisions } from '../rules/decision';
@@ -131,7 +131,7 @@ function watchNextSet(
   }
   const by = policyActor(own(snapshot.autoPromotion, stage.name)?.policy);
   const members = nextTogether(snapshot, stage);
-  if (members.some(member => whyPolicySkips(snapshot, stage, member))) {
+  if (members.some(member => findPolicyObstacle(snapshot, stage, member))) {
     return [];
   }
   return watchSet(context, stage, members, by)
@@ -232,11 +232,9 @@ function movingFreight(
     return undefined;
   }
   const current = index.currentFreight(stage.name, origin);
-  const trusted = requested.filter(
-    freight =>
-      !whyPolicySkips(snapshot, stage, freight) &&
-      !isSuspect('policy', snapshot, stage, freight),
-  );
+  const isTrusted = (freight: FreightWithStatus) =>
+    !findPolicyObstacle(snapshot, stage, freight) &&
+    !isSuspect('policy', snapshot, stage, freight);
   if (request.sources.selection === 'MatchUpstream') {
     // Freight never leaves a control-flow stage.
     const upstreams = request.sources.stages.flatMap(
@@ -245,13 +243,13 @@ function movingFreight(
     if (upstreams.some(isControlFlow)) {
       requireAllFreight(snapshot);
     }
-    return trusted.filter(
-      freight => freight.id !== current?.id && runsInUpstream(request, freight),
-    );
+    return requested
+      .filter(it => it.id !== current?.id && runsInUpstream(request, it))
+      .filter(isTrusted);
   }
-  return trusted.filter(
-    freight => !current || compareFreight(freight, current) < 0,
-  );
+  return requested
+    .filter(it => !current || compareFreight(it, current) < 0)
+    .filter(isTrusted);
 }
 
 function runsInUpstream(

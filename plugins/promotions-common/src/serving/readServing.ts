@@ -94,6 +94,7 @@ export function toServingView(facts: VersionFacts): Serving | undefined {
             previous,
             hasNeighbors,
             healthySince,
+            outdatedLeftovers,
             ...it
           }) => it,
         ),

@@ -7,7 +7,8 @@ import { VersionFacts } from './versionFacts';
 export interface StuckWorkload {
   /** Such as `Deployment web`. */
   name: string;
-  cause: 'cannotCreatePods' | 'blockingPod' | 'failed';
+  cause:
+    'cannotCreatePods' | 'blockingPod' | 'failed' | 'onDelete' | 'partition';
 }
 
 /**
@@ -38,21 +39,26 @@ export function listStuckWorkloads(
     .filter(it => arriving.includes(it.id))
     .map(it => it.origin);
   const { facts: served } = readServing(facts);
-  const own = served.flatMap(it => it.workloads).map(identify);
+  const own = served.flatMap(it => it.workloads).map(identifyWorkload);
   const outdated = served
     .filter(it => origins.includes(it.origin))
     .flatMap(it => it.workloads)
     .filter(it => !arriving.includes(it.version.freight ?? ''))
-    .map(identify);
+    .map(identifyWorkload);
   return collectWorkloads(conditions)
-    .filter(it => !outdated.includes(identify(it)))
+    .filter(it => !outdated.includes(identifyWorkload(it)))
     .flatMap(it => {
-      const cause = findCause(it, own.includes(identify(it)));
+      const cause = findCause(it, own.includes(identifyWorkload(it)));
       return cause ? { name: `${it.kind} ${it.name}`, cause } : [];
     });
 }
 
-function identify({ owner, kind, name }: Omit<Workload, 'pods'>): string {
+/** Identifies a workload among those of all stages. */
+export function identifyWorkload({
+  owner,
+  kind,
+  name,
+}: Omit<Workload, 'pods'>): string {
   return [owner, kind, name].join(' ');
 }
 
@@ -68,5 +74,11 @@ function findCause(
   }
   // No release changes a neighbor, such as the database, so its crash does not end with one.
   const isCrashing = !isOwn && workload.pods?.some(it => it.reason);
-  return workload.state === 'failed' || isCrashing ? 'failed' : undefined;
+  if (workload.state === 'failed' || isCrashing) {
+    return 'failed';
+  }
+  const { retainsPods } = workload;
+  return retainsPods === 'onDelete' || retainsPods === 'partition'
+    ? retainsPods
+    : undefined;
 }

@@ -8,9 +8,11 @@ import {
 import { targetHealth } from '../model/targetHealth';
 import { findInGit, isReplacedIn } from './git';
 import { toHeld } from './held';
+import { identifyImages } from './images';
 import {
   collectWorkloads,
   findUnreadWorkloads,
+  listLeftovers,
   selectConditions,
 } from './observations';
 import { listServing, OwnWorkload, selectOwnWorkloads } from './pods';
@@ -30,6 +32,8 @@ export interface TargetRecord extends Omit<
   hasNeighbors: boolean;
   /** Set while the deployment tool calls the workloads healthy. */
   healthySince?: string;
+  /** The workloads that git no longer has, if their pods have another version of the origin. */
+  outdatedLeftovers: string[];
 }
 
 /** @param target - undefined in a stage without targets */
@@ -50,6 +54,10 @@ export function readTarget(
   const areSeen = workloads.length > 0 && workloads.every(it => it.state);
   const isIdle = areSeen && workloads.every(it => it.state === 'idle');
   const unread = findUnreadWorkloads(conditions);
+  const isOutdated = (image: string) => {
+    const version = identifyImages(facts, origin, [image], [applied?.freight]);
+    return version && version.freight !== applied?.freight;
+  };
   const isOutOfSync = workloads.some(it => it.outOfSync);
   return {
     target: name,
@@ -70,6 +78,9 @@ export function readTarget(
     healthySince: conditions.find(
       it => it.workloads && targetHealth(it) === 'healthy',
     )?.lastTransitionAt,
+    outdatedLeftovers: listLeftovers(
+      conditions.filter(it => it.diagnosis?.leftoverImages?.some(isOutdated)),
+    ),
   };
 }
 

@@ -20,11 +20,13 @@ export function originOrder(origin: Origin | undefined): FreightOrder {
  * otherwise at its own time. Existing freight never moves, and retracted freight stays last.
  *
  * @param others - the existing freight of the pipeline
+ * @param ancestry - by ID, for freight whose rank does not decide: 1 if its commits are ancestors of the new one's, and -1 if they are descendants
  */
 export function withMadeAt<T extends Freight>(
   freight: T,
   others: readonly Freight[],
   order: FreightOrder = 'Auto',
+  ancestry?: ReadonlyMap<string, number>,
 ): T {
   if (freight.withdrawn?.retractedBy) {
     return freight;
@@ -41,7 +43,7 @@ export function withMadeAt<T extends Freight>(
       ? at(time)
       : at(toInstant(toMillis(time) + side));
   };
-  const { lower, higher } = neighboursOf(freight, others, order);
+  const { lower, higher } = neighboursOf(freight, others, order, ancestry);
   let placed = at(
     startsAtArrival(freight, order)
       ? toInstant(toMillis(freight.createdAt))
@@ -55,6 +57,15 @@ export function withMadeAt<T extends Freight>(
     placed = beside(higher, -1);
   }
   return placed.madeAt === freight.madeAt ? freight : placed;
+}
+
+/** Whether neither a version number nor a position in a branch orders two sets of artifacts. */
+export function haveEqualRanks(
+  a: Ranked,
+  b: Ranked,
+  order: FreightOrder,
+): boolean {
+  return compareRanks(ranksOf(a, order), ranksOf(b, order)) === 0;
 }
 
 function isOnSide(freight: Freight, other: Freight, side: 1 | -1): boolean {
@@ -77,14 +88,16 @@ function neighboursOf(
   freight: Freight,
   others: readonly Freight[],
   order: FreightOrder,
+  ancestry: ReadonlyMap<string, number> | undefined,
 ): { lower?: Freight; higher?: Freight } {
   const ranks = ranksOf(freight, order);
   let lower: Freight | undefined;
   let higher: Freight | undefined;
-  for (const other of ranks.length > 0 ? others : []) {
+  for (const other of ranks.length > 0 || ancestry?.size ? others : []) {
     const sign =
       other.origin === freight.origin && !other.withdrawn?.retractedBy
-        ? compareRanks(ranks, ranksOf(other, order))
+        ? compareRanks(ranks, ranksOf(other, order)) ||
+          (ancestry?.get(other.id) ?? 0)
         : 0;
     if (
       (sign > 0 || (sign < 0 && isFixOf(freight, other))) &&
@@ -123,7 +136,9 @@ function isFixOf(freight: Freight, other: Freight): boolean {
   );
 }
 
-const RANKS: Record<FreightOrder, (of: Freight) => Array<Rank | undefined>> = {
+type Ranked = Pick<Freight, 'artifacts' | 'createdBy'>;
+
+const RANKS: Record<FreightOrder, (of: Ranked) => Array<Rank | undefined>> = {
   Auto: ({ artifacts }) => artifacts.map(rankOf),
   Version: ({ artifacts }) =>
     artifacts.map(artifact => rankOf(artifact) ?? versionRankOf(artifact)),
@@ -135,9 +150,9 @@ const RANKS: Record<FreightOrder, (of: Freight) => Array<Rank | undefined>> = {
 };
 
 /** Cached, because each new freight is compared with all existing freight. */
-const cache = new WeakMap<Freight, { order: FreightOrder; ranks: Rank[] }>();
+const cache = new WeakMap<Ranked, { order: FreightOrder; ranks: Rank[] }>();
 
-function ranksOf(freight: Freight, order: FreightOrder): Rank[] {
+function ranksOf(freight: Ranked, order: FreightOrder): Rank[] {
   let cached = cache.get(freight);
   if (cached?.order !== order) {
     cached = {

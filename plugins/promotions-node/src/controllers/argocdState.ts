@@ -143,7 +143,14 @@ export function argoCdDiagnosis(
     if (message && !isOutage(message)) {
       return { sourceError: true };
     }
-    return leftovers.length > 0 ? { leftovers } : undefined;
+    if (leftovers.length === 0) {
+      return undefined;
+    }
+    const synced = facts.results
+      ?.filter(it => it.status === 'Synced')
+      .flatMap(it => it.images ?? []);
+    const leftoverImages = facts.images?.filter(it => !synced?.includes(it));
+    return { leftovers, ...(leftoverImages?.length && { leftoverImages }) };
   }
   if (status === 'False') {
     const known = Object.keys(details).length > 0 ? details : undefined;

@@ -17,9 +17,6 @@ interface FluxObjectName {
 
 export const UNREADY_WORKLOADS = 'Its workloads are deployed, but not ready.';
 
-export const HELM_CHECKS_ONCE =
-  'Helm checks pods only during an upgrade, so a later crash is not noticed.';
-
 /** Reasons that a Kustomization sets before it has changed a workload. */
 export const BEFORE_APPLY = [
   'ArtifactFailed',

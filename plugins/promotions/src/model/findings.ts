@@ -31,6 +31,7 @@ const BUTTONS = {
   merge: 'merge',
   resolveConflict: 'merge',
   overrideMergeBlock: 'allowMerge',
+  startAnyway: 'startAnyway',
   resume: 'resume',
   retract: 'retract',
 } as const satisfies Partial<Record<ActionKind, string>>;

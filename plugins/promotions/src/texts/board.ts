@@ -138,6 +138,7 @@ export const boardTexts = {
     noMatchOlder: 'No matching versions',
     runsIn: 'Running in',
     verifiedIn: 'Verified in',
+    passed: 'Passed',
     rejected: 'Rejected',
     rejectedFor: 'Rejected for {{stages}}',
     rejectedBy: 'Rejected: {{reason}}',
@@ -469,6 +470,7 @@ export const boardTexts = {
   checklist: {
     of: 'Requirements for {{freight}} in {{stage}}',
     verifiedIn: 'Verified in {{stages}}',
+    passed: 'Passed {{stages}}',
     notVerifiedIn: 'Not verified in {{stages}}',
     approvals: 'Approvals',
     needsApproval: 'Not approved yet',

@@ -7,6 +7,8 @@ export const dialogTexts = {
     keepTitle: 'Keep {{freight}} in {{stage}}',
     leaves: 'Leaves',
     returns: 'Returns',
+    sourceHead:
+      'Render the head of the source, instead of the commit that was tested',
     lastVerified: 'verified here',
     rollbackEffect:
       '{{freight}} will be marked as rolled back. It will not be suggested or promoted automatically.',

@@ -185,6 +185,7 @@ export const fleetTexts = {
     },
     gracePeriod: 'Rollback grace period: {{duration}}',
     allowsIdleUpstream: 'Also promotes versions that have not run yet',
+    allowsUnwatchedUpstream: 'Also promotes from stages that nothing watches',
     overwrites: 'Automation overwrites changes made outside Promotions',
     rollsBackNot: 'Automatic rollback is off',
     gates: 'Mandatory requirements',

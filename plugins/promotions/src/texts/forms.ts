@@ -95,6 +95,8 @@ export const formTexts = {
       'How long a failure must last before the rollback, such as 5m. Defaults to 1m.',
     allowIdleUpstream:
       'Promote versions that have not run yet because earlier stages are scaled to zero',
+    allowUnwatchedUpstream:
+      'Promote from earlier stages whose workloads nothing watches',
     overwrite: 'Overwrite changes made outside Promotions instead of pausing',
     noEffect: 'Set automatic promotion or rollback, or add a requirement.',
     positionHelp:

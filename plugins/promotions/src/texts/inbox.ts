@@ -44,7 +44,7 @@ export const inboxTexts = {
     start: 'Start anyway',
     startTitle: 'Promote to {{stage}} now?',
     startHelp:
-      'The version has failed in an earlier stage. If it is healthy there again, the promotion to {{stage}} starts by itself.',
+      'The version has failed in an earlier stage. If it is healthy there again, the promotion to {{stage}} continues by itself.',
     startNow: 'Start promotion',
   },
   inbox: {

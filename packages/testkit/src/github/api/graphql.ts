@@ -103,7 +103,17 @@ const setDraft = (draft: boolean) =>
 const readProtection = withPull((_, { repository }) => {
   const node = {
     reviewDecision: repository.requiresReview ? 'REVIEW_REQUIRED' : null,
-    baseRef: { refUpdateRule: null },
+    baseRef: {
+      // GitHub applies no rule to a user who may bypass it.
+      refUpdateRule:
+        repository.requiredChecks.protection.length > 0 && !repository.mayBypass
+          ? {
+              viewerCanPush: true,
+              requiresConversationResolution: false,
+              requiresSignatures: false,
+            }
+          : null,
+    },
   };
   return ok({ data: { node } });
 });

@@ -29,6 +29,7 @@ export const policies = new RuleTable<Policy>({
     autoPromotion: flag('auto_promotion'),
     maxAutoChange: text('max_auto_change'),
     allowIdleUpstream: flag('allow_idle_upstream'),
+    allowUnwatchedUpstream: flag('allow_unwatched_upstream'),
     autoRollback: flag('auto_rollback'),
     rollbackOn: json('rollback_on'),
     rollbackGracePeriod: number('rollback_grace_ms'),

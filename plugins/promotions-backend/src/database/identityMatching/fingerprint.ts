@@ -5,6 +5,9 @@ import {
   Subscription,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  GIT_STEP,
+  knownSteps,
+  knownValues,
   placesNamed,
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -113,6 +116,16 @@ function writtenMarks(stage: Stage, declared: DeclaredPipeline): Mark[] {
   const files = paths
     .slice(0, MAX_MARKS)
     .map(path => scopeOf(path) + posix.normalize(path));
+  // The files are in the repositories that it clones, and not in a registry that they mention.
+  const cloned = knownSteps(
+    stage,
+    knownValues(stage, { id, entityRef, name: pipeline.name }, entity),
+  )
+    .filter(({ step }) => step.uses === GIT_STEP.clone)
+    .map(({ config }) => String(Object(config).url))
+    .map(text => scopeOf(text) + normalize(text));
+  const listFiles = (address: string) =>
+    cloned.length === 0 || cloned.includes(address) ? files : [];
   return [
     ...(named.clusters ?? []).map(place => mark('writtenAddress', place)),
     ...addresses.flatMap(address =>
@@ -120,7 +133,9 @@ function writtenMarks(stage: Stage, declared: DeclaredPipeline): Mark[] {
         ? mark('writtenAddress', address)
         : [
             mark('repository', address),
-            ...files.map(file => mark('writtenFile', address, file)),
+            ...listFiles(address).map(file =>
+              mark('writtenFile', address, file),
+            ),
           ],
     ),
   ];

@@ -197,6 +197,8 @@ export async function listPromotions(
     stage?: string;
     stages?: string[];
     phase?: PromotionPhase;
+    /** ID of freight that they include. */
+    freight?: string;
     limit: number;
     cursor?: string;
   },
@@ -212,6 +214,10 @@ export async function listPromotions(
   }
   if (query.phase !== undefined) {
     select.where({ phase: query.phase });
+  }
+  if (query.freight !== undefined) {
+    // The column is a JSON array of hexadecimal IDs.
+    select.whereLike('freight', `%"${query.freight}"%`);
   }
   return readPage(select, NEWEST_ID_FIRST, query, (row: Row) =>
     promotions.fromRow(row),

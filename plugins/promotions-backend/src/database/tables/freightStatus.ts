@@ -38,6 +38,7 @@ export const verifications = new Table<
     deployed: flag('deployed'),
     external: flag('external'),
     unproven: flag('unproven'),
+    evidenceGap: text('evidence_gap'),
   },
 });
 

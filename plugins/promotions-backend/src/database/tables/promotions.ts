@@ -32,6 +32,7 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     abortRequestedBy: text('abort_requested_by'),
     rollbackOf: text('rollback_of'),
     rollback: json('rollback_details'),
+    sourceHead: flag('source_head'),
     retryOf: text('retry_of'),
     retryStart: json('retry_start'),
     desiredState: text('desired_state'),

@@ -48,6 +48,10 @@ export function summarizePolicy(policy: Policy): string {
       'promoting versions that have not run',
       policy.autoPromotion ? policy.allowIdleUpstream : undefined,
     ),
+    ...describeSwitch(
+      'promoting from unwatched stages',
+      policy.autoPromotion ? policy.allowUnwatchedUpstream : undefined,
+    ),
     ...describeSwitch('automatic rollback', policy.autoRollback),
     ...(policy.autoRollback && policy.rollbackOn
       ? [`rolls back on: ${policy.rollbackOn.join(', ')}`]

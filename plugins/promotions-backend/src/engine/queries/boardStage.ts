@@ -48,7 +48,7 @@ import {
   suggestFreight,
   takesPromotions,
   toServingView,
-  whyManualOnly,
+  findPolicyObstacle,
   withoutFileContents,
   withRequestStates,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -159,6 +159,7 @@ export function buildStage(options: {
     current,
     ...(overwritten.length > 0 && { overwritten }),
     ...unverifiedOf(snapshot, stage),
+    ...(facts.missingEvidence && { isUnproven: true }),
     run,
     ...(run && { rerunnable: rerunnablePhases(snapshot, run) }),
     tasks: snapshot.tasks.filter(task => task.runId === run?.id),
@@ -323,8 +324,8 @@ function autoPromotionView(
         ({ freight }) =>
           snapshot.freight.find(({ id }) => id === freight) ?? [],
       )
-      .map(freight => whyManualOnly(snapshot, stage, freight))
-      .find(Boolean),
+      .map(freight => findPolicyObstacle(snapshot, stage, freight))
+      .find(it => it && !it.isWait)?.message,
     policy: policy?.policy,
     candidate: selected?.promote ?? undefined,
     reason: selected?.reason,

@@ -6,7 +6,10 @@ import {
   TerminalError,
 } from '@promotions/backstage-plugin-promotions-node';
 import { z } from 'zod';
-import { findEarlierOutput } from '../stepContext/earlierOutput';
+import {
+  findEarlierOutput,
+  listUpstreamOutputs,
+} from '../stepContext/earlierOutput';
 import { LogSink } from '../logs/LogSink';
 import { WorkHost } from '../session/session';
 import { Work } from '../../engine/work/work';
@@ -101,6 +104,7 @@ export function previewHost(
       };
     },
     earlierOutput: step => findEarlierOutput(store, work, step),
+    upstreamOutputs: step => listUpstreamOutputs(store, work, step),
     watches: () => [],
     saveSteps: async steps => {
       steps.forEach(step => {

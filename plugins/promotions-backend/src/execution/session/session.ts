@@ -74,6 +74,7 @@ export interface WorkHost {
   promotedRevisions?(pipelineId: string): Promise<PromotedRevision[]>;
   shippedChanges?: StepContext<unknown>['shippedChanges'];
   mergeBlockers?: PushContext['mergeBlockers'];
+  isInGit?: PushContext['isInGit'];
   /** Absent in previews. */
   wake?: WakeContext['wake'];
   /**
@@ -83,6 +84,9 @@ export interface WorkHost {
    */
   whyUndeclared?(staysInEnvironment: boolean): Promise<string | undefined>;
   earlierOutput?(step: StepRecord): Promise<StepRecord['output']>;
+  upstreamOutputs?(
+    step: StepRecord,
+  ): ReturnType<NonNullable<StepContext<unknown>['upstreamOutputs']>>;
   previousOutputs?(step: StepRecord): Promise<Array<Record<string, unknown>>>;
   /**
    * Returns the secrets that are currently granted to the pipeline's entity.

@@ -202,6 +202,7 @@ describe('a runner', () => {
       commitsIn: expect.any(Function),
       declaredPushes: expect.any(Function),
       earlierOutput: expect.any(Function),
+      upstreamOutputs: expect.any(Function),
       earlierRevisions: expect.any(Function),
       replacedRevisions: expect.any(Function),
       previousOutputs: expect.any(Function),

@@ -281,12 +281,14 @@ export function createStepContext(
     outbound,
     shippedChanges: host.shippedChanges,
     mergeBlockers: host.mergeBlockers,
+    isInGit: host.isInGit,
     wake: host.wake,
     replacedRevisions: async () =>
       replacedRevisions(await written(), session.promotion, step.target),
     earlierRevisions: async () =>
       earlierRevisions(await written(), session.promotion, step.target),
     earlierOutput: async () => host.earlierOutput?.(step),
+    upstreamOutputs: async () => (await host.upstreamOutputs?.(step)) ?? [],
     previousOutputs: async () => (await host.previousOutputs?.(step)) ?? [],
     declaredPushes: () =>
       pushesForTarget(

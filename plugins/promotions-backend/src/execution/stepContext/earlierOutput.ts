@@ -11,19 +11,56 @@ type OutputStore = Pick<Store, 'getPromotion' | 'listPromotions'>;
 /** See `StepContext.earlierOutput`. */
 export async function findEarlierOutput(
   store: OutputStore,
-  { pipelineId, plan, freight }: Work,
+  work: Work,
   step: StepRecord,
 ): Promise<StepRecord['output']> {
+  const [earlier] = await listSuccesses(store, work, work.plan.stage.name);
+  return earlier && readOutput(store, earlier.id, step);
+}
+
+/** See `StepContext.upstreamOutputs`. */
+export async function listUpstreamOutputs(
+  store: OutputStore,
+  work: Work,
+  { uses }: StepRecord,
+) {
+  const { name, freight: requests } = work.plan.stage;
+  const upstreams = requests.flatMap(it => it.sources.stages);
+  const all = upstreams.length > 0 ? await listSuccesses(store, work) : [];
+  // A control-flow stage has no promotions, so the stages before it stand for it.
+  const hasDirect = all.some(it => upstreams.includes(it.stage));
+  const latest = all
+    .filter(it => !hasDirect || [name, ...upstreams].includes(it.stage))
+    .filter(
+      (it, n, list) => list.findIndex(({ stage }) => stage === it.stage) === n,
+    );
+  const outputs = [];
+  for (const { id, stage } of latest) {
+    const { steps = [] } = (await store.getPromotion(id)) ?? {};
+    outputs.push(
+      ...steps
+        .filter(it => it.uses === uses)
+        .flatMap(it => withoutSealedOutput(it).output ?? [])
+        .map(output => ({ isUpstream: stage !== name, output })),
+    );
+  }
+  return outputs;
+}
+
+/** Lists the successful promotions of the work's freight, newest first. */
+async function listSuccesses(
+  store: OutputStore,
+  { pipelineId, freight }: Work,
+  stage?: string,
+) {
   const { items } = await store.listPromotions({
     pipelineId,
-    stage: plan.stage.name,
+    stage,
+    freight: freight[0],
     phase: 'Succeeded',
     limit: MAX_PROMOTIONS,
   });
-  const earlier = items.find(promotion =>
-    freight.every(member => promotion.freight.includes(member)),
-  );
-  return earlier && readOutput(store, earlier.id, step);
+  return items.filter(it => freight.every(id => it.freight.includes(id)));
 }
 
 /** See `StepContext.previousOutputs`. */

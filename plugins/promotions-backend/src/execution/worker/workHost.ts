@@ -35,6 +35,7 @@ import { LeaseRenewer } from '../leases/LeaseRenewer';
 import {
   findEarlierOutput,
   listPreviousOutputs,
+  listUpstreamOutputs,
 } from '../stepContext/earlierOutput';
 import { LogSink } from '../logs/LogSink';
 import { WorkEnd, WorkHost, WorkLimits } from '../session/session';
@@ -56,6 +57,7 @@ export interface WorkDependencies {
     | 'appendLog'
     | 'markWroteToEnvironment'
     | 'readDeclared'
+    | 'readDesiredStates'
     | 'readPromotionChanges'
     | 'readPromotedRevisions'
     | 'saveStepChanges'
@@ -274,10 +276,18 @@ export function workHost(
         engine
           .readMergeBlockers(work.pipelineId, work.ref.id)
           .catch(endSession),
+      isInGit: async () =>
+        (await store.readDesiredStates(work.pipelineId).catch(endSession)).some(
+          ({ stage, freight }) =>
+            stage === work.plan.stage.name &&
+            work.freight.some(id => freight.includes(id)),
+        ),
       promotedRevisions: id =>
         store.readPromotedRevisions(id).catch(endSession),
       earlierOutput: step =>
         findEarlierOutput(store, work, step).catch(endSession),
+      upstreamOutputs: step =>
+        listUpstreamOutputs(store, work, step).catch(endSession),
       previousOutputs: step =>
         listPreviousOutputs(store, work, step).catch(endSession),
       committedFiles: {

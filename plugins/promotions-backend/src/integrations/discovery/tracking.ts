@@ -34,7 +34,9 @@ export function track(
     .map(item => {
       const { artifact } = item;
       const id = identity(artifact);
-      return offered.has(id) ? { artifact } : { ...causes.get(id), ...item };
+      return offered.has(id) && !causes.has(id)
+        ? { artifact }
+        : { ...causes.get(id), ...item };
     });
 }
 

@@ -166,9 +166,7 @@ describeSqlite('a release that Flux reports with events', databases => {
       ['a start after its check', true, [[PASSED], [SLOW], [CHANGED, 12]]],
     ])('after %s has checked workloads: %s', async (_, isChecked, events) => {
       const release = await setUp(first, NEW);
-      const expected = isChecked
-        ? ['verified']
-        : ['verified', 'workloadsUnchecked'];
+      const expected = isChecked ? ['verified'] : ['running'];
       await sendRun(release, events);
       expect(await release.kinds()).toEqual(expected);
 
@@ -223,7 +221,7 @@ describeSqlite('a release that Flux reports with events', databases => {
     await helm('UpgradeSucceeded', 'Helm upgrade succeeded', {
       'promotions.version': '1.1.0',
     });
-    expect(await kinds()).toEqual(['verified', 'workloadsUnchecked']);
+    expect(await kinds()).toEqual(['verified']);
   });
 
   it.each([

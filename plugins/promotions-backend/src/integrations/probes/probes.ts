@@ -316,6 +316,7 @@ function conditionOf(
   const {
     changes,
     leftovers,
+    leftoverImages,
     sourceError,
     notApplied,
     unchecked,
@@ -324,6 +325,7 @@ function conditionOf(
   const whileTrue = pickSet({
     changes,
     leftovers,
+    leftoverImages,
     sourceError,
     notApplied,
     unchecked,

@@ -1,9 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
-import {
-  Decision,
-  PromotionRefusedError,
-} from '@promotions/backstage-plugin-promotions-common';
+import { PromotionRefusedError } from '@promotions/backstage-plugin-promotions-common';
 import { ErrorRequestHandler, Request } from 'express';
 import { CatalogMonitor } from '../../catalog/CatalogMonitor';
 import { CatalogUnavailableError } from '../../lib/catalogOutage';
@@ -21,21 +18,8 @@ export function handleRefusedPromotions(): ErrorRequestHandler {
     }
     response.status(409).json({
       ...toErrorBody(error, request, 409),
-      decision: withoutUnprovenNotes(error.decision),
+      decision: error.decision,
     });
-  };
-}
-
-/**
- * The client of 1.4 validates the decision of a refusal, and reports a generic
- * error if a note has an unknown kind. A note is never the reason for a refusal.
- */
-function withoutUnprovenNotes(decision: Decision): Decision {
-  const notes = decision.notes?.filter(({ kind }) => kind !== 'unproven');
-  return {
-    ...decision,
-    notes: notes?.length ? notes : undefined,
-    with: decision.with?.map(withoutUnprovenNotes),
   };
 }
 

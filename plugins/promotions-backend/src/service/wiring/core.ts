@@ -150,6 +150,7 @@ export async function createCore(
   });
   const access: PipelineAccess = {
     accessChecker,
+    comparer,
     store,
     now,
     telemetry,

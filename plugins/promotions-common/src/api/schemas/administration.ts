@@ -93,6 +93,11 @@ export const policyRequestFields = {
     .describe(
       'Whether to promote a version that was verified without pods, and has not run yet. Applies with `autoPromotion: true`. Default: false.',
     ),
+  allowUnwatchedUpstream: flag
+    .optional()
+    .describe(
+      'Whether to promote a version from a stage whose workloads nothing watches. Applies with `autoPromotion: true`. Default: false.',
+    ),
   autoRollback: flag
     .optional()
     .describe(

@@ -256,6 +256,11 @@ export const boardStageFields = {
     .describe(
       'Ids of `current` freight that no longer runs, because another origin has since deployed the same image or chart.',
     ),
+  isUnproven: flag
+    .optional()
+    .describe(
+      'Set if nothing shows that the current freight has run in all of the stage.',
+    ),
   unverified: z
     .array(text)
     .optional()

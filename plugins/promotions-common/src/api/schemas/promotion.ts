@@ -55,6 +55,11 @@ export const createPromotionFields = {
     .describe(
       'Required for a rollback, even without `rollback`, if the freight is withdrawn and the stage has no copy of it.',
     ),
+  sourceHead: flag
+    .optional()
+    .describe(
+      "Renders the head of the source's branch, instead of the commit that was tested with the version. It has no effect if the version names a commit of the source.",
+    ),
   dryRun: flag
     .optional()
     .describe(

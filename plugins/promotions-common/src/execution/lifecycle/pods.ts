@@ -25,11 +25,6 @@ export interface PodEvidence {
   failure?: string;
   /** Whether the tool calls a target unhealthy whose pods are unknown. */
   isUnhealthy: boolean;
-  /**
-   * Whether no target shows that a pod is ready. If its pods are unknown, one that differs
-   * from git may have been scaled to zero by hand, and list only terminating pods.
-   */
-  isUnproven: boolean;
 }
 
 type Target = StageServing['facts'][number];
@@ -69,16 +64,6 @@ export function assessPods(
       ),
     isCrashing: all.some(it => it.isCrashing),
     isUnhealthy: all.some(it => it.isUnhealthy),
-    isUnproven:
-      names.size > 0 &&
-      [...names].every(
-        name =>
-          idle.includes(name) ||
-          all.some(
-            ({ target: it }) =>
-              it.target === name && !it.serving && it.isOutOfSync,
-          ),
-      ),
     failure: all.find(it => it.failure)?.failure,
   };
 }

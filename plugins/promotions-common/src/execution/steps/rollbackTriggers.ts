@@ -28,7 +28,7 @@ export function listRollbackTriggers(
  * only as a failed step. Otherwise, a tool deploys what they have published, and a
  * later step, such as a chat message, can fail although the release is healthy.
  */
-function deploysBySteps(steps: readonly StepDefinition[]): boolean {
+export function deploysBySteps(steps: readonly StepDefinition[]): boolean {
   const has = (kinds: readonly string[]) =>
     steps.some(({ uses }) => kinds.includes(uses));
   return (

@@ -3,12 +3,10 @@ import { toMillis } from '../../lib/time/instant';
 import { Hold, permissionToLift } from '../../model';
 import { isManualHold } from '../../model/actors';
 import { isOpen } from '../../model/decision';
-import { memberDecisions } from '../../rules/memberDecisions';
 import { isSetupProblem } from '../../rules/gates/setup';
 import { Check, currentIds, Draft, draft } from '../Draft';
-import { FIRST_RUN_CAUSES } from '../../rules/objections/unproven';
 
-const UNPROVEN_ALERT_DELAY_MS = 24 * 60 * 60_000;
+const POLICY_WAIT_ALERT_DELAY_MS = 24 * 60 * 60_000;
 
 export const checkPauses: Check = ({
   holds,
@@ -46,13 +44,13 @@ function describeHold(hold: Hold, all: Hold[]): Draft['cause'] {
   };
 }
 
-/** Reports a ready version that the stage's policy passes over. */
+/** Reports a ready version that the stage's policy passes over, although it has no obstacle. */
 export const checkManual: Check = facts => {
-  const { autoPromotion, suggestion, holds, unproven } = facts;
+  const { autoPromotion, suggestion, holds, policyWait } = facts;
   if (!autoPromotion?.enabled || !suggestion || holds.length > 0) {
     return [];
   }
-  const { reason, message, manualReason } = autoPromotion;
+  const { reason, message } = autoPromotion;
   if (reason === 'hold' || reason === 'policy') {
     return [draft('paused', { cause: { message } })];
   }
@@ -60,35 +58,30 @@ export const checkManual: Check = facts => {
     reason === 'none' &&
     suggestion.verdict === 'Eligible' &&
     !currentIds(facts).includes(suggestion.freight) &&
-    !(
-      unproven &&
-      memberDecisions(suggestion).some(it =>
-        unproven.freight.includes(it.freight),
-      )
-    );
-  return manualReason || isPassedOver
-    ? [
-        draft('manual', {
-          freight: [suggestion.freight],
-          cause: { message: manualReason ?? message },
-        }),
-      ]
+    !policyWait;
+  return isPassedOver
+    ? [draft('manual', { freight: [suggestion.freight], cause: { message } })]
     : [];
 };
 
-/** Reports that the stage's policy waits for a version's first run. */
-export const checkUnproven: Check = ({ unproven }, now) => {
-  if (!unproven) {
+/** Reports the versions that the stage's policy leaves to a user. The owners are notified after a day. */
+export const checkPolicyWait: Check = ({ policyWait }, now) => {
+  if (!policyWait) {
     return [];
   }
-  const { newest: freight, since, firstRun } = unproven;
-  const dueAt = toMillis(since) + UNPROVEN_ALERT_DELAY_MS;
+  const { newest: freight, since, obstacle } = policyWait;
+  const dueAt = toMillis(since) + POLICY_WAIT_ALERT_DELAY_MS;
+  const overdue = {
+    needs: 'owners',
+    ...(obstacle.isWait && { tone: 'warning' as const }),
+  } as const;
   return [
-    draft('unproven', {
+    draft(obstacle.isWait ? 'unproven' : 'manual', {
       freight,
       since,
-      cause: firstRun === 'idle' ? {} : { message: FIRST_RUN_CAUSES[firstRun] },
-      ...(now < dueAt ? { dueAt } : { tone: 'warning', needs: 'owners' }),
+      cause: { message: obstacle.message },
+      // The cause of an objection has its own notification.
+      ...(obstacle.kind !== 'objection' && (now < dueAt ? { dueAt } : overdue)),
     }),
   ];
 };

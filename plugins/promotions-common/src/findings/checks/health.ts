@@ -67,34 +67,6 @@ export const checkHealth: Check = (facts, now) => {
   ];
 };
 
-/** Reports a health condition that would also be `True` while the pods crash. */
-export const checkUncheckedWorkloads: Check = facts => {
-  const isDeployed = facts.runs.every(({ deploy }) => hasPassed(deploy));
-  const message = (isDeployed && whyUnchecked(facts)) || facts.uncheckedSetup;
-  return message ? [draft('workloadsUnchecked', { cause: { message } })] : [];
-};
-
-/** Another health check of the same target makes up for one that ignores the workloads. */
-export function whyUnchecked({
-  health,
-  targets,
-}: StageFacts): string | undefined {
-  const isChecked = (name?: string) =>
-    health.some(
-      ({ target = name, diagnosis, source }) =>
-        target === (name ?? target) &&
-        !diagnosis?.unchecked &&
-        !source.startsWith('step:'),
-    );
-  return [
-    ...health,
-    ...targets.flatMap(({ state }) =>
-      state?.phase === 'Succeeded' ? state : [],
-    ),
-  ].find(it => it.diagnosis?.unchecked && !isChecked(it.target))?.diagnosis
-    ?.unchecked;
-}
-
 /** Reports the targets without a health condition whose version has failed after its deployment. */
 function reportedLosses(facts: StageFacts): Draft[] {
   const isDeployed = (id?: string) =>

@@ -1,6 +1,6 @@
 import { hasPassed, MAX_RELEASE_AGE_MS } from '../../execution/lifecycle';
 import { newestStartedFirst } from '../../execution/releases';
-import { splitSentences, withCause } from '../../lib/sentences';
+import { sentence, splitSentences, withCause } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
 import { RollbackEvidence } from '../../model';
 import { isPresentRollback } from '../../model/conditionTypes';
@@ -53,7 +53,11 @@ export const checkRolledBack: Check = facts => {
         ...(last.trigger === 'person'
           ? { by: last.requestedBy }
           : { brief: describeEvidence(last.rollback?.evidence) }),
-        message: last.reason,
+        message: facts.unrestored
+          ? [last.reason && sentence(last.reason), facts.unrestored]
+              .filter(Boolean)
+              .join(' ')
+          : last.reason,
       },
       ...(!isOpen && { needs: 'nobody', tone: 'neutral' }),
     }),

@@ -15,7 +15,6 @@ import {
 } from '../../serving';
 import { describeUnreached, listUnreachedTargets } from '../unreachedTargets';
 import { describeWithoutVersion } from './external';
-import { whyUnchecked } from './health';
 
 const IN_PROGRESS = {
   deploy: 'deploying',
@@ -53,7 +52,7 @@ export const checkRuns: Check = facts =>
 
 /** Describes a stage whose version has no other finding. */
 export function atRest(facts: StageFacts): Draft {
-  const { controlFlow, current, runs } = facts;
+  const { controlFlow, current, runs, missingEvidence: missing } = facts;
   if (controlFlow) {
     return draft('passesOn');
   }
@@ -81,20 +80,31 @@ export function atRest(facts: StageFacts): Draft {
     run?.state === 'Succeeded' ? listUnreachedTargets(serving) : [];
   const notes = [
     unreached.length > 0 && describeUnreached(unreached),
+    // The agreement of an idle stage has a note of its own.
+    missing &&
+      (missing.gap !== 'idle' || missing.isStarting) &&
+      missing.message.replace(/\.$/, ''),
     ...describeServing(facts, serving),
+    facts.unrestored,
     warning && `${warning}, which is only a warning`,
   ];
   const isGreen =
     serving.agreement === 'settled' &&
     !serving.unconfirmed &&
     !(run && hasInitialMismatch(facts, run)) &&
-    !whyUnchecked(facts);
-  return draft(run?.verification === 'Succeeded' ? 'verified' : 'running', {
-    freight: currentIds(facts),
-    since: run?.finishedAt,
-    ...(!isGreen && { tone: 'neutral' }),
-    cause: { message: notes.filter(Boolean).join('; ') || undefined },
-  });
+    !facts.unrestored &&
+    !missing;
+  const known =
+    missing?.gap === 'unwatched' && facts.isOnlyGit ? 'committed' : 'running';
+  return draft(
+    run?.verification === 'Succeeded' && !missing ? 'verified' : known,
+    {
+      freight: currentIds(facts),
+      since: run?.finishedAt,
+      ...(!isGreen && { tone: 'neutral' }),
+      cause: { message: notes.filter(Boolean).join('; ') || undefined },
+    },
+  );
 }
 
 function describeServing(facts: StageFacts, serving: StageServing) {
@@ -104,6 +114,7 @@ function describeServing(facts: StageFacts, serving: StageServing) {
     facts.runs.some(it => hasInitialMismatch(facts, it)) &&
       formatList(targets.map(it => `${it.name} has ${heldName(facts, it)}`)),
     leftovers.length > 0 &&
+      serving.facts.every(it => it.outdatedLeftovers.length === 0) &&
       `${formatList(leftovers)} ${verb} left over, and not in git`,
     agreement === 'idle' &&
       `scaled to zero${

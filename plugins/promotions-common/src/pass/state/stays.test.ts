@@ -4,7 +4,7 @@ import {
   minutesAgo,
   someFreight,
 } from '../../__testUtils__/builders';
-import { markProven, moveFreight } from './stays';
+import { moveFreight, recordEvidence } from './stays';
 
 const empty = aSnapshot([aStage('dev'), aStage('staging')], {
   freight: [someFreight('f1'), someFreight('f2')],
@@ -16,7 +16,14 @@ const verify = (
   unproven?: boolean,
 ) =>
   moveFreight(from, {
-    verified: [{ stage, freight, at: minutesAgo(1), unproven }],
+    verified: [
+      {
+        stage,
+        freight,
+        at: minutesAgo(1),
+        evidenceGap: unproven ? 'idle' : undefined,
+      },
+    ],
   });
 const listUnproven = ({ freight }: typeof empty) =>
   freight.flatMap(({ id, status }) =>
@@ -33,16 +40,19 @@ describe('an unproven verification', () => {
     expect(listUnproven(verify(proven, 'f1', 'dev', true))).toEqual([]);
   });
 
-  it('is cleared in every stage, for one freight', () => {
+  it('is cleared in one stage, for one freight', () => {
     const first = verify(
       verify(empty, 'f1', 'dev', true),
       'f1',
       'staging',
       true,
     );
-    const proven = markProven(verify(first, 'f2', 'dev', true), 'f1');
-    expect(listUnproven(proven)).toEqual(['f2 dev']);
-    expect(markProven(proven, 'f1')).toBe(proven);
-    expect(markProven(proven, 'unknown')).toBe(proven);
+    const evidence = { stage: 'dev', freight: ['f1'] };
+    const proven = recordEvidence(verify(first, 'f2', 'dev', true), evidence);
+    expect(listUnproven(proven)).toEqual(['f1 staging', 'f2 dev']);
+    expect(recordEvidence(proven, evidence)).toBe(proven);
+    expect(recordEvidence(proven, { ...evidence, gap: 'oldPods' })).toBe(
+      proven,
+    );
   });
 });

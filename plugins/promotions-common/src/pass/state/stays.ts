@@ -4,6 +4,7 @@ import {
   EarlierStay,
   EndedStay,
   Freight,
+  EvidenceGap,
   FreightStatus,
   FreightWithStatus,
   PipelineSnapshot,
@@ -40,11 +41,8 @@ export interface Verified {
   deployed?: boolean;
   /** Whether another tool has deployed it. */
   external?: boolean;
-  /**
-   * Whether it was verified without pods, and has not run in any stage. Applies
-   * only to its first verification in the stage.
-   */
-  unproven?: boolean;
+  /** Why nothing shows that it ran. Applies only to its first verification in the stage. */
+  evidenceGap?: EvidenceGap;
 }
 
 /**
@@ -130,7 +128,7 @@ class StaysInStages {
   }
 
   verify({ stage, freight, at, ...details }: Verified) {
-    const { environment, deployed, external, unproven } = details;
+    const { environment, deployed, external, evidenceGap } = details;
     this.#edit(freight, status => {
       const earlier = this.#earlier.get(keyOf(stage, freight));
       status.verifiedIn[stage] ??= {
@@ -138,7 +136,7 @@ class StaysInStages {
         longestSoakMs: earlier?.longestMs ?? 0,
         ...(earlier && { leftAt: earlier.leftAt }),
         ...(external && { external }),
-        ...(unproven && { unproven }),
+        ...(evidenceGap && { unproven: true, evidenceGap }),
       };
       if (!external && status.verifiedIn[stage].external) {
         const { external: _ended, ...promoted } = status.verifiedIn[stage];
@@ -281,30 +279,32 @@ export function endStays<S extends PipelineSnapshot>(
 }
 
 /**
- * Records that freight has run, by clearing `unproven` on all its verifications.
- * Returns the same snapshot if none has the flag.
+ * Changes the gap of unproven verifications in a stage. Without a gap, the freight
+ * has run there. Returns the same snapshot if nothing changes.
  */
-export function markProven<S extends PipelineSnapshot>(
+export function recordEvidence<S extends PipelineSnapshot>(
   snapshot: S,
-  freightId: string,
+  {
+    stage,
+    freight: ids,
+    gap,
+  }: { stage: string; freight: string[]; gap?: EvidenceGap },
 ): S {
-  const freight = snapshot.freight.find(({ id }) => id === freightId);
-  const entries = Object.entries(freight?.status.verifiedIn ?? {});
-  if (!entries.some(([, { unproven }]) => unproven)) {
-    return snapshot;
-  }
-  const verifiedIn = Object.fromEntries(
-    entries.map(([stage, { unproven: _cleared, ...proven }]) => [
-      stage,
-      proven,
-    ]),
-  );
-  return {
-    ...snapshot,
-    freight: snapshot.freight.map(it =>
-      it === freight ? { ...it, status: { ...it.status, verifiedIn } } : it,
-    ),
-  };
+  const freight = snapshot.freight.map(it => {
+    const stored = ids.includes(it.id) && own(it.status.verifiedIn, stage);
+    if (!stored || !stored.unproven) {
+      return it;
+    }
+    const { unproven, evidenceGap = 'idle', ...proven } = stored;
+    const changed = gap ? { ...stored, evidenceGap: gap } : proven;
+    const verifiedIn = { ...it.status.verifiedIn, [stage]: changed };
+    return evidenceGap === gap
+      ? it
+      : { ...it, status: { ...it.status, verifiedIn } };
+  });
+  return freight.some((it, n) => it !== snapshot.freight[n])
+    ? { ...snapshot, freight }
+    : snapshot;
 }
 
 /** Replaces the health checks of a stage's current freight. */

@@ -80,7 +80,11 @@ export function rulesForEntity(options: {
       autoPromotion: {
         ...strictest(byName.map(autoPromotionOf)),
         ...(optOuts.every(it => it.overwriteOutsideChanges) && optOuts[0]),
-        ...(byName.every(allowsIdleUpstream) && { allowIdleUpstream: true }),
+        ...Object.fromEntries(
+          EVIDENCE_WAIVERS.filter(key =>
+            byName.every(it => waives(it, key)),
+          ).map(key => [key, true]),
+        ),
       },
       autoRollback: combineRollbacks(byName.map(autoRollbackOf)),
       mandatoryGates: policies
@@ -182,10 +186,18 @@ function autoPromotionOf(policies: readonly Policy[]): AutoPromotion {
     : { enabled: false };
 }
 
+const EVIDENCE_WAIVERS = [
+  'allowIdleUpstream',
+  'allowUnwatchedUpstream',
+] as const;
+
 /** Only the policy that enables automatic promotion decides. */
-function allowsIdleUpstream(policies: readonly Policy[]): boolean {
+function waives(
+  policies: readonly Policy[],
+  key: (typeof EVIDENCE_WAIVERS)[number],
+): boolean {
   const policy = policies.find(each => each.autoPromotion !== undefined);
-  return Boolean(policy?.autoPromotion && policy.allowIdleUpstream);
+  return Boolean(policy?.autoPromotion && policy[key]);
 }
 
 /**

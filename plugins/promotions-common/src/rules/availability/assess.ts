@@ -160,8 +160,10 @@ function assessUpstream(
     const verification = own(status.verifiedIn, name);
     if (verification) {
       instants.push(verification.verifiedAt);
+      verifiedBy += verification.unproven ? '?' : '1';
+    } else {
+      verifiedBy += '0';
     }
-    verifiedBy += verification ? '1' : '0';
   }
   instants.sort(compareInstants);
   return {

@@ -217,7 +217,7 @@ function upstreamRequirement(
   { sources }: FreightRequest,
   { progress, enoughAt }: UpstreamFacts,
 ): Requirement {
-  const { required, verified, missing } = progress;
+  const { required, verified, missing, isUnproven } = progress;
   let requirement = upstreamRequirements.get(progress);
   if (!requirement) {
     const met = verified.length >= required;
@@ -225,13 +225,14 @@ function upstreamRequirement(
       id: 'upstream',
       kind: 'upstream',
       status: met ? 'Met' : 'Unmet',
-      message: upstreamMessage(required, verified, missing),
+      message: upstreamMessage(progress),
       ...(met ? {} : { who: [...missing] }),
       details: {
         strategy: sources.availabilityStrategy,
         required,
         verified,
         missing,
+        ...(isUnproven && { isUnproven }),
       },
     });
     upstreamRequirements.set(progress, requirement);
@@ -241,21 +242,23 @@ function upstreamRequirement(
     : { ...requirement, since: enoughAt };
 }
 
-function upstreamMessage(
-  required: number,
-  verified: readonly string[],
-  missing: readonly string[],
-): string {
+function upstreamMessage({
+  required,
+  verified,
+  missing,
+  isUnproven,
+}: UpstreamProgress): string {
+  const passed = isUnproven ? 'Passed' : 'Verified in';
   const count = verified.length + missing.length;
   if (count === 0) {
     return 'No upstream stage can verify it.';
   }
   if (count === 1) {
     return verified.length === 1
-      ? `Verified in ${verified[0]}.`
+      ? `${passed} ${verified[0]}.`
       : `Blocked until verified in ${missing[0]}.`;
   }
-  const share = `Verified in ${verified.length} of ${count} upstream stages`;
+  const share = `${passed} ${verified.length} of ${count} upstream stages`;
   if (verified.length >= required) {
     return `${share}: ${formatList(verified)}.`;
   }

@@ -10,6 +10,8 @@ export interface UpstreamProgress {
   required: number;
   verified: readonly string[];
   missing: readonly string[];
+  /** Whether any of those verifications is unproven. */
+  isUnproven: boolean;
 }
 
 /** The distinct upstreams of a request. */
@@ -18,7 +20,7 @@ export interface Upstreams {
   required: number;
   /**
    * @param verifiedBy - One character per stage: `1` if it has verified the
-   * freight, otherwise `0`.
+   * freight, `?` if that is unproven, and otherwise `0`.
    */
   progress(verifiedBy: string): UpstreamProgress;
 }
@@ -50,8 +52,9 @@ function makeUpstreams({ sources }: FreightRequest): Upstreams {
       if (!found) {
         found = {
           required,
-          verified: stages.filter((_, n) => verifiedBy[n] === '1'),
-          missing: stages.filter((_, n) => verifiedBy[n] !== '1'),
+          verified: stages.filter((_, n) => verifiedBy[n] !== '0'),
+          missing: stages.filter((_, n) => verifiedBy[n] === '0'),
+          isUnproven: verifiedBy.includes('?'),
         };
         progress.set(verifiedBy, found);
       }

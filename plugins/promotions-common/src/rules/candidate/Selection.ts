@@ -16,7 +16,7 @@ import {
 import { mayOvertake } from '../../execution/steps/superseding';
 import { compareInstants, compareText } from '../../lib/time/instant';
 import { replacedByHotfix } from './alternatives';
-import { whyPolicySkips } from './unproven';
+import { findPolicyObstacle } from './policyObstacle';
 import {
   describeObjection,
   findEffect,
@@ -95,12 +95,13 @@ export class Selection {
     return end < 0 ? sorted : sorted.slice(0, end);
   }
 
-  /** Explains why a policy leaves the freight to a user, at least until it has run. */
+  /** Explains why a policy leaves the freight to a user. */
   whyManualOnly(freight: FreightWithStatus): string | undefined {
     const { index, stage } = this;
     const promoted =
       this.#promoted?.origin === freight.origin ? this.#promoted : undefined;
-    return whyPolicySkips(index.snapshot, stage, freight, promoted);
+    return findPolicyObstacle(index.snapshot, stage, freight, promoted)
+      ?.message;
   }
 
   objections(freight: FreightWithStatus): Objection[] {

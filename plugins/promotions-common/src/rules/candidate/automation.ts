@@ -1,18 +1,6 @@
 import { own } from '../../lib/own';
 import { AUTOMATION_PAUSED } from '../../lib/pause';
-import {
-  Freight,
-  FreightWithStatus,
-  Hold,
-  PipelineSnapshot,
-  Stage,
-} from '../../model';
-import { compareFreight, displayVersion } from '../../versions';
-import { isAdoptedIn } from '../baseline';
-import { describeSplitImages } from '../decision/splitImages';
-import { snapshotIndex } from '../lookup/SnapshotIndex';
-import { describeObjection, EFFECTS, objectionsTo } from '../objections';
-import { whyOverChangeLimit } from './changeLimit';
+import { Hold, PipelineSnapshot, Stage } from '../../model';
 
 /** The fields of a snapshot that pause automatic promotion to every stage. */
 const PIPELINE_PAUSES = [
@@ -64,49 +52,6 @@ export function withoutPipelinePauses(
     delete resumed[field];
   }
   return resumed;
-}
-
-/**
- * Explains why a policy leaves freight to a user, although the stage suggests
- * it. Undefined if it does not.
- *
- * @param promoted - Freight that a user promotes, and whose objections they accept.
- */
-export function whyManualOnly(
-  snapshot: PipelineSnapshot,
-  stage: Stage,
-  freight: FreightWithStatus,
-  promoted?: Freight,
-): string | undefined {
-  const current = snapshotIndex(snapshot).currentFreight(
-    stage.name,
-    freight.origin,
-  );
-  if (
-    current &&
-    isAdoptedIn(stage.name, current) &&
-    compareFreight(current, freight) < 0
-  ) {
-    return `${displayVersion(
-      freight,
-    )} needs a manual promotion: it is older than the adopted version.`;
-  }
-  const stored = promoted && snapshotIndex(snapshot).freight(promoted.id);
-  const accepted = stored ? objectionsTo(snapshot, stage, stored) : [];
-  const objection = objectionsTo(snapshot, stage, freight).find(
-    ({ kind }) =>
-      EFFECTS[kind].policy === 'manual' &&
-      !accepted.some(it => it.kind === kind),
-  );
-  if (objection) {
-    return describeObjection(freight, objection);
-  }
-  const split =
-    freight.id !== promoted?.id &&
-    describeSplitImages(snapshotIndex(snapshot), freight);
-  return split
-    ? `Waiting for the other image of ${displayVersion(freight)}. ${split} If they now differ on purpose, promote it manually.`
-    : whyOverChangeLimit(snapshot, stage, freight, promoted);
 }
 
 export function findHold(

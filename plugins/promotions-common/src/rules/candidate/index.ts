@@ -6,3 +6,4 @@ export * from './selectCandidates';
 export * from './suggestFreight';
 export * from './whyNot';
 export { isStarved } from './progress';
+export * from './policyObstacle';

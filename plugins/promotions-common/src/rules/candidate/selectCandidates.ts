@@ -1,6 +1,6 @@
 import { isRollbackPromotion, promotionPhrase } from '../rollbackMarks';
 import { decideTogether } from '../decision/together';
-import { whyBehindGit, whyProtected } from '../desired';
+import { whyProtected } from '../desired';
 import { displayVersion, versionsIn, mainOrigins } from '../../versions';
 import { memberName, setName } from '../../versions/name';
 import { hasRunFailed } from '../../execution/lifecycle';
@@ -149,11 +149,7 @@ function manualOnly(
   members: FreightWithStatus[],
 ): Skipped | undefined {
   const message = members
-    .map(
-      each =>
-        selection.whyManualOnly(each) ??
-        whyBehindGit(selection.index.snapshot, selection.stage, each),
-    )
+    .map(each => selection.whyManualOnly(each))
     .find(Boolean);
   return message === undefined ? undefined : { reason: 'none', message };
 }
@@ -278,10 +274,6 @@ function currentOrFailed(
   const { index, stage } = selection;
   if (freight.id === selection.current(freight.origin)?.id) {
     return { reason: 'current', message };
-  }
-  const behind = whyBehindGit(index.snapshot, stage, freight);
-  if (behind !== undefined) {
-    return { reason: 'none', message: behind };
   }
   const version = displayVersion(freight);
   const attempt = selection.newestAttempt(freight.id);

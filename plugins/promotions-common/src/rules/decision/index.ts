@@ -15,3 +15,4 @@ export * from './stepConditions';
 export * from './together';
 export * from './mergeBlockers';
 export * from './missingRules';
+export * from './upstreamWait';

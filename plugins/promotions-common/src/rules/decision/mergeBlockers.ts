@@ -15,6 +15,8 @@ import {
 } from './missingRules';
 import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { memberDecisions } from '../memberDecisions';
+import { decideTogether } from './together';
+import { awaitsUpstream, UPSTREAM_WAIT } from './upstreamWait';
 
 /** Names no stage, because the pull request and every reader of this stage show it. */
 const UPSTREAM_FAILURE =
@@ -53,7 +55,21 @@ export function mergeBlockers(
     };
   }
   // A pull request can stay open for days, in which the version can fail upstream.
-  return listClosedGates(snapshot, promotion, now, ['noUpstreamFailure']);
+  const closed = listClosedGates(snapshot, promotion, now, [
+    'noUpstreamFailure',
+  ]);
+  const index = snapshotIndex(snapshot);
+  const stage = index.stage(promotion.stage)!;
+  const members = promotion.freight.flatMap(id => index.freight(id) ?? []);
+  const decision =
+    members.length > 0 && decideTogether({ snapshot, stage, members, now });
+  // That requirement decides instead, because only an override passes it.
+  const isHeld =
+    decision &&
+    !decision.requirements.some(it => it.kind === 'noUpstreamFailure') &&
+    awaitsUpstream(promotion, decision);
+  const held = { gate: UPSTREAM_WAIT, message: UPSTREAM_FAILURE };
+  return isHeld ? { ...closed, blockers: [...closed.blockers, held] } : closed;
 }
 
 /**

@@ -2,17 +2,14 @@ import { compareInstants } from '../../lib/time/instant';
 import { Decision, FreightWithStatus, Stage } from '../../model';
 import { displayVersion, freightMadeAt } from '../../versions';
 import { describeMissingArtifacts } from '../availability/missingArtifacts';
+import { findUpstreamGap } from '../evidence/upstreamEvidence';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { findRolledBackBetween } from '../objections/earlierRollbacks';
-import {
-  assessFirstRun,
-  findUnprovenSince,
-  FIRST_RUN_CAUSES,
-} from '../objections/unproven';
 import { findUnhealthyUpstreams } from '../objections/upstreamHealth';
 import { findAwaitedArtifacts, findNeededArtifacts } from './awaitedArtifacts';
 import { findImagesLeftBehind } from './imagesLeftBehind';
 import { describeSplitImages } from './splitImages';
+import { describeUnrestored } from './unrestoredArtifacts';
 
 export type DecisionNote = NonNullable<Decision['notes']>[number];
 
@@ -31,6 +28,7 @@ export function listNotes(...subject: Parameters<NoteRule>): DecisionNote[] {
     noteUnproven,
     noteImagesLeftBehind,
     noteSplitImages,
+    noteUnrestored,
   ].flatMap(rule => rule(...subject));
 }
 
@@ -72,12 +70,13 @@ function noteUnhealthy(
 }
 
 function noteUnproven(...subject: Parameters<NoteRule>): ReturnType<NoteRule> {
-  const [index, , freight] = subject;
-  if (!findUnprovenSince(...subject)) {
-    return [];
-  }
-  const cause = FIRST_RUN_CAUSES[assessFirstRun(index, freight)];
-  return { kind: 'unproven', message: `It has not run yet: ${cause}.` };
+  const { cause } = findUpstreamGap(...subject) ?? {};
+  return cause
+    ? {
+        kind: 'unproven',
+        message: `It is not known to have run, because ${cause}.`,
+      }
+    : [];
 }
 
 function noteImagesLeftBehind(
@@ -95,5 +94,14 @@ function noteSplitImages(
   ...[index, , freight]: Parameters<NoteRule>
 ): ReturnType<NoteRule> {
   const message = describeSplitImages(index, freight);
-  return message ? { kind: 'imageStaysBehind', message } : [];
+  return message ? { kind: 'splitImages', message } : [];
+}
+
+function noteUnrestored(
+  ...[index, stage, freight]: Parameters<NoteRule>
+): ReturnType<NoteRule> {
+  const current = index.currentFreight(stage.name, freight.origin);
+  const text =
+    current && describeUnrestored(index.snapshot.pipeline, current, freight);
+  return text ? { kind: 'artifactStays', message: `${text}.` } : [];
 }

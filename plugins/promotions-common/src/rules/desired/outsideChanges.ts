@@ -137,6 +137,9 @@ export function whyBehindGit(
   stage: Stage,
   freight: Freight,
 ): string | undefined {
+  if (desiredStatesOf(snapshot, stage.name).length === 0) {
+    return undefined;
+  }
   const newer = describeNewerInGit(snapshot, stage, freight);
   return newer
     ? `${newer} A policy never downgrades.`

@@ -30,11 +30,6 @@ export function describeSetup(snapshot: SetupSnapshot, stage: Stage) {
   return messages.length > 0 ? messages[0] + more : undefined;
 }
 
-/** Describes why the stage's steps would succeed even if its workloads fail. */
-export function uncheckedSetup(snapshot: SetupSnapshot, stage: Stage) {
-  return problemsOf(snapshot, stage).find(it => it.isUnchecked)?.message;
-}
-
 function problemsOf({ setupProblems }: SetupSnapshot, { name }: Stage) {
   return (setupProblems && own(setupProblems, name)) ?? [];
 }

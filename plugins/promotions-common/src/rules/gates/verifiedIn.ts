@@ -36,7 +36,9 @@ export const verifiedInRule: GateRule<VerifiedInGate> = {
     if (enoughAt <= now) {
       return {
         status: 'Met',
-        message: `Verified in environment ${environment}.`,
+        message: stages.every(it => status.verifiedIn[it].unproven)
+          ? `Passed environment ${environment}.`
+          : `Verified in environment ${environment}.`,
         since: toInstant(enoughAt),
         details,
       };

@@ -226,8 +226,8 @@ function explainVersion(subject: Subject): Outcome {
   }
   if (hasEntered) {
     const verb = stage.controlFlow ? 'has passed' : 'is released in';
-    const note = findingsOf(stage).find(
-      ({ kind }) => kind === 'verified' || kind === 'running',
+    const note = findingsOf(stage).find(({ kind }) =>
+      ['verified', 'running', 'committed'].includes(kind),
     );
     const text = `${version} ${verb} ${stage.name}`;
     const summary = withCause(text, note?.cause.message);

@@ -100,7 +100,7 @@ function AutomationFields(props: {
   const { autoPromotion, autoRollback, rollbackGracePeriod, gates } =
     field.value;
   const { maxAutoChange, overwriteOutsideChanges: overwrites } = field.value;
-  const { allowIdleUpstream } = field.value;
+  const { allowIdleUpstream, allowUnwatchedUpstream } = field.value;
   const hasEffect =
     autoPromotion !== undefined || autoRollback !== undefined || gates?.length;
   return (
@@ -119,6 +119,7 @@ function AutomationFields(props: {
             autoPromotion: value,
             maxAutoChange: value ? maxAutoChange : undefined,
             allowIdleUpstream: value ? allowIdleUpstream : undefined,
+            allowUnwatchedUpstream: value ? allowUnwatchedUpstream : undefined,
             overwriteOutsideChanges:
               value || autoRollback ? overwrites : undefined,
           })
@@ -141,16 +142,16 @@ function AutomationFields(props: {
           <Radio value="patch">{t('policyForm.patchChange')}</Radio>
         </RadioGroup>
       )}
-      {autoPromotion && (
-        <Checkbox
-          isSelected={allowIdleUpstream === true}
-          onChange={value =>
-            fieldOf(field, 'allowIdleUpstream').set(value || undefined)
-          }
-        >
-          {t('policyForm.allowIdleUpstream')}
-        </Checkbox>
-      )}
+      {autoPromotion &&
+        (['allowIdleUpstream', 'allowUnwatchedUpstream'] as const).map(key => (
+          <Checkbox
+            key={key}
+            isSelected={field.value[key] === true}
+            onChange={value => fieldOf(field, key).set(value || undefined)}
+          >
+            {t(`policyForm.${key}`)}
+          </Checkbox>
+        ))}
       <SwitchField
         label={t('policyForm.autoRollback')}
         value={autoRollback}

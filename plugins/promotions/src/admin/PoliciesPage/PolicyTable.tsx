@@ -72,6 +72,9 @@ function Effects({ policy }: { policy: Policy }) {
     autoPromotion &&
       policy.allowIdleUpstream &&
       t('policies.allowsIdleUpstream'),
+    autoPromotion &&
+      policy.allowUnwatchedUpstream &&
+      t('policies.allowsUnwatchedUpstream'),
     autoRollback !== undefined &&
       t(autoRollback ? 'policies.rollsBack' : 'policies.rollsBackNot'),
     autoRollback && t('policies.rollbackOn', { triggers: triggers.join(', ') }),

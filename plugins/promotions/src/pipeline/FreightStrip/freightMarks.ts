@@ -10,6 +10,8 @@ import { rolledBackIn } from '../../model/rollback';
 export interface FreightMarks {
   runsIn: string[];
   verifiedIn: string[];
+  /** Stages that it has passed, although nothing shows that it ran there. */
+  passed?: string[];
   /** The furthest stage that it has been in, unless it still runs there or was rolled back. */
   reached?: string;
   /** Rejected for the whole pipeline. */
@@ -42,6 +44,7 @@ export function freightMarks(
   const keysOf = (byStage: object) =>
     names.filter(name => Object.hasOwn(byStage, name));
   const verifiedIn = keysOf(status.verifiedIn);
+  const passed = verifiedIn.filter(name => status.verifiedIn[name].unproven);
   const rolledBack = rolledBackIn(freight, 'rolledBack').sort(
     (a, b) => names.indexOf(a) - names.indexOf(b),
   );
@@ -51,7 +54,8 @@ export function freightMarks(
   );
   return {
     runsIn,
-    verifiedIn,
+    verifiedIn: verifiedIn.filter(name => !passed.includes(name)),
+    ...(passed.length > 0 && { passed }),
     reached: [...runsIn, ...rolledBack].some(name => name === furthest)
       ? undefined
       : furthest,

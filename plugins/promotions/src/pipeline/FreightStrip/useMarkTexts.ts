@@ -22,6 +22,7 @@ export function useMarkTexts(marks: FreightMarks) {
     progress: [
       ...phrase(t('freight.runsIn'), marks.runsIn),
       ...phrase(t('freight.verifiedIn'), marks.verifiedIn),
+      ...phrase(t('freight.passed'), marks.passed ?? []),
       ...phrase(
         t('freight.approvedFor'),
         marks.approvedFor.map(({ stage, by }) =>

@@ -52,7 +52,14 @@ export function useLabelWithVersion(props: Omit<Props, 'isCompact'>) {
       kind !== 'rolledBack' &&
       ((promotionId ?? runId) !== undefined ||
         isCausedByFailure ||
-        hasKind(finding, 'needsApproval', 'verified', 'running', 'adopted')) &&
+        hasKind(
+          finding,
+          'needsApproval',
+          'verified',
+          'running',
+          'committed',
+          'adopted',
+        )) &&
       freight.some(id => !isInHeadline(stage, id));
     const subject = isAboutOther
       ? freight.map(nameOf).join(', ')

@@ -29,13 +29,16 @@ export function RequirementTitle(props: {
   if (kind === 'upstream' && (open || status === 'Met')) {
     const { verified, missing } = upstreamProgress(requirement);
     const names = open ? missing : verified;
+    const met = requirement.details?.isUnproven
+      ? 'checklist.passed'
+      : 'checklist.verifiedIn';
     if (names.length > 0 && names.length <= MAX_NAMED_STAGES) {
       const stages = new Intl.ListFormat(language, {
         type: open ? 'disjunction' : 'conjunction',
       }).format(names);
       return (
         <>
-          {t(open ? 'checklist.notVerifiedIn' : 'checklist.verifiedIn', {
+          {t(open ? 'checklist.notVerifiedIn' : met, {
             stages,
           })}
         </>

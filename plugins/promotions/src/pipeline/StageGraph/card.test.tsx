@@ -37,7 +37,7 @@ describe('StageCard', () => {
   it('explains why a large change is not promoted automatically', async () => {
     const manualReason = 'The next version needs a manual promotion.';
     const prod = await card({
-      autoPromotion: { enabled: true, message: '', manualReason },
+      autoPromotion: { enabled: true, reason: 'none', message: manualReason },
       suggestion: makeDecision('prod', 'calm-fox'),
     });
     expect(prod.getByText(manualReason)).toBeVisible();

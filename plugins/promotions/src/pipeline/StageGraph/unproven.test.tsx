@@ -7,7 +7,8 @@ import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { Stages } from '../../__testUtils__/Stages';
 
-const NOTE = 'It has not run yet: an earlier stage verified it without pods.';
+const NOTE =
+  'It is not known to have run, because an earlier stage is scaled to zero.';
 
 it.each([1, 25])(
   'explains a version that has waited %d hours for its first run',
@@ -15,14 +16,13 @@ it.each([1, 25])(
     const notes = [{ kind: 'unproven' as const, message: NOTE }];
     const decision = makeDecision('prod', 'calm-fox', [], { notes });
     const freight = [decision.freight];
-    const unproven = {
+    const policyWait = {
       newest: freight,
-      freight,
       since: ago(hours * 60),
-      firstRun: 'idle',
+      obstacle: { message: NOTE, action: 'runFirst', isWait: true },
     };
     // This computes the findings from a stage's fields, which can include facts.
-    const fields = { suggestion: decision, unproven };
+    const fields = { suggestion: decision, policyWait };
     const board = withLegacyFields({ ...guardedBoard(fields), at: ago(0) });
     const api = new FakePromotionsApi(board);
     jest
@@ -31,8 +31,8 @@ it.each([1, 25])(
     renderOnEntity(<Stages />, api);
 
     const prod = await screen.findByRole('article', { name: 'prod' });
-    expect(prod).toHaveTextContent('Waiting for a first run');
-    expect(prod).toHaveTextContent('waiting for the first ready pod of 6.6.0');
+    expect(prod).toHaveTextContent('Automation waiting');
+    expect(prod).toHaveTextContent('not known to have run');
     expect(prod).toHaveTextContent(
       /Scale up an earlier stage.*allowIdleUpstream/,
     );

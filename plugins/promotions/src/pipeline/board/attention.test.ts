@@ -147,7 +147,11 @@ describe('findAttention', () => {
     const board = straightBoard();
     const stages = board.stages.map(stage => ({
       ...stage,
-      autoPromotion: { enabled: true, message: '', manualReason: 'Major.' },
+      autoPromotion: {
+        enabled: true,
+        reason: 'none' as const,
+        message: 'Major.',
+      },
     }));
     expect(attentionOn({ ...board, stages }).kind).toBe('promote');
   });

@@ -218,7 +218,7 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
     ...deployed,
     ...inPhase('verification', 'Verified'),
     ...phase('Verified', 'verifying', 'verificationFailed'),
-    ...(['Succeeded', 'Warning'].includes(run.verification)
+    ...(hasPassed(run.verification) && !stage.isUnproven
       ? [passed('Verified', 'verified')]
       : []),
     ...inPhase('promotionTasks', 'PromotionTasks'),

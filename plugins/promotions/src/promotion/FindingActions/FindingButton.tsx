@@ -15,6 +15,7 @@ import { ActionError } from '../../ui';
 import { PromotionDraft } from '../PromoteDialog';
 import { AbortButton } from '../Requests';
 import { usePromotion } from '../PromotionPage/usePromotion';
+import { ConfirmRequestButton } from '../RequestView/ConfirmRequestButton';
 import { RetryButton } from '../Retry';
 import { ActionButton } from './ActionButton';
 import { RetractForm } from './RetractForm';
@@ -57,6 +58,11 @@ export function FindingButton(props: Props) {
         onDone={onChanged}
       />
     );
+  }
+  if (button === 'startAnyway') {
+    return stage.promotion ? (
+      <ConfirmRequestButton promotion={stage.promotion} onDone={onChanged} />
+    ) : null;
   }
   if (button === 'merge') {
     return (

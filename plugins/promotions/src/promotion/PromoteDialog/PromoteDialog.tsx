@@ -1,7 +1,8 @@
-import { Button, TextAreaField } from '@backstage/ui';
+import { Button, Checkbox, TextAreaField } from '@backstage/ui';
 import { ReactNode, useEffect, useState } from 'react';
 import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
+  CLONE_SOURCE,
   isLiveRequest,
   memberDecisions,
   needsOverride,
@@ -55,6 +56,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const { pipelineId, stage, freight } = props;
   const [reason, setReason] = useState(props.reason ?? '');
   const [choice, setChoice] = useState<MoveChoice>();
+  const [sourceHead, setSourceHead] = useState(false);
   const move = describeDraft(props, choice);
   const promote = usePromote({
     pipelineId,
@@ -64,6 +66,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
     seen: props.seen,
     revision: stage.current.map(entry => entry.freight).join(),
     ...move.fields,
+    sourceHead: sourceHead || undefined,
     isRollback: rollsBack(move),
     onDone: props.onDone,
   });
@@ -122,6 +125,18 @@ export function PromoteDialog(props: PromoteDialogProps) {
         <PromotionPreview {...props} promote={promote} move={move} />
         {hasForm && (
           <>
+            {(stage.upstreams.length > 0 || rollsBack(move)) &&
+              promote.answer.steps?.some(it =>
+                it.id.startsWith(CLONE_SOURCE),
+              ) && (
+                <Checkbox
+                  isSelected={sourceHead}
+                  isDisabled={busy}
+                  onChange={setSourceHead}
+                >
+                  {t('dialog.sourceHead')}
+                </Checkbox>
+              )}
             <OtherRequests {...props} />
             <TextAreaField
               label={t('dialog.reason')}

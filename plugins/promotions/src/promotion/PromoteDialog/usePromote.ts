@@ -65,12 +65,13 @@ export function usePromote(options: {
   rollback?: boolean;
   /** False only deploys an older version. */
   mark?: false;
+  sourceHead?: true;
   /** Whether the dialog calls it a rollback. */
   isRollback: boolean;
   onDone(response: CreatePromotionResponse): void;
 }): Promote {
   const { pipelineId, stage, freight, with: others, seen, onDone } = options;
-  const { rollback, mark, revision } = options;
+  const { rollback, mark, sourceHead, revision } = options;
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const [idempotencyKey] = useState(newIdempotencyKey);
@@ -89,6 +90,7 @@ export function usePromote(options: {
     seen,
     rollback,
     mark,
+    sourceHead,
   });
   const target = useMemo<CreatePromotionRequest>(() => JSON.parse(key), [key]);
 

@@ -18,15 +18,15 @@ const START = {
   confirm: 'request.startNow',
 } as const;
 
-/** Confirms a rollback that is outdated because its stage has recovered, or starts a version that fails in an earlier stage. */
+/** Confirms a rollback that is outdated because its stage has recovered, or starts or continues the promotion of a version that fails in an earlier stage. */
 export function ConfirmRequestButton(props: {
   promotion: Promotion;
   onDone(): void;
 }) {
   const t = useTexts();
   const api = useApi(promotionsApiRef);
-  const { id, stage, request } = props.promotion;
-  const keys = request?.awaitsUpstream ? START : CONFIRM;
+  const { id, stage, phase, request } = props.promotion;
+  const keys = request?.awaitsUpstream || phase === 'Running' ? START : CONFIRM;
   return (
     <ConfirmButton
       size="small"

@@ -29,6 +29,7 @@ export type PolicyFields = Pick<
   | 'autoPromotion'
   | 'maxAutoChange'
   | 'allowIdleUpstream'
+  | 'allowUnwatchedUpstream'
   | 'autoRollback'
   | 'rollbackOn'
   | 'rollbackGracePeriod'
@@ -109,6 +110,7 @@ const policySchema = z
     autoPromotion: z.boolean().optional(),
     maxAutoChange: z.enum(['patch', 'minor']).optional(),
     allowIdleUpstream: z.boolean().optional(),
+    allowUnwatchedUpstream: z.boolean().optional(),
     autoRollback: z.boolean().optional(),
     rollbackOn: rollbackOn.optional(),
     rollbackGracePeriod: gracePeriod.optional(),
@@ -133,14 +135,18 @@ const policySchema = z
         message: 'has no effect without autoPromotion: true in the same policy',
       });
     }
-    // The form of 1.4 sends this key back unchanged, and must still be able to
-    // turn automatic promotion off. So `autoPromotion: false` is accepted.
-    if (policy.allowIdleUpstream && autoPromotion === undefined) {
-      context.addIssue({
-        code: 'custom',
-        path: ['allowIdleUpstream'],
-        message: 'has no effect without autoPromotion in the same policy',
-      });
+    // They may stay in a policy while its `autoPromotion` is false.
+    for (const key of [
+      'allowIdleUpstream',
+      'allowUnwatchedUpstream',
+    ] as const) {
+      if (policy[key] && autoPromotion === undefined) {
+        context.addIssue({
+          code: 'custom',
+          path: [key],
+          message: 'has no effect without autoPromotion in the same policy',
+        });
+      }
     }
     if (policy.overwriteOutsideChanges && !autoPromotion && !autoRollback) {
       context.addIssue({

@@ -34,10 +34,12 @@ import {
   changePipeline,
   EngineSnapshot,
   PipelineAccess,
+  readSnapshot,
 } from '../../changePipeline';
 import { Actor } from '../../callers';
 import { withoutStatus } from '../../lookup';
 import { withdrawalOf } from '../../withdrawal';
+import { hasUnorderedCommit, readAncestry } from './ancestry';
 import { assertComplete } from './assertComplete';
 import { completeFreight } from './completeFreight';
 import {
@@ -63,7 +65,12 @@ export interface FreightDraft extends CreateFreightRequest {
   isRequested?: boolean;
   /** Messages for the timeline, if the freight is new. */
   notes?: string[];
+  /** See `withMadeAt`. */
+  ancestry?: ReadonlyMap<string, number>;
 }
+
+const ANCESTOR_NOTE =
+  'Its commit is an ancestor of that of an earlier build, so it counts as older, and no policy goes back to it.';
 
 export interface CreateFreightResult {
   freight: Freight;
@@ -106,6 +113,7 @@ export async function createAllFreight(
   actor: Pick<Actor, 'ref'>,
   prepare?: (snapshot: EngineSnapshot, at: string) => EngineSnapshot,
 ): Promise<CreateFreightResult[]> {
+  const drafts = await withAncestry(access, pipelineId, requests, actor.ref);
   return changePipeline(
     access,
     pipelineId,
@@ -113,7 +121,7 @@ export async function createAllFreight(
       const at = now.toISOString();
       const result: CreateFreightResult[] = [];
       let next = prepare?.(snapshot, at) ?? snapshot;
-      for (const [index, request] of requests.entries()) {
+      for (const [index, request] of drafts.entries()) {
         next = withRenamedOrigin(next, request, at);
         // One millisecond apart, to preserve their order.
         const createdAtMs = now.getTime() - (requests.length - 1 - index);
@@ -173,6 +181,38 @@ export async function createAllFreight(
     // withdrawn by `prepare`.
     { partial: false },
   );
+}
+
+/** Reads git before the write, which may be repeated. */
+async function withAncestry(
+  access: PipelineAccess,
+  pipelineId: string,
+  requests: FreightDraft[],
+  createdBy: string,
+): Promise<FreightDraft[]> {
+  if (!requests.some(it => hasUnorderedCommit(it.artifacts))) {
+    return requests;
+  }
+  const snapshot = await readSnapshot(access, pipelineId);
+  const all = requests.map(it => nameArtifacts(it.artifacts));
+  const drafts: FreightDraft[] = [];
+  for (const [n, request] of requests.entries()) {
+    const origin = findOrigin(snapshot, request.origin);
+    const draft = { origin, artifacts: all[n], createdBy };
+    const ancestry = await readAncestry(
+      access,
+      snapshot,
+      draft,
+      all.slice(0, n),
+    );
+    const notes = [...ancestry.values()].includes(-1) ? [ANCESTOR_NOTE] : [];
+    drafts.push({
+      ...request,
+      ancestry,
+      notes: [...(request.notes ?? []), ...notes],
+    });
+  }
+  return drafts;
 }
 
 /**
@@ -416,6 +456,7 @@ export async function findOrBuildFreight(
     originOrder(
       snapshot.pipeline.origins.find(({ name }) => name === key.origin),
     ),
+    request.ancestry,
   );
   const qualifier = findQualifiers(freight, snapshot.freight).get(id);
   return {

@@ -55,6 +55,9 @@ export function addPromotion(submission: ResolvedSubmission) {
       rollback,
       now,
     });
+    if (intent.sourceHead) {
+      fresh.promotion.sourceHead = true;
+    }
     const created =
       intent.goal.kind === 'retry'
         ? await asRetry(access, snapshot, fresh, intent.goal.failed, now)
@@ -83,6 +86,7 @@ function describeCreation(
 ) {
   const { id, stage, freight, rollback, retryOf } = promotion;
   const verb = retryOf ? 'retried' : 'requested';
+  const head = promotion.sourceHead ? ' with the head of its source' : '';
   const wait =
     decision.verdict === 'Eligible'
       ? ''
@@ -94,7 +98,7 @@ function describeCreation(
     stage,
     freight: freight[0],
     promotionId: id,
-    message: `The ${promotionName(before, promotion)} was ${verb}.${wait}`,
+    message: `The ${promotionName(before, promotion)} was ${verb}${head}.${wait}`,
     data: { reason: intent.reason, decision, rollback, retryOf },
   };
 }

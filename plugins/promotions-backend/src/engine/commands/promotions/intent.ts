@@ -76,6 +76,7 @@ export function toRetryIntent(
       stage: failed.stage,
       freight,
       with: others.length > 0 ? others : undefined,
+      sourceHead: failed.sourceHead,
       reason: request.reason ?? inherited,
     }),
     goal: { kind: 'retry', failed, acceptsWithdrawn: request.force === true },

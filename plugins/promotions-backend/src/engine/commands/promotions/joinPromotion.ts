@@ -44,6 +44,11 @@ export function joinPromotion(submission: ResolvedSubmission, open: Promotion) {
       throw new ConflictError(renewal.message);
     }
     assertSameMarks(submission, open);
+    if (intent.sourceHead && !open.sourceHead) {
+      throw new ConflictError(
+        `The open promotion of this version to ${open.stage} renders the tested commit. Abort it, and then promote with the head of the source.`,
+      );
+    }
     const next =
       open.phase === 'Pending'
         ? startDespiteUpstream(planned, open.id, submission)

@@ -1,6 +1,8 @@
 import { Promotion } from '@promotions/backstage-plugin-promotions-common';
 import {
+  acceptUpstreamFailure,
   appendTimeline,
+  isMergeAwaitingUpstream,
   assessRequest,
   isOpen,
   isRollbackPromotion,
@@ -10,7 +12,6 @@ import {
 import { Actor } from '../../callers';
 import { EngineSnapshot } from '../../changePipeline';
 import { PromotionIntent } from './intent';
-import { findPending } from './existingPromotion';
 
 /** The effect of a second request on a promotion that is still open. */
 type Renewal = { next: EngineSnapshot } & (
@@ -85,29 +86,39 @@ export function renewRequest(
 }
 
 /**
- * Starts a promotion that waits only for an earlier stage, as a new request would start.
- * The requester stays, so that the approval of a user who starts it still counts.
+ * Continues a promotion that waits for an earlier stage: a pending one starts, and the
+ * pull request of a running one may be merged. The requester stays, so that the
+ * approval of a user who starts it still counts.
  */
 export function startDespiteUpstream(
   snapshot: EngineSnapshot,
   id: string,
   { intent, actor, now }: { intent: PromotionIntent; actor: Actor; now: Date },
 ): EngineSnapshot {
-  const promotion = findPending(snapshot, id);
+  const promotion = snapshot.promotions.find(it => it.id === id)!;
   const { request, decision } = assessRequest(snapshot, promotion, now);
+  const isPending = promotion.phase === 'Pending';
+  const isWaiting = isPending
+    ? request.awaitsUpstream
+    : isMergeAwaitingUpstream(promotion);
   // A job that merely runs again has not seen the failure, and neither has a request that is willing to wait.
   const isDeliberate =
-    (actor.kind === 'person' && intent.ifWaiting === 'refuse') ||
+    (isPending && actor.kind === 'person' && intent.ifWaiting === 'refuse') ||
     intent.ifWaiting === 'confirm' ||
-    'gates' in intent.ifBlocked;
-  if (!request.awaitsUpstream || !decision || !isDeliberate) {
+    (isPending && 'gates' in intent.ifBlocked);
+  if (!isWaiting || !decision || !isDeliberate) {
     return snapshot;
   }
-  const renewed = {
-    ...promotion,
-    decision,
-    request: { ...request, awaitsUpstream: undefined },
-  };
+  const renewed = isPending
+    ? {
+        ...promotion,
+        decision,
+        request: { ...request, awaitsUpstream: undefined },
+      }
+    : {
+        ...promotion,
+        decision: acceptUpstreamFailure(promotion.decision, decision),
+      };
   return record(snapshot, promotion, renewed, {
     verb: 'Confirmed',
     actor,

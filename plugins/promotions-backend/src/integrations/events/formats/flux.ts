@@ -5,7 +5,6 @@ import {
   fluxCommand,
   FluxMeaning,
   fluxMeaning,
-  HELM_CHECKS_ONCE,
   isBeforeApply,
   isUnreachable,
   listUnready,
@@ -150,10 +149,11 @@ function describeUnchecked(
   { involvedObject: { kind, name }, message }: z.output<typeof fluxEvent>,
   phase: DeploymentEvent['phase'],
 ) {
-  return kind === 'HelmRelease'
-    ? phase === 'Succeeded' && HELM_CHECKS_ONCE
-    : (phase === 'Started' || message.startsWith(RUN_FINISHED)) &&
-        `Flux reported no health check for this version. Check that Kustomization ${name} has "wait: true".`;
+  return (
+    kind !== 'HelmRelease' &&
+    (phase === 'Started' || message.startsWith(RUN_FINISHED)) &&
+    `Flux reported no health check for this version. Check that Kustomization ${name} has "wait: true".`
+  );
 }
 
 /** @throws EventRefusedError if the value is not a boolean */

@@ -1,19 +1,20 @@
 import { Board, Gate } from '@promotions/backstage-plugin-promotions-common';
 import {
-  markProven,
+  EvidenceGap,
   moveFreight,
+  recordEvidence,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { createTestApi } from '@promotions/testkit/api';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { linearPipeline } from '@promotions/testkit/engine';
-import { changePipeline } from '../../../engine/changePipeline';
+import { changePipeline, EngineSnapshot } from '../../../engine/changePipeline';
 import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/OutboxRecorder';
 
 const HOUR = 3_600_000;
 
 describeAnyDatabase('a version that has not run', databases => {
   /** A policy promotes to staging, and dev has verified 1.0.0 without pods. */
-  async function setUp(gates: Gate[] = []) {
+  async function setUp(gates: Gate[] = [], gap: EvidenceGap = 'idle') {
     const api = await createTestApi(await databases.create(), {
       pipeline: linearPipeline({ staging: gates }),
     });
@@ -25,7 +26,7 @@ describeAnyDatabase('a version that has not run', databases => {
       await changePipeline(access, id, (snapshot, now) => ({
         next: moveFreight(snapshot, {
           verified: [
-            { stage: 'dev', freight, at: now.toISOString(), unproven: true },
+            { stage: 'dev', freight, at: now.toISOString(), evidenceGap: gap },
           ],
         }),
         result: undefined,
@@ -33,15 +34,16 @@ describeAnyDatabase('a version that has not run', databases => {
       return freight;
     };
     const freight = await verifyIdle('1.0.0');
-    const change = (edit: typeof markProven) =>
+    const change = (edit: (it: EngineSnapshot) => EngineSnapshot) =>
       changePipeline(access, id, it => ({
-        next: edit(it, freight),
+        next: edit(it),
         result: undefined,
       }));
     return {
       api,
       verifyIdle,
-      prove: () => change(markProven),
+      prove: () =>
+        change(it => recordEvidence(it, { stage: 'dev', freight: [freight] })),
       async wait(ms: number) {
         api.pass(ms);
         await change(it => it);
@@ -91,7 +93,7 @@ describeAnyDatabase('a version that has not run', databases => {
 
     await wait(HOUR);
     expect(await notifications()).toEqual([
-      'podinfo: Automatic promotion to staging is waiting for the first ready pod of 1.1.0.',
+      'podinfo: Automatic promotion to staging is waiting: 1.1.0 is not known to have run, because an earlier stage is scaled to zero.',
     ]);
     await verifyIdle('1.2.0');
     await wait(25 * HOUR);
@@ -131,12 +133,6 @@ describeAnyDatabase('a version that has not run', databases => {
       await prove();
       expect(await kinds()).toEqual(['empty', 'needsApproval']);
     });
-
-    it('is refused without the note, which the client of 1.4 cannot parse', async () => {
-      const { promote } = await setUp([approval]);
-      const { body } = await promote().expect(409);
-      expect(body.decision.notes).toBeUndefined();
-    });
   });
 
   it('is promoted by a policy with allowIdleUpstream', async () => {
@@ -145,6 +141,15 @@ describeAnyDatabase('a version that has not run', databases => {
     expect((await staging()).promotion?.trigger).toBe('policy');
     const { text } = await api.call('get', `/pipelines/${api.id}/timeline`);
     expect(text).toContain('promoting versions that have not run is on');
+  });
+
+  it('is promoted from an unwatched stage only with allowUnwatchedUpstream', async () => {
+    const { updatePolicy, staging } = await setUp([], 'unwatched');
+    await updatePolicy({ allowIdleUpstream: true }).expect(200);
+    expect((await staging()).promotion).toBeUndefined();
+
+    await updatePolicy({ allowUnwatchedUpstream: true }).expect(200);
+    expect((await staging()).promotion?.trigger).toBe('policy');
   });
 
   it('accepts allowIdleUpstream only beside autoPromotion, even if that is off', async () => {

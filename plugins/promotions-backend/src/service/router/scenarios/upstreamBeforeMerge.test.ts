@@ -27,3 +27,31 @@ describeSqlite('a promotion under noUpstreamFailure', databases => {
     expect(await readBlockers()).toEqual([]);
   });
 });
+
+describeSqlite('a promotion without that requirement', databases => {
+  async function setUp() {
+    const world = await createWorld(await databases.create());
+    const { api } = world;
+    const listBlockers = async (id: string) =>
+      (await api.engine.readMergeBlockers(api.id, id)).map(it => it.gate);
+    return { ...world, world, listBlockers };
+  }
+
+  it('may not merge while its version fails upstream, until it recovers', async () => {
+    const { world, promote, subject, listBlockers } = await setUp();
+    const { id } = await promote(subject);
+    await RAISE.failedUpstream(world);
+    expect(await listBlockers(id)).toEqual(['upstream:failing']);
+
+    await world.verifyAgain('dev');
+    await world.verify('dev');
+    expect(await listBlockers(id)).toEqual([]);
+  });
+
+  it('may merge if its requester was shown the failure', async () => {
+    const { world, promote, subject, listBlockers } = await setUp();
+    await RAISE.failedUpstream(world);
+
+    expect(await listBlockers((await promote(subject)).id)).toEqual([]);
+  });
+});

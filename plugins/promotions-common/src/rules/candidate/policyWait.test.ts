@@ -13,10 +13,10 @@ import {
   Stage,
   StepDefinition,
 } from '../../model';
-import { markProven } from '../../pass/state';
+import { recordEvidence } from '../../pass/state';
 import { createDecider } from '../decision';
 import { selectCandidates } from './selectCandidates';
-import { findUnprovenWait } from './unproven';
+import { findPolicyWait } from './policyWait';
 
 /** Version `n` was verified in dev `50 - n` minutes ago, and has passed `gate`. */
 function version(
@@ -57,18 +57,21 @@ function situation(
   ];
   edit?.(stage);
   const gate = aStage('gate', { freight: [aRequest({ stages: ['dev'] })] });
-  const snapshot = aSnapshot([aStage('dev'), gate, stage], {
-    freight: [1, 2, 3, 4].map(n => version(n, n > 2)),
-    current: [stay('prod', 'v1'), stay('gate', 'v4')],
-    autoPromotion: { prod: { enabled: true, policy: 'auto' } },
-    ...changes,
-  });
+  const snapshot = aSnapshot(
+    [aStage('dev', { targets: ['dev'] }), gate, stage],
+    {
+      freight: [1, 2, 3, 4].map(n => version(n, n > 2)),
+      current: [stay('prod', 'v1'), stay('gate', 'v4')],
+      autoPromotion: { prod: { enabled: true, policy: 'auto' } },
+      ...changes,
+    },
+  );
   return { snapshot, stage, now: NOW };
 }
 
 type Situation = ReturnType<typeof situation>;
 const select = (it: Situation) => selectCandidates(it)[0];
-const findWait = (it: Situation) => findUnprovenWait(it.snapshot, it.stage);
+const findWait = (it: Situation) => findPolicyWait(it.snapshot, it.stage);
 const decide = ({ snapshot, stage }: Situation) =>
   createDecider(snapshot, NOW)(stage, snapshot.freight.at(-1)!);
 
@@ -76,7 +79,13 @@ describe('a version that has not run', () => {
   it('is passed over for an older one, until it has run', () => {
     const before = situation();
     expect(select(before).promote).toBe('v2');
-    const after = { ...before, snapshot: markProven(before.snapshot, 'v4') };
+    const after = {
+      ...before,
+      snapshot: recordEvidence(before.snapshot, {
+        stage: 'dev',
+        freight: ['v4'],
+      }),
+    };
     expect(select(after).promote).toBe('v4');
     expect(findWait(after)).toBeUndefined();
   });
@@ -97,7 +106,8 @@ describe('a version that has not run', () => {
   ])('makes a stage with %s wait', (_, edit) => {
     expect(select(situation({}, edit))).toMatchObject({
       promote: null,
-      message: 'Waiting for the first ready pod of 4.0.0.',
+      message:
+        '4.0.0 is not known to have run, because an earlier stage is scaled to zero.',
     });
     expect(findWait(situation({}, edit))?.since).toBe(minutesAgo(47));
   });
@@ -110,7 +120,7 @@ describe('a version that has not run', () => {
         {
           kind: 'unproven',
           message:
-            'It has not run yet: an earlier stage verified it without pods.',
+            'It is not known to have run, because an earlier stage is scaled to zero.',
         },
       ],
     });
@@ -132,13 +142,22 @@ describe('a version that has not run', () => {
   });
 });
 
-describe('findUnprovenWait', () => {
+describe('findPolicyWait', () => {
   it('names the newest version, and dates from the oldest', () => {
-    expect(findWait(situation())).toEqual({
+    expect(findWait(situation())).toMatchObject({
       newest: ['v4'],
-      freight: ['v4', 'v3'],
       since: minutesAgo(47),
-      firstRun: 'idle',
+      obstacle: { kind: 'noEvidence', action: 'runFirst', isWait: true },
+    });
+  });
+
+  it('names a change that is too large first, because evidence would not end that', () => {
+    const autoPromotion = {
+      prod: { enabled: true, maxAutoChange: 'minor' as const },
+    };
+    expect(findWait(situation({ autoPromotion }))).toMatchObject({
+      newest: ['v4'],
+      obstacle: { kind: 'tooLarge', action: 'promote' },
     });
   });
 
@@ -157,10 +176,6 @@ describe('findUnprovenWait', () => {
           },
         ],
       },
-    ],
-    [
-      'the change is too large',
-      { autoPromotion: { prod: { enabled: true, maxAutoChange: 'minor' } } },
     ],
     ['the stage has the version', { current: [stay('prod', 'v4')] }],
     [

@@ -1,6 +1,6 @@
+import { own } from '../../lib/own';
 import { compareInstants } from '../../lib/time/instant';
 import {
-  Freight,
   FreightWithStatus,
   PipelineSnapshot,
   Stage,
@@ -8,73 +8,42 @@ import {
 } from '../../model';
 import {
   compareFreight,
-  displayVersion,
   mainOrigins,
   requestFor,
   requireNewerFreight,
 } from '../../versions';
-import { whyBehindGit, whyProtected } from '../desired';
+import { baselineIn, isOnlyBaseline } from '../baseline';
+import { whyProtected } from '../desired';
 import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
 import { findEffect, objectionsTo } from '../objections';
-import {
-  assessFirstRun,
-  findUnprovenSince,
-  FirstRun,
-  isUnproven,
-} from '../objections/unproven';
+import { listUpstreams } from '../objections/upstreamHealth';
 import { replacedByHotfix, undoesAlternative } from './alternatives';
-import { findHold, whyManualOnly, whyNotAutomatic } from './automation';
+import { findHold, whyNotAutomatic } from './automation';
+import { findPolicyObstacle, PolicyObstacle } from './policyObstacle';
 
-/** The versions that a stage's policy passes over because they have not run. */
-export interface UnprovenWait {
+/** The versions that a stage's policy passes over. */
+export interface PolicyWait {
   /** IDs of the newest waiting freight of each origin. */
   newest: string[];
-  /** IDs of all waiting freight. */
-  freight: string[];
-  /** The time of the oldest waiting verification. */
+  /** When the oldest waiting freight reached the stage. */
   since: string;
-  /** The first run of the newest waiting freight. */
-  firstRun: FirstRun;
+  /** Of the newest waiting freight. */
+  obstacle: PolicyObstacle;
 }
 
 /**
- * Explains why a policy skips freight: it needs a manual promotion, or it has not
- * run yet. Undefined if neither applies.
+ * Finds the versions that the stage's policy would take next without their obstacles.
  *
- * @param promoted - Freight that a user promotes. If it has not run either, the
- * user accepts that, so the promotion does not overrule the policy.
+ * It ignores gates, freezes and soak times. No approval or check is requested for
+ * such a version, so waiting for them would hide the cause forever.
  */
-export function whyPolicySkips(
+export function findPolicyWait(
   snapshot: PipelineSnapshot,
   stage: Stage,
-  freight: FreightWithStatus,
-  promoted?: Freight,
-): string | undefined {
-  const index = snapshotIndex(snapshot);
-  const waits = (it?: FreightWithStatus) =>
-    it !== undefined && findUnprovenSince(index, stage, it) !== undefined;
-  return (
-    whyManualOnly(snapshot, stage, freight, promoted) ??
-    (waits(freight) && !waits(promoted && index.freight(promoted.id))
-      ? `Waiting for the first ready pod of ${displayVersion(freight)}.`
-      : undefined)
-  );
-}
-
-/**
- * Finds the versions that the stage's policy would take next if they had run.
- *
- * It ignores gates, freezes and soak times. Approvals and checks are requested
- * only after the first run, so waiting for them would hide the cause forever.
- */
-export function findUnprovenWait(
-  snapshot: PipelineSnapshot,
-  stage: Stage,
-): UnprovenWait | undefined {
+): PolicyWait | undefined {
   if (
     !takesPromotions(stage) ||
     whyNotAutomatic(snapshot, stage) ||
-    !snapshot.freight.some(isUnproven) ||
     whyProtected(snapshot, stage)
   ) {
     return undefined;
@@ -86,23 +55,26 @@ export function findUnprovenWait(
     return undefined;
   }
   const byOrigin = free.map(origin => listWaiting(index, stage, origin));
-  const [since] = byOrigin
-    .flat()
-    .flatMap(it => findUnprovenSince(index, stage, it) ?? [])
+  const all = byOrigin.flat();
+  return (
+    all.at(0) && {
+      newest: byOrigin.flatMap(it => it.at(0)?.id ?? []),
+      since: all.map(it => findArrival(stage, it)).sort(compareInstants)[0],
+      obstacle: findPolicyObstacle(snapshot, stage, all[0])!,
+    }
+  );
+}
+
+function findArrival(stage: Stage, freight: FreightWithStatus): string {
+  const [first = freight.createdAt] = listUpstreams(stage, freight)
+    .flatMap(name => own(freight.status.verifiedIn, name)?.verifiedAt ?? [])
     .sort(compareInstants);
-  return since === undefined
-    ? undefined
-    : {
-        newest: byOrigin.flatMap(all => all.at(0)?.id ?? []),
-        freight: byOrigin.flat().map(({ id }) => id),
-        since,
-        firstRun: assessFirstRun(index, byOrigin.flat()[0]),
-      };
+  return first;
 }
 
 /**
  * Lists the waiting freight of an origin, newest first. The list ends at a version
- * that has run or already has a promotion, since a policy takes nothing older.
+ * that has no obstacle or already has a promotion, since a policy takes nothing older.
  */
 function listWaiting(
   index: SnapshotIndex,
@@ -112,7 +84,9 @@ function listWaiting(
   const candidates = listCandidates(index, stage, origin);
   const promoted = index.promotions(stage.name).flatMap(it => it.freight);
   const end = candidates.findIndex(
-    it => promoted.includes(it.id) || !findUnprovenSince(index, stage, it),
+    it =>
+      promoted.includes(it.id) ||
+      !findPolicyObstacle(index.snapshot, stage, it),
   );
   const waiting = end < 0 ? candidates : candidates.slice(0, end);
   if (waiting.length > 0 && end < 0) {
@@ -134,10 +108,10 @@ function listCandidates(
   const isReplaced = replacedByHotfix(index, stage, origin);
   const isAllowed = (freight: FreightWithStatus) =>
     reaches(freight) &&
+    !isOnlyBaseline(freight) &&
+    !baselineIn(stage, freight) &&
     !isReplaced(freight) &&
-    !findEffect(objectionsTo(snapshot, stage, freight), 'policy', 'no') &&
-    !whyManualOnly(snapshot, stage, freight) &&
-    !whyBehindGit(snapshot, stage, freight);
+    !findEffect(objectionsTo(snapshot, stage, freight), 'policy', 'no');
   return index.loaded(origin).filter(freight => {
     const isNewer = !current || compareFreight(freight, current) < 0;
     const sources = requestFor(stage, freight)?.sources;
@@ -159,7 +133,7 @@ function listCandidates(
             'policy',
             'no',
           ) &&
-          !whyManualOnly(snapshot, stage, followed);
+          findPolicyObstacle(snapshot, stage, followed);
     return isInLine && isAllowed(freight);
   });
 }

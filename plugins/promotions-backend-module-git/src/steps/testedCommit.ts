@@ -1,0 +1,126 @@
+import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
+import {
+  isTerminal,
+  StepContext,
+  TerminalError,
+} from '@promotions/backstage-plugin-promotions-node';
+import { checkBranch, checkCommit } from '../git/arguments';
+import { Cloner } from '../git/Cloner';
+import { Access } from '../git/environment';
+import { gitOutput } from '../git/Git';
+import { fetchRefs } from '../git/remote';
+import { WorkRepository } from '../git/WorkRepository';
+
+const HEAD = 'refs/promotions/source-head';
+const MAX_NAMED_FILES = 5;
+const USE_HEAD =
+  'select "Render the head of the source" in the dialog, or use --source-head';
+
+type Context = StepContext<{ url: string; path: string; branch?: string }>;
+
+/**
+ * Checks out the commit with which the version was tested, for a version that names
+ * no commit of its source. The head may have changes that no stage has run.
+ *
+ * @param options - `source` identifies the repository and the branch among other clones
+ * @returns undefined if there is no such commit, or the requester has chosen the head
+ * @throws TerminalError if the repository no longer has the commit
+ */
+export async function cloneTestedCommit(
+  context: Context,
+  {
+    cloner,
+    access,
+    source,
+  }: { cloner: Cloner; access: Access; source: string },
+) {
+  const commit = await findTestedCommit(context, source);
+  if (!commit) {
+    return undefined;
+  }
+  const cloned = await cloner.revision({ commit }).catch(error => {
+    throw isTerminal(error)
+      ? new TerminalError(
+          `Cannot check out ${commit.slice(0, 12)} of ${repositoryName(access.url)}, with which this version was tested. ${error.message} To render the head instead, ${USE_HEAD}.`,
+        )
+      : error;
+  });
+  const files = await listLaterChanges(context, access, commit);
+  const more = files.length - MAX_NAMED_FILES;
+  const named = `${files.slice(0, MAX_NAMED_FILES).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  const later =
+    files.length > 0
+      ? ` Later changes of ${named} are not included. To include them, ${USE_HEAD}.`
+      : '';
+  return {
+    ...cloned,
+    note: `This version was tested with that commit.${later}`,
+  };
+}
+
+/** Says why a stage that would reuse a commit has rendered the head. */
+export function describeHead({
+  promotion,
+  stage,
+}: Context): string | undefined {
+  if (promotion?.sourceHead) {
+    return 'The requester chose the head, which no earlier stage has tested.';
+  }
+  return promotion?.rollback || stage.freight.some(it => !it.sources.direct)
+    ? 'No promotion has rendered this source for the version, so this is the head.'
+    : undefined;
+}
+
+async function findTestedCommit(context: Context, source: string) {
+  const { promotion, replay, lastOutput } = context;
+  // A clone that is being recreated must have the same commit, whatever was promoted since.
+  if (replay && lastOutput) {
+    return lastOutput.branch
+      ? undefined
+      : checkCommit(String(lastOutput.commit));
+  }
+  if (promotion?.sourceHead) {
+    return undefined;
+  }
+  const own = promotion?.rollback && (await context.earlierOutput?.());
+  const all = own ? [] : ((await context.upstreamOutputs?.()) ?? []);
+  const same = all.filter(it => it.output.source === source);
+  // The first stage that renders a source takes its head. After that, the newest
+  // commit counts, so that promoting again keeps a fix that was made with the head.
+  const output =
+    own ?? (same.some(it => it.isUpstream) ? same[0].output : undefined);
+  return output && checkCommit(String(output.commit));
+}
+
+/** Lists the files that differ at the head, those in the folders that the steps read first. */
+async function listLaterChanges(
+  { workDir, config: { path, branch }, stage, signal }: Context,
+  access: Access,
+  commit: string,
+): Promise<string[]> {
+  const { directory: cwd } = await WorkRepository.open(
+    { workDir, path },
+    { signal },
+  );
+  const ref = branch ? `refs/heads/${checkBranch(branch)}` : 'HEAD';
+  if (
+    !(await fetchRefs(access, { specs: [`+${ref}:${HEAD}`] }, { cwd, signal }))
+  ) {
+    return [];
+  }
+  const diff = await gitOutput(
+    ['diff', '--name-only', '-z', commit, HEAD, '--'],
+    { cwd, signal },
+  );
+  const prefixes = stage.promotion.steps
+    .flatMap(it => Object.values(it.with).flat())
+    .filter(it => typeof it === 'string')
+    .map(it => it.split('${{')[0])
+    .filter(it => it.startsWith(`${path}/`));
+  const isRead = (file: string) =>
+    prefixes.some(it => `${path}/${file}`.startsWith(it));
+  return diff
+    .split('\0')
+    .filter(Boolean)
+    .sort((a, b) => Number(isRead(b)) - Number(isRead(a)));
+}

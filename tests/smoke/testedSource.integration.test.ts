@@ -1,0 +1,125 @@
+import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
+import helmModule from '@promotions/backstage-plugin-promotions-backend-module-helm';
+import { CreatePromotionRequest } from '@promotions/backstage-plugin-promotions-common';
+import { RunningBackend, startBackend } from '@promotions/testkit/backend';
+import { until } from '@promotions/testkit/engine';
+import { BareRemote } from '@promotions/testkit/git';
+
+jest.setTimeout(120_000);
+
+const TEMPLATE = 'chart/templates/pod.yaml';
+
+const buildTemplate = (label: string) => `apiVersion: v1
+kind: Pod
+metadata: { name: shop, labels: { chart: ${label} } }
+spec:
+  containers: [{ name: app, image: "shop:{{ .Values.tag }}" }]
+`;
+
+const buildDocument = (repository: string, source: string) => `
+apiVersion: promotions/v1alpha1
+kind: Pipeline
+metadata: { name: shop }
+spec:
+  promotion:
+    strategy: render
+    repository: ${repository}
+    source: { repository: '${source}' }
+    helm: { path: chart, outPath: all.yaml, values: { tag: '\${{ freight.version }}' } }
+  stages:
+    - name: staging
+    - name: prod
+`;
+
+let source: BareRemote;
+let rendered: BareRemote;
+let backend: RunningBackend;
+
+beforeAll(async () => {
+  source = await BareRemote.start(
+    {},
+    { 'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' },
+  );
+  rendered = await BareRemote.start({}, { 'README.md': 'Rendered\n' });
+  const repositories = [source, rendered].map(({ url }) => ({
+    url,
+    paths: ['**'],
+    allowLoopback: true,
+  }));
+  backend = await startBackend({
+    features: [gitModule, helmModule],
+    documents: { shop: buildDocument(rendered.url, source.url) },
+    config: { promotions: { grants: [{ name: 'git', repositories }] } },
+  });
+});
+
+afterAll(async () => {
+  await backend.stop();
+  await source.stop();
+  await rendered.stop();
+});
+
+const changeChart = (label: string) =>
+  source.commit(label, { [TEMPLATE]: buildTemplate(label) });
+
+/** Returns the result, the message of the clone, and the chart that the stage has afterwards. */
+async function promote(
+  stage: string,
+  freight: string,
+  more: Partial<CreatePromotionRequest> = {},
+) {
+  const { client } = backend;
+  const { promotion } = await client.createPromotion('shop', {
+    stage,
+    freight,
+    ...more,
+  });
+  const { phase, steps } = await until(async () => {
+    const details = await client.getPromotion(promotion!.id);
+    return details.finishedAt !== undefined && details;
+  });
+  const [, chart] = /chart: (\w+)/.exec(
+    await rendered.file('all.yaml', `stage/${stage}`),
+  )!;
+  return { phase, message: steps[0].message, chart };
+}
+
+async function verifyInStaging(version: string, label: string) {
+  await changeChart(label);
+  await backend.client.createFreight('shop', {
+    artifacts: [{ kind: 'generic', name: 'app', version }],
+  });
+  expect(await promote('staging', version)).toMatchObject({ chart: label });
+}
+
+it("renders staging's commit in production, and names the files that have changed since", async () => {
+  await verifyInStaging('1.0.0', 'tested');
+  await changeChart('untested');
+
+  expect(await promote('prod', '1.0.0')).toEqual({
+    phase: 'Succeeded',
+    chart: 'tested',
+    message: expect.stringContaining(
+      `Later changes of ${TEMPLATE} are not included`,
+    ),
+  });
+});
+
+it("renders the head at a user's choice, and keeps that commit when the version is promoted again", async () => {
+  await changeChart('fix');
+  expect(await promote('prod', '1.0.0', { sourceHead: true })).toMatchObject({
+    chart: 'fix',
+  });
+
+  await changeChart('later');
+  expect(await promote('prod', '1.0.0')).toMatchObject({ chart: 'fix' });
+});
+
+it('rolls back to the commit that the stage had', async () => {
+  await verifyInStaging('2.0.0', 'second');
+  await promote('prod', '2.0.0');
+
+  expect(await promote('prod', '1.0.0', { rollback: true })).toMatchObject({
+    chart: 'fix',
+  });
+});
