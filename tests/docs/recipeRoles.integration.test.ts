@@ -221,14 +221,10 @@ describe('a Kustomization', () => {
     return { git, orders, before: before.findings?.slice(1), findings };
   }
 
-  it('says that it checks no workload, and still verifies the version', async () => {
+  it('does not call the version verified without wait, and says why', async () => {
     const fix = expect.stringMatching(/Flux checks no workload.*"wait: true"/);
     expect(await release({})).toMatchObject({
-      before: [{ kind: 'workloadsUnchecked', summary: fix }],
-      findings: [
-        { kind: 'verified', tone: 'neutral' },
-        { kind: 'workloadsUnchecked', summary: fix, needs: 'nobody' },
-      ],
+      findings: [{ kind: 'committed', tone: 'neutral', summary: fix }],
     });
   });
 

@@ -258,7 +258,7 @@ describe('an image that was not pushed', () => {
       'prod',
       it => it.suggestion?.verdict === 'Eligible',
     );
-    expect(suggestion).not.toHaveProperty('notes');
+    expect(suggestion!.notes).toMatchObject([{ kind: 'unproven' }]);
   });
 
   it('does not hold back a lower version that exists', async () => {
@@ -293,7 +293,10 @@ describe('an image that was not pushed', () => {
     expect(lastPromotion?.startedAt).toBeDefined();
     const query = { stage: 'prod', freight: lastPromotion!.freight[0] };
     const { items } = await shop.client.getDecisions('built', query);
-    expect(items[0].notes).toMatchObject([{ kind: 'missingArtifact' }]);
+    expect(items[0].notes).toMatchObject([
+      { kind: 'missingArtifact' },
+      { kind: 'unproven' },
+    ]);
   });
 });
 

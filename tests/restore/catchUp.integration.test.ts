@@ -360,7 +360,10 @@ Warning: git has no record of rejections, freezes, paused automation or withdraw
     await releaseToProd('shop', '1.4.0');
 
     expect(await company.github.repo.file('shop/prod.yaml')).toContain('1.4.0');
-    expect(await leadOf('shop', 'prod')).toEqual(['verified', undefined]);
+    expect(await leadOf('shop', 'prod')).toEqual([
+      'committed',
+      'checkWorkloads',
+    ]);
   });
 
   it('notices a revert of an adopted version', async () => {

@@ -52,6 +52,9 @@ it('does not go back to a parent commit that was built last', async () => {
   try {
     const newer = await build(second);
     await waitInGit(second);
+    remote.server.fault = () => 'unavailable';
+    await expect(build(first)).rejects.toThrow(/decide the order of versions/);
+    remote.server.fault = () => undefined;
     const older = await build(first);
     const newest = await build(third);
     await waitInGit(third);

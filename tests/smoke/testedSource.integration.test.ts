@@ -29,6 +29,7 @@ spec:
   stages:
     - name: staging
     - name: prod
+      promotion: { source: { repository: '${source}', branch: main } }
 `;
 
 let source: BareRemote;
@@ -122,4 +123,33 @@ it('rolls back to the commit that the stage had', async () => {
   expect(await promote('prod', '1.0.0', { rollback: true })).toMatchObject({
     chart: 'fix',
   });
+});
+
+it('rolls back to a version without a recorded commit only if the user chooses the head', async () => {
+  await changeChart('head');
+  const { id } = await backend.client.createFreight('shop', {
+    artifacts: [{ kind: 'generic', name: 'app', version: '0.9.0' }],
+  });
+
+  expect(await promote('staging', id, { rollback: true })).toMatchObject({
+    phase: 'Errored',
+    chart: 'second',
+    message: expect.stringContaining('--source-head'),
+  });
+  expect(
+    await promote('staging', id, { rollback: true, sourceHead: true }),
+  ).toMatchObject({ phase: 'Succeeded', chart: 'head' });
+});
+
+it('previews the commit that would be rendered', async () => {
+  await verifyInStaging('3.0.0', 'third');
+  await changeChart('fourth');
+  const preview = async (sourceHead: boolean) => {
+    const request = { stage: 'prod', freight: '3.0.0', sourceHead };
+    const { files } = await backend.client.previewPromotion('shop', request);
+    return files[0].diff;
+  };
+
+  expect(await preview(false)).toContain('chart: third');
+  expect(await preview(true)).toContain('chart: fourth');
 });

@@ -64,9 +64,14 @@ export interface StepContext<TConfig> {
   /**
    * Returns the outputs of the steps with the same `uses`, from the successful
    * promotions of the same freight to the upstream stages and to this one, newest first.
+   * If an upstream stage has verified the freight, those that have not are omitted.
    */
   upstreamOutputs?(): Promise<
-    Array<{ isUpstream: boolean; output: Record<string, unknown> }>
+    Array<{
+      isUpstream: boolean;
+      isSameStep: boolean;
+      output: Record<string, unknown>;
+    }>
   >;
   /**
    * Returns this step's outputs from the stage's recent promotions of any

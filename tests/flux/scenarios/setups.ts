@@ -31,12 +31,12 @@ export const setupScenarios: Scenario[] = [
         git: '1.1.0',
         pods: ['1.0.0', '1.1.0 unready'],
       });
-      expect((await shop.waitForFinding(/^verified/)).tone).toBe('neutral');
-      await shop.waitForFinding(/^workloadsUnchecked: .*wait: true/);
+      await shop.waitForFinding(/^committed: .*wait: true/);
+      await shop.expectNoFinding(/^verified/m);
     },
   },
   {
-    title: 'says that a HelmRelease does not notice a later crash',
+    title: 'takes the wait of a HelmRelease as evidence',
     cases: [
       ['values', 'step'],
       ['values', 'condition'],
@@ -44,9 +44,7 @@ export const setupScenarios: Scenario[] = [
     ],
     async run(shop) {
       await shop.release('1.1.0');
-      shop.site.setUnready('1.1.0');
-      await shop.site.expectState({ git: '1.1.0', pods: ['1.1.0 unready'] });
-      await shop.waitForFinding(/only (during|while)/);
+      expect((await shop.waitForFinding(/^verified/)).tone).toBe('success');
     },
   },
   {

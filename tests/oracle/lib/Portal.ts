@@ -53,10 +53,7 @@ export class Portal {
     },
   ) {}
 
-  /**
-   * Starts the backend, and turns on the policy once `prod` has been read. A promotion
-   * that starts earlier cannot know what it replaces, so the metrics always count it.
-   */
+  /** Starts the backend, and waits until each service has a pipeline. */
   async start(): Promise<void> {
     await this.#startBackend();
     const { client } = this.#backend!;
@@ -70,16 +67,7 @@ export class Portal {
         throw new Error(`${service.name}: ${JSON.stringify(document.errors)}`);
       }
       this.#pipelineIds.set(service, id);
-      await until(async () => {
-        const { stages } = await client.getBoard(id);
-        return stages.find(it => it.name === 'prod')?.serving;
-      }, 120_000);
     }
-    await client.createPolicy({
-      name: 'prod',
-      stages: ['prod'],
-      autoPromotion: true,
-    });
     await this.#waitForPromotions();
   }
 
@@ -193,6 +181,7 @@ export class Portal {
         // Stands in for the webhooks of the registry and the git host.
         discovery: { interval: '5s' },
         grants: [{ name: 'all', repositories, clusters }],
+        policies: [{ name: 'prod', stages: ['prod'], autoPromotion: true }],
         kubernetes: {
           annotations: { clusters: [CLUSTERS.shared], namespaces: ['*'] },
         },

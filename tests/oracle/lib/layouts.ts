@@ -68,7 +68,7 @@ const buildWorker = (image: string, version = FIRST_VERSION) => [
   buildDeployment('worker', `${image}:${version}`, 1),
 ];
 
-const HAS_OLD_PODS = /^unproven: .*still has another version/m;
+const HAS_OLD_PODS = /^unproven: .*has not replaced the previous version/m;
 
 export const LAYOUTS: Layout[] = [
   onDelete('workloads', /Delete its pods in dev/),

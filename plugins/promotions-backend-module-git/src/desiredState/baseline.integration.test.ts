@@ -63,13 +63,22 @@ const WITHOUT_BASELINE: typeof FILES = {
   placeholder: [kustomize(), overlay({ shop: 'PLACEHOLDER' })],
 };
 
+const FIRST_WRITES: typeof FILES = {
+  digest: [update({ tag: TAG, digest: DIGEST }), 'tag: 1.0.0\ndigest: ""\n'],
+  upgrade: [update({ tag: TAG, digest: DIGEST }), 'tag: 0.9.0\ndigest: ""\n'],
+};
+
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 let database: Awaited<ReturnType<typeof databases.init>>;
 let remote: BareRemote;
 let running: Awaited<ReturnType<typeof startOnBranch>>;
 
 beforeAll(async () => {
-  const files = Object.entries({ ...FILES, ...WITHOUT_BASELINE });
+  const files = Object.entries({
+    ...FILES,
+    ...WITHOUT_BASELINE,
+    ...FIRST_WRITES,
+  });
   const chains = ['listed', 'late', 'twice', 'moved', 'upgraded'];
   remote = await BareRemote.start(
     {},
@@ -192,6 +201,19 @@ async function rollBack(
 
 const textOf = async (path: string) =>
   `${(await remote.served('show', `main:${path}`)).trim()}\n`;
+
+it('counts no deployment for a first promotion that only adds a digest', async () => {
+  const list = async (name: string) => {
+    const pipeline = running.pipeline(name);
+    await ship(pipeline, '1.0.0');
+    const { items } = await pipeline.client.listDeployments();
+    return items.filter(it => it.pipelineId === pipeline.id);
+  };
+
+  expect(await list('digest')).toEqual([]);
+  expect(await textOf('digest/kustomization.yaml')).toContain('sha256:');
+  expect(await list('upgrade')).toMatchObject([{ version: '1.0.0' }]);
+});
 
 describe('the baseline', () => {
   it.each(Object.keys(FILES))('restores the file: %s', async name => {

@@ -15,7 +15,14 @@ import {
 jest.setTimeout(120_000);
 
 const TARGET = { targets: [{ name: 'eu' }] };
-const AUTOMATIC = [{ name: 'auto', stages: ['prod'], autoPromotion: true }];
+const AUTOMATIC = [
+  {
+    name: 'auto',
+    stages: ['prod'],
+    autoPromotion: true,
+    allowUnwatchedUpstream: true,
+  },
+];
 
 const cleanUps: Array<() => Promise<void>> = [];
 afterEach(async () => {

@@ -1,6 +1,7 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
 import {
   CLONE_SOURCE,
+  isSourceClone,
   repositoryKey,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
@@ -30,7 +31,7 @@ import { SpareCheckouts } from '../git/SpareCheckouts';
 import { WorkRepository } from '../git/WorkRepository';
 import { Arrivals } from '../push/Arrivals';
 import { OUTAGE_DEFAULTS, retryingOnlyOutages } from './outages';
-import { cloneTestedCommit, describeHead } from './testedCommit';
+import { cloneTestedCommit, describeHead, sourceKey } from './testedCommit';
 
 const config = z
   .strictObject({
@@ -170,13 +171,12 @@ export const createGitCloneRunner = (
       const source =
         !isDetached &&
         !context.task &&
-        (fromFreight || isSource) &&
+        isSourceClone(context.alias, context.config) &&
         !isPushed(context, path)
-          ? `${repositoryKey(url)}#${named.branch ?? ''}`
+          ? sourceKey(url, named.branch)
           : undefined;
       const tested =
-        source &&
-        (await cloneTestedCommit(context, { cloner, access, source }));
+        source && (await cloneTestedCommit(context, { cloner, access }));
       const { branch, commit, created } =
         tested ||
         (await (isDetached

@@ -23,7 +23,7 @@ export async function readHeads(
 
 /**
  * A forge can still report a pull request as open after an earlier step has merged it.
- * One that an earlier step has closed as needless counts as merged too.
+ * One that an earlier step has closed as no longer needed counts as merged too.
  */
 export function withRecordedMerge(
   request: PullRequest,

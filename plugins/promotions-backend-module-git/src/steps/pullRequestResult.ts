@@ -72,7 +72,7 @@ export async function closeIfNeedless(
     return finishRequest(access, ended, context);
   }
   const merged = { ...ended, state: 'merged' as const, mergeCommit: commit };
-  const message = `Pull request #${number} was closed as needless. ${cause}`;
+  const message = `Pull request #${number} was closed as no longer needed. ${cause}`;
   return {
     ...(await finishRequest(access, merged, context)),
     message,

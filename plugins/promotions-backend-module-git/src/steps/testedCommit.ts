@@ -1,4 +1,5 @@
 import { repositoryName } from '@promotions/backstage-plugin-promotions-common';
+import { repositoryKey } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   isTerminal,
   StepContext,
@@ -8,7 +9,7 @@ import { checkBranch, checkCommit } from '../git/arguments';
 import { Cloner } from '../git/Cloner';
 import { Access } from '../git/environment';
 import { gitOutput } from '../git/Git';
-import { fetchRefs } from '../git/remote';
+import { fetchRefs, findDefaultBranch } from '../git/remote';
 import { WorkRepository } from '../git/WorkRepository';
 
 const HEAD = 'refs/promotions/source-head';
@@ -22,19 +23,14 @@ type Context = StepContext<{ url: string; path: string; branch?: string }>;
  * Checks out the commit with which the version was tested, for a version that names
  * no commit of its source. The head may have changes that no stage has run.
  *
- * @param options - `source` identifies the repository and the branch among other clones
  * @returns undefined if there is no such commit, or the requester has chosen the head
- * @throws TerminalError if the repository no longer has the commit
+ * @throws TerminalError if the repository no longer has the commit, or a rollback has none
  */
 export async function cloneTestedCommit(
   context: Context,
-  {
-    cloner,
-    access,
-    source,
-  }: { cloner: Cloner; access: Access; source: string },
+  { cloner, access }: { cloner: Cloner; access: Access },
 ) {
-  const commit = await findTestedCommit(context, source);
+  const commit = await findTestedCommit(context, access);
   if (!commit) {
     return undefined;
   }
@@ -66,12 +62,12 @@ export function describeHead({
   if (promotion?.sourceHead) {
     return 'The requester chose the head, which no earlier stage has tested.';
   }
-  return promotion?.rollback || stage.freight.some(it => !it.sources.direct)
-    ? 'No promotion has rendered this source for the version, so this is the head.'
+  return stage.freight.some(it => !it.sources.direct)
+    ? 'No upstream stage has rendered this source for the version, so this is the head.'
     : undefined;
 }
 
-async function findTestedCommit(context: Context, source: string) {
+async function findTestedCommit(context: Context, access: Access) {
   const { promotion, replay, lastOutput } = context;
   // A clone that is being recreated must have the same commit, whatever was promoted since.
   if (replay && lastOutput) {
@@ -83,13 +79,42 @@ async function findTestedCommit(context: Context, source: string) {
     return undefined;
   }
   const own = promotion?.rollback && (await context.earlierOutput?.());
-  const all = own ? [] : ((await context.upstreamOutputs?.()) ?? []);
-  const same = all.filter(it => it.output.source === source);
+  const same = own ? [] : await listClonesOfSource(context, access);
   // The first stage that renders a source takes its head. After that, the newest
   // commit counts, so that promoting again keeps a fix that was made with the head.
   const output =
     own ?? (same.some(it => it.isUpstream) ? same[0].output : undefined);
+  if (!output && promotion?.rollback) {
+    throw new TerminalError(
+      `No commit of ${repositoryName(access.url)} is recorded for this version, and the head may have the change that is being rolled back. To render the head anyway, ${USE_HEAD}.`,
+    );
+  }
   return output && checkCommit(String(output.commit));
+}
+
+/** Identifies a repository and a branch among the outputs of other clones. */
+export function sourceKey(url: string, branch = ''): string {
+  return `${repositoryKey(url)}#${branch}`;
+}
+
+async function listClonesOfSource(context: Context, access: Access) {
+  const { config, workDir: cwd, signal } = context;
+  const all = (await context.upstreamOutputs?.()) ?? [];
+  const keys = [sourceKey(config.url, config.branch)];
+  // One stage may name the default branch, and another omit it.
+  const hasOtherBranch = all.some(
+    ({ output: { source } }) =>
+      source !== keys[0] && `${source}`.startsWith(sourceKey(config.url)),
+  );
+  const main =
+    hasOtherBranch && (await findDefaultBranch(access, { cwd, signal }));
+  if (main && main === (config.branch ?? main)) {
+    keys.push(sourceKey(config.url), sourceKey(config.url, main));
+  }
+  // Not every stored output names its source.
+  return all.filter(({ isSameStep, output: { source } }) =>
+    source === undefined ? isSameStep : keys.includes(`${source}`),
+  );
 }
 
 /** Lists the files that differ at the head, those in the folders that the steps read first. */

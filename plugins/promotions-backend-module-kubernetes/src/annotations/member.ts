@@ -16,7 +16,7 @@ export interface Member extends Omit<ApplicationSummary, 'images'> {
   missingSince?: string;
   /** The sorted repositories of its images. Absent while they are unknown. */
   repositories?: string[];
-  /** Of its init containers. One has the version only if it is named. */
+  /** The images of its init containers. One has the version only if it is named. */
   initRepositories?: string[];
   /** Whether all its images have the same tag, and so count as one version. */
   hasOneTag?: boolean;

@@ -63,6 +63,15 @@ it("groups a StatefulSet's pods by their own images", async () => {
   ]);
 });
 
+it('does not take a pod for old whose tag a webhook has replaced with a digest', async () => {
+  const { state } = await read(
+    ['StatefulSet', 'Healthy'],
+    { replicas: 1, template: template(NEW) },
+    pod(SET, `acme/shop@sha256:${'a'.repeat(64)}`),
+  );
+  expect(state).toBe('rolledOut');
+});
+
 it('counts no terminating or finished pod', async () => {
   const { pods } = await read(
     ['StatefulSet', 'Progressing'],

@@ -97,7 +97,7 @@ function countPods(images: string[], pods: LivePod[]): PodGroup {
   };
 }
 
-/** A mirror keeps the last part of a name, and the tag. */
+/** A mirror keeps the last part of a name, and the tag. A webhook can replace the tag with a digest, which shows no age. */
 function isOlder(images: string[], template: string[]): boolean {
   const all = images.map(splitImage);
   return template.map(splitImage).some(wanted => {
@@ -107,7 +107,9 @@ function isOlder(images: string[], template: string[]): boolean {
     return (
       alike.length > 0 &&
       !alike.some(it =>
-        wanted.digest ? it.digest === wanted.digest : it.tag === wanted.tag,
+        wanted.digest
+          ? it.digest === wanted.digest
+          : it.tag === wanted.tag || (!it.tag && it.digest),
       )
     );
   });

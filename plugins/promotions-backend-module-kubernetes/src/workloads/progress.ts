@@ -30,7 +30,7 @@ export interface WorkloadObject extends KubeObject {
     suspend?: boolean;
     progressDeadlineSeconds?: number;
     selector?: LabelSelector;
-    strategy?: { type?: string };
+    strategy?: { type?: string; canary?: { trafficRouting?: object } };
     updateStrategy?: { type: string; rollingUpdate?: { partition?: number } };
     workloadRef?: { kind?: string; name: string };
   };
@@ -157,19 +157,25 @@ const READERS = {
   Rollout(object) {
     const { replicas: desired = 1 } = object.spec;
     const {
+      replicas = 0,
       availableReplicas = 0,
-      updatedReplicas,
+      updatedReplicas = 0,
       phase,
     } = object.status ?? {};
     const rollout = object as Rollout;
     const { weight, stableWeight } = readCanary(rollout) ?? {};
     const { stableRS, currentPodHash } = rollout.status ?? {};
+    // Without a router, every pod gets traffic, also those of a canary that was undone.
+    // With one, and in a blue-green Rollout, old pods stay for a while without any.
+    const { canary } = object.spec.strategy ?? {};
+    const oldPodsServe =
+      canary && !canary.trafficRouting && replicas > updatedReplicas;
     return {
       isObserved: isObserved(rollout),
       desired,
       available: availableReplicas,
       outdated:
-        stableRS && stableRS !== currentPodHash
+        oldPodsServe || (stableRS && stableRS !== currentPodHash)
           ? OLD_PODS
           : describeShortfall('updated', updatedReplicas, desired),
       isPaused: phase === 'Paused',

@@ -1,6 +1,6 @@
 import { WorkloadKind } from './kinds';
 import { WorkloadObject as Workload } from './progress';
-import { rolloutOf } from './rollout';
+import { judgeWorkload, rolloutOf } from './rollout';
 import { toWorkloadState } from './state';
 
 type Spec = Workload['spec'];
@@ -139,5 +139,29 @@ describe.each(['Deployment', 'StatefulSet', 'DaemonSet'] as const)(
         new RegExp(`^${expected}`),
       );
     });
+  },
+);
+
+it.each([
+  ['Unknown', { canary: {} }],
+  ['True', { canary: { trafficRouting: { nginx: {} } } }],
+  ['True', { blueGreen: {} }],
+])(
+  'is %s for an undone Rollout with %j and a leftover pod',
+  (expected, strategy) => {
+    const status = {
+      ...done,
+      observedGeneration: '2',
+      replicas: 4,
+      stableRS: 'a',
+      currentPodHash: 'a',
+    };
+    const state = toWorkloadState('Rollout', {
+      metadata: { name: 'a', generation: 2 },
+      spec: { replicas: 3, strategy },
+      status,
+    } as unknown as Workload);
+
+    expect(judgeWorkload(state).status).toBe(expected);
   },
 );

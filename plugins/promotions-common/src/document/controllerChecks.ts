@@ -57,7 +57,9 @@ export function declaredChecks(
 }
 
 /**
- * Lists the checks that the document names, until a promotion has registered its own.
+ * Lists the checks that the document names and no promotion has registered, while a
+ * target lacks one: before the first promotion, and after one that skipped the
+ * target's step. A step that waits for that target's report depends on it.
  *
  * @param registered - the health checks of the stage's current freight
  */
@@ -66,11 +68,21 @@ export function earlyWatches(
   stage: Stage,
   registered: readonly ConditionWatch[],
 ): ConditionWatch[] {
+  const blocking = registered.filter(it => it.blocking);
   const isNeedless =
-    registered.some(({ blocking }) => blocking) ||
-    stage.targets.length === 0 ||
-    stage.conditions.some(({ uses }) => uses === 'argocd');
+    stage.targets.every(({ name }) =>
+      blocking.some(({ target = name }) => target === name),
+    ) || stage.conditions.some(({ uses }) => uses === 'argocd');
   const known = pipelineName ? { pipeline: { name: pipelineName } } : {};
-  const checks = isNeedless ? [] : declaredChecks(stage, known);
-  return checks?.flatMap(it => (it.isSelfContained ? it.watch : [])) ?? [];
+  const declared = (isNeedless ? [] : declaredChecks(stage, known)) ?? [];
+  const unregistered = declared.filter(
+    ({ watch }) => !blocking.some(it => it.type === watch.type),
+  );
+  // After a rename in the document, the new object must not verify the release of the old one.
+  const isRenamed = blocking.some(
+    it => !declared.some(({ watch }) => watch.type === it.type),
+  );
+  return isRenamed
+    ? []
+    : unregistered.flatMap(it => (it.isSelfContained ? it.watch : []));
 }

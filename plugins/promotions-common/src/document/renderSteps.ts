@@ -9,6 +9,11 @@ export const RENDERED = 'out';
 /** ID of the step that clones the source. */
 export const CLONE_SOURCE = 'clone-source';
 
+/** Whether a `git-clone` step checks out the version's source, and not a branch's head. */
+export function isSourceClone(id: string, config: { fromFreight?: unknown }) {
+  return id.split('@')[0] === CLONE_SOURCE || Boolean(config.fromFreight);
+}
+
 /**
  * The steps of the `render` strategy that replace the files of the stage
  * branch. The document may still be invalid, so no value is trusted to have its

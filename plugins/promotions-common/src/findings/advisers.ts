@@ -50,7 +50,7 @@ export const ADVISERS: Record<AdviserName, Adviser> = {
     finding.runId !== undefined && 'rollBack',
   ],
   deploying: whileDeploying,
-  policyWait: (_, { policyWait }) => [policyWait!.obstacle.action],
+  policyWait: (_, { policyWait }) => [policyWait?.obstacle.action ?? 'promote'],
   evidence: (_, { missingEvidence: missing }) => [
     missing && EVIDENCE_ADVICE[missing.gap],
   ],

@@ -24,13 +24,13 @@ export const ACTIONS = {
   runFirst:
     'Scale up an earlier stage, or promote {{freight}} to {{stage}} manually. If the service is idle by design, an administrator can set `allowIdleUpstream: true` in the policy.',
   watchUpstream:
-    'Let the earlier stage watch its deployment, or promote {{freight}} to {{stage}} manually. If nothing is meant to watch it, an administrator can set `allowUnwatchedUpstream: true` in the policy.',
+    'Let the earlier stage watch its deployment with `argocd`, `flux` or `kubernetes`, or promote {{freight}} to {{stage}} manually. If nothing is meant to watch it, an administrator can set `allowUnwatchedUpstream: true` in the policy.',
   updateUpstream:
-    'Update or delete the workload that the earlier stage names, or promote {{freight}} to {{stage}} manually.',
+    'Update, delete or prune the workload that the earlier stage names, or promote {{freight}} to {{stage}} manually.',
   awaitImage:
     'Wait for the other image. If their tags now differ on purpose, promote {{freight}} to {{stage}} manually.',
   updateWorkload:
-    'Update or delete that workload. If it is meant to differ, leave it out with the `kubernetes` key of {{stage}}.',
+    'Update or delete that workload, or sync with pruning if git no longer has it. If it is meant to differ, leave it out with the `kubernetes` key of {{stage}}.',
   keep: 'Keep {{freight}} by promoting it to {{stage}}{{obstacle}}.',
   keepRunning:
     'To keep {{value}} in {{stage}}, create a version for it, and promote that.',
@@ -126,7 +126,7 @@ export const ACTIONS = {
   resumeAll:
     'A restored database may lack rejections and freezes, so check for those before you promote manually. An administrator must repeat them, run `promotions catch-up` and remove `promotions.pauseAutomation`.',
   checkRequirement:
-    'Check that requirement. The request starts once it is met.',
+    'Check that requirement. The request starts once it is met. If it cannot wait, ask {{who}} to override it.',
   checkTargets:
     'Check that the deployment tool has synced the change, that the rollout is not stuck, and that its reports reach Backstage.',
   fixBlocker: 'Fix the problem. The release then continues automatically.',

@@ -614,7 +614,7 @@ export const FINDINGS = {
     ...WAITING,
     label: 'Manual promotion required',
     sentence: 'No policy promotes {{freight}} to {{stage}}',
-    actions: ['promote'],
+    actions: 'policyWait',
     notification: 'stage-stalled',
     endsWith: 'poll',
     cause: 'manual',

@@ -5,6 +5,7 @@ import { CompleteSnapshot, PipelineSnapshot, StageRun } from '../model';
 import {
   assessEvidence,
   findMissingEvidence,
+  isObservable,
 } from '../rules/evidence/assessEvidence';
 import { isUnproven } from '../rules/evidence/upstreamEvidence';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
@@ -56,6 +57,7 @@ function assessUnproven(snapshot: CompleteSnapshot) {
     currentSets(snapshot.current, stage)
       .filter(set => set.some(it => isUnprovenIn(snapshot, it)))
       .map(set => set.map(it => it.freight))
+      .filter(ids => isObservable(snapshot, stage, ids))
       .map(ids => ({
         stage: stage.name,
         ids,

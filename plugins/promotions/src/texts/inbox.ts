@@ -57,6 +57,8 @@ export const inboxTexts = {
     overrideReason: 'Requested to recover {{stage}}.',
     show: 'View pipeline',
     requestedBy: 'Requested by',
+    sourceHead:
+      'This request renders the head of the source, which no earlier stage has tested.',
     byPolicy: 'Promotes automatically after approval.',
     changes: 'Changes',
     more: 'Load more',

@@ -18,6 +18,7 @@ import { Knex } from 'knex';
 import { externalReleaseId } from './externalReleases';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
+import { PushRecord } from '../promotions/versionFields';
 import { fromJson } from '../sql/rows';
 import { ChangedRelease, PipelineChanges } from '../types';
 import { saveSubjects } from './subjects';
@@ -159,11 +160,26 @@ async function enterRelease(
   };
 }
 
-/** Returns the IDs of the freight that the targets had when a promotion started. */
+/**
+ * Returns the IDs of the freight that the targets had when a promotion started. If
+ * it started before they were first read, what it found in git decides.
+ */
 async function readReplaced(tx: Knex, id: string): Promise<string[]> {
   const row = await tx('promotions').where({ id }).first('plan');
-  const plan = row && fromJson<PromotionPlan>(row.plan);
-  return plan?.actual?.freight ?? plan?.replaces ?? [];
+  const { actual, replaces = [] }: Partial<PromotionPlan> = row
+    ? fromJson(row.plan)
+    : {};
+  if (actual || replaces.length > 0) {
+    return actual?.freight ?? replaces;
+  }
+  const stored: string[] = await tx('promotion_steps')
+    .where({ promotion_id: id })
+    .whereNotNull('version_fields')
+    .pluck('version_fields');
+  const pushes = stored.map(it => fromJson<PushRecord>(it));
+  return pushes.every(it => it.hadVersions)
+    ? pushes.flatMap(it => Object.values(it.versions))
+    : [];
 }
 
 /** Dates the failures that are new in `next`. Makes no query if there are none. */

@@ -42,6 +42,8 @@ export interface PushRecord {
   /** IDs of the promoted freight, by origin. */
   versions: Record<string, string>;
   fields: WrittenField[];
+  /** Set if the fields named these versions already, as when the push only adds a digest. */
+  hadVersions?: boolean;
 }
 
 /** A step that has written to a repository, or was about to. */

@@ -21,6 +21,7 @@ import { WritingStep } from '../../database/promotions/versionFields';
 import { Work } from '../../engine/work/work';
 import { Mask } from '../secrets/Mask';
 import type { WorkSession } from '../session/session';
+import { wasWritten } from './baseline/findReplaced';
 import { DesiredStateObserver } from './DesiredStateObserver';
 import { hasVersionInGit } from './destinations';
 import { hasValue, pathsOf, withValues } from './fieldValues';
@@ -134,11 +135,15 @@ export class PushGuard {
       differing,
     });
 
+    const hadVersions = session.facts.freight
+      .filter(({ id }) => session.freight.includes(id))
+      .every(it => wasWritten(it, written.fields));
     await session.host.beforeEffect();
     await this.store.savePushRecord(session.ref.id, index, {
       repository: place.repository,
       branch: place.branch,
       versions: written.versions,
+      ...(hadVersions && { hadVersions }),
       fields: written.fields.filter(
         it => mask.text(JSON.stringify(it)) === JSON.stringify(it),
       ),

@@ -150,7 +150,7 @@ export class Previewer {
     assertActive(snapshot);
     const { ref } = actor;
     const goal = toGoal({});
-    return toWork({
+    const work = toWork({
       pipelineId: snapshot.pipelineId,
       stage,
       freight,
@@ -165,6 +165,8 @@ export class Previewer {
       ),
       now,
     });
+    const { sourceHead } = request;
+    return { ...work, promotion: { ...work.promotion!, sourceHead } };
   }
 
   async #run(

@@ -27,7 +27,7 @@ export type PreviewDependencies = Pick<
 > & {
   store: Pick<
     WorkDependencies['store'],
-    'getPromotion' | 'listPromotions' | 'readWorkFacts'
+    'getPromotion' | 'listPromotions' | 'readSnapshot' | 'readWorkFacts'
   >;
   registry: Pick<WorkDependencies['registry'], 'steps'>;
 };

@@ -1,6 +1,10 @@
-import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
+import {
+  CheckGate,
+  StageDocument,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   adviceOf,
+  claimCheck,
   explainStage,
   findingsOf,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -20,6 +24,7 @@ import {
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { downTo } from '../../database/__testUtils__/migrations';
 import { migrate } from '../../database/migrations/migrate';
+import { changePipeline } from '../../engine/changePipeline';
 import { OutboxRecorder } from '../../integrations/outbox/__testUtils__/OutboxRecorder';
 import { runnerOf } from '../worker/__testUtils__/work';
 
@@ -370,6 +375,35 @@ describeAnyDatabase('a release in progress', databases => {
       ]);
       await setup.reportCondition('Open', 'True');
       expect(await card()).toMatchObject({ label: 'Promoting' });
+    });
+
+    it('is stalled after a minute as a rollback whose check does not answer', async () => {
+      const setup = await setUp();
+      const { engine, id, push, report, pass, card, notifications } = setup;
+      await push('2.0.0');
+      await report('2.0.0');
+      const check = { uses: 'http', with: { url: 'https://tickets.test' } };
+      await setup.edit({ gates: [{ name: 'ticket', check }] });
+      const request = { stage: 'dev', freight: '1.0.0', rollback: true };
+      await engine.createPromotion(id, { ...request, request: true }, ADA);
+      await changePipeline(setup.access, id, (snapshot, now) => {
+        const gate = snapshot.pipeline.stages[0].gates[0] as CheckGate;
+        const [freight] = snapshot.promotions.find(
+          it => it.phase === 'Pending',
+        )!.freight;
+        const key = { stage: 'dev', freight, gate: 'ticket' };
+        const checks = [claimCheck(key, gate, undefined, now)];
+        return { next: { ...snapshot, checks }, result: undefined };
+      });
+      await pass(MINUTE);
+
+      expect(await card()).toMatchObject({
+        label: 'Rollback stalled',
+        why: { action: expect.stringMatching(/ask .* to override it/) },
+      });
+      expect(await notifications()).toMatchObject([
+        { description: expect.stringContaining('ticket') },
+      ]);
     });
 
     it('is named as the reason why a fix does not start', async () => {

@@ -1,4 +1,8 @@
-import { StepRecord } from '@promotions/backstage-plugin-promotions-common';
+import {
+  isControlFlow,
+  Stage,
+  StepRecord,
+} from '@promotions/backstage-plugin-promotions-common';
 import { withoutSealedOutput } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../../database/Store';
 import { Work } from '../../engine/work/work';
@@ -6,7 +10,10 @@ import { Work } from '../../engine/work/work';
 const MAX_PROMOTIONS = 200;
 const MAX_PREVIOUS_PROMOTIONS = 10;
 
-type OutputStore = Pick<Store, 'getPromotion' | 'listPromotions'>;
+type OutputStore = Pick<
+  Store,
+  'getPromotion' | 'listPromotions' | 'readSnapshot'
+>;
 
 /** See `StepContext.earlierOutput`. */
 export async function findEarlierOutput(
@@ -22,29 +29,55 @@ export async function findEarlierOutput(
 export async function listUpstreamOutputs(
   store: OutputStore,
   work: Work,
-  { uses }: StepRecord,
+  step: StepRecord,
 ) {
-  const { name, freight: requests } = work.plan.stage;
-  const upstreams = requests.flatMap(it => it.sources.stages);
+  const { name } = work.plan.stage;
+  const upstreams = await listTestingStages(store, work);
   const all = upstreams.length > 0 ? await listSuccesses(store, work) : [];
-  // A control-flow stage has no promotions, so the stages before it stand for it.
-  const hasDirect = all.some(it => upstreams.includes(it.stage));
   const latest = all
-    .filter(it => !hasDirect || [name, ...upstreams].includes(it.stage))
+    .filter(it => [name, ...upstreams].includes(it.stage))
     .filter(
       (it, n, list) => list.findIndex(({ stage }) => stage === it.stage) === n,
     );
   const outputs = [];
   for (const { id, stage } of latest) {
     const { steps = [] } = (await store.getPromotion(id)) ?? {};
-    outputs.push(
-      ...steps
-        .filter(it => it.uses === uses)
-        .flatMap(it => withoutSealedOutput(it).output ?? [])
-        .map(output => ({ isUpstream: stage !== name, output })),
-    );
+    for (const other of steps.filter(it => it.uses === step.uses)) {
+      const { output } = withoutSealedOutput(other);
+      if (output) {
+        const isSameStep = other.id === step.id;
+        outputs.push({ isUpstream: stage !== name, isSameStep, output });
+      }
+    }
   }
   return outputs;
+}
+
+/** Lists the upstream stages that have verified the freight, or all of them if none has. */
+async function listTestingStages(
+  store: OutputStore,
+  { pipelineId, plan, freight: ids }: Work,
+): Promise<string[]> {
+  const snapshot =
+    plan.stage.freight.some(it => it.sources.stages.length > 0) &&
+    (await store.readSnapshot(pipelineId, { partial: true, freight: ids }));
+  if (!snapshot) {
+    return [];
+  }
+  // A control-flow stage has no promotions, so the stages before it stand for it.
+  const listBefore = ({ freight }: Pick<Stage, 'freight'>): string[] =>
+    snapshot.pipeline.stages
+      .filter(({ name }) =>
+        freight.some(it => it.sources.stages.includes(name)),
+      )
+      .flatMap(it => (isControlFlow(it) ? listBefore(it) : it.name));
+  const all = listBefore(plan.stage);
+  const verified = all.filter(name =>
+    snapshot.freight.some(
+      it => ids.includes(it.id) && Object.hasOwn(it.status.verifiedIn, name),
+    ),
+  );
+  return verified.length > 0 ? verified : all;
 }
 
 /** Lists the successful promotions of the work's freight, newest first. */

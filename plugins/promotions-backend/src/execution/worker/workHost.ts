@@ -60,6 +60,7 @@ export interface WorkDependencies {
     | 'readDesiredStates'
     | 'readPromotionChanges'
     | 'readPromotedRevisions'
+    | 'readSnapshot'
     | 'saveStepChanges'
     | 'readWatched'
     | 'readWorkFacts'

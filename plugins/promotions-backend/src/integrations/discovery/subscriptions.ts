@@ -1,4 +1,4 @@
-import { InputError } from '@backstage/errors';
+import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import {
   Artifact,
   Origin,
@@ -140,7 +140,7 @@ async function showRejection(
   { name: origin }: Origin,
   error: unknown,
 ): Promise<void> {
-  if (error instanceof InputError) {
+  if (error instanceof InputError || error instanceof ServiceUnavailableError) {
     const stored = await access.store.readSubscriptions(pipelineId);
     const key = { pipelineId, origin };
     const [first = { ...key, index: 0, artifacts: [] }, ...others] =

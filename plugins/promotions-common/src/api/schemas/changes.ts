@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Fields, Schema, text, timestamp } from '../../model/fields';
+import { Fields, flag, Schema, text, timestamp } from '../../model/fields';
 import { companions, freightRef, name } from './text';
 
 /** @public */
@@ -113,6 +113,7 @@ export const previewRequestFields = {
   stage: name,
   freight: freightRef,
   with: companions,
+  sourceHead: flag.optional().describe('As in a request for a promotion.'),
 };
 
 /** @public */

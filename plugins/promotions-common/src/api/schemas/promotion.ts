@@ -159,6 +159,9 @@ export const createPromotionResponseFields = {
         uses: text,
         name: text.optional(),
         target: text.optional(),
+        clonesSource: flag
+          .optional()
+          .describe('Set if `sourceHead` can affect it.'),
       }),
     )
     .describe('Steps that run, or would run.'),

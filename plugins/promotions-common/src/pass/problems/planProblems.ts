@@ -10,6 +10,7 @@ import {
   ACTIONS,
   fillIn,
   PipelineSnapshot,
+  Requirement,
   Stage,
   StageRun,
 } from '../../model';
@@ -30,6 +31,8 @@ const EXTERNAL_KINDS = ['check', 'condition', 'expression'];
 
 /** Steps advance without a pass, so a pass must poll for the end of their stall. */
 const STALLED_STEP_POLL_MS = 30_000;
+
+const BLOCKED_ROLLBACK_DEADLINE_MS = 60_000;
 
 type Tracked = Pick<StageRun, 'progress' | 'problem'>;
 
@@ -70,7 +73,12 @@ export function planProblems<S extends PipelineSnapshot>(
         isReplaced
           ? {}
           : (assessBlocker(records, release, now) ??
-            assessStall(snapshot, release, deadline, now.getTime())),
+            assessStall(
+              snapshot,
+              release,
+              deadlineOf(release, deadline),
+              now.getTime(),
+            )),
       ];
       const [unhealthy, stall] = results.map(result => result.problem);
       const problem = unhealthy ? { ...unhealthy, stall } : stall;
@@ -120,11 +128,23 @@ function findObstacle(
   const open = watched
     .filter(it => it.stage.name === name && freight.includes(it.freight.id))
     .flatMap(({ decision }) => decision.requirements.filter(isOpen));
+  // For a check that has not answered, `until` is only the time at which it gives up.
+  const hasKnownEnd = ({ kind, until, details }: Requirement) =>
+    until && (kind !== 'check' || details?.answer);
   return open.every(
-    it => (EXTERNAL_KINDS.includes(it.kind) || isArtifactWait(it)) && !it.until,
+    it =>
+      (EXTERNAL_KINDS.includes(it.kind) || isArtifactWait(it)) &&
+      !hasKnownEnd(it),
   )
     ? open.at(0)
     : undefined;
+}
+
+/** The bad version keeps running while a rollback waits for another system. */
+function deadlineOf(release: TrackedRelease, ofStage: number): number {
+  return release.isRollback && release.obstacle
+    ? Math.min(ofStage, BLOCKED_ROLLBACK_DEADLINE_MS)
+    : ofStage;
 }
 
 function progressOf(
@@ -216,7 +236,10 @@ function assessStall(
       message: `No progress for over ${formatDuration(deadline)}. ${
         wait.message
       }`,
-      advice: fillIn(ACTIONS[wait.check], { stage: release.stage.name }),
+      advice: fillIn(ACTIONS[wait.check], {
+        stage: release.stage.name,
+        who: 'an administrator',
+      }),
       check: wait.check,
     },
   };

@@ -8,7 +8,7 @@ import {
 import { compareFreight, displayVersion } from '../../versions';
 import { isAdoptedIn } from '../baseline';
 import { describeSplitImages } from '../decision/splitImages';
-import { whyBehindGit } from '../desired';
+import { describeNewerInGit, whyBehindGit } from '../desired';
 import { findUpstreamGap, UpstreamGap } from '../evidence/upstreamEvidence';
 import { SnapshotIndex, snapshotIndex } from '../lookup/SnapshotIndex';
 import { describeObjection, EFFECTS, objectionsTo } from '../objections';
@@ -19,7 +19,7 @@ export interface PolicyObstacle {
   kind: keyof typeof RULES;
   /** A sentence that names the version, and no other stage. */
   message: string;
-  /** The way out. */
+  /** The action that removes the obstacle. */
   action: ActionKind;
   /** Set if the policy continues once the cause has gone, without a promotion. */
   isWait?: boolean;
@@ -30,8 +30,7 @@ interface Subject {
   stage: Stage;
   freight: FreightWithStatus;
   /** The freight that a user promotes, and whose obstacles they accept. */
-  accepted?: FreightWithStatus;
-  promoted?: Freight;
+  promoted?: FreightWithStatus;
 }
 
 type Rule = (subject: Subject) => Omit<PolicyObstacle, 'kind'> | undefined;
@@ -58,8 +57,8 @@ const RULES = {
         `${displayVersion(freight)} needs a manual promotion: it is older than the adopted version.`,
     );
   },
-  objection({ index: { snapshot }, stage, freight, accepted }) {
-    const known = accepted ? objectionsTo(snapshot, stage, accepted) : [];
+  objection({ index: { snapshot }, stage, freight, promoted }) {
+    const known = promoted ? objectionsTo(snapshot, stage, promoted) : [];
     const objection = objectionsTo(snapshot, stage, freight).find(
       ({ kind }) =>
         EFFECTS[kind].policy === 'manual' &&
@@ -81,13 +80,17 @@ const RULES = {
   tooLarge: ({ index, stage, freight, promoted }) =>
     needsUser(whyOverChangeLimit(index.snapshot, stage, freight, promoted)),
   // A user's promotion replaces what git has, which ends this obstacle for all versions.
-  order: ({ index, stage, freight, promoted }) =>
-    needsUser(!promoted && whyBehindGit(index.snapshot, stage, freight)),
-  noEvidence({ index, stage, freight, accepted }) {
+  order({ index: { snapshot }, stage, freight, promoted }) {
+    const message = !promoted && whyBehindGit(snapshot, stage, freight);
+    return message && describeNewerInGit(snapshot, stage, freight)
+      ? { message, action: 'promoteAnyway' }
+      : needsUser(message);
+  },
+  noEvidence({ index, stage, freight, promoted }) {
     const found = findUpstreamGap(index, stage, freight);
-    return found && !(accepted && findUpstreamGap(index, stage, accepted))
+    return found && !(promoted && findUpstreamGap(index, stage, promoted))
       ? {
-          message: `${displayVersion(freight)} is not known to have run, because ${found.cause}.`,
+          message: `${displayVersion(freight)} ${found.predicate}.`,
           action: GAP_ACTIONS[found.gap],
           isWait: true,
         }
@@ -108,9 +111,14 @@ export function findPolicyObstacle(
   promoted?: Freight,
 ): PolicyObstacle | undefined {
   const index = snapshotIndex(snapshot);
-  const accepted = promoted && index.freight(promoted.id);
+  const subject = {
+    index,
+    stage,
+    freight,
+    promoted: promoted && index.freight(promoted.id),
+  };
   for (const [kind, rule] of Object.entries<Rule>(RULES)) {
-    const found = rule({ index, stage, freight, accepted, promoted });
+    const found = rule(subject);
     if (found) {
       return { kind: kind as PolicyObstacle['kind'], ...found };
     }

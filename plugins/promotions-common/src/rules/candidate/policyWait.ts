@@ -27,7 +27,7 @@ export interface PolicyWait {
   newest: string[];
   /** When the oldest waiting freight reached the stage. */
   since: string;
-  /** Of the newest waiting freight. */
+  /** The obstacle of the newest waiting freight. */
   obstacle: PolicyObstacle;
 }
 

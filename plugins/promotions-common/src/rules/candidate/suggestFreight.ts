@@ -1,4 +1,5 @@
 import { own } from '../../lib/own';
+import { describeSplitImages } from '../decision/splitImages';
 import { decideTogether } from '../decision/together';
 import {
   compareFreight,
@@ -111,7 +112,16 @@ export function suggestFreight(options: {
 function isTrusted(selection: Selection, freight: FreightWithStatus): boolean {
   return (
     !findEffect(selection.objections(freight), 'suggest', 'no') &&
-    !wasSkippedByRollback(selection, freight)
+    !wasSkippedByRollback(selection, freight) &&
+    !isOvertakenHalf(selection, freight)
+  );
+}
+
+/** If the whole release is rolled back, its first half has the same defect. */
+function isOvertakenHalf(selection: Selection, freight: FreightWithStatus) {
+  return (
+    selection.newer(freight.origin)[0] !== freight &&
+    describeSplitImages(selection.index, freight) !== undefined
   );
 }
 

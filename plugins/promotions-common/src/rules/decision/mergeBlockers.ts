@@ -63,10 +63,12 @@ export function mergeBlockers(
   const members = promotion.freight.flatMap(id => index.freight(id) ?? []);
   const decision =
     members.length > 0 && decideTogether({ snapshot, stage, members, now });
-  // That requirement decides instead, because only an override passes it.
+  // While `noUpstreamFailure` is not met, only its override may release the merge.
   const isHeld =
     decision &&
-    !decision.requirements.some(it => it.kind === 'noUpstreamFailure') &&
+    !decision.requirements.some(
+      it => it.kind === 'noUpstreamFailure' && it.status !== 'Met',
+    ) &&
     awaitsUpstream(promotion, decision);
   const held = { gate: UPSTREAM_WAIT, message: UPSTREAM_FAILURE };
   return isHeld ? { ...closed, blockers: [...closed.blockers, held] } : closed;

@@ -70,11 +70,11 @@ function noteUnhealthy(
 }
 
 function noteUnproven(...subject: Parameters<NoteRule>): ReturnType<NoteRule> {
-  const { cause } = findUpstreamGap(...subject) ?? {};
-  return cause
+  const { predicate } = findUpstreamGap(...subject) ?? {};
+  return predicate
     ? {
         kind: 'unproven',
-        message: `It is not known to have run, because ${cause}.`,
+        message: `It ${predicate}.`,
       }
     : [];
 }

@@ -11,7 +11,8 @@ import { Artifact, Origin, PipelineSnapshot } from '../../model';
 import { createDecider } from './decide';
 
 const CONFIG = 'https://git.example.com/config.git';
-const STAYS = '1.0 has no commit config, so what 2.0 changed there stays';
+const STAYS =
+  '1.0 has no commit config, so that part of 2.0 is not rolled back';
 
 /** Only 2.0 has a commit of the repository. The origin subscribes to `CONFIG`. */
 function setUp(repository: string, changes: Partial<PipelineSnapshot>) {

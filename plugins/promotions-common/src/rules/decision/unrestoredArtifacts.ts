@@ -34,6 +34,6 @@ export function describeUnrestored(
     )
     .map(({ kind, name }) => `${kind} ${name}`);
   return missing.length > 0
-    ? `${displayVersion(to)} has no ${formatList(missing, 'or')}, so what ${displayVersion(from)} changed there stays`
+    ? `${displayVersion(to)} has no ${formatList(missing, 'or')}, so that part of ${displayVersion(from)} is not rolled back`
     : undefined;
 }

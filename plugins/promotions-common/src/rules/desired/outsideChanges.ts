@@ -179,7 +179,7 @@ function isFirstPromotion(
   );
 }
 
-function describeNewerInGit(
+export function describeNewerInGit(
   snapshot: PipelineSnapshot,
   stage: Stage,
   freight: Freight,

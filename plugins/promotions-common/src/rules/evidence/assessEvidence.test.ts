@@ -12,7 +12,7 @@ import {
   TargetState,
   Workload,
 } from '../../model';
-import { assessEvidence } from './assessEvidence';
+import { assessEvidence, isObservable } from './assessEvidence';
 
 const REPOSITORY = 'ghcr.io/acme/shop';
 
@@ -25,14 +25,16 @@ interface Situation {
   diagnosis?: Condition['diagnosis'];
   /** The configuration of a passing health check. */
   check?: object;
+  /** The status of that check. Defaults to `True`. */
+  status?: Condition['status'];
   isCheckOfStep?: boolean;
   task?: StageTask['state'];
   /** Whether a second stage watches the same workloads, and has 1.0. */
   hasSibling?: boolean;
 }
 
-/** Assesses 2.0, which has replaced 1.0 in `dev`. */
-function assess(situation: Situation) {
+/** 2.0 has replaced 1.0 in `dev`. */
+function buildSnapshot(situation: Situation) {
   const { steps = ['git-push'], report, check, diagnosis, task } = situation;
   const target = report && 'eu';
   const stage = aStage('dev', { targets: target ? [target] : [] });
@@ -58,7 +60,7 @@ function assess(situation: Situation) {
     stage.conditions = [watch];
     stage.healthy = ['Healthy'];
   }
-  const condition = aCondition('dev', 'Healthy', 'True', {
+  const condition = aCondition('dev', 'Healthy', situation.status ?? 'True', {
     target,
     freight: '2.0',
     workloads,
@@ -71,7 +73,7 @@ function assess(situation: Situation) {
     since: minutesAgo(5),
   };
   const at = minutesAgo(4);
-  const snapshot = aSnapshot([stage, aStage('canary')], {
+  return aSnapshot([stage, aStage('canary')], {
     freight: ['1.0', '2.0'].map(tag =>
       someFreight(tag, {
         artifacts: [
@@ -113,7 +115,13 @@ function assess(situation: Situation) {
         ]
       : [],
   });
-  const evidence = assessEvidence(snapshot, stage, ['2.0']);
+}
+
+function assess(situation: Situation) {
+  const snapshot = buildSnapshot(situation);
+  const evidence = assessEvidence(snapshot, snapshot.pipeline.stages[0], [
+    '2.0',
+  ]);
   return 'gap' in evidence ? `none: ${evidence.gap}` : evidence.shownBy;
 }
 
@@ -237,4 +245,24 @@ it.each<[string, string, Situation]>([
   ],
 ])('returns "%s" for %s', (expected, _, situation) => {
   expect(assess(situation)).toBe(expected);
+});
+
+it.each<[boolean, string, Situation]>([
+  [true, 'its workloads', { report: {}, workloads: [READY, OLD] }],
+  [
+    true,
+    'workloads that start',
+    { report: {}, workloads: [{}], status: 'Unknown' },
+  ],
+  [false, 'a failed probe', { report: {}, check: {}, status: 'Unknown' }],
+  [
+    false,
+    'workloads that all have another version',
+    { report: {}, workloads: [OLD], task: 'Succeeded' },
+  ],
+])('is observable (%s) with %s', (expected, _, situation) => {
+  const snapshot = buildSnapshot(situation);
+  expect(isObservable(snapshot, snapshot.pipeline.stages[0], ['2.0'])).toBe(
+    expected,
+  );
 });

@@ -16,7 +16,7 @@ import { snapshotIndex } from '../lookup/SnapshotIndex';
 
 export interface MissingEvidence {
   gap: EvidenceGap;
-  /** What is known instead. */
+  /** A clause that says what the stage has instead, such as `scaled to zero`. */
   message: string;
   /** Set if a source reports the cause. Otherwise, the evidence may only be absent for the moment. */
   isReported?: boolean;
@@ -76,17 +76,31 @@ export function assessEvidence(
   stage: Stage,
   ids: string[],
 ): Evidence {
-  const records = readStageRecords(snapshot, stage);
-  const origins = ids.map(id => snapshotIndex(snapshot).freight(id)?.origin);
-  const targets = readServing(records).facts.filter(it =>
-    origins.includes(it.origin),
-  );
-  const subject = { snapshot, stage, records, ids, targets };
+  const subject = readSubject(snapshot, stage, ids);
   return (
     CASES.reduce<Evidence | undefined>(
       (found, assess) => found ?? assess(subject),
       undefined,
     ) ?? UNWATCHED
+  );
+}
+
+/**
+ * Whether the stage can still show what the freight does. A probe that has failed lists
+ * no workloads, and a target that has the next version lists no old ones, so both would
+ * look as if the cause of missing evidence had gone.
+ */
+export function isObservable(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  ids: string[],
+): boolean {
+  const { records, targets } = readSubject(snapshot, stage, ids);
+  const workloads = targets.flatMap(it => it.workloads);
+  return (
+    records.health.every(it => it.status !== 'Unknown' || it.workloads) &&
+    (workloads.length === 0 ||
+      workloads.some(it => ids.includes(it.version.freight ?? '')))
   );
 }
 
@@ -98,6 +112,19 @@ export function findMissingEvidence(
   return 'gap' in evidence && (evidence.endsAt ?? Infinity) > now.getTime()
     ? evidence
     : undefined;
+}
+
+function readSubject(
+  snapshot: PipelineSnapshot,
+  stage: Stage,
+  ids: string[],
+): Subject {
+  const records = readStageRecords(snapshot, stage);
+  const origins = ids.map(id => snapshotIndex(snapshot).freight(id)?.origin);
+  const targets = readServing(records).facts.filter(it =>
+    origins.includes(it.origin),
+  );
+  return { snapshot, stage, records, ids, targets };
 }
 
 /** Names the workloads that want pods and keep another version, in the targets that have this one. */
@@ -122,7 +149,8 @@ function findOldPods(subject: Subject): Evidence | undefined {
             : `${name} still has ${held}`;
         }),
       ...outdatedLeftovers.map(
-        name => `${name} is not in git, and still has another version`,
+        // Argo CD lists the images of all pods together, so this one may be a finished Job's.
+        name => `${name} is not in git, and may still run another version`,
       ),
     ]);
   return notes.length > 0
@@ -262,7 +290,10 @@ function whyUnchecked(
     ({ target = name }) => target === (name ?? target),
   );
   return checks.some(
-    it => !it.diagnosis?.unchecked && !it.source.startsWith('step:'),
+    it =>
+      it.status === 'True' &&
+      !it.diagnosis?.unchecked &&
+      !it.source.startsWith('step:'),
   )
     ? undefined
     : [...checks, report].map(it => it?.diagnosis?.unchecked).find(Boolean);

@@ -1,5 +1,4 @@
 import { own } from '../../lib/own';
-import { compareInstants } from '../../lib/time/instant';
 import {
   EvidenceGap,
   FreightWithStatus,
@@ -15,19 +14,21 @@ import { assessEvidence } from './assessEvidence';
 /** An `idle` gap is `starting` or `failing` once the stage has been scaled up. */
 export type UpstreamGap = EvidenceGap | 'starting' | 'failing';
 
-/** The sentences name no stage, because the reader may not be allowed to view it. */
-const CAUSES: Record<UpstreamGap, string> = {
-  idle: 'an earlier stage is scaled to zero',
-  starting: 'its pods in an earlier stage are not yet known to be ready',
-  failing: 'its pods have been failing in an earlier stage',
-  unwatched: 'nothing watches its deployment in an earlier stage',
-  oldPods: 'a workload of an earlier stage still has another version',
+const NOT_RUN = 'is not known to have run, because';
+
+/** Each follows the version's name in a sentence. They name no stage, because the reader may not be allowed to view it. */
+const PREDICATES: Record<UpstreamGap, string> = {
+  idle: `${NOT_RUN} an earlier stage is scaled to zero`,
+  starting: `${NOT_RUN} its pods in an earlier stage are not yet known to be ready`,
+  failing: `${NOT_RUN} its pods have been failing in an earlier stage`,
+  unwatched: `${NOT_RUN} nothing watches its deployment in an earlier stage`,
+  oldPods:
+    'has not replaced the previous version in every workload of an earlier stage',
 };
 
 interface UnprovenVerification {
   stage: Stage;
   gap: EvidenceGap;
-  at: string;
 }
 
 /**
@@ -38,7 +39,7 @@ export function findUpstreamGap(
   index: SnapshotIndex,
   stage: Stage,
   freight: FreightWithStatus,
-): { gap: UpstreamGap; cause: string; since: string } | undefined {
+): { gap: UpstreamGap; predicate: string } | undefined {
   const { verifiedIn } = freight.status;
   if (!isUnproven(freight) || Object.hasOwn(verifiedIn, stage.name)) {
     return undefined;
@@ -50,12 +51,7 @@ export function findUpstreamGap(
     unwatched: policy?.allowUnwatchedUpstream,
     oldPods: false,
   };
-  const [first] = listUnproven(
-    index,
-    stage,
-    freight,
-    it => !isAccepted[it],
-  ).sort((a, b) => compareInstants(a.at, b.at));
+  const [first] = listUnproven(index, stage, freight, it => !isAccepted[it]);
   if (!first) {
     return undefined;
   }
@@ -63,7 +59,7 @@ export function findUpstreamGap(
     first.gap === 'idle'
       ? assessFirstRun(index, first.stage, freight)
       : first.gap;
-  return { gap, cause: CAUSES[gap], since: first.at };
+  return { gap, predicate: PREDICATES[gap] };
 }
 
 /** Whether any stage has verified the freight without evidence. */
@@ -103,12 +99,8 @@ function listUnproven(
       if (isControlFlow(upstream)) {
         return listUnproven(index, upstream, freight, counts);
       }
-      const {
-        unproven,
-        evidenceGap: gap = 'idle',
-        verifiedAt: at,
-      } = verifiedIn[upstream.name];
-      return unproven && counts(gap) ? [{ stage: upstream, gap, at }] : [];
+      const { unproven, evidenceGap: gap = 'idle' } = verifiedIn[upstream.name];
+      return unproven && counts(gap) ? [{ stage: upstream, gap }] : [];
     });
   return results.filter(it => it.length === 0).length < required
     ? results.flat()

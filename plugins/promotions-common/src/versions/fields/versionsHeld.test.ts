@@ -2,6 +2,7 @@ import {
   aRequest,
   aSnapshot,
   aStage,
+  minutesAgo,
   someFreight,
 } from '../../__testUtils__/builders';
 import { Artifact, DesiredState, VersionField } from '../../model';
@@ -52,6 +53,42 @@ const field = (value?: string, origin?: string): VersionField => ({
 });
 const held = (fields: VersionField[], written: string[] = []) =>
   versionsHeld(snapshot, stage, { fields, written });
+
+describe('two images with one tag, beside a newer version that has half of the next release', () => {
+  const half = someFreight('half', {
+    artifacts: [image('1.1.0', 'api'), image('1.0.0', 'ui')],
+    createdAt: minutesAgo(1),
+  });
+  const whole = someFreight('whole', {
+    artifacts: [image('1.0.0', 'api'), image('1.0.0', 'ui')],
+    createdAt: minutesAgo(9),
+  });
+  const read = (
+    freight: Array<typeof half>,
+    keyOf: (name: string) => string[],
+  ) => {
+    const fields = ['api', 'ui'].map(name => ({
+      ...field('1.0.0', 'app'),
+      key: keyOf(name),
+    }));
+    return versionsHeld(aSnapshot([stage], { freight }), stage, {
+      fields,
+      written: [],
+    });
+  };
+  const entry = (name: string) => ['images', `name=acme/${name}`];
+
+  it.each([entry, (name: string) => [name, 'tag']])(
+    'are the version that has both',
+    keyOf => {
+      expect(read([half, whole], keyOf)).toEqual({ freight: ['whole'] });
+    },
+  );
+
+  it('are no version if only the half is known', () => {
+    expect(read([half], entry)).toEqual({ freight: [], value: '1.0.0' });
+  });
+});
 
 describe('the versions that fields hold', () => {
   it.each([

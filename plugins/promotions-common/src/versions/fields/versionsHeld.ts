@@ -11,7 +11,7 @@ import {
 import { mainOrigins } from '../alternatives';
 import { compareFreight } from '../compare';
 import { requireFreight } from '../partial';
-import { parseReference } from '../reference';
+import { baseName, imagesIn, parseReference } from '../reference';
 import { revisionNames } from '../revision';
 import { readVersion, Version } from '../version';
 import { versionScorer, wordsOf } from '../versionScorer';
@@ -93,30 +93,66 @@ function namedFreight(
   currentId: string | undefined,
 ): Freight | undefined {
   const distinct = new Map(
-    fields.map(field => [`${field.origin} ${field.value}`, field]),
+    fields.map(it => [`${it.origin} ${findImageName(it)} ${it.value}`, it]),
   );
-  const scores = [...distinct.values()].flatMap(({ origin, value = '' }) => {
+  const scores = [...distinct.values()].flatMap(field => {
+    const { origin, value = '' } = field;
     if (origin !== undefined && origin !== all[0]?.origin) {
       return [];
     }
-    const ofField = all.map(versionScorer(value, { known: all }));
+    const score = versionScorer(value, { known: all });
+    const ofField = all.map(it => score(selectArtifacts(it, field)));
     return origin !== undefined || ofField.some(Boolean) ? [ofField] : [];
   });
   const ranked = all
     .flatMap((freight, index) => {
       const own = scores.map(ofField => ofField[index]);
       return own.length > 0 && own.every(Boolean)
-        ? { freight, score: own.reduce<number>((sum, n) => sum + n, 0) }
+        ? {
+            freight,
+            score: own.reduce<number>((sum, n) => sum + n, 0),
+            named: countNamedImages(freight, fields),
+          }
         : [];
     })
     .sort(
       (a, b) =>
         b.score - a.score ||
+        b.named - a.named ||
         Number(b.freight.id === currentId) -
           Number(a.freight.id === currentId) ||
         compareFreight(a.freight, b.freight),
     );
   return ranked[0]?.freight;
+}
+
+/** Returns the last part of the image name in a field's value, or in its Kustomize entry. */
+function findImageName({ key = [], value = '' }: VersionField) {
+  const entry = key[0] === 'images' && /^name=(.+)/.exec(key[1] ?? '')?.[1];
+  const repository = parseReference(value).repository || entry;
+  return repository ? baseName(repository) : undefined;
+}
+
+/** A field that names one of the freight's images says nothing about the others. */
+function selectArtifacts(freight: Freight, field: VersionField) {
+  const name = findImageName(field);
+  const named = imagesIn([freight]).filter(
+    it => baseName(it.repository) === name,
+  );
+  return named.length > 0 ? { artifacts: named } : freight;
+}
+
+/**
+ * Counts the images whose version is in a field, each of which holds at most one. Two fields
+ * with 1.0 fit api 1.0 with ui 1.0 better than api 1.1 with ui 1.0, although both have that tag.
+ */
+function countNamedImages(freight: Freight, fields: VersionField[]): number {
+  const named = imagesIn([freight]).filter(image =>
+    fields.some(({ value = '' }) =>
+      versionScorer(value)({ artifacts: [image] }),
+    ),
+  );
+  return Math.min(named.length, fields.length);
 }
 
 /** Returns the value of the fields, if they have only one and it may be shown. */

@@ -423,7 +423,13 @@ function explainEligible(subject: DecidedSubject): Omit<Outcome, 'causes'> {
     });
     return { status: 'Waiting', summary, action: actions[0].text };
   }
-  const warnings = listCautions(decision).map(({ message }) => message);
+  // The finding of that kind follows in the summary, and has the same cause.
+  const isReported = findingsOf(stage).some(
+    it => it.kind === 'unproven' && it.freight.includes(decision.freight),
+  );
+  const warnings = listCautions(decision)
+    .filter(({ kind }) => kind !== 'unproven' || !isReported)
+    .map(({ message }) => message);
   if (warningsToForce(decision, 'promote').length > 0) {
     return {
       status: 'Ready',

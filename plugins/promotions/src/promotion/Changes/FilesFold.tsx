@@ -19,6 +19,7 @@ export interface FilesFoldProps {
   freight: string;
   /** IDs of the other freight in the set. */
   with?: string[];
+  sourceHead?: boolean;
   /** The steps that would run, if available. */
   steps?: Step[];
 }
@@ -43,6 +44,7 @@ export function FilesFold(props: FilesFoldProps) {
           stage,
           freight,
           with: props.with,
+          sourceHead: props.sourceHead || undefined,
         }),
       ),
     );

@@ -2,7 +2,6 @@ import { Button, Checkbox, TextAreaField } from '@backstage/ui';
 import { ReactNode, useEffect, useState } from 'react';
 import { Decision } from '@promotions/backstage-plugin-promotions-common';
 import {
-  CLONE_SOURCE,
   isLiveRequest,
   memberDecisions,
   needsOverride,
@@ -122,13 +121,16 @@ export function PromoteDialog(props: PromoteDialogProps) {
           busy={busy}
           onChoice={setChoice}
         />
-        <PromotionPreview {...props} promote={promote} move={move} />
+        <PromotionPreview
+          {...props}
+          sourceHead={sourceHead}
+          promote={promote}
+          move={move}
+        />
         {hasForm && (
           <>
             {(stage.upstreams.length > 0 || rollsBack(move)) &&
-              promote.answer.steps?.some(it =>
-                it.id.startsWith(CLONE_SOURCE),
-              ) && (
+              promote.answer.steps?.some(it => it.clonesSource) && (
                 <Checkbox
                   isSelected={sourceHead}
                   isDisabled={busy}
@@ -220,7 +222,11 @@ function SubmitButton(props: {
 
 /** Shows what the promotion would do, and the backend's decision. */
 function PromotionPreview(
-  props: PromoteDialogProps & { promote: Promote; move: DraftMove },
+  props: PromoteDialogProps & {
+    promote: Promote;
+    move: DraftMove;
+    sourceHead: boolean;
+  },
 ) {
   const version = useVersion();
   const { pipelineId, stage, freight, freightById } = props;
@@ -256,8 +262,9 @@ function PromotionPreview(
       {state.kind === 'loading' && !error && <Loading heights={[24, 24]} />}
       {wouldRun && !props.isRollback && answer.steps && (
         <StepsPreview
-          key={props.with?.join()}
+          key={[props.with, props.sourceHead].join()}
           with={props.with}
+          sourceHead={props.sourceHead}
           pipelineId={pipelineId}
           stage={stage.name}
           freight={freight.id}

@@ -12,6 +12,7 @@ export function StepsPreview(props: {
   stage: string;
   freight: string;
   with?: string[];
+  sourceHead?: boolean;
   steps: CreatePromotionResponse['steps'];
 }) {
   const t = useTexts();

@@ -1,3 +1,4 @@
+import { Alert } from '@backstage/ui';
 import { useTexts } from '../../texts/useTexts';
 import { Hint, Section } from '../../ui';
 import { FilesFold, VersionChanges } from '../Changes';
@@ -8,10 +9,14 @@ import { RequestPartProps } from './props';
 export function RequestChanges(props: RequestPartProps) {
   const t = useTexts();
   const { pipelineId, stage, members } = props;
+  const sourceHead = props.promotion?.sourceHead;
   const [first, ...others] = members.map(({ decision }) => decision.freight);
   return (
     <Section title={t('dialog.changes')} level="h3">
       {others.length > 0 && <Hint>{t('panel.together')}</Hint>}
+      {sourceHead && (
+        <Alert status="warning" icon title={t('inbox.sourceHead')} />
+      )}
       <EachMember members={members}>
         {({ freight }) =>
           freight && (
@@ -30,6 +35,7 @@ export function RequestChanges(props: RequestPartProps) {
         pipelineId={pipelineId}
         stage={stage.name}
         freight={first}
+        sourceHead={sourceHead}
         with={others.length > 0 ? others : undefined}
       />
     </Section>

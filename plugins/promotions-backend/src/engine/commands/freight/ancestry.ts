@@ -1,6 +1,8 @@
+import { ServiceUnavailableError } from '@backstage/errors';
 import {
   Artifact,
   Freight,
+  repositoryName,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareFreight,
@@ -27,10 +29,11 @@ export function hasUnorderedCommit(
 /**
  * Compares the commits of a new build with those of its origin's newest versions. Of two
  * merges, the first can be built last, and its hash as a tag says nothing about the order.
- * A repository that cannot be read orders nothing.
+ * A repository that the pipeline may not read orders nothing.
  *
  * @param earlier - the artifacts of versions that are created in the same write, oldest first
  * @returns the `ancestry` for `withMadeAt`
+ * @throws ServiceUnavailableError during an outage of git, because a version keeps its position for good
  */
 export async function readAncestry(
   access: PipelineAccess,
@@ -98,6 +101,11 @@ async function compareCommits(
         limit: 1,
       });
       if (!result || 'message' in result) {
+        if (result?.transient || result?.unfinished) {
+          throw new ServiceUnavailableError(
+            `The commits of ${repositoryName(repository)} decide the order of versions, and cannot be read now. Try again later.`,
+          );
+        }
         return undefined;
       }
       directions.add(result.direction);

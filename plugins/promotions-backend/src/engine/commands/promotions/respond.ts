@@ -7,6 +7,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   assessRequest,
+  isSourceClone,
   listSideEffects,
   personName,
   promotionNoun,
@@ -40,12 +41,11 @@ export async function respond(
   apply: () => AppliedRequest | Promise<AppliedRequest>,
 ): Promise<PipelineEdit<CreatePromotionResponse>> {
   const { before, stage, intent } = submission;
-  const steps = promotionSteps(stage).map(({ id, uses, name, target }) => ({
-    id,
-    uses,
-    name,
-    target,
-  }));
+  const steps = promotionSteps(stage).map(step => {
+    const { id, uses, name, target } = step;
+    const clonesSource = uses === 'git-clone' && isSourceClone(id, step.with);
+    return { id, uses, name, target, ...(clonesSource && { clonesSource }) };
+  });
   const toDryRun = (snapshot: EngineSnapshot, prediction: Prediction) => ({
     outcome: 'dryRun' as const,
     decision: withPlanDigest(snapshot, decision),

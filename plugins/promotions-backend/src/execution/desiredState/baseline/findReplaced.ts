@@ -33,15 +33,8 @@ export function findReplaced(
   fields: WrittenField[],
   known: Freight[],
 ): { id?: string; artifacts: Artifact[] } | undefined {
-  const all = release.artifacts.flatMap(it => replacementOf(it, fields) ?? []);
-  const isNamed = ({ artifacts }: Freight) =>
-    all.every(({ artifact, replaced }) =>
-      versionScorer(replaced)({
-        artifacts: artifacts.filter(
-          it => artifactSlot(it) === artifactSlot(artifact),
-        ),
-      }),
-    );
+  const all = listReplacements(release, fields);
+  const isNamed = (freight: Freight) => wereNaming(all, freight);
   if (isNamed(release)) {
     return undefined;
   }
@@ -55,6 +48,26 @@ export function findReplaced(
     (artifacts.length > 0 && artifacts.every(it => it !== undefined)
       ? { artifacts }
       : undefined)
+  );
+}
+
+/** Whether the fields named a release before it was written to them. */
+export function wasWritten(release: Freight, fields: WrittenField[]): boolean {
+  const all = listReplacements(release, fields);
+  return all.length > 0 && wereNaming(all, release);
+}
+
+function listReplacements({ artifacts }: Freight, fields: WrittenField[]) {
+  return artifacts.flatMap(it => replacementOf(it, fields) ?? []);
+}
+
+function wereNaming(all: Replacement[], { artifacts }: Freight): boolean {
+  return all.every(({ artifact, replaced }) =>
+    versionScorer(replaced)({
+      artifacts: artifacts.filter(
+        it => artifactSlot(it) === artifactSlot(artifact),
+      ),
+    }),
   );
 }
 

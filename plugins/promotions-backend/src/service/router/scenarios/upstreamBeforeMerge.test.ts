@@ -26,6 +26,26 @@ describeSqlite('a promotion under noUpstreamFailure', databases => {
     await world.verify('dev');
     expect(await readBlockers()).toEqual([]);
   });
+
+  it('may not merge a version that was unhealthy upstream when it was replaced', async () => {
+    const world = await createWorld(await databases.create());
+    const { api, subject } = world;
+    const gates = [{ kind: 'noUpstreamFailure' as const, name: 'failures' }];
+    api.state.configured.policies = [
+      aPolicy('upstream', { stages: ['prod'], gates }),
+    ];
+    const { id } = await world.promote(subject);
+    await world.ship(await world.add('3.0.0'), 'dev');
+    await world.edit(subject, ({ status }, since) => {
+      const leftWith = [{ type: 'Healthy', since }];
+      const dev = { ...status.verifiedIn.dev, leftWith };
+      return { status: { ...status, verifiedIn: { dev } } };
+    });
+
+    expect(await api.engine.readMergeBlockers(api.id, id)).toMatchObject([
+      { gate: 'upstream:failing' },
+    ]);
+  });
 });
 
 describeSqlite('a promotion without that requirement', databases => {
