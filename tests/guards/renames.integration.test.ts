@@ -61,7 +61,9 @@ describe.each(PERMISSIONS)(
       await approve(component, stage, version);
       await company.promote(component, stage, version);
       await until(async () =>
-        (await stageOf(component)).findings!.some(it => it.kind === 'verified'),
+        (await stageOf(component)).findings!.some(
+          it => it.kind === 'committed',
+        ),
       );
     }
 
@@ -99,7 +101,7 @@ describe.each(PERMISSIONS)(
       expect(await stageOf('orders')).toMatchObject({
         name: stage,
         findings: expect.arrayContaining([
-          expect.objectContaining({ kind: 'verified' }),
+          expect.objectContaining({ kind: 'committed' }),
         ]),
         actual: before.actual,
         rollback: { freight: before.rollback!.freight },

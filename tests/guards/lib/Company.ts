@@ -206,9 +206,14 @@ export class Company {
       entry.credentials =
         entry.url === cloneUrl ? forge.credentials : undefined;
     }
-    const policies = promotions.policies?.filter(
-      (policy: Yaml) => automatic || !policy.autoPromotion,
-    );
+    // The company has no cluster, so its stages only commit.
+    const policies = promotions.policies
+      ?.filter((policy: Yaml) => automatic || !policy.autoPromotion)
+      .map((policy: Yaml) =>
+        policy.autoPromotion
+          ? { ...policy, allowUnwatchedUpstream: true }
+          : policy,
+      );
     const connection = { directory: this.#databases };
     const config = {
       integrations: { github: [this.github.integration] },

@@ -204,7 +204,7 @@ export class KubernetesSource implements MemberSource {
     const problems =
       members.length + refusals.length > 0
         ? refusals
-        : [explainNone(listings, selection)];
+        : [explainNone(listings, selection, this.settings)];
     return { members, problems: problems.slice(0, MAX_LISTED_REFUSALS) };
   }
 
@@ -338,10 +338,13 @@ function groupByNamespace(
 function explainNone(
   listings: ClusterListing[],
   { selector, includes }: WorkloadSelection,
+  { locator }: WorkloadSettings,
 ): string {
   const searched = listings.filter(({ cluster }) => includes({ cluster }));
   if (searched.length === 0 && listings.length > 0) {
-    return `${KEYS.cluster} names a cluster that ${WORKLOAD_SETTINGS_KEY}.clusters does not list.`;
+    return locator === 'catalogRelation'
+      ? `It depends on no Resource that is named like a cluster in ${WORKLOAD_SETTINGS_KEY}.clusters. Add one to spec.dependsOn.`
+      : `${KEYS.cluster} names a cluster that ${WORKLOAD_SETTINGS_KEY}.clusters does not list.`;
   }
   const unread = searched
     .filter(it => it.problem)

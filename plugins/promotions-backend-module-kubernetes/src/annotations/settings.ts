@@ -103,7 +103,11 @@ export function readWorkloadSettings(config: Config) {
     schema.optional(),
   );
   return (
-    settings && { ...settings, entities: toEntityFilter(settings.entities) }
+    settings && {
+      ...settings,
+      entities: toEntityFilter(settings.entities),
+      locator: config.getOptionalString('kubernetes.serviceLocatorMethod.type'),
+    }
   );
 }
 

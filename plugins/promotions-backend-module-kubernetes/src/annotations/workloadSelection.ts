@@ -44,17 +44,34 @@ export function readWorkloadSelection(
   return {
     selector,
     requirements,
-    includes: (place: Partial<Place>) =>
-      (['cluster', 'namespace'] as const).every(
-        field =>
-          [undefined, place[field]].includes(read(KEYS[field])) ||
-          !place[field],
-      ),
+    includes: ({ cluster, namespace }) =>
+      (!cluster || isLocated(entity, cluster, settings)) &&
+      (!namespace || namespace === (read(KEYS.namespace) ?? namespace)),
     findRefusal: (place, workload) =>
       isAllowedPlace(settings, place)
         ? findOtherOwner(entity, workload?.entityRef)
         : `Its namespace is not in ${WORKLOAD_SETTINGS_KEY}.namespaces.`,
   };
+}
+
+/** Follows the Kubernetes plugin's service locator, so that both tabs show the same clusters. */
+function isLocated(
+  entity: Entity,
+  cluster: string,
+  { locator }: WorkloadSettings,
+): boolean {
+  if (locator === 'catalogRelation') {
+    const { metadata, relations = [] } = entity as {
+      metadata: { namespace?: string };
+      relations?: Array<{ type: string; targetRef: string }>;
+    };
+    const resource = `resource:${metadata.namespace ?? 'default'}/${cluster}`;
+    return relations.some(
+      it => it.type === 'dependsOn' && it.targetRef === resource,
+    );
+  }
+  const named = annotationOf(entity, KEYS.cluster)?.trim();
+  return locator === 'multiTenant' || !named || named === cluster;
 }
 
 export function isAllowedPlace(

@@ -6,6 +6,7 @@ import {
 } from '@backstage/backend-test-utils';
 import gitModule from '@promotions/backstage-plugin-promotions-backend-module-git';
 import {
+  KnownArtifact,
   promotionsExtensionPoint,
   SourceContext,
 } from '@promotions/backstage-plugin-promotions-node';
@@ -131,12 +132,13 @@ export class RegistryFixture {
       ...more,
     });
     let cursor: unknown;
-    return async () => {
+    return async (known?: KnownArtifact[]) => {
       const found = await source.discover({
         ...this.#context!,
         signal: new AbortController().signal,
         config,
         cursor,
+        known,
       });
       cursor = JSON.parse(JSON.stringify(found.cursor));
       return {

@@ -203,7 +203,8 @@ it('finds a chart in a registry, and withdraws it while it is overwritten', asyn
   await publish('one');
   await repository.image('2.0.0');
   const poll = fixture.subscribe('chart', 'acme/chart');
-  expect((await poll()).artifacts).toEqual([
+  const { artifacts } = await poll();
+  expect(artifacts).toEqual([
     {
       kind: 'chart',
       name: 'chart',
@@ -216,8 +217,15 @@ it('finds a chart in a registry, and withdraws it while it is overwritten', asyn
   const withdrawn = [
     { reason: expect.stringContaining('was published again') },
   ];
-  expect(await poll()).toMatchObject({ withdrawn });
-  expect(await poll()).toMatchObject({ withdrawn });
+  const [artifact] = artifacts;
+  expect(await poll([{ artifact, withdrawn: false }])).toMatchObject({
+    withdrawn,
+  });
+  const known = [{ artifact, withdrawn: true }];
+  expect(await poll(known)).toMatchObject({ withdrawn });
   await publish('one');
-  expect((await poll()).withdrawn).toEqual([]);
+  expect(await poll(known)).toMatchObject({
+    withdrawn: [],
+    restored: [artifact],
+  });
 });
