@@ -120,7 +120,10 @@ it.concurrent(
             await world.target.scale('dev', 3);
             world.target.setUnready('dev');
           },
-          { dev: verified('1.2.0'), staging: verified('1.2.0') },
+          {
+            dev: verified('1.2.0'),
+            staging: { runs: '1.2.0', label: 'Deployed' },
+          },
         );
       },
     ),

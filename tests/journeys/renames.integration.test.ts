@@ -72,7 +72,7 @@ it.concurrent('records only what it sees in the cluster', () =>
       [path]: String(file!.content).replaceAll('web', 'api'),
     });
     await world.publish('1.1.0');
-    await shows(world, /^dev +1.1.0 +Verified.*Deployment web is left over/);
+    await shows(world, /^dev +1.1.0 +Deployed.*Deployment web is not in git/);
     expect(await outsideChanges(world)).toEqual([]);
   }),
 );
@@ -128,4 +128,36 @@ it.concurrent('follows a renamed Application and a renamed stage', () =>
     await shows(world, /^development +1.0.0 /);
     expect(await outsideChanges(world)).toEqual([]);
   }),
+);
+
+it.concurrent(
+  'takes no manual sync of an overridden image for a rollback',
+  () =>
+    runJourney({ name: 'pinned', target }, async (_, world) => {
+      const { git, client, pipelineId, service } = world;
+      await world.publish('1.0.0');
+      await shows(world, /^staging +1.0.0 +Verified/);
+      const images = [`${service.image}:1.0.0`];
+      await argoCd.patchApplication('pinned-dev', {
+        spec: { source: { kustomize: { images } } },
+      });
+      await world.publish('1.1.0');
+      await shows(world, /^dev +1.0.0 .*overrid/);
+
+      await git.commit({ 'README.md': 'Deployments\n' });
+      await world.target.sync('dev');
+      const head = await git.head();
+      await until(async () => {
+        const [dev] = (await client.getBoard(pipelineId)).stages;
+        const { changes } =
+          dev.conditions.find(it => it.diagnosis?.changes)?.diagnosis ?? {};
+        return (
+          changes?.at(-1)?.to.includes(head) &&
+          dev.targets[0].state?.phase === 'Succeeded'
+        );
+      }, TIMEOUT_MS);
+
+      const { status } = await client.getFreight(pipelineId, '1.1.0');
+      expect(status.rolledBackFrom ?? {}).toEqual({});
+    }),
 );

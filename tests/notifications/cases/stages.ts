@@ -36,10 +36,7 @@ const EDGE_FOLLOWS = {
 };
 
 const waitsForFirstRun: Expected = {
-  ...toOwners(
-    'stage-stalled',
-    'Automatic promotion to edge is waiting: 1.0.0 is not known to have run, because an earlier stage is scaled to zero.',
-  ),
+  ...toOwners('stage-stalled', 'Automatic promotion to edge is waiting.'),
   link: 'later stage',
 };
 

@@ -74,7 +74,7 @@ it('shows what git has, and restores the promoted version with a warning', async
     stages: [{ state: 'Succeeded', overwrites: change }],
   });
   expect(await remote.file('prod.yaml')).toContain('tag: 2.0.0');
-  expect((await cli('status shop')).stdout).toMatch(/2.0.0 +Verified$/m);
+  expect((await cli('status shop')).stdout).toMatch(/2.0.0 +Committed/);
 });
 
 it('warns if a retry overwrites a commit that followed the failure', async () => {

@@ -121,5 +121,5 @@ export function applyToSnapshot<S extends PipelineSnapshot>(
     changes.promotionsUpdated,
   );
   next = append(next, 'timeline', changes.timeline);
-  return withClusterRollbacks(next, changes.targets, snapshot.targets);
+  return withClusterRollbacks(next, changes.targets);
 }

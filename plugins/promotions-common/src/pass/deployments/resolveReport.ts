@@ -29,7 +29,12 @@ import { hasPassed } from '../../execution/lifecycle/phase';
 import { trackChanges } from '../../execution/lifecycle/reportedChanges';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
-import { desiredStatesOf, hasApplied, reportAbout } from '../../serving';
+import {
+  desiredStatesOf,
+  hasApplied,
+  isOverridden,
+  reportAbout,
+} from '../../serving';
 
 /** A target's report before its revision is resolved. */
 export type RawReport = Omit<
@@ -259,9 +264,13 @@ function withExpectedVersion(
     id =>
       id && !(isFinal && id === freight) && isPromotedTo(snapshot, stage, id),
   );
+  // A sync that only starts has not ended an override of the version in the manifests.
   const imageMatch =
     before && phase !== 'Succeeded'
-      ? reportAbout(before, freight)?.imageMatch
+      ? (
+          reportAbout(before, freight) ??
+          [reportExpecting(before, freight)].find(isOverridden)
+        )?.imageMatch
       : undefined;
   return {
     ...report,

@@ -25,12 +25,10 @@ import { appendTimeline } from './appended';
  * Any other mismatch is only drift.
  *
  * @param reported - the targets that have just changed
- * @param before - all targets before that change
  */
 export function withClusterRollbacks<S extends PipelineSnapshot>(
   snapshot: S,
   reported: TargetState[],
-  before: readonly TargetState[],
 ): S {
   let next = snapshot;
   for (const stage of reported.some(it => it.drift)
@@ -38,37 +36,12 @@ export function withClusterRollbacks<S extends PipelineSnapshot>(
     : []) {
     const entries = snapshot.current.filter(it => it.stage === stage.name);
     for (const state of targetStatesOf(stage, reported)) {
-      const previous = targetStatesOf(stage, before).find(
-        it => it.target === state.target,
-      );
-      for (const entry of entries.filter(it =>
-        wasGiven(snapshot, it, previous),
-      )) {
+      for (const entry of entries) {
         next = withRollback(next, stage, entry, state);
       }
     }
   }
   return next;
-}
-
-/**
- * Whether a target has had the freight. An Application without automated sync keeps the
- * earlier version after the push, and reports it again if a user syncs only a part of it.
- */
-function wasGiven(
-  snapshot: PipelineSnapshot,
-  { stage, freight }: CurrentFreight,
-  previous: TargetState | undefined,
-): boolean {
-  const run = snapshotIndex(snapshot).newestRun(stage, freight);
-  return (
-    (run?.deploy !== 'Pending' && run?.deploy !== 'Progressing') ||
-    run.recovery !== undefined ||
-    (previous !== undefined &&
-      [previous, ...(previous.reports ?? [])].some(
-        it => it.freight === freight || it.running === freight,
-      ))
-  );
 }
 
 function withRollback<S extends PipelineSnapshot>(

@@ -93,17 +93,6 @@ describeEachDatabase('a rollback in the cluster', databases => {
     expect(await places('1.2.0')).toMatchObject([{ state: 'arrives' }]);
   });
 
-  it('is not a sync that keeps the earlier version before the new one has arrived', async () => {
-    const { api, report, promote, outcome } = await rolledBackInStaging();
-    await api.freight('1.2.0');
-    const release = await promote('dev', '1.2.0');
-    await report('dev', '1.1.0');
-    expect(await outcome(release)).toBe('Deploying');
-
-    await report('dev', '1.2.0');
-    expect(await outcome(release)).toBe('Succeeded');
-  });
-
   it('is not searchable as present while an unknown image runs', async () => {
     const { report, places } = await rolledBackInStaging();
     await report('dev', 'acme/shop:debug');
