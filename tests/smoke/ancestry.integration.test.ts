@@ -21,10 +21,10 @@ spec:
 it('does not go back to a parent commit that was built last', async () => {
   const remote = await BareRemote.start({}, { 'dev.yaml': 'tag: none\n' });
   const commits: string[] = [];
-  for (const name of ['first', 'second', 'third']) {
+  for (const name of ['first', 'second']) {
     commits.push(await remote.commit(name, { 'code.txt': name }));
   }
-  const [first, second, third] = commits;
+  const [first, second] = commits;
   const repositories = [
     { url: remote.url, paths: ['**'], allowLoopback: true },
   ];
@@ -52,10 +52,11 @@ it('does not go back to a parent commit that was built last', async () => {
   try {
     const newer = await build(second);
     await waitInGit(second);
-    remote.server.fault = () => 'unavailable';
-    await expect(build(first)).rejects.toThrow(/decide the order of versions/);
-    remote.server.fault = () => undefined;
     const older = await build(first);
+    const third = await remote.commit('third', { 'code.txt': 'third' });
+    remote.server.fault = () => 'unavailable';
+    await expect(build(third)).rejects.toThrow(/decide the order of versions/);
+    remote.server.fault = () => undefined;
     const newest = await build(third);
     await waitInGit(third);
 

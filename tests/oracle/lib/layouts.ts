@@ -135,7 +135,7 @@ export const LAYOUTS: Layout[] = [
       await team.push();
       await team.waitForFinding('prod', /^waitingForMerge/m);
       team.setCrashing(true);
-      await team.waitForFinding('dev', /CrashLoopBackOff/);
+      await team.waitForFinding('prod', /^mergeBlocked/m);
       team.github.repo.mergeableState = 'clean';
     },
     says: { prod: /^mergeBlocked: .*Start anyway/m },

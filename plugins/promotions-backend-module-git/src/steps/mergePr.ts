@@ -173,7 +173,9 @@ async function poll(
   }
   const { targetBranch: branch } = request;
   const lease = await leaseBranch(context, { url: access.url, branch });
-  if (!lease) {
+  // A block can begin during the seconds of that wait. The next attempt reports it.
+  if (!lease || (await context.mergeBlockers?.())?.length) {
+    await lease?.release();
     const unchanged = {
       ...context.lastOutput,
       ...outputOf(request),

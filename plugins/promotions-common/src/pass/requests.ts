@@ -71,7 +71,7 @@ export function assessRequest(
     recovery.recoveredAt,
   );
   const decided = decision
-    ? (findUpstreamWait(promotion, decision) ??
+    ? (findUpstreamWait(snapshot, promotion, decision) ??
       fromDecision(snapshot, promotion, decision))
     : unattainable(
         `Stage ${promotion.stage} no longer accepts promotions. Withdraw the request, or restore the stage.`,
@@ -158,10 +158,12 @@ function whySuspended(
 
 /** Delays a request that is otherwise ready. */
 function findUpstreamWait(
+  snapshot: CompleteSnapshot,
   promotion: Promotion,
   decision: Decision,
 ): Verdict | undefined {
-  return decision.verdict === 'Eligible' && awaitsUpstream(promotion, decision)
+  return decision.verdict === 'Eligible' &&
+    awaitsUpstream(snapshot, promotion, decision)
     ? {
         state: 'waiting',
         awaitsUpstream: true,

@@ -1,6 +1,9 @@
-import { Decision, Promotion } from '../../model';
+import { readStageRecords } from '../../execution/releases';
+import { Decision, PipelineSnapshot, Promotion } from '../../model';
+import { snapshotIndex } from '../lookup/SnapshotIndex';
 import { memberDecisions } from '../memberDecisions';
 import { listCautions } from '../objections';
+import { listAllUpstreams } from '../objections/upstreamHealth';
 import { isRollbackPromotion } from '../rollbackMarks';
 
 /** The `gate` of a merge blocker for {@link awaitsUpstream}, which needs no override. */
@@ -14,6 +17,7 @@ export const UPSTREAM_WAIT = 'upstream:failing';
  * @param decision - as it is now
  */
 export function awaitsUpstream(
+  snapshot: PipelineSnapshot,
   promotion: Promotion,
   decision: Decision,
 ): boolean {
@@ -21,9 +25,38 @@ export function awaitsUpstream(
     promotion.decision.verdict === 'Eligible' &&
     failsUpstream(promotion.decision) &&
     !promotion.request?.awaitsUpstream;
+  // A probe that fails, or a pod between two crashes, shows no failure either.
+  const isFailing =
+    failsUpstream(decision) ||
+    (isWaiting(promotion, decision) && !hasRecovered(snapshot, promotion));
+  return isFailing && !isAccepted && !isRollbackPromotion(promotion);
+}
+
+function isWaiting({ request, progress }: Promotion, decision: Decision) {
+  const gates = decision.requirements
+    .filter(it => it.kind === 'noUpstreamFailure')
+    .map(it => it.id);
   return (
-    failsUpstream(decision) && !isAccepted && !isRollbackPromotion(promotion)
+    request?.awaitsUpstream ||
+    request?.requirements?.some(id => gates.includes(id)) ||
+    progress?.mergeBlockers?.some(it =>
+      [UPSTREAM_WAIT, ...gates].includes(it.gate),
+    )
   );
+}
+
+/** Whether all health checks pass in the earlier stages that still run the version. */
+function hasRecovered(snapshot: PipelineSnapshot, promotion: Promotion) {
+  const index = snapshotIndex(snapshot);
+  return promotion.freight
+    .flatMap(id => index.freight(id) ?? [])
+    .flatMap(freight =>
+      listAllUpstreams(index, index.stage(promotion.stage)!, freight).filter(
+        name => Object.hasOwn(freight.status.currentlyIn, name),
+      ),
+    )
+    .flatMap(name => readStageRecords(snapshot, index.stage(name)!).health)
+    .every(it => it.status === 'True');
 }
 
 /** Whether {@link awaitsUpstream} holds the pull request of a running promotion. */
@@ -33,16 +66,24 @@ export function isMergeAwaitingUpstream({ progress }: Promotion): boolean {
   );
 }
 
-/** Records in the decision of a running promotion that a user has accepted the present failure. */
+/** Records in a running promotion that a user has accepted the present failure. */
 export function acceptUpstreamFailure(
-  stored: Decision,
+  promotion: Promotion,
   present: Decision,
-): Decision {
+): Promotion {
+  const { decision, progress } = promotion;
   const all = memberDecisions(present);
+  const others = progress?.mergeBlockers?.filter(
+    it => it.gate !== UPSTREAM_WAIT,
+  );
   return {
-    ...stored,
-    warnings: all.flatMap(it => it.warnings ?? []),
-    notes: all.flatMap(it => it.notes ?? []),
+    ...promotion,
+    progress: progress && { ...progress, mergeBlockers: others },
+    decision: {
+      ...decision,
+      warnings: all.flatMap(it => it.warnings ?? []),
+      notes: all.flatMap(it => it.notes ?? []),
+    },
   };
 }
 

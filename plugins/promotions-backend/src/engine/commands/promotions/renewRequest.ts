@@ -115,10 +115,7 @@ export function startDespiteUpstream(
         decision,
         request: { ...request, awaitsUpstream: undefined },
       }
-    : {
-        ...promotion,
-        decision: acceptUpstreamFailure(promotion.decision, decision),
-      };
+    : acceptUpstreamFailure(promotion, decision);
   return record(snapshot, promotion, renewed, {
     verb: 'Confirmed',
     actor,

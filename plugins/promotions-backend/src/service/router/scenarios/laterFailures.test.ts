@@ -115,6 +115,24 @@ describeAnyDatabase(
       },
     );
 
+    it.each([[[]], [[GATE]]])(
+      'still waits while the failed health is unknown, with the gates %j',
+      async gates => {
+        const { fail, request, endFreeze, reportCondition, settle } =
+          await setUp(gates);
+        await fail.health();
+        await endFreeze();
+
+        await reportCondition('Healthy', 'Unknown');
+        await settle();
+        expect((await request()).phase).toBe('Pending');
+
+        await reportCondition('Healthy', 'True');
+        await settle();
+        expect((await request()).phase).toBe('Running');
+      },
+    );
+
     it('is not held by the health of a stage that is not upstream', async () => {
       const { fail, request, endFreeze } = await setUp([GATE], []);
 
