@@ -223,7 +223,13 @@ function fromDecision(
     return { ...unattainable(explain(deadEnd)), requirements: [deadEnd.id] };
   }
   const state = approvals.length > 0 ? 'needsApproval' : 'waiting';
-  return { state, message: explain(open.at(0)) + warnOfUpstream(decision) };
+  // `awaitsUpstream` continues this wait until the earlier stage is known to be healthy.
+  const failure = open.find(({ kind }) => kind === 'noUpstreamFailure');
+  return {
+    state,
+    ...(failure && state === 'waiting' && { requirements: [failure.id] }),
+    message: explain(open.at(0)) + warnOfUpstream(decision),
+  };
 }
 
 /** Every reader of the stage sees the message, so it names no other stage. */
