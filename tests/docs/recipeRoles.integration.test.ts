@@ -224,7 +224,7 @@ describe('a Kustomization', () => {
   it('does not call the version verified without wait, and says why', async () => {
     const fix = expect.stringMatching(/Flux checks no workload.*"wait: true"/);
     expect(await release({})).toMatchObject({
-      findings: [{ kind: 'committed', tone: 'neutral', summary: fix }],
+      findings: [{ kind: 'running', tone: 'neutral', summary: fix }],
     });
   });
 

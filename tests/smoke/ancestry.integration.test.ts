@@ -55,7 +55,10 @@ it('does not go back to a parent commit that was built last', async () => {
     const older = await build(first);
     const third = await remote.commit('third', { 'code.txt': 'third' });
     remote.server.fault = () => 'unavailable';
-    await expect(build(third)).rejects.toThrow(/decide the order of versions/);
+    await expect(build(third)).rejects.toMatchObject({
+      statusCode: 503,
+      cause: { message: expect.stringContaining('order of versions') },
+    });
     remote.server.fault = () => undefined;
     const newest = await build(third);
     await waitInGit(third);

@@ -36,7 +36,7 @@ export const failureScenarios: Scenario[] = [
 
       shop.site.setUnready();
       await shop.expectVerified('1.2.0');
-      await shop.expectNoFinding(/^committed/m);
+      await shop.expectNoFinding(/checks no workload/);
     },
   },
   {

@@ -31,7 +31,7 @@ export const setupScenarios: Scenario[] = [
         git: '1.1.0',
         pods: ['1.0.0', '1.1.0 unready'],
       });
-      await shop.waitForFinding(/^committed: .*wait: true/);
+      await shop.waitForFinding(/^running: .*wait: true/);
       await shop.expectNoFinding(/^verified/m);
     },
   },

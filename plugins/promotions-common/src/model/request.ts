@@ -20,7 +20,9 @@ export const requestStatusFields = {
   requirements: z
     .array(text)
     .optional()
-    .describe('Ids of the requirements to override, or that cannot be met.'),
+    .describe(
+      'Ids of the requirements to override, that cannot be met, or that wait for an earlier stage to recover.',
+    ),
   outdatedBy: z.enum(['plan', 'recovery']).optional(),
   awaitsUpstream: flag
     .optional()

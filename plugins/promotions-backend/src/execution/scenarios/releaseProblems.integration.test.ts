@@ -384,7 +384,11 @@ describeAnyDatabase('a release in progress', databases => {
       await report('2.0.0');
       const check = { uses: 'http', with: { url: 'https://tickets.test' } };
       await setup.edit({ gates: [{ name: 'ticket', check }] });
-      const request = { stage: 'dev', freight: '1.0.0', rollback: true };
+      const request = {
+        stage: 'dev',
+        freight: await setup.freight('1.0.0'),
+        rollback: true,
+      };
       await engine.createPromotion(id, { ...request, request: true }, ADA);
       await changePipeline(setup.access, id, (snapshot, now) => {
         const gate = snapshot.pipeline.stages[0].gates[0] as CheckGate;
