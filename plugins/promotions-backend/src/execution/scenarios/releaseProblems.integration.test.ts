@@ -382,8 +382,18 @@ describeAnyDatabase('a release in progress', databases => {
       const { engine, id, push, report, pass, card, notifications } = setup;
       await push('2.0.0');
       await report('2.0.0');
-      const check = { uses: 'http', with: { url: 'https://tickets.test' } };
-      await setup.edit({ gates: [{ name: 'ticket', check }] });
+      const gate: CheckGate = {
+        kind: 'check',
+        name: 'ticket',
+        uses: 'http',
+        config: { url: 'https://tickets.test' },
+        ttl: 600_000,
+        timeout: 1000,
+        giveUpAfter: 3_600_000,
+      };
+      setup.access.configured.policies = [
+        aPolicy('changes', { gates: [gate] }),
+      ];
       const request = {
         stage: 'dev',
         freight: await setup.freight('1.0.0'),
@@ -391,11 +401,10 @@ describeAnyDatabase('a release in progress', databases => {
       };
       await engine.createPromotion(id, { ...request, request: true }, ADA);
       await changePipeline(setup.access, id, (snapshot, now) => {
-        const gate = snapshot.pipeline.stages[0].gates[0] as CheckGate;
         const [freight] = snapshot.promotions.find(
           it => it.phase === 'Pending',
         )!.freight;
-        const key = { stage: 'dev', freight, gate: 'ticket' };
+        const key = { stage: 'dev', freight, gate: 'changes/ticket' };
         const checks = [claimCheck(key, gate, undefined, now)];
         return { next: { ...snapshot, checks }, result: undefined };
       });
