@@ -123,3 +123,7 @@ export function withoutMark(body: string): string {
     ? body.replace(MARKER_LINE, '').replace(NOTICE_LINE, '')
     : body;
 }
+
+export async function isMergeBlocked(context: Context): Promise<boolean> {
+  return ((await context.mergeBlockers?.()) ?? []).length > 0;
+}

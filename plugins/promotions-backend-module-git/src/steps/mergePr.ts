@@ -24,7 +24,7 @@ import { Access } from '../git/environment';
 import { onlyAddsTarget } from '../git/updatedHead';
 import { leaseBranch, waitingForBranch } from '../push/branchLease';
 import { mayBeLagging, readHeads, waitForForge } from './forgeLag';
-import { applyMergeBlock, withoutMark } from './mergeBlock';
+import { applyMergeBlock, isMergeBlocked, withoutMark } from './mergeBlock';
 import {
   conditionOf,
   conflictResult,
@@ -174,7 +174,7 @@ async function poll(
   const { targetBranch: branch } = request;
   const lease = await leaseBranch(context, { url: access.url, branch });
   // A block can begin during the seconds of that wait. The next attempt reports it.
-  if (!lease || (await context.mergeBlockers?.())?.length) {
+  if (!lease || (await isMergeBlocked(context))) {
     await lease?.release();
     const unchanged = {
       ...context.lastOutput,

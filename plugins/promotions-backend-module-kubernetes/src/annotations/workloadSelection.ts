@@ -44,7 +44,7 @@ export function readWorkloadSelection(
   return {
     selector,
     requirements,
-    includes: ({ cluster, namespace }) =>
+    includes: ({ cluster, namespace }: Partial<Place>) =>
       (!cluster || isLocated(entity, cluster, settings)) &&
       (!namespace || namespace === (read(KEYS.namespace) ?? namespace)),
     findRefusal: (place, workload) =>

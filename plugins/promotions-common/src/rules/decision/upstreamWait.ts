@@ -36,12 +36,12 @@ function isWaiting({ request, progress }: Promotion, decision: Decision) {
   const gates = decision.requirements
     .filter(it => it.kind === 'noUpstreamFailure')
     .map(it => it.id);
-  return (
+  return Boolean(
     request?.awaitsUpstream ||
     request?.requirements?.some(id => gates.includes(id)) ||
     progress?.mergeBlockers?.some(it =>
       [UPSTREAM_WAIT, ...gates].includes(it.gate),
-    )
+    ),
   );
 }
 
