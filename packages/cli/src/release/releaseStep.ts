@@ -98,6 +98,10 @@ function chooseForOpenPromotion(
   const { stage, decision, explanation } = view;
   const pending = stage.queue.find(({ id }) => id === promotionId);
   const open = [stage.promotion, pending].find(it => it?.id === promotionId);
+  // Its steps have ended, and only its deployment goes on, so the head needs new ones.
+  if (!open && options.sourceHead) {
+    return { kind: 'create' };
+  }
   if (
     open &&
     (differsInMarks(open, toGoal(goalFields(options))) ||

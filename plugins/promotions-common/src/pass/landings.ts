@@ -25,7 +25,7 @@ import {
   Promotion,
   Stage,
 } from '../model';
-import { readServing } from '../serving';
+import { hasFailingPods, readServing } from '../serving';
 
 /**
  * Stores how far a running promotion has landed. When it lands, this records
@@ -64,7 +64,7 @@ export function withLanding<S extends CompleteSnapshot>(
   );
   const failing = listFailing(facts, steps.at, findAlertDelay(facts));
   // A way back needs less evidence against it than it takes to excuse a release.
-  const leftWith = listFailing(facts, steps.at, facts.gracePeriod ?? 0);
+  const leftWith = listFailingAtDeparture(facts, steps.at);
   const interrupts =
     promotion.trigger === 'policy' &&
     replaced?.state === 'open' &&
@@ -95,7 +95,7 @@ export function withLanding<S extends CompleteSnapshot>(
   );
 }
 
-/** Records what was failing when a release to an external stage replaced a version. */
+/** Records what was failing when another tool, or a commit by hand, replaced a version. */
 export function withExternalDeparture<S extends PipelineSnapshot>(
   snapshot: S,
   stage: Stage,
@@ -103,12 +103,18 @@ export function withExternalDeparture<S extends PipelineSnapshot>(
 ): S {
   const records = readStageRecords(snapshot, stage);
   // The conditions already describe the new release, so only earlier failures count.
-  const leftWith = listFailing(records, at, records.gracePeriod ?? 0).filter(
+  const leftWith = listFailingAtDeparture(records, at).filter(
     ({ since }) => toMillis(since) < toMillis(at),
   );
   return leftWith.length > 0
     ? withLeftWith(snapshot, stage, [freight], leftWith)
     : snapshot;
+}
+
+/** Pods that crash need no grace period to count against the version that is replaced. */
+function listFailingAtDeparture(records: StageRecords, at: string) {
+  const delay = hasFailingPods(records) ? 0 : (records.gracePeriod ?? 0);
+  return listFailing(records, at, delay);
 }
 
 function withLeftWith<S extends PipelineSnapshot>(

@@ -27,7 +27,11 @@ export type PreviewDependencies = Pick<
 > & {
   store: Pick<
     WorkDependencies['store'],
-    'getPromotion' | 'listPromotions' | 'readSnapshot' | 'readWorkFacts'
+    | 'getPromotion'
+    | 'listPromotions'
+    | 'listRuns'
+    | 'readSnapshot'
+    | 'readWorkFacts'
   >;
   registry: Pick<WorkDependencies['registry'], 'steps'>;
 };

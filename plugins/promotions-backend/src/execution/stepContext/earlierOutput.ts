@@ -3,7 +3,10 @@ import {
   Stage,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withoutSealedOutput } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  hasPassed,
+  withoutSealedOutput,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../../database/Store';
 import { Work } from '../../engine/work/work';
 
@@ -12,7 +15,7 @@ const MAX_PREVIOUS_PROMOTIONS = 10;
 
 type OutputStore = Pick<
   Store,
-  'getPromotion' | 'listPromotions' | 'readSnapshot'
+  'getPromotion' | 'listPromotions' | 'listRuns' | 'readSnapshot'
 >;
 
 /** See `StepContext.earlierOutput`. */
@@ -35,7 +38,14 @@ export async function listUpstreamOutputs(
   const upstreams = await listTestingStages(store, work);
   const all = upstreams.length > 0 ? await listSuccesses(store, work) : [];
   const latest = all
-    .filter(it => [name, ...upstreams].includes(it.stage))
+    .filter(
+      ({ stage, finishedAt = '' }) =>
+        stage === name ||
+        upstreams.some(
+          it =>
+            it.name === stage && finishedAt <= (it.testedUntil ?? finishedAt),
+        ),
+    )
     .filter(
       (it, n, list) => list.findIndex(({ stage }) => stage === it.stage) === n,
     );
@@ -53,11 +63,14 @@ export async function listUpstreamOutputs(
   return outputs;
 }
 
-/** Lists the upstream stages that have verified the freight, or all of them if none has. */
+/**
+ * Lists the upstream stages that have verified the freight, or all of them if none has.
+ * A stage has `testedUntil` if it has deployed the freight again, and has not verified that.
+ */
 async function listTestingStages(
   store: OutputStore,
   { pipelineId, plan, freight: ids }: Work,
-): Promise<string[]> {
+): Promise<Array<{ name: string; testedUntil?: string }>> {
   const snapshot =
     plan.stage.freight.some(it => it.sources.stages.length > 0) &&
     (await store.readSnapshot(pipelineId, { partial: true, freight: ids }));
@@ -72,12 +85,19 @@ async function listTestingStages(
       )
       .flatMap(it => (isControlFlow(it) ? listBefore(it) : it.name));
   const all = listBefore(plan.stage);
-  const verified = all.filter(name =>
-    snapshot.freight.some(
-      it => ids.includes(it.id) && Object.hasOwn(it.status.verifiedIn, name),
-    ),
-  );
-  return verified.length > 0 ? verified : all;
+  const { verifiedIn = {} } =
+    snapshot.freight.find(it => it.id === ids[0])?.status ?? {};
+  const verified = [];
+  for (const name of all.filter(it => Object.hasOwn(verifiedIn, it))) {
+    const query = { stage: name, freight: ids[0], limit: 1 };
+    const [run] = (await store.listRuns(pipelineId, query)).items;
+    const isTested = !run || hasPassed(run.verification);
+    verified.push({
+      name,
+      testedUntil: isTested ? undefined : verifiedIn[name].verifiedAt,
+    });
+  }
+  return verified.length > 0 ? verified : all.map(name => ({ name }));
 }
 
 /** Lists the successful promotions of the work's freight, newest first. */

@@ -55,6 +55,7 @@ export interface WorkDependencies {
   store: Pick<
     Store,
     | 'appendLog'
+    | 'listRuns'
     | 'markWroteToEnvironment'
     | 'readDeclared'
     | 'readDesiredStates'

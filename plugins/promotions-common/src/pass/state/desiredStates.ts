@@ -22,6 +22,7 @@ import { heldName } from '../../serving';
 import { assessMove } from '../../rules/goingBack';
 
 const MAX_UNDEPLOYED = 10;
+import { withExternalDeparture } from '../landings';
 
 /** An outside commit, with the versions that it set. */
 export type OutsideCommit = Omit<OutsideChange, 'replaced' | 'accepted'> &
@@ -94,9 +95,16 @@ export function withDesiredState<S extends PipelineSnapshot>(
   if (!change) {
     return before?.change ? withoutOutsideHolds(next, stage) : next;
   }
-  return change.commit === before?.change?.commit
-    ? next
-    : withTakenOut(next, stage, { ...state, change }, at);
+  if (change.commit === before?.change?.commit) {
+    return next;
+  }
+  for (const freight of before?.change ? [] : change.replaced) {
+    next = withExternalDeparture(next, stage, {
+      freight,
+      at: change.committedAt,
+    });
+  }
+  return withTakenOut(next, stage, { ...state, change }, at);
 }
 
 /** In an external stage, a commit is no outside change. It waits for its version to arrive. */

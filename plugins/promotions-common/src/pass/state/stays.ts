@@ -42,7 +42,7 @@ export interface Verified {
   /** Whether another tool has deployed it. */
   external?: boolean;
   /** Why nothing shows that it ran. Applies only to its first verification in the stage. */
-  evidenceGap?: EvidenceGap;
+  evidenceGap?: 'idle' | 'unwatched' | 'oldPods';
 }
 
 /**

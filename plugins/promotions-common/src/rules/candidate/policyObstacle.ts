@@ -64,7 +64,12 @@ const RULES = {
         EFFECTS[kind].policy === 'manual' &&
         !known.some(it => it.kind === kind),
     );
-    return needsUser(objection && describeObjection(freight, objection));
+    return (
+      objection && {
+        message: describeObjection(freight, objection),
+        action: 'promoteAnyway',
+      }
+    );
   },
   splitImages({ index, freight, promoted }) {
     const split =

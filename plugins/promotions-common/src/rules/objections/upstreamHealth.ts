@@ -67,12 +67,15 @@ export function findUnhealthyUpstreams(
     ? []
     : [
         ...findUnhealthyStages(index, freight),
-        ...findStagesLeftFailing(freight),
+        ...findStagesLeftFailing(index, freight),
       ].filter(name => listAllUpstreams(index, stage, freight).includes(name));
 }
 
 /** Replacing a version does not repair it. Only a later verification outweighs its failure. */
-function findStagesLeftFailing({ status }: FreightWithStatus): string[] {
+function findStagesLeftFailing(
+  index: SnapshotIndex,
+  { id, status }: FreightWithStatus,
+): string[] {
   const verifications = Object.entries(status.verifiedIn);
   const isLatestResult = ({ type, since }: HealthFailure) =>
     type !== APPLIED &&
@@ -80,7 +83,24 @@ function findStagesLeftFailing({ status }: FreightWithStatus): string[] {
   return verifications
     .filter(([, { leftWith }]) => leftWith?.some(isLatestResult))
     .map(([name]) => name)
-    .filter(name => !Object.hasOwn(status.currentlyIn, name));
+    .filter(name => !listUnreplaced(index, name).includes(id));
+}
+
+/**
+ * Lists the current freight that no other version has replaced in git. Freight stays
+ * current until the promotion of the next version has ended, which can take minutes.
+ */
+function listUnreplaced(index: SnapshotIndex, name: string): string[] {
+  const stage = index.stage(name);
+  const records = stage && readStageRecords(index.snapshot, stage);
+  return (records?.current ?? [])
+    .filter(
+      entry =>
+        findLatestRelease(records!, entry.origin)?.subject.freight.includes(
+          entry.freight,
+        ) && !isReplacedOutside(index.snapshot, entry),
+    )
+    .map(entry => entry.freight);
 }
 
 /** Once another version has reached git, a failure may be that version's. */
@@ -95,15 +115,5 @@ function listUnhealthyCurrentFreight(
   const isFailing = () =>
     failures.some(it => it.unhealthySince) ||
     hasFailingPods(readVersionFacts(index.snapshot, stage!));
-  if (!records || failures.length === 0 || !isFailing()) {
-    return [];
-  }
-  return records.current
-    .filter(
-      entry =>
-        findLatestRelease(records, entry.origin)?.subject.freight.includes(
-          entry.freight,
-        ) && !isReplacedOutside(index.snapshot, entry),
-    )
-    .map(entry => entry.freight);
+  return failures.length > 0 && isFailing() ? listUnreplaced(index, name) : [];
 }

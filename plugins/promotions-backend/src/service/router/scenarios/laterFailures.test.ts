@@ -1,5 +1,8 @@
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
-import { normalizeStage } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  normalizeStage,
+  withLanding,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
   ADA,
@@ -8,6 +11,7 @@ import {
   createTestEngine,
 } from '@promotions/testkit/engine';
 import { pipeline } from '@promotions/testkit/fixtures';
+import { changePipeline } from '../../../engine/changePipeline';
 
 const steps = [{ uses: 'compose-output', with: { done: true } }];
 const GATE: Gate = { kind: 'noUpstreamFailure', name: 'upstream-failures' };
@@ -132,6 +136,26 @@ describeAnyDatabase(
         expect((await request()).phase).toBe('Running');
       },
     );
+
+    it('still waits while the fix for that failure is being deployed', async () => {
+      const setup = await setUp([]);
+      await setup.fail.health();
+      await setup.endFreeze();
+
+      const fix = await setup.promote('1.0.1');
+      await changePipeline(setup.access, setup.id, (snapshot, now) => {
+        const landing = { state: 'landed' as const, at: now.toISOString() };
+        const running = snapshot.promotions.find(it => it.id === fix.id)!;
+        return {
+          next: withLanding(snapshot, running, landing),
+          result: undefined,
+        };
+      });
+      await setup.reportCondition('Healthy', 'True');
+      await setup.settle();
+
+      expect((await setup.request()).phase).toBe('Pending');
+    });
 
     it('is not held by the health of a stage that is not upstream', async () => {
       const { fail, request, endFreeze } = await setUp([GATE], []);
