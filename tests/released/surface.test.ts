@@ -6,6 +6,9 @@ import { readSurface, Surface } from './lib/surface';
 const UPGRADE_STEPS = [
   '.environmentWarning was removed',
   'cutStreams was array and is number',
+  '.workloadsUnchecked was removed',
+  '.verified[].unproven was removed',
+  'Verified.unproven was removed',
 ];
 
 describe('the project', () => {

@@ -43,7 +43,7 @@ export async function respond(
   const { before, stage, intent } = submission;
   const steps = promotionSteps(stage).map(step => {
     const { id, uses, name, target } = step;
-    const clonesSource = uses === 'git-clone' && isSourceClone(id, step.with);
+    const clonesSource = isSourceClone(id, step.with);
     return { id, uses, name, target, ...(clonesSource && { clonesSource }) };
   });
   const toDryRun = (snapshot: EngineSnapshot, prediction: Prediction) => ({
