@@ -51,8 +51,9 @@ it('promotes a version again while its promotion is being aborted', async () => 
   await until(() => startedJobs > 0);
   await cli.run('abort again dev');
 
-  await cli.run('promote again dev 1.0.0');
+  const again = await cli.run('promote again dev 1.0.0');
   endJob();
+  expect(again).toMatchObject({ code: 0, stderr: '' });
 
   await until(async () =>
     (await cli.promotions('again', 'dev')).every(it => it.finishedAt),
