@@ -43,13 +43,14 @@ it.concurrent.each(LAYOUTS)(
       prod: expect.stringMatching(says.prod ?? ''),
     });
 
-    if (repair) {
-      await repair(team);
-      await until(() => world.isInGit(name, 'prod'), TIMEOUT_MS);
-      await expect(world.readPods(name)).resolves.toEqual([
-        layout.podsAfterwards ?? `${NEXT_VERSION} ready`,
-      ]);
+    if (!repair) {
+      return;
     }
+    await repair(team);
+    await until(() => world.isInGit(name, 'prod'), TIMEOUT_MS);
+    await expect(world.readPods(name)).resolves.toEqual([
+      layout.podsAfterwards ?? `${NEXT_VERSION} ready`,
+    ]);
   },
   900_000,
 );

@@ -98,22 +98,14 @@ function chooseForOpenPromotion(
   const { stage, decision, explanation } = view;
   const pending = stage.queue.find(({ id }) => id === promotionId);
   const open = [stage.promotion, pending].find(it => it?.id === promotionId);
-  // Its steps have ended, and only its deployment goes on, so the head needs new ones.
-  if (!open && options.sourceHead) {
-    return { kind: 'create' };
+  if (options.sourceHead && !open?.sourceHead) {
+    // Without an open promotion, only the deployment goes on, so the head needs new steps.
+    return { kind: open ? 'resubmit' : 'create' };
   }
-  if (
-    open &&
-    (differsInMarks(open, toGoal(goalFields(options))) ||
-      (options.sourceHead && !open.sourceHead))
-  ) {
+  if (open && differsInMarks(open, toGoal(goalFields(options)))) {
     return { kind: 'resubmit' };
   }
-  if (
-    options.force &&
-    open &&
-    (open.request?.awaitsUpstream || isMergeAwaitingUpstream(open))
-  ) {
+  if (options.force && isHeldByUpstream(open)) {
     return { kind: 'confirm', promotionId };
   }
   if (pending && mayRenew(situation, pending)) {
@@ -127,6 +119,12 @@ function chooseForOpenPromotion(
     return { kind: 'fail', error, promotionId };
   }
   return { kind: 'follow', promotionId };
+}
+
+function isHeldByUpstream(open: Promotion | undefined) {
+  return (
+    open && (open.request?.awaitsUpstream || isMergeAwaitingUpstream(open))
+  );
 }
 
 /** Whether `--force` ends the wait, because it is only for missing artifacts. */

@@ -24,7 +24,6 @@ import {
   withRules,
   ReadOptions,
 } from './administration/rules';
-import type { Comparer } from '../integrations/comparison/Comparer';
 import { InputRefresher, MAX_REFRESH_MS } from './InputRefresher';
 import { Decide, planChange } from './planChange';
 import { listActiveStages, SetupChecks, withSetupChecked } from './setup';
@@ -79,7 +78,19 @@ export interface PipelineAccess extends RulesAccess {
   written(pipelineId: string, planned: FollowUpWork): void;
   /** Returns the cached results of the pipeline's commit lookups. */
   readings?(pipelineId: string): PipelineSnapshot['readings'];
-  comparer?: Pick<Comparer, 'compare'>;
+  /** Says whether one commit descends from another. */
+  comparer?: {
+    compare(request: {
+      snapshot: EngineSnapshot;
+      repository: string;
+      from: string;
+      to: string;
+      limit: number;
+    }): Promise<
+      | { direction: string }
+      | { message: string; unfinished?: true; transient?: true }
+    >;
+  };
   refresher?: InputRefresher;
   setup?: SetupChecks;
 }

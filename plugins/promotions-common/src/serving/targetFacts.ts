@@ -32,6 +32,8 @@ export interface TargetRecord extends Omit<
   hasNeighbors: boolean;
   /** Set while the deployment tool calls the workloads healthy. */
   healthySince?: string;
+  /** When the images of its pods last confirmed its report. */
+  confirmedAt?: string;
   /** The workloads that git no longer has, if their pods have another version of the origin. */
   outdatedLeftovers: string[];
 }
@@ -75,6 +77,7 @@ export function readTarget(
     workloads,
     previous: report?.running,
     hasNeighbors: all.length > workloads.length,
+    confirmedAt: report?.imageMatch === 'confirmed' ? report.at : undefined,
     healthySince: conditions.find(
       it => it.workloads && targetHealth(it) === 'healthy',
     )?.lastTransitionAt,

@@ -18,7 +18,6 @@ import { Knex } from 'knex';
 import { externalReleaseId } from './externalReleases';
 import { keyIn } from '../sql/dialect';
 import { FreightRow, toFreight } from '../freight/freight';
-import { PushRecord } from '../promotions/versionFields';
 import { fromJson } from '../sql/rows';
 import { ChangedRelease, PipelineChanges } from '../types';
 import { saveSubjects } from './subjects';
@@ -176,7 +175,9 @@ async function readReplaced(tx: Knex, id: string): Promise<string[]> {
     .where({ promotion_id: id })
     .whereNotNull('version_fields')
     .pluck('version_fields');
-  const pushes = stored.map(it => fromJson<PushRecord>(it));
+  const pushes = stored.map(it =>
+    fromJson<{ hadVersions?: boolean; versions: Record<string, string> }>(it),
+  );
   return pushes.every(it => it.hadVersions)
     ? pushes.flatMap(it => Object.values(it.versions))
     : [];

@@ -17,6 +17,11 @@ import { withOwnerSpelling } from './ownerSpelling';
 import { withFormerNames } from './renames';
 import { selectsEntity, selectsStage } from './selection';
 
+const EVIDENCE_WAIVERS = [
+  'allowIdleUpstream',
+  'allowUnwatchedUpstream',
+] as const;
+
 const DEFAULT_GRACE_PERIOD_MS = 60_000;
 
 /**
@@ -185,11 +190,6 @@ function autoPromotionOf(policies: readonly Policy[]): AutoPromotion {
       }
     : { enabled: false };
 }
-
-const EVIDENCE_WAIVERS = [
-  'allowIdleUpstream',
-  'allowUnwatchedUpstream',
-] as const;
 
 /** Only the policy that enables automatic promotion decides. */
 function waives(

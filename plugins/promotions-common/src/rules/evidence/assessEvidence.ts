@@ -270,11 +270,16 @@ function wasVerifiedIdle({ snapshot, stage, ids }: Subject): boolean {
 }
 
 /** Doubtful pods count once the deployment tool has called them healthy for a minute. */
-function awaitReadyPods({ workloads, healthySince, report }: Target): Evidence {
+function awaitReadyPods({
+  workloads,
+  healthySince,
+  confirmedAt,
+  report,
+}: Target): Evidence {
   // A sync of other resources lists no workloads, so only the images of the pods show a change.
   const since =
     workloads.length === 0
-      ? report?.imageMatch === 'confirmed' && report.at
+      ? confirmedAt
       : healthySince && [healthySince, report?.at ?? ''].sort()[1];
   return since
     ? { ...STARTING, endsAt: toMillis(since) + MIN_READY_MS }
