@@ -111,14 +111,20 @@ function chooseForOpenPromotion(
   if (pending && mayRenew(situation, pending)) {
     return { kind: 'resubmit' };
   }
-  const isWaiting =
-    pending && decision.verdict !== 'Eligible' && !isObsolete(stage, pending);
-  if (isWaiting && !options.wait && !options.request && !endsWait(situation)) {
+  if (pending && wouldOnlyWait(situation, pending)) {
     const isRollback = options.mode === 'rollback';
     const error = refusal(view, decision, explanation.summary, isRollback);
     return { kind: 'fail', error, promotionId };
   }
   return { kind: 'follow', promotionId };
+}
+
+/** Whether the promotion cannot start, and the command neither waits for it nor ends its wait. */
+function wouldOnlyWait(situation: ReleaseSituation, pending: Promotion) {
+  const { options, view } = situation;
+  const isWaiting =
+    view.decision.verdict !== 'Eligible' && !isObsolete(view.stage, pending);
+  return isWaiting && !options.wait && !options.request && !endsWait(situation);
 }
 
 function isHeldByUpstream(open: Promotion | undefined) {
