@@ -132,10 +132,10 @@ export class GettingStarted {
       await person.promote('dev');
       await this.#waitForTag('dev', '1.1.0');
       await this.#waitForBaseline(owner, 'dev');
-      await person.stage('dev').getByText('Verified').first().waitFor();
+      await person.stage('dev').getByText('Committed').first().waitFor();
       await this.#checkHappyPath(person);
       await person.press(person.button('Request promotion of 1.1.0 to prod'));
-      await person.press(person.button('Request approval'));
+      await person.press(person.button('Request approval anyway'));
       await person.stage('prod').getByText('Requested by').waitFor();
       await this.#checkHappyPath(person, / prod needsApproval: /);
       await person.screenshot(SCREENSHOT);
@@ -159,7 +159,7 @@ export class GettingStarted {
       await this.#waitForBaseline(approver, 'prod');
 
       await person.openPromotions('example-website');
-      await person.stage('prod').getByText('Verified').first().waitFor();
+      await person.stage('prod').getByText('Committed').first().waitFor();
       await this.#checkHappyPath(person);
       await person.press(person.button('Actions for prod'));
       await page.getByRole('menuitem', { name: 'Roll back to 1.0.0' }).click();

@@ -28,7 +28,7 @@ export async function promoteInBrowser(
     await until('dev to have 1.1.0 in git', async () =>
       (await remote.file('dev/values.yaml')).includes('tag: 1.1.0'),
     );
-    await person.stage('dev').getByText('Verified').first().waitFor();
+    await person.stage('dev').getByText('Committed').first().waitFor();
     await person.screenshot(path.join(SCREENSHOTS, 'tab.png'));
     await expectStyles(person);
     await openPage(person);

@@ -263,7 +263,7 @@ export const freightStatusFields = {
           .array(healthFailureSchema)
           .optional()
           .describe(
-            'What was failing when it was last replaced. Absent if that is not known.',
+            'What was failing when it was last replaced or scaled to zero. Absent if that is not known.',
           ),
         environment: text
           .optional()

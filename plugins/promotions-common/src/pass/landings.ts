@@ -25,6 +25,12 @@ import {
   Promotion,
   Stage,
 } from '../model';
+import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
+import {
+  findUnhealthyStages,
+  isScaledToZero,
+  wantsPodsOf,
+} from '../rules/objections/upstreamHealth';
 import { hasFailingPods, readServing } from '../serving';
 
 /**
@@ -87,7 +93,9 @@ export function withLanding<S extends CompleteSnapshot>(
     .filter(it => !promotion.freight.includes(it.freight))
     // After an interrupted promotion, the version has already left.
     .filter(it => findLatestRelease(facts, it.origin)?.run)
-    .map(({ freight }) => freight);
+    .map(({ freight }) => freight)
+    // A stage without pods shows no failure, which must not erase that of its last ones.
+    .filter(() => leftWith.length > 0 || !isScaledToZero(facts));
   return replaceLanding(
     withLeftWith(snapshot, stage, leaving, leftWith),
     promotion.id,
@@ -133,6 +141,38 @@ function withLeftWith<S extends PipelineSnapshot>(
     return { ...item, status: { ...item.status, verifiedIn } };
   });
   return { ...snapshot, freight };
+}
+
+/**
+ * Records in its verification that the pods of a stage's version fail, until pods of
+ * it are healthy again. Scaling them to zero ends the failure, but repairs nothing.
+ */
+export function trackFailingPods<S extends CompleteSnapshot>(snapshot: S): S {
+  const index = snapshotIndex(snapshot);
+  return snapshot.current.reduce((next, { stage: name, freight: id }) => {
+    const [stage, freight] = [index.stage(name), index.freight(id)];
+    const verified = freight && own(freight.status.verifiedIn, name);
+    if (!stage || !freight || !verified) {
+      return next;
+    }
+    const records = readStageRecords(snapshot, stage);
+    const isHealthy = records.health.every(it => it.status === 'True');
+    if (verified.leftWith?.length) {
+      return isHealthy && wantsPodsOf(index, name, id)
+        ? withLeftWith(next, stage, [id], [])
+        : next;
+    }
+    return !isHealthy &&
+      hasFailingPods(records) &&
+      findUnhealthyStages(index, freight).includes(name)
+      ? withLeftWith(
+          next,
+          stage,
+          [id],
+          listHealthFailures(records).map(toStored),
+        )
+      : next;
+  }, snapshot);
 }
 
 /** Follows the failures that the present releases found when they landed. */
@@ -183,15 +223,17 @@ function listFailing(
     return from <= toMillis(at);
   });
   const unapplied = listFailures(records).filter(isApplyFailure);
-  return [...lasting, ...unapplied.flatMap(it => it.checks)].map(
-    ({ type, target, resource, message, since }) => ({
-      type,
-      target,
-      resource,
-      message,
-      since,
-    }),
-  );
+  return [...lasting, ...unapplied.flatMap(it => it.checks)].map(toStored);
+}
+
+function toStored({
+  type,
+  target,
+  resource,
+  message,
+  since,
+}: HealthFailure): HealthFailure {
+  return { type, target, resource, message, since };
 }
 
 /** Without the pods, a failure that began before a release may be that of any workload of the target. */

@@ -1,3 +1,4 @@
+import { readStageRecords } from '../../execution/releases';
 import { compareInstants } from '../../lib/time/instant';
 import { Decision, FreightWithStatus, Stage } from '../../model';
 import { displayVersion, freightMadeAt } from '../../versions';
@@ -5,7 +6,11 @@ import { describeMissingArtifacts } from '../availability/missingArtifacts';
 import { findUpstreamGap } from '../evidence/upstreamEvidence';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 import { findRolledBackBetween } from '../objections/earlierRollbacks';
-import { findUnhealthyUpstreams } from '../objections/upstreamHealth';
+import {
+  findUnhealthyStages,
+  findUnhealthyUpstreams,
+  isScaledToZero,
+} from '../objections/upstreamHealth';
 import { findAwaitedArtifacts, findNeededArtifacts } from './awaitedArtifacts';
 import { findImagesLeftBehind } from './imagesLeftBehind';
 import { describeSplitImages } from './splitImages';
@@ -60,12 +65,15 @@ function noteEarlierRollback(
 function noteUnhealthy(
   ...[index, stage, freight]: Parameters<NoteRule>
 ): ReturnType<NoteRule> {
+  const isScaledAway = (name: string) =>
+    Object.hasOwn(freight.status.currentlyIn, name) &&
+    isScaledToZero(readStageRecords(index.snapshot, index.stage(name)!));
   return findUnhealthyUpstreams(index, stage, freight).map(name => ({
     kind: 'unhealthyUpstream',
     stage: name,
-    message: Object.hasOwn(freight.status.currentlyIn, name)
+    message: findUnhealthyStages(index, freight).includes(name)
       ? `${name} is unhealthy with this version.`
-      : `${name} was unhealthy with this version when it was replaced.`,
+      : `${name} was unhealthy with this version when it was ${isScaledAway(name) ? 'scaled to zero' : 'replaced'}.`,
   }));
 }
 

@@ -3,6 +3,7 @@ import {
   findLatestRelease,
   listHealthFailures,
   readStageRecords,
+  StageRecords,
 } from '../../execution/releases';
 import { compareInstants } from '../../lib/time/instant';
 import { FreightWithStatus, HealthFailure, Stage } from '../../model';
@@ -10,7 +11,7 @@ import { requestFor } from '../../versions';
 import { upstreamsOf } from '../availability/upstreams';
 import { isReplacedOutside } from '../desired/outsideChanges';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
-import { hasFailingPods, readVersionFacts } from '../../serving';
+import { hasFailingPods, readServing, readVersionFacts } from '../../serving';
 
 /** Returns the names of the stages from which a stage takes the freight. */
 export function listUpstreams(
@@ -83,7 +84,24 @@ function findStagesLeftFailing(
   return verifications
     .filter(([, { leftWith }]) => leftWith?.some(isLatestResult))
     .map(([name]) => name)
-    .filter(name => !listUnreplaced(index, name).includes(id));
+    .filter(name => !wantsPodsOf(index, name, id));
+}
+
+/** Whether a stage still has the freight, and is not scaled to zero. */
+export function wantsPodsOf(
+  index: SnapshotIndex,
+  name: string,
+  id: string,
+): boolean {
+  return (
+    listUnreplaced(index, name).includes(id) &&
+    !isScaledToZero(readStageRecords(index.snapshot, index.stage(name)!))
+  );
+}
+
+export function isScaledToZero(records: StageRecords): boolean {
+  const { facts } = readServing(records);
+  return facts.length > 0 && facts.every(it => it.isIdle);
 }
 
 /**
