@@ -389,7 +389,7 @@ export const boardTexts = {
     againIn: 'Promote {{freight}} again in {{stage}}',
     checking: 'Checking requirements…',
     nothing: 'No versions available',
-    current: '{{freight}} is running here',
+    current: '{{freight}} is current here',
     underWay: '{{freight}} is already being promoted.',
     refused: '{{freight}} is blocked.',
     forbidden: 'You do not have permission to promote {{freight}}.',

@@ -43,7 +43,7 @@ describe('freight selection', () => {
     expect(waiting.parentElement).toHaveAttribute('data-tone', 'waiting');
     expect(action('prod').queryByText(/Verified in|Not promoted/)).toBeNull();
     expect(action('staging').getByText('Ready')).toBeVisible();
-    expect(action('dev').getByText('6.6.0 is running here')).toBeVisible();
+    expect(action('dev').getByText('6.6.0 is current here')).toBeVisible();
     expect(
       screen.getAllByRole('article').filter(card => card.dataset.runsIt),
     ).toEqual([screen.getByRole('article', { name: 'dev' })]);

@@ -221,6 +221,9 @@ function runChecks(stage: BoardStage, run: StageRun): StageCheck[] {
     ...(hasPassed(run.verification) && !stage.isUnproven
       ? [passed('Verified', 'verified')]
       : []),
+    ...(findingsOf(stage).some(it => hasKind(it, 'committed'))
+      ? [{ ...passed('Verified', 'committed'), tone: 'neutral' as const }]
+      : []),
     ...inPhase('promotionTasks', 'PromotionTasks'),
     ...phase('PromotionTasks', 'finishing', 'tasksFailed'),
   ];

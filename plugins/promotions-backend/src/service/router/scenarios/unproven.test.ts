@@ -93,7 +93,7 @@ describeAnyDatabase('a version that has not run', databases => {
 
     await wait(HOUR);
     expect(await notifications()).toEqual([
-      'podinfo: Automatic promotion to staging is waiting: 1.1.0 is not known to have run, because an earlier stage is scaled to zero.',
+      'podinfo: Automatic promotion to staging is waiting.',
     ]);
     await verifyIdle('1.2.0');
     await wait(25 * HOUR);
