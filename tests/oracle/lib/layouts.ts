@@ -39,7 +39,7 @@ export interface Layout {
   release?(team: Team): Promise<void>;
   /** The stage whose files must keep their version. Defaults to `prod`. */
   held?: StageName;
-  /** What the findings of each stage must say meanwhile. */
+  /** Patterns that the findings of each stage must match while the policy waits. */
   says: Partial<Record<StageName, RegExp>>;
   /** Removes or accepts the cause, after which the release must continue by itself. */
   repair?(team: Team): Promise<void>;

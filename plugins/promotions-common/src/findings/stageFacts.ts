@@ -116,7 +116,7 @@ export interface StageFacts extends StageRecords {
   policyWait?: PolicyWait;
   /** Why nothing shows that all of the stage runs its current freight. */
   missingEvidence?: MissingEvidence;
-  /** What the rollback that brought the current freight could not restore. */
+  /** Describes the artifacts, such as a config commit, that the last rollback could not restore. */
   unrestored?: string;
   /** Whether it only changes git, and learns nothing of the deployment. */
   isOnlyGit?: boolean;

@@ -264,7 +264,8 @@ function withExpectedVersion(
     id =>
       id && !(isFinal && id === freight) && isPromotedTo(snapshot, stage, id),
   );
-  // A sync that only starts has not ended an override of the version in the manifests.
+  // A starting sync keeps the previous `imageMatch`. If an Application pins 1.0 while git has
+  // 1.1, losing `overridden` would make the end of a manual sync look like a rollback of 1.1.
   const imageMatch =
     before && phase !== 'Succeeded'
       ? (

@@ -20,9 +20,9 @@ import { withMark } from '../../rules/rollbackMarks';
 import { heldOrder, isFileHash, requireFreight } from '../../versions';
 import { heldName } from '../../serving';
 import { assessMove } from '../../rules/goingBack';
+import { withExternalDeparture } from '../landings';
 
 const MAX_UNDEPLOYED = 10;
-import { withExternalDeparture } from '../landings';
 
 /** An outside commit, with the versions that it set. */
 export type OutsideCommit = Omit<OutsideChange, 'replaced' | 'accepted'> &

@@ -26,7 +26,7 @@ export interface MissingEvidence {
   endsAt?: number;
 }
 
-/** What shows that a version has run in a stage, or why nothing does. */
+/** The source of the evidence that a version has run in a stage, or the reason for its absence. */
 export type Evidence =
   | { shownBy: 'pods' | 'report' | 'task' | 'healthCheck' | 'steps' }
   | MissingEvidence;
