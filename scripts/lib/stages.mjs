@@ -176,7 +176,7 @@ export const suites = {
         '.',
       ),
     },
-    tsc: { command: tool('typescript/bin/tsc') },
+    tsc: { command: tool('@typescript/native/bin/tsc') },
     format: {
       command: tool(
         'prettier/bin/prettier.cjs',

@@ -7,9 +7,11 @@ import { component, overlayPath, sourceUrl } from './lib/teams';
 const COMMIT = { uses: 'git-commit' };
 const PUSH = { uses: 'git-push' };
 
-const VARIANTS = (['init', 'recipe'] as const).flatMap(setUp =>
-  PERMISSIONS.map(permissions => [setUp, permissions] as const),
-);
+/** Grants do not depend on the permission policy, so each set-up runs with one setting. */
+const VARIANTS = [
+  ['init', 'off'],
+  ['recipe', 'on'],
+] as const;
 
 const write = (path: string) => ({
   uses: 'file-write',

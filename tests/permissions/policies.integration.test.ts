@@ -103,6 +103,9 @@ describe.each([
     await rm(directory, { recursive: true, force: true, maxRetries: 5 });
   });
 
+  /** By action and stage. Each version and request slows down all later calls. */
+  const unused = new Map<string, Promise<unknown>>();
+
   /** @throws if the call fails with any status but 403 */
   async function isAllowed(
     caller: string,
@@ -112,8 +115,14 @@ describe.each([
     const { backend, pipelineId: id } = portal;
     const service = backend.serviceClient;
     const client = caller === 'service' ? service : backend.as(caller);
+    const key = `${action} ${stage}`;
+    const prepare = <T>(create: () => Promise<T>) => {
+      unused.set(key, unused.get(key) ?? create());
+      return unused.get(key) as Promise<T>;
+    };
     try {
-      await actions[action]({ client, service, id, stage });
+      await actions[action]({ client, service, id, stage, prepare });
+      unused.delete(key);
       return true;
     } catch (error) {
       if ((error as { statusCode?: number }).statusCode === 403) {

@@ -73,8 +73,8 @@ function installLoaders(browser) {
       : native(module, file),
   );
   for (const extension of browser ? ASSETS : []) {
-    loaders[extension] = (module, file) => {
-      module.exports = file.endsWith('.module.css')
+    loaders[extension] = (asset, file) => {
+      asset.exports = file.endsWith('.module.css')
         ? CLASS_NAMES
         : path.basename(file);
     };

@@ -9,6 +9,8 @@ export interface Attempt {
   /** Pipeline id. */
   id: string;
   stage: string;
+  /** Runs a preparation, unless a refused attempt has left its result unused. */
+  prepare<T>(create: () => Promise<T>): Promise<T>;
 }
 
 const reason = 'Incident';
@@ -22,9 +24,12 @@ export const actions = {
   'pipeline.refresh': ({ client, id }) => client.refreshPipeline(id),
   'freight.create': ({ client, id }) => createFreight(client, id),
   'stage.read': ({ client, id, stage }) => client.getDecisions(id, { stage }),
-  'promotion.create': attempt => requestPromotion(attempt.client, attempt),
+  'promotion.create': async attempt =>
+    requestPromotion(attempt.client, attempt, await prepareFreight(attempt)),
   'promotion.abort': async attempt => {
-    const { id } = await requestPromotion(attempt.service, attempt);
+    const { id } = await attempt.prepare(async () =>
+      requestPromotion(attempt.service, attempt, await clearFreight(attempt)),
+    );
     await attempt.client.abortPromotion(id);
   },
   'freight.approve': async attempt =>
@@ -73,15 +78,23 @@ function createFreight(client: PromotionsClient, id: string) {
 }
 
 /** Creates freight that only lacks the approval of the stage. */
-async function prepareFreight({ service, id, stage }: Attempt) {
+async function clearFreight({ service, id, stage }: Attempt) {
   const { id: freight } = await createFreight(service, id);
   await service.clearFreight(id, { stage, freight });
   return { stage, freight };
 }
 
-async function requestPromotion(client: PromotionsClient, attempt: Attempt) {
-  const { promotion } = await client.createPromotion(attempt.id, {
-    ...(await prepareFreight(attempt)),
+function prepareFreight(attempt: Attempt) {
+  return attempt.prepare(() => clearFreight(attempt));
+}
+
+async function requestPromotion(
+  client: PromotionsClient,
+  { id }: Attempt,
+  target: { stage: string; freight: string },
+) {
+  const { promotion } = await client.createPromotion(id, {
+    ...target,
     request: true,
   });
   return promotion!;

@@ -4,8 +4,11 @@ import timers from 'node:timers/promises';
 const sleep = timers.setTimeout;
 const { now } = Date;
 
+const MAX_PAUSE_MS = 400;
+
 /**
- * Polls until the result is truthy, and returns it. The pauses grow from 10 to 100 ms.
+ * Polls until the result is truthy, and returns it. The pauses grow with the wait and
+ * with the duration of a poll, because polling takes CPU from the work that it waits for.
  *
  * @param timeoutMs - Defaults to less than the timeout of a test, so that the error is reported.
  */
@@ -18,11 +21,13 @@ export async function until<T>(
   const timedOut = new Error(`Timed out waiting for ${condition}`);
   const start = now();
   while (now() - start < timeoutMs) {
+    const polledAt = now();
     const result = await poll();
     if (result) {
       return result;
     }
-    await sleep(Math.min(100, 10 + (now() - start) / 10));
+    const pauseMs = 10 + (now() - start) / 10 + 2 * (now() - polledAt);
+    await sleep(Math.min(MAX_PAUSE_MS, pauseMs));
   }
   throw timedOut;
 }

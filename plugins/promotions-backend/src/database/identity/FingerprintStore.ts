@@ -118,7 +118,7 @@ export class FingerprintStore {
             tx.raw(`${NEWLY_ARCHIVED} as newly_archived`),
             tx('freight')
               .whereRaw('pipeline_id = pipelines.id')
-              .min('created_at')
+              .select(tx.raw('min(created_at)'))
               .as('first_freight_at'),
             hasRows(tx, RESTRICTIONS, 'restricted'),
           ),

@@ -237,7 +237,7 @@ async function readStages(
         .as('last_id'),
       ofStage('x', 'stays')
         .whereNotNull('x.external')
-        .max('x.since')
+        .select(tx.raw('max(x.since)'))
         .as('external_since'),
     );
   const order = (row: StageRow) =>
