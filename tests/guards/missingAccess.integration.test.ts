@@ -292,11 +292,25 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
       );
     });
 
+    it("is refused production's file before its first promotion, if the URL in `owns` has a typo", async () => {
+      await company.restart(({ environments }) => {
+        for (const { owns } of environments) {
+          owns.repositories.forEach((it: Yaml) => (it.url += 'x'));
+        }
+      });
+      await declare({
+        name: 'qa',
+        promotion: { kustomize: { path: 'orders/prod' } },
+      });
+
+      expect(await refuse(company, 'qa', '1.1.0')).toContain(
+        'the rules of production would not apply',
+      );
+    });
+
     it("is refused production's file, even if no environment owns it", async () => {
       await company.restart(({ environments }) => {
-        environments[1].owns.repositories = [
-          { url: 'https://git.example.com/mistyped' },
-        ];
+        environments[1].owns.repositories = [];
       });
       await company.declare('orders', spec => {
         spec.stages = [

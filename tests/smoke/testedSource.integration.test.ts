@@ -30,6 +30,8 @@ spec:
     - name: staging
     - name: prod
       promotion: { source: { repository: '${source}', branch: main } }
+    - name: live
+      gates: [{ name: review, approval: { count: 1 } }]
 `;
 
 let source: BareRemote;
@@ -152,4 +154,30 @@ it('previews the commit that would be rendered', async () => {
 
   expect(await preview(false)).toContain('chart: third');
   expect(await preview(true)).toContain('chart: fourth');
+});
+
+it('needs a new approval to render the head', async () => {
+  const target = { stage: 'live', freight: '3.0.0' };
+  const approve = () =>
+    backend
+      .as('rita')
+      .approve('shop', { ...target, gate: 'review', decision: 'approve' });
+  await promote('prod', '3.0.0');
+  await approve();
+
+  const head = { ...target, sourceHead: true };
+  await expect(backend.client.createPromotion('shop', head)).rejects.toThrow(
+    'Waiting for 1 approval',
+  );
+  const { promotion } = await backend.client.createPromotion('shop', {
+    ...head,
+    request: true,
+  });
+  expect(promotion?.phase).toBe('Pending');
+
+  await approve();
+  await until(
+    async () => (await backend.client.getPromotion(promotion!.id)).finishedAt,
+  );
+  expect(await rendered.file('all.yaml', 'stage/live')).toContain('fourth');
 });

@@ -47,10 +47,13 @@ export interface Layout {
   podsAfterwards?: string;
 }
 
-function buildOnDelete(image: string) {
-  const { spec, ...deployment } = buildDeployment('web', image, 1);
+function buildStatefulSet(
+  image: string,
+  replicas: number,
+  updateStrategy: object,
+) {
+  const { spec, ...deployment } = buildDeployment('web', image, replicas);
   const { progressDeadlineSeconds, ...shared } = spec;
-  const updateStrategy = { type: 'OnDelete' };
   return [
     { ...deployment, kind: 'StatefulSet', spec: { ...shared, updateStrategy } },
   ];
@@ -59,7 +62,7 @@ function buildOnDelete(image: string) {
 const onDelete = (transport: Layout['transport'], dev: RegExp): Layout => ({
   name: `on-delete-${transport}`,
   transport,
-  workloads: buildOnDelete,
+  workloads: image => buildStatefulSet(image, 1, { type: 'OnDelete' }),
   says: { dev },
   repair: team => team.dev.delete(PODS, 'web-0'),
 });
@@ -77,6 +80,16 @@ export const LAYOUTS: Layout[] = [
     'kubernetes',
     /^running: .*StatefulSet web still has its previous pods/m,
   ),
+  {
+    name: 'partition',
+    transport: 'kubernetes',
+    workloads: image =>
+      buildStatefulSet(image, 2, { rollingUpdate: { partition: 1 } }),
+    says: {
+      dev: /^running: .*StatefulSet web may still have its previous pods/m,
+      prod: HAS_OLD_PODS,
+    },
+  },
   ...(['workloads', 'kubernetes'] as const).map((transport): Layout => ({
     name: `two-deployments-${transport}`,
     transport,

@@ -34,6 +34,7 @@ import { checkedFetch } from './fetch';
 import { HostLimits } from './HostLimits';
 import { integrationCredentials } from './integrationCredentials';
 import { checkedAddresses, LookupAll, systemLookup } from './lookup';
+import { mayShareRepository } from './patterns';
 import { Permission, Permissions, permissionsFor } from './permissions';
 import { isWrite, ReadOnlyGuard, readOnlyGuard } from './readOnlyGuard';
 
@@ -74,6 +75,8 @@ export interface Outbounds {
     /** Why the images of a repository, given by its URL, may not be read. */
     registry?(url: string): string | undefined;
   };
+  /** Whether any grant names a repository that the URL pattern may match. */
+  isGranted(pattern: string): boolean;
   /**
    * The granted name pattern under which a stage of the environment reports
    * deployments to the repository.
@@ -371,6 +374,10 @@ export function createOutbounds(options: {
         cluster: permissions.clusterRefusal,
       };
     },
+    isGranted: pattern =>
+      config.grants
+        .flatMap(({ repositories }) => repositories)
+        .some(({ url }) => mayShareRepository(url, pattern)),
     forgeEnvironment: (entity, environment, url) =>
       permissionsFor(entity, {
         ...config,

@@ -263,7 +263,7 @@ export const freightStatusFields = {
           .array(healthFailureSchema)
           .optional()
           .describe(
-            'What was failing when it was last replaced or scaled to zero. Absent if that is not known.',
+            'The failures that it has not been seen to recover from, also after it was replaced. Absent if that is not known.',
           ),
         environment: text
           .optional()

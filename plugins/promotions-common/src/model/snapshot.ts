@@ -178,6 +178,8 @@ export interface PipelineSnapshot {
    * freight.
    */
   promotions: Promotion[];
+  /** The request that is being decided, if it has `sourceHead`. */
+  headRequest?: Pick<Promotion, 'stage' | 'freight'>;
   /**
    * The latest revisions that promotions published, newest first. Omitted if no
    * report needs them.

@@ -1,37 +1,25 @@
 import { hasPassed } from '../execution/lifecycle';
 import {
   findAlertDelay,
-  findAtLanding,
   findLatestRelease,
   hasOrigin,
-  isApplyFailure,
   listFailures,
   listHealthFailures,
   listReleases,
   readStageRecords,
-  StageRecords,
   trackLanding,
 } from '../execution/releases';
 import { LandedSteps } from '../execution/steps/landing';
 import { followsRelease } from '../findings/assessment/assess';
 import { StageFacts, stageFacts } from '../findings/stageFacts';
-import { own } from '../lib/own';
-import { toMillis } from '../lib/time/instant';
+import { CompleteSnapshot, Landing, Promotion } from '../model';
+import { isScaledToZero } from '../rules/objections/upstreamHealth';
+import { readServing } from '../serving';
 import {
-  CompleteSnapshot,
-  HealthFailure,
-  Landing,
-  PipelineSnapshot,
-  Promotion,
-  Stage,
-} from '../model';
-import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
-import {
-  findUnhealthyStages,
-  isScaledToZero,
-  wantsPodsOf,
-} from '../rules/objections/upstreamHealth';
-import { hasFailingPods, readServing } from '../serving';
+  listFailing,
+  listFailingAtDeparture,
+  withLeftWith,
+} from './lastFailures';
 
 /**
  * Stores how far a running promotion has landed. When it lands, this records
@@ -103,78 +91,6 @@ export function withLanding<S extends CompleteSnapshot>(
   );
 }
 
-/** Records what was failing when another tool, or a commit by hand, replaced a version. */
-export function withExternalDeparture<S extends PipelineSnapshot>(
-  snapshot: S,
-  stage: Stage,
-  { freight, at }: { freight: string; at: string },
-): S {
-  const records = readStageRecords(snapshot, stage);
-  // The conditions already describe the new release, so only earlier failures count.
-  const leftWith = listFailingAtDeparture(records, at).filter(
-    ({ since }) => toMillis(since) < toMillis(at),
-  );
-  return leftWith.length > 0
-    ? withLeftWith(snapshot, stage, [freight], leftWith)
-    : snapshot;
-}
-
-/** Pods that crash need no grace period to count against the version that is replaced. */
-function listFailingAtDeparture(records: StageRecords, at: string) {
-  const delay = hasFailingPods(records) ? 0 : (records.gracePeriod ?? 0);
-  return listFailing(records, at, delay);
-}
-
-function withLeftWith<S extends PipelineSnapshot>(
-  snapshot: S,
-  stage: Stage,
-  leaving: string[],
-  leftWith: HealthFailure[],
-): S {
-  const freight = snapshot.freight.map(item => {
-    const verified = own(item.status.verifiedIn, stage.name);
-    if (!verified || !leaving.includes(item.id)) {
-      return item;
-    }
-    const left = { [stage.name]: { ...verified, leftWith } };
-    const verifiedIn = { ...item.status.verifiedIn, ...left };
-    return { ...item, status: { ...item.status, verifiedIn } };
-  });
-  return { ...snapshot, freight };
-}
-
-/**
- * Records in its verification that the pods of a stage's version fail, until pods of
- * it are healthy again. Scaling them to zero ends the failure, but repairs nothing.
- */
-export function trackFailingPods<S extends CompleteSnapshot>(snapshot: S): S {
-  const index = snapshotIndex(snapshot);
-  return snapshot.current.reduce((next, { stage: name, freight: id }) => {
-    const [stage, freight] = [index.stage(name), index.freight(id)];
-    const verified = freight && own(freight.status.verifiedIn, name);
-    if (!stage || !freight || !verified) {
-      return next;
-    }
-    const records = readStageRecords(snapshot, stage);
-    const isHealthy = records.health.every(it => it.status === 'True');
-    if (verified.leftWith?.length) {
-      return isHealthy && wantsPodsOf(index, name, id)
-        ? withLeftWith(next, stage, [id], [])
-        : next;
-    }
-    return !isHealthy &&
-      hasFailingPods(records) &&
-      findUnhealthyStages(index, freight).includes(name)
-      ? withLeftWith(
-          next,
-          stage,
-          [id],
-          listHealthFailures(records).map(toStored),
-        )
-      : next;
-  }, snapshot);
-}
-
 /** Follows the failures that the present releases found when they landed. */
 export function trackLandings<S extends CompleteSnapshot>(
   snapshot: S,
@@ -200,40 +116,6 @@ export function trackLandings<S extends CompleteSnapshot>(
         before,
       );
     }, snapshot);
-}
-
-/**
- * Lists the failures at a time.
- *
- * @param minDuration - applies to the checks that are only slow or silent
- */
-function listFailing(
-  records: StageRecords,
-  at: string,
-  minDuration: number,
-): HealthFailure[] {
-  const { run, landing } = findLatestRelease(records) ?? {};
-  const lasting = listHealthFailures(records).filter(failure => {
-    // For a release whose pods never became ready, the grace period is enough.
-    const delay =
-      run?.deploy === 'Progressing' && !findAtLanding(landing, failure)
-        ? (records.gracePeriod ?? 0)
-        : minDuration;
-    const from = toMillis(failure.since) + (failure.unhealthySince ? 0 : delay);
-    return from <= toMillis(at);
-  });
-  const unapplied = listFailures(records).filter(isApplyFailure);
-  return [...lasting, ...unapplied.flatMap(it => it.checks)].map(toStored);
-}
-
-function toStored({
-  type,
-  target,
-  resource,
-  message,
-  since,
-}: HealthFailure): HealthFailure {
-  return { type, target, resource, message, since };
 }
 
 /** Without the pods, a failure that began before a release may be that of any workload of the target. */

@@ -30,7 +30,8 @@ import { EVENTS_IN_SNAPSHOT, planEvents, wavesInPass } from './events';
 import { planExpiry } from './expiry';
 import { trackExternalStages } from './external';
 import { FindingNotification, planIncidents, Resolution } from './incidents';
-import { trackFailingPods, trackLandings } from './landings';
+import { trackLandings } from './landings';
+import { trackUnrecovered } from './lastFailures';
 import { planObjections } from './objections';
 import { planMergeBlocks } from './mergeBlocks';
 import { planCancellations } from './cancellations';
@@ -143,7 +144,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
       snapshot = dropEndedChecks(trackExternalStages(snapshot, now));
       PLANNERS.forEach(plan);
       snapshot = trackProof(settleMarks(snapshot, now), now);
-      snapshot = trackFailingPods(snapshot);
+      snapshot = trackUnrecovered(snapshot);
       if (!options.deferStarts && !hasNewFailure(snapshot)) {
         [planAutomatic, planStarts].forEach(plan);
       }

@@ -277,26 +277,32 @@ describe('a stage that sleeps', () => {
     },
   );
 
-  it('remembers a later crash while it is scaled to zero, until its pods are healthy', () => {
-    const shop = new Shop()
-      .see('2.0', SUCCEEDED, ROLLED_OUT)
-      .see('2.0', STARTED, CRASHING)
-      .see('2.0', SUCCEEDED, IDLE);
-    const listNotes = () => {
-      const { pipeline, freight } = shop.snapshot;
-      const decide = createDecider(shop.snapshot, NOW);
-      return decide(pipeline.stages[1], freight[1]).notes ?? [];
-    };
-    expect(listNotes()).toMatchObject([
-      {
-        kind: 'unhealthyUpstream',
-        message: expect.stringContaining('scaled to zero'),
-      },
-    ]);
+  it.each([
+    ['with', STARTED, CRASHING, ROLLED_OUT],
+    ['without', DEGRADED, UNSEEN, UNSEEN],
+  ])(
+    'remembers a later crash while it is scaled to zero, until its pods are healthy, %s access to the pods',
+    (_, report, failing, healthy) => {
+      const shop = new Shop()
+        .see('2.0', SUCCEEDED, healthy)
+        .see('2.0', report, failing)
+        .see('2.0', SUCCEEDED, IDLE);
+      const listNotes = () => {
+        const { pipeline, freight } = shop.snapshot;
+        const decide = createDecider(shop.snapshot, NOW);
+        return decide(pipeline.stages[1], freight[1]).notes ?? [];
+      };
+      expect(listNotes()).toMatchObject([
+        {
+          kind: 'unhealthyUpstream',
+          message: expect.stringContaining('scaled to zero'),
+        },
+      ]);
 
-    shop.see('2.0', SUCCEEDED, ROLLED_OUT);
-    expect(listNotes()).toEqual([]);
-  });
+      shop.see('2.0', SUCCEEDED, healthy);
+      expect(listNotes()).toEqual([]);
+    },
+  );
 
   it('remembers a crash of the first run, also once it is scaled to zero again', () => {
     const shop = new Shop()

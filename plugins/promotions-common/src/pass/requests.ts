@@ -71,7 +71,7 @@ export function assessRequest(
     recovery.recoveredAt,
   );
   const decided = decision
-    ? (findUpstreamWait(snapshot, promotion, decision) ??
+    ? (findUpstreamWait(promotion, decision) ??
       fromDecision(snapshot, promotion, decision))
     : unattainable(
         `Stage ${promotion.stage} no longer accepts promotions. Withdraw the request, or restore the stage.`,
@@ -158,12 +158,10 @@ function whySuspended(
 
 /** Delays a request that is otherwise ready. */
 function findUpstreamWait(
-  snapshot: CompleteSnapshot,
   promotion: Promotion,
   decision: Decision,
 ): Verdict | undefined {
-  return decision.verdict === 'Eligible' &&
-    awaitsUpstream(snapshot, promotion, decision)
+  return decision.verdict === 'Eligible' && awaitsUpstream(promotion, decision)
     ? {
         state: 'waiting',
         awaitsUpstream: true,
@@ -223,11 +221,8 @@ function fromDecision(
     return { ...unattainable(explain(deadEnd)), requirements: [deadEnd.id] };
   }
   const state = approvals.length > 0 ? 'needsApproval' : 'waiting';
-  // `awaitsUpstream` continues this wait until the earlier stage is known to be healthy.
-  const failure = open.find(({ kind }) => kind === 'noUpstreamFailure');
   return {
     state,
-    ...(failure && state === 'waiting' && { requirements: [failure.id] }),
     message: explain(open.at(0)) + warnOfUpstream(decision),
   };
 }

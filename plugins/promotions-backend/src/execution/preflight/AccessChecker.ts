@@ -31,7 +31,7 @@ import {
 import { listWrittenPlaces, WrittenPlace } from './writtenPlaces';
 
 interface Options extends Pick<Registry, 'steps'> {
-  outbounds: Pick<Outbounds, 'reachFor'>;
+  outbounds: Pick<Outbounds, 'reachFor' | 'isGranted'>;
   store: Pick<
     Store,
     | 'readWritingSteps'
@@ -89,6 +89,7 @@ export class AccessChecker {
       const unowned = listUnownedDestinations(subject, stage, placesOf, {
         rules,
         environments,
+        isGranted: this.options.outbounds.isGranted,
       });
       const problems: AccessProblem[] = [
         rule

@@ -25,7 +25,7 @@ import { identifyField, WrittenPlace } from './writtenPlaces';
 export interface UnownedDestination extends WrittenPlace {
   /** Names of the protected environments that are stricter than the stage's own, strictest first. */
   stricter: string[];
-  /** The first of them that is known to deploy from the same repository. */
+  /** The first of them that may deploy from the same repository. */
   beside?: string;
 }
 
@@ -40,8 +40,13 @@ export function listUnownedDestinations(
   { entity, memberships }: AccessSubject,
   stage: Stage,
   placesOf: ReadonlyMap<string, WrittenPlace[]>,
-  { rules, environments }: { rules: Restrictions; environments: Environments },
+  options: {
+    rules: Restrictions;
+    environments: Environments;
+    isGranted(pattern: string): boolean;
+  },
 ): UnownedDestination[] {
+  const { rules, environments, isGranted } = options;
   const { environment, reason } = memberships.get(stage.name) ?? {};
   const isProtected = (name: string) =>
     rules.reservedEnvironments?.includes(name) ||
@@ -73,7 +78,11 @@ export function listUnownedDestinations(
       return [];
     }
     const beside = stricter.find(
-      it => ownsRepository(it, url, 'part') || deploysFrom(it.name, place),
+      it =>
+        ownsRepository(it, url, 'part') ||
+        deploysFrom(it.name, place) ||
+        // No stage can write to a URL that no grant names, so it may be a typo of this one.
+        it.owns.repositories.some(owned => !isGranted(owned.url)),
     )?.name;
     // The push itself is refused if another environment owns a file.
     const files = place.files.filter(

@@ -36,15 +36,18 @@ export function withEarlierChecks<T extends Report>(
   const isVariable = isVersionVariable(snapshot, report.stage);
   // Flux reports a passed check only for a run that changes resources at a new
   // revision, or after a failed check. Any other run, such as one for a changed
-  // variable, is silent with or without `wait`, so the last result stays. The
-  // start may arrive late, so a new version that replaces an unchecked one suffices.
+  // variable, is silent with or without `wait`, so the last result stays. Without
+  // one, nothing shows that Flux checks the workloads. The start may arrive late, so
+  // a new version that replaces an unchecked one suffices.
   const isCheckDue =
     isNew &&
     freight !== '' &&
     !isVariable &&
     ((hasStarted && earlier.phase === 'Started') || (running && !checked));
   const diagnosis =
-    report.diagnosis.checked || isCheckDue
+    report.diagnosis.checked ||
+    isCheckDue ||
+    !(known || earlier?.unhealthySince)
       ? report.diagnosis
       : {
           announcesChanges: true,

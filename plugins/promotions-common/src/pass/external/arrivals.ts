@@ -21,7 +21,7 @@ import {
   targetStatesOf,
 } from '../../serving';
 import { assessMove } from '../../rules/goingBack';
-import { withExternalDeparture } from '../landings';
+import { withExternalDeparture } from '../lastFailures';
 import {
   ExternalRelease,
   findReleaseCommit,

@@ -69,7 +69,7 @@ export function mergeBlockers(
     !decision.requirements.some(
       it => it.kind === 'noUpstreamFailure' && it.status !== 'Met',
     ) &&
-    awaitsUpstream(snapshot, promotion, decision);
+    awaitsUpstream(promotion, decision);
   const held = { gate: UPSTREAM_WAIT, message: UPSTREAM_FAILURE };
   return isHeld ? { ...closed, blockers: [...closed.blockers, held] } : closed;
 }

@@ -1,4 +1,3 @@
-import { readStageRecords } from '../../execution/releases';
 import { compareInstants } from '../../lib/time/instant';
 import { Decision, FreightWithStatus, Stage } from '../../model';
 import { displayVersion, freightMadeAt } from '../../versions';
@@ -9,7 +8,8 @@ import { findRolledBackBetween } from '../objections/earlierRollbacks';
 import {
   findUnhealthyStages,
   findUnhealthyUpstreams,
-  isScaledToZero,
+  listUnreplaced,
+  wantsPodsOf,
 } from '../objections/upstreamHealth';
 import { findAwaitedArtifacts, findNeededArtifacts } from './awaitedArtifacts';
 import { findImagesLeftBehind } from './imagesLeftBehind';
@@ -65,15 +65,20 @@ function noteEarlierRollback(
 function noteUnhealthy(
   ...[index, stage, freight]: Parameters<NoteRule>
 ): ReturnType<NoteRule> {
-  const isScaledAway = (name: string) =>
-    Object.hasOwn(freight.status.currentlyIn, name) &&
-    isScaledToZero(readStageRecords(index.snapshot, index.stage(name)!));
+  const describe = (name: string) => {
+    if (findUnhealthyStages(index, freight).includes(name)) {
+      return 'is unhealthy with this version';
+    }
+    if (wantsPodsOf(index, name, freight.id)) {
+      return 'was unhealthy with this version, and is not known to have recovered';
+    }
+    const isKept = listUnreplaced(index, name).includes(freight.id);
+    return `was unhealthy with this version when it was ${isKept ? 'scaled to zero' : 'replaced'}`;
+  };
   return findUnhealthyUpstreams(index, stage, freight).map(name => ({
     kind: 'unhealthyUpstream',
     stage: name,
-    message: findUnhealthyStages(index, freight).includes(name)
-      ? `${name} is unhealthy with this version.`
-      : `${name} was unhealthy with this version when it was ${isScaledAway(name) ? 'scaled to zero' : 'replaced'}.`,
+    message: `${name} ${describe(name)}.`,
   }));
 }
 

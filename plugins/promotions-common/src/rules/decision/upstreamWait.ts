@@ -1,9 +1,6 @@
-import { readStageRecords } from '../../execution/releases';
-import { Decision, PipelineSnapshot, Promotion } from '../../model';
-import { snapshotIndex } from '../lookup/SnapshotIndex';
+import { Decision, Promotion } from '../../model';
 import { memberDecisions } from '../memberDecisions';
 import { listCautions } from '../objections';
-import { listAllUpstreams } from '../objections/upstreamHealth';
 import { isRollbackPromotion } from '../rollbackMarks';
 
 /** The `gate` of a merge blocker for {@link awaitsUpstream}, which needs no override. */
@@ -17,7 +14,6 @@ export const UPSTREAM_WAIT = 'upstream:failing';
  * @param decision - as it is now
  */
 export function awaitsUpstream(
-  snapshot: PipelineSnapshot,
   promotion: Promotion,
   decision: Decision,
 ): boolean {
@@ -25,38 +21,9 @@ export function awaitsUpstream(
     promotion.decision.verdict === 'Eligible' &&
     failsUpstream(promotion.decision) &&
     !promotion.request?.awaitsUpstream;
-  // A probe that fails, or a pod between two crashes, shows no failure either.
-  const isFailing =
-    failsUpstream(decision) ||
-    (isWaiting(promotion, decision) && !hasRecovered(snapshot, promotion));
-  return isFailing && !isAccepted && !isRollbackPromotion(promotion);
-}
-
-function isWaiting({ request, progress }: Promotion, decision: Decision) {
-  const gates = decision.requirements
-    .filter(it => it.kind === 'noUpstreamFailure')
-    .map(it => it.id);
-  return Boolean(
-    request?.awaitsUpstream ||
-    request?.requirements?.some(id => gates.includes(id)) ||
-    progress?.mergeBlockers?.some(it =>
-      [UPSTREAM_WAIT, ...gates].includes(it.gate),
-    ),
+  return (
+    failsUpstream(decision) && !isAccepted && !isRollbackPromotion(promotion)
   );
-}
-
-/** Whether all health checks pass in the earlier stages that still run the version. */
-function hasRecovered(snapshot: PipelineSnapshot, promotion: Promotion) {
-  const index = snapshotIndex(snapshot);
-  return promotion.freight
-    .flatMap(id => index.freight(id) ?? [])
-    .flatMap(freight =>
-      listAllUpstreams(index, index.stage(promotion.stage)!, freight).filter(
-        name => Object.hasOwn(freight.status.currentlyIn, name),
-      ),
-    )
-    .flatMap(name => readStageRecords(snapshot, index.stage(name)!).health)
-    .every(it => it.status === 'True');
 }
 
 /** Whether {@link awaitsUpstream} holds the pull request of a running promotion. */
@@ -87,7 +54,8 @@ export function acceptUpstreamFailure(
   };
 }
 
-function failsUpstream(decision: Decision): boolean {
+/** Whether the version has failed in an earlier stage since that stage verified it. */
+export function failsUpstream(decision: Decision): boolean {
   return listCautions(decision).some(
     ({ kind }) => kind === 'failedUpstream' || kind === 'unhealthyUpstream',
   );

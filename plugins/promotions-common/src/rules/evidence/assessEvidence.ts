@@ -134,19 +134,18 @@ function findOldPods(subject: Subject): Evidence | undefined {
     ids.includes(version.freight ?? '');
   const notes = targets
     .filter(it => it.workloads.some(hasVersion))
-    .flatMap(({ workloads, outdatedLeftovers }) => [
+    .flatMap(({ workloads, outdatedLeftovers, report }) => [
       ...workloads
         .filter(it => it.state !== 'idle')
         .flatMap(it => {
-          const name = `${it.kind} ${it.name}`;
           if (hasVersion(it)) {
-            return it.retainsPods ? `${name} still has its previous pods` : [];
+            return describeOldPods(it, report) ?? [];
           }
           const { freight = [], value } = it.version;
           const held = heldName(records, { freight: [freight].flat(), value });
           return belongsToOtherStage(subject, it)
             ? []
-            : `${name} still has ${held}`;
+            : `${it.kind} ${it.name} still has ${held}`;
         }),
       ...outdatedLeftovers.map(
         // Argo CD lists the images of all pods together, so this one may be a finished Job's.
@@ -159,6 +158,22 @@ function findOldPods(subject: Subject): Evidence | undefined {
         message: formatList([...new Set(notes)]),
         isReported: true,
       }
+    : undefined;
+}
+
+/**
+ * Without access to the pods, only the tool's list of images shows old ones. Those of a
+ * Deployment are terminating, but a StatefulSet with a partition keeps them.
+ */
+function describeOldPods(
+  { kind, name, state, retainsPods }: Target['workloads'][number],
+  report: Target['report'],
+): string | undefined {
+  if (retainsPods) {
+    return `${kind} ${name} still has its previous pods`;
+  }
+  return !state && kind === 'StatefulSet' && report?.imageMatch === 'mixed'
+    ? `${kind} ${name} may still have its previous pods`
     : undefined;
 }
 

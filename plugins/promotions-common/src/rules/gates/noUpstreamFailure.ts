@@ -6,8 +6,9 @@ import { formatList } from '../../lib/sentences';
 import { compareText } from '../../lib/time/instant';
 import { isNothingNew } from '../isNothingNew';
 import {
-  findUnhealthyStages,
+  findUnrecoveredStages,
   listAllUpstreams,
+  listUnreplaced,
   listUpstreams,
 } from '../objections/upstreamHealth';
 import { GateResult, GateContext, GateRule } from './GateRule';
@@ -105,8 +106,11 @@ function evaluateIn(
       details: { rolledBack: rollbacks },
     };
   }
-  const unhealthy = findUnhealthyStages(index, freight).filter(name =>
-    counted.health().includes(name),
+  // A stage that has replaced the version cannot recover with it.
+  const unhealthy = findUnrecoveredStages(index, freight).filter(
+    name =>
+      counted.health().includes(name) &&
+      listUnreplaced(index, name).includes(freight.id),
   );
   // This wait has no deadline, so it must not delay a rollback.
   if (unhealthy.length > 0 && !isNothingNew(index, stage, freight)) {

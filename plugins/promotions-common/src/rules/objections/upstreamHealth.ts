@@ -56,8 +56,8 @@ export function findUnhealthyStages(
 }
 
 /**
- * Returns the stages before this one in which the freight is unhealthy, or was when it
- * was replaced. A stage's own findings describe the version that it already runs.
+ * Returns the stages before this one in which the freight has failed, and has not been seen
+ * to recover. A stage's own findings describe the version that it already runs.
  */
 export function findUnhealthyUpstreams(
   index: SnapshotIndex,
@@ -66,25 +66,32 @@ export function findUnhealthyUpstreams(
 ): string[] {
   return Object.hasOwn(freight.status.currentlyIn, stage.name)
     ? []
-    : [
-        ...findUnhealthyStages(index, freight),
-        ...findStagesLeftFailing(index, freight),
-      ].filter(name => listAllUpstreams(index, stage, freight).includes(name));
+    : findUnrecoveredStages(index, freight).filter(name =>
+        listAllUpstreams(index, stage, freight).includes(name),
+      );
 }
 
-/** Replacing a version does not repair it. Only a later verification outweighs its failure. */
-function findStagesLeftFailing(
+/**
+ * Adds to {@link findUnhealthyStages} those whose failure no longer shows. If the stage has
+ * since been scaled to zero or has replaced the version, a later verification outweighs it.
+ */
+export function findUnrecoveredStages(
   index: SnapshotIndex,
-  { id, status }: FreightWithStatus,
+  freight: FreightWithStatus,
 ): string[] {
-  const verifications = Object.entries(status.verifiedIn);
-  const isLatestResult = ({ type, since }: HealthFailure) =>
-    type !== APPLIED &&
+  const verifications = Object.entries(freight.status.verifiedIn);
+  const isLatestResult = ({ since }: HealthFailure) =>
     verifications.every(([, it]) => compareInstants(it.verifiedAt, since) <= 0);
-  return verifications
-    .filter(([, { leftWith }]) => leftWith?.some(isLatestResult))
-    .map(([name]) => name)
-    .filter(name => !wantsPodsOf(index, name, id));
+  const hidden = verifications
+    .filter(([name, { leftWith = [] }]) =>
+      leftWith.some(
+        it =>
+          it.type !== APPLIED &&
+          (isLatestResult(it) || wantsPodsOf(index, name, freight.id)),
+      ),
+    )
+    .map(([name]) => name);
+  return [...new Set([...findUnhealthyStages(index, freight), ...hidden])];
 }
 
 /** Whether a stage still has the freight, and is not scaled to zero. */
@@ -108,7 +115,7 @@ export function isScaledToZero(records: StageRecords): boolean {
  * Lists the current freight that no other version has replaced in git. Freight stays
  * current until the promotion of the next version has ended, which can take minutes.
  */
-function listUnreplaced(index: SnapshotIndex, name: string): string[] {
+export function listUnreplaced(index: SnapshotIndex, name: string): string[] {
   const stage = index.stage(name);
   const records = stage && readStageRecords(index.snapshot, stage);
   return (records?.current ?? [])

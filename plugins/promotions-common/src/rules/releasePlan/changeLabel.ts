@@ -13,6 +13,7 @@ const SECTIONS = new Map([
   ['steps', 'Steps'],
   ['targets', 'Targets'],
   ['artifacts', 'Artifacts'],
+  ['sourceHead', 'Renders the head of the source'],
   ['vars', 'Variables'],
   ['verification', 'Verification tasks'],
   ['promotionTasks', 'Promotion tasks'],

@@ -101,7 +101,29 @@ export function currentPlan(
   stage: Stage,
   freight: Freight,
 ): ReleasePlan {
-  return releasePlan(stage, currentFacts(snapshot, stage, [freight]));
+  const plan = releasePlan(stage, currentFacts(snapshot, stage, [freight]));
+  if (!rendersHead(snapshot, stage, freight)) {
+    return plan;
+  }
+  // The head has changes that no stage has tested, so it needs its own approvals.
+  const { definition } = plan;
+  const inputs = partOf({ ...plan.inputs.content, sourceHead: true });
+  return {
+    digest: `${definition.digest}.${inputs.digest}`,
+    definition,
+    inputs,
+  };
+}
+
+function rendersHead(
+  { promotions, headRequest }: PipelineSnapshot,
+  stage: Stage,
+  freight: Freight,
+): boolean {
+  const open = promotions.filter(it => it.sourceHead && !it.finishedAt);
+  return [...open, headRequest].some(
+    it => it?.stage === stage.name && it.freight.includes(freight.id),
+  );
 }
 
 /** Returns what the steps would read if the members were promoted now. */

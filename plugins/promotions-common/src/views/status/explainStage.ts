@@ -17,6 +17,7 @@ import { isAtRest } from '../../model/findingKinds';
 import { CauseKind, ExplanationStatus } from '../../model/findingTraits';
 import { isOpen } from '../../pass/gates';
 import { memberDecisions } from '../../rules/decision';
+import { failsUpstream } from '../../rules/decision/upstreamWait';
 import { unpromotedInGit } from '../../rules/desired';
 import { listCautions, warningsToForce } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
@@ -430,14 +431,17 @@ function explainEligible(subject: DecidedSubject): Omit<Outcome, 'causes'> {
   const warnings = listCautions(decision)
     .filter(({ kind }) => kind !== 'unproven' || !isReported)
     .map(({ message }) => message);
-  if (warningsToForce(decision, 'promote').length > 0) {
+  const needsForce = warningsToForce(decision, 'promote').length > 0;
+  if (needsForce || failsUpstream(decision)) {
     return {
       status: 'Ready',
       summary: joined(
         `${version} should not enter ${stage.name}.`,
         ...warnings,
       ),
-      action: fillIn(ACTIONS.promoteAnyway, { freight: version }),
+      action: fillIn(ACTIONS[needsForce ? 'promoteAnyway' : 'fixFirstRun'], {
+        freight: version,
+      }),
     };
   }
   const newer = newerVersionIn(board, stage, decision.freight);

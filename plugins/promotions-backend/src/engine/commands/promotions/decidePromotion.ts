@@ -54,16 +54,18 @@ export async function decidePromotion(
 /** @throws InputError for an unknown stage or freight */
 function resolve(
   access: PipelineAccess,
-  before: EngineSnapshot,
+  stored: EngineSnapshot,
   { intent, actor, callerKey }: Submission,
   now: Date,
 ): ResolvedSubmission {
-  const stage = findPermittedStage(before, intent.stage, actor);
-  const members = findMembers(before, stage, intent);
+  const stage = findPermittedStage(stored, intent.stage, actor);
+  const members = findMembers(stored, stage, intent);
   assertTakesPromotions(stage);
   // Scope the key to the caller, so that callers cannot collide.
   const idempotencyKey =
     callerKey && !intent.dryRun ? `${actor.ref} ${callerKey}` : undefined;
+  const headRequest = { stage: stage.name, freight: members.map(it => it.id) };
+  const before = intent.sourceHead ? { ...stored, headRequest } : stored;
   return { access, before, now, intent, actor, stage, members, idempotencyKey };
 }
 
