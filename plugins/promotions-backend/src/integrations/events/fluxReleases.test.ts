@@ -176,10 +176,13 @@ describeSqlite('a release that Flux reports with events', databases => {
     });
   });
 
-  it('expects no check from a correction of drift whose start arrives late', async () => {
+  it('has no evidence for a first release whose start has not arrived', async () => {
     const release = await setUp(undefined, NEW);
-    await sendRun(release, [[QUICK], [QUICK], [CHANGED, 1]]);
-    expect(await release.kinds()).toEqual(['verified']);
+    await sendRun(release, [[SLOW]]);
+    const { freight } = (await release.setup.store.readSnapshot(
+      release.setup.id,
+    ))!;
+    expect(freight[0].status.verifiedIn.dev.evidenceGap).toBe('unwatched');
   });
 
   it('waits for a change if the version is a variable', async () => {
@@ -208,6 +211,8 @@ describeSqlite('a release that Flux reports with events', databases => {
     expect(await kinds()).toEqual(['deploying']);
     await kustomize('Progressing', 'Deployment/apps/web configured');
     await kustomize('ReconciliationSucceeded', SLOW);
+    expect(await kinds()).toEqual(['running']);
+    await kustomize('Progressing', PASSED);
     expect(await kinds()).toEqual(['verified']);
   });
 

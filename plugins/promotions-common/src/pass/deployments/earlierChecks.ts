@@ -6,6 +6,8 @@ type Report = Pick<
   'stage' | 'phase' | 'diagnosis' | 'unhealthySince'
 >;
 
+const CHECKED = { announcesChanges: true, checked: true };
+
 /**
  * Interprets a success that may have changed nothing. That is normal once the
  * version runs. If the version is a variable of the reporting object, it means
@@ -21,10 +23,8 @@ export function withEarlierChecks<T extends Report>(
   const { checked, unchecked } = (earlier ?? before)?.diagnosis ?? {};
   const known = checked ? { checked } : unchecked && { unchecked };
   if (!report.diagnosis?.announcesChanges) {
-    // The `unchecked` of a start is only for `withLateEvent`.
-    const { unchecked: _, ...own } = report.diagnosis ?? {};
-    return report.phase !== 'Succeeded' && (report.diagnosis || known)
-      ? { ...report, diagnosis: { ...own, ...known } }
+    return report.phase !== 'Succeeded' && known
+      ? { ...report, diagnosis: { ...report.diagnosis, ...known } }
       : report;
   }
   const running = before && findApplied(before).freight;
@@ -36,23 +36,17 @@ export function withEarlierChecks<T extends Report>(
   const isVariable = isVersionVariable(snapshot, report.stage);
   // Flux reports a passed check only for a run that changes resources at a new
   // revision, or after a failed check. Any other run, such as one for a changed
-  // variable, is silent with or without `wait`, so the last result stays. Without
-  // one, nothing shows that Flux checks the workloads. The start may arrive late, so
-  // a new version that replaces an unchecked one suffices.
+  // variable, is silent with or without `wait`, so an earlier check still counts.
   const isCheckDue =
     isNew &&
     freight !== '' &&
     !isVariable &&
-    ((hasStarted && earlier.phase === 'Started') || (running && !checked));
+    hasStarted &&
+    earlier.phase === 'Started';
   const diagnosis =
-    report.diagnosis.checked ||
-    isCheckDue ||
-    !(known || earlier?.unhealthySince)
-      ? report.diagnosis
-      : {
-          announcesChanges: true,
-          ...(earlier?.unhealthySince ? { checked: true } : known),
-        };
+    (checked || earlier?.unhealthySince) && !isCheckDue
+      ? CHECKED
+      : report.diagnosis;
   return isNew && isVariable && !hasStarted
     ? { ...report, diagnosis, phase: 'Started' }
     : { ...report, diagnosis };
@@ -64,44 +58,21 @@ function isVersionVariable(snapshot: PipelineSnapshot, stage: string) {
     .some(({ key = [] }) => /\bspec\.(postBuild|images)\./.test(key.join('.')));
 }
 
-/**
- * Corrects a stored success with an event of the same run that arrives after it.
- * A passed health check marks the workloads as checked. The start of the run that
- * brought the version shows that a check was due, so it adds the warning.
- */
-export function withLateEvent(
-  snapshot: PipelineSnapshot,
+/** Marks a stored success as checked, if the health check of its run arrives after it. */
+export function withLateCheck(
   target: TargetState | undefined,
-  event: Report & Pick<TargetState, 'revision' | 'at'>,
+  event: Pick<TargetState, 'revision' | 'diagnosis'>,
 ): TargetState | undefined {
   const isCorrectable = (report: TargetReport) =>
     report.phase === 'Succeeded' &&
     report.revision === event.revision &&
     report.diagnosis?.announcesChanges &&
     !report.diagnosis.checked;
-  if (!target || !isCorrectable(target)) {
+  if (!target || !isCorrectable(target) || !event.diagnosis?.checked) {
     return undefined;
   }
-  const { checked, unchecked } = event.diagnosis ?? {};
-  // A start after the version's arrival corrects drift, for which Flux reports no check.
-  const arrival = target.changes?.filter(it => !it.sameVersion).at(-1);
-  const isCheckMissing =
-    event.phase === 'Started' &&
-    unchecked &&
-    !target.diagnosis?.unchecked &&
-    target.freight !== undefined &&
-    arrival?.at !== undefined &&
-    event.at <= arrival.at &&
-    !isVersionVariable(snapshot, event.stage);
-  if (!checked && !isCheckMissing) {
-    return undefined;
-  }
-  const diagnosis = {
-    announcesChanges: true,
-    ...(checked ? { checked } : { unchecked }),
-  };
   const reports = target.reports?.map(it =>
-    isCorrectable(it) ? { ...it, diagnosis } : it,
+    isCorrectable(it) ? { ...it, diagnosis: CHECKED } : it,
   );
-  return { ...target, diagnosis, ...(reports && { reports }) };
+  return { ...target, diagnosis: CHECKED, ...(reports && { reports }) };
 }

@@ -13,7 +13,7 @@ import {
   TargetState,
 } from '../../model';
 import { formatList } from '../../lib/sentences';
-import { withEarlierChecks, withLateEvent } from './earlierChecks';
+import { withEarlierChecks, withLateCheck } from './earlierChecks';
 import { freightOfUnknown } from './sightings';
 import {
   isPromotedTo,
@@ -84,7 +84,7 @@ export function resolveReport(
     creates,
   });
   if (!result.target) {
-    const target = withLateEvent(snapshot, previous, raw);
+    const target = withLateCheck(previous, raw);
     const message = `${result.message} The event arrived after the end of its run.`;
     return target ? { ...result, target, message } : result;
   }

@@ -114,7 +114,7 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
       (phase === 'Failed' || reason === 'RollbackSucceeded') &&
       involvedObject.kind === 'HelmRelease' &&
       fluxCommand('reset', { ...involvedObject, kind: 'HelmRelease' }),
-    unchecked: describeUnchecked(event, phase),
+    unchecked: describeUnchecked(event),
     chartOnly:
       involvedObject.kind === 'HelmRelease' && key === 'revision' && CHART_ONLY,
   });
@@ -144,14 +144,13 @@ export function readFlux(body: unknown, sender: ConfiguredSender): ParsedBody {
   };
 }
 
-/** A Kustomization's start has the warning too, because it can arrive after the end of its run. */
-function describeUnchecked(
-  { involvedObject: { kind, name }, message }: z.output<typeof fluxEvent>,
-  phase: DeploymentEvent['phase'],
-) {
+function describeUnchecked({
+  involvedObject: { kind, name },
+  message,
+}: z.output<typeof fluxEvent>) {
   return (
     kind !== 'HelmRelease' &&
-    (phase === 'Started' || message.startsWith(RUN_FINISHED)) &&
+    message.startsWith(RUN_FINISHED) &&
     `Flux reported no health check for this version. Check that Kustomization ${name} has "wait: true".`
   );
 }
