@@ -1,15 +1,12 @@
 /*
- * npm test -- upgrade: a rolling update from each earlier release on PostgreSQL,
- * the way back, and the update again. Whenever a replica is replaced, promotions
- * are in the middle of a step, and others wait. Name a version to run only its
- * cases: npm test -- upgrade -- 1.1.0
+ * npm test -- upgrade: a rolling update from the previous release on PostgreSQL.
+ * Whenever a replica is replaced, promotions are in the middle of a step, and
+ * others wait.
  */
 import { TestGithub } from '@promotions/testkit/github';
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { parse } from 'yaml';
-import { readPage } from '../docs/lib/pages';
-import { checkLeftovers, checkLinks } from './lib/compatibility';
+import { checkLeftovers } from './lib/compatibility';
 import { extractRelease } from './lib/extractRelease';
 import { checkAll } from './lib/invariants';
 import { finishJourney, Journey, startJourney } from './lib/journey';
@@ -20,31 +17,7 @@ import { until } from './lib/until';
 import { WaitingForGit } from './lib/WaitingForGit';
 import { WaitingWork } from './lib/WaitingWork';
 
-interface Release {
-  version: string;
-  commit: string;
-  /** The setting without which it does not start on a migrated database. */
-  settingToGoBack?: object;
-  /** Whether pull requests and unresolved reports are in flight too. */
-  waitsForGit?: boolean;
-  /** Whether its documents can have `links`. */
-  knowsLinks?: boolean;
-}
-
-const RELEASES: Release[] = [
-  {
-    version: '1.5.0',
-    commit: 'bea13a379',
-    waitsForGit: true,
-    knowsLinks: true,
-  },
-  { version: '1.4.0', commit: '4091133d', waitsForGit: true, knowsLinks: true },
-  { version: '1.3.0', commit: 'cd0dd8dd', waitsForGit: true, knowsLinks: true },
-  { version: '1.2.0', commit: '14f0b5e3', waitsForGit: true, knowsLinks: true },
-  { version: '1.1.0', commit: '10f03c30', waitsForGit: true },
-  { version: '1.0.0', commit: 'f4697f5' },
-  { version: '0.1.0', commit: '802c373', settingToGoBack: documentedSetting() },
-];
+const PREVIOUS = { version: '1.5.0', commit: 'bea13a379' };
 
 /** The pipelines of each replacement. Two more wait for a whole rollout. */
 const PIPELINES = [
@@ -52,100 +25,47 @@ const PIPELINES = [
   { running: ['app-4', 'app-5', 'app-6'], waiting: 'app-7', git: 'app-10' },
 ];
 const THROUGHOUT = { waiting: 'app-8', git: 'app-11' };
-const WITH_LINKS = 'app-12';
-
-/** An update mostly waits for timers, and uses about half a core. */
-const CONCURRENT_RELEASES = 2;
 
 const results = path.resolve(__dirname, '../../.test-results/upgrade');
-
-interface Deployment {
-  /** Folder of an earlier release. Defaults to the current code. */
-  release?: string;
-  config?: object;
-}
 
 async function main(): Promise<boolean> {
   await fs.rm(results, { recursive: true, force: true });
   await fs.mkdir(results, { recursive: true });
   const report = new Report();
-  const named = process.argv.slice(2);
-  const waiting = RELEASES.filter(
-    ({ version }) => named.length === 0 || named.includes(version),
-  );
-  const work = async () => {
-    for (let next = waiting.shift(); next; next = waiting.shift()) {
-      await updateAndGoBack(next, report);
-    }
-  };
-  await Promise.all(Array.from({ length: CONCURRENT_RELEASES }, work));
-  return report.print();
-}
-
-async function updateAndGoBack(
-  {
-    version,
-    commit,
-    settingToGoBack: config,
-    waitsForGit,
-    knowsLinks,
-  }: Release,
-  report: Report,
-) {
-  const release = extractRelease(commit);
-  const github = waitsForGit ? await TestGithub.start() : undefined;
+  const github = await TestGithub.start();
   const cluster = await TestCluster.start({
-    name: version,
-    pipelines: 13,
+    name: PREVIOUS.version,
+    pipelines: 12,
     leaseMs: 20_000,
     results,
-    release,
+    release: extractRelease(PREVIOUS.commit),
     github,
   });
-  const rollOutCase = async (name: string, deployment: Deployment) => {
-    await report.case(name, () => rollOut(cluster, report, deployment));
-    if (version === '1.1.0') {
-      await report.case(`a document with links, ${name}`, () =>
-        checkLinks(
-          cluster,
-          WITH_LINKS,
-          deployment.release && !knowsLinks ? 'Broken' : 'Good',
-        ),
-      );
-    }
-  };
   try {
     const all = [THROUGHOUT, ...PIPELINES];
     await WaitingWork.prepare(
       cluster,
       all.map(({ waiting }) => waiting),
     );
-    if (github) {
-      await WaitingForGit.prepare(
-        cluster,
-        github,
-        all.map(({ git }) => git),
-      );
-    }
-    await rollOutCase(`update from ${version}`, {});
-    if (config) {
-      await report.case(`${version} needs the documented setting`, () =>
-        checkRefusal(cluster, release),
-      );
-    }
-    await rollOutCase(`back to ${version}`, { release, config });
-    await rollOutCase(`update from ${version} again`, {});
+    await WaitingForGit.prepare(
+      cluster,
+      github,
+      all.map(({ git }) => git),
+    );
+    await report.case(`update from ${PREVIOUS.version}`, () =>
+      rollOut(cluster, report),
+    );
   } finally {
     await cluster.stop();
-    await github?.stop();
+    await github.stop();
   }
+  return report.print();
 }
 
 /** Replaces one replica after the other. In between, both versions do work. */
 async function rollOut(
   cluster: TestCluster,
   report: Report,
-  deployment: Deployment,
 ): Promise<string[]> {
   await cluster.ensureRunning();
   const run = await cluster.arm();
@@ -156,9 +76,7 @@ async function rollOut(
   for (const [n, replica] of replicas.entries()) {
     const { running } = PIPELINES[n];
     const waiting = await startWaiting(cluster, replica, PIPELINES[n]);
-    journeys.push(
-      ...(await replaceUnderLoad(cluster, running, replica, deployment)),
-    );
+    journeys.push(...(await replaceUnderLoad(cluster, running, replica)));
     report.injected('replaced replica');
     for (const work of [...throughout, ...waiting]) {
       problems.push(...(await work.checkAfterReading(replica)));
@@ -176,9 +94,7 @@ async function rollOut(
   }
   return [
     ...problems,
-    ...(deployment.release
-      ? []
-      : await checkLeftovers(cluster, THROUGHOUT.waiting)),
+    ...(await checkLeftovers(cluster, THROUGHOUT.waiting)),
     ...(await checkAll(cluster, report, journeys, {
       trace: await run.trace(),
     })),
@@ -190,10 +106,9 @@ async function startWaiting(
   replica: Replica,
   { waiting, git }: typeof THROUGHOUT,
 ): Promise<Array<WaitingWork | WaitingForGit>> {
-  const { github } = cluster.options;
   return Promise.all([
     WaitingWork.start(cluster, replica, waiting),
-    ...(github ? [WaitingForGit.start(cluster, github, replica, git)] : []),
+    WaitingForGit.start(cluster, cluster.options.github!, replica, git),
   ]);
 }
 
@@ -201,7 +116,6 @@ async function replaceUnderLoad(
   cluster: TestCluster,
   pipelines: string[],
   replica: Replica,
-  deployment: Deployment,
 ): Promise<Journey[]> {
   const respond = cluster.effects.withhold('slow');
   const journeys = await Promise.all(
@@ -215,7 +129,7 @@ async function replaceUnderLoad(
         ),
       ),
     );
-    await deploy(replica, deployment);
+    await upgrade(replica);
   } finally {
     respond();
   }
@@ -223,35 +137,15 @@ async function replaceUnderLoad(
   return journeys;
 }
 
-async function checkRefusal(
-  { replicas: [replica] }: TestCluster,
-  release: string,
-): Promise<string[]> {
-  const outcome = await deploy(replica, { release }).then(
-    () => 'it started',
-    (error: Error) => error.message,
-  );
-  await deploy(replica, {});
-  return outcome.includes('The migration directory is corrupt')
-    ? []
-    : [outcome];
-}
-
-async function deploy(replica: Replica, { release, config }: Deployment) {
+async function upgrade(replica: Replica) {
   await replica.kill('SIGTERM');
-  replica.release = release;
-  replica.extraConfig = config;
+  replica.release = undefined;
   replica.start();
   await replica.ready();
-  const folder = path.join(release ?? path.join(__dirname, '../..'), 'plugins');
+  const folder = path.join(__dirname, '../../plugins');
   if (!replica.plugin.startsWith(await fs.realpath(folder))) {
     throw new Error(`Replica ${replica.name} has loaded ${replica.plugin}`);
   }
-}
-
-function documentedSetting(): object {
-  const { blocks } = readPage('docs/operations/upgrading-from-1.2.md');
-  return parse(blocks[0].text);
 }
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {

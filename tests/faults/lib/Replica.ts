@@ -36,8 +36,6 @@ export class Replica {
   clockOffsetMs = 0;
   /** Folder of an earlier release to run. Takes effect at the next start. */
   release?: string;
-  /** Overrides the generated configuration. Takes effect at the next start. */
-  extraConfig?: object;
   /** Path of the backend plugin that the process has loaded. */
   plugin = '';
   /** Size of the heap after the latest full garbage collection. */
@@ -68,8 +66,6 @@ export class Replica {
 
   start() {
     const { name, config, logFile, effectsHost } = this.options;
-    const extraConfig = config.replace(/\.json$/, '.extra.json');
-    fs.writeFileSync(extraConfig, JSON.stringify(this.extraConfig ?? {}));
     const log = fs.openSync(logFile, 'a');
     const child = spawn(
       process.execPath,
@@ -79,8 +75,6 @@ export class Replica {
         path.join(__dirname, '../replica/main.ts'),
         '--config',
         config,
-        '--config',
-        extraConfig,
       ],
       {
         cwd: root,

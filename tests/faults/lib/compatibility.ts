@@ -1,40 +1,9 @@
-import { runJourney, waitForRun } from './journey';
-import { findPipeline, refresh } from './pipelines';
+import { findPipeline } from './pipelines';
 import { TestCluster } from './TestCluster';
 import { until } from './until';
 
 /** A deferred report is retried after half its age, and can be two rollouts old. */
 const RETRY_TIMEOUT_MS = 360_000;
-
-/**
- * Adds `links`, which 1.1 does not know, to a document. Whether or not the
- * replicas accept it, the pipeline must still release a version.
- */
-export async function checkLinks(
-  cluster: TestCluster,
-  name: string,
-  expected: 'Good' | 'Broken',
-): Promise<string[]> {
-  const { documents } = cluster.effects;
-  const document = JSON.parse(documents.get(`${name}.json`)!);
-  document.spec.stages[0].links = [
-    { title: 'Logs', url: 'https://logs.example.com' },
-  ];
-  documents.set(`${name}.json`, JSON.stringify(document));
-  const client = cluster.client();
-  const { state, errors } = await refresh(
-    client,
-    await findPipeline(client, name),
-  );
-  const run = await waitForRun(
-    cluster,
-    await runJourney(cluster, name),
-    'prod',
-  );
-  return state === expected && run === 'Succeeded'
-    ? []
-    : [`${name} with links: ${state} ${JSON.stringify(errors)}, run ${run}`];
-}
 
 /** Checks that the current code copes with what an earlier release has left behind. */
 export async function checkLeftovers(

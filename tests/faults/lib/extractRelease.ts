@@ -13,8 +13,7 @@ const PLUGINS = [
 
 /**
  * Extracts the source of the packages that a replica loads from an earlier
- * commit, and returns their folder. They use today's third-party packages,
- * except for `@noble/hashes`, whose import paths changed in version 2.
+ * commit, and returns their folder. They use today's third-party packages.
  */
 export function extractRelease(commit: string): string {
   const folder = path.join(ROOT, 'node_modules/.cache/promotions', commit);
@@ -35,11 +34,5 @@ export function extractRelease(commit: string): string {
       fs.symlinkSync(dependencies, path.join(plugin, 'node_modules'));
     }
   }
-  const noble = path.join(folder, 'node_modules/@noble');
-  fs.mkdirSync(noble);
-  fs.symlinkSync(
-    path.dirname(require.resolve('noble-hashes-1')),
-    path.join(noble, 'hashes'),
-  );
   return folder;
 }

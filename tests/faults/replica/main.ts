@@ -4,6 +4,7 @@
  * exact points of its work.
  */
 // Must be imported before any module that captures `Date`.
+import { cacheBudget } from '@promotions/backstage-plugin-promotions-node/engine';
 import './clock';
 import './release';
 import { createBackend } from '@backstage/backend-defaults';
@@ -58,9 +59,6 @@ process.on('disconnect', () => process.exit(1));
 
 async function start() {
   if (cacheShare) {
-    // Imported here, because earlier releases have no budget.
-    const { cacheBudget } =
-      await import('@promotions/backstage-plugin-promotions-node/engine');
     cacheBudget.bytes *= Number(cacheShare);
   }
   const backend = createBackend();
