@@ -4,7 +4,7 @@ import { join } from 'node:path';
 /** The reports of the private entry points are generated, but not committed. */
 const COMMITTED = /^report(?!-(engine|internal)\.).*\.md$/;
 
-/** The text of each committed API and SQL report, keyed by its path. */
+/** The text of each committed API report, keyed by its path. */
 export function readReports(root) {
   const files = readdirSync(join(root, 'plugins')).flatMap(plugin =>
     readdirSync(join(root, 'plugins', plugin))

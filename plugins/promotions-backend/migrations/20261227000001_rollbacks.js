@@ -73,7 +73,6 @@ exports.up = async function up(knex) {
  * @param {import('knex').Knex} knex
  */
 async function markEarlierRollbacks(knex) {
-  // Not `pluck`: the database client of the SQL report does not support it.
   const rollbacks = await knex('promotions')
     .whereNotNull('rollback_of')
     .whereNotNull('started_at')
