@@ -13,7 +13,6 @@ import {
 import {
   createDecider,
   PipelineSnapshot,
-  withDefaultFacts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { buildBoard } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { line, measure, ms, ratio } from './lib/measure';
@@ -87,7 +86,7 @@ function copyAll(
 function board(snapshot: PipelineSnapshot) {
   const work = buildBoard({
     asks: [],
-    snapshot: { ...withDefaultFacts(snapshot), summary: SUMMARY, wakeAt: null },
+    snapshot: { ...snapshot, summary: SUMMARY, wakeAt: null },
     freight: {
       items: snapshot.freight.slice(0, 50),
       total: snapshot.freight.length,

@@ -8,7 +8,6 @@ backend:
 
 # The simulated GitHub is the git server, addressed as 127.0.0.1. As `localhost`,
 # the integration would also claim the catalog's raw files and component links.
-# Pipelines that were created by earlier versions of the demo still use `localhost`.
 integrations:
   github:
     - host: 127.0.0.1:${PROMOTIONS_DEMO_GIT_PORT:-7008}

@@ -40,13 +40,10 @@ function buildTypes() {
         resolve('src'),
         // Ambient module declarations.
         fromRoot('plugins/*/src/*.d.ts'),
-        // The input of markDeprecated.mjs.
-        fromRoot('plugins/promotions-common/src/deprecated.ts'),
       ],
     }),
   );
   run(['tsc', '--project', project, '--noCheck'], root);
-  run(['node', 'scripts/markDeprecated.mjs'], root);
 }
 
 function run(args, cwd = process.cwd()) {

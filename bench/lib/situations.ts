@@ -47,6 +47,17 @@ export function makeSnapshot(
     revision: 1,
     pipeline,
     entity: { kind: 'Component', metadata: { name: 'bench' } },
+    activeSteps: [],
+    asking: [],
+    desiredStates: [],
+    earlierStays: [],
+    originNotes: [],
+    overrideContacts: [],
+    passiveSteps: [],
+    taskAuthorizations: [],
+    unresolvedFailures: [],
+    waits: [],
+    setupProblems: {},
     freight,
     current:
       situation === 'passing'

@@ -9,11 +9,7 @@ const USAGE = `Commands:
   break-document <component>     adds errors to its pipeline document
   fix-document <component>       removes them
   break <component> <target>     makes the health check of a target fail
-  fix <component> <target>       makes it pass
-
-Deprecated aliases:
-  mend-document <component>      fix-document
-  mend <component> <target>      fix`;
+  fix <component> <target>       makes it pass`;
 
 type Command = (component: string, target?: string) => Promise<string>;
 
@@ -51,8 +47,6 @@ const commands: Record<string, Command> = {
   break: (name, target) => setHealth(name, false, target),
   fix: (name, target) => setHealth(name, true, target),
 };
-commands['mend-document'] = commands['fix-document'];
-commands.mend = commands.fix;
 
 async function main([command, component, target]: string[]): Promise<void> {
   if (!Object.hasOwn(commands, command) || !component) {

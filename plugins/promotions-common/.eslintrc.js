@@ -1,7 +1,7 @@
 const { layeredConfig } = require('../../scripts/lib/layers.cjs');
 
 module.exports = layeredConfig(__dirname, {
-  entryPoints: ['index.ts', 'deprecated.ts', 'engine.ts'],
+  entryPoints: ['index.ts', 'engine.ts'],
   layers: [
     'views',
     'api',

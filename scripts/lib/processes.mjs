@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasHistory } from './history.mjs';
 import { cacheDir, dataDir, fromRoot } from './root.mjs';
@@ -10,12 +9,6 @@ const typescript = file => [
   '@promotions/testkit/register',
   fromRoot(file),
 ];
-
-/** Without their components, the pipelines that earlier demos stored would be archived. */
-const earlierConfig = data =>
-  data && existsSync(join(data, 'git/receipts.git'))
-    ? ['--config', fromRoot('demo/earlier/app-config.yaml')]
-    : [];
 
 /** A process that loads the backend's configuration. */
 const withConfig = file => ({
@@ -64,10 +57,8 @@ export function describeDemo(env) {
     {
       name: 'backend',
       cwd: backend.cwd,
-      // Getters, because the data is deleted or simulated after this is described.
-      get args() {
-        return [...backend.args, ...earlierConfig(env.PROMOTIONS_DATA)];
-      },
+      args: backend.args,
+      // A getter, because the data is deleted or simulated after this is described.
       get env() {
         return {
           APP_CONFIG_demo_simulatedHistory: String(

@@ -19,7 +19,7 @@ async function start(options?: Partial<Parameters<typeof startPortal>[0]>) {
 }
 const readBoard = async (name = 'shop') =>
   JSON.stringify(await portal.board(name));
-const readDocument = () => portal.client.getGeneratedDocument!('shop');
+const readDocument = () => portal.client.getGeneratedDocument('shop');
 
 beforeEach(async () => {
   argoCd = await SimulatedArgoCdApi.start();
@@ -172,18 +172,14 @@ it('tells builds of latest apart once they have digests', async () => {
 it('says that no pod confirms the version of a stage that is scaled to zero', async () => {
   await start();
   await portal.expectCards('shop', ...AT_REST);
-  const isUnconfirmed = async () =>
-    (await portal.board('shop')).stages[0].actual?.unconfirmed;
+  const isIdle = async () =>
+    (await portal.board('shop')).stages[0].serving?.agreement === 'idle';
   const { name } = argoCd.snapshot()[0].options;
 
   argoCd.update(name, { isScaledToZero: true });
-  await until(isUnconfirmed);
-  await until(
-    async () =>
-      (await portal.board('shop')).stages[0].serving?.agreement === 'idle',
-  );
+  await until(isIdle);
   argoCd.update(name, { isScaledToZero: false });
-  await until(async () => !(await isUnconfirmed()));
+  await until(async () => !(await isIdle()));
 });
 
 it('asks which of several images is the version', async () => {
@@ -205,7 +201,7 @@ it('removes a stage only when Argo CD reports its deletion', async () => {
   const before = await readDocument();
   const expectKept = async (problem: RegExp) => {
     await until(async () => {
-      const { instances } = await portal.client.getGenerationReport!();
+      const { instances } = await portal.client.getGenerationReport();
       return problem.test(instances[0].problem ?? '');
     });
     await portal.sync();
@@ -268,7 +264,7 @@ it('tells administrators what was not matched, and why', async () => {
     },
   });
 
-  const report = await portal.client.getGenerationReport!();
+  const report = await portal.client.getGenerationReport();
 
   expect(report.entities.map(it => it.problems[0])).toEqual(
     Object.values(cases).map(([, text]) => expect.stringContaining(text)),

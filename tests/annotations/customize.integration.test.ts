@@ -103,7 +103,7 @@ async function deploy(path: string, tag: string) {
 
 async function customize(name: string) {
   const id = (await portal.findId(name))!;
-  return (await portal.client.getGeneratedDocument!(id)).document;
+  return (await portal.client.getGeneratedDocument(id)).document;
 }
 
 async function save(name: string, document: string) {

@@ -138,7 +138,7 @@ it('leads from the generated document to production and back', async () => {
   await portal.expectCards('shop', 'dev 1.1.0 verified', 'prod 1.0.0 verified');
   const id = (await portal.findId('shop'))!;
 
-  const { document } = await client.getGeneratedDocument!(id);
+  const { document } = await client.getGeneratedDocument(id);
   const annotations = {
     'promotions.entityRef': 'component:default/shop',
     'promotions.stage': 'prod',

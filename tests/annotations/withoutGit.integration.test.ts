@@ -46,7 +46,7 @@ afterEach(async () => {
 /** Gives prod a repository, and returns the pipeline's ID. */
 async function declareRepository(strategy: string) {
   const id = (await portal.findId('shop'))!;
-  const { document } = await portal.client.getGeneratedDocument!(id);
+  const { document } = await portal.client.getGeneratedDocument(id);
   const draft = parse(document);
   draft.spec.stages[1].promotion = {
     strategy,

@@ -61,7 +61,7 @@ const findStage = async (component: string, name: string) =>
   (await portal.board(component)).stages.find(it => it.name === name)!;
 
 async function findProblems(component: string) {
-  const { entities } = await portal.client.getGenerationReport!();
+  const { entities } = await portal.client.getGenerationReport();
   return entities.find(it => it.entityRef.endsWith(`/${component}`))?.problems;
 }
 
@@ -150,14 +150,14 @@ it('gives each annotated component the stages of its namespaces and clusters', a
   );
   await portal.expectCards('blog-us', 'live 2.0.0 verified');
 
-  const { unmatched } = await portal.client.getGeneratedDocument!(
+  const { unmatched } = await portal.client.getGeneratedDocument(
     (await portal.findId('blog'))!,
   );
   expect(unmatched).toMatchObject([{ instance: 'test', name: 'blog-pr-12' }]);
 });
 
 it('names a missing right, an unsupported sign-in and bad selectors to administrators', async () => {
-  const { instances } = await portal.client.getGenerationReport!();
+  const { instances } = await portal.client.getGenerationReport();
 
   expect(
     Object.fromEntries(instances.map(it => [it.name, it.problem])),
@@ -393,7 +393,7 @@ it.each([
 it('keeps the history through Customize and a takeover, whose release waits for the workloads', async () => {
   const id = (await portal.findId('shop'))!;
   const document = parse(
-    (await portal.client.getGeneratedDocument!(id)).document,
+    (await portal.client.getGeneratedDocument(id)).document,
   );
   await portal.declare('shop', stringify(document));
   await portal.expectCards('shop', 'dev 1.1.0 verified', 'prod 1.0.0 verified');
@@ -505,7 +505,7 @@ it('waits for every image of a version', async () => {
 it('keeps the stages of an unreachable cluster, and follows the others meanwhile', async () => {
   await remote.plane.down();
   await until(async () => {
-    const { instances } = await portal.client.getGenerationReport!();
+    const { instances } = await portal.client.getGenerationReport();
     return instances.find(it => it.name === 'prod-us')!.problem;
   }, 90_000);
   await portal.sync();

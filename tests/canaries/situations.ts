@@ -93,7 +93,7 @@ export const situations: Situation[] = [
       expect(await command('1.1.0', '--step', '4')).toMatchObject({ code: 0 });
       await shop.expectVerified('1.1.0');
 
-      const { items } = await client.listChangeLog!({
+      const { items } = await client.listChangeLog({
         entityRef: `component:default/${shop.component.name}`,
       });
       expect(items.filter(it => it.canaryAction)).toMatchObject(

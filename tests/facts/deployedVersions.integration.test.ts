@@ -101,7 +101,7 @@ it('names the commit of each release, also if git was not polled in between', as
 
   const findLogged = (tag: string) =>
     until(async () => {
-      const { items } = await shop.client.listChangeLog!({
+      const { items } = await shop.client.listChangeLog({
         category: 'writes',
       });
       return items.find(it => it.versions?.[0] === tag && it.commits);

@@ -182,7 +182,7 @@ describe.each(PERMISSIONS)(
         'group:default/release',
         'group:default/visitors',
       ]);
-      const { items } = await company.backend.serviceClient.listChangeLog!({});
+      const { items } = await company.backend.serviceClient.listChangeLog({});
       expect(items.find(it => it.kind === 'document')?.message).toContain(
         'prod was made external',
       );

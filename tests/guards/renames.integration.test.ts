@@ -103,7 +103,7 @@ describe.each(PERMISSIONS)(
         findings: expect.arrayContaining([
           expect.objectContaining({ kind: 'committed' }),
         ]),
-        actual: before.actual,
+        serving: { freight: before.serving!.freight },
         rollback: { freight: before.rollback!.freight },
         holds: [{ stage }],
       });

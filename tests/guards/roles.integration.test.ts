@@ -53,7 +53,7 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
         () => client.createPolicy({ name: 'all', autoPromotion: true }),
         () => client.createEnvironment({ name: 'lab' }),
       ],
-      auditors: [() => client.listChangeLog!({})],
+      auditors: [() => client.listChangeLog({})],
     };
 
     for (const [role, list] of Object.entries(calls)) {

@@ -39,7 +39,7 @@ async function shows(world: World, row: RegExp) {
 }
 
 async function outsideChanges({ client }: World) {
-  const { items } = await client.listChangeLog!({ category: 'writes' });
+  const { items } = await client.listChangeLog({ category: 'writes' });
   return items.filter(({ kind }) => kind === 'outside');
 }
 

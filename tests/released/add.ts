@@ -1,6 +1,6 @@
 /*
- * yarn released <version>: records the current surface, the documents of the
- * documentation and the demo, and the demo's data in a folder of that name.
+ * yarn released <version>: records the documents of the manual and the demo,
+ * the results of commands, and the demo's data in a folder of that name.
  */
 import { fn } from 'jest-mock';
 import fs from 'node:fs';
@@ -11,7 +11,6 @@ import { documentedRegistry } from '../docs/lib/registry';
 import { runCommands } from './lib/commandLine';
 import { readDocuments } from './lib/documents';
 import { toDiffableJson } from './lib/diffableJson';
-import { readSurface } from './lib/surface';
 import { COMMANDS } from './record/commands';
 import { recordStored } from './record/recordStored';
 
@@ -35,7 +34,6 @@ async function add(version?: string) {
   const registry = await documentedRegistry();
   const stored = await recordStored(database, registry);
   const files = {
-    'surface.json': `${toDiffableJson(await readSurface())}\n`,
     'documents.json': `${toDiffableJson(readDocuments(registry))}\n`,
     'commands.json': `${toDiffableJson(await runCommands(COMMANDS))}\n`,
     'stored.json': JSON.stringify(stored),

@@ -1,24 +1,18 @@
 import { CommandResult, runCommands } from './lib/commandLine';
 import { findLostData } from './lib/lostData';
-import { readReleased, releases } from './lib/stored';
+import { readReleased } from './lib/stored';
 
-/** These had no command line. */
-const WITHOUT_COMMANDS = ['ec5b227', '17849c6'];
+it('the commands of 1.5.0 return the same exit codes and JSON', async () => {
+  const then: CommandResult[] = JSON.parse(
+    readReleased('1.5.0', 'commands.json'),
+  );
 
-it.each(releases().filter(release => !WITHOUT_COMMANDS.includes(release)))(
-  'the commands of %s return the same exit codes and JSON',
-  async release => {
-    const then: CommandResult[] = JSON.parse(
-      readReleased(release, 'commands.json'),
-    );
+  const now = await runCommands(then);
 
-    const now = await runCommands(then);
-
-    expect(then.length).toBeGreaterThan(0);
-    expect(
-      then.flatMap((result, index) =>
-        findLostData(result, now[index]).map(lost => `${result.line}: ${lost}`),
-      ),
-    ).toEqual([]);
-  },
-);
+  expect(then.length).toBeGreaterThan(0);
+  expect(
+    then.flatMap((result, index) =>
+      findLostData(result, now[index]).map(lost => `${result.line}: ${lost}`),
+    ),
+  ).toEqual([]);
+});

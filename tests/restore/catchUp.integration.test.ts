@@ -248,7 +248,7 @@ Warning: git has no record of rejections, freezes, paused automation or withdraw
 
     expect((await company.cli('catch-up --apply other')).code).toBe(3);
     await expect(
-      client.applyCatchUp!({ pipelineId, digest: 'other' }),
+      client.applyCatchUp({ pipelineId, digest: 'other' }),
     ).rejects.toMatchObject({ statusCode: 409 });
   });
 
@@ -270,16 +270,16 @@ Warning: git has no record of rejections, freezes, paused automation or withdraw
       ]);
     }
     expect((await company.stage('shop', 'dev')).holds).toEqual([]);
-    expect((await company.stage('silent', 'dev')).actual).toMatchObject({
+    expect((await company.stage('silent', 'dev')).serving).toMatchObject({
       freight: [(await company.version('silent', '1.1.0')).id],
-      source: 'desired',
+      source: 'git',
     });
     expect(await company.github.repo.head('main')).toBe(head);
     expect(await company.pullRequest('shop')).toMatchObject({ state: 'open' });
   });
 
   it('is in the change log', async () => {
-    const { items } = await company.backend.client.listChangeLog!({
+    const { items } = await company.backend.client.listChangeLog({
       entityRef: 'component:default/merged',
     });
 

@@ -120,7 +120,7 @@ async function start({ database }: TestDatabase) {
 }
 
 async function listWrites(entityRef?: string): Promise<ChangeLogEntry[]> {
-  const { items } = await backend.client.listChangeLog!({
+  const { items } = await backend.client.listChangeLog({
     environment: 'production',
     category: 'writes',
     limit: 100,

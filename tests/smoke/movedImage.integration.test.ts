@@ -79,9 +79,9 @@ it('an image that moves to another registry stays the same version', async () =>
   const before = { versions: await versions(), stage: await dev('orders') };
   const expectNoChange = async () => {
     await company.backend.runTask('poll-desired-state');
-    const { actual, findings, holds } = before.stage;
+    const { serving, findings, holds } = before.stage;
     expect(await dev('orders')).toMatchObject({
-      actual,
+      serving: { freight: serving!.freight },
       holds,
       findings: [
         { kind: findings![0].kind },

@@ -118,7 +118,7 @@ it('makes a pull request a draft during a freeze, and logs who merges it anyway'
   await deploy.api('PATCH /pulls/1', { title });
   await deploy.merge(1);
   const entry = await until(async () => {
-    const { items } = await client.listChangeLog!({ category: 'writes' });
+    const { items } = await client.listChangeLog({ category: 'writes' });
     return items.find(({ outcome }) => outcome === 'Succeeded');
   });
   expect(entry.blockedMerges).toEqual([

@@ -51,7 +51,7 @@ async function release(tag: string, hash: string, stageName?: string) {
 }
 
 async function find(search: string) {
-  const { items } = await backend.client.findCommits!({ search });
+  const { items } = await backend.client.findCommits({ search });
   return items.map(({ subject, first, stages }) =>
     [
       `${subject} first in ${first.version}`,

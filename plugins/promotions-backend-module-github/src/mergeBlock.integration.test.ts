@@ -61,7 +61,7 @@ it.concurrent(
     });
     expect((await scenario.ended(id)).phase).toBe('Succeeded');
     expect(repo.pulls[0].body).not.toContain('Do not merge');
-    const [entry] = (await client.listChangeLog!({ category: 'writes' })).items;
+    const [entry] = (await client.listChangeLog({ category: 'writes' })).items;
     expect(entry.overrides).toEqual([
       { gate: 'freeze/stop', by: 'user:default/ada', reason: 'The fix' },
     ]);
@@ -77,7 +77,7 @@ it.concurrent(
     const { id } = await client.createFreeze(FREEZE);
     await untilBlocked(scenario);
     expect(repo.pulls[0].draft).toBe(true);
-    expect(effectsOf(await client.previewFreezeEnd!(id))).toEqual([
+    expect(effectsOf(await client.previewFreezeEnd(id))).toEqual([
       'allowMerge 2.0.0',
     ]);
 
@@ -87,7 +87,7 @@ it.concurrent(
       freight,
       request: true,
     });
-    expect(effectsOf(await client.previewFreezeEnd!(id))).toEqual([
+    expect(effectsOf(await client.previewFreezeEnd(id))).toEqual([
       'promote 3.0.0',
       'supersede 2.0.0',
     ]);

@@ -60,7 +60,7 @@ describe('a version that is rolled back while its pull requests are open', () =>
       ]);
       expect(await s.repo.file('eu/values.yaml')).toContain('tag: 1.0.0');
 
-      await s.client.retryPromotion!(id, {});
+      await s.client.retryPromotion(id, {});
 
       const { summary } = await until(
         async () =>

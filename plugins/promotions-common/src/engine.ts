@@ -50,7 +50,6 @@ export {
 } from './model/administration';
 export * from './model/annotations';
 export * from './model/canary';
-export { withDefaultFacts } from './model/completeSnapshot';
 export { MAX_APPLIED_CHANGES } from './model/change';
 export { conditionFields } from './model/condition';
 export * from './model/conditionAt';
@@ -97,7 +96,6 @@ export {
   findAbortForRollback,
   findingsOf,
   whyNameVersion,
-  withLegacyFields,
 } from './views/status/boardFindings';
 export * from './views/status/departures';
 export * from './views/status/explainStage';

@@ -4,12 +4,10 @@
  *
  * @packageDocumentation
  */
-export * from './deprecated';
 
 // Client
 export {
   apiLimits,
-  type ClientApi,
   type FleetApi,
   InvalidRequestError,
   openApiDocument,
@@ -220,8 +218,6 @@ export {
   type HeldVersions,
   type OutsideChange,
   type VersionField,
-  type TargetFacts,
-  type ActualVersion,
   type ChangeLogQuery,
   type CandidateReason,
   type ChangedCommit,
@@ -346,8 +342,6 @@ export {
   type heldVersionsFields,
   type outsideChangeFields,
   type versionFieldFields,
-  type targetFactsFields,
-  type actualVersionFields,
   type changeLogQueryFields,
   type changeRequestFields,
   type ArtifactOrder,
@@ -474,6 +468,7 @@ export {
   type stepRecordFields,
   type stepStateSchema,
   type StoredPlanPart,
+  type PendingEvent,
   type targetFields,
   type targetPhaseSchema,
   type targetReportFields,

@@ -10,7 +10,7 @@ export interface ConfigProblem {
 /** Invalid values in the app configuration. */
 export class ConfigError extends InputError {
   static {
-    recognizeAcrossCopies(this, 'ConfigError', 'problems');
+    recognizeAcrossCopies(this, 'ConfigError');
   }
 
   static at(path: string, message: string): ConfigError {

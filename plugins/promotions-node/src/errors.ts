@@ -7,7 +7,7 @@ import { recognizeAcrossCopies } from '@promotions/backstage-plugin-promotions-c
  */
 export class TerminalError extends Error {
   static {
-    recognizeAcrossCopies(this, 'TerminalError', 'terminal');
+    recognizeAcrossCopies(this, 'TerminalError');
   }
 
   readonly terminal = true;

@@ -105,12 +105,6 @@ export type ForgeEvent = {
 );
 
 /**
- * @deprecated Use {@link ForgeEvent}.
- * @public
- */
-export type ForgeNews = ForgeEvent;
-
-/**
  * The features of a forge other than pull requests. Errors are handled as for
  * {@link PullRequestProvider}.
  *

@@ -254,7 +254,7 @@ export interface PullRequestProvider {
  */
 export class ForgeBusyError extends Error {
   static {
-    recognizeAcrossCopies(this, 'ForgeBusyError', 'retryAfterMs');
+    recognizeAcrossCopies(this, 'ForgeBusyError');
   }
 
   /** @param retryAfterMs - delay before the next attempt */

@@ -177,21 +177,6 @@ export interface ConditionReport {
    */
   about?: DeployedSource[];
   /**
-   * The revisions before and after the last change. One that came after the
-   * release prevents an automatic rollback. `diagnosis.changes` takes precedence,
-   * and can list several.
-   */
-  lastChange?: {
-    from: DeployedSource[];
-    to: DeployedSource[];
-    /** The promotion whose step deployed the change, if any. */
-    promotionId?: string;
-    /** ISO 8601: when its deployment started. */
-    at?: string;
-    /** Deploying the new revisions changed no resource. */
-    unchanged?: boolean;
-  };
-  /**
    * The status is still being determined. The last result for the same version
    * applies until it expires. `False` confirms a last result that was `False`.
    */

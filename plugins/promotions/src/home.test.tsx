@@ -64,7 +64,7 @@ describe.each([
       makeRow('feed', { broken: true }),
       rowWith(
         'mail',
-        makeMatrixStage('live', { state: 'promoting', situation: 'stalled' }),
+        makeMatrixStage('live', { state: 'promoting', kind: 'stalled' }),
       ),
       rowWith('pay', makeMatrixStage('live', { state: 'drifted' })),
       rowWith('shop', makeMatrixStage('live', { state: 'deployFailed' })),

@@ -3,7 +3,7 @@ import { DocumentCollatorFactory } from '@backstage/plugin-search-common';
 import {
   apiLimits,
   Board,
-  ClientApi,
+  PromotionsApi,
   Page,
   PipelineSummary,
 } from '@promotions/backstage-plugin-promotions-common';
@@ -20,7 +20,7 @@ export class PromotionsCollatorFactory implements DocumentCollatorFactory {
   readonly visibilityPermission = documentReadPermission;
 
   constructor(
-    private readonly client: Pick<ClientApi, 'listPipelines' | 'getBoard'>,
+    private readonly client: Pick<PromotionsApi, 'listPipelines' | 'getBoard'>,
     private readonly locationTemplate: string,
   ) {}
 

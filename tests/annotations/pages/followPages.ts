@@ -116,7 +116,7 @@ export function followPages(layout: Layout) {
     await configure();
     await expectVerified(first, first, first);
     id = (await company.portal.findId('orders'))!;
-    const offered = await company.portal.as('owner').getGeneratedDocument!(id);
+    const offered = await company.portal.as('owner').getGeneratedDocument(id);
     const draft = parse(offered.document);
     const { promotion } = draft.spec.stages[2];
     const [added] = findBlock(TAKE_OVER, 'strategy: commit').match(
@@ -176,7 +176,7 @@ export function followPages(layout: Layout) {
 
     expect(await portal.pipeline()).toMatchObject({ id });
     await expectVerified(first, first, first);
-    const { items } = await portal.as('admin').getStageReadiness!(id, 'prod');
+    const { items } = await portal.as('admin').getStageReadiness(id, 'prod');
     expect(items.map(it => `${it.check} ${it.status}`)).toEqual([
       'grant ok',
       'credentials unchecked',
@@ -212,7 +212,7 @@ export function followPages(layout: Layout) {
 
     await release(second);
 
-    const { items } = await company.portal.as('admin').listChangeLog!({});
+    const { items } = await company.portal.as('admin').listChangeLog({});
     expect(items.length).toBeGreaterThan(0);
   });
 

@@ -26,7 +26,7 @@ function readBlock(part: string) {
 async function takeOver() {
   const { portal, world } = company;
   const id = (await portal.findId('orders'))!;
-  const draft = parse((await portal.client.getGeneratedDocument!(id)).document);
+  const draft = parse((await portal.client.getGeneratedDocument(id)).document);
   const set = { [`image.${PRIVATE_KEY}`]: '${{ freight.version }}' };
   Object.assign(draft.spec.stages[2].promotion, {
     strategy: 'commit',

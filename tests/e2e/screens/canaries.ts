@@ -46,7 +46,7 @@ export const simulateCanaries = simulate<Board>(/\/board$/, board => {
     return {
       ...prod,
       name,
-      findings: undefined,
+      findings: [],
       serving: undefined,
       upstreams: [],
       queue: [],

@@ -55,7 +55,7 @@ function buildStages(board: Board) {
     ...prod,
     name,
     serving: undefined,
-    findings: undefined,
+    findings: [],
     investigation: undefined,
     upstreams: [],
     suggestion: undefined,

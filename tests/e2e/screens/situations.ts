@@ -1,3 +1,4 @@
+import { withFindings } from '../../../plugins/promotions/src/__testUtils__/build/findings';
 import {
   Board,
   BoardStage,
@@ -38,7 +39,7 @@ export const incident = scene(async demo => {
   await promoteAndFail(demo, pipeline, next, 'preview');
 });
 
-type Combination = 'byCommit' | 'byClaim' | 'deleted' | 'twoProblems';
+type Combination = 'byClaim' | 'deleted' | 'twoProblems';
 
 /**
  * Simulates the situations, as changes to the incident's real stages. To fit
@@ -308,11 +309,6 @@ function situationsOf(
     noResponse: lost('The connection was refused.', { health: 'noResponse' }),
     healthUnknown: lost('Application lookbook-prod was not found.', undefined),
     outage: lost('Its API returned HTTP 401.', { outage: 'Cluster eu' }),
-    byCommit: lost(
-      'Deployment lookbook is degraded.',
-      { commits: [change.commit] },
-      'False',
-    ),
     deleted: lost(
       'Deployment lookbook is missing.',
       { missing: true },
@@ -359,9 +355,9 @@ function gallery(page: number, isFrozen: boolean) {
     );
     const base: BoardStage = {
       ...prod,
-      // The page derives them from the simulated facts.
+      // `withFindings` derives them from the simulated facts.
       serving: undefined,
-      findings: undefined,
+      findings: [],
       investigation: undefined,
       conditions: prod.conditions
         .filter(({ type }) => type === 'Healthy')
@@ -391,7 +387,11 @@ function gallery(page: number, isFrozen: boolean) {
       name,
       upstreams: index % CARDS_PER_ROW > 0 ? [situations[index - 1][0]] : [],
     }));
-    return { ...board, stages, originNotes: page === 2 ? [FAILING] : [] };
+    return withFindings({
+      ...board,
+      stages,
+      originNotes: page === 2 ? [FAILING] : [],
+    });
   });
 }
 
@@ -403,7 +403,7 @@ const externalStages = simulate<Board>(/\/board$/, board => {
   const owned: BoardStage = {
     ...prod,
     serving: undefined,
-    findings: undefined,
+    findings: [],
     investigation: undefined,
     conditions: [],
     healthy: [],
@@ -471,7 +471,7 @@ const externalStages = simulate<Board>(/\/board$/, board => {
       upstreams: ['unknownVersion'],
     },
   ];
-  return { ...board, stages };
+  return withFindings({ ...board, stages });
 });
 
 const IN_FLEET: FindingKind[] = [

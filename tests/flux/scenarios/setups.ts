@@ -112,7 +112,7 @@ export const setupScenarios: Scenario[] = [
       await shop.waitForFinding(/^changedOutside/);
       const { id } = await client.getFreight(name, '1.0.1');
       const { stage } = await shop.readBoard();
-      expect(stage.actual?.freight).toEqual([id]);
+      expect(stage.serving?.given.freight).toEqual([id]);
     },
   },
   {

@@ -33,7 +33,7 @@ export async function playTakeover(journey: Journey, world: World) {
     },
     { dev: verified('1.1.0'), prod: verified('1.1.0') },
   );
-  const log = await client.listChangeLog!({ environment: 'production' });
+  const log = await client.listChangeLog({ environment: 'production' });
   expect(log.items[0]).toMatchObject({
     external: true,
     versions: ['1.1.0'],

@@ -93,7 +93,7 @@ export const ROLLBACKS: Case[] = [
     },
     when: async shop => {
       const { id } = await shop.promotion();
-      await shop.as('uma').declineRequest!(id, { comment: 'Not now.' });
+      await shop.as('uma').declineRequest(id, { comment: 'Not now.' });
     },
     sends: [
       {

@@ -13,7 +13,6 @@ interface Finding {
 interface Card {
   name: string;
   findings?: Finding[];
-  actual?: Headline;
   serving?: Headline & { pods?: Array<{ freight?: string; value?: string }> };
 }
 
@@ -28,7 +27,6 @@ interface Cell {
   name: string;
   findings?: Finding[];
   current: Array<{ version: string }>;
-  actual?: { version: string };
   serving?: { version: string };
 }
 
@@ -78,16 +76,14 @@ export async function readSurfaces(session: Session, name: string) {
 
   const collect = (stage: StageName): Claims => {
     const card = cards.find(it => it.name === stage);
-    const shown = card?.serving ?? card?.actual;
+    const shown = card?.serving;
     const headline = resolve(shown?.freight ?? [], shown?.value);
     const listed = (card?.serving?.pods ?? []).flatMap(it =>
       resolve([it.freight], it.value),
     );
     const cell = cells.find(it => it.name === stage);
     const inCell =
-      cell?.serving?.version ??
-      cell?.actual?.version ??
-      cell?.current.map(it => it.version).join();
+      cell?.serving?.version ?? cell?.current.map(it => it.version).join();
     const row = status.split('\n').find(it => it.startsWith(`${stage} `));
     const reverted = timeline.items.filter(
       it => it.stage === stage && it.kind === 'stage.revertedOutside',

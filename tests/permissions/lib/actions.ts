@@ -68,7 +68,7 @@ export const actions = {
   'policy.manage': ({ client }) => client.listPolicies(),
   'environment.manage': ({ client }) => client.listEnvironments(),
   'template.manage': ({ client }) => client.listTemplates(),
-  'changelog.read': ({ client }) => client.listChangeLog!(),
+  'changelog.read': ({ client }) => client.listChangeLog(),
 } satisfies Record<string, (attempt: Attempt) => Promise<unknown>>;
 
 function createFreight(client: PromotionsClient, id: string) {

@@ -3,6 +3,9 @@ import { isDeepStrictEqual } from 'node:util';
 /** Computed for each request and not stored, so it may be reworded. */
 const COMPUTED_MESSAGE = /^asks\[\d+\]\.requirements\[[^\]]+\]\.message$/;
 
+/** Fields that were computed for each response, and repeated what others say. */
+const REMOVED_FIELDS = ['actual', 'situation', 'obsolete'];
+
 /**
  * Lists the data that a response has lost, with paths. New fields are allowed,
  * and so are new items in lists whose items have an ID.
@@ -12,9 +15,11 @@ export function findLostData(then: unknown, now: unknown, path = ''): string[] {
     return lostItems(then, now, path);
   }
   if (isObject(then) && isObject(now)) {
-    return Object.entries(then).flatMap(([key, value]) =>
-      findLostData(value, now[key], path ? `${path}.${key}` : key),
-    );
+    return Object.entries(then)
+      .filter(([key]) => !REMOVED_FIELDS.includes(key))
+      .flatMap(([key, value]) =>
+        findLostData(value, now[key], path ? `${path}.${key}` : key),
+      );
   }
   const isReworded = COMPUTED_MESSAGE.test(path) && typeof now === 'string';
   return isReworded || isDeepStrictEqual(then, now)

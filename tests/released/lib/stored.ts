@@ -46,7 +46,7 @@ export function releases(): string[] {
     .filter(name => fs.statSync(path.join(FOLDER, name)).isDirectory());
 }
 
-/** Returns the text of a record, such as `surface.json`. All records are stored with gzip. */
+/** Returns the text of a record, such as `stored.json`. All records are stored with gzip. */
 export function readReleased(release: string, file: string): string {
   const bytes = fs.readFileSync(path.join(FOLDER, release, `${file}.gz`));
   return gunzipSync(bytes).toString('utf8');

@@ -59,7 +59,7 @@ async function readPlans(client: PromotionsClient) {
   const byUrl = new Map<string, { url: string; title: string }>();
   let cursor: string | undefined;
   do {
-    const page = await client.planCatchUp!({ cursor });
+    const page = await client.planCatchUp({ cursor });
     plans.push(...page.items);
     page.pullRequests.forEach(it => byUrl.set(it.url, it));
     cursor = page.nextCursor;
@@ -72,7 +72,7 @@ async function applyPlans(client: PromotionsClient, plans: CatchUpPlan[]) {
   const failures: string[] = [];
   for (const plan of plans) {
     const { pipelineId, digest } = plan;
-    await client.applyCatchUp!({ pipelineId, digest }).catch(error => {
+    await client.applyCatchUp({ pipelineId, digest }).catch(error => {
       if (['unreachable', 'interrupted'].includes(error.outcome)) {
         throw error;
       }

@@ -62,7 +62,7 @@ it('shows what git has, and restores the promoted version with a warning', async
   for (const command of ['status', 'why']) {
     const { stdout } = await cli(`${command} shop --json`);
     expect(JSON.parse(stdout).stages).toMatchObject([
-      { desired, actual: { version: '1.0.0', source: 'desired' } },
+      { desired, serving: { version: '1.0.0', source: 'git' } },
     ]);
   }
   expect(await matrixStageWhen('drifted')).toMatchObject({ inGit: '1.0.0' });

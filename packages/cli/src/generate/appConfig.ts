@@ -1,4 +1,4 @@
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { parseDocument } from 'yaml';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
@@ -25,9 +25,7 @@ export async function findConfigurationFile(
   { mergeInto, output = '.' }: { mergeInto?: string; output?: string },
   io: Io,
 ): Promise<ConfigurationFile> {
-  const named =
-    (await readIfExists(mergeInto ?? join(output, APP_CONFIG), io)) ??
-    (await readMarkedInstead(mergeInto, io));
+  const named = await readIfExists(mergeInto ?? join(output, APP_CONFIG), io);
   const included = named && includedFile(named);
   if (mergeInto === undefined && !named?.text.includes(GENERATED_HERE)) {
     const file = join(output, OWN_CONFIG);
@@ -43,15 +41,6 @@ export async function findConfigurationFile(
   }
   const existing = (included && (await readIfExists(included, io))) || named;
   return { file: existing.file, existing };
-}
-
-/** Scripts for version 1.3 name the separate file, which `install` no longer creates. */
-async function readMarkedInstead(file: string | undefined, io: Io) {
-  const beside =
-    file && basename(file) === OWN_CONFIG
-      ? await readIfExists(join(dirname(file), APP_CONFIG), io)
-      : undefined;
-  return beside?.text.includes(GENERATED_HERE) ? beside : undefined;
 }
 
 /** Returns the file whose `promotions` key is included. */

@@ -1,4 +1,4 @@
-import { NAME_PATTERN } from '@promotions/backstage-plugin-promotions-common';
+import { NAME_PATTERN } from '@promotions/backstage-plugin-promotions-common/engine';
 
 const MAX_NAME_LENGTH = 63;
 

@@ -1,5 +1,7 @@
-import { NAME_PATTERN } from '@promotions/backstage-plugin-promotions-common';
-import { splitKey } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  splitKey,
+  NAME_PATTERN,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import { imageValues, scalarValue, versionScalars } from './imageValues';
 import { isInside, joinPath, Key, nameIn, textAt, valueAt } from './Manifests';

@@ -12,7 +12,7 @@ import { Workspace } from './Workspace';
  */
 const IN_YARN_FOLDER = '.yarn/patches/promotions';
 
-/** The folder in apps on Yarn 1, and in those that version 1.3 was installed in. */
+/** The folder in apps on Yarn 1, and in apps that already have the files there. */
 export const VENDOR = 'vendor/promotions';
 
 /** A common limit of git hosts and of pre-commit hooks. */

@@ -45,6 +45,7 @@ import {
   ReleaseStep,
   requestsOverride,
   undoesLaterPromotion,
+  isObsolete,
 } from './releaseStep';
 import { warnOfLikelyFailure } from './likelyFailure';
 import { warnOfOverwrite } from './overwrite';
@@ -330,7 +331,7 @@ export class StageRelease {
       request?.state === 'rejected'
         ? views.map(finalRefusal).find(Boolean)
         : findFinalRefusal(this.#options, views);
-    const obstacle = stage.obsolete?.includes(id)
+    const obstacle = stage.queue.some(it => it.id === id && isObsolete(it))
       ? new CliError('refused', `The request can no longer start. ${message}`)
       : final;
     if (obstacle) {
@@ -395,7 +396,6 @@ function toRequest(situation: ReleaseSituation) {
     ...goalFields(options),
     ...(options.sourceHead && { sourceHead: true }),
     request: wait || endsWait(situation) || request,
-    // These two are omitted unless needed, because an older backend rejects them.
     requestOverride:
       views.some(it => requestsOverride(options, it)) || undefined,
     force: (force && needsForce) || undefined,

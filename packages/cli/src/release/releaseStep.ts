@@ -123,7 +123,7 @@ function chooseForOpenPromotion(
 function wouldOnlyWait(situation: ReleaseSituation, pending: Promotion) {
   const { options, view } = situation;
   const isWaiting =
-    view.decision.verdict !== 'Eligible' && !isObsolete(view.stage, pending);
+    view.decision.verdict !== 'Eligible' && !isObsolete(pending);
   return isWaiting && !options.wait && !options.request && !endsWait(situation);
 }
 
@@ -142,17 +142,20 @@ export function endsWait({ options, views }: ReleaseSituation): boolean {
 }
 
 /** Whether repeating the request could confirm the pending promotion, or take it over. */
-function mayRenew({ options, view }: ReleaseSituation, pending: Promotion) {
+function mayRenew({ options }: ReleaseSituation, pending: Promotion) {
   if (options.mode === 'observe') {
     return false;
   }
   const isStuck = !isLiveRequest(pending);
-  const wantsIt = options.request || isObsolete(view.stage, pending);
+  const wantsIt = options.request || isObsolete(pending);
   return Boolean(options.plan || (isStuck && wantsIt));
 }
 
-function isObsolete({ obsolete = [] }: BoardStage, { id }: Promotion) {
-  return obsolete.includes(id);
+/** Whether a request cannot start until it is confirmed or made again. */
+export function isObsolete({ request }: Pick<Promotion, 'request'>): boolean {
+  return request?.state === 'unattainable'
+    ? !request.requirements
+    : request?.state === 'declined' || request?.state === 'outdated';
 }
 
 /** Whether the stage lacks the version, needs a repair, or is to deploy it again. */

@@ -1,5 +1,4 @@
 import { PromotionsClient } from '@promotions/backstage-plugin-promotions-common';
-import { withLegacyFields } from '@promotions/backstage-plugin-promotions-common/engine';
 import { CliError } from '../exitCodes';
 import { Io } from '../io';
 import { createFetch } from './createFetch';
@@ -33,15 +32,11 @@ export function connect(
       'The token contains white space or a non-ASCII character. Set only the token, without "Bearer".',
     );
   }
-  const client = new PromotionsClient({
+  return new PromotionsClient({
     discoveryApi: { getBaseUrl: async () => baseUrl },
     fetchApi: { fetch: withRetries(createFetch(io, token), io, retry) },
     token,
   });
-  // A backend before 1.2 causes a warning, but the commands still work.
-  const { getBoard } = client;
-  client.getBoard = (...args) => getBoard(...args).then(withLegacyFields);
-  return client;
 }
 
 function apiUrl(text: string | undefined): string {

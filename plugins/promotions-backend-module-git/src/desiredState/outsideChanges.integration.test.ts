@@ -65,9 +65,10 @@ describeAnyDatabase('changes outside Promotions', databases => {
       { policies: AUTOMATIC },
     );
     const first = await shop.stageWhen('prod', ({ desired }) => desired);
-    expect(first.targets[0].facts).toEqual({
-      promoted: { freight: [] },
-      desired: { freight: [], value: '1.0.0' },
+    expect(first.serving).toMatchObject({
+      source: 'git',
+      freight: [],
+      value: '1.0.0',
     });
     await shop.release('0.9.0');
     expect((await shop.stage('prod')).autoPromotion.message).toBe(
@@ -141,11 +142,9 @@ describeAnyDatabase('changes outside Promotions', databases => {
     await shop.promote('staging', bad);
     const commit = await setByHand('staging', '1.0.0');
     const staging = await shop.report('staging', commit);
-    expect(staging.targets[0].facts).toEqual({
-      promoted: { freight: [bad] },
-      desired: { freight: [old] },
-      running: { freight: [old] },
-    });
+    expect(staging.serving?.facts).toMatchObject([
+      { promoted: bad, inGit: { freight: [old] }, given: { freight: [old] } },
+    ]);
     expect(staging.run?.state).toBe('Superseded');
     const status = await shop.status(bad);
     expect(status.verifiedIn).toEqual({});
@@ -351,9 +350,7 @@ describeAnyDatabase('changes outside Promotions', databases => {
     expect(await errorAfterPoll()).toBeUndefined();
     await remote.server.stop();
     expect(await errorAfterPoll()).toMatch(/^git ls-remote failed/);
-    expect(
-      (await shop.stage('prod')).targets[0].facts?.desired,
-    ).toBeUndefined();
+    expect((await shop.stage('prod')).serving?.facts[0].inGit).toBeUndefined();
     expect((await shop.status(two)).rolledBackFrom).toBeUndefined();
     expect(await shop.outsideChanges()).toEqual([]);
   });

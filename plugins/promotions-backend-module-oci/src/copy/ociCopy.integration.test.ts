@@ -482,13 +482,13 @@ describe('a repository that an environment owns', () => {
       { kind: 'image', repository, digest },
     );
     const request = { stage: 'prod', freight };
-    const preview = await client.previewPromotion!(pipelineId, request);
+    const preview = await client.previewPromotion(pipelineId, request);
     expect(preview.stoppedBefore).toBe('step-1');
     expect(release.requests).toEqual([]);
 
     const { promotionId } = await promote('prod', freight);
     expect(await repositoryOf(release, 'prod/shop').has(digest)).toBe(true);
-    const { items } = await client.listChangeLog!({});
+    const { items } = await client.listChangeLog({});
     expect(items.find(({ id }) => id === promotionId)).toMatchObject({
       environments: ['production'],
       outcome: 'Errored',
@@ -497,7 +497,7 @@ describe('a repository that an environment owns', () => {
       desiredState: 'Changed',
     });
 
-    const retry = (await client.retryPromotion!(promotionId)).promotion!;
+    const retry = (await client.retryPromotion(promotionId)).promotion!;
     await until(async () => (await client.getPromotion(retry.id)).finishedAt);
     expect(
       (await client.getPromotion(retry.id)).steps[0].reusedFrom,

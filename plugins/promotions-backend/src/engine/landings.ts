@@ -14,7 +14,7 @@ export async function withLandings(
   for (const promotion of snapshot.promotions) {
     const { id, phase, landing } = promotion;
     const active =
-      snapshot.activeSteps?.filter(({ work }) => work.id === id) ?? [];
+      snapshot.activeSteps.filter(({ work }) => work.id === id) ?? [];
     const mayChange =
       phase === 'Running' &&
       active.length > 0 &&

@@ -1,5 +1,4 @@
 import {
-  CompleteSnapshot,
   Condition,
   FreightRequest,
   FreightStatus,
@@ -8,7 +7,6 @@ import {
   PipelineSnapshot,
   Promotion,
   Stage,
-  withDefaultFacts,
 } from '../model';
 
 /** The current time in tests. */
@@ -139,11 +137,22 @@ export function aCondition(
 export function aSnapshot(
   stages: Stage[],
   options: Partial<Omit<PipelineSnapshot, 'pipeline'>> = {},
-): CompleteSnapshot {
+): PipelineSnapshot {
   const origins = new Set(
     stages.flatMap(stage => stage.freight.map(({ origin }) => origin)),
   );
-  return withDefaultFacts<PipelineSnapshot>({
+  return {
+    activeSteps: [],
+    asking: [],
+    desiredStates: [],
+    earlierStays: [],
+    originNotes: [],
+    overrideContacts: [],
+    passiveSteps: [],
+    taskAuthorizations: [],
+    unresolvedFailures: [],
+    waits: [],
+    setupProblems: {},
     pipelineId: 'p1',
     entityRef: 'component:default/podinfo',
     revision: 1,
@@ -177,7 +186,7 @@ export function aSnapshot(
     dependencies: [],
     people: { owners: [], members: {}, unknownUsers: [] },
     ...options,
-  });
+  };
 }
 
 export function aPromotion(

@@ -38,37 +38,29 @@ export interface FleetApi {
   getFleetChoices(): Promise<FleetChoices>;
   // Version search and bulk actions
   findVersions(query: VersionQuery): Promise<Page<VersionHit>>;
-  /** Optional for implementations. */
-  findCommits?(query: CommitQuery): Promise<Page<CommitHit>>;
+  findCommits(query: CommitQuery): Promise<Page<CommitHit>>;
   /** Read-only. Apply each row with the operation for a single pipeline. */
   planBulk(query: BulkQuery): Promise<{ items: BulkRow[] }>;
   // Delivery metrics
   getDeliveryMetrics(query?: DeliveryQuery): Promise<DeliveryMetrics>;
   listDeployments(query?: DeploymentQuery): Promise<Page<Deployment>>;
   // Change log
-  /** Optional for implementations. */
-  listChangeLog?(query?: ChangeLogQuery): Promise<Page<ChangeLogEntry>>;
+  listChangeLog(query?: ChangeLogQuery): Promise<Page<ChangeLogEntry>>;
   // Catching up after a restore
-  /** Optional for implementations. */
-  planCatchUp?(query?: { cursor?: string }): Promise<CatchUpPage>;
-  /** Optional for implementations. */
-  applyCatchUp?(
+  planCatchUp(query?: { cursor?: string }): Promise<CatchUpPage>;
+  applyCatchUp(
     plan: Pick<CatchUpPlan, 'pipelineId' | 'digest'>,
   ): Promise<CatchUpPlan>;
   // Calendar and scope previews
   getCalendar(query?: CalendarQuery): Promise<Calendar>;
   previewFreeze(scope: FreezeScopeRequest): Promise<FreezePreview>;
-  /** Optional for implementations. */
-  previewFreezeEnd?(freezeId: string): Promise<FreezePreview>;
-  /** Optional for implementations. */
-  previewPolicy?(
+  previewFreezeEnd(freezeId: string): Promise<FreezePreview>;
+  previewPolicy(
     scope: Omit<FreezeScopeRequest, 'selection'>,
   ): Promise<PolicyPreview>;
   // Pipelines from annotations
-  /** Optional for implementations. */
-  getGeneratedDocument?(id: string): Promise<GeneratedDocument>;
-  /** Optional for implementations. */
-  getGenerationReport?(): Promise<GenerationReport>;
+  getGeneratedDocument(id: string): Promise<GeneratedDocument>;
+  getGenerationReport(): Promise<GenerationReport>;
   // Pipeline templates
   listTemplates(): Promise<{ items: TemplateSummary[] }>;
   listTemplateAssignments(): Promise<{

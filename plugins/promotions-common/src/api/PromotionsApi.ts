@@ -79,9 +79,9 @@ export interface PromotionsApi {
   /** Reloads the pipeline document. */
   refreshPipeline(id: string): Promise<PipelineSummary>;
   /** Lists the earlier pipelines that an unconfirmed pipeline resembles. */
-  getPipelineIdentity?(id: string): Promise<PipelineIdentity>;
+  getPipelineIdentity(id: string): Promise<PipelineIdentity>;
   /** Returns the pipeline, with its earlier id if it continues one. */
-  confirmPipeline?(
+  confirmPipeline(
     id: string,
     request: ConfirmPipelineRequest,
   ): Promise<PipelineSummary>;
@@ -91,22 +91,22 @@ export interface PromotionsApi {
     query?: PageQuery & { origin?: string; search?: string },
   ): Promise<Page<FreightWithStatus>>;
   /** Gets freight by id or alias. */
-  getFreight?(id: string, freight: string): Promise<FreightWithStatus>;
+  /** Gets freight and its status by id or alias. */
+  getFreight(id: string, freight: string): Promise<FreightWithStatus>;
   createFreight(id: string, request: CreateFreightRequest): Promise<Freight>;
-  /** Lists the choices for each subscription of an origin. Optional for implementations. */
-  listOriginArtifacts?(
+  /** Lists the choices for each subscription of an origin. */
+  listOriginArtifacts(
     id: string,
     query: { origin: string },
   ): Promise<{
     items: Array<{ choices: Artifact[][]; image?: string; error?: string }>;
   }>;
-  /** Creates nothing. Optional for implementations. */
-  checkFreight?(
+  /** Creates nothing. */
+  checkFreight(
     id: string,
     request: CreateFreightRequest,
   ): Promise<{ warnings: string[]; hasMissing?: boolean; existing?: Freight }>;
-  /** Optional for implementations. */
-  retractFreight?(
+  retractFreight(
     id: string,
     request: { freight: string; reason?: string },
   ): Promise<void>;
@@ -128,17 +128,17 @@ export interface PromotionsApi {
     },
   ): Promise<Decisions>;
   /** Lists the changes that promoting the freight would add or revert. */
-  getChanges?(
+  getChanges(
     id: string,
     query: { stage: string; freight: string },
   ): Promise<FreightChanges>;
   /** Lists the changes between any two freight. */
-  compareFreight?(
+  compareFreight(
     id: string,
     query: { from: string; to: string },
   ): Promise<FreightChanges>;
   /** Previews the file changes of a promotion. */
-  previewPromotion?(id: string, request: PreviewRequest): Promise<Preview>;
+  previewPromotion(id: string, request: PreviewRequest): Promise<Preview>;
   createPromotion(
     id: string,
     request: CreatePromotionRequest,
@@ -150,21 +150,21 @@ export interface PromotionsApi {
   ): Promise<Page<Promotion>>;
   getPromotion(promotionId: string): Promise<PromotionDetails>;
   /** Gets the commits and file changes that a promotion shipped. */
-  getPromotionChanges?(promotionId: string): Promise<PromotionChanges>;
+  getPromotionChanges(promotionId: string): Promise<PromotionChanges>;
   abortPromotion(promotionId: string): Promise<Promotion>;
   /** Aborts a promotion, unless it has started. */
-  withdrawRequest?(promotionId: string): Promise<Promotion>;
+  withdrawRequest(promotionId: string): Promise<Promotion>;
   /** Confirms a pending rollback although its stage has recovered. */
-  confirmRequest?(promotionId: string): Promise<Promotion>;
+  confirmRequest(promotionId: string): Promise<Promotion>;
   /** Declines the override that a pending promotion requests. */
-  declineRequest?(
+  declineRequest(
     promotionId: string,
     request: DeclineRequest,
   ): Promise<Promotion>;
   /** Gets what a retry would do, without creating one. */
-  previewRetry?(promotionId: string): Promise<RetryPreview>;
+  previewRetry(promotionId: string): Promise<RetryPreview>;
   /** Retries a failed, errored or aborted promotion as a new promotion. */
-  retryPromotion?(
+  retryPromotion(
     promotionId: string,
     request?: RetryPromotionRequest,
     options?: { idempotencyKey?: string },
@@ -213,8 +213,8 @@ export interface PromotionsApi {
     id: string,
     request: { stage: string; origin: string },
   ): Promise<void>;
-  /** Continues or retries an Argo Rollout, or finishes a rollback. Optional for implementations. */
-  runCanaryAction?(
+  /** Continues or retries an Argo Rollout, or finishes a rollback. */
+  runCanaryAction(
     id: string,
     stage: string,
     request: CanaryActionRequest,
@@ -250,14 +250,15 @@ export interface PromotionsApi {
   createPolicy(request: PolicyRequest): Promise<Policy>;
   updatePolicy(policyId: string, request: PolicyRequest): Promise<Policy>;
   deletePolicy(policyId: string): Promise<void>;
-  /** Lists environments, the strictest last. Optional for implementations. */
-  listEnvironments?(query?: PageQuery): Promise<Page<Environment>>;
-  createEnvironment?(request: EnvironmentRequest): Promise<Environment>;
-  updateEnvironment?(
+  /** Lists environments, the strictest last. */
+  listEnvironments(query?: PageQuery): Promise<Page<Environment>>;
+  createEnvironment(request: EnvironmentRequest): Promise<Environment>;
+  updateEnvironment(
     environmentId: string,
     request: EnvironmentRequest,
   ): Promise<Environment>;
-  deleteEnvironment?(environmentId: string): Promise<void>;
+  /** Deletes an environment. Its resources are no longer protected. */
+  deleteEnvironment(environmentId: string): Promise<void>;
   listTimeline(
     id: string,
     query?: PageQuery & { stage?: string; freight?: string },
@@ -267,18 +268,18 @@ export interface PromotionsApi {
     id: string,
     query?: PageQuery & { kind?: ArchivedRecord['kind'] },
   ): Promise<Page<ArchivedRecord>>;
-  /** Validates a document for an entity. Optional for implementations. */
-  validateDocument?(
+  /** Validates a document for an entity. */
+  validateDocument(
     request: ValidateDocumentRequest,
   ): Promise<DocumentValidation>;
-  /** Checks the stages of a document that have had no promotion. Optional for implementations. */
-  checkDocumentReadiness?(
+  /** Checks the stages of a document that have had no promotion. */
+  checkDocumentReadiness(
     request: ValidateDocumentRequest,
   ): Promise<{ stages: StageReadiness[] }>;
-  /** Checks whether a stage is ready for a promotion. Optional for implementations. */
-  getStageReadiness?(id: string, stage: string): Promise<StageReadiness>;
-  /** Gets the likely mistakes in the active document. Optional for implementations. */
-  getDocumentWarnings?(
+  /** Checks whether a stage is ready for a promotion. */
+  getStageReadiness(id: string, stage: string): Promise<StageReadiness>;
+  /** Gets the likely mistakes in the active document. */
+  getDocumentWarnings(
     id: string,
   ): Promise<Pick<DocumentValidation, 'warnings'>>;
   /** Lists the caller's permissions that apply to no pipeline or stage. */

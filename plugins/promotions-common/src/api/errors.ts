@@ -10,7 +10,7 @@ import { Decision, DocumentError } from '../model';
  */
 export class PromotionRefusedError extends Error {
   static {
-    recognizeAcrossCopies(this, 'PromotionRefusedError', 'decision');
+    recognizeAcrossCopies(this, 'PromotionRefusedError');
   }
 
   override readonly name = 'PromotionRefusedError';
@@ -33,7 +33,7 @@ export class PromotionRefusedError extends Error {
  */
 export class InvalidRequestError extends InputError {
   static {
-    recognizeAcrossCopies(this, 'InvalidRequestError', 'errors');
+    recognizeAcrossCopies(this, 'InvalidRequestError');
   }
 
   constructor(readonly errors: DocumentError[]) {

@@ -8,7 +8,7 @@ import { recognizeAcrossCopies } from '../lib/packageCopies';
  */
 export class ExpressionError extends Error {
   static {
-    recognizeAcrossCopies(this, 'ExpressionError', 'name');
+    recognizeAcrossCopies(this, 'ExpressionError');
   }
 
   constructor(message: string, options?: { cause?: unknown }) {

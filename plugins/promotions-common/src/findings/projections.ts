@@ -75,13 +75,11 @@ export function matrixFields(
   findings: ReadonlyArray<Projectable & Pick<Finding, 'cause'>>,
 ) {
   const [state] = stageState(findings);
-  const { kind } = findings[0];
   const isDown = findings.some(
     it => released(it).cause === 'unhealthy' || it.kind === 'unhealthyRollout',
   );
   return {
     state,
-    situation: kind === state ? undefined : kind,
     unhealthy: (isDown && state !== 'unhealthy') || undefined,
     rolledBack: findings.some(it => it.kind === 'rolledBack') || undefined,
   };

@@ -17,7 +17,6 @@ import { own } from '../lib/own';
 import { compareInstants, compareText } from '../lib/time/instant';
 import {
   ChangeReading,
-  CompleteSnapshot,
   CurrentFreight,
   Decision,
   DOWNTIME,
@@ -155,7 +154,7 @@ export interface DryRun {
 }
 
 /** Collects the facts of a stage, for the board, the fleet and the pass. */
-export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
+export function stageFacts(source: PipelineSnapshot, stage: Stage): StageFacts {
   const { name } = stage;
   const { pipeline } = source;
 
@@ -268,7 +267,7 @@ export function stageFacts(source: CompleteSnapshot, stage: Stage): StageFacts {
 
 /** A verification keeps its evidence, unless a source now reports why it proves nothing. */
 function findCurrentGap(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   stage: Stage,
 ): MissingEvidence | undefined {
   const index = snapshotIndex(snapshot);
@@ -286,7 +285,7 @@ function findCurrentGap(
 }
 
 function findUnrestored(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   current: CurrentFreight[],
   last: Promotion | undefined,
 ): string | undefined {

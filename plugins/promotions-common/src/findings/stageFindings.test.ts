@@ -755,13 +755,13 @@ describe('the released state', () => {
   });
 
   it.each<[StageKind, object]>([
-    ['notReady', { state: 'running', situation: 'notReady' }],
-    ['healthUnknown', { state: 'running', situation: 'healthUnknown' }],
-    ['waitingForMerge', { state: 'promoting', situation: 'waitingForMerge' }],
-    ['stalled', { state: 'deploying', situation: 'stalled' }],
-    ['changedOutside', { state: 'drifted', situation: 'changedOutside' }],
+    ['notReady', { state: 'running' }],
+    ['healthUnknown', { state: 'running' }],
+    ['waitingForMerge', { state: 'promoting' }],
+    ['stalled', { state: 'deploying' }],
+    ['changedOutside', { state: 'drifted' }],
     ['notHealthyYet', { state: 'deploying', unhealthy: true }],
-    ['verified', { state: 'verified', situation: undefined }],
+    ['verified', { state: 'verified' }],
   ])('of %s is in the matrix', (kind, fields) => {
     expect(matrixFields(findings(CASES[kind][0]))).toMatchObject(fields);
   });

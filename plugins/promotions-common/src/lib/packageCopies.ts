@@ -16,13 +16,10 @@ export function shareAcrossCopies<T>(name: string, create: () => T): T {
  * package. A subclass keeps the ordinary check, unless it is registered too.
  *
  * @param name - the name of the class, which a bundler may change
- * @param field - an own property of every instance. Together with the class
- * name, it identifies the errors of versions up to 1.2, which have no marker
  */
-export function recognizeAcrossCopies<T extends Error>(
-  type: { prototype: T },
+export function recognizeAcrossCopies(
+  type: { prototype: Error },
   name: string,
-  field: keyof T & string,
 ): void {
   const marker = keyOf(name);
   Object.defineProperty(type.prototype, marker, { value: true });
@@ -31,18 +28,7 @@ export function recognizeAcrossCopies<T extends Error>(
       if (this !== type || typeof value !== 'object' || value === null) {
         return Function.prototype[Symbol.hasInstance].call(this, value);
       }
-      return (
-        marker in value ||
-        (Object.hasOwn(value, field) && hasClassNamed(value, name))
-      );
+      return marker in value;
     },
   });
-}
-
-function hasClassNamed(value: object, name: string): boolean {
-  const prototype = Object.getPrototypeOf(value);
-  return (
-    prototype !== null &&
-    (prototype.constructor?.name === name || hasClassNamed(prototype, name))
-  );
 }

@@ -1,8 +1,4 @@
-/**
- * A gap in the configuration that blocks a stage.
- *
- * @ignore Only the deprecated `PipelineSnapshot` refers to it.
- */
+/** A gap in the configuration that blocks a stage. */
 export type AccessProblem = {
   /**
    * `grant`: the stage pushes where it may only read. `rule`: a rule that may be

@@ -57,11 +57,7 @@ export interface ChangeDetails {
   otherWorkloads?: string[];
 }
 
-/**
- * The details of the changes of a failing stage. Deleted when it recovers.
- *
- * @ignore Only the deprecated `PipelineSnapshot` refers to it.
- */
+/** The details of the changes of a failing stage. Deleted when it recovers. */
 export type ChangeReading = {
   stage: string;
   readAt: string;

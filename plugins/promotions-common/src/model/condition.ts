@@ -20,18 +20,6 @@ const diagnosis = z.object({
     .array(appliedChangeSchema)
     .optional()
     .describe('The last changes that were applied, oldest first.'),
-  commits: z
-    .array(text)
-    .optional()
-    .describe(
-      'Revisions that the source names as the cause, which prevents an automatic rollback. No built-in source sets it.',
-    ),
-  earlierCommits: z
-    .array(text)
-    .optional()
-    .describe(
-      'Revisions that were deployed together with the version. No built-in source sets it: see `changes`.',
-    ),
   resources: z
     .array(text)
     .optional()

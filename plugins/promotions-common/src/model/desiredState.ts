@@ -123,7 +123,6 @@ export type WritePlace = Pick<
   'stage' | 'target' | 'repository' | 'branch'
 >;
 
-/** @ignore Only the deprecated `PipelineSnapshot` refers to it. */
 export type StoredDesiredState = DesiredState & {
   /** The commit up to which the branch was searched for outside changes. */
   searchedCommit?: string;
@@ -146,52 +145,5 @@ export interface FieldReading {
 /**
  * The result of a `HistoryLookup`: the version fields at the reported commit or,
  * if it has none, the queried commits that it contains.
- *
- * @ignore Only the deprecated `PipelineSnapshot` refers to it.
  */
 export type CommitReading = FieldReading | { contains: string[] };
-
-/** @public */
-export const targetFactsFields = {
-  promoted: heldVersionsSchema.describe('What Promotions last released.'),
-  desired: heldVersionsSchema
-    .optional()
-    .describe('What git has now. Absent if unknown.'),
-  running: heldVersionsSchema
-    .optional()
-    .describe('What the target has deployed. Absent if unknown.'),
-  unconfirmed: flag
-    .optional()
-    .describe('Whether the target lists images, and none confirms `running`.'),
-};
-
-/** The promoted, desired and running versions of a target. @public */
-export type TargetFacts = Fields<typeof targetFactsFields>;
-
-/** @public */
-export const actualVersionFields = {
-  freight: z
-    .array(text)
-    .describe(
-      'Ids of the freight. An origin has several if the targets differ.',
-    ),
-  value: heldVersionsFields.value,
-  source: z
-    .enum(['running', 'desired', 'promoted'])
-    .describe('The least certain fact that the answer rests on.'),
-  targets: z
-    .array(z.object({ name: text, ...heldVersionsFields }))
-    .optional()
-    .describe('The versions of each target. Present only if they differ.'),
-  unconfirmed: flag
-    .optional()
-    .describe('Whether a target lists images, and none confirms its version.'),
-};
-
-/**
- * What a stage runs: the running version where that is known, else the desired
- * one, else the promoted one.
- *
- * @public
- */
-export type ActualVersion = Fields<typeof actualVersionFields>;

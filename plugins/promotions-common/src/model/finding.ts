@@ -88,8 +88,6 @@ export type KnownFinding = Omit<Finding, 'kind' | 'actions'> & {
 
 /**
  * Records that a finding has needed a person, so that it is notified only once.
- *
- * @ignore Only the deprecated `PipelineSnapshot` refers to it.
  */
 export type Incident = {
   stage: string;

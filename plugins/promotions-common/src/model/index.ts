@@ -2,7 +2,6 @@ export * from './accessProblem';
 export * from './administration';
 export * from './change';
 export * from './clearance';
-export * from './completeSnapshot';
 export * from './condition';
 export * from './decision';
 export * from './desiredState';

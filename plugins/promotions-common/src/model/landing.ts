@@ -9,12 +9,6 @@ export const healthFailureSchema = z.object({
   resource: text.optional().describe('Such as `CronJob report`.'),
   message: text.optional(),
   since: timestamp,
-  beganWith: z
-    .array(text)
-    .optional()
-    .describe(
-      'Ids of the freight that it began with. Only 1.3 has recorded it.',
-    ),
   awaySince: timestamp.optional().describe('Set while it does not show.'),
   endedAt: timestamp
     .optional()
@@ -53,12 +47,6 @@ export const landingSchema = z.object({
   furtherSince: timestamp
     .optional()
     .describe('Set while something else fails beside it.'),
-  commits: z
-    .record(text, z.array(text))
-    .optional()
-    .describe(
-      'Commits by the type of the failing condition. Only 1.3 has recorded them.',
-    ),
   sharesUnready: flag
     .optional()
     .describe(

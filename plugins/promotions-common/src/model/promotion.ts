@@ -278,11 +278,6 @@ export type Promotion = Fields<typeof promotionFields>;
 /** @public */
 export const promotionSchema: Schema<Promotion> = z.object(promotionFields);
 
-/** @public */
-export interface PromotionWithSteps extends Promotion {
-  steps: StepRecord[];
-}
-
 /**
  * The part of a pipeline that a promotion stores at its creation. It is
  * replaced if the requester confirms a newer plan, or as `planToRun` decides.

@@ -78,6 +78,8 @@ export interface AutoRollback extends Pick<
  */
 export interface PipelineSnapshot {
   pipelineId: string;
+  /** When the catalog stopped declaring the pipeline. */
+  archivedAt?: string;
   entityRef: string;
   /** For optimistic locking: a pass that read an older revision is retried. */
   revision: number;
@@ -109,7 +111,7 @@ export interface PipelineSnapshot {
   };
   current: CurrentFreight[];
   /** Earlier stays of freight that can still be verified in the same stage. */
-  earlierStays?: EarlierStay[];
+  earlierStays: EarlierStay[];
   runs: StageRun[];
   /**
    * Tasks of the current round of each run that is in progress or is for
@@ -120,9 +122,7 @@ export interface PipelineSnapshot {
    * The running steps of open promotions and tasks, and the last finished step
    * of those that are between two steps.
    */
-  activeSteps?: Array<StepRecord & Pick<ApprovalStep, 'work'>>;
-  /** @deprecated Set the `landing` of a running promotion instead. */
-  landings?: Record<string, 'none' | 'partial' | 'possible' | 'landed'>;
+  activeSteps: Array<StepRecord & Pick<ApprovalStep, 'work'>>;
   /**
    * The defaults of the stages' settings of the same names. Without them, no
    * release is reported as stalled or unhealthy.
@@ -130,34 +130,33 @@ export interface PipelineSnapshot {
   releaseDefaults?: Required<
     Pick<Stage, 'progressDeadline' | 'healthGracePeriod'>
   >;
-  /** Optional. Defaults to none. */
-  taskAuthorizations?: TaskAuthorization[];
+  taskAuthorizations: TaskAuthorization[];
   /** Unprocessed deployment events, in order of arrival. */
   events: PendingEvent[];
   /**
    * Accepted reports of failures whose version is not known yet. A deferred one
-   * waits for git. Optional. Defaults to none.
+   * waits for git.
    */
-  unresolvedFailures?: Array<
+  unresolvedFailures: Array<
     Pick<PendingEvent, 'stage' | 'target' | 'at'> & { isDeferred: boolean }
   >;
   targets: TargetState[];
   conditions: Condition[];
   holds: Hold[];
-  /** Each stage's desired state in git. Optional. Defaults to unknown. */
-  desiredStates?: StoredDesiredState[];
+  /** Each stage's desired state in git. */
+  desiredStates: StoredDesiredState[];
   /** The findings that were notified. Without it, a pass notifies none. */
   incidents?: Incident[];
   /** For failing stages. Optional. Defaults to none. */
   changeReadings?: ChangeReading[];
-  /** The waits of the last pass. Optional. Defaults to none. */
-  waits?: Wait[];
+  /** The waits of the last pass. */
+  waits: Wait[];
   /** When the backend started. Optional. Defaults to long ago. */
   upSince?: string;
-  /** Entity refs of those who can override. Optional. Defaults to none. */
-  overrideContacts?: string[];
-  /** Why origins discover no freight. Optional. Defaults to none. */
-  originNotes?: OriginNote[];
+  /** Entity refs of those who can override. */
+  overrideContacts: string[];
+  /** Why origins discover no freight. */
+  originNotes: OriginNote[];
   /**
    * Set if the pipeline may continue another one. Policies then neither promote
    * nor roll back.
@@ -214,7 +213,7 @@ export interface PipelineSnapshot {
     }
   >;
   /** Names of the registered steps that are `passive`. */
-  passiveSteps?: string[];
+  passiveSteps: string[];
   /** Names of the stages whose steps may create artifacts. Set only if any is missing. */
   buildingStages?: string[];
   /**
@@ -222,7 +221,7 @@ export interface PipelineSnapshot {
    * block is a warning. With `isUnchecked`, the steps succeed, but prove nothing
    * about the workloads.
    */
-  setupProblems?: Record<
+  setupProblems: Record<
     string,
     Array<{ message: string; blocks: boolean; isUnchecked?: boolean }>
   >;
@@ -230,8 +229,8 @@ export interface PipelineSnapshot {
   accessProblems?: Record<string, AccessProblem[]>;
   /** Each approver's latest decision at each gate. */
   approvals: Approval[];
-  /** Running steps that request approval. Defaults to none. */
-  asking?: ApprovalStep[];
+  /** Running steps that request approval. */
+  asking: ApprovalStep[];
   /** All unrevoked overrides, including expired ones. */
   overrides: Override[];
   /** The plans that approvals, overrides and pending promotions are bound to. */
@@ -244,7 +243,7 @@ export interface PipelineSnapshot {
     promotion: Promotion;
     /** The copy that the promotion stores. */
     stage: Stage;
-    /** The inputs of its steps. Earlier versions did not store them. */
+    /** The inputs of its steps, if they were stored. */
     facts?: PromotionFacts;
   }>;
   /** The held locks among those that this pipeline's gates use. */

@@ -64,9 +64,6 @@ export const targetReportFields = {
       changedResources: flag.describe(
         'The deployment tool has changed resources.',
       ),
-      afterChange: flag.describe(
-        'The version failed after a change that no promotion made. Only 1.3 sets it: see `changes`.',
-      ),
       retryCommand: text.describe(
         'The command that makes the deployment tool try again, if promoting again does not.',
       ),

@@ -10,7 +10,7 @@ import { attempt } from '../expression/attempt';
 import { stageLinks } from '../findings/links';
 import { DryRun, StageFacts } from '../findings/stageFacts';
 import {
-  CompleteSnapshot,
+  PipelineSnapshot,
   describeExternal,
   takesPromotions,
   Stage,
@@ -21,7 +21,7 @@ import { whyNotRetryable } from './retry/retryable';
 import { findRollbackDue, rollbackOffer } from './rollback';
 
 interface Options {
-  snapshot: CompleteSnapshot;
+  snapshot: PipelineSnapshot;
   stage: Stage;
   now: Date;
   /** Entity ref of the reader. Absent for a notification. */
@@ -123,6 +123,6 @@ function findFailingExpression(
   });
 }
 
-function findFreight({ freight }: CompleteSnapshot, ids: string[]) {
+function findFreight({ freight }: PipelineSnapshot, ids: string[]) {
   return ids.flatMap(id => freight.find(it => it.id === id) ?? []);
 }

@@ -11,7 +11,7 @@ import { findStepApproval, stageGates } from '../rules/decision';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import { APPROVAL_OBSTACLES } from '../rules/gates/approval/obstacle';
 
-function storedOf({ waits = [], incidents }: PipelineSnapshot, wait: Wait) {
+function storedOf({ waits, incidents }: PipelineSnapshot, wait: Wait) {
   const key = approvalIncidentKey(wait);
   const incident = incidents?.find(
     it => it.stage === wait.stage && it.key === key,

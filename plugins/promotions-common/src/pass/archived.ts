@@ -1,5 +1,5 @@
 import { toInstant, toMillis } from '../lib/time/instant';
-import { CompleteSnapshot } from '../model';
+import { PipelineSnapshot } from '../model';
 import { noChanges } from './changes';
 import { planMergeBlocks } from './mergeBlocks';
 import { Pass, planPass } from './planPass';
@@ -8,7 +8,7 @@ import { Pass, planPass } from './planPass';
 const WAIT_MS = 15 * 60_000;
 
 /** The pass of an archived pipeline: its work waits, and then ends as if every stage was removed. */
-export function planArchived<S extends CompleteSnapshot>(options: {
+export function planArchived<S extends PipelineSnapshot>(options: {
   snapshot: S;
   now: Date;
   newId: () => string;

@@ -3,7 +3,7 @@ import {
   listReleases,
   readStageRecords,
 } from '../execution/releases';
-import { CompleteSnapshot, isLiveRequest, Stage } from '../model';
+import { PipelineSnapshot, isLiveRequest, Stage } from '../model';
 import { BoardCanary, isStoppable } from '../model/canary';
 import { listClosedGates } from '../rules/decision';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
@@ -11,7 +11,7 @@ import { firstObjection, objectionsTo, stopReason } from '../rules/objections';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 
 interface Options {
-  snapshot: CompleteSnapshot;
+  snapshot: PipelineSnapshot;
   stage: Stage;
   now: Date;
 }

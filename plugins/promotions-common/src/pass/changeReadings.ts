@@ -7,7 +7,7 @@ import {
 } from '../findings/changes/queries';
 import { StageFacts, stageFacts } from '../findings/stageFacts';
 import { toInstant, toMillis } from '../lib/time/instant';
-import { ChangeReading, CompleteSnapshot, Stage } from '../model';
+import { ChangeReading, PipelineSnapshot, Stage } from '../model';
 
 /**
  * Decides whether the backend must read the changes of a stage, and whether the
@@ -35,14 +35,14 @@ export function planChangeReading(facts: StageFacts, now: Date) {
 
 /** Lists the changes that belong into the reading of a stage. */
 export function listChangesToRead(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   stage: Stage,
 ): ChangeQuery[] {
   const facts = stageFacts(snapshot, stage);
   return listChangeQueries(facts, listFailures(facts));
 }
 
-export function withChangeReading<S extends CompleteSnapshot>(
+export function withChangeReading<S extends PipelineSnapshot>(
   snapshot: S,
   reading: ChangeReading,
 ): S {

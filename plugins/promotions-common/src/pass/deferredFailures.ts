@@ -7,7 +7,7 @@ import {
 } from '../execution/releases';
 import { isOfOtherWorkload } from '../findings/assessment/assess';
 import { toInstant, toMillis } from '../lib/time/instant';
-import { CompleteSnapshot, Stage, TargetReport, TargetState } from '../model';
+import { PipelineSnapshot, Stage, TargetReport, TargetState } from '../model';
 import { allReports, targetStatesOf } from '../serving';
 
 /**
@@ -17,7 +17,7 @@ import { allReports, targetStatesOf } from '../serving';
  * one that something else keeps from being applied.
  */
 export function withoutDeferredFailures(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   stage: Stage,
   targets: TargetState[],
   now: Date,
@@ -50,7 +50,7 @@ export function withoutDeferredFailures(
 }
 
 /** Returns when the grace periods of unhealthy deployments end. */
-export function findDeferralEnds(snapshot: CompleteSnapshot, now: Date) {
+export function findDeferralEnds(snapshot: PipelineSnapshot, now: Date) {
   return snapshot.pipeline.stages.flatMap(stage =>
     targetStatesOf(stage, snapshot.targets)
       .flatMap(state => allReports(state))
@@ -61,6 +61,6 @@ export function findDeferralEnds(snapshot: CompleteSnapshot, now: Date) {
   );
 }
 
-function findGraceEnd(snapshot: CompleteSnapshot, stage: Stage, since: string) {
+function findGraceEnd(snapshot: PipelineSnapshot, stage: Stage, since: string) {
   return toMillis(since) + (healthGracePeriod(snapshot, stage) ?? 0);
 }

@@ -6,12 +6,7 @@ import {
   someFreight,
 } from '../__testUtils__/builders';
 import { createDecider, gateFingerprint } from '../rules/decision';
-import {
-  ApprovalGate,
-  CheckAnswer,
-  CheckGate,
-  withDefaultFacts,
-} from '../model';
+import { ApprovalGate, CheckAnswer, CheckGate } from '../model';
 import { checkDueTimes } from './dueChecks';
 import { applyToSnapshot, noChanges } from './changes';
 import { completedCheck, findCheckQuery, unreachableCheck } from './checks';
@@ -176,7 +171,7 @@ describe('a check', () => {
   it('is due immediately if it has never run', () => {
     const snapshot = requested();
     const context = {
-      snapshot: withDefaultFacts(snapshot),
+      snapshot: snapshot,
       now: later(0),
       newId: () => 'id',
       decide: createDecider(snapshot, later(0)),

@@ -6,7 +6,7 @@ import { stageFacts } from '../findings/stageFacts';
 import { completeFinding, draftFindings } from '../findings/stageFindings';
 import {
   ChangeReading,
-  CompleteSnapshot,
+  PipelineSnapshot,
   Incident,
   KnownFinding,
   Wait,
@@ -17,11 +17,7 @@ import { collectAdviceFacts } from './adviceFacts';
 import { planChangeReading } from './changeReadings';
 import { datedWaits, nextApprovalIncidents } from './approvers';
 
-/**
- * A finding to notify, with the details that it explains.
- *
- * @ignore Only the deprecated `Pass` refers to it.
- */
+/** A finding to notify, with the details that it explains. */
 export type FindingNotification = {
   stage: string;
   finding: KnownFinding;
@@ -32,11 +28,7 @@ export type FindingNotification = {
   to?: string[];
 };
 
-/**
- * The end of notified problems.
- *
- * @ignore Only the deprecated `Pass` refers to it.
- */
+/** The end of notified problems. */
 export type Resolution = {
   stage: string;
   /** The `endsWith` of their findings. */
@@ -53,7 +45,7 @@ const UPGRADE = 'upgrade';
 const MUTED = 'muted';
 
 /** Finds the findings that newly need a person, and records them as incidents. */
-export function planIncidents<S extends CompleteSnapshot>(
+export function planIncidents<S extends PipelineSnapshot>(
   snapshot: S,
   waits: readonly Wait[],
   now: Date,
@@ -145,7 +137,7 @@ export function planIncidents<S extends CompleteSnapshot>(
         finding: complete(finding),
         details: detailsOf(finding, findings).map(complete),
         ...(finding.kind === 'needsOverride' && {
-          to: snapshot.overrideContacts ?? [],
+          to: snapshot.overrideContacts,
         }),
       });
     }

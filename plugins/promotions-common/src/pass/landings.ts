@@ -12,7 +12,7 @@ import {
 import { LandedSteps } from '../execution/steps/landing';
 import { followsRelease } from '../findings/assessment/assess';
 import { StageFacts, stageFacts } from '../findings/stageFacts';
-import { CompleteSnapshot, Landing, Promotion } from '../model';
+import { PipelineSnapshot, Landing, Promotion } from '../model';
 import { isScaledToZero } from '../rules/objections/upstreamHealth';
 import { readServing } from '../serving';
 import {
@@ -27,7 +27,7 @@ import {
  *
  * @param snapshot - Its conditions must be those from before the change at hand.
  */
-export function withLanding<S extends CompleteSnapshot>(
+export function withLanding<S extends PipelineSnapshot>(
   snapshot: S,
   promotion: Promotion,
   steps: LandedSteps | undefined,
@@ -92,7 +92,7 @@ export function withLanding<S extends CompleteSnapshot>(
 }
 
 /** Follows the failures that the present releases found when they landed. */
-export function trackLandings<S extends CompleteSnapshot>(
+export function trackLandings<S extends PipelineSnapshot>(
   snapshot: S,
   now: Date,
 ): S {
@@ -130,7 +130,7 @@ function hasUnreadySharedTarget(facts: StageFacts, at: string): boolean {
 }
 
 /** Returns the same snapshot if nothing changes. */
-function replaceLanding<S extends CompleteSnapshot>(
+function replaceLanding<S extends PipelineSnapshot>(
   snapshot: S,
   id: string,
   landing: Landing | undefined,

@@ -10,12 +10,7 @@ import {
 } from '../execution/releases';
 import { own } from '../lib/own';
 import { toMillis } from '../lib/time/instant';
-import {
-  CompleteSnapshot,
-  HealthFailure,
-  PipelineSnapshot,
-  Stage,
-} from '../model';
+import { HealthFailure, PipelineSnapshot, Stage } from '../model';
 import { snapshotIndex } from '../rules/lookup/SnapshotIndex';
 import {
   findUnhealthyStages,
@@ -68,7 +63,7 @@ export function withLeftWith<S extends PipelineSnapshot>(
  * healthy with pods of it. A probe that fails, a pause between two crashes and scaling
  * to zero all hide the failure, but repair nothing.
  */
-export function trackUnrecovered<S extends CompleteSnapshot>(snapshot: S): S {
+export function trackUnrecovered<S extends PipelineSnapshot>(snapshot: S): S {
   const index = snapshotIndex(snapshot);
   return snapshot.current.reduce((next, { stage: name, freight: id }) => {
     const [stage, freight] = [index.stage(name), index.freight(id)];

@@ -1,12 +1,12 @@
 import { findAwaitedPullRequests } from '../execution/steps/pullRequests';
-import { CompleteSnapshot } from '../model';
+import { PipelineSnapshot } from '../model';
 import { mergeBlockers, whyRulesAreMissing } from '../rules/decision';
 
 /**
  * Records what blocks the merge of each promotion that waits for one, or its next write, so that
  * findings show it and a change wakes the waiting step.
  */
-export function planMergeBlocks<S extends CompleteSnapshot>(
+export function planMergeBlocks<S extends PipelineSnapshot>(
   snapshot: S,
   now: Date,
 ): { snapshot: S; recheckAt: string[] } {

@@ -4,13 +4,7 @@ import { followOrigins, retireOrigins } from './state/origins';
 import { createDecider } from '../rules/decision';
 import { HistoryLookup } from './deployments';
 import { hasNewFailure } from './deployments/unresolved';
-import {
-  isLiveRequest,
-  PipelineSnapshot,
-  Stage,
-  Wait,
-  withDefaultFacts,
-} from '../model';
+import { isLiveRequest, PipelineSnapshot, Stage, Wait } from '../model';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { planDueChecks } from './dueChecks';
 import { planAutomatic } from './automatic';
@@ -115,7 +109,7 @@ export function planPass<S extends PipelineSnapshot>(options: {
 }): Pass<S> {
   const { now, newId, takenAliases } = options;
   let snapshot = followHealthChecks(
-    followOrigins(withDefaultFacts(options.snapshot), now.toISOString()),
+    followOrigins(options.snapshot, now.toISOString()),
   );
   let changes = noChanges();
   const context = (): PassContext => ({

@@ -7,13 +7,7 @@ import {
   someFreight,
 } from '../__testUtils__/builders';
 import { stageFacts, stageFindings } from '../findings';
-import {
-  CompleteSnapshot,
-  PendingEvent,
-  Stage,
-  Workload,
-  withDefaultFacts,
-} from '../model';
+import { PipelineSnapshot, PendingEvent, Stage, Workload } from '../model';
 import { createDecider } from '../rules/decision';
 import { automatic, pass, promotedStage } from './__testUtils__/line';
 import { withConditions } from './state';
@@ -41,7 +35,7 @@ const FAILED = { ...CRASHING, state: 'failed' } as const;
 
 /** An external `dev` that Argo CD reports, and a `staging` that a policy promotes to. */
 class Shop {
-  snapshot: CompleteSnapshot;
+  snapshot: PipelineSnapshot;
   wakeAt: string | null = null;
   #now = NOW.getTime();
 
@@ -116,9 +110,9 @@ class Shop {
     return stageFindings(stageFacts(this.snapshot, stage), new Date(this.#now));
   }
 
-  #pass(changes: Partial<CompleteSnapshot> = {}) {
+  #pass(changes: Partial<PipelineSnapshot> = {}) {
     const result = pass({ ...this.snapshot, ...changes }, new Date(this.#now));
-    this.snapshot = withDefaultFacts(result.snapshot);
+    this.snapshot = result.snapshot;
     this.wakeAt = result.wakeAt;
   }
 }

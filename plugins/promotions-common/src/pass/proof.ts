@@ -1,7 +1,7 @@
 import { hasPassed, PodEvidence } from '../execution/lifecycle';
 import { own } from '../lib/own';
 import { toInstant } from '../lib/time/instant';
-import { CompleteSnapshot, PipelineSnapshot, StageRun } from '../model';
+import { PipelineSnapshot, StageRun } from '../model';
 import {
   assessEvidence,
   findMissingEvidence,
@@ -13,7 +13,7 @@ import { currentSets } from '../versions/sets';
 import { recordEvidence } from './state';
 
 /** Updates each unproven verification whose stage still has the freight. */
-export function trackProof<S extends CompleteSnapshot>(
+export function trackProof<S extends PipelineSnapshot>(
   snapshot: S,
   now: Date,
 ): S {
@@ -43,13 +43,13 @@ export function trackFirstRun(
 }
 
 /** Returns the times at which a version will count as having run, if nothing changes. */
-export function listProofTimes(snapshot: CompleteSnapshot): string[] {
+export function listProofTimes(snapshot: PipelineSnapshot): string[] {
   return assessUnproven(snapshot).flatMap(({ evidence }) =>
     'gap' in evidence && evidence.endsAt ? toInstant(evidence.endsAt) : [],
   );
 }
 
-function assessUnproven(snapshot: CompleteSnapshot) {
+function assessUnproven(snapshot: PipelineSnapshot) {
   const stages = snapshot.freight.some(isUnproven)
     ? snapshot.pipeline.stages
     : [];

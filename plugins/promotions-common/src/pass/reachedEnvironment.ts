@@ -70,7 +70,7 @@ function namesVersion(snapshot: PipelineSnapshot, run: StageRun): boolean {
   const readsVersion = ({ with: config }: StepDefinition) =>
     config.fromFreight === true || variablesIn(config).includes('freight');
   const active = steps.filter(
-    ({ uses }) => !snapshot.passiveSteps?.includes(uses),
+    ({ uses }) => !snapshot.passiveSteps.includes(uses),
   );
   if (active.some(({ uses }) => uses === GIT_STEP.push)) {
     // Files that are copied from the version's commit need not mention it.

@@ -3,7 +3,7 @@ import { Draft } from '../findings/Draft';
 import { stageFacts } from '../findings/stageFacts';
 import { draftFindings } from '../findings/stageFindings';
 import { compareInstants } from '../lib/time/instant';
-import { CompleteSnapshot, Promotion, RequestStatus } from '../model';
+import { PipelineSnapshot, Promotion, RequestStatus } from '../model';
 import { isInGroup } from '../model/findingKinds';
 import { isRollbackPromotion, rolledBackBy } from '../rules/rollbackMarks';
 
@@ -23,7 +23,7 @@ function isUnrecovered(finding: Draft): boolean {
 
 /** Follows the problem for which a user has requested a rollback. */
 export function trackRecovery(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   promotion: Promotion,
   now: Date,
 ): Pick<RequestStatus, 'hadProblem' | 'recoveredAt'> {
@@ -56,7 +56,7 @@ export function trackRecovery(
 
 /** An approval or an override after the recovery confirms the rollback. */
 export function isOutdatedByRecovery(
-  { approvals, overrides }: CompleteSnapshot,
+  { approvals, overrides }: PipelineSnapshot,
   { stage, freight }: Promotion,
   recoveredAt: string | undefined,
 ): boolean {

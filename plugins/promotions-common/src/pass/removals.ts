@@ -1,6 +1,6 @@
 import { GIT_STEP } from '../document/gitSteps';
 import { WATCHING_STEPS } from '../execution/steps/superseding';
-import { CompleteSnapshot, ENGINE_ACTOR, Promotion } from '../model';
+import { PipelineSnapshot, ENGINE_ACTOR, Promotion } from '../model';
 import { describeRemoval } from '../rules/decision';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { noChanges, PassChanges } from './changes';
@@ -29,7 +29,7 @@ export function planRemovals(context: PassContext): PassChanges {
 
 /** A started rollback finishes. So does a step that applies what has landed, such as a sync. */
 function mustContinue(
-  { activeSteps }: CompleteSnapshot,
+  { activeSteps }: PipelineSnapshot,
   promotion: Promotion,
 ): boolean {
   const { id, phase, landing } = promotion;

@@ -1,7 +1,7 @@
 import { withCause, personName } from '../lib/sentences';
 import { compareInstants } from '../lib/time/instant';
 import {
-  CompleteSnapshot,
+  PipelineSnapshot,
   Decision,
   takesPromotions,
   Promotion,
@@ -48,7 +48,7 @@ type Verdict = Pick<
 
 /** Derives the state of a pending promotion, with its decision for the requester. */
 export function assessRequest(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   promotion: Promotion,
   now: Date,
 ): RequestAssessment {
@@ -102,7 +102,7 @@ export function assessRequest(
  *
  * @param stage - Optional. Defaults to all stages.
  */
-export function withRequestStates<S extends CompleteSnapshot>(
+export function withRequestStates<S extends PipelineSnapshot>(
   snapshot: S,
   now: Date,
   stage?: string,
@@ -128,7 +128,7 @@ export function withRequestStates<S extends CompleteSnapshot>(
 
 /** Returns the state of a request that cannot start, whatever its decision. */
 function whySuspended(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   promotion: Promotion,
   plan: PlanToRun | undefined,
   recoveredAt: string | undefined,
@@ -172,7 +172,7 @@ function findUpstreamWait(
 }
 
 function fromDecision(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   promotion: Promotion,
   decision: Decision,
 ): Verdict {
@@ -263,7 +263,7 @@ function lastRejectionAt(open: Requirement[]): string | undefined {
  * Whether a blocked promotion asks for an override. Only a user's repair does. Any
  * other promotion is not urgent, and waits for the freeze to end.
  */
-function asksForOverride(snapshot: CompleteSnapshot, promotion: Promotion) {
+function asksForOverride(snapshot: PipelineSnapshot, promotion: Promotion) {
   return !isAutomaticPromotion(promotion) && isRepair(snapshot, promotion);
 }
 
@@ -271,11 +271,11 @@ function asksForOverride(snapshot: CompleteSnapshot, promotion: Promotion) {
  * Whether a promotion repairs its stage: it is a rollback or a retry, or it
  * repeats a version that was promoted to the stage or is in its desired state.
  */
-function isRepair(snapshot: CompleteSnapshot, promotion: Promotion): boolean {
+function isRepair(snapshot: PipelineSnapshot, promotion: Promotion): boolean {
   const { stage: name, freight, rollback, rollbackOf, retryOf } = promotion;
   const isInStage = (id: string) =>
     snapshot.current.some(it => it.stage === name && it.freight === id) ||
-    snapshot.desiredStates?.some(
+    snapshot.desiredStates.some(
       it => it.stage === name && it.freight.includes(id),
     );
   return Boolean(rollback ?? rollbackOf ?? retryOf) || freight.every(isInStage);
@@ -287,7 +287,7 @@ function isRepair(snapshot: CompleteSnapshot, promotion: Promotion): boolean {
  * rules.
  */
 export function hasStageMoved(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   { stage: name, environment }: Promotion,
 ): boolean {
   const stage = snapshot.pipeline.stages.find(each => each.name === name);

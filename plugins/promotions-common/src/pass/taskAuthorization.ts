@@ -62,7 +62,7 @@ export function authorizeTasks<S extends PipelineSnapshot>(
   });
   return {
     ...snapshot,
-    taskAuthorizations: put(snapshot.taskAuthorizations ?? [], added, item =>
+    taskAuthorizations: put(snapshot.taskAuthorizations, added, item =>
       JSON.stringify([item.stage, item.origin]),
     ),
   };
@@ -96,7 +96,7 @@ export function bindTaskAuthorizations<S extends PipelineSnapshot>(
   };
   return {
     ...snapshot,
-    taskAuthorizations: snapshot.taskAuthorizations?.flatMap(item =>
+    taskAuthorizations: snapshot.taskAuthorizations.flatMap(item =>
       item.environment === undefined ? bind(item) : item,
     ),
   };
@@ -152,7 +152,7 @@ export function planTasks(options: {
 }
 
 function authorizationOf(
-  { taskAuthorizations = [], current }: PipelineSnapshot,
+  { taskAuthorizations, current }: PipelineSnapshot,
   run: StageRun,
 ): TaskAuthorization | undefined {
   const { stage, freight, environment } = run;

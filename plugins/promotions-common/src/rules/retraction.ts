@@ -32,7 +32,7 @@ export function whyNotRetractable(
         ...snapshot.promotions.filter(
           it => it.phase === 'Running' && it.landing,
         ),
-        ...(snapshot.desiredStates ?? []),
+        ...snapshot.desiredStates,
       ].some(it => it.stage === stage && it.freight.includes(id)),
   );
   if (isInFinalStage) {

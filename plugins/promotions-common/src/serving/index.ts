@@ -9,7 +9,7 @@ export {
   listUnsettledImages,
 } from './observations';
 export { areNewPodsFailing, isRolling, summarizeNewest } from './pods';
-export * from './projections';
+export * from './checkedFreight';
 export * from './readServing';
 export * from './reports';
 export * from './stuckWorkloads';

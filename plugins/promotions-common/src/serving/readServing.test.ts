@@ -5,6 +5,7 @@ import {
   aStage,
   minutesAgo,
   someFreight,
+  aSnapshot,
 } from '../__testUtils__/builders';
 import {
   DesiredState,
@@ -15,7 +16,6 @@ import {
 } from '../model';
 import { describeAgreement } from './describe';
 import { replacedVersion } from './held';
-import { projectActual } from './projections';
 import { toServingView } from './readServing';
 import { readVersionFacts, VersionFacts } from './versionFacts';
 
@@ -91,6 +91,7 @@ function toFacts(situation: Situation): VersionFacts {
   const at = minutesAgo(5);
   const facts = readVersionFacts(
     {
+      ...aSnapshot([]),
       freight,
       current: promoted.map(id => ({
         stage: 'prod',
@@ -502,13 +503,6 @@ describe('beside a crashing release', () => {
 
   it('a promotion replaces the given version', () => {
     expect(toServingView(facts)?.given).toEqual({ freight: ['1.1'] });
-  });
-
-  it('the released field keeps the word of the deployment tool', () => {
-    expect(projectActual(facts)).toEqual({
-      freight: ['1.1'],
-      source: 'running',
-    });
   });
 });
 

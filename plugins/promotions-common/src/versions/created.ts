@@ -1,19 +1,8 @@
-import { Freight, TimelineEntry, NewTimelineEntry } from '../model';
+import { Freight, NewTimelineEntry } from '../model';
 import { displayVersion } from './name';
 import { originName } from './origin';
 
-/**
- * Builds the timeline entry for new freight.
- *
- * @public
- */
-export function freightCreatedEntry(
-  freight: Freight,
-): Omit<TimelineEntry, 'id'> {
-  return newFreightEntry(freight);
-}
-
-/** `freightCreatedEntry` with the type that `appendTimeline` requires. */
+/** Builds the timeline entry for new freight. */
 export function newFreightEntry(freight: Freight): NewTimelineEntry {
   const { id, origin, createdAt, createdBy } = freight;
   return {

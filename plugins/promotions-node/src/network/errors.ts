@@ -9,7 +9,7 @@ import { describeProxyFailure } from './proxy';
  */
 export class ConnectionError extends HostError {
   static {
-    recognizeAcrossCopies(this, 'ConnectionError', 'hostFailure');
+    recognizeAcrossCopies(this, 'ConnectionError');
   }
 
   override name = 'ConnectionError';

@@ -7,7 +7,7 @@ export type HostFailure =
 /** An error that states whether the whole host is affected. */
 export class HostError extends Error {
   static {
-    recognizeAcrossCopies(this, 'HostError', 'hostFailure');
+    recognizeAcrossCopies(this, 'HostError');
   }
 
   /** Set if the host has answered with an error status. */

@@ -33,6 +33,24 @@ const STEPS = [
   { id: 'push', uses: 'git-push' },
 ];
 
+function predictEffect(
+  { verdict }: Decision,
+  overriders?: string[],
+): CreatePromotionResponse['effect'] {
+  if (verdict === 'Eligible') {
+    return { kind: 'start', message: 'The promotion starts now.' };
+  }
+  const waits = verdict === 'Waiting' || overriders;
+  return { kind: waits ? 'wait' : 'refuse', message: 'It may not start.' };
+}
+
+const notSimulated = () =>
+  Promise.reject(
+    Object.assign(new Error('The fake does not simulate this request.'), {
+      statusCode: 404,
+    }),
+  );
+
 /** In-memory implementation of the API, for tests and the development app. */
 export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
   readonly promotions = new Map<string, PromotionDetails>();
@@ -42,6 +60,28 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
   transitions: ConditionTransition[] = [];
   /** Timeline entries of all pipelines, newest first. */
   timeline: TimelineEntry[] = [];
+
+  getPipelineIdentity: PromotionsApi['getPipelineIdentity'] = notSimulated;
+  confirmPipeline: PromotionsApi['confirmPipeline'] = notSimulated;
+  retractFreight: PromotionsApi['retractFreight'] = notSimulated;
+  confirmRequest: PromotionsApi['confirmRequest'] = notSimulated;
+  declineRequest: PromotionsApi['declineRequest'] = notSimulated;
+  previewRetry: PromotionsApi['previewRetry'] = notSimulated;
+  retryPromotion: PromotionsApi['retryPromotion'] = notSimulated;
+  runCanaryAction: PromotionsApi['runCanaryAction'] = notSimulated;
+  validateDocument: PromotionsApi['validateDocument'] = notSimulated;
+  checkDocumentReadiness: PromotionsApi['checkDocumentReadiness'] =
+    notSimulated;
+  getStageReadiness: PromotionsApi['getStageReadiness'] = notSimulated;
+  withdrawRequest: PromotionsApi['withdrawRequest'] = id =>
+    this.abortPromotion(id);
+  listOriginArtifacts: PromotionsApi['listOriginArtifacts'] = async () => ({
+    items: [],
+  });
+  checkFreight: PromotionsApi['checkFreight'] = async () => ({ warnings: [] });
+  getDocumentWarnings: PromotionsApi['getDocumentWarnings'] = async () => ({
+    warnings: [],
+  });
 
   async listPipelines(): Promise<Page<PipelineSummary>> {
     return { items: [...this.boards.values()].map(board => board.pipeline) };
@@ -104,7 +144,8 @@ export class FakePromotionsApi extends FakeShipping implements PromotionsApi {
         ? (stage?.contacts?.override ?? [])
         : undefined;
     if (request.dryRun) {
-      return { outcome: 'dryRun', decision, overriders, steps: STEPS };
+      const effect = predictEffect(decision, overriders);
+      return { outcome: 'dryRun', decision, effect, overriders, steps: STEPS };
     }
     const waits =
       (decision.verdict === 'Waiting' && request.request) ||

@@ -1,7 +1,7 @@
 import { DeliveryQuery } from '@promotions/backstage-plugin-promotions-common';
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { makeRun } from '../__testUtils__/build';
+import { makeRun, withFindings } from '../__testUtils__/build';
 import { straightBoard } from '../__testUtils__/boards';
 import { FakePromotionsApi } from '../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../__testUtils__/render';
@@ -68,7 +68,7 @@ it('counts a failure in a non-final stage as soon as its card shows it', async (
   staging = total;
   const board = straightBoard();
   board.stages[1].run = makeRun('staging', 'calm-fox', { state: 'Failed' });
-  jest.spyOn(api, 'getBoard').mockResolvedValue(board);
+  jest.spyOn(api, 'getBoard').mockResolvedValue(withFindings(board));
   await userEvent.click(screen.getByRole('button', { name: 'Refresh' }));
   await screen.findByText('Failed or rolled back: 1 of 3 in staging.');
 

@@ -46,7 +46,7 @@ export function forceFor(decision: Decision | undefined) {
 
 /**
  * Returns the fields that make a request fail rather than differ from its
- * preview. A backend before 1.2 reports no `effect`.
+ * preview.
  */
 export function asPreviewed({
   decision,
@@ -56,10 +56,10 @@ export function asPreviewed({
   const expected = effect?.kind === 'start' ? 'start' : 'wait';
   return {
     ...forceFor(decision),
-    ...(effect && ({ expect: expected } as const)),
-    ...((effect || decision?.verdict !== 'Eligible') && { request: true }),
+    expect: expected,
+    request: true,
     ...(overriders && { requestOverride: true }),
-  };
+  } as const;
 }
 
 /** Whether the user must see a warning before promoting. */

@@ -5,7 +5,6 @@ export const changeLogTexts = {
     emptyHint: 'Try a longer date range or fewer filters.',
     denied:
       'The change log requires its own permission, and read access to all components, pipelines and stages.',
-    unsupported: 'The API client of this app does not support the change log.',
     tooMany: 'More than {{limit}} rows match. Choose a shorter date range.',
     componentHint: 'Component name',
     categoryLabel: 'Kind of change',

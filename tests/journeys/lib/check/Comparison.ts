@@ -53,7 +53,7 @@ export class Comparison {
   /** The stages whose version the product must know, or claims to know. */
   get knownStages(): StageTruth[] {
     return this.stages.filter(
-      it => it.view.actual || !it.expected.mayBeUnknown,
+      it => it.view.serving || !it.expected.mayBeUnknown,
     );
   }
 

@@ -3,7 +3,7 @@ import { Comparison } from './Comparison';
 /** Every change of a version has a row, and no harmless commit has one. */
 export async function checkChangeLog(comparison: Comparison) {
   const { client, git, service, target } = comparison.world;
-  const { items } = await client.listChangeLog!({
+  const { items } = await client.listChangeLog({
     category: 'writes',
     limit: 100,
   });
@@ -53,7 +53,7 @@ export async function checkOutcomes(comparison: Comparison) {
       const promotion = items.find(({ freight }) => freight.includes(id))!;
       const { outcome } = await client.getPromotion(promotion.id);
       comparison.equal(`promotion: ${subject}`, outcome?.state, 'RolledBack');
-      const log = await client.listChangeLog!({ category: 'writes' });
+      const log = await client.listChangeLog({ category: 'writes' });
       const { release } = log.items.find(it => it.id === promotion.id) ?? {};
       comparison.equal(`change log: ${subject}`, release?.state, 'RolledBack');
       const failed = await client.listDeployments({ pipelineId, failed: true });

@@ -21,7 +21,7 @@ export async function checkVersionSearch(comparison: Comparison) {
 export async function checkCommitSearch(comparison: Comparison) {
   const { client, service } = comparison.world;
   for (const commit of service.builds.at(-1)?.commits ?? []) {
-    const { items } = await client.findCommits!({ search: commit.hash });
+    const { items } = await client.findCommits({ search: commit.hash });
     for (const stage of comparison.stages) {
       const found = items[0]?.stages.find(it => it.stage === stage.name)?.state;
       const build = service.buildOf(stage.runs);

@@ -9,13 +9,15 @@ export function checkTarget(comparison: Comparison) {
 export async function checkBoard(comparison: Comparison) {
   for (const stage of comparison.knownStages) {
     const { name, runs, inGit, hasPods, expected, view } = stage;
-    const actual = await comparison.versionsOf(view.actual);
+    const actual = await comparison.versionsOf(view.serving);
     comparison.equal(`board: ${name} runs`, actual, runs);
     const desired = await comparison.versionsOf(view.desired?.[0]);
     if (desired || !expected.mayBeUnknown) {
       comparison.equal(`board: ${name} has in git`, desired, inGit);
     }
-    const isUnconfirmed = Boolean(view.actual?.unconfirmed);
+    const isUnconfirmed = Boolean(
+      view.serving?.unconfirmed || view.serving?.agreement === 'idle',
+    );
     comparison.equal(`board: ${name} is unconfirmed`, isUnconfirmed, !hasPods);
     const checks = view.conditions.filter(it =>
       /^(probe|step):(argocd|flux)$/.test(it.source),
@@ -63,7 +65,7 @@ export async function checkWhy(comparison: Comparison) {
   const { world } = comparison;
   for (const { name, runs, expected } of comparison.knownStages) {
     const [answer] = JSON.parse(await world.cli('why', name, '--json')).stages;
-    comparison.equal(`why: ${name} runs`, answer.actual?.version, runs);
+    comparison.equal(`why: ${name} runs`, answer.serving?.version, runs);
     if (expected.says) {
       comparison.match(
         `why: ${name}`,

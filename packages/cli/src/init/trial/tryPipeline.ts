@@ -1,9 +1,9 @@
-import { builtInSteps } from '@promotions/backstage-plugin-promotions-backend/internal';
 import {
-  Freight,
   freightContext,
   renderTemplate,
-} from '@promotions/backstage-plugin-promotions-common';
+} from '@promotions/backstage-plugin-promotions-common/engine';
+import { builtInSteps } from '@promotions/backstage-plugin-promotions-backend/internal';
+import { Freight } from '@promotions/backstage-plugin-promotions-common';
 import { StepContext } from '@promotions/backstage-plugin-promotions-node';
 import { existsSync, realpathSync } from 'node:fs';
 import {

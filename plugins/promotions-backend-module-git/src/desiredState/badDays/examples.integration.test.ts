@@ -51,8 +51,8 @@ describeSqlite('bad days in a real repository', databases => {
       await day.act('setUnknownTag');
       await day.act('deploy');
       await day.act('editOtherKeys');
-      const [{ facts }] = (await day.world.shop.stage('staging')).targets;
-      expect(facts?.running?.value).toBe(await day.referee.tagAt('staging'));
+      const [facts] = (await day.world.shop.stage('staging')).serving!.facts;
+      expect(facts.given?.value).toBe(await day.referee.tagAt('staging'));
     }));
 
   it.each([
@@ -69,12 +69,12 @@ describeSqlite('bad days in a real repository', databases => {
       await day.act(action);
       await day.act('setOlderTag');
       await day.act('poll');
-      const [{ facts }] = (await day.world.shop.stage('staging')).targets;
+      const [facts] = (await day.world.shop.stage('staging')).serving!.facts;
       const { freight } = await day.world.shop.client.getBoard(
         day.world.shop.id,
       );
-      const held = freight.find(({ id }) => id === facts?.desired?.freight[0]);
-      expect(held ? freightVersion(held) : facts?.desired?.value).toBe(value);
+      const held = freight.find(({ id }) => id === facts.inGit?.freight[0]);
+      expect(held ? freightVersion(held) : facts.inGit?.value).toBe(value);
     }),
   );
 

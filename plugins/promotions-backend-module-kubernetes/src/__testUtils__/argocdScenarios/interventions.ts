@@ -91,9 +91,9 @@ async function expectNotShipped(shop: Shop, good: string, bad: string) {
       { freight: good },
     ]);
   });
-  expect((await shop.stage()).targets[0].facts).toMatchObject({
-    promoted: { freight: [bad] },
-    running: { freight: [good] },
+  expect((await shop.stage()).serving?.facts[0]).toMatchObject({
+    promoted: bad,
+    given: { freight: [good] },
   });
 }
 

@@ -167,10 +167,7 @@ export const obstacleScenarios: Scenario[] = [
         return state?.freight === freight[0] && state.phase === 'Failed';
       });
       expect((await shop.versions()).pods).toEqual(['1.0.1']);
-      expect((await shop.stage()).actual).toMatchObject({
-        freight,
-        source: 'running',
-      });
+      expect((await shop.stage()).serving?.facts[0].given).toEqual({ freight });
     },
   },
 ];

@@ -155,7 +155,7 @@ describeEachDatabase('pipeline identity', databases => {
     expect((await admin.listFreezes()).items).toMatchObject([
       { selection: { entityRefs: ['component:default/store'] } },
     ]);
-    expect(JSON.stringify(await admin.listChangeLog!({}))).toContain(
+    expect(JSON.stringify(await admin.listChangeLog({}))).toContain(
       '"after":"store"',
     );
     expect((await admin.listPolicies()).items.slice(1)).toMatchObject([
@@ -163,7 +163,7 @@ describeEachDatabase('pipeline identity', databases => {
       { entities: { 'metadata.name': 'store' } },
     ]);
 
-    const { items } = await admin.listChangeLog!({ category: 'rules' });
+    const { items } = await admin.listChangeLog({ category: 'rules' });
     const renames = items.flatMap(({ kind, changes = [] }) =>
       changes
         .filter(

@@ -1,4 +1,3 @@
-import { PromotionPlan } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareFreight,
   DeploymentRecord,
@@ -13,6 +12,7 @@ import {
   withDeployment,
   withOutageStart,
   withProgress,
+  PromotionPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { externalReleaseId } from './externalReleases';

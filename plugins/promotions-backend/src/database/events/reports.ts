@@ -1,4 +1,4 @@
-import { CompleteSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
+import { PipelineSnapshot } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { markDue } from '../scheduling/due';
 import { Selection } from '../sql/batchedReads';
@@ -111,7 +111,7 @@ export function selectUnresolvedFailures(
 
 export function toUnresolvedFailures(
   rows: FailureRow[],
-): CompleteSnapshot['unresolvedFailures'] {
+): PipelineSnapshot['unresolvedFailures'] {
   return rows.map(row => {
     const { stage, target, at } = fromJson<StoredReport>(row.report).event;
     return { stage, target, at, isDeferred: row.retry_at !== null };

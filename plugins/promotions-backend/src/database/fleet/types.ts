@@ -27,10 +27,7 @@ export type FleetOrder = 'name' | 'owner' | 'system';
 export interface FleetStage
   extends
     Pick<Stage, 'labels' | 'environment' | 'formerNames'>,
-    Omit<
-      MatrixStage,
-      'current' | 'serving' | 'actual' | 'freeze' | 'promotable'
-    > {
+    Omit<MatrixStage, 'current' | 'serving' | 'freeze' | 'promotable'> {
   /** IDs of the freezes that cover the stage, whether or not they are active. */
   freezes?: string[];
   /**
@@ -39,7 +36,6 @@ export interface FleetStage
    */
   current: Array<Omit<MatrixCurrent, 'behind'> & Rank>;
   serving?: { version: string; ranks: Rank[] };
-  actual?: FleetStage['serving'];
   /** The stage has an arrow for a caller who can view one of these stages. */
   stagesWithSuggestion?: string[];
   /** From this time on, `next` may be outdated although the row is current. */

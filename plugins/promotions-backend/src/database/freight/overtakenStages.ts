@@ -1,9 +1,11 @@
 import {
   compareFreight,
-  ENGINE_ACTOR,
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
-import { displayVersion } from '@promotions/backstage-plugin-promotions-common/engine';
+import {
+  displayVersion,
+  ENGINE_ACTOR,
+} from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { holds } from '../tables/holds';
 import { stays } from '../tables/stays';

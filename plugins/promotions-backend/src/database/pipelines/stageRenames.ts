@@ -1,7 +1,6 @@
 import {
   ConditionWatch,
   Pipeline,
-  PromotionPlan,
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
@@ -12,6 +11,7 @@ import {
   planDefinition,
   StageRename,
   withNewName,
+  PromotionPlan,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { fromJson, toJson } from '../sql/rows';

@@ -1,6 +1,6 @@
 import {
   allReports,
-  CompleteSnapshot,
+  PipelineSnapshot,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
 import { keyIn } from '../sql/dialect';
@@ -58,7 +58,7 @@ export function listHeldFreight({
   current,
   desiredStates,
   targets,
-}: Pick<CompleteSnapshot, 'current' | 'desiredStates' | 'targets'>): string[] {
+}: Pick<PipelineSnapshot, 'current' | 'desiredStates' | 'targets'>): string[] {
   return [
     ...[...current, ...desiredStates].flatMap(it => it.freight),
     ...targets

@@ -9,7 +9,6 @@ import {
   StageRun,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  CompleteSnapshot,
   PipelineSnapshot,
   StoredDesiredState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
@@ -20,7 +19,7 @@ import {
  * configuration and the catalog.
  */
 export type StoredSnapshot = Omit<
-  CompleteSnapshot,
+  PipelineSnapshot,
   | 'autoPromotion'
   | 'autoRollback'
   | 'mandatoryGates'

@@ -5,7 +5,6 @@ import {
   Policy,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  CompleteSnapshot,
   isFreezeOver,
   mayBuildArtifacts,
   ParseGatesOptions,
@@ -42,7 +41,7 @@ export type ReadOptions = Omit<
 /**
  * A snapshot with the policies, freezes and catalog data that decisions need.
  */
-export type EngineSnapshot = CompleteSnapshot &
+export type EngineSnapshot = PipelineSnapshot &
   Pick<StoredSnapshot, 'summary' | 'wakeAt' | 'restsUntil'> &
   Partial<
     Pick<AssignedPipeline, 'memberships'> &

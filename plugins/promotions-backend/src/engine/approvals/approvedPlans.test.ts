@@ -347,9 +347,13 @@ describeSqlite('a changed plan', databases => {
   it("needs confirmation if only the document's gates cover it", async () => {
     const dev = await setUp(databases);
     const promotion = await dev.request();
-    expect((await boardStages(dev))[0].obsolete).toBeUndefined();
+    expect((await boardStages(dev))[0].queue[0].request?.state).toBe(
+      'needsApproval',
+    );
     await dev.edit(writing('6.6.6'));
-    expect((await boardStages(dev))[0].obsolete).toEqual([promotion.id]);
+    expect((await boardStages(dev))[0].queue[0].request?.state).toBe(
+      'outdated',
+    );
     await dev.approve(RITA);
     await dev.approve(UMA);
     expect(await dev.details(promotion)).toMatchObject({

@@ -143,7 +143,9 @@ describeEachDatabase('a request that waits in an environment', databases => {
       { path: 'steps.write.with.value' },
       { path: 'freight.metadata.build', before: '"41"', after: '"42"' },
     ]);
-    expect((await boardStages(dev))[0].obsolete).toEqual([promotion.id]);
+    expect((await boardStages(dev))[0].queue[0].request?.state).toBe(
+      'outdated',
+    );
     expect(await dev.timelineEntries('promotion.planChanged')).toHaveLength(1);
 
     await dev.request(freight, { plan: planChange!.plan });

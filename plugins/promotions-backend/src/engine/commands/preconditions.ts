@@ -4,7 +4,7 @@ import {
   Freight,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  CompleteSnapshot,
+  PipelineSnapshot,
   hasPlanChanged,
   hasStageMoved,
   isRollbackPromotion,
@@ -12,15 +12,12 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** The versions that the caller expects in the stage. */
-type Preconditions = Pick<
-  CreatePromotionRequest,
-  'stage' | 'seen' | 'replaces'
->;
+type Preconditions = Pick<CreatePromotionRequest, 'stage' | 'seen'>;
 
 /** Whether one of the IDs or aliases refers to the freight. */
 function isAmong(
-  { freight }: CompleteSnapshot,
-  refs: Array<string | null>,
+  { freight }: PipelineSnapshot,
+  refs: string[],
   id: string,
 ): boolean {
   const alias = freight.find(it => it.id === id)?.alias;
@@ -32,7 +29,7 @@ function isAmong(
  * read the stage.
  */
 export function fulfillingPromotionId(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   members: Freight[],
   { stage, seen }: Preconditions,
 ): string | undefined {
@@ -51,10 +48,10 @@ export function fulfillingPromotionId(
  * because others may overtake it.
  */
 export function inFlightConflict(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   stage: string,
   members: string[],
-  expected: Array<string | null> = [],
+  expected: string[] = [],
 ): string | undefined {
   const originOf = (id: string) =>
     snapshot.freight.find(it => it.id === id)?.origin;
@@ -86,43 +83,33 @@ export function inFlightConflict(
 
 /**
  * Prevents replacing freight that the caller has not seen, whether it is
- * current in the stage or being promoted to it. `seen` covers the origins of
- * all members, and `replaces` covers the origin of `named`.
+ * current in the stage or being promoted to it.
  *
  * @throws ConflictError
  */
 export function assertStageUnchanged(
-  snapshot: CompleteSnapshot,
-  named: Freight,
+  snapshot: PipelineSnapshot,
   members: Freight[],
-  { stage, seen, replaces }: Preconditions,
+  { stage, seen }: Preconditions,
 ): void {
-  const ids = members.map(({ id }) => id);
-  /** `null` in `expected` allows the stage to be empty. */
-  const assertExpected = (
-    replacing: Freight[],
-    expected: Array<string | null>,
-  ) => {
-    const conflict = inFlightConflict(snapshot, stage, ids, expected);
-    if (conflict) {
-      throw new ConflictError(conflict);
-    }
-    for (const { origin } of replacing) {
-      const id = snapshot.current.find(
-        it => it.stage === stage && it.origin === origin,
-      )?.freight;
-      if (id ? !isAmong(snapshot, expected, id) : !expected.includes(null)) {
-        const running = id ? versionIn(snapshot, id) : 'nothing';
-        throw new ConflictError(
-          `The stage ${stage} has changed and now runs ${running}. Review it and try again.`,
-        );
-      }
-    }
-  };
-  if (seen) {
-    assertExpected(members, [...seen, ...ids, null]);
+  if (!seen) {
+    return;
   }
-  if (replaces !== undefined) {
-    assertExpected([named], [replaces]);
+  const ids = members.map(({ id }) => id);
+  const expected = [...seen, ...ids];
+  const conflict = inFlightConflict(snapshot, stage, ids, expected);
+  if (conflict) {
+    throw new ConflictError(conflict);
+  }
+  const unseen = snapshot.current.find(
+    it =>
+      it.stage === stage &&
+      members.some(({ origin }) => origin === it.origin) &&
+      !isAmong(snapshot, expected, it.freight),
+  );
+  if (unseen) {
+    throw new ConflictError(
+      `The stage ${stage} has changed and now runs ${versionIn(snapshot, unseen.freight)}. Review it and try again.`,
+    );
   }
 }

@@ -32,8 +32,6 @@ import {
   localRequirementMessage,
   memberDecisions,
   overridesInForce,
-  projectActual,
-  projectTargets,
   releaseOutcome,
   releaseRun,
   requestFor,
@@ -99,7 +97,6 @@ export function buildStage(options: {
   const facts = stageFacts(withRequestStates(snapshot, now, stage.name), stage);
   const { current, queue, overwritten, desired, waitingSteps } = facts;
   const asks = inStage(options.asks);
-  const obsolete = queue.filter(isObsolete);
   const allowed = {
     ...permissions.stage(stage),
     retract: permissions.createFreight,
@@ -147,7 +144,7 @@ export function buildStage(options: {
     ...(canaries.length > 0 && { canaries }),
     requests: stage.freight,
     upstreams: [...new Set(stage.freight.flatMap(r => r.sources.stages))],
-    targets: projectTargets(facts),
+    targets: facts.targets,
     ...(desired.length > 0 && {
       desired: allowed.promote ? desired : desired.map(withoutFileContents),
     }),
@@ -155,7 +152,6 @@ export function buildStage(options: {
     gates: gatesOf(snapshot, stage),
     freezes: of(snapshot.freezes, stage) ?? [],
     serving: toServingView(facts),
-    actual: projectActual(facts),
     current,
     ...(overwritten.length > 0 && { overwritten }),
     ...unverifiedOf(snapshot, stage),
@@ -168,7 +164,6 @@ export function buildStage(options: {
     promotion: facts.promotion && withOutcome(facts.promotion),
     ...(waitingSteps.length > 0 && { waitingSteps }),
     queue: queue.map(withOutcome),
-    ...(obsolete.length > 0 && { obsolete: obsolete.map(({ id }) => id) }),
     lastPromotion: last && withOutcome(last),
     ...(asks.length > 0 && { asks }),
     autoPromotion,
@@ -402,11 +397,4 @@ function rollbackByHand(
     .filter(({ at }) => at >= finishedAt)
     .map(mark => ({ reason: describeRollbackByHand(mark) }))
     .find(({ reason }) => reason);
-}
-
-/** Projects the state of a request onto the released field `obsolete`. */
-function isObsolete({ request }: Pick<Promotion, 'request'>): boolean {
-  return request?.state === 'unattainable'
-    ? !request.requirements
-    : request?.state === 'declined' || request?.state === 'outdated';
 }

@@ -26,7 +26,6 @@ function idsOf(stage: BoardStage): Array<string | undefined> {
   return [
     ...stage.current.map(current => current.freight),
     ...stage.targets.flatMap(({ state }) => [state?.freight, state?.running]),
-    ...stage.targets.flatMap(({ facts }) => facts?.running?.freight ?? []),
     ...(stage.serving?.facts ?? []).flatMap(listNamedFreight),
     ...(stage.serving?.pods ?? []).map(({ freight }) => freight),
     ...(stage.desired ?? []).flatMap(({ freight }) => freight),

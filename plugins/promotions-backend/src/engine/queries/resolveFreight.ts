@@ -20,7 +20,6 @@ interface FreightFields {
   freight?: string;
   with?: string[];
   seen?: string[];
-  replaces?: string | null;
 }
 
 const FREIGHT_ID = /^[0-9a-f]{64}$/;
@@ -95,13 +94,12 @@ export async function withFreightIds<R extends FreightFields>(
     return ids;
   };
 
-  const { freight, with: others, seen, replaces } = request;
+  const { freight, with: others, seen } = request;
   return {
     ...request,
     ...(freight && { freight: await required(freight, 'freight') }),
     ...(others && { with: await each(others, 'with', required) }),
     ...(seen && { seen: await each(seen, 'seen', expected) }),
-    ...(replaces && { replaces: await expected(replaces, 'replaces') }),
   };
 }
 

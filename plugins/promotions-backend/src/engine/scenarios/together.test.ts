@@ -109,7 +109,7 @@ describeAnyDatabase('a set of freight', databases => {
     const next = await setup.pair('2.0.0');
     const { seen } = proposePromotion(await setup.situation());
     await setup.promote([await setup.make('chart', '1.0.1')]);
-    await expect(setup.promote(next, { replaces: app })).rejects.toThrow(
+    await expect(setup.promote(next, { seen: [app] })).rejects.toThrow(
       '1.0.1 is being promoted',
     );
     await setup.finish('dev');

@@ -44,7 +44,7 @@ export function areStored(
   states: StoredDesiredState[],
 ): boolean {
   const stored =
-    snapshot.desiredStates?.filter(it => isInScope(scopes, it)) ?? [];
+    snapshot.desiredStates.filter(it => isInScope(scopes, it)) ?? [];
   const isStored = (state: StoredDesiredState) => {
     const own = findDesiredState(snapshot, state);
     // The engine maintains `undeployed`. Properties that are undefined are not stored.
@@ -66,7 +66,7 @@ export async function storeObservations(
   scopes: Scope[] | undefined,
   observations: Observation[],
 ): Promise<boolean> {
-  const inScope = ({ desiredStates = [] }: PipelineSnapshot) =>
+  const inScope = ({ desiredStates }: PipelineSnapshot) =>
     desiredStates.filter(state => isInScope(scopes, state));
   if (
     areStored(
@@ -82,7 +82,7 @@ export async function storeObservations(
     if (!isDeepStrictEqual(inScope(snapshot), inScope(basis))) {
       return { result: false };
     }
-    const desiredStates = snapshot.desiredStates?.filter(
+    const desiredStates = snapshot.desiredStates.filter(
       state => !isInScope(scopes, state) || keys.has(placeKey(state)),
     );
     let next: typeof snapshot = { ...snapshot, desiredStates };

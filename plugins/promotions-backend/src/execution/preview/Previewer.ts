@@ -1,5 +1,4 @@
 import {
-  ENGINE_ACTOR,
   FileDiff,
   Preview,
   PreviewRequest,
@@ -15,6 +14,7 @@ import {
   hasEnded,
   newPromotion,
   stepName,
+  ENGINE_ACTOR,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { isTerminal } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';

@@ -1,11 +1,11 @@
 import {
-  isControlFlow,
   Stage,
   StepRecord,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   hasPassed,
   withoutSealedOutput,
+  isControlFlow,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Store } from '../../database/Store';
 import { Work } from '../../engine/work/work';

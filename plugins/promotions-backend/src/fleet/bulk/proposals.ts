@@ -6,7 +6,7 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  CompleteSnapshot,
+  PipelineSnapshot,
   EFFECTS,
   freightVersions,
   heldName,
@@ -31,7 +31,7 @@ export type Proposal = Omit<BulkRow, 'pipeline'>;
 
 /** A stage, evaluated for one actor at one point in time. */
 export interface StageContext {
-  snapshot: CompleteSnapshot;
+  snapshot: PipelineSnapshot;
   stage: Stage;
   now: Date;
   actor: string;

@@ -38,7 +38,7 @@ export async function toRow(
         // A cause can name a hidden stage.
         findings: seesCauses
           ? stage.findings
-          : stage.findings?.map(it => ({
+          : stage.findings.map(it => ({
               ...it,
               by: undefined,
               system: undefined,
@@ -78,11 +78,13 @@ function toCell(environment: string, stages: MatrixStage[]): MatrixCell {
  * Computes `behind` from visible stages only, to avoid revealing what runs in
  * hidden ones.
  */
-function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
+function toStage(
+  stage: FleetStage,
+  visible: FleetStage[],
+): Omit<MatrixStage, 'findings'> {
   const {
     name,
     state,
-    situation,
     unhealthy,
     rolledBack,
     rolledBackFrom,
@@ -93,7 +95,6 @@ function toStage(stage: FleetStage, visible: FleetStage[]): MatrixStage {
   return {
     name,
     state,
-    situation,
     unhealthy,
     rolledBack,
     rolledBackFrom,

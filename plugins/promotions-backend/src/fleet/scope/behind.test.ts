@@ -12,12 +12,11 @@ const stage = (
   more: Partial<FleetStage> = {},
 ) => ({ current: [{ version, ...rank(newer) }], ...more }) as FleetStage;
 
-it('measures `serving` against what serves, and the released field as before', () => {
+it('is not behind a version that only crashes in an earlier stage', () => {
   const dev = stage('1.1.0', 0, { serving: held('1.0.0', 1) });
   const prod = stage('1.0.0', 1);
   expect(withBehind(prod, [dev, prod])).toMatchObject({
-    current: [{ behind: 1 }],
-    serving: { version: '1.0.0', behind: 0 },
+    current: [{ behind: 0 }],
   });
 });
 

@@ -1,40 +1,32 @@
 import { FleetStage, Rank } from '../../database/fleet/types';
 
 /**
- * Returns the versions of a stage, with how far they lag `others`. The released
- * fields are measured against what was applied there, and `serving` against what serves.
+ * Returns the versions of a stage, with how far they lag what serves in `others`.
+ * So a version that crashes in an earlier stage does not put this one behind.
  */
 export function withBehind(
-  { current, serving, actual }: FleetStage,
+  { current, serving }: FleetStage,
   others: FleetStage[],
 ) {
-  const behind = (own: Rank[], field: 'serving' | 'actual') =>
+  const behind = (own: Rank[]) =>
     Math.max(
       0,
       ...others
-        .flatMap(it => it[field]?.ranks ?? it.current)
+        .flatMap(it => it.serving?.ranks ?? it.current)
         .flatMap(other =>
           own
             .filter(it => it.origin === other.origin)
             .map(it => it.newer - other.newer),
         ),
     );
-  const servingBehind = behind(serving?.ranks ?? current, 'serving');
-  const isImplied = !serving && servingBehind === behind(current, 'actual');
   return {
     current: current.map(({ newer, ...own }) => ({
       ...own,
-      behind: behind([{ origin: own.origin, newer }], 'actual'),
+      behind: behind([{ origin: own.origin, newer }]),
     })),
-    serving: isImplied
-      ? undefined
-      : {
-          version: serving?.version ?? current.map(it => it.version).join(', '),
-          behind: servingBehind,
-        },
-    actual: actual && {
-      version: actual.version,
-      behind: behind(actual.ranks, 'actual'),
+    serving: serving && {
+      version: serving.version,
+      behind: behind(serving.ranks),
     },
   };
 }

@@ -5,15 +5,13 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
-  CompleteSnapshot,
+  PipelineSnapshot,
   draftFindings,
   heldName,
-  HeldVersions,
   holdsExactly,
   isLiveRequest,
   matrixFields,
   needsListing,
-  projectActual,
   rolledBackBy,
   rulesForEntity,
   stageFacts,
@@ -117,7 +115,7 @@ export type ProjectedDocument = Pick<
 
 /** @param ranks - the number of newer freight, for the freight that stages hold */
 export function projectDocument(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   ranks: ReadonlyMap<string, number>,
   now: Date,
 ): ProjectedDocument {
@@ -134,7 +132,7 @@ export function projectDocument(
 }
 
 function projectStage(
-  source: CompleteSnapshot,
+  source: PipelineSnapshot,
   stage: Stage,
   ranks: ReadonlyMap<string, number>,
   now: Date,
@@ -156,16 +154,7 @@ function projectStage(
     fields.rolledBack && lastSuccess ? rolledBackBy(lastSuccess) : [];
   const inGit = unpromotedInGit(facts);
   const promoted = current.map(({ freight }) => freight);
-  const [serving, actual] = [toServingView(facts), projectActual(facts)];
-  const differs = (held?: HeldVersions) =>
-    held && !holdsExactly(held, promoted);
-  const rank = (held?: HeldVersions) =>
-    held && {
-      version: heldName(source, held),
-      ranks: source.freight
-        .filter(({ id }) => held.freight.includes(id))
-        .map(({ id, origin }) => ({ origin, newer: ranks.get(id) ?? 0 })),
-    };
+  const serving = toServingView(facts);
   const suspended = facts.queue
     .filter(it => !isLiveRequest(it))
     .flatMap(({ freight }) => freight);
@@ -215,9 +204,15 @@ function projectStage(
           newer: ranks.get(freight) ?? 0,
         })),
     ),
-    // A client falls back to `actual`, which is all that an earlier backend sends.
-    ...((differs(serving) || differs(actual)) && { serving: rank(serving) }),
-    ...(differs(actual) && { actual: rank(actual) }),
+    ...(serving &&
+      !holdsExactly(serving, promoted) && {
+        serving: {
+          version: heldName(source, serving),
+          ranks: source.freight
+            .filter(({ id }) => serving.freight.includes(id))
+            .map(({ id, origin }) => ({ origin, newer: ranks.get(id) ?? 0 })),
+        },
+      }),
     inGit: inGit && heldName(source, inGit),
     incoming: named(promotion?.freight ?? []),
     waiting: named(waiting),

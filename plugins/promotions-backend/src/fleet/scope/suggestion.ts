@@ -6,7 +6,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   compareFreight,
-  CompleteSnapshot,
+  PipelineSnapshot,
   createDecider,
   isOpen,
   memberDecisions,
@@ -25,7 +25,7 @@ export type ProjectedSuggestion = Pick<
 const MAX_ALTERNATIVES = 20;
 
 /** Returns a function that projects the suggested freight of a stage. */
-export function createSuggestionProjector(source: CompleteSnapshot, now: Date) {
+export function createSuggestionProjector(source: PipelineSnapshot, now: Date) {
   // The arrow does not justify reading more than the recent freight.
   const recent = source.gaps ? { ...source, gaps: undefined } : source;
   return (stage: Stage) => projectSuggestion(recent, stage, now);
@@ -36,7 +36,7 @@ export function createSuggestionProjector(source: CompleteSnapshot, now: Date) {
  * stage itself if the freight has reached it, and otherwise those that run it.
  */
 function projectSuggestion(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   stage: Stage,
   now: Date,
 ): ProjectedSuggestion {
@@ -70,7 +70,7 @@ function projectSuggestion(
 }
 
 /** Decides for the freight that has reached the stage, and is newer than its own. */
-function decideReached(snapshot: CompleteSnapshot, stage: Stage, now: Date) {
+function decideReached(snapshot: PipelineSnapshot, stage: Stage, now: Date) {
   const index = snapshotIndex(snapshot);
   const decide = createDecider(snapshot, now);
   return snapshot.freight

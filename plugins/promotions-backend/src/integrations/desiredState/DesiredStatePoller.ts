@@ -104,7 +104,7 @@ export class DesiredStatePoller {
    * The next poll could come after the next release. Never throws.
    */
   async findReleaseCommits(snapshot: PipelineSnapshot): Promise<void> {
-    const { pipelineId, current, desiredStates = [] } = snapshot;
+    const { pipelineId, current, desiredStates } = snapshot;
     const keys = current
       .filter(({ external: it }) => it && !it.commit && !it.firstSighting)
       .filter(({ stage }) => desiredStates.some(it => it.stage === stage))

@@ -30,8 +30,8 @@ const EVENT_KINDS: ByMessage<NotificationKind> = {
   'stage.madeExternal': 'changed-outside',
 };
 
-/** The messages with which versions before 1.2 notified of a finding. */
-const EARLIER_KINDS: ByMessage<FindingKind> = {
+/** The finding that a message without one stands for. An archived pipeline has no findings. */
+const FINDING_BY_MESSAGE: ByMessage<FindingKind> = {
   'approval.asked': 'needsApproval',
   'promotion.planChanged': 'requestOutdated',
   'promotion.failed': 'promotionFailed',
@@ -84,7 +84,7 @@ export function findingKindOf(message: OutboxMessage): FindingKind | undefined {
   const state = dataOf(message, 'stage.failed')?.state;
   return (
     dataOf(message, 'finding')?.finding.kind ??
-    (isSilent ? undefined : (state ?? EARLIER_KINDS[kind]))
+    (isSilent ? undefined : (state ?? FINDING_BY_MESSAGE[kind]))
   );
 }
 

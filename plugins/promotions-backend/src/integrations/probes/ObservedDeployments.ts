@@ -3,7 +3,6 @@ import { ConditionReport } from '@promotions/backstage-plugin-promotions-node';
 import {
   aboutOtherVersion,
   Cache,
-  pickSet,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import DataLoader from 'dataloader';
 import { stampAfterReport } from '../events/polling/ChangeDetector';
@@ -73,31 +72,6 @@ function withTargetHint(
   };
 }
 
-/** Converts the released field `lastChange` to a list of one change. */
-async function withLastChange(
-  { probe, matcher, version }: ProbeSession,
-  probeResult: QueryResult,
-): Promise<QueryResult> {
-  const { outcome } = probeResult;
-  if ('error' in outcome || !outcome.report.lastChange) {
-    return probeResult;
-  }
-  const { from, to, at, promotionId, unchanged } = outcome.report.lastChange;
-  const { pipelineId, stage, watch } = probe;
-  const place = { pipelineId, stage, target: watch.target };
-  const sameVersion = await matcher.isCurrent(place, from, version);
-  const change = {
-    ...pickSet({ at, promotionId }),
-    from: from.map(it => it.revision),
-    to: to.map(it => it.revision),
-    ...(unchanged !== undefined && { changedResources: !unchanged }),
-    ...(sameVersion !== undefined && { sameVersion }),
-  };
-  const diagnosis = { changes: [change], ...outcome.report.diagnosis };
-  const report = { ...outcome.report, diagnosis };
-  return { ...probeResult, outcome: { report } };
-}
-
 /**
  * Creates deployment events from the results of condition sources. Compares
  * them with the stored state, so a missed change does no harm.
@@ -130,7 +104,7 @@ export class ObservedDeployments {
       session,
       await this.#ifSameImages(session, reported),
     );
-    return withLastChange(session, result);
+    return result;
   }
 
   /** Call it if the reports of a probe may not have been stored. */

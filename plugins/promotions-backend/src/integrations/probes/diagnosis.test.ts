@@ -163,9 +163,9 @@ describeSqlite('the diagnosis of a condition', databases => {
     expect(await stored({ health: 'notReady', other: 1 })).toEqual({
       health: 'notReady',
     });
-    expect(
-      await stored({ outage: 'x'.repeat(999), commits: Array(99).fill('a\0') }),
-    ).toEqual({ outage: 'x'.repeat(300), commits: Array(10).fill('a') });
+    expect(await stored({ outage: 'x'.repeat(999) })).toEqual({
+      outage: 'x'.repeat(300),
+    });
     expect(await stored({ health: 'purple' })).toBeUndefined();
   });
 
@@ -190,21 +190,6 @@ describeSqlite('the diagnosis of a condition', databases => {
       });
     },
   );
-
-  it('has the released field lastChange as its only change', async () => {
-    const { after, change } = await reporting();
-    const lastChange = change('ours', 'later', { unchanged: false });
-    const { diagnosis } = await after(1, { status: 'False', lastChange });
-    expect(diagnosis?.changes).toEqual([
-      {
-        at: lastChange.at,
-        from: ['ours'],
-        to: ['later'],
-        changedResources: true,
-        sameVersion: true,
-      },
-    ]);
-  });
 
   it('keeps the changes while it is True, and while its source fails', async () => {
     const { after } = await reporting();

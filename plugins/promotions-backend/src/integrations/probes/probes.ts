@@ -199,13 +199,8 @@ async function repeatsTarget(
   if ('error' in outcome) {
     return false;
   }
-  const { status, provisional, deployment, about, left, lastChange } =
-    outcome.report;
-  if (
-    (provisional ? status === 'False' : status !== 'True') ||
-    left?.length ||
-    lastChange
-  ) {
+  const { status, provisional, deployment, about, left } = outcome.report;
+  if ((provisional ? status === 'False' : status !== 'True') || left?.length) {
     return false;
   }
   const isRepeat = (seen: SeenReport) =>

@@ -182,7 +182,6 @@ async function renderConfig(
 /** Maximum length of each stored text field, in characters. */
 const MAX_TEXT_LENGTH = 2_000;
 const MAX_NAME_LENGTH = 300;
-const MAX_COMMITS = 10;
 const MAX_CANARIES = 100;
 const MAX_WORKLOADS = 500;
 
@@ -222,9 +221,6 @@ function boundedDiagnosis(reported: unknown): Diagnosis | undefined {
         changes: data.changes.slice(-MAX_APPLIED_CHANGES),
       }),
       ...(data.canaries && { canaries: data.canaries.slice(0, MAX_CANARIES) }),
-      ...(data.commits && {
-        commits: data.commits.slice(0, MAX_COMMITS).map(name),
-      }),
     }
   );
 }

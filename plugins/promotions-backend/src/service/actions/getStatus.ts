@@ -126,23 +126,16 @@ function stageSchema(z: ActionsZod) {
           .enum(['serving', 'given', 'git', 'promoted'])
           .describe('Only serving means that its ready pods were seen'),
         agreement: z.enum(AGREEMENTS),
+        unconfirmed: z
+          .boolean()
+          .optional()
+          .describe('No running image confirms it'),
         note: text.describe(
           'The version that has failed, is arriving or is in git',
         ),
       })
       .optional()
       .describe('What serves in the stage. Absent if unknown'),
-    actual: z
-      .object({
-        version: z.string(),
-        source: z.enum(['running', 'desired', 'promoted']),
-        unconfirmed: z
-          .boolean()
-          .optional()
-          .describe('No running image confirms it'),
-      })
-      .optional()
-      .describe('What the deployment tool has applied. See serving'),
     version: text.describe(
       'The version that was promoted last, or that another tool deployed last. See serving',
     ),

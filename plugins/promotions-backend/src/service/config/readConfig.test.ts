@@ -90,10 +90,6 @@ describe('readConfig', () => {
       'promotions.policies[1].name: duplicate name a',
     ],
     [
-      { autoPromotion: [{ name: 'a' }] },
-      'promotions.autoPromotion: no longer supported. Move each entry to promotions.policies, and replace `enabled` with `autoPromotion: true`',
-    ],
-    [
       {
         policies: [{ name: 'a', autoRollback: true, rollbackGracePeriod: 30 }],
       },

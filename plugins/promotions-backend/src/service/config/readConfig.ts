@@ -25,7 +25,6 @@ import {
   configuredFreezes,
   configuredPolicies,
   misplacedPolicies,
-  rejectLegacyKey,
 } from './rules';
 import {
   secretName,
@@ -172,7 +171,6 @@ export function readConfig(
   registry: ParseGatesOptions['registry'] = builtIn,
 ): PromotionsConfig {
   const config = rootConfig.getOptionalConfig('promotions');
-  rejectLegacyKey(config?.getOptional('autoPromotion'));
   const read = <T>(key: string, schema: z.ZodType<T>, fallback: unknown): T =>
     check(`promotions.${key}`, schema, config?.getOptional(key) ?? fallback);
   const secretValues = new Map(Object.entries(read('secrets', secrets, {})));

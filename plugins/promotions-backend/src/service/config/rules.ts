@@ -107,16 +107,6 @@ export function configuredEnvironments(values: unknown[]): Environment[] {
   }));
 }
 
-/** @throws InputError if the removed `promotions.autoPromotion` key is set */
-export function rejectLegacyKey(legacyPolicies: unknown): void {
-  if (legacyPolicies !== undefined) {
-    throw ConfigError.at(
-      'promotions.autoPromotion',
-      'no longer supported. Move each entry to promotions.policies, and replace `enabled` with `autoPromotion: true` or `autoPromotion: false`',
-    );
-  }
-}
-
 function configured(value: unknown): Pick<Policy, 'id' | 'source'> {
   return {
     id: `config:${(value as { name: string }).name}`,

@@ -185,10 +185,9 @@ describeAnyDatabase('names in the REST API', databases => {
     await promote({ freight: '1.0.0' });
     await finish(id, 'dev');
 
-    const stale = await promote({ freight: '2.0.0', replaces: '0.9.0' });
+    const stale = await promote({ freight: '2.0.0', seen: ['0.9.0'] });
     const fresh = await promote({
       freight: '2.0.0',
-      replaces: '1.0.0',
       seen: ['1.0.0'],
     });
 

@@ -1,27 +1,7 @@
 import { FleetApi } from '../FleetApi';
 import { Operation, operations, OperationTypes } from '../operations';
-import { Environment, FreightWithStatus } from '../../model';
 import { PromotionsApi } from '../PromotionsApi';
-import { EnvironmentRequest, Page, PageQuery } from '../schemas';
 import { callOperation, PromotionsClientOptions } from './callOperation';
-
-/**
- * All methods of the client.
- *
- * @public
- */
-export interface ClientApi extends Required<PromotionsApi> {
-  /** Gets freight and its status by id or alias. */
-  getFreight(id: string, freight: string): Promise<FreightWithStatus>;
-  listEnvironments(query?: PageQuery): Promise<Page<Environment>>;
-  createEnvironment(request: EnvironmentRequest): Promise<Environment>;
-  updateEnvironment(
-    environmentId: string,
-    request: EnvironmentRequest,
-  ): Promise<Environment>;
-  /** Deletes an environment. Its resources are no longer protected. */
-  deleteEnvironment(environmentId: string): Promise<void>;
-}
 
 /** Takes the path parameters in order, then the body or the query. */
 type Method<O extends Operation> = (
@@ -52,7 +32,7 @@ type Methods = {
  */
 export class PromotionsClient {
   constructor(options: PromotionsClientOptions) {
-    const all: ClientApi & FleetApi = {
+    const all: PromotionsApi & FleetApi = {
       ...methods(options),
       createPromotion: (id, body, { idempotencyKey } = {}) =>
         callOperation(options, operations.createPromotion, {
@@ -85,7 +65,7 @@ export class PromotionsClient {
  *
  * @public
  */
-export interface PromotionsClient extends ClientApi, FleetApi {}
+export interface PromotionsClient extends PromotionsApi, FleetApi {}
 
 function methods(options: PromotionsClientOptions): Methods {
   const all = Object.values<Operation>(operations).map(operation => {

@@ -1,8 +1,6 @@
 /**
  * A permission check that depends on the request or on stored data. The backend
  * runs it instead of the default check, before the handler.
- *
- * @ignore Only the deprecated `Operation` refers to it.
  */
 export type PermissionCheck =
   /** Also requires the permission to manage policies. */

@@ -1,8 +1,6 @@
 import { z } from 'zod';
 import { ROLLBACK_TRIGGERS } from '../../model/administration';
 import {
-  ActualVersion,
-  actualVersionFields,
   candidateReasonSchema,
   conditionSchema,
   currentFreightSchema,
@@ -24,8 +22,6 @@ import {
   stageRunSchema,
   stageTaskSchema,
   stepRecordFields,
-  TargetFacts,
-  targetFactsFields,
   targetFields,
   targetStateSchema,
   taskPhaseSchema,
@@ -140,8 +136,6 @@ export const boardGateFields = {
  */
 export type BoardGate = Fields<typeof boardGateFields>;
 
-const actualVersion: Schema<ActualVersion> = z.object(actualVersionFields);
-const targetFacts: Schema<TargetFacts> = z.object(targetFactsFields);
 const autoPromotion: Schema<AutoPromotionView> = z.object(
   autoPromotionViewFields,
 );
@@ -202,10 +196,7 @@ export const boardStageFields = {
     ),
   findings: z
     .array(findingSchema)
-    .optional()
-    .describe(
-      'Everything that is true of the stage, most urgent first. A backend before 1.2 omits it.',
-    ),
+    .describe('Everything that is true of the stage, most urgent first.'),
   investigation: investigationSchema
     .optional()
     .describe(
@@ -221,7 +212,6 @@ export const boardStageFields = {
     z.object({
       ...targetFields,
       state: targetStateSchema.optional(),
-      facts: targetFacts.optional(),
     }),
   ),
   desired: z
@@ -241,11 +231,6 @@ export const boardStageFields = {
     .optional()
     .describe(
       'What serves, and whether git and the last release agree with it. Absent if no version is known.',
-    ),
-  actual: actualVersion
-    .optional()
-    .describe(
-      'What the deployment tool has applied. Absent if that is unknown. See `serving`.',
     ),
   current: z
     .array(currentFreightSchema)
@@ -297,12 +282,6 @@ export const boardStageFields = {
   queue: z
     .array(promotionSchema)
     .describe('Pending promotions, in queue order.'),
-  obsolete: z
-    .array(text)
-    .optional()
-    .describe(
-      'IDs of the pending promotions that cannot start until they are confirmed or requested again. `request.state` says why.',
-    ),
   lastPromotion: promotionSchema
     .optional()
     .describe('The most recent finished promotion.'),

@@ -93,11 +93,6 @@ const current: Schema<MatrixCurrent> = z.object(matrixCurrentFields);
 export const matrixStageFields = {
   name: text,
   state: status,
-  situation: text
-    .optional()
-    .describe(
-      'Set if the stage is in a more specific situation than `state`, such as `waitingForMerge`. Later versions may add values.',
-    ),
   findings: z
     .array(
       z.object({
@@ -122,7 +117,6 @@ export const matrixStageFields = {
           ),
       }),
     )
-    .optional()
     .describe(
       "The stage's first finding, followed by the others on which somebody must act, and its pauses. The board has their full texts.",
     ),
@@ -146,15 +140,7 @@ export const matrixStageFields = {
   serving: z
     .object({ version: text, behind: matrixCurrentFields.behind })
     .optional()
-    .describe(
-      'The headline of the stage. Absent if `current` says the same, and there is no `actual`.',
-    ),
-  actual: z
-    .object({ version: text, behind: matrixCurrentFields.behind })
-    .optional()
-    .describe(
-      'What the deployment tool has applied, if that is known and is not `current`. See `serving`.',
-    ),
+    .describe('The headline of the stage. Absent if `current` says the same.'),
   external: z.boolean().optional().describe('Whether another tool deploys it.'),
   final: flag.optional().describe('Set if no later stage deploys.'),
   inGit: text

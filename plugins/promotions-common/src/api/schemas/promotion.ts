@@ -28,12 +28,6 @@ export const createPromotionFields = {
   freight: freightRef,
   with: companions,
   reason: prose(apiLimits.reason).optional(),
-  replaces: freightRef
-    .nullable()
-    .optional()
-    .describe(
-      'The expected current freight from the same origin, or null for none. The request fails if it differs, or while other freight from this origin or an origin in `with` is being promoted to the stage.',
-    ),
   seen: z
     .array(freightRef)
     .optional()

@@ -10,7 +10,9 @@ import {
   isOpenPullRequest,
 } from './pullRequests';
 
-type SnapshotPart = Pick<PipelineSnapshot, 'conditions' | 'activeSteps'> & {
+type SnapshotPart = Pick<PipelineSnapshot, 'conditions'> & {
+  /** Absent on a board. */
+  activeSteps?: PipelineSnapshot['activeSteps'];
   freight: readonly Freight[];
 };
 
@@ -84,7 +86,7 @@ export function yieldsToRollback(
  * deployment tool. An abort would terminate a hook, such as a migration.
  */
 export function findSuperseders(
-  { activeSteps = [] }: Pick<PipelineSnapshot, 'activeSteps'>,
+  { activeSteps = [] }: Pick<SnapshotPart, 'activeSteps'>,
   promotion: Promotion,
 ): Array<'rollback' | 'user'> {
   const steps = activeSteps.filter(({ work }) => work.id === promotion.id);

@@ -258,7 +258,6 @@ export function isOfOtherWorkload(
   const isOther = ({ condition, report, resource = '' }: PresentFailure) =>
     others.includes(resource) ||
     condition?.reason === OTHER_CHANGE ||
-    condition?.diagnosis?.commits ||
     (condition ?? report)?.diagnosis?.shared;
   return (
     checks.some(isOther) &&

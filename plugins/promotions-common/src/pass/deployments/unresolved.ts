@@ -12,7 +12,7 @@ const MAX_OVERTAKEN_MS = 10 * 60_000;
  * @param stage - Optional. Defaults to any stage.
  */
 export function hasNewFailure(
-  { unresolvedFailures = [] }: PipelineSnapshot,
+  { unresolvedFailures }: PipelineSnapshot,
   stage?: string,
 ): boolean {
   return unresolvedFailures.some(
@@ -56,7 +56,7 @@ export function isSuperseded(
 
 /** Whether the backend will retry the report of the target's failure. */
 export function awaitsRetry(
-  { unresolvedFailures = [] }: PipelineSnapshot,
+  { unresolvedFailures }: PipelineSnapshot,
   { stage, target, phase, at }: TargetState,
 ): boolean {
   return (

@@ -18,7 +18,7 @@ export function withoutPromotionState<S extends PipelineSnapshot>(
   snapshot: S,
   { name }: Stage,
 ): S {
-  const { holds, desiredStates = [], targets, conditions } = snapshot;
+  const { holds, desiredStates, targets, conditions } = snapshot;
   const isHere = ({ stage }: { stage: string }) => stage === name;
   const isDriftCondition = (it: Condition) =>
     isHere(it) && it.type === 'Drifted';

@@ -104,7 +104,7 @@ function withoutCommitsUntil<S extends PipelineSnapshot>(
   { name }: Stage,
   commit: string,
 ): S {
-  const desiredStates = snapshot.desiredStates?.map(state => {
+  const desiredStates = snapshot.desiredStates.map(state => {
     const { stage, undeployed = [] } = state;
     const index = undeployed.findIndex(it => it.commit === commit);
     const rest = undeployed.slice(index + 1);

@@ -41,7 +41,7 @@ type Obstacle = Required<
 /** Reasons of a health condition that explain why nothing is deployed. */
 const NOT_DEPLOYING = ['NotFound', 'Suspended', 'AwaitingParent'];
 
-type ActiveStep = NonNullable<PipelineSnapshot['activeSteps']>[number];
+type ActiveStep = PipelineSnapshot['activeSteps'][number];
 
 /**
  * Summarizes how far a release has come. Only a change of this text counts as
@@ -93,7 +93,7 @@ export function activityOf(
   }
   const tasks = run && phase ? tasksOf(snapshot.tasks, run, phase) : [];
   const stepsOf = (id: string) =>
-    (snapshot.activeSteps ?? []).filter(({ work }) => work.id === id);
+    snapshot.activeSteps.filter(({ work }) => work.id === id);
   const open = run ? tasks.filter(isUnfinished) : [promotion!];
   const times = [
     milestoneAt,

@@ -12,7 +12,7 @@ import { parenthetical, sentence } from '../../lib/sentences';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import {
   AutoRollback,
-  CompleteSnapshot,
+  PipelineSnapshot,
   CurrentFreight,
   RollbackEvidence,
   Stage,
@@ -36,7 +36,7 @@ export interface RollbackCase {
 
 /** Returns the failed runs of a stage that a policy covers, or else its first other failure. */
 export function listCases(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   stage: Stage,
   setting: AutoRollback,
 ): RollbackCase[] {

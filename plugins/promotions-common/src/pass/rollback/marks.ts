@@ -13,7 +13,7 @@ import { stageFacts } from '../../findings/stageFacts';
 import { own } from '../../lib/own';
 import { toMillis } from '../../lib/time/instant';
 import {
-  CompleteSnapshot,
+  PipelineSnapshot,
   ENGINE_ACTOR,
   FreightWithStatus,
   isDismissedRequest,
@@ -37,7 +37,7 @@ import { rollbackAtStart } from './rollbackAtStart';
  * off loses its mark and its pause, unless its version is still failing. One
  * that failed or was superseded marks its version, even if it never started.
  */
-export function settleMarks<S extends CompleteSnapshot>(
+export function settleMarks<S extends PipelineSnapshot>(
   snapshot: S,
   now: Date,
 ): S {
@@ -78,7 +78,7 @@ export function settleMarks<S extends CompleteSnapshot>(
 }
 
 /** Marks the versions that a rollback has gone past, if a failure began with them. */
-function markSkipped<S extends CompleteSnapshot>(
+function markSkipped<S extends PipelineSnapshot>(
   snapshot: S,
   promotion: Promotion,
 ): S {
@@ -105,7 +105,7 @@ function markSkipped<S extends CompleteSnapshot>(
 
 /** Whether a version failed to deploy to a healthy stage, or a check failed within a day of its verification. */
 function hasLeftFailing(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   stage: string,
   { id, status }: FreightWithStatus,
   wasHealthy: boolean,
@@ -125,7 +125,7 @@ function hasLeftFailing(
   );
 }
 
-function endedByChoice({ conditions }: CompleteSnapshot, promotion: Promotion) {
+function endedByChoice({ conditions }: PipelineSnapshot, promotion: Promotion) {
   // The engine cancels a policy's rollback after a recovery, but never
   // withdraws a user's judgment.
   const isOverruled =
@@ -136,14 +136,14 @@ function endedByChoice({ conditions }: CompleteSnapshot, promotion: Promotion) {
 }
 
 /** Whether its mark or a pause remains. */
-function hasEffects(snapshot: CompleteSnapshot, promotion: Promotion) {
+function hasEffects(snapshot: PipelineSnapshot, promotion: Promotion) {
   return (
     snapshot.holds.some(({ stage }) => stage === promotion.stage) ||
     findMarks(snapshot, promotion).some(({ mark }) => mark)
   );
 }
 
-function withCalledOff<S extends CompleteSnapshot>(
+function withCalledOff<S extends PipelineSnapshot>(
   snapshot: S,
   promotion: Promotion,
 ): S {
@@ -156,7 +156,7 @@ function withCalledOff<S extends CompleteSnapshot>(
 
 /** A version that was replaced while it was failing keeps its mark for good. */
 function isStillFailing(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   stage: Stage,
   promotion: Promotion,
 ): boolean {
@@ -186,7 +186,7 @@ function isStillFailing(
 }
 
 /** Returns the promotion's freight that has its mark, or no mark in its stage. */
-function findMarks(snapshot: CompleteSnapshot, promotion: Promotion) {
+function findMarks(snapshot: PipelineSnapshot, promotion: Promotion) {
   const from = rollbackAtStart(snapshot, promotion)?.from;
   return snapshot.freight
     .filter(({ id }) => (from ?? rolledBackBy(promotion)).includes(id))
@@ -197,7 +197,7 @@ function findMarks(snapshot: CompleteSnapshot, promotion: Promotion) {
     .filter(({ mark }) => !mark || mark.promotionId === promotion.id);
 }
 
-function markAttempt<S extends CompleteSnapshot>(
+function markAttempt<S extends PipelineSnapshot>(
   snapshot: S,
   promotion: Promotion,
 ): S {
@@ -208,7 +208,7 @@ function markAttempt<S extends CompleteSnapshot>(
   return withMark(snapshot, ids, promotion.stage, mark);
 }
 
-function unmark<S extends CompleteSnapshot>(
+function unmark<S extends PipelineSnapshot>(
   snapshot: S,
   promotion: Promotion,
 ): S {
@@ -217,7 +217,7 @@ function unmark<S extends CompleteSnapshot>(
     .reduce((next, { id }) => withoutMark(next, id, promotion.stage), snapshot);
 }
 
-function liftPause<S extends CompleteSnapshot>(
+function liftPause<S extends PipelineSnapshot>(
   snapshot: S,
   stage: Stage,
   promotion: Promotion,

@@ -5,7 +5,7 @@ import { namesOfChange } from '../../versions/name';
 import { timelineMembers } from '../../versions/sets';
 import {
   AutoRollback,
-  CompleteSnapshot,
+  PipelineSnapshot,
   CurrentFreight,
   ENGINE_ACTOR,
   takesPromotions,
@@ -73,7 +73,7 @@ export function gracePeriodEnds(context: PassContext): string[] {
 
 /** Returns when a policy rolls a stage back, if it only waits for its grace period. */
 export function findRollbackDue(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   stage: Stage,
 ): string | undefined {
   const policy = own(snapshot.autoRollback, stage.name);

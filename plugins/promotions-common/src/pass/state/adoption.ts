@@ -111,7 +111,7 @@ function withoutOutdatedFacts<S extends PipelineSnapshot>(
 ): S {
   return {
     ...snapshot,
-    desiredStates: snapshot.desiredStates?.map(it =>
+    desiredStates: snapshot.desiredStates.map(it =>
       it.stage === stage ? { ...it, change: undefined } : it,
     ),
     holds: snapshot.holds.filter(

@@ -60,7 +60,7 @@ export function withDesiredState<S extends PipelineSnapshot>(
     return withUndeployed(snapshot, state, before, commits);
   }
   const { change, repository, branch, target } = state;
-  const desiredStates = put(snapshot.desiredStates ?? [], [state], placeKey);
+  const desiredStates = put(snapshot.desiredStates, [state], placeKey);
   let next: S = { ...snapshot, desiredStates };
   for (const { freight, value: unmatched, ...commit } of commits) {
     const value = heldName(snapshot, { freight, value: unmatched });
@@ -84,7 +84,7 @@ export function withDesiredState<S extends PipelineSnapshot>(
           ...(ineffective && { ineffective: true }),
           paused: pausesAutomation(next, stage),
           // One commit can change many targets.
-          repeated: snapshot.desiredStates?.some(
+          repeated: snapshot.desiredStates.some(
             it =>
               it.stage === stage.name && it.change?.commit === commit.commit,
           ),
@@ -126,7 +126,7 @@ function withUndeployed<S extends PipelineSnapshot>(
   );
   const all = [...(before?.undeployed ?? []), ...added].slice(-MAX_UNDEPLOYED);
   const stored = { ...state, undeployed: all.length > 0 ? all : undefined };
-  const desiredStates = put(snapshot.desiredStates ?? [], [stored], placeKey);
+  const desiredStates = put(snapshot.desiredStates, [stored], placeKey);
   return { ...snapshot, desiredStates };
 }
 
@@ -201,7 +201,7 @@ export function withWrittenStates<S extends PipelineSnapshot>(
       ? []
       : { ...state, searchedCommit, searchedPromotion };
   });
-  const desiredStates = put(snapshot.desiredStates ?? [], states, placeKey);
+  const desiredStates = put(snapshot.desiredStates, states, placeKey);
   return states.length > 0 ? { ...snapshot, desiredStates } : snapshot;
 }
 
@@ -210,7 +210,7 @@ function withoutOutsideHolds<S extends PipelineSnapshot>(
   snapshot: S,
   { name }: Stage,
 ): S {
-  if (snapshot.desiredStates?.some(it => it.stage === name && it.change)) {
+  if (snapshot.desiredStates.some(it => it.stage === name && it.change)) {
     return snapshot;
   }
   const holds = snapshot.holds.filter(
@@ -224,7 +224,7 @@ export function withAcceptedChanges<S extends PipelineSnapshot>(
   snapshot: S,
   stage: string,
 ): S {
-  const desiredStates = snapshot.desiredStates?.map(state =>
+  const desiredStates = snapshot.desiredStates.map(state =>
     state.stage === stage && state.change
       ? { ...state, change: { ...state.change, accepted: true } }
       : state,

@@ -28,7 +28,7 @@ export function whyAwaitVerification(
     !hasPassed(run.deploy)
       ? findExpectedWait({ ...snapshot, stage, freight })
       : undefined,
-    ...(snapshot.activeSteps ?? []).filter(({ work }) =>
+    ...snapshot.activeSteps.filter(({ work }) =>
       tasks.some(({ id }) => id === work.id),
     ),
   ];

@@ -1,5 +1,5 @@
 import {
-  CompleteSnapshot,
+  PipelineSnapshot,
   MergeBlocker,
   Promotion,
   RequirementKind,
@@ -30,7 +30,7 @@ type ClosedGates = { blockers: MergeBlocker[]; nextChangeAt: string | null };
  * cannot be evaluated block it too. Nothing blocks a rollback that has started.
  */
 export function mergeBlockers(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   promotion: Promotion,
   now: Date,
 ): ClosedGates {
@@ -80,7 +80,7 @@ export function mergeBlockers(
  * @param otherKinds - further kinds of requirement to evaluate
  */
 export function listClosedGates(
-  snapshot: CompleteSnapshot,
+  snapshot: PipelineSnapshot,
   promotion: Pick<Promotion, 'stage' | 'freight'> & Partial<Promotion>,
   now: Date,
   otherKinds: RequirementKind[] = [],

@@ -8,7 +8,7 @@ import {
   GateRule,
 } from '../gates/GateRule';
 import { ruleOf } from '../gates/ruleOf';
-import { blockingSetup, setupRule } from '../gates/setup';
+import { blockingSetup, setupRule, SetupSnapshot } from '../gates/setup';
 import {
   AccessProblem,
   Freeze,
@@ -63,10 +63,8 @@ const RESERVED = ['origin', 'rejected', 'upstream', 'soak'];
  * @public
  */
 export function stageGates(
-  snapshot: Pick<
-    PipelineSnapshot,
-    'mandatoryGates' | 'freezes' | 'setupProblems' | 'accessProblems'
-  >,
+  snapshot: SetupSnapshot &
+    Pick<PipelineSnapshot, 'mandatoryGates' | 'freezes' | 'accessProblems'>,
   stage: Stage,
 ): StageGate[] {
   return ruledGates(snapshot, stage);
@@ -74,10 +72,8 @@ export function stageGates(
 
 /** Like {@link stageGates}, but includes the rules. */
 export function ruledGates(
-  snapshot: Pick<
-    PipelineSnapshot,
-    'mandatoryGates' | 'freezes' | 'setupProblems' | 'accessProblems'
-  >,
+  snapshot: SetupSnapshot &
+    Pick<PipelineSnapshot, 'mandatoryGates' | 'freezes' | 'accessProblems'>,
   stage: Stage,
 ): RuledGate[] {
   const taken = new Set(RESERVED);

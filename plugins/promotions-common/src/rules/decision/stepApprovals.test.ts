@@ -68,7 +68,7 @@ const approvalBy = (
 });
 
 const snapshotOf = (
-  steps: ApprovalStep[] | undefined,
+  steps: ApprovalStep[],
   approvals: Approval[] = [],
 ): PipelineSnapshot =>
   aSnapshot([aStage('prod')], {
@@ -117,7 +117,7 @@ describe('stepApprovals', () => {
   });
 
   it.each([
-    ['no step is waiting', undefined],
+    ['no step is waiting', []],
     ['the step has no output yet', [{ ...asking(), output: undefined }]],
     ['the output has no gate', [asking({})]],
     ['the gate has no `from`', [asking({ gate: { count: 1 } })]],

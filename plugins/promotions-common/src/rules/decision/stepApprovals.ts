@@ -85,7 +85,7 @@ export function isStepApprovalId(id: string): boolean {
 export function stepApprovals(
   snapshot: Pick<PipelineSnapshot, 'asking' | 'promotions' | 'tasks'>,
 ): StepApproval[] {
-  return (snapshot.asking ?? []).flatMap(waitingStep => {
+  return snapshot.asking.flatMap(waitingStep => {
     const { work, step, since } = waitingStep;
     const approvalSpec = requestOf(waitingStep);
     const place = locate(snapshot, waitingStep);

@@ -2,7 +2,7 @@ import { own } from '../../lib/own';
 import { PipelineSnapshot, Requirement, Stage } from '../../model';
 import { GateRule } from './GateRule';
 
-export type SetupSnapshot = Pick<PipelineSnapshot, 'setupProblems'>;
+export type SetupSnapshot = Partial<Pick<PipelineSnapshot, 'setupProblems'>>;
 
 /** Never met: a stage has this requirement only while a problem blocks it. */
 export const setupRule: GateRule<string> = {

@@ -83,7 +83,7 @@ export function stoppingObjection(
   snapshot: PipelineSnapshot,
   promotion: Promotion,
 ): Objection | undefined {
-  const landing = snapshot.landings?.[promotion.id] ?? promotion.landing?.state;
+  const landing = promotion.landing?.state;
   const objection = firstObjection(snapshot, promotion);
   // A user who rejects a version wants it stopped even in case of doubt.
   const isTooLate =

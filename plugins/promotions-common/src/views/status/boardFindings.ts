@@ -1,8 +1,6 @@
 import type { Board, BoardStage } from '../../api';
 import { lastOfEachKind, StageFacts } from '../../findings/stageFacts';
-import { stageFindings } from '../../findings/stageFindings';
 import { Finding, needsAttention, KnownFinding } from '../../model';
-import { projectActual, toServingView } from '../../serving';
 
 /** The part of a board that findings refer to. */
 export type FindingsBoard = Partial<
@@ -12,26 +10,9 @@ export type FindingsBoard = Partial<
   >
 >;
 
-/** Returns the findings of a stage, which the released type declares optional. */
+/** Returns the findings of a stage, with the types of their kinds. */
 export function findingsOf(stage: BoardStage): KnownFinding[] {
   return stage.findings as KnownFinding[];
-}
-
-/** Adds the fields that an earlier backend omits, from what its board has. */
-export function withLegacyFields<
-  B extends FindingsBoard & Pick<Board, 'stages'>,
->(board: B): B {
-  const now = new Date(board.at ?? 0);
-  const stages = board.stages.map(stage => {
-    const facts = factsOnBoard(stage, board);
-    return {
-      ...stage,
-      serving: stage.serving ?? toServingView(facts),
-      actual: stage.actual ?? projectActual(facts),
-      findings: stage.findings ?? stageFindings(facts, now),
-    };
-  });
-  return { ...board, stages };
 }
 
 /** Returns the text of the first action, unless the finding is ordinary waiting. */
@@ -42,14 +23,14 @@ export function adviceOf(finding: Finding): string | undefined {
 /** Explains why a rollback needs a named version, if the way back may be no better. */
 export function whyNameVersion(stage: BoardStage): string | undefined {
   return stage.findings
-    ?.flatMap(({ actions }) => actions)
+    .flatMap(({ actions }) => actions)
     .find(({ kind }) => kind === 'chooseVersion')?.text;
 }
 
 /** Returns the advice to abort the promotion that a requested rollback is queued behind. */
 export function findAbortForRollback(stage: BoardStage) {
   return stage.findings
-    ?.filter(({ kind }) => kind === 'rollbackRequested')
+    .filter(({ kind }) => kind === 'rollbackRequested')
     .flatMap(({ actions }) => actions)
     .find(({ kind }) => kind === 'abort');
 }

@@ -1,6 +1,6 @@
 import type { BoardStage } from '../../api';
 import { Decision, FreightWithStatus, Requirement } from '../../model';
-import { withLegacyFields } from './boardFindings';
+import { withFindings } from './__testUtils__/withFindings';
 import { explainStage } from './explainStage';
 
 const freight = [2, 1].map(
@@ -70,7 +70,7 @@ const approval: Partial<Requirement> = {
 };
 
 function explain(prod: object, others: BoardStage[] = [], decision?: object) {
-  const { stages } = withLegacyFields({
+  const { stages } = withFindings({
     stages: [stage('prod', prod), ...others],
     freight,
   });
@@ -115,6 +115,17 @@ describe('explainStage', () => {
       contacts: { override: ['group:default/admins'] },
     });
     expect(action).toMatch(/^Ask admins to override/);
+  });
+
+  it('does not advise promoting a version that fails in an earlier stage', () => {
+    const message = 'dev is unhealthy with this version.';
+    const notes = [{ kind: 'unhealthyUpstream', stage: 'dev', message }];
+    expect(
+      explain({ suggestion: { ...eligible.suggestion, notes } }),
+    ).toMatchObject({
+      summary: `2.0.0 should not enter prod. ${message}`,
+      action: expect.stringMatching(/^Do not promote 2.0.0/),
+    });
   });
 
   it('does not report a requested rollback as done', () => {

@@ -18,15 +18,13 @@ export async function findLikelyFailure(
     with: others.length > 0 ? others : undefined,
   };
   const preview = await api
-    .previewPromotion?.(pipelineId, request)
+    .previewPromotion(pipelineId, request)
     .catch(() => undefined);
   if (preview?.fails) {
     return preview.message;
   }
   const readiness = awaitsFirstPromotion(stage)
-    ? await api
-        .getStageReadiness?.(pipelineId, stage.name)
-        .catch(() => undefined)
+    ? await api.getStageReadiness(pipelineId, stage.name).catch(() => undefined)
     : undefined;
   return (readiness && describeObstacles(readiness)) || undefined;
 }

@@ -1,7 +1,6 @@
 import type { MatrixQuery, MatrixRow, MatrixStage } from '../../api';
 import { FAR_BEHIND_VERSIONS } from '../../api/schemas/matrix';
-import { byUrgency } from '../../findings/stageFindings';
-import { FindingKind, FINDINGS, isProblem } from '../../model';
+import { FindingKind } from '../../model';
 
 /** A value of the matrix's state filter. */
 export type MatrixState = NonNullable<MatrixQuery['state']>[number];
@@ -14,30 +13,7 @@ export function behindOf({
   return serving?.behind ?? Math.max(0, ...current.map(({ behind }) => behind));
 }
 
-type FindingFields = Pick<
-  MatrixStage,
-  'state' | 'situation' | 'findings' | 'unhealthy'
->;
-
-export type MatrixFinding = NonNullable<MatrixStage['findings']>[number];
-
-/** Returns the findings of a stage. A backend before 1.2 has only a state and a flag. */
-export function matrixFindings(stage: FindingFields): MatrixFinding[] {
-  const { state, situation = state, findings, unhealthy } = stage;
-  if (findings) {
-    return findings;
-  }
-  const kind = Object.hasOwn(FINDINGS, situation) ? situation : state;
-  const { tone } = FINDINGS[kind as FindingKind];
-  const all: Array<Omit<MatrixFinding, 'needs'>> = [{ kind, tone }];
-  if (unhealthy) {
-    all.push({ kind: 'unhealthy', tone: 'warning' });
-  }
-  return all.sort(byUrgency).map(it => ({
-    ...it,
-    needs: isProblem(it) ? 'owners' : 'nobody',
-  }));
-}
+export type MatrixFinding = MatrixStage['findings'][number];
 
 /**
  * Whether the fleet lists a finding under "Needs attention". A pause is easily
@@ -55,7 +31,6 @@ export function matrixStatesOf(
   stage: Pick<
     MatrixStage,
     | 'state'
-    | 'situation'
     | 'findings'
     | 'unhealthy'
     | 'rolledBack'
@@ -67,12 +42,12 @@ export function matrixStatesOf(
 ): MatrixState[] {
   const behind = behindOf(stage);
   const has = (kind: FindingKind) =>
-    matrixFindings(stage).some(it => it.kind === kind);
+    stage.findings.some(it => it.kind === kind);
   const states: Array<MatrixState | false> = [
     stage.state,
     has('abortedPartway') && 'abortedPartway',
     (has('stalled') || has('rollbackStalled')) && 'stalled',
-    matrixFindings(stage).some(needsListing) && 'needsAttention',
+    stage.findings.some(needsListing) && 'needsAttention',
     stage.unhealthy === true && 'unhealthy',
     stage.rolledBack === true && 'rolledBack',
     stage.waiting.length > 0 && 'waiting',

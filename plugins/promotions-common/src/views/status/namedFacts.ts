@@ -14,31 +14,32 @@ export function namedFacts(
   known: Pick<PipelineSnapshot, 'freight'>,
   stage: BoardStage,
 ) {
-  const { desired, targets, serving, actual } = stage;
-  const nameOf = (held?: HeldVersions) =>
-    held && mergeHeld([held]) && heldName(known, held);
+  const { desired, targets, serving, current } = stage;
+  const nameOf = (all: HeldVersions[]) => {
+    const held = mergeHeld(all);
+    return held && heldName(known, held);
+  };
   return {
     serving: serving && {
       version: nameHeadline(known, serving),
       source: serving.source,
       agreement: serving.agreement,
+      unconfirmed: serving.unconfirmed,
       note: describeAgreement(known, serving),
-    },
-    actual: actual && {
-      version: nameHeadline(known, actual),
-      source: actual.source,
-      unconfirmed: actual.unconfirmed,
     },
     desired: desired?.map(state => {
       const { target, repository, branch, change, error } = state;
-      const version = nameOf(state);
+      const version = nameOf([state]);
       return { target, repository, branch, version, change, error };
     }),
-    targets: targets.map(({ name, facts }) => ({
-      name,
-      promoted: nameOf(facts?.promoted),
-      desired: nameOf(facts?.desired),
-      running: nameOf(facts?.running),
-    })),
+    targets: targets.map(({ name }) => {
+      const facts = serving?.facts.filter(it => it.target === name) ?? [];
+      return {
+        name,
+        promoted: nameOf([{ freight: current.map(it => it.freight) }]),
+        desired: nameOf(facts.flatMap(it => it.inGit ?? [])),
+        running: nameOf(facts.flatMap(it => it.given ?? [])),
+      };
+    }),
   };
 }

@@ -1,6 +1,6 @@
+import { withFindings } from './__testUtils__/withFindings';
 import type { BoardStage } from '../../api';
 import { Condition, Decision, Requirement } from '../../model';
-import { withLegacyFields } from './boardFindings';
 import { RootCauseOptions, rootCauses } from './rootCauses';
 
 const AT = '2026-01-01T00:00:00.000Z';
@@ -73,7 +73,7 @@ function causes(
   );
   const freight = { id: 'v2', origin: 'app', status: { verifiedIn } };
   return rootCauses({
-    ...withLegacyFields({ stages }),
+    ...withFindings({ stages }),
     stage: 'prod',
     freight: freight as RootCauseOptions['freight'],
     requirements,

@@ -11,22 +11,22 @@ import {
   PipelineSnapshot,
   stageFacts,
   stageFindings,
-  withDefaultFacts,
+  toServingView,
+  StageFacts,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { makeStep } from './promotion';
 
 const PUSH = { id: 'push', uses: 'git-push', with: {} } as StepDefinition;
 
 /**
- * Adds findings and the investigation as the backend does, from the records that
- * the board stands for. A stage that has findings stays as it is.
+ * Adds `serving`, findings and the investigation as the backend does, from the records that
+ * the board stands for. A stage that has findings keeps them.
+ *
+ * @param more - facts that no field of the board stands for
  */
-export function withFindings(board: Board): Board {
-  const source = withDefaultFacts(toRecords(board));
+export function withFindings(board: Board, more?: Partial<StageFacts>): Board {
+  const source = toRecords(board);
   const stages = board.stages.map((stage, index) => {
-    if (stage.findings) {
-      return stage;
-    }
     const { rollback, noWayBack, suggestion, autoPromotion, links } = stage;
     const facts = {
       ...stageFacts(source, source.pipeline.stages[index]),
@@ -36,10 +36,21 @@ export function withFindings(board: Board): Board {
       autoPromotion,
       isAutomatic: autoPromotion.enabled,
       links,
+      ...more,
     };
+    const { desired = [], serving = toServingView({ ...facts, desired }) } =
+      stage;
+    if (stage.findings.length > 0) {
+      return { ...stage, serving };
+    }
     const findings = stageFindings(facts, new Date(board.at));
     const { investigation = investigate(facts, findings) } = stage;
-    return { ...stage, findings, ...(investigation && { investigation }) };
+    return {
+      ...stage,
+      serving,
+      findings,
+      ...(investigation && { investigation }),
+    };
   });
   return { ...board, stages };
 }
@@ -55,6 +66,12 @@ function toRecords(board: Board): PipelineSnapshot {
     revision: 1,
     entity: {},
     events: [],
+    asking: [],
+    earlierStays: [],
+    passiveSteps: [],
+    setupProblems: {},
+    taskAuthorizations: [],
+    unresolvedFailures: [],
     autoPromotion: {},
     autoRollback: {},
     mandatoryGates: {},
@@ -120,7 +137,8 @@ function toRecords(board: Board): PipelineSnapshot {
     holds: collect(it => it.holds),
     originNotes: board.originNotes ?? [],
     pausedSince: board.automationPaused ? board.at : undefined,
-    overrideContacts: board.stages.find(it => it.contacts)?.contacts?.override,
+    overrideContacts:
+      board.stages.find(it => it.contacts)?.contacts?.override ?? [],
   };
 }
 

@@ -73,6 +73,7 @@ export function makeStage(
     name,
     labels: {},
     controlFlow: false,
+    findings: [],
     requests: [
       {
         origin: 'app',

@@ -9,17 +9,29 @@ import {
 import {
   matrixStatesOf,
   pipelineStatesOf,
+  byUrgency,
+  FindingKind,
+  FINDINGS,
+  isProblem,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ago } from '../build';
 
+/** @param given - `kind` is that of the first finding, and defaults to the state */
 export function makeMatrixStage(
   name: string,
-  given: Partial<MatrixStage> = {},
+  { kind, ...given }: Partial<MatrixStage> & { kind?: FindingKind } = {},
   behind = 0,
 ): MatrixStage {
+  const { state = 'verified', unhealthy } = given;
+  const kinds = [kind ?? state, ...(unhealthy ? ['unhealthy' as const] : [])];
   return {
     name,
-    state: 'verified',
+    state,
+    findings: kinds
+      .map(it => ({ kind: it, tone: FINDINGS[it as FindingKind].tone }))
+      .sort(byUrgency)
+      .map(it => ({ ...it, needs: isProblem(it) ? 'owners' : 'nobody' })),
+    next: 'available',
     current: [
       {
         freight: 'f1',

@@ -20,9 +20,9 @@ export function EnvironmentDialog(props: RuleDialogProps<Environment>) {
   const save = async (request: EnvironmentRequest) => {
     await (
       rule
-        ? api.updateEnvironment?.(rule.id, request)
-        : api.createEnvironment?.(request)
-    )?.finally(props.onSettled);
+        ? api.updateEnvironment(rule.id, request)
+        : api.createEnvironment(request)
+    ).finally(props.onSettled);
     props.onClose();
   };
   return (

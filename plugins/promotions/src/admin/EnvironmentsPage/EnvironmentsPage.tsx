@@ -16,12 +16,8 @@ export function EnvironmentsPage() {
   const api = useApi(promotionsApiRef);
   const isAllowed = useIsAllowed();
   const allowed = isAllowed(environmentManagePermission);
-  const pages = usePages(
-    async query => (await api.listEnvironments?.(query)) ?? { items: [] },
-  );
+  const pages = usePages(query => api.listEnvironments(query));
   const editor = useRuleEditor(pages);
-  const mayCreate = allowed && api.createEnvironment;
-  const mayEdit = allowed && api.updateEnvironment && api.deleteEnvironment;
   return (
     <>
       <RuleList
@@ -29,19 +25,19 @@ export function EnvironmentsPage() {
         pages={pages}
         isOrdered
         create={
-          mayCreate
+          allowed
             ? { label: t('environments.new'), onPress: () => editor.open() }
             : undefined
         }
       >
         {environment => (
           <EnvironmentCard environment={environment}>
-            {mayEdit && environment.source === 'database' && (
+            {allowed && environment.source === 'database' && (
               <RuleActions
                 texts="environments"
                 name={environment.title ?? environment.name}
                 onEdit={() => editor.open(environment)}
-                onDelete={async () => api.deleteEnvironment?.(environment.id)}
+                onDelete={() => api.deleteEnvironment(environment.id)}
                 onDeleted={pages.refresh}
               />
             )}

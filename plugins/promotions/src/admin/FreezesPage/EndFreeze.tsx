@@ -19,7 +19,7 @@ export function EndFreeze(props: { freeze: Freeze; onEnded(): void }) {
   const { id, title: name = freeze.name } = freeze;
   const [shown, setShown] = useState<FreezePreview | null>();
   const [revision, setRevision] = useState(0);
-  const preview = async () => (await fleet.previewFreezeEnd?.(id)) ?? null;
+  const preview = () => fleet.previewFreezeEnd(id);
   const end = async () => {
     // An outage of the preview must not keep a freeze in place.
     const latest = await preview().catch(() => shown);

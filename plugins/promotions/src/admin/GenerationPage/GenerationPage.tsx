@@ -1,5 +1,4 @@
 import { useApi } from '@backstage/core-plugin-api';
-import { NotFoundErrorPage } from '@backstage/frontend-plugin-api';
 import { Card, CardBody } from '@backstage/ui';
 import { GenerationReport } from '@promotions/backstage-plugin-promotions-common';
 import { promotionsFleetApiRef } from '../../api';
@@ -39,20 +38,14 @@ const KUBERNETES_CONFIGURATION = `promotions:
 export function GenerationPage() {
   const t = useTexts();
   const api = useApi(promotionsFleetApiRef);
-  const enabled = api.getGenerationReport !== undefined;
   const report = usePolling({
     key: 'generation',
-    enabled,
-    load: () => api.getGenerationReport!(),
+    load: () => api.getGenerationReport(),
     interval: POLL_INTERVAL_MS,
   });
   const { data } = report;
   if (!data) {
-    return enabled ? (
-      <LoadState of={report} heights={[120, 120]} />
-    ) : (
-      <NotFoundErrorPage />
-    );
+    return <LoadState of={report} heights={[120, 120]} />;
   }
   const isOn = data.instances.length > 0;
   return (

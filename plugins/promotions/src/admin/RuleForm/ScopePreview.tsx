@@ -36,9 +36,6 @@ export function ScopePreview(props: {
   const { kind, scope } = props;
   const preview: FleetApi['previewPolicy'] =
     kind === 'freeze' ? api.previewFreeze : api.previewPolicy;
-  if (!preview) {
-    return null;
-  }
   const title = t(kind === 'freeze' ? 'freezeScope.hits' : 'scopeForm.preview');
   return (
     <section className={styles.preview} aria-label={title} aria-live="polite">

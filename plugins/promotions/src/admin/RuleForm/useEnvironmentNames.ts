@@ -21,7 +21,7 @@ export function useEnvironmentNames(
   const declared = usePolling({
     key: '',
     enabled: kind === 'policy' && allowed,
-    load: async () => (await api.listEnvironments?.())?.items ?? [],
+    load: async () => (await api.listEnvironments()).items,
   });
   const used = choices?.environments.filter(
     ({ name }) => !choices.stagesWithoutEnvironment?.includes(name),

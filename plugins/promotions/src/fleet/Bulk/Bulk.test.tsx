@@ -118,7 +118,6 @@ describe('bulk actions', () => {
     const shown = {
       stage: 'prod',
       freight: 'new',
-      replaces: 'old',
       rollback: false,
       seen: ['old', 'chart'],
     };

@@ -94,7 +94,6 @@ export async function executeRow(
       with: companionsIn(row.decision, freight),
       reason: comment,
       request: row.offer === 'request',
-      replaces: row.replaces?.id ?? null,
       seen: row.seen,
       rollback: action === 'rollBack',
     },

@@ -37,12 +37,7 @@ export function ChangeLogPage() {
   const language = useLanguage();
   const api = useApi(promotionsFleetApiRef);
   const { query, span } = useView();
-  const load = async (page: PageQuery) => {
-    if (!api.listChangeLog) {
-      throw new Error(t('changeLog.unsupported'));
-    }
-    return api.listChangeLog({ ...query, ...page });
-  };
+  const load = (page: PageQuery) => api.listChangeLog({ ...query, ...page });
   const { data, error, loading, refresh, loadMore } = usePages(load, {
     key: JSON.stringify(query),
   });

@@ -79,7 +79,7 @@ describe('FleetAttention', () => {
           }),
           finding('drifted', 'warning'),
         ),
-        rowWith('y', makeMatrixStage('live', { situation: 'abortedPartway' })),
+        rowWith('y', makeMatrixStage('live', { kind: 'abortedPartway' })),
         rowWith('z', makeMatrixStage('live', {}, 5)),
       ]),
     );

@@ -7,7 +7,6 @@ import {
   getTraits,
   isProblem,
   MatrixFinding,
-  matrixFindings,
   needsListing,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { DAY } from '../../model/time';
@@ -45,7 +44,7 @@ export function entriesOf(
         it.stage === stage.name &&
         it.overridable?.length,
     );
-    const finding = matrixFindings(stage).find(
+    const finding = stage.findings.find(
       it =>
         needsListing(it) &&
         !isOldRollback(it) &&

@@ -1,5 +1,4 @@
 import { useLocation } from 'react-router-dom';
-import { useApi } from '@backstage/core-plugin-api';
 import {
   RouteRef,
   SubRouteRef,
@@ -14,7 +13,6 @@ import {
   templateManagePermission,
 } from '@promotions/backstage-plugin-promotions-common';
 import { useIsAllowed } from '../../data/useIsAllowed';
-import { promotionsFleetApiRef } from '../../api';
 import { Inbox } from '../../promotion/ApprovalsPage/useInbox';
 import { useTexts } from '../../texts/useTexts';
 import { FILTER_KEYS, queryOf } from '../../model/fleetFilter';
@@ -36,7 +34,6 @@ import styles from './FleetPage.module.css';
 /** Navigation that links only to the pages the user is permitted to see. */
 export function FleetNav({ inbox }: { inbox: Inbox | undefined }) {
   const t = useTexts();
-  const api = useApi(promotionsFleetApiRef);
   const count = inbox?.items.length ?? 0;
   const approvals =
     count > 0
@@ -73,7 +70,7 @@ export function FleetNav({ inbox }: { inbox: Inbox | undefined }) {
         {maySetTemplates && maySetPolicies && (
           <NavLink to={templatesRouteRef} label={t('templates.title')} />
         )}
-        {maySetTemplates && api.getGenerationReport && (
+        {maySetTemplates && (
           <NavLink to={generationRouteRef} label={t('generationReport.nav')} />
         )}
       </ul>

@@ -71,36 +71,19 @@ describe('MatrixPage', () => {
     },
   );
 
-  it.each([
-    ['what serves', '0.9.0', /^0.9.0 Deploying 2 behind.* Promoted 1.0.0$/],
-    ['the promoted version, if that serves', '1.0.0', /^1.0.0 .*Deploying$/],
-    ['`actual` of an earlier backend', undefined, /^1.1.0 Deploying 1 behind/],
-  ])('shows %s', async (_, version, name) => {
+  it('shows what serves', async () => {
     const live = makeMatrixStage('live', {
       state: 'deploying',
-      situation: 'deploying',
-      serving: version ? { version, behind: 2 } : undefined,
-      actual: { version: '1.1.0', behind: 1 },
+      serving: { version: '0.9.0', behind: 2 },
     });
     await open([makeRow('shop', { cells: [makeCell('prod', [live])] })]);
+    const name = /^0.9.0 Deploying 2 behind.* Promoted 1.0.0$/;
     expect(screen.getByRole('link', { name })).toBeVisible();
-  });
-
-  it('is not behind a version that only crashes in an earlier stage', async () => {
-    const live = makeMatrixStage('live', {
-      serving: { version: '1.0.0', behind: 0 },
-    });
-    live.current[0].behind = 1;
-    await open([makeRow('shop', { cells: [makeCell('prod', [live])] })]);
-    expect(
-      screen.getByRole('link', { name: /^1.0.0/ }),
-    ).not.toHaveAccessibleName(/behind/);
   });
 
   it('does not call the version of an external stage promoted', async () => {
     const live = makeMatrixStage('live', {
       state: 'deploying',
-      situation: 'deploying',
       external: true,
       serving: { version: '0.9.0', behind: 0 },
     });
@@ -125,10 +108,10 @@ describe('MatrixPage', () => {
     ['deploying', 'deploying', undefined, '0.9.0 Deploying Promoted 1.0.0'],
   ] as const)(
     'leads with what runs: %s, %s, %s in git',
-    async (state, situation, inGit, name) => {
+    async (state, kind, inGit, name) => {
       const live = makeMatrixStage('live', {
         state,
-        situation,
+        kind,
         inGit,
         serving: { version: '0.9.0', behind: 0 },
       });

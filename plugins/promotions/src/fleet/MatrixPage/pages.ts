@@ -5,9 +5,7 @@ import {
   MatrixPage,
   MatrixQuery,
   MatrixRow,
-  MatrixStage,
 } from '@promotions/backstage-plugin-promotions-common';
-import { versionsOf } from './rows';
 
 type Api = Pick<FleetApi, 'getMatrix'>;
 
@@ -17,36 +15,6 @@ export const PAGE_ROWS = 100;
 export interface RowRange {
   start: number;
   end: number;
-}
-
-/** Loads a page of the matrix, in which `serving` is set only if it is not `current`. */
-export async function loadMatrix(
-  api: Api,
-  query: MatrixQuery,
-): Promise<MatrixPage> {
-  const page = await api.getMatrix(query);
-  const items = page.items.map(row => ({
-    ...row,
-    cells: row.cells.map(cell => ({
-      ...cell,
-      stages: cell.stages.map(withServing),
-    })),
-  }));
-  return { ...page, items };
-}
-
-/** An earlier backend sends only `actual`. */
-function withServing(stage: MatrixStage): MatrixStage {
-  const serving = stage.serving ?? stage.actual;
-  if (serving?.version !== versionsOf(stage.current)) {
-    return { ...stage, serving };
-  }
-  // A version that crashes in an earlier stage does not put this one behind.
-  const current = stage.current.map(it => ({
-    ...it,
-    behind: Math.min(it.behind, serving.behind),
-  }));
-  return { ...stage, current, serving: undefined };
 }
 
 /**
@@ -71,7 +39,7 @@ export async function refreshPages(
       pages.at(-1) === cached[pages.length - 1];
     const page = isAbove
       ? old
-      : await loadMatrix(api, { ...query, limit: PAGE_ROWS, cursor });
+      : await api.getMatrix({ ...query, limit: PAGE_ROWS, cursor });
     pages.push(page);
     rows += page.items.length;
     cursor = page.nextCursor;
@@ -95,7 +63,7 @@ export async function allRows(
   const pages: MatrixPage[] = [];
   let cursor: string | undefined;
   do {
-    const page = await loadMatrix(api, {
+    const page = await api.getMatrix({
       ...query,
       limit: apiLimits.matrixRows,
       cursor,

@@ -9,7 +9,6 @@ import {
   byUrgency,
   CsvRows,
   isProblem,
-  matrixFindings,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { shortRef } from '../../model/fleetFilter';
 import { lastSegment } from '../../model/pipelineTitle';
@@ -59,7 +58,7 @@ export function fullNameOf(row: MatrixRow): string {
   return pipeline ? `${component} (${pipeline})` : component;
 }
 
-export const firstFinding = (stage: MatrixStage) => matrixFindings(stage)[0];
+export const firstFinding = (stage: MatrixStage) => stage.findings[0];
 
 export function hasProblem(stage: MatrixStage): boolean {
   return isProblem(firstFinding(stage));
@@ -164,8 +163,8 @@ export function toCsvRows(rows: MatrixRow[]): CsvRows {
   return [HEADINGS, ...lines];
 }
 
-/** Whether the user can promote or request the next version. A backend before 1.4 reports no `next`. */
+/** Whether the user can promote or request the next version. */
 export function hasArrow(stage: MatrixStage): boolean {
-  const { promotable, freeze, next = 'available' } = stage;
+  const { promotable, freeze, next } = stage;
   return Boolean(promotable) && !freeze && next === 'available';
 }

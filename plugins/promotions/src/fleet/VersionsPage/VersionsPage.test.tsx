@@ -41,7 +41,10 @@ describe('VersionsPage', () => {
     renderOnEntity(
       <VersionsPage />,
       {},
-      { search: '?search=1.4.2', fleet: { findVersions } },
+      {
+        search: '?search=1.4.2',
+        fleet: { findVersions, findCommits: async () => ({ items: [] }) },
+      },
     );
     const row = (await screen.findByText('shop/api')).closest('tr');
     expect(row).toHaveTextContent('Running in dev');

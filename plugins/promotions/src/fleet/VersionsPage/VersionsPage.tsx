@@ -60,7 +60,7 @@ function SearchResults({ search }: { search: string }) {
   const fleet = useApi(promotionsFleetApiRef);
   const versions = usePages(query => fleet.findVersions({ ...query, search }));
   const commits = usePages<CommitHit>(
-    async query => fleet.findCommits?.({ ...query, search }) ?? { items: [] },
+    query => fleet.findCommits({ ...query, search }),
     { size: apiLimits.commitHits },
   );
   if (!versions.data) {

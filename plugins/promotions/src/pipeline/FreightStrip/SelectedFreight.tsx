@@ -101,7 +101,7 @@ export function SelectedFreight(props: SelectedFreightProps) {
         />
       ))}
       <div className={styles.chosenActions}>
-        {api.compareFreight && <CompareButton {...props} />}
+        <CompareButton {...props} />
         {board.permissions.reject &&
           !rejected &&
           !isGenerated(board.pipeline) && (

@@ -15,13 +15,12 @@ export function useGeneratedDocument(
   pipeline: PipelineSummary,
 ): GeneratedDocument | undefined {
   const api = useApi(promotionsFleetApiRef);
-  const enabled =
-    isGenerated(pipeline) && api.getGeneratedDocument !== undefined;
+  const enabled = isGenerated(pipeline);
   const { data } = usePolling({
     key: pipeline.id,
     revision: pipeline.document.inForceSince,
     enabled,
-    load: () => api.getGeneratedDocument!(pipeline.id),
+    load: () => api.getGeneratedDocument(pipeline.id),
     interval: POLL_INTERVAL_MS,
   });
   return enabled ? data : undefined;

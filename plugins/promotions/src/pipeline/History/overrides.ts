@@ -1,7 +1,7 @@
+import { memberDecisions } from '@promotions/backstage-plugin-promotions-common/engine';
 import {
   Clearing,
   Decision,
-  memberDecisions,
   Requirement,
 } from '@promotions/backstage-plugin-promotions-common';
 

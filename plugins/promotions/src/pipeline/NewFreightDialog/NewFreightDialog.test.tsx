@@ -46,7 +46,7 @@ function apiWith(artifacts: Artifact[], methods: Partial<PromotionsApi> = {}) {
   });
   return {
     api: Object.assign(api, methods),
-    create: jest.spyOn<PromotionsApi, 'createFreight'>(api, 'createFreight'),
+    create: jest.spyOn(api as PromotionsApi, 'createFreight'),
   };
 }
 

@@ -18,9 +18,7 @@ import { ListedFields } from './ListedFields';
 import { TypedFields } from './TypedFields';
 import styles from './NewFreightDialog.module.css';
 
-type FreightCheck = Awaited<
-  ReturnType<NonNullable<PromotionsApi['checkFreight']>>
->;
+type FreightCheck = Awaited<ReturnType<PromotionsApi['checkFreight']>>;
 
 /** Creates freight from the artifacts of an origin. */
 export function NewFreightDialog(props: {
@@ -49,7 +47,7 @@ export function NewFreightDialog(props: {
   const listing = usePolling({
     key: `${pipelineId} ${origin}`,
     load: async () =>
-      (await api.listOriginArtifacts?.(pipelineId, { origin }))?.items ?? [],
+      (await api.listOriginArtifacts(pipelineId, { origin })).items,
   });
   const { busy, error, run } = useAction();
   const items = listing.data ?? [];
@@ -74,7 +72,7 @@ export function NewFreightDialog(props: {
         props.onCreated(check.existing);
         return;
       }
-      const found = !check && (await api.checkFreight?.(pipelineId, request));
+      const found = !check && (await api.checkFreight(pipelineId, request));
       if (found && found.warnings.length > 0) {
         setDraft(it => (it === draft ? { artifacts, check: found } : it));
         return;

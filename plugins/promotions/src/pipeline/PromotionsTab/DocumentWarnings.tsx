@@ -18,8 +18,8 @@ export function DocumentWarnings(props: { pipeline: PipelineSummary }) {
   const isValid = document.state === 'Good';
   const { data } = usePolling({
     key: `${id} ${document.inForceSince}`,
-    enabled: isValid && api.getDocumentWarnings !== undefined,
-    load: () => api.getDocumentWarnings!(id),
+    enabled: isValid,
+    load: () => api.getDocumentWarnings(id),
     interval: POLL_INTERVAL_MS,
   });
   if (!isValid || !data?.warnings.length) {

@@ -26,12 +26,11 @@ export function IdentityNotice(props: {
   const { id } = props.pipeline;
   const { data, error, refresh } = usePolling({
     key: id,
-    enabled: api.getPipelineIdentity !== undefined,
-    load: () => api.getPipelineIdentity!(id),
+    load: () => api.getPipelineIdentity(id),
     interval: POLL_INTERVAL_MS,
   });
   const confirm = (continues: string | null) => async (reason?: string) => {
-    const confirmed = await api.confirmPipeline!(id, { continues, reason });
+    const confirmed = await api.confirmPipeline(id, { continues, reason });
     props.onConfirmed(confirmed.id);
   };
   return (

@@ -17,6 +17,7 @@ import {
   makeBoard,
   makePipeline,
   permissions,
+  withFindings,
 } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
@@ -234,7 +235,7 @@ describe('PromotionsTab', () => {
       'The database is locked.',
     );
     // Click synchronously, before a poll removes the button.
-    load.mockResolvedValue(straightBoard()).mockClear();
+    load.mockResolvedValue(withFindings(straightBoard())).mockClear();
     fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
     expect(load).toHaveBeenCalledTimes(1);
     expect(await stage('dev')).toBeVisible();

@@ -86,7 +86,7 @@ function CanaryItem(
   });
   const action = stage.permissions.promote && !canary.blocker && canary.action;
   const act = async () => {
-    await api.runCanaryAction?.(board.pipeline.id, stage.name, {
+    await api.runCanaryAction(board.pipeline.id, stage.name, {
       application,
       target,
       step,

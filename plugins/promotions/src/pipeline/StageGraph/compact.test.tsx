@@ -17,6 +17,7 @@ it('offers the evidence and a retry on a compact card, without a request until i
   const previewRetry = jest.fn().mockResolvedValue({
     permitted: true,
     decision: failed.decision,
+    effect: { kind: 'start' },
     start: { continuesAt: { id: 'step-4', uses: 'git-push' } },
   });
   const retryPromotion = jest.fn().mockResolvedValue({ promotion: failed });
@@ -35,5 +36,7 @@ it('offers the evidence and a retry on a compact card, without a request until i
   expect(retryPromotion).not.toHaveBeenCalled();
   await userEvent.click(dialog.getByRole('button', { name: 'Retry' }));
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
-  expect(retryPromotion.mock.calls).toEqual([[failed.id, {}]]);
+  expect(retryPromotion.mock.calls).toEqual([
+    [failed.id, { expect: 'start', request: true }],
+  ]);
 });

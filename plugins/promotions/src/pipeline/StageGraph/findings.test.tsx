@@ -302,10 +302,3 @@ it('says that the running version was rejected', async () => {
     'It leaks.',
   );
 });
-
-it('shows the status on the board of a backend before 1.2', async () => {
-  const conditions = [makeCondition('prod', 'Healthy', { status: 'False' })];
-  const api = apiWith({ conditions });
-  api.getBoard = async id => api.board(id);
-  expect(await card(api)).toHaveTextContent('Unhealthy');
-});

@@ -79,6 +79,8 @@ describe('an unhealthy stage', () => {
     await confirm('Roll back');
     expect(actions()).toMatchObject([{ action: 'roll-back', subject: 'prod' }]);
     expect(create.mock.lastCall?.[1]).toEqual({
+      expect: 'start',
+      request: true,
       stage: 'prod',
       rollback: true,
       seen: ['id-of-quiet-heron'],

@@ -1,8 +1,8 @@
+import { StageFacts } from '@promotions/backstage-plugin-promotions-common/engine';
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { withLegacyFields } from '@promotions/backstage-plugin-promotions-common/engine';
 import { guardedBoard } from '../../__testUtils__/boards';
-import { ago, makeDecision } from '../../__testUtils__/build';
+import { ago, makeDecision, withFindings } from '../../__testUtils__/build';
 import { FakePromotionsApi } from '../../__testUtils__/FakePromotionsApi';
 import { renderOnEntity } from '../../__testUtils__/render';
 import { Stages } from '../../__testUtils__/Stages';
@@ -16,14 +16,20 @@ it.each([1, 25])(
     const notes = [{ kind: 'unproven' as const, message: NOTE }];
     const decision = makeDecision('prod', 'calm-fox', [], { notes });
     const freight = [decision.freight];
-    const policyWait = {
+    const policyWait: StageFacts['policyWait'] = {
       newest: freight,
       since: ago(hours * 60),
-      obstacle: { message: NOTE, action: 'runFirst', isWait: true },
+      obstacle: {
+        message: NOTE,
+        kind: 'noEvidence',
+        action: 'runFirst',
+        isWait: true,
+      },
     };
-    // This computes the findings from a stage's fields, which can include facts.
-    const fields = { suggestion: decision, policyWait };
-    const board = withLegacyFields({ ...guardedBoard(fields), at: ago(0) });
+    const board = withFindings(
+      { ...guardedBoard({ suggestion: decision }), at: ago(0) },
+      { policyWait },
+    );
     const api = new FakePromotionsApi(board);
     jest
       .spyOn(api, 'createPromotion')

@@ -26,15 +26,14 @@ export function Readiness(props: { pipelineId: string; stage: BoardStage }) {
   const api = useApi(promotionsApiRef);
   const { pipelineId, stage } = props;
   const [round, setRound] = useState(0);
-  const enabled =
-    api.getStageReadiness !== undefined && awaitsFirstPromotion(stage);
+  const enabled = awaitsFirstPromotion(stage);
   const { data, error } = usePolling({
     key: `${pipelineId} ${stage.name} ${round}`,
     enabled,
-    load: () => api.getStageReadiness!(pipelineId, stage.name),
+    load: () => api.getStageReadiness(pipelineId, stage.name),
   });
   const checkAgain = () => setRound(round + 1);
-  // Older backends lack the route, and it is only for users who can read all stages.
+  // The route is only for users who can read all stages.
   const isHidden =
     error && ['notFound', 'notAllowed'].includes(errorKind(error));
   if (!enabled || isHidden) {

@@ -6,7 +6,6 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withLegacyFields } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { mergeFreight } from './mergeFreight';
 import { usePolling } from '../../data/usePolling';
@@ -57,9 +56,7 @@ export function useBoard(
     key: pipelineId ?? '',
     enabled: pipelineId !== undefined,
     load: () =>
-      api
-        .getBoard(pipelineId!, { freightLimit: RECENT_FREIGHT_LIMIT })
-        .then(withLegacyFields),
+      api.getBoard(pipelineId!, { freightLimit: RECENT_FREIGHT_LIMIT }),
     interval: board =>
       board?.stages.some(isActive) ? ACTIVE_POLL_INTERVAL_MS : POLL_INTERVAL_MS,
     same: sameBoard,
@@ -124,7 +121,7 @@ export function useBoard(
     !cached.freight.some(({ id }) => id === requiredFreightId);
   useEffect(() => {
     if (isMissing && pipelineId) {
-      api.getFreight?.(pipelineId, requiredFreightId).then(
+      api.getFreight(pipelineId, requiredFreightId).then(
         found => add(pipelineId, [found]),
         // The URL may contain an unknown freight ID.
         () => undefined,
@@ -141,7 +138,7 @@ export function useBoard(
         });
         add(pipelineId, items);
         // The exact version may be older than a whole page of other matches.
-        const exact = nextCursor && (await api.getFreight?.(pipelineId, text));
+        const exact = nextCursor && (await api.getFreight(pipelineId, text));
         if (exact) {
           add(pipelineId, [exact]);
         }

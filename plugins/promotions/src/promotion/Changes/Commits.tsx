@@ -1,9 +1,7 @@
-import { useApi } from '@backstage/core-plugin-api';
 import {
   ArtifactChanges,
   FreightChanges,
 } from '@promotions/backstage-plugin-promotions-common';
-import { promotionsApiRef } from '../../api';
 import { useChanges } from './useChanges';
 import { Polled } from '../../data/usePolling';
 import { useTexts } from '../../texts/useTexts';
@@ -66,12 +64,11 @@ interface ChangesTarget {
 /** Collapsible commit list that loads when it is expanded. */
 export function CommitsFold(props: ChangesTarget) {
   const t = useTexts();
-  const api = useApi(promotionsApiRef);
-  return api.getChanges ? (
+  return (
     <Fold title={t('ships.commits')}>
       <LazyCommits {...props} />
     </Fold>
-  ) : null;
+  );
 }
 
 function LazyCommits({ pipelineId, ...target }: ChangesTarget) {

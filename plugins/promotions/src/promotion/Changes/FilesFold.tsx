@@ -34,13 +34,10 @@ export function FilesFold(props: FilesFoldProps) {
   const { pipelineId, stage, freight } = props;
   const { busy, error, run } = useAction();
   const [preview, setPreview] = useState<Preview>();
-  if (!api.previewPromotion) {
-    return null;
-  }
   const load = () =>
     run(async () =>
       setPreview(
-        await api.previewPromotion!(pipelineId, {
+        await api.previewPromotion(pipelineId, {
           stage,
           freight,
           with: props.with,

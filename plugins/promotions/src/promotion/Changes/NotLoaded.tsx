@@ -13,7 +13,6 @@ export function NotLoaded(props: {
   const kind = errorKind(props.error);
   const reasons = {
     other: errorMessage(props.error),
-    // Older backends without the endpoint also return 404.
     notFound: undefined,
     notAllowed: t('problem.notAllowed'),
     signedOut: t('problem.signedOut'),

@@ -5,10 +5,7 @@ import { Polled, usePolling } from '../../data/usePolling';
 
 const POLL_INTERVAL_MS = 3000;
 
-export interface Changes extends Polled<FreightChanges> {
-  /** Whether the API client supports `getChanges`. */
-  isSupported: boolean;
-}
+export type Changes = Polled<FreightChanges>;
 
 /** Loads the commits that promoting the freight would bring to a stage. */
 export function useChanges(
@@ -16,15 +13,12 @@ export function useChanges(
   target: { stage: string; freight: string },
 ): Changes {
   const api = useApi(promotionsApiRef);
-  const isSupported = api.getChanges !== undefined;
   const { stage, freight } = target;
-  const changes = usePolling({
+  return usePolling({
     key: `${pipelineId} ${stage} ${freight}`,
-    enabled: isSupported,
-    load: () => api.getChanges!(pipelineId, { stage, freight }),
+    load: () => api.getChanges(pipelineId, { stage, freight }),
     interval: untilFinished,
   });
-  return { ...changes, isSupported };
 }
 
 /** Loads the commits between two freight. */
@@ -35,7 +29,7 @@ export function useComparison(
   const api = useApi(promotionsApiRef);
   return usePolling({
     key: `${pipelineId} ${from} ${to}`,
-    load: () => api.compareFreight!(pipelineId, { from, to }),
+    load: () => api.compareFreight(pipelineId, { from, to }),
     interval: untilFinished,
   });
 }

@@ -13,13 +13,13 @@ export function RetractForm(
   const t = useTexts();
   const api = useApi(promotionsApiRef);
   const { pipelineId, freight } = props;
-  return api.retractFreight ? (
+  return (
     <ReasonForm
       {...props}
       help={t('freight.retractHelp')}
       confirm={t('freight.retract')}
       destructive
-      onSubmit={reason => api.retractFreight!(pipelineId, { freight, reason })}
+      onSubmit={reason => api.retractFreight(pipelineId, { freight, reason })}
     />
-  ) : null;
+  );
 }

@@ -39,26 +39,21 @@ export function FreightChanges(props: FreightChangesProps) {
   const hasCommits = changes.data?.repositories.some(
     ({ commits }) => commits.length > 0,
   );
-  const table = <StageChangesTable {...props} knownFreight={knownFreight} />;
   return (
     <section aria-label={title} className={shared.tightStack}>
       <VersionExchange {...props} title={title} replaced={replaced} />
       <Commits changes={changes} />
-      {changes.isSupported ? (
-        <Fold
-          title={t('ships.exact')}
-          // The summary above covers only one artifact.
-          open={
-            !changes.loading &&
-            !hasCommits &&
-            artifactChanges(replaced, freight).length > 1
-          }
-        >
-          {table}
-        </Fold>
-      ) : (
-        table
-      )}
+      <Fold
+        title={t('ships.exact')}
+        // The summary above covers only one artifact.
+        open={
+          !changes.loading &&
+          !hasCommits &&
+          artifactChanges(replaced, freight).length > 1
+        }
+      >
+        <StageChangesTable {...props} knownFreight={knownFreight} />
+      </Fold>
     </section>
   );
 }

@@ -104,6 +104,8 @@ describe('PromoteDialog', () => {
       rollback: false,
       freight: 'id-of-calm-fox',
       reason: 'Release of the week',
+      expect: 'start',
+      request: true,
     });
     expect(first[2]?.idempotencyKey).toMatch(/^[0-9a-f]{32}$/);
     expect(second[2]).toEqual(first[2]);
@@ -162,13 +164,11 @@ describe('PromoteDialog', () => {
     const create = jest.spyOn(api, 'createPromotion');
     const { dialog } = await openDialog(api);
     await dialog.findByRole('region', { name: 'Preview' });
-    create.mockRejectedValueOnce(
+    create.mockRejectedValue(
       new PromotionRefusedError('It may not go.', refusal),
     );
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
-    expect(await dialog.findByRole('alert')).toHaveTextContent(
-      'Promotion blocked',
-    );
+    expect(await dialog.findByText(/Promotion blocked/)).toBeVisible();
     expect(dialog.getByText('dev has not verified it.')).toBeVisible();
     expect(
       dialog.queryByRole('button', { name: 'Promote' }),

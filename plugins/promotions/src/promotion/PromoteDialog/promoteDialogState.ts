@@ -5,7 +5,7 @@ import {
 import { needsApproval } from '../../model/approvals';
 import { DraftMove, rollsBack } from './draftMove';
 
-/** The backend's answer to a dry run. A backend before 1.2 reports no `effect`. */
+/** The backend's answer to a dry run. */
 export type DryRunAnswer = Partial<
   Pick<CreatePromotionResponse, 'decision' | 'effect' | 'steps' | 'overriders'>
 >;

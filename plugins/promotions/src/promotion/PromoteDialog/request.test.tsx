@@ -114,6 +114,7 @@ describe('promotion requests', () => {
       rollback: false,
       freight: 'id-of-calm-fox',
       reason: 'Release of the week',
+      expect: 'wait',
       request: true,
     });
     expect(
@@ -144,19 +145,22 @@ describe('promotion requests', () => {
     );
     const dialog = within(await screen.findByRole('dialog'));
     await dialog.findByRole('region', { name: 'Preview' });
-    create.mockRejectedValueOnce(
-      new PromotionRefusedError(
-        'It may not go.',
-        makeDecision('prod', 'calm-fox', [makeApprovalRequirement()]),
-      ),
-    );
+    const decision = makeDecision('prod', 'calm-fox', [
+      makeApprovalRequirement(),
+    ]);
+    create
+      .mockClear()
+      .mockRejectedValueOnce(
+        new PromotionRefusedError('It may not go.', decision),
+      )
+      .mockResolvedValue({ outcome: 'dryRun', decision, steps: [] });
     await userEvent.click(dialog.getByRole('button', { name: 'Promote' }));
     expect(await dialog.findByRole('alert')).toHaveTextContent(
       'Not started: the requirements have changed',
     );
-    expect(create.mock.lastCall?.[1]).not.toHaveProperty('request');
+    expect(create.mock.calls[0][1]).toMatchObject({ expect: 'start' });
     expect(
-      dialog.getByRole('button', { name: 'Request approval' }),
+      await dialog.findByRole('button', { name: 'Request approval' }),
     ).toBeEnabled();
   });
 

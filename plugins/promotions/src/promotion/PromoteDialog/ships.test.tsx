@@ -1,6 +1,5 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { PromotionsApi } from '@promotions/backstage-plugin-promotions-common';
 import { straightBoard } from '../../__testUtils__/boards';
 import {
   makeArtifactChanges,
@@ -182,14 +181,5 @@ describe('commits of a promotion', () => {
     expect(
       await screen.findByText('Promoting 6.6.0 to staging.'),
     ).toBeVisible();
-  });
-
-  it('shows the version table when the API has no getChanges', async () => {
-    const api = apiWith([]);
-    const earlier: PromotionsApi = api;
-    earlier.getChanges = undefined;
-    const { ships } = await openDialog(api);
-    expect(ships.getByRole('row', { name: /^podinfo/ })).toBeVisible();
-    expect(ships.queryByText('Artifacts')).not.toBeInTheDocument();
   });
 });

@@ -51,6 +51,8 @@ describe('promoting freight of multiple origins', () => {
     await userEvent.click(button);
     expect(create.mock.lastCall?.[1]).toEqual({
       stage: 'prod',
+      expect: 'start',
+      request: true,
       seen: ['id-of-quiet-heron'],
       rollback: false,
       freight: 'id-of-calm-fox',

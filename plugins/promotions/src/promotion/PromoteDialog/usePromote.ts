@@ -118,7 +118,6 @@ export function usePromote(options: {
   }, [api, pipelineId, target, refusals, revision]);
 
   const submit = async (reason: string) => {
-    const { effect, steps } = preview;
     setBusy(true);
     setError(undefined);
     setChanged(false);
@@ -141,12 +140,8 @@ export function usePromote(options: {
       });
     } catch (e) {
       if (isRefusal(e)) {
-        // Repeat the dry run. A backend before 1.2 says no more than its refusal.
-        if (effect) {
-          setRefusals(refusals + 1);
-        } else {
-          setPreview({ decision: e.decision, steps });
-        }
+        // Repeats the dry run.
+        setRefusals(refusals + 1);
         setChanged(true);
       } else {
         setError(toError(e));

@@ -253,6 +253,8 @@ describe('release outcome', () => {
         freight: 'id-of-brave-otter',
         reason: expect.stringMatching(/^6.5.1 is not verified in staging/),
         rollback: true,
+        expect: 'start',
+        request: true,
         seen: ['id-of-quiet-heron'],
       },
       { idempotencyKey: expect.any(String) },

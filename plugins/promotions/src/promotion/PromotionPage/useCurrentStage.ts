@@ -4,7 +4,6 @@ import {
   BoardStage,
   FreightWithStatus,
 } from '@promotions/backstage-plugin-promotions-common';
-import { withLegacyFields } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { usePolling } from '../../data/usePolling';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
@@ -28,8 +27,7 @@ export function useCurrentStage(
   const api = useApi(promotionsApiRef);
   const { data: board, refresh } = usePolling({
     key: pipelineId,
-    load: () =>
-      api.getBoard(pipelineId, { freightLimit: 1 }).then(withLegacyFields),
+    load: () => api.getBoard(pipelineId, { freightLimit: 1 }),
     interval: POLL_INTERVAL_MS,
   });
   useSignalledRefresh(pipelineId, refresh);

@@ -19,8 +19,7 @@ export function usePromotionChanges({
   return usePolling({
     key: id,
     revision: `${phase} ${succeeded.map(({ attempts }) => attempts)}`,
-    enabled: api.getPromotionChanges !== undefined,
-    load: () => api.getPromotionChanges!(id),
+    load: () => api.getPromotionChanges(id),
     // The first read of a repository can take a minute.
     interval: data =>
       data?.source.every(({ unfinished }) => !unfinished)

@@ -31,7 +31,7 @@ export function useRolledBackFreight(
   const missing = all.find(({ freight }) => !freight)?.id;
   useEffect(() => {
     if (missing) {
-      api.getFreight?.(pipelineId, missing).then(
+      api.getFreight(pipelineId, missing).then(
         found => setFetched(known => [...known, found]),
         // The page falls back to the ID.
         () => undefined,

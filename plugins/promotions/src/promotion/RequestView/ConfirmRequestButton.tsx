@@ -37,7 +37,7 @@ export function ConfirmRequestButton(props: {
       keep={t('dialog.cancel')}
       confirm={t(keys.confirm)}
       failed={t('request.confirmFailed')}
-      act={async () => api.confirmRequest?.(id)}
+      act={() => api.confirmRequest(id)}
       onDone={props.onDone}
     />
   );

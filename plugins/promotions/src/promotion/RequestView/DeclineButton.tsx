@@ -16,7 +16,7 @@ export function DeclineButton(props: {
   const api = useApi(promotionsApiRef);
   const [comment, setComment] = useState('');
   const { id } = props.promotion;
-  return api.declineRequest ? (
+  return (
     <ConfirmButton
       size="small"
       label={t('request.decline')}
@@ -26,7 +26,7 @@ export function DeclineButton(props: {
       confirm={t('request.declineConfirm')}
       failed={t('request.declineFailed')}
       act={() =>
-        api.declineRequest!(id, { comment: comment.trim() || undefined })
+        api.declineRequest(id, { comment: comment.trim() || undefined })
       }
       onDone={props.onDone}
     >
@@ -36,5 +36,5 @@ export function DeclineButton(props: {
         onChange={setComment}
       />
     </ConfirmButton>
-  ) : null;
+  );
 }

@@ -10,10 +10,7 @@ import {
   PromotionDetails,
   PromotionsApi,
 } from '@promotions/backstage-plugin-promotions-common';
-import {
-  findingsOf,
-  withLegacyFields,
-} from '@promotions/backstage-plugin-promotions-common/engine';
+import { findingsOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import { promotionsApiRef } from '../../api';
 import { Polled, usePolling } from '../../data/usePolling';
 import { useSignalledRefresh } from '../../data/useSignalledRefresh';
@@ -81,7 +78,7 @@ async function loadRequest(
 ): Promise<RequestState> {
   const { pipelineId, freight: given } = subject;
   const [board, inbox] = await Promise.all([
-    api.getBoard(pipelineId, { freightLimit: 1 }).then(withLegacyFields),
+    api.getBoard(pipelineId, { freightLimit: 1 }),
     // A user can view a request without being allowed to list approvals.
     api.listInbox({ pipeline: pipelineId }).catch(() => undefined),
   ]);
@@ -108,7 +105,7 @@ async function loadRequest(
       : undefined,
     ...ids
       .filter(id => !known.some(it => it.id === id))
-      .map(id => api.getFreight?.(pipelineId, id)),
+      .map(id => api.getFreight(pipelineId, id)),
   ]);
   if (!decision) {
     throw new NotFoundError(`Stage ${stage.name} has no decision.`);
@@ -166,15 +163,9 @@ function fetchDecision(
   subject: RequestSubject,
   promotion: Promotion | undefined,
 ) {
-  const load = (options?: { forApprovers: true }) =>
-    fetchJointDecision(api, subject.pipelineId, subject, options);
-  return promotion?.phase === 'Pending'
-    ? load()
-    : load({ forApprovers: true }).catch(error => {
-        // A backend before 1.2 refuses the parameter.
-        if (error.statusCode !== 400) {
-          throw error;
-        }
-        return load();
-      });
+  const options =
+    promotion?.phase === 'Pending'
+      ? undefined
+      : { forApprovers: true as const };
+  return fetchJointDecision(api, subject.pipelineId, subject, options);
 }

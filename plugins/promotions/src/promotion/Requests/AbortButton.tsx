@@ -10,7 +10,7 @@ import { ConfirmButton } from '../../ui';
  * withdrawal fails if another user has let the promotion start meanwhile.
  */
 export function AbortButton(props: {
-  promotion: Pick<Promotion, 'id' | 'phase' | 'request'>;
+  promotion: Pick<Promotion, 'id' | 'phase'>;
   /** Names a pending promotion in the dialog. */
   names?: { freight: string; stage: string };
   isRollback?: boolean;
@@ -22,7 +22,7 @@ export function AbortButton(props: {
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const { names, isRollback } = props;
-  const { id, phase, request } = props.promotion;
+  const { id, phase } = props.promotion;
   const isPending = phase === 'Pending';
   const action = isPending ? 'request.withdraw' : 'run.abort';
   const abort = isRollback ? 'run.rollback.abort' : 'run.abort';
@@ -46,10 +46,9 @@ export function AbortButton(props: {
       confirm={t(`${isPending ? action : abort}Confirm`)}
       failed={t(`${action}Failed`)}
       act={async () => {
-        // A backend before 1.2 reports no state, and can only abort.
-        const { pipelineId, stage } = await ((request &&
-          api.withdrawRequest?.(id)) ??
-          api.abortPromotion(id));
+        const { pipelineId, stage } = await (isPending
+          ? api.withdrawRequest(id)
+          : api.abortPromotion(id));
         track('abort', { pipelineId, stage });
       }}
       onDone={props.onDone}

@@ -63,12 +63,15 @@ describe('RetryButton', () => {
   it('says where it continues, and retries with one click', async () => {
     const { retryPromotion, onRetried, actions } = render({
       decision: decision(),
+      effect: { kind: 'start' },
       start,
     });
     expect(await screen.findByText('Continues at git-push')).toBeVisible();
     await click('Retry in prod');
     await waitFor(() => expect(onRetried).toHaveBeenCalledWith(created));
-    expect(retryPromotion.mock.calls).toEqual([[failed.id, {}]]);
+    expect(retryPromotion.mock.calls).toEqual([
+      [failed.id, { expect: 'start', request: true }],
+    ]);
     expect(actions()).toMatchObject([{ action: 'retry', subject: 'prod' }]);
   });
 
@@ -92,7 +95,10 @@ describe('RetryButton', () => {
     expect(await screen.findByRole('dialog')).toHaveTextContent('year end');
     expect(retryPromotion).not.toHaveBeenCalled();
     await click('Request retry');
-    expect(retryPromotion).toHaveBeenCalledWith(failed.id, { request: true });
+    expect(retryPromotion).toHaveBeenCalledWith(failed.id, {
+      expect: 'wait',
+      request: true,
+    });
   });
 
   it('binds the retry to the effect of its preview', async () => {

@@ -41,7 +41,7 @@ export function RetryButton(props: RetryButtonProps) {
   const runHref = useRunHref();
   const [isOpen, setOpen] = useState<boolean>();
   const [wasPressed, setPressed] = useState(false);
-  const { isSupported, preview, previewError, busy, error, retry } = useRetry(
+  const { canRetry, preview, previewError, busy, error, retry } = useRetry(
     promotion,
     wasPressed || !props.isLazy,
   );
@@ -50,7 +50,7 @@ export function RetryButton(props: RetryButtonProps) {
   const titleOf = (action: string) =>
     t('retry.inStage', { action, stage: promotion.stage });
 
-  if (props.isLazy && isSupported && !preview && !previewError) {
+  if (props.isLazy && canRetry && !preview && !previewError) {
     // Same structure as below, so that the button keeps the focus.
     return (
       <div className={styles.retry}>

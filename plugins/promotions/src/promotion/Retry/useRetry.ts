@@ -19,13 +19,12 @@ export function useRetry(promotion: Promotion, isPolling = true) {
   const api = useApi(promotionsApiRef);
   const track = useActionAnalytics();
   const { busy, error, run } = useAction();
-  const isSupported =
-    isRetryable(promotion) && api.retryPromotion !== undefined;
-  const enabled = isSupported && isPolling;
+  const canRetry = isRetryable(promotion);
+  const enabled = canRetry && isPolling;
   const polled = usePolling({
     key: id,
     enabled,
-    load: async () => api.previewRetry?.(id),
+    load: () => api.previewRetry(id),
     interval: POLL_INTERVAL_MS,
   });
   useSignalledRefresh(pipelineId, polled.refresh);
@@ -36,14 +35,14 @@ export function useRetry(promotion: Promotion, isPolling = true) {
     let created: Promotion | undefined;
     await run(async () => {
       const body = asPreviewed(preview ?? {});
-      created = (await api.retryPromotion?.(id, body))?.promotion;
+      created = (await api.retryPromotion(id, body)).promotion;
       track('retry', { pipelineId, stage });
     });
     polled.refresh();
     return created;
   };
   return {
-    isSupported,
+    canRetry,
     preview,
     previewError: polled.error,
     busy,

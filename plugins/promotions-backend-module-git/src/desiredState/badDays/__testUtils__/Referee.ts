@@ -101,12 +101,13 @@ export class Referee {
         }
       }
     }
-    for (const { name, targets } of (await client.getBoard(id)).stages) {
-      const [{ state, facts }] = targets;
+    for (const { name, targets, serving } of (await client.getBoard(id))
+      .stages) {
+      const [{ state }] = targets;
       if (state?.phase === 'Succeeded') {
         await this.#checkDeployed(
           name as StageName,
-          tagOf(facts?.running, freight),
+          tagOf(serving?.facts[0].given, freight),
         );
       }
     }
@@ -142,9 +143,8 @@ export class Referee {
   async checkDesired(): Promise<void> {
     const freight = await this.#freight();
     for (const stage of STAGES) {
-      const { desired } = (await this.world.shop.stage(stage)).targets[0]
-        .facts!;
-      const shown = tagOf(desired, freight);
+      const { serving } = await this.world.shop.stage(stage);
+      const shown = tagOf(serving?.facts[0].inGit, freight);
       await this.#expectShown(stage, shown, await this.tagAt(stage));
     }
   }
@@ -162,7 +162,11 @@ export class Referee {
         run: stage.run?.state,
         lastPromotion: stage.lastPromotion?.id,
         change: stage.desired?.[0].change,
-        facts: stage.targets[0].facts,
+        facts: stage.serving?.facts.map(it => [
+          it.promoted,
+          it.inGit,
+          it.given,
+        ]),
         drift: stage.targets[0].state?.drift,
       })),
     };

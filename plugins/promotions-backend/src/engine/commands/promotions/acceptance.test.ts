@@ -176,7 +176,7 @@ describeAnyDatabase('a request that joins a pending promotion', databases => {
             freight,
             ...joining,
             ...(hasOverride && OVERRIDE),
-            replaces: replaces && versions[replaces],
+            seen: replaces && [versions[replaces]],
             dryRun: true,
           };
           const asNew = await request(setup, fields, actor);

@@ -1,5 +1,5 @@
 import { EngineSnapshot } from '../../changePipeline';
-import { assertActive, findFreight } from '../../lookup';
+import { assertActive } from '../../lookup';
 import { assertStageUnchanged } from '../preconditions';
 import {
   CreatePromotionResponse,
@@ -46,8 +46,7 @@ export function acceptRequest(
   }
   assertActive(snapshot);
   assertNonePending(snapshot, stage.name, members);
-  const named = findFreight(snapshot, intent.freight);
-  assertStageUnchanged(snapshot, named, members, intent);
+  assertStageUnchanged(snapshot, members, intent);
   const checkAfterPass = checkVerdict(submission, decision);
   const rollback = decideRollback(submission, snapshot);
   assertWithdrawalAccepted(intent, rollback, decision);

@@ -109,7 +109,7 @@ function predictEffect(
     const { state } = request;
     return {
       overriders:
-        state === 'needsOverride' ? (after.overrideContacts ?? []) : undefined,
+        state === 'needsOverride' ? after.overrideContacts : undefined,
       effect:
         applied.next === before
           ? { kind: 'none', state, message: `${requested} ${message}` }

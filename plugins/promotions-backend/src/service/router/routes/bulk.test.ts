@@ -227,18 +227,6 @@ describeEachDatabase('version search and bulk actions', databases => {
     expect(denied).not.toHaveProperty('openRequirements');
   });
 
-  it('does not replace a fix that was promoted after planning', async () => {
-    const { add, ship, post } = await setUp();
-    const back = { stage: 'dev', freight: await ship(await add('1', 'good')) };
-    const replaces = await ship(await add('2', 'bad'));
-    const fix = await ship(await add('3', 'fixed'));
-
-    const late = await post('promotions', { ...back, replaces }).expect(409);
-    expect(late.body.error.message).toMatch('now runs 3');
-    await post('promotions', { ...back, replaces: null }).expect(409);
-    await post('promotions', { ...back, replaces: fix }).expect(201);
-  });
-
   it('does not replace freight that the caller has not seen', async () => {
     const { add, ship, post } = await setUp();
     const seen = [await ship(await add('1', 'good'))];
@@ -271,7 +259,6 @@ describeEachDatabase('version search and bulk actions', databases => {
     await post('promotions', { stage: 'dev', freight: fix });
 
     expect(await plan('rollBack', bad)).toEqual(item(/^refused.*3 is being/));
-    await post('promotions', { stage: 'dev', freight, replaces }).expect(409);
     const back = (...seen: string[]) =>
       post('promotions', { stage: 'dev', freight, seen });
     const { body } = await back(replaces).expect(409);
@@ -295,7 +282,7 @@ describeEachDatabase('version search and bulk actions', databases => {
     await api.settle();
 
     expect(await plan('rollBack', bad)).toEqual(item(/^\w+ dev 1$/));
-    const back = { stage: 'dev', freight, replaces, seen: [replaces] };
+    const back = { stage: 'dev', freight, seen: [replaces] };
     const { body } = await post('promotions', back).expect(201);
     expect(body.promotion.phase).toBe('Running');
   });

@@ -86,7 +86,7 @@ describeAnyDatabase('a change outside Promotions', databases => {
     };
     expect((await act('get-status')).stages[0]).toMatchObject({
       state: 'drifted',
-      actual: { version: 'hotfix', source: 'desired' },
+      serving: { version: 'hotfix', source: 'git' },
       desired: [{ version: 'hotfix', change: { author: 'Sam' } }],
       targets: [{ promoted: '1.0.0', desired: 'hotfix' }],
       next: {

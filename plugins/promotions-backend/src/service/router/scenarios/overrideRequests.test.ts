@@ -125,7 +125,7 @@ describeSqlite('requests for an override', databases => {
 
     expect((await prod(ADA)).promotion?.id).toBe(body.promotion.id);
     expect(await inbox(ADMIN)).toEqual([]);
-    const conflict = await promote({ freight: '1.2.0', replaces: '1.1.0' });
+    const conflict = await promote({ freight: '1.2.0', seen: ['1.1.0'] });
     expect(conflict.body.error.message).toMatch(
       'prod is being rolled back to 1.0.0.',
     );

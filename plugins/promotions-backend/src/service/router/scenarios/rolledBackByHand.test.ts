@@ -70,7 +70,7 @@ describeEachDatabase('a rollback in the cluster', databases => {
     expect(matrix.items[0].cells[1].stages).toMatchObject([
       {
         current: [{ version: '1.1.0' }],
-        actual: { version: '1.0.0', behind: 1 },
+        serving: { version: '1.0.0', behind: 1 },
       },
     ]);
     const plan = await get(

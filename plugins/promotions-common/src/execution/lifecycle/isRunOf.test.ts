@@ -1,20 +1,7 @@
-import { aSnapshot, minutesAgo, someFreight } from '../__testUtils__/builders';
-import { StageRun } from '../model';
-import { runs } from './__testUtils__/line';
-import { aliasOf } from './context';
-import { isRunOf } from '../execution/lifecycle/isRunOf';
-
-describe('aliasOf', () => {
-  const snapshot = aSnapshot([], { freight: [someFreight('f1')] });
-
-  it('returns the alias', () => {
-    expect(aliasOf(snapshot, 'f1')).toBe('alias-f1');
-  });
-
-  it('returns an ID prefix for freight that is not in the snapshot', () => {
-    expect(aliasOf(snapshot, '0123456789abcdef')).toBe('0123456');
-  });
-});
+import { minutesAgo } from '../../__testUtils__/builders';
+import { StageRun } from '../../model';
+import { runs } from '../../pass/__testUtils__/line';
+import { isRunOf } from './isRunOf';
 
 describe('isRunOf', () => {
   const run: StageRun = {

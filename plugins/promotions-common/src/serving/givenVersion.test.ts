@@ -1,7 +1,7 @@
 import { aSnapshot, aStage, someFreight } from '../__testUtils__/builders';
 import { withReport } from '../execution/lifecycle/targetReports';
 import { DesiredState, TargetState } from '../model';
-import { projectTargets } from './projections';
+import { readServing } from './readServing';
 import { readVersionFacts } from './versionFacts';
 
 const AT = '2026-01-01T00:00:00.000Z';
@@ -38,11 +38,8 @@ function receive(...reports: Report[]): TargetState {
 
 function listRunning(state: TargetState, desired: DesiredState[] = []) {
   const snapshot = { ...aSnapshot([stage]), freight, targets: [state] };
-  const [eu] = projectTargets({
-    ...readVersionFacts(snapshot, stage),
-    desired,
-  });
-  return eu.facts.running?.freight;
+  const facts = { ...readVersionFacts(snapshot, stage), desired };
+  return readServing(facts).facts[0].given?.freight;
 }
 
 const unhealthy: Report = {
