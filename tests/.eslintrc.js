@@ -15,8 +15,7 @@ module.exports = packageConfig(__dirname, {
       files: [
         'annotations/**',
         'canaries/**',
-        'e2e/screens/canaries.ts',
-        'e2e/screens/serving.ts',
+        'e2e/screens/{canaries,serving,situations}.ts',
         'flux/**',
         'guards/**',
         'import/**',

@@ -31,7 +31,6 @@ const RAW_REPORTS = {
     'ImportSpecifier[imported.name=/^(allReports|reportAbout|findOriginReport|findApplied|hasApplied)$/]',
     member('state|report', 'reports|imageMatch'),
     member('report|facts', 'running'),
-    member('stage', 'actual'),
     member('condition', 'workloads'),
     member('diagnosis', 'canaries|lastApplied|leftovers|unexpectedImages'),
   ].join(', '),

@@ -21,7 +21,6 @@ test('rejects raw reports in the code that decides a version', () => {
     "import { reportAbout } from '../serving';",
     'target.state?.imageMatch;',
     'report.running;',
-    'stage.actual;',
     'it.diagnosis?.canaries;',
   ];
   assert.deepEqual(lines.map(countErrors), [1, 1, 1, 1, 1]);

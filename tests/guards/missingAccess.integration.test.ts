@@ -303,8 +303,8 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
         promotion: { kustomize: { path: 'orders/prod' } },
       });
 
-      expect(await refuse(company, 'qa', '1.1.0')).toContain(
-        'the rules of production would not apply',
+      expect(await refuse(company, 'qa', '1.1.0')).toMatch(
+        /rules of production would not apply.*x, which no grant names/,
       );
     });
 

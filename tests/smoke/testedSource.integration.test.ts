@@ -180,4 +180,9 @@ it('needs a new approval to render the head', async () => {
     async () => (await backend.client.getPromotion(promotion!.id)).finishedAt,
   );
   expect(await rendered.file('all.yaml', 'stage/live')).toContain('fourth');
+
+  await changeChart('fifth');
+  await expect(backend.client.createPromotion('shop', head)).rejects.toThrow(
+    'Waiting for 1 approval',
+  );
 });

@@ -13,8 +13,7 @@ export async function withLandings(
   let next = snapshot;
   for (const promotion of snapshot.promotions) {
     const { id, phase, landing } = promotion;
-    const active =
-      snapshot.activeSteps.filter(({ work }) => work.id === id) ?? [];
+    const active = snapshot.activeSteps.filter(({ work }) => work.id === id);
     const mayChange =
       phase === 'Running' &&
       active.length > 0 &&

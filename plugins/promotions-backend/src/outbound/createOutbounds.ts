@@ -76,7 +76,7 @@ export interface Outbounds {
     registry?(url: string): string | undefined;
   };
   /** Whether any grant names a repository that the URL pattern may match. */
-  isGranted(pattern: string): boolean;
+  overlapsAnyGrant(pattern: string): boolean;
   /**
    * The granted name pattern under which a stage of the environment reports
    * deployments to the repository.
@@ -374,7 +374,7 @@ export function createOutbounds(options: {
         cluster: permissions.clusterRefusal,
       };
     },
-    isGranted: pattern =>
+    overlapsAnyGrant: pattern =>
       config.grants
         .flatMap(({ repositories }) => repositories)
         .some(({ url }) => mayShareRepository(url, pattern)),

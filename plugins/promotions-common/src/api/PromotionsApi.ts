@@ -90,7 +90,6 @@ export interface PromotionsApi {
     id: string,
     query?: PageQuery & { origin?: string; search?: string },
   ): Promise<Page<FreightWithStatus>>;
-  /** Gets freight by id or alias. */
   /** Gets freight and its status by id or alias. */
   getFreight(id: string, freight: string): Promise<FreightWithStatus>;
   createFreight(id: string, request: CreateFreightRequest): Promise<Freight>;

@@ -68,7 +68,7 @@ export const rollbackMarkFields = {
     .enum(['user', 'policy', 'git', 'cluster'])
     .optional()
     .describe(
-      'Whether a user or a policy requested the rollback, or it was made in git or in the cluster. Absent in responses before 1.2.',
+      'Whether a user or a policy requested the rollback, or it was made in git or in the cluster.',
     ),
   at: timestamp,
   by: text.describe(

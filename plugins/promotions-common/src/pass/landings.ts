@@ -18,8 +18,8 @@ import { readServing } from '../serving';
 import {
   listFailing,
   listFailingAtDeparture,
-  withLeftWith,
-} from './lastFailures';
+  withFailures,
+} from './unrecoveredFailures';
 
 /**
  * Stores how far a running promotion has landed. When it lands, this records
@@ -82,10 +82,12 @@ export function withLanding<S extends PipelineSnapshot>(
     // After an interrupted promotion, the version has already left.
     .filter(it => findLatestRelease(facts, it.origin)?.run)
     .map(({ freight }) => freight)
-    // A stage without pods shows no failure, which must not erase that of its last ones.
+    // A stage without pods does not show whether its version was healthy.
     .filter(() => leftWith.length > 0 || !isScaledToZero(facts));
   return replaceLanding(
-    withLeftWith(snapshot, stage, leaving, leftWith),
+    withFailures(snapshot, stage, leaving, (stored = []) =>
+      leftWith.length > 0 ? leftWith : stored,
+    ),
     promotion.id,
     landing,
   );

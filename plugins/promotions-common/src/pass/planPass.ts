@@ -25,7 +25,7 @@ import { planExpiry } from './expiry';
 import { trackExternalStages } from './external';
 import { FindingNotification, planIncidents, Resolution } from './incidents';
 import { trackLandings } from './landings';
-import { trackUnrecovered } from './lastFailures';
+import { trackUnrecovered } from './unrecoveredFailures';
 import { planObjections } from './objections';
 import { planMergeBlocks } from './mergeBlocks';
 import { planCancellations } from './cancellations';

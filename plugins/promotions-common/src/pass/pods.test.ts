@@ -348,6 +348,28 @@ describe('a stage that sleeps', () => {
   });
 });
 
+describe('a verified version that has failed', () => {
+  const crash = (shop: Shop) => shop.see('2.0', DEGRADED, FAILED);
+  const listFailures = ({ snapshot }: Shop) =>
+    snapshot.freight[1].status.verifiedIn.dev.leftWith;
+
+  it('keeps its failure if it is replaced while nothing shows it', () => {
+    const shop = crash(new Shop().see('2.0', SUCCEEDED, ROLLED_OUT))
+      .see('2.0', SUCCEEDED, IDLE)
+      .see('1.0', SUCCEEDED, ROLLED_OUT);
+    expect(listFailures(shop)).toHaveLength(1);
+  });
+
+  it('recovers with its own check, even if that of another target does not pass', () => {
+    const shop = new Shop(['eu', 'us'], 1).see('2.0', SUCCEEDED, ROLLED_OUT);
+    expect(listFailures(crash(shop))).toHaveLength(1);
+    shop.see('2.0', STARTED, UNSEEN, 'us').see('2.0', SUCCEEDED, ROLLED_OUT);
+    expect(listFailures(shop)).not.toContainEqual(
+      expect.objectContaining({ target: 'eu' }),
+    );
+  });
+});
+
 describe('two regions', () => {
   const eu = (shop: Shop) => shop.see('2.0', SUCCEEDED, ROLLED_OUT);
   const us = (shop: Shop) => shop.see('1.0', SUCCEEDED, ROLLED_OUT, 'us');

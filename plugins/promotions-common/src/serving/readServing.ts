@@ -94,6 +94,8 @@ export function toServingView(facts: VersionFacts): Serving | undefined {
             previous,
             hasNeighbors,
             healthySince,
+            confirmedAt,
+            hasMixedImages,
             outdatedLeftovers,
             ...it
           }) => it,

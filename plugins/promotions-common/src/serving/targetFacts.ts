@@ -34,6 +34,8 @@ export interface TargetRecord extends Omit<
   healthySince?: string;
   /** When the images of its pods last confirmed its report. */
   confirmedAt?: string;
+  /** Whether the tool also lists an image of another version. */
+  hasMixedImages: boolean;
   /** The workloads that git no longer has, if their pods have another version of the origin. */
   outdatedLeftovers: string[];
 }
@@ -78,6 +80,7 @@ export function readTarget(
     previous: report?.running,
     hasNeighbors: all.length > workloads.length,
     confirmedAt: report?.imageMatch === 'confirmed' ? report.at : undefined,
+    hasMixedImages: report?.imageMatch === 'mixed',
     healthySince: conditions.find(
       it => it.workloads && targetHealth(it) === 'healthy',
     )?.lastTransitionAt,

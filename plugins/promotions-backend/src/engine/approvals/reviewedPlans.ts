@@ -59,7 +59,7 @@ export function planOfMembers(
 }
 
 /**
- * A single digest covers only `freight`, because earlier clients send no more.
+ * A single digest covers only `freight`, as when an approver reviews one member of a set.
  *
  * @throws ConflictError if a reviewed plan is not the current one
  */

@@ -43,8 +43,7 @@ export function areStored(
   scopes: Scope[] | undefined,
   states: StoredDesiredState[],
 ): boolean {
-  const stored =
-    snapshot.desiredStates.filter(it => isInScope(scopes, it)) ?? [];
+  const stored = snapshot.desiredStates.filter(it => isInScope(scopes, it));
   const isStored = (state: StoredDesiredState) => {
     const own = findDesiredState(snapshot, state);
     // The engine maintains `undeployed`. Properties that are undefined are not stored.

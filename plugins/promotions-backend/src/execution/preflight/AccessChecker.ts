@@ -31,7 +31,7 @@ import {
 import { listWrittenPlaces, WrittenPlace } from './writtenPlaces';
 
 interface Options extends Pick<Registry, 'steps'> {
-  outbounds: Pick<Outbounds, 'reachFor' | 'isGranted'>;
+  outbounds: Pick<Outbounds, 'reachFor' | 'overlapsAnyGrant'>;
   store: Pick<
     Store,
     | 'readWritingSteps'
@@ -89,7 +89,7 @@ export class AccessChecker {
       const unowned = listUnownedDestinations(subject, stage, placesOf, {
         rules,
         environments,
-        isGranted: this.options.outbounds.isGranted,
+        overlapsAnyGrant: this.options.outbounds.overlapsAnyGrant,
       });
       const problems: AccessProblem[] = [
         rule

@@ -1,4 +1,7 @@
-import { Stage } from '@promotions/backstage-plugin-promotions-common';
+import {
+  Stage,
+  Environment,
+} from '@promotions/backstage-plugin-promotions-common';
 import {
   formatList,
   matchingStages,
@@ -27,6 +30,8 @@ export interface UnownedDestination extends WrittenPlace {
   stricter: string[];
   /** The first of them that may deploy from the same repository. */
   beside?: string;
+  /** Set if that is only suspected, because it owns this URL, which no grant names. */
+  ungrantedUrl?: string;
 }
 
 /**
@@ -43,10 +48,10 @@ export function listUnownedDestinations(
   options: {
     rules: Restrictions;
     environments: Environments;
-    isGranted(pattern: string): boolean;
+    overlapsAnyGrant(pattern: string): boolean;
   },
 ): UnownedDestination[] {
-  const { rules, environments, isGranted } = options;
+  const { rules, environments, overlapsAnyGrant } = options;
   const { environment, reason } = memberships.get(stage.name) ?? {};
   const isProtected = (name: string) =>
     rules.reservedEnvironments?.includes(name) ||
@@ -77,13 +82,15 @@ export function listUnownedDestinations(
     if (!url || stricter.length === 0) {
       return [];
     }
-    const beside = stricter.find(
-      it =>
-        ownsRepository(it, url, 'part') ||
-        deploysFrom(it.name, place) ||
-        // No stage can write to a URL that no grant names, so it may be a typo of this one.
-        it.owns.repositories.some(owned => !isGranted(owned.url)),
-    )?.name;
+    // No stage can write to a URL that no grant names, so it may be a typo of this one.
+    const findUngranted = ({ owns }: Environment) =>
+      owns.repositories.find(it => !overlapsAnyGrant(it.url))?.url;
+    const known = stricter.find(
+      it => ownsRepository(it, url, 'part') || deploysFrom(it.name, place),
+    );
+    const suspect = known ? undefined : stricter.find(findUngranted);
+    const beside = (known ?? suspect)?.name;
+    const ungrantedUrl = suspect && findUngranted(suspect);
     // The push itself is refused if another environment owns a file.
     const files = place.files.filter(
       ({ candidates }) =>
@@ -97,7 +104,13 @@ export function listUnownedDestinations(
     const isUnowned =
       place.files.length > 0 ? files.length > 0 : reason === undefined;
     return isUnowned && (beside || place.fields.length > 0)
-      ? { ...place, files, beside, stricter: stricter.map(it => it.name) }
+      ? {
+          ...place,
+          files,
+          beside,
+          ungrantedUrl,
+          stricter: stricter.map(it => it.name),
+        }
       : [];
   });
 }
@@ -153,7 +166,7 @@ export function describeUnowned(
   { name }: Stage,
   destinations: UnownedDestination[],
 ): string {
-  const [{ repository, branch, beside }] = destinations;
+  const [{ repository, branch, beside, ungrantedUrl }] = destinations;
   const url = redactUrl(new URL(repository));
   const paths = [
     ...new Set(
@@ -170,5 +183,8 @@ export function describeUnowned(
           'files',
           `the folder or branch that it writes, as in \`${formatInline(example)}\`,`,
         ];
-  return `${name} would write ${place} in ${url} for the first time, outside every environment, so the rules of ${beside} would not apply. Ask an administrator to add ${entry} to \`owns.repositories\` of the environment that it is part of, in \`promotions.environments\`.`;
+  const typo = ungrantedUrl
+    ? ` ${beside} also owns ${ungrantedUrl}, which no grant names. Correct or remove that URL.`
+    : '';
+  return `${name} would write ${place} in ${url} for the first time, outside every environment, so the rules of ${beside} would not apply. Ask an administrator to add ${entry} to \`owns.repositories\` of the environment that it is part of, in \`promotions.environments\`.${typo}`;
 }

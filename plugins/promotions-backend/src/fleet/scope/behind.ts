@@ -1,7 +1,7 @@
 import { FleetStage, Rank } from '../../database/fleet/types';
 
 /**
- * Returns the versions of a stage, with how far they lag what serves in `others`.
+ * Returns the versions of a stage, and how far each is behind the serving versions of `others`.
  * So a version that crashes in an earlier stage does not put this one behind.
  */
 export function withBehind(

@@ -32,7 +32,7 @@ import { normalizeText, facetsOf } from './facets';
 import { createSuggestionProjector } from './suggestion';
 
 /** Increment when rows, facets or findings change, to rebuild all rows. */
-export const PROJECTION_VERSION = 22;
+export const PROJECTION_VERSION = 23;
 
 /** A list shows one line of a finding's cause. */
 const MAX_CAUSE_LENGTH = 200;

@@ -100,11 +100,10 @@ export class ObservedDeployments {
     first: QueryResult,
   ): Promise<QueryResult> {
     const reported = await this.#report(session, first);
-    const result = await this.#ifCurrent(
+    return this.#ifCurrent(
       session,
       await this.#ifSameImages(session, reported),
     );
-    return result;
   }
 
   /** Call it if the reports of a probe may not have been stored. */

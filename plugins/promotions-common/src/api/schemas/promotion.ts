@@ -137,9 +137,7 @@ export const createPromotionResponseFields = {
         .describe('Id of the running promotion that it replaces.'),
     })
     .optional()
-    .describe(
-      'What the request does, or would do. A backend before 1.2 omits it.',
-    ),
+    .describe('What the request does, or would do.'),
   overriders: z
     .array(text)
     .optional()

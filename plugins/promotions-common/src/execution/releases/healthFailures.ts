@@ -143,6 +143,18 @@ export function trackLanding(
   };
 }
 
+/** Whether the check of a failure passes. If the stage no longer has that check, all others must. */
+export function isPassing(
+  { health, targets }: StageRecords,
+  { type, target }: HealthFailure,
+): boolean {
+  const own = health.filter(it => it.type === type && it.target === target);
+  const report = targets.find(it => it.name === target)?.state;
+  return own.length === 0 && report
+    ? report.phase === 'Succeeded'
+    : (own.length > 0 ? own : health).every(it => it.status === 'True');
+}
+
 /** Unknown health and a rollout are no recovery. */
 function isAway(
   { health, targets }: StageRecords,

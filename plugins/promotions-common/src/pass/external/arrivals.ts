@@ -21,7 +21,7 @@ import {
   targetStatesOf,
 } from '../../serving';
 import { assessMove } from '../../rules/goingBack';
-import { withExternalDeparture } from '../lastFailures';
+import { withExternalDeparture } from '../unrecoveredFailures';
 import {
   ExternalRelease,
   findReleaseCommit,

@@ -20,7 +20,7 @@ import { withMark } from '../../rules/rollbackMarks';
 import { heldOrder, isFileHash, requireFreight } from '../../versions';
 import { heldName } from '../../serving';
 import { assessMove } from '../../rules/goingBack';
-import { withExternalDeparture } from '../lastFailures';
+import { withExternalDeparture } from '../unrecoveredFailures';
 
 const MAX_UNDEPLOYED = 10;
 

@@ -72,8 +72,8 @@ function noteUnhealthy(
     if (wantsPodsOf(index, name, freight.id)) {
       return 'was unhealthy with this version, and is not known to have recovered';
     }
-    const isKept = listUnreplaced(index, name).includes(freight.id);
-    return `was unhealthy with this version when it was ${isKept ? 'scaled to zero' : 'replaced'}`;
+    const isCurrent = listUnreplaced(index, name).includes(freight.id);
+    return `was unhealthy with this version when it was ${isCurrent ? 'scaled to zero' : 'replaced'}`;
   };
   return findUnhealthyUpstreams(index, stage, freight).map(name => ({
     kind: 'unhealthyUpstream',

@@ -134,12 +134,12 @@ function findOldPods(subject: Subject): Evidence | undefined {
     ids.includes(version.freight ?? '');
   const notes = targets
     .filter(it => it.workloads.some(hasVersion))
-    .flatMap(({ workloads, outdatedLeftovers, report }) => [
+    .flatMap(({ workloads, outdatedLeftovers, hasMixedImages }) => [
       ...workloads
         .filter(it => it.state !== 'idle')
         .flatMap(it => {
           if (hasVersion(it)) {
-            return describeOldPods(it, report) ?? [];
+            return describeOldPods(it, hasMixedImages) ?? [];
           }
           const { freight = [], value } = it.version;
           const held = heldName(records, { freight: [freight].flat(), value });
@@ -162,18 +162,19 @@ function findOldPods(subject: Subject): Evidence | undefined {
 }
 
 /**
- * Without access to the pods, only the tool's list of images shows old ones. Those of a
- * Deployment are terminating, but a StatefulSet with a partition keeps them.
+ * Says that a workload has pods of its previous template. Without access to the pods, the
+ * tool only lists images of two versions. A Deployment soon ends that state, whereas a
+ * StatefulSet with a partition keeps it.
  */
 function describeOldPods(
   { kind, name, state, retainsPods }: Target['workloads'][number],
-  report: Target['report'],
+  hasMixedImages: boolean,
 ): string | undefined {
   if (retainsPods) {
     return `${kind} ${name} still has its previous pods`;
   }
-  return !state && kind === 'StatefulSet' && report?.imageMatch === 'mixed'
-    ? `${kind} ${name} may still have its previous pods`
+  return !state && kind === 'StatefulSet' && hasMixedImages
+    ? `${kind} ${name} may still have its previous pods, which Promotions may not read`
     : undefined;
 }
 

@@ -10,6 +10,7 @@ import {
   listAllUpstreams,
   listUnreplaced,
   listUpstreams,
+  wantsPodsOf,
 } from '../objections/upstreamHealth';
 import { GateResult, GateContext, GateRule } from './GateRule';
 
@@ -21,7 +22,7 @@ const MET: GateResult = Object.freeze({
 /**
  * Met while the freight's latest run has failed in no direct upstream, even if
  * others have verified it. Waits while a run is repeated, and while an upstream
- * that runs the freight is unhealthy. A rollback in any earlier stage, however
+ * that has the freight has not recovered from bad health. A rollback in any earlier stage, however
  * far upstream, counts as a failure. As a mandatory gate, it counts failures and
  * rollbacks in all stages, and bad health in all earlier ones.
  */
@@ -116,7 +117,11 @@ function evaluateIn(
   if (unhealthy.length > 0 && !isNothingNew(index, stage, freight)) {
     return {
       status: 'Waiting',
-      message: `Unhealthy in ${formatList(unhealthy)}. Waiting for a recovery.`,
+      message: `Unhealthy in ${formatList(unhealthy)}. ${
+        unhealthy.every(name => wantsPodsOf(index, name, freight.id))
+          ? 'Waiting for a recovery.'
+          : 'It was then scaled to zero. Scale it up, or release a fixed version.'
+      }`,
       who: unhealthy,
     };
   }

@@ -72,8 +72,9 @@ export function findUnhealthyUpstreams(
 }
 
 /**
- * Adds to {@link findUnhealthyStages} those whose failure no longer shows. If the stage has
- * since been scaled to zero or has replaced the version, a later verification outweighs it.
+ * Returns the stages in which the freight is unhealthy, or has failed and not recovered.
+ * For example, it crashed in dev, which was then scaled to zero or got the next version.
+ * Dev can then no longer recover, so a later verification in any stage clears that failure.
  */
 export function findUnrecoveredStages(
   index: SnapshotIndex,
@@ -82,7 +83,7 @@ export function findUnrecoveredStages(
   const verifications = Object.entries(freight.status.verifiedIn);
   const isLatestResult = ({ since }: HealthFailure) =>
     verifications.every(([, it]) => compareInstants(it.verifiedAt, since) <= 0);
-  const hidden = verifications
+  const unrecovered = verifications
     .filter(([name, { leftWith = [] }]) =>
       leftWith.some(
         it =>
@@ -91,7 +92,7 @@ export function findUnrecoveredStages(
       ),
     )
     .map(([name]) => name);
-  return [...new Set([...findUnhealthyStages(index, freight), ...hidden])];
+  return [...new Set([...findUnhealthyStages(index, freight), ...unrecovered])];
 }
 
 /** Whether a stage still has the freight, and is not scaled to zero. */

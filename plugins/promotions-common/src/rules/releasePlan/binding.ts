@@ -62,7 +62,7 @@ export function coversPlan(
   return (
     later.plan?.split('.')[0] === definition.digest &&
     isSame(before.artifacts, inputs.content.artifacts) &&
-    (before.sourceHead || !inputs.content.sourceHead) &&
+    !inputs.content.sourceHead &&
     isRecord(before.inputs) &&
     Object.entries(inputs.content.inputs as object).every(isApproved)
   );

@@ -2,7 +2,13 @@ import { mainOrigins } from '../../versions';
 import { fingerprint } from '../decision/fingerprint';
 import { freightById } from '../lookup/lists';
 import { stageContext } from '../../expression';
-import { Freight, PipelineSnapshot, PromotionFacts, Stage } from '../../model';
+import {
+  Freight,
+  PipelineSnapshot,
+  PromotionFacts,
+  Stage,
+  Promotion,
+} from '../../model';
 import { promotionVariables } from '../../execution/steps/variables';
 import { definitionOf } from './definition';
 import { InputPath, inputPathsOf, valuesAt } from './inputs';
@@ -105,9 +111,14 @@ export function currentPlan(
   if (!rendersHead(snapshot, stage, freight)) {
     return plan;
   }
-  // The head has changes that no stage has tested, so it needs its own approvals.
+  // The head has changes that no stage has tested, and it moves. So each promotion
+  // of it needs its own approvals, which lapse when that promotion ends.
+  const previous = snapshot.promotions.find(
+    it => it.finishedAt && isOf(it, stage, freight),
+  );
+  const sourceHead = previous ? `after promotion ${previous.id}` : true;
   const { definition } = plan;
-  const inputs = partOf({ ...plan.inputs.content, sourceHead: true });
+  const inputs = partOf({ ...plan.inputs.content, sourceHead });
   return {
     digest: `${definition.digest}.${inputs.digest}`,
     definition,
@@ -121,9 +132,15 @@ function rendersHead(
   freight: Freight,
 ): boolean {
   const open = promotions.filter(it => it.sourceHead && !it.finishedAt);
-  return [...open, headRequest].some(
-    it => it?.stage === stage.name && it.freight.includes(freight.id),
-  );
+  return [...open, headRequest].some(it => it && isOf(it, stage, freight));
+}
+
+function isOf(
+  request: Pick<Promotion, 'stage' | 'freight'>,
+  stage: Stage,
+  freight: Freight,
+): boolean {
+  return request.stage === stage.name && request.freight.includes(freight.id);
 }
 
 /** Returns what the steps would read if the members were promoted now. */

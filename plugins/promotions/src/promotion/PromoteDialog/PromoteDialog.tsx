@@ -21,6 +21,7 @@ import {
   chooseVerb,
   hasNothingToSubmit,
   PromoteDialogState,
+  DryRunAnswer,
 } from './promoteDialogState';
 import { PromotionAhead } from './PromotionAhead';
 import { SideEffects } from './SideEffects';
@@ -72,7 +73,8 @@ export function PromoteDialog(props: PromoteDialogProps) {
   const { state, busy } = promote;
   const title = useTitle(props, state, move);
   const hasForm = !hasNothingToSubmit(state);
-  const mayOverride = offersBreakGlass(props, state, move);
+  // The dialog for overrides promotes the tested commit.
+  const mayOverride = !sourceHead && offersBreakGlass(props, state, move);
   const switchesToOverride =
     props.overridesIfNeeded &&
     // After a refusal, the user must first see what has changed.
@@ -127,18 +129,18 @@ export function PromoteDialog(props: PromoteDialogProps) {
           promote={promote}
           move={move}
         />
+        {(sourceHead ||
+          (hasForm && offersHead(stage, move, promote.answer))) && (
+          <Checkbox
+            isSelected={sourceHead}
+            isDisabled={busy}
+            onChange={setSourceHead}
+          >
+            {t('dialog.sourceHead')}
+          </Checkbox>
+        )}
         {hasForm && (
           <>
-            {(stage.upstreams.length > 0 || rollsBack(move)) &&
-              promote.answer.steps?.some(it => it.clonesSource) && (
-                <Checkbox
-                  isSelected={sourceHead}
-                  isDisabled={busy}
-                  onChange={setSourceHead}
-                >
-                  {t('dialog.sourceHead')}
-                </Checkbox>
-              )}
             <OtherRequests {...props} />
             <TextAreaField
               label={t('dialog.reason')}
@@ -301,4 +303,16 @@ function OtherRequests(props: DraftDialogProps) {
       })}
     </Hint>
   ) : null;
+}
+
+/** Whether the promotion would render an earlier commit of the source than its head. */
+function offersHead(
+  { upstreams }: DraftDialogProps['stage'],
+  move: DraftMove,
+  { steps = [] }: DryRunAnswer,
+): boolean {
+  return (
+    (upstreams.length > 0 || rollsBack(move)) &&
+    steps.some(it => it.clonesSource)
+  );
 }

@@ -1,4 +1,5 @@
 /* Maintains `leftWith`: the failures of a verified version that it was not seen to recover from. */
+import { hasPassed } from '../execution/lifecycle';
 import {
   findAtLanding,
   findLatestRelease,
@@ -7,6 +8,7 @@ import {
   listHealthFailures,
   readStageRecords,
   StageRecords,
+  isPassing,
 } from '../execution/releases';
 import { own } from '../lib/own';
 import { toMillis } from '../lib/time/instant';
@@ -25,13 +27,13 @@ export function withExternalDeparture<S extends PipelineSnapshot>(
   { freight, at }: { freight: string; at: string },
 ): S {
   const records = readStageRecords(snapshot, stage);
-  // The conditions already describe the new release, so only earlier failures count.
-  const leftWith = listFailingAtDeparture(records, at).filter(
-    ({ since }) => toMillis(since) < toMillis(at),
-  );
-  return leftWith.length > 0
-    ? withLeftWith(snapshot, stage, [freight], leftWith)
-    : snapshot;
+  const present = listFailingAtDeparture(records, at);
+  return withFailures(snapshot, stage, [freight], stored => {
+    const all = present.length > 0 ? present : stored;
+    // A probe can report the new release before its commit is read, so only earlier failures count.
+    const earlier = all?.filter(({ since }) => toMillis(since) < toMillis(at));
+    return earlier?.length || stored?.length ? earlier : stored;
+  });
 }
 
 /** Pods that crash need no grace period to count against the version that is replaced. */
@@ -40,28 +42,33 @@ export function listFailingAtDeparture(records: StageRecords, at: string) {
   return listFailing(records, at, delay);
 }
 
-export function withLeftWith<S extends PipelineSnapshot>(
+/** Updates the failures in the verifications that the freight has in the stage. */
+export function withFailures<S extends PipelineSnapshot>(
   snapshot: S,
   stage: Stage,
-  leaving: string[],
-  leftWith: HealthFailure[],
+  ids: string[],
+  update: (stored?: HealthFailure[]) => HealthFailure[] | undefined,
 ): S {
   const freight = snapshot.freight.map(item => {
-    const verified = own(item.status.verifiedIn, stage.name);
-    if (!verified || !leaving.includes(item.id)) {
+    const verified =
+      ids.includes(item.id) && own(item.status.verifiedIn, stage.name);
+    const leftWith = verified ? update(verified.leftWith) : undefined;
+    if (!verified || leftWith === verified.leftWith) {
       return item;
     }
-    const left = { [stage.name]: { ...verified, leftWith } };
-    const verifiedIn = { ...item.status.verifiedIn, ...left };
+    const updated = { [stage.name]: { ...verified, leftWith } };
+    const verifiedIn = { ...item.status.verifiedIn, ...updated };
     return { ...item, status: { ...item.status, verifiedIn } };
   });
-  return { ...snapshot, freight };
+  return freight.some((item, n) => item !== snapshot.freight[n])
+    ? { ...snapshot, freight }
+    : snapshot;
 }
 
 /**
- * Records in its verification that a stage's version fails, until the stage is seen
- * healthy with pods of it. A probe that fails, a pause between two crashes and scaling
- * to zero all hide the failure, but repair nothing.
+ * Records in its verification that a stage's version fails, until the check that failed
+ * passes with pods of that version. An unreachable probe, a pause between two crashes and
+ * scaling to zero are not a recovery.
  */
 export function trackUnrecovered<S extends PipelineSnapshot>(snapshot: S): S {
   const index = snapshotIndex(snapshot);
@@ -72,17 +79,18 @@ export function trackUnrecovered<S extends PipelineSnapshot>(snapshot: S): S {
       return next;
     }
     const records = readStageRecords(snapshot, stage);
-    const failures = listHealthFailures(records);
     if (verified.leftWith?.length) {
+      // After a new promotion of the version, the checks describe its predecessor until it is deployed.
       const hasRecovered =
-        failures.length === 0 &&
-        records.health.every(it => it.status === 'True') &&
+        records.runs.every(it => it.freight !== id || hasPassed(it.deploy)) &&
+        verified.leftWith.every(it => isPassing(records, it)) &&
         wantsPodsOf(index, name, id);
-      return hasRecovered ? withLeftWith(next, stage, [id], []) : next;
+      return hasRecovered ? withFailures(next, stage, [id], () => []) : next;
     }
+    const failures = listHealthFailures(records).map(toStored);
     return failures.length > 0 &&
       findUnhealthyStages(index, freight).includes(name)
-      ? withLeftWith(next, stage, [id], failures.map(toStored))
+      ? withFailures(next, stage, [id], () => failures)
       : next;
   }, snapshot);
 }
