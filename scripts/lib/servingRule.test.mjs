@@ -23,7 +23,7 @@ test('rejects raw reports in the code that decides a version', () => {
     'report.running;',
     'it.diagnosis?.canaries;',
   ];
-  assert.deepEqual(lines.map(countErrors), [1, 1, 1, 1, 1]);
+  assert.deepEqual(lines.map(countErrors), [1, 1, 1, 1]);
 });
 
 test('accepts the value', () => {
