@@ -1,5 +1,3 @@
-import { mockServices } from '@backstage/backend-test-utils';
-import { backfillChangeLog } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { ChangeLogEntry } from '@promotions/backstage-plugin-promotions-common';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { openStored, readStored, releases, Stored } from './lib/stored';
@@ -38,14 +36,6 @@ describe.each(releases())('the change log of data stored by %s', release => {
   describeAnyDatabase('today', databases => {
     it('has every push, successful promotion and stored rule', async () => {
       const api = await openStored(await databases.createEmpty(), stored);
-      const { store, state } = api;
-      const logger = mockServices.logger.mock();
-      const now = () => state.now;
-      await store.recordConfiguration(
-        { ...state.configured, versions: [], rollouts: new Map() },
-        now(),
-      );
-      await backfillChangeLog({ database: store.database, logger, now });
 
       const entries: ChangeLogEntry[] = [];
       let cursor: string | undefined;
@@ -55,7 +45,6 @@ describe.each(releases())('the change log of data stored by %s', release => {
         cursor = body.nextCursor;
       } while (cursor);
 
-      expect(logger.warn).not.toHaveBeenCalled();
       const commits = entries
         .filter(({ kind }) => kind !== 'outside')
         .flatMap(entry => entry.commits ?? []);

@@ -1,3 +1,4 @@
+import { upgradeStoredData } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { autoPromotionPolicy, TestApi } from '@promotions/testkit/api';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import {
@@ -42,6 +43,7 @@ describe.each(releases())('unfinished work of %s', release => {
           now: () => new Date(Date.now() + ahead),
           people: PEOPLE,
         });
+        await upgradeStoredData(world.access);
       });
       afterAll(() => world.stop());
 

@@ -139,7 +139,7 @@ export { type StepServices } from './execution/steps/services';
 /** @internal */
 export { editYaml } from './execution/steps/yaml';
 /** @internal */
-export { backfillChangeLog } from './database/backfillChangeLog';
+export { upgradeStoredData } from './engine/upgrade/upgradeStoredData';
 /** @internal */
 export { Store } from './database/Store';
 /** @internal */

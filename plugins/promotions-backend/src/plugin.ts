@@ -8,6 +8,7 @@ import { builtInSteps, replaceableSteps } from './execution/steps';
 import { createCore } from './service/wiring/core';
 import { createDocuments } from './service/wiring/documents';
 import { createEngineListener, Parts } from './service/wiring/engineListener';
+import { upgradeStoredData } from './engine/upgrade/upgradeStoredData';
 import { runInBackground } from './service/wiring/runInBackground';
 import { serveApi } from './service/wiring/serveApi';
 import { serviceRefs } from './service/wiring/services';
@@ -50,6 +51,12 @@ export const promotionsPlugin = createBackendPlugin({
         const watching = createWatching(core);
         const documents = createDocuments({ ...core, ...watching });
         parts = { ...core, ...workers, ...watching, ...documents };
+        // The change log of an upgrade builds on the recorded rules.
+        await core.store.recordConfiguration(
+          { ...core.config, ...documents.templates.configured },
+          core.now(),
+        );
+        await upgradeStoredData(core.access);
         const api = await serveApi(parts);
         runInBackground({ ...parts, ...api });
       },

@@ -5,7 +5,10 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { component, createTestApi, TestApi } from '@promotions/testkit/api';
 import { TestDatabase } from '@promotions/testkit/databases';
-import { migrationsDirectory } from '@promotions/backstage-plugin-promotions-backend/internal';
+import {
+  migrationsDirectory,
+  upgradeStoredData,
+} from '@promotions/backstage-plugin-promotions-backend/internal';
 
 const FOLDER = path.resolve(__dirname, '..');
 const CODE_FOLDERS = ['lib', 'record'];
@@ -86,6 +89,12 @@ export async function openStored(
       .map(({ entity_ref: ref }) => component(parseEntityRef(String(ref)).name))
       .concat(groups),
   });
-  api.state.now = new Date(stored.now);
+  const now = new Date(stored.now);
+  api.state.now = now;
+  await api.store.recordConfiguration(
+    { ...api.state.configured, versions: [], rollouts: new Map() },
+    now,
+  );
+  await upgradeStoredData(api.access);
   return api;
 }

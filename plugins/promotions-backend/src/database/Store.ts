@@ -25,7 +25,6 @@ import { isLostRace } from './sql/errors';
 import * as events from './events/events';
 import { freezes, policies } from './administration/rules';
 import * as freight from './freight/freight';
-import { backfillSortKeys } from './freight/freightOrder';
 import * as jobs from './scheduling/jobs';
 import * as passes from './scheduling/passes';
 import { readLag } from './lag';
@@ -44,7 +43,6 @@ import * as alarms from './outbox/alarms';
 import * as outages from './outages/outages';
 import { RuleChange } from './pipelines/pipelineStages';
 import * as pipelines from './pipelines/pipelines';
-import { listFreightWithoutPlans } from './gates/planParts';
 import * as probes from './conditions/probes';
 import {
   saveOutsideRevisions,
@@ -72,7 +70,6 @@ import { listStageNames } from './pipelines/stageNames';
 import { listHealthChecks } from './stageRuns/stays';
 import * as stepLogs from './steps/stepLogs';
 import * as subscriptions from './freight/subscriptions';
-import { listPipelinesWithUnboundTasks } from './stageRuns/taskAuthorizations';
 import { listFreightByVersion } from './freight/freightVersions';
 import * as tasks from './stageRuns/tasks';
 import { listTimeline } from './history/timeline';
@@ -174,13 +171,10 @@ export class Store {
   wakeReleasesInProgress = this.writeWithRetry(wakeReleasesInProgress);
   readWatchRevisions = this.single(readWatchRevisions);
   readWatched = this.single(readWatched);
-  listFreightWithoutPlans = this.single(listFreightWithoutPlans);
-  listPipelinesWithUnboundTasks = this.single(listPipelinesWithUnboundTasks);
 
   // Freight
   getFreight = this.read(freight.getFreight);
   takenFreightNames = this.single(freight.takenNames);
-  backfillSortKeys = this.single(backfillSortKeys);
   listFreight = this.read(freight.listFreight);
   listFreightByVersion = this.single(listFreightByVersion);
   listFreightIds = this.single(freight.listFreightIds);

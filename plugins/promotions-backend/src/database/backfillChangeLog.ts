@@ -1,4 +1,3 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   ChangeLogEntry,
   Promotion,
@@ -8,10 +7,9 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { TypedTimelineEntry } from '@promotions/backstage-plugin-promotions-common/engine';
-import { messageOf } from '../lib/messageOf';
 import { Database } from './database';
 import { TimelineRow, toEntry } from './history/timeline';
-import { fromJson, Millis } from './sql/rows';
+import { fromJson } from './sql/rows';
 import { environmentsIn } from './transactionContext';
 import { oldRuleChangeId } from './administration/backfillRules';
 import { addEntries } from './changeLog/entries';
@@ -23,9 +21,6 @@ import { PipelineRow } from './tables/pipelines';
 /** Small, because an archived record includes its logs. */
 const BATCH_SIZE = 50;
 
-/** A second pass adds what older replicas wrote during a rolling upgrade. */
-const SECOND_PASS_DELAY_MS = 50 * 60_000;
-
 /** The timeline entries that the backfill reads. */
 const KINDS =
   /^(?:(?:policy|freeze)\.\w+|document\.changed|pipeline\.(?:archived|continued))$/;
@@ -33,41 +28,16 @@ const KINDS =
 interface BacklogRow {
   pipeline_id: string;
   last_entry_id: string | null;
-  filled_at: Millis | null;
 }
 
 /** Derives entries from the history that predates the change log. */
-export async function backfillChangeLog(
-  options: { database: Database; logger: LoggerService; now(): Date },
-  signal?: AbortSignal,
-): Promise<void> {
-  const { database, logger, now } = options;
+export async function backfillChangeLog(database: Database): Promise<void> {
   const backlog = (tx: Knex) => tx<BacklogRow>('change_log_to_fill');
-  const due = await database.single(async tx =>
-    backlog(tx)
-      .whereNull('filled_at')
-      .orWhere('filled_at', '<', now().getTime() - SECOND_PASS_DELAY_MS),
-  );
-  for (const row of due) {
-    if (signal?.aborted) {
-      return;
-    }
-    const { pipeline_id: id } = row;
-    try {
-      await backfillPipeline(database, row);
-      await database.single(async tx => {
-        const own = backlog(tx).where({ pipeline_id: id });
-        await (row.filled_at === null
-          ? own.update({ filled_at: now().getTime() })
-          : own.delete());
-      });
-    } catch (error) {
-      logger.warn(
-        `Failed to backfill the change log of pipeline ${id}; its earlier changes are missing until the next attempt: ${messageOf(
-          error,
-        )}`,
-      );
-    }
+  for (const row of await database.single(async tx => backlog(tx))) {
+    await backfillPipeline(database, row);
+    await database.single(async tx =>
+      backlog(tx).where({ pipeline_id: row.pipeline_id }).delete(),
+    );
   }
 }
 

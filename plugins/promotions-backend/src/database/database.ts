@@ -7,7 +7,6 @@ import { assertSupported, isPostgres } from './sql/dialect';
 import { takeDue } from './scheduling/due';
 import { withUrgency } from './scheduling/urgency';
 import { toStoreError } from './sql/errors';
-import { backfillSortKeys } from './freight/freightOrder';
 import { assertCompatibleSchema, migrate } from './migrations/migrate';
 import { PreparedStatements } from './sql/preparedStatements';
 import { cacheSqliteStatements } from './sql/sqliteStatements';
@@ -53,7 +52,6 @@ export class Database {
     if (!database.migrations?.skip) {
       await migrate(knex);
     }
-    await backfillSortKeys(knex);
     return new Database(knex, environmentsFrom, runnerOf, enqueue);
   }
 

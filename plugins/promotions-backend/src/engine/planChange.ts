@@ -2,7 +2,6 @@ import {
   Pass,
   planArchived,
   planPass,
-  withMissingPlans,
   withRequestsBound,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
@@ -42,10 +41,8 @@ export async function planChange<T>(
   // Take the time after the read, which may have waited for the catalog, so
   // that nothing that expired meanwhile counts.
   const now = access.now();
-  // During a rolling upgrade, old replicas store approvals without a plan.
-  const bound = withMissingPlans(landed);
-  const change = await decide(bound, now);
-  const { next = bound } = change;
+  const change = await decide(landed, now);
+  const { next = landed } = change;
   const pass = next.archivedAt
     ? planArchived({ snapshot: next, now, newId: ulid })
     : await planWithRetries(access, before, next, { now, deferStarts });

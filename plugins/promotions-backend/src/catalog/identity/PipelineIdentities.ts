@@ -48,7 +48,6 @@ interface Confirmation {
 export class PipelineIdentities {
   readonly store: IdentityStore;
   readonly #fingerprints: FingerprintStore;
-  #isBackfilled = false;
   readonly #comparisons = new Coalescer(() => this.#compare());
   /** Whether the next comparison also checks new pipelines. */
   #includesNew = false;
@@ -82,10 +81,6 @@ export class PipelineIdentities {
     const includesNew = this.#includesNew;
     this.#includesNew = false;
     const start = this.options.now().getTime();
-    if (!this.#isBackfilled) {
-      await this.#fingerprints.backfill();
-      this.#isBackfilled = true;
-    }
     for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
       if (await this.#followRenames()) {
         break;

@@ -185,6 +185,7 @@ describeEachDatabase('pipeline identity', databases => {
     await database
       .knex('pipelines')
       .update({ fingerprint: null, declaration: null });
+    await database.knex('data_upgrades').delete();
     await world.restart();
     expect(await world.sync({ name: 'store' })).toMatchObject([{ id }]);
   });

@@ -1,4 +1,3 @@
-import { LoggerService } from '@backstage/backend-plugin-api';
 import {
   DeploymentRecord,
   finalStages,
@@ -14,7 +13,6 @@ import {
   withProgress,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Knex } from 'knex';
-import { messageOf } from '../../lib/messageOf';
 import { Database } from '../database';
 import { sortedBy } from '../sql/batchedReads';
 import { isPostgres } from '../sql/dialect';
@@ -30,27 +28,12 @@ import { saveDeployments } from './table';
  * Backfills deployments that predate the `deployments` table, one pipeline at a
  * time.
  */
-export async function fillDeployments(
-  database: Database,
-  logger: LoggerService,
-  signal: AbortSignal,
-): Promise<void> {
+export async function fillDeployments(database: Database): Promise<void> {
   const ids: string[] = await database.single(knex =>
     knex('deployments_to_fill').pluck('pipeline_id'),
   );
   for (const id of ids) {
-    if (signal.aborted) {
-      return;
-    }
-    try {
-      await database.write(tx => fillPipeline(tx, id));
-    } catch (error) {
-      logger.warn(
-        `Failed to backfill deployments of pipeline ${id}; they are missing from the metrics until the next attempt: ${messageOf(
-          error,
-        )}`,
-      );
-    }
+    await database.write(tx => fillPipeline(tx, id));
   }
 }
 

@@ -18,14 +18,8 @@ import { holdOvertakenStages, PlacedFreight } from './overtakenStages';
  */
 const MAX_EARLIER_FREIGHT = 5_000;
 
-/**
- * Reorders pipelines with freight written by an earlier release, either before
- * the migration or while running alongside this release.
- */
+/** Reorders the pipelines whose freight a migration has marked as not placed. */
 export async function backfillSortKeys(knex: Knex): Promise<void> {
-  if (!(await knex.schema.hasColumn('freight', 'is_placed'))) {
-    return;
-  }
   const pipelines: string[] = await knex('freight')
     // Must match the predicate of the partial index.
     .whereRaw('not is_placed')

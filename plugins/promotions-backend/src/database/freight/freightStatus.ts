@@ -13,7 +13,6 @@ import {
   rejections,
   rollbackMarks,
   verifications,
-  withKind,
 } from '../tables/freightStatus';
 import { stays } from '../tables/stays';
 import { Row, Table } from '../tables/Table';
@@ -93,7 +92,7 @@ export function* toWithStatus<Item extends Freight>(
         clearedFor: byStage(cleared.get(item.id)),
         rejections: rejected.get(item.id) ?? [],
         rolledBackFrom: rolledBack.has(item.id)
-          ? byStage(rolledBack.get(item.id)!.map(withKind))
+          ? byStage(rolledBack.get(item.id))
           : undefined,
         baselineOf: replaced.has(item.id)
           ? byStage(replaced.get(item.id))

@@ -21,17 +21,13 @@ export async function saveTerms(
   );
 }
 
-/** Selects freight that an earlier release wrote without search terms. */
-export function withoutTerms(tx: Knex): Knex.QueryBuilder {
-  return tx('freight')
+/** Indexes a batch of the freight that has no search terms, and returns its size. */
+export async function addMissingTerms(tx: Knex): Promise<number> {
+  const next = tx('freight')
     .whereRaw('not has_terms')
     .orderBy(['pipeline_id', 'id'])
-    .select('pipeline_id', 'id');
-}
-
-/** Indexes the next batch of {@link withoutTerms}. */
-export async function addMissingTerms(tx: Knex): Promise<void> {
-  const next = withoutTerms(tx).limit(BATCH_SIZE);
+    .select('pipeline_id', 'id')
+    .limit(BATCH_SIZE);
   const rows: Array<Record<string, string>> = await tx('freight')
     // This lock mode still lets the engine insert rows that reference the
     // freight.
@@ -49,4 +45,5 @@ export async function addMissingTerms(tx: Knex): Promise<void> {
       artifacts: fromJson<Artifact[]>(row.artifacts),
     })),
   );
+  return rows.length;
 }

@@ -77,8 +77,8 @@ export async function prunePlanParts(
 }
 
 /**
- * Lists, by pipeline, the freight with approvals, overrides or requests that an
- * earlier version stored without a plan, or mandatory gate rejections without
+ * Lists, by pipeline, the freight with approvals, overrides or requests that were
+ * stored without a plan, or mandatory gate rejections without
  * an environment.
  */
 export async function listFreightWithoutPlans(

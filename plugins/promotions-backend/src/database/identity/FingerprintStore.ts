@@ -1,3 +1,4 @@
+import { Knex } from 'knex';
 import { setImmediate } from 'node:timers/promises';
 import { Fingerprinted, Resemblance } from '../identityMatching/resemblance';
 import { Database } from '../database';
@@ -37,30 +38,6 @@ type FingerprintRow = PipelineRow &
 /** Reads the fingerprints of all pipelines, and stores what their comparison found. */
 export class FingerprintStore {
   constructor(private readonly database: Database) {}
-
-  /** Fingerprints the pipelines that were stored by an earlier release. */
-  async backfill(): Promise<void> {
-    for (let count = BACKFILL_PAGE_SIZE; count === BACKFILL_PAGE_SIZE;) {
-      count = await this.database.write(async tx => {
-        const missing = () =>
-          tx<PipelineRow>('pipelines')
-            .whereNull('fingerprint')
-            .whereNotNull('document');
-        const rows = await missing()
-          .orderBy('id')
-          .limit(BACKFILL_PAGE_SIZE)
-          .select('id', 'entity_ref', 'ref', 'entity', 'document');
-        for (const row of rows) {
-          const { marks, declaration } = identify(row);
-          await missing()
-            .where({ id: row.id })
-            .update({ fingerprint: toJson(marks), declaration });
-        }
-        return rows.length;
-      });
-      await setImmediate();
-    }
-  }
 
   /**
    * Whether a pipeline was added, changed or archived since the last
@@ -194,4 +171,23 @@ export class FingerprintStore {
       );
     });
   }
+}
+
+/** Fingerprints a batch of the pipelines that have no fingerprint, and returns its size. */
+export async function addMissingFingerprints(tx: Knex): Promise<number> {
+  const missing = () =>
+    tx<PipelineRow>('pipelines')
+      .whereNull('fingerprint')
+      .whereNotNull('document');
+  const rows = await missing()
+    .orderBy('id')
+    .limit(BACKFILL_PAGE_SIZE)
+    .select('id', 'entity_ref', 'ref', 'entity', 'document');
+  for (const row of rows) {
+    const { marks, declaration } = identify(row);
+    await missing()
+      .where({ id: row.id })
+      .update({ fingerprint: toJson(marks), declaration });
+  }
+  return rows.length;
 }

@@ -1,3 +1,4 @@
+import { backfillSortKeys } from '../freight/freightOrder';
 import { Artifact } from '@promotions/backstage-plugin-promotions-common';
 import { Knex } from 'knex';
 import { describeEachDatabase } from '@promotions/testkit/databases';
@@ -71,27 +72,13 @@ describeEachDatabase('the freight order migration', databases => {
       image('built-last', at(12)),
     ]);
     const store = await Store.create({ database });
+    await backfillSortKeys(knex);
     const order = ['built-last', '1.10.0', '1.9.1', '1.9.0', 'built-late'];
     expect(await listed(store)).toEqual(order);
     expect(await store.getFreight('L2', '1.9.1')).toMatchObject({
       createdAt: at(12),
       madeAt: at(11),
     });
-
-    // Simulates a replica of the previous release that runs alongside this one.
-    await knex('freight').insert({
-      ...(await knex('freight').where({ alias: '1.9.1' }).first()),
-      id: 'f'.repeat(64),
-      alias: '1.9.2',
-      artifacts: JSON.stringify([image('1.9.2')]),
-      created_at: when(20).getTime(),
-      sort_key: '',
-      made_at: null,
-      is_placed: false,
-    });
-    await store.backfillSortKeys();
-    order.splice(2, 0, '1.9.2');
-    expect(await listed(store)).toEqual(order);
   });
 
   it('reorders a hotfix that an earlier release ordered by build time', async () => {
@@ -104,8 +91,9 @@ describeEachDatabase('the freight order migration', databases => {
       knex('pipelines').where({ id: 'L2' }).first('revision');
     const stale = await revision();
     const store = await Store.create({ database });
+    await backfillSortKeys(knex);
     expect(await listed(store)).toEqual(['2.0.0', '1.9.1']);
-    await store.backfillSortKeys();
+    await backfillSortKeys(knex);
     expect(await revision()).toEqual({ revision: stale.revision + 1 });
   });
 

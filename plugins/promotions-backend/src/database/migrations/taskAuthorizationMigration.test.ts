@@ -1,4 +1,4 @@
-import { mockServices } from '@backstage/backend-test-utils';
+import { upgradeStoredData } from '../../engine/upgrade/upgradeStoredData';
 import { describeEachDatabase } from '@promotions/testkit/databases';
 import {
   CLUSTER,
@@ -8,7 +8,6 @@ import {
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { ConfigReader } from '@backstage/config';
 import { readConfig } from '../../service/config';
-import { bindStoredTasks } from '../../engine/approvals/bindStoredTasks';
 import { downTo } from '../__testUtils__/migrations';
 import { migrationsDirectory } from './migrate';
 
@@ -42,8 +41,10 @@ describeEachDatabase('the task authorizations migration', databases => {
     const { id, knex, store, engine, clock } = setup;
     await downTo(knex, '20261228000002_task_authorizations.js');
     await knex.migrate.latest({ directory: migrationsDirectory() });
-    await bindStoredTasks(setup.access, mockServices.logger.mock());
-    expect(await store.listPipelinesWithUnboundTasks()).toEqual([]);
+    await upgradeStoredData(setup.access);
+    expect(await knex('task_authorizations').whereNull('environment')).toEqual(
+      [],
+    );
     return {
       edit: (changes: Parameters<typeof goodDocument>[0]) =>
         store.savePipelineDocument(goodDocument(changes), clock.now),

@@ -73,25 +73,3 @@ export function recentFreight(
       .select('id as freight_id'),
   );
 }
-
-/**
- * Selects a row if an earlier release has stored freight whose order or terms
- * are not indexed yet.
- */
-export function selectUnindexed(
-  tx: Knex,
-  pipelineId: string,
-): Selection<{ id: string }> {
-  const any = (condition: string) =>
-    tx('freight').where({ pipeline_id: pipelineId }).whereRaw(condition);
-  return {
-    columns: ['id'],
-    rows: tx('pipelines')
-      .where({ id: pipelineId })
-      .where(either =>
-        either
-          .whereExists(any('not is_placed').select('id'))
-          .orWhereExists(any('not has_terms').select('id')),
-      ),
-  };
-}

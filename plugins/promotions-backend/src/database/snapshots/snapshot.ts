@@ -38,7 +38,7 @@ import { Row } from '../tables/Table';
 import { selectTasks, toTasks } from '../stageRuns/tasks';
 import { Selection, readCachedBatch, sortedBy } from '../sql/batchedReads';
 import { FreightNeed } from '@promotions/backstage-plugin-promotions-common/engine';
-import { selectOrigins, selectUnindexed } from './recentFreight';
+import { selectOrigins } from './recentFreight';
 import { keyIn } from '../sql/dialect';
 import { countFreight, toFreight } from '../freight/freight';
 import { PipelineRow } from '../tables/pipelines';
@@ -127,9 +127,6 @@ export async function readSnapshot(
   );
   const isWhole = first.origins.every(({ omitted }) => omitted === null);
   const isPartial = !isWhole && recent < freightLimit;
-  if (isPartial && first.unindexed.length > 0) {
-    return readSnapshot(tx, row, { ...options, partial: false });
-  }
   const current = toCurrent(first.current);
   const events = toPendingEvents(first.events);
   // Oldest first.
@@ -247,7 +244,6 @@ function selectState(
     freezes: freezes.select(tx),
     environments: selectEnvironments(tx),
     origins: selectOrigins(tx, id, recent),
-    unindexed: selectUnindexed(tx, id),
   };
 }
 

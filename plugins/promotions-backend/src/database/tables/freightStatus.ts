@@ -71,22 +71,7 @@ export const clearings = new Table<FreightInStage & Clearing>({
 /** The stored `promotionId` of a rollback by hand. */
 export const NO_PROMOTION = '';
 
-type StoredMark = Omit<RollbackMark, 'kind'> & Partial<RollbackMark>;
-
-/** Infers the kind of a mark that was stored by 1.1 or earlier. */
-export function withKind<Mark extends StoredMark>(
-  mark: Mark,
-): Mark & RollbackMark {
-  if (mark.kind) {
-    return { ...mark, kind: mark.kind };
-  }
-  if (mark.promotionId === NO_PROMOTION) {
-    return { ...mark, kind: mark.by.startsWith('target:') ? 'cluster' : 'git' };
-  }
-  return { ...mark, kind: mark.by.startsWith('policy:') ? 'policy' : 'user' };
-}
-
-export const rollbackMarks = new Table<FreightInStage & StoredMark>({
+export const rollbackMarks = new Table<FreightInStage & RollbackMark>({
   name: 'rollback_marks',
   key: ['freight', 'stage'],
   liftPermission: promotionCreatePermission,

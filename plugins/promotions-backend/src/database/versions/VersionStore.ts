@@ -18,7 +18,6 @@ import { fromJson, Millis } from '../sql/rows';
 import { TABLES } from '../tables';
 import { NO_PROMOTION, rejections } from '../tables/freightStatus';
 import { Row } from '../tables/Table';
-import { addMissingTerms, withoutTerms } from '../freight/terms';
 
 export interface FreightKey {
   pipelineId: string;
@@ -48,20 +47,6 @@ const LAST = '\u{10FFFF}';
  */
 export class VersionStore {
   constructor(private readonly database: Database) {}
-
-  /**
-   * Indexes the next batch of freight written by an earlier release. Returns
-   * false if none is left.
-   */
-  async indexMore(): Promise<boolean> {
-    const hasMore = await this.database.single(async tx =>
-      Boolean(await withoutTerms(tx).first()),
-    );
-    if (hasMore) {
-      await this.database.write(addMissingTerms);
-    }
-    return hasMore;
-  }
 
   /** Lists the pipelines that have matching freight, by name. */
   async pipelines(

@@ -1,4 +1,4 @@
-import { mockServices } from '@backstage/backend-test-utils';
+import { upgradeStoredData } from '../upgrade/upgradeStoredData';
 import { StageDocument } from '@promotions/backstage-plugin-promotions-common';
 import { createMockOutbound } from '@promotions/backstage-plugin-promotions-node/testUtils';
 import { startBackend } from '@promotions/testkit/backend';
@@ -22,7 +22,6 @@ import { goodDocument } from '@promotions/testkit/fixtures';
 import { downTo } from '../../database/__testUtils__/migrations';
 import { migrationsDirectory } from '../../database/migrations/migrate';
 import { RevisionConflictError } from '../../database/Store';
-import { bindStoredApprovals } from './bindStoredApprovals';
 
 type Stage = Omit<StageDocument, 'name'>;
 
@@ -158,7 +157,7 @@ describeEachDatabase('an approval', databases => {
     await downTo(dev.knex, '20261228000001_plans.js');
     await dev.knex.migrate.latest({ directory: migrationsDirectory() });
 
-    await bindStoredApprovals(dev.access, mockServices.logger.mock());
+    await upgradeStoredData(dev.access);
     expect((await dev.decision()).verdict).toBe('Eligible');
     await dev.edit(writing('6.6.6'));
     expect((await dev.requirement()).approval?.ignored).toMatchObject([
@@ -175,26 +174,28 @@ describeSqlite('binding approvals at startup', databases => {
   it.each([
     ['an error', new Error('Disk full'), 1],
     ['endless conflicts', new RevisionConflictError(), 5],
-  ])('skips a pipeline after %s', async (_name, error, attempts) => {
-    const dev = await setUp(databases);
-    await dev.approve();
-    await dev.knex('approvals').update({ plan: null });
-    const logger = mockServices.logger.mock();
-    const save = jest.spyOn(dev.store, 'applyChanges').mockRejectedValue(error);
+  ])(
+    'fails after %s, and continues at the next start',
+    async (_name, error, attempts) => {
+      const dev = await setUp(databases);
+      await dev.approve();
+      await dev.knex('approvals').update({ plan: null });
+      const save = jest
+        .spyOn(dev.store, 'applyChanges')
+        .mockRejectedValue(error);
 
-    await bindStoredApprovals(dev.access, logger);
-    expect(save).toHaveBeenCalledTimes(attempts);
-    expect(logger.warn).toHaveBeenCalledWith(
-      expect.stringContaining(dev.id),
-      error,
-    );
+      await expect(upgradeStoredData(dev.access)).rejects.toThrow(
+        'failed to bind the approvals to their plans',
+      );
+      expect(save).toHaveBeenCalledTimes(attempts);
 
-    save.mockRestore();
-    await dev.engine.reconcile(dev.id);
-    expect(await dev.knex('approvals').pluck('plan')).toEqual([
-      expect.any(String),
-    ]);
-  });
+      save.mockRestore();
+      await upgradeStoredData(dev.access);
+      expect(await dev.knex('approvals').pluck('plan')).toEqual([
+        expect.any(String),
+      ]);
+    },
+  );
 });
 
 describeSqlite('a changed plan', databases => {

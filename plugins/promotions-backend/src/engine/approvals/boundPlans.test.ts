@@ -1,4 +1,4 @@
-import { mockServices } from '@backstage/backend-test-utils';
+import { upgradeStoredData } from '../upgrade/upgradeStoredData';
 import {
   CreatePromotionRequest,
   Environment,
@@ -25,7 +25,6 @@ import { goodDocument } from '@promotions/testkit/fixtures';
 import { downTo } from '../../database/__testUtils__/migrations';
 import { migrationsDirectory } from '../../database/migrations/migrate';
 import { parseEnvironment } from '../administration/schemas';
-import { bindStoredApprovals } from './bindStoredApprovals';
 
 type Stage = Omit<StageDocument, 'name'>;
 
@@ -179,7 +178,7 @@ describeEachDatabase('a request that waits in an environment', databases => {
     await dev.edit(writing(`new ${BUILD}`));
     await downTo(dev.knex, '20261231000020_bound_plans.js');
     await dev.knex.migrate.latest({ directory: migrationsDirectory() });
-    await bindStoredApprovals(dev.access, mockServices.logger.mock());
+    await upgradeStoredData(dev.access);
 
     await dev.edit(writing('6.6.6'));
     await dev.endFreeze();

@@ -97,18 +97,6 @@ describeEachDatabase('a pipeline with a long history', databases => {
     );
   });
 
-  it('reads all versions while those of an earlier release lack terms', async () => {
-    const { store, id, knex } = short;
-    const count = async () =>
-      (await store.readSnapshot(id, { partial: true }))?.freight.length;
-    const oldest = () =>
-      knex('freight').where({ pipeline_id: id, id: freight(1).id });
-    await oldest().update({ has_terms: false });
-    expect(await count()).toBe(101);
-    await oldest().update({ has_terms: true });
-    expect(await count()).toBeLessThan(101);
-  });
-
   it('shows the latest failures, however old their versions are', async () => {
     const [dev, , prod] = await boardStages(long);
     const versions = (last: number, step: number) =>

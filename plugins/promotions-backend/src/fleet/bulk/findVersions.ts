@@ -42,7 +42,7 @@ export async function findVersions(
 ): Promise<Page<VersionHit>> {
   const search = new VersionSearch(query.search);
   const entityRefs = await caller.readableEntities();
-  const versions = await fleet.versions();
+  const { versions } = fleet;
   const page = await pageOfVisible({
     limit: query.limit ?? DEFAULT_PAGE_SIZE,
     cursor: query.cursor,

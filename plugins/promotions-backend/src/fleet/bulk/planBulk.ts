@@ -66,9 +66,7 @@ export async function planBulk(
   );
   const readable = await caller.readable(summaries.filter(it => !!it));
   const found = context.search
-    ? await (
-        await fleet.versions()
-      ).findFreight(
+    ? await fleet.versions.findFreight(
         context.search,
         readable.map(({ id }) => id),
       )

@@ -1,3 +1,4 @@
+import { upgradeStoredData } from '../../engine/upgrade/upgradeStoredData';
 import { mockServices } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { stageReadPermission } from '@promotions/backstage-plugin-promotions-common';
@@ -16,19 +17,17 @@ import {
   deliveryWorld,
   HOUR,
 } from './__testUtils__/deliveryWorld';
-import { startDelivery } from './startDelivery';
+import { watchDeliveryMetrics } from './watchDeliveryMetrics';
 
-/** Starts delivery as the backend does, running its job once. */
-function start({ api }: DeliveryWorld, logger = mockServices.logger.mock()) {
-  return startDelivery({
+function watch({ api }: DeliveryWorld) {
+  watchDeliveryMetrics({
     ...api,
-    jobs: { schedule: async ({ fn }) => fn(new AbortController().signal) },
     telemetry: new Telemetry({
       metrics: openTelemetry.metrics(),
       tracing: openTelemetry.tracing(),
     }),
     auth: mockServices.auth(),
-    logger,
+    logger: mockServices.logger.mock(),
     now: () => api.state.now,
   });
 }
@@ -100,34 +99,9 @@ describeEachDatabase('delivery metrics', databases => {
     await migrate(world.api.knex);
     expect(await world.deployments()).toEqual([]);
 
-    await start(world);
+    await upgradeStoredData(world.api.access);
 
     expect(recorded.at(-1)).toMatchObject({ version: '1.0', archived: true });
-    expect(await world.deployments()).toEqual(recorded);
-  });
-
-  it('skips an unreadable pipeline during backfill and retries it later', async () => {
-    const world = await setUp();
-    const { knex } = world.api;
-    const [cart, till] = world.pipelines;
-    await till.promote('prod', await till.build());
-    await till.report('prod', 'Started');
-    const recorded = await world.deployments();
-    await knex('deployments').delete();
-    await knex('deployments_to_fill').insert(
-      [cart, till].map(({ id }) => ({ pipeline_id: id })),
-    );
-    const row = () => knex('pipelines').where({ id: cart.id });
-    const whole = await row().first('document');
-    await row().update({ document: '{}' });
-    const logger = mockServices.logger.mock();
-
-    await start(world, logger);
-    await row().update(whole);
-
-    expect(logger.warn).toHaveBeenCalledWith(expect.stringContaining(cart.id));
-    expect(await world.deployments()).toMatchObject([{ pipelineId: till.id }]);
-    await start(world);
     expect(await world.deployments()).toEqual(recorded);
   });
 
@@ -182,7 +156,7 @@ describeEachDatabase('delivery metrics', databases => {
     const collector = new Collector();
     collector.install();
     try {
-      await start(world);
+      watch(world);
       let gauges = await collector.collected();
       for (let tries = 0; gauges.size === 0 && tries < 200; tries++) {
         await sleep(25);

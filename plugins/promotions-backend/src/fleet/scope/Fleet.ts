@@ -20,12 +20,7 @@ import { CatchUp } from './CatchUp';
 import { CurrentSuggestions } from './CurrentSuggestions';
 import { FleetScope } from './FleetScope';
 import { RowRules } from './project';
-import {
-  indexOldFreight,
-  buildRows,
-  projectChanges,
-  projectFreezes,
-} from './rounds';
+import { buildRows, projectChanges, projectFreezes } from './rounds';
 import { toFacetFilters } from './facetFilters';
 import { listEnvironments } from '../../database/tables/environments';
 
@@ -43,8 +38,7 @@ export class Fleet {
   readonly #freezeProjector: CatchUp;
   /** As of the projector's last round. */
   #hasOutdatedFreezes = false;
-  readonly #versions: VersionStore;
-  readonly #indexer = new CatchUp(() => indexOldFreight(this.#versions));
+  readonly versions: VersionStore;
 
   constructor(
     private readonly access: PipelineAccess,
@@ -55,7 +49,7 @@ export class Fleet {
     this.database = database;
     this.store = new FleetStore(database);
     this.suggestions = new CurrentSuggestions(access, this.store, logger);
-    this.#versions = new VersionStore(database);
+    this.versions = new VersionStore(database);
     // Bypass the cache: a replica with stale environments would undo the work
     // of the others.
     const readRules = async () =>
@@ -82,7 +76,6 @@ export class Fleet {
         scope: 'local',
         fn: async () => {
           await this.projector.catchUp();
-          await this.#indexer.catchUp();
           if (this.#hasOutdatedFreezes) {
             await this.#freezeProjector.catchUp();
           }
@@ -90,21 +83,9 @@ export class Fleet {
       }),
     );
     services.lifecycle.addShutdownHook(async () => {
-      await Promise.all([
-        this.projector.stop(),
-        this.#freezeProjector.stop(),
-        this.#indexer.stop(),
-      ]);
+      await Promise.all([this.projector.stop(), this.#freezeProjector.stop()]);
     });
     return this;
-  }
-
-  /**
-   * Returns the version index, including all freight written before the call.
-   */
-  async versions(): Promise<VersionStore> {
-    await this.#indexer.catchUp();
-    return this.#versions;
   }
 
   /**

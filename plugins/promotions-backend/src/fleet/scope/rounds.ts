@@ -3,7 +3,6 @@ import { Basis, ProjectionStore } from '../../database/fleet/ProjectionStore';
 import { Projected } from '../../database/fleet/types';
 import { listHeldFreight } from '../../database/pipelines/versionRecords';
 import { inBatches } from '../../database/sql/rows';
-import { VersionStore } from '../../database/versions/VersionStore';
 import {
   PipelineAccess,
   querySnapshot,
@@ -137,16 +136,4 @@ export async function buildRows(
 /** Only this replica knows the results of setup checks, so no row shows them. */
 export function withoutSetup(access: PipelineAccess): PipelineAccess {
   return { ...access, setup: undefined };
-}
-
-/**
- * Indexes freight that replicas of the previous release keep adding during an
- * upgrade. Until then, snapshots of its pipeline cannot be partial.
- */
-export async function* indexOldFreight(
-  store: VersionStore,
-): AsyncGenerator<void> {
-  while (await store.indexMore()) {
-    yield;
-  }
 }

@@ -12,8 +12,6 @@ import {
   suspiciousKeyWarnings,
   environmentWarnings,
 } from '../config';
-import { bindStoredApprovals } from '../../engine/approvals/bindStoredApprovals';
-import { bindStoredTasks } from '../../engine/approvals/bindStoredTasks';
 import { PipelineAccess } from '../../engine/changePipeline';
 import { EnvironmentCache } from '../../outbound/environments/EnvironmentCache';
 import { failingSenders } from '../../engine/queries/health';
@@ -221,8 +219,6 @@ export async function createCore(
     logger,
   });
   access.readings = id => reports.commits.resultsFor(id);
-  await bindStoredApprovals(access, logger);
-  await bindStoredTasks(access, logger);
   const engine = createEngine(access, listener);
   registry.addStepRunner(
     ...engineSteps({ access, topicRefusal: outbounds.topicRefusal }),

@@ -1,5 +1,4 @@
-import { backfillChangeLog } from '../../database/backfillChangeLog';
-import { startDelivery } from '../../fleet/delivery/startDelivery';
+import { watchDeliveryMetrics } from '../../fleet/delivery/watchDeliveryMetrics';
 import { resultWithin } from '../../lib/timeout';
 import { dueWork } from '../../queue/dueWork';
 import { workHandlers } from './workHandlers';
@@ -33,10 +32,6 @@ export function runInBackground(
   const rules = digestRules(parts);
   const refresh = { milliseconds: config.documents.refreshIntervalMs };
   lifecycle.addStartupHook(async () => {
-    await store.recordConfiguration(
-      { ...config, ...templates.configured },
-      now(),
-    );
     await store.wakeIfRulesChanged(rules, now());
     worker.start();
     queue.start({
@@ -84,7 +79,6 @@ export function runInBackground(
       fn: async () => {
         await watched.sync();
         await store.deleteStaleProbes(now());
-        await store.backfillSortKeys();
       },
     });
     // Only one replica reads the documents, but each reports its own health.
@@ -132,22 +126,7 @@ export function runInBackground(
       timeout: { hours: 1 },
       fn: signal => archiver.run(signal),
     });
-    await startDelivery({
-      fleet,
-      jobs,
-      telemetry,
-      authorizer,
-      auth,
-      logger,
-      now,
-    });
-    await jobs.schedule({
-      id: 'backfill-change-log',
-      frequency: { hours: 1 },
-      timeout: { hours: 1 },
-      fn: signal =>
-        backfillChangeLog({ database: store.database, logger, now }, signal),
-    });
+    watchDeliveryMetrics({ fleet, telemetry, authorizer, auth, logger, now });
     await jobs.schedule({
       id: 'index-commits',
       frequency: { seconds: 30 },

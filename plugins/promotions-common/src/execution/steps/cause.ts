@@ -11,6 +11,5 @@ export function failureCause({
   cause,
   message,
 }: Pick<Promotion, 'cause' | 'message'>): string | undefined {
-  // Rows that were stored by 1.0.0 and earlier have only the message.
-  return cause ?? message?.replace(/Step '.*?'(?: in (\S+: )|: )/g, '$1');
+  return cause ?? message;
 }

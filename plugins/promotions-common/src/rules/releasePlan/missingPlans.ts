@@ -7,7 +7,7 @@ import { withRequestsBound } from './requests';
 const NO_PLAN = 'none';
 
 /**
- * Binds the approvals, overrides and requests that an earlier version stored
+ * Binds the approvals, overrides and requests that were stored
  * without a plan to the current one, and its rejections to their environments.
  */
 export function withMissingPlans<S extends PipelineSnapshot>(snapshot: S): S {

@@ -1,3 +1,4 @@
+import { upgradeStoredData } from '../../../engine/upgrade/upgradeStoredData';
 import { Gate } from '@promotions/backstage-plugin-promotions-common';
 import { VersionSearch } from '@promotions/backstage-plugin-promotions-common/engine';
 import { approvalGate } from '@promotions/testkit/engine';
@@ -147,11 +148,12 @@ describeEachDatabase('version search and bulk actions', databases => {
     ]);
   });
 
-  it('finds freight added by a replica of an earlier release', async () => {
+  it('finds freight that was stored without search terms, after the upgrade', async () => {
     const { api, add, where } = await setUp();
     await add('1', 'bad');
     await api.knex('freight_terms').delete();
     await api.knex('freight').update({ has_terms: false });
+    await upgradeStoredData(api.access);
     expect(await where('proxy:bad')).toEqual(['1']);
   });
 

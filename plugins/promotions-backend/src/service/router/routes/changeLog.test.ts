@@ -1,3 +1,4 @@
+import { upgradeStoredData } from '../../../engine/upgrade/upgradeStoredData';
 import { mockServices } from '@backstage/backend-test-utils';
 import {
   AuthorizeResult,
@@ -23,7 +24,6 @@ import { aPolicy, linearPipeline } from '@promotions/testkit/engine';
 import { goodDocument } from '@promotions/testkit/fixtures';
 import { service } from '../../../catalog/templates/__testUtils__/service';
 import { downTo } from '../../../database/__testUtils__/migrations';
-import { backfillChangeLog } from '../../../database/backfillChangeLog';
 import { updateEntry } from '../../../database/changeLog/entries';
 import { migrate } from '../../../database/migrations/migrate';
 import { toStoredEntity } from '../../../database/pipelines/storedEntity';
@@ -497,7 +497,6 @@ describeEachDatabase('the change log', databases => {
     await declare('live');
     const recorded = await writes();
     const { store, state } = api;
-    const [now, logger] = [() => state.now, mockServices.logger.mock()];
     await archive(api);
     expect(await store.getPromotion(recorded.at(-1)!.id)).toBeUndefined();
     await downTo(api.knex, '20261231000040_change_log.js');
@@ -505,10 +504,7 @@ describeEachDatabase('the change log', databases => {
 
     await store.recordConfiguration(NOTHING_CONFIGURED, state.now);
     await declare('live', []);
-    for (let pass = 0; pass < 2; pass++) {
-      await backfillChangeLog({ database: store.database, logger, now });
-      api.pass(HOUR);
-    }
+    await upgradeStoredData(api.access);
 
     // The details of an archived release's outcome are not derived.
     const summary = ({ release, ...entry }: ChangeLogEntry) => ({

@@ -1,3 +1,4 @@
+import { upgradeStoredData } from '../../../engine/upgrade/upgradeStoredData';
 import {
   Artifact,
   Board,
@@ -225,7 +226,7 @@ describeEachDatabase('the precedence of freight', databases => {
       .where({ pipeline_id: app.id })
       .update({ is_placed: false });
 
-    await api.store.backfillSortKeys();
+    await upgradeStoredData(api.access);
     await api.settle();
     const [dev, , prod] = await app.stages();
     api.state.configured.policies = [];

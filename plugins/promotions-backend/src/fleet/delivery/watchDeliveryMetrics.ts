@@ -1,8 +1,6 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
 import { DeliveryMetrics } from '@promotions/backstage-plugin-promotions-common';
-import { SharedJobs } from '../../queue/SharedJobs';
 import { Authorizer } from '../../permissions/Authorizer';
-import { fillDeployments } from '../../database/delivery/fill';
 import { Telemetry } from '../../lib/telemetry';
 import { Fleet } from '../scope';
 import { Delivery } from './Delivery';
@@ -10,19 +8,15 @@ import { watchDelivery } from './gauges';
 
 const REFRESH_INTERVAL_MS = 5 * 60_000;
 
-/**
- * Starts the background work for delivery metrics: the deployment backfill and
- * the gauges.
- */
-export async function startDelivery(options: {
+/** Provides the gauges of the delivery metrics. */
+export function watchDeliveryMetrics(options: {
   fleet: Fleet;
-  jobs: Pick<SharedJobs, 'schedule'>;
   telemetry: Telemetry;
   authorizer: Authorizer;
   auth: AuthService;
   logger: LoggerService;
   now: () => Date;
-}): Promise<void> {
+}): void {
   const { fleet, authorizer, auth, logger, now } = options;
   let metrics: DeliveryMetrics | undefined;
   let dueAt = 0;
@@ -41,11 +35,5 @@ export async function startDelivery(options: {
       });
     }
     return metrics;
-  });
-  await options.jobs.schedule({
-    id: 'fill-deployments',
-    frequency: { hours: 1 },
-    timeout: { hours: 1 },
-    fn: signal => fillDeployments(fleet.database, logger, signal),
   });
 }
