@@ -127,16 +127,18 @@ const ROLLOUTS_TESTS = 'tests/canaries/realRollouts.integration.test.ts';
 /** The oracle's long run, which needs Argo Rollouts' controller too. Only the stage `oracle` runs it. */
 const LONG_ORACLE = 'tests/oracle/long.integration.test.ts';
 
-/** Random days in a real repository, which only the stage `bad-days` runs. */
-const BAD_DAYS =
-  'plugins/promotions-backend-module-git/src/desiredState/badDays/properties.integration.test.ts';
+/** Random days in a real repository, and random sequences, which only the stage `bad-days` runs. */
+const BAD_DAYS = [
+  'plugins/promotions-backend-module-git/src/desiredState/badDays/properties.integration.test.ts',
+  'tests/pairs/sequences.integration.test.ts',
+];
+
+const NEED_CONTROLLERS = [...FLUX_TESTS, ROLLOUTS_TESTS, LONG_ORACLE];
 
 const OMITTED_FROM_CI = [
   ...SLOW_TESTS,
-  ...FLUX_TESTS,
-  ROLLOUTS_TESTS,
-  LONG_ORACLE,
-  BAD_DAYS,
+  ...BAD_DAYS,
+  ...NEED_CONTROLLERS,
 ].join();
 
 const ALL_ON_POSTGRES = {
@@ -261,6 +263,7 @@ export const suites = {
         PROMOTIONS_TEST_SUITE: 'integration',
         PROMOTIONS_OMITTED_TESTS: OMITTED_FROM_CI,
       }),
+      filteredEnv: { PROMOTIONS_OMITTED_TESTS: NEED_CONTROLLERS.join() },
       programs: INTEGRATION_PROGRAMS,
     },
   },
@@ -356,8 +359,7 @@ export const suites = {
           PROMOTIONS_TEST_SUITE: 'integration',
           PROMOTIONS_PROPERTY_RUNS: 'full',
         },
-        BAD_DAYS,
-        'tests/pairs/sequences',
+        ...BAD_DAYS,
       ),
       programs: ['git'],
     },

@@ -468,7 +468,6 @@ export {
   type stepRecordFields,
   type stepStateSchema,
   type StoredPlanPart,
-  type PendingEvent,
   type targetFields,
   type targetPhaseSchema,
   type targetReportFields,

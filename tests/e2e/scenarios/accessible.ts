@@ -4,20 +4,13 @@ import { Scenario, ScenarioContext } from '../Scenario';
 import { screens } from '../screens';
 import { findProblems } from '../screens/checks';
 import { entityScreens } from '../screens/entity';
-import { pageScreens } from '../screens/pages';
-import { requestScreens } from '../screens/requests';
 import { Screen } from '../screens/Screen';
 import { stateScreens } from '../screens/states';
 import { Scheme, visit } from '../screens/visit';
 
 const PICTURES = path.resolve(__dirname, '../../../.test-results/e2e');
 
-const mainScreens = [
-  ...stateScreens,
-  ...entityScreens,
-  ...requestScreens,
-  ...pageScreens.filter(({ act }) => !act),
-];
+const mainScreens = [...stateScreens, ...entityScreens];
 
 export const accessible: Scenario[] = [
   {
@@ -35,18 +28,9 @@ export const accessible: Scenario[] = [
       ),
   },
   {
-    name: "the entity's tab, panels and dialogs pass axe in dark",
-    run: context => check(context, entityScreens, 'dark'),
-  },
-  {
-    name: 'all other screens pass axe in dark',
+    name: 'all screens pass axe in dark',
     releaseOnly: true,
-    run: context =>
-      check(
-        context,
-        screens.filter(screen => !entityScreens.includes(screen)),
-        'dark',
-      ),
+    run: context => check(context, screens, 'dark'),
   },
 ];
 

@@ -4,7 +4,7 @@ import { TargetPhase, TargetReport } from './stage';
 /**
  * An accepted deployment event that the next pass will process.
  *
- * @public
+ * @ignore The public `IncomingDeployment` is derived from it.
  */
 export interface PendingEvent {
   /** Id assigned by the sender. */
