@@ -16,8 +16,6 @@ const MAX_LENGTH = 200;
  * group. `owner` is returned unchanged.
  *
  * @throws Error with a user-facing message if the reference is invalid
- *
- * @public
  */
 export function normalizeApprover(text: string): string {
   if (text === OWNER) {

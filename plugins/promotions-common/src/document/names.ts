@@ -1,10 +1,6 @@
-/** Names of pipelines, origins, stages, targets and gates. @public */
+/** Names of pipelines, origins, stages, targets and gates. */
 export const NAME_PATTERN = /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/;
-/**
- * User-facing description of `NAME_PATTERN`.
- *
- * @public
- */
+/** User-facing description of `NAME_PATTERN`. */
 export const NAME_HELP =
   'Use at most 63 lowercase letters, digits and dashes, starting and ending with a letter or digit.';
 
@@ -18,17 +14,9 @@ export const PARAMETER_PATTERN = /^[A-Za-z](?:\w{0,62})$/;
 export const PARAMETER_HELP =
   'Use at most 63 letters, digits and underscores, starting with a letter.';
 
-/**
- * Pattern of condition types.
- *
- * @public
- */
+/** Pattern of condition types. */
 export const CONDITION_TYPE_PATTERN = /^[A-Za-z](?:[\w.-]{0,61}[A-Za-z0-9])?$/;
-/**
- * User-facing description of `CONDITION_TYPE_PATTERN`.
- *
- * @public
- */
+/** User-facing description of `CONDITION_TYPE_PATTERN`. */
 export const CONDITION_TYPE_HELP =
   'Use at most 63 letters, digits, dots, dashes and underscores, starting with a letter and ending with a letter or digit, such as `Healthy`.';
 
@@ -37,11 +25,7 @@ export const RELATION_PATTERN = /^[A-Za-z](?:[\w.-]{0,61}[A-Za-z0-9])?$/;
 export const RELATION_HELP =
   'Use at most 63 letters, digits, dots, dashes and underscores, starting with a letter and ending with a letter or digit, such as `dependsOn`.';
 
-/**
- * Stage condition types that are reserved for Promotions.
- *
- * @public
- */
+/** Stage condition types that are reserved for Promotions. */
 export const REPORTED_CONDITIONS = [
   'Deployed',
   'Verified',

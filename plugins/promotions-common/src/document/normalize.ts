@@ -36,8 +36,6 @@ type RequestDocument = NonNullable<StageDocument['freight']>[number];
  * run.
  *
  * @throws InputError if a duration is invalid
- *
- * @public
  */
 export function normalizePipeline(document: PipelineDocument): Pipeline {
   return runToEnd(normalizeInSlices(document));
@@ -74,8 +72,6 @@ export function* normalizeInSlices(document: PipelineDocument): Work<Pipeline> {
  *
  * @param context - the name of the previous stage, all origin names, and the
  * step bundles
- *
- * @public
  */
 export function normalizeStage(
   stage: StageDocument,
@@ -219,11 +215,7 @@ function normalizeCondition(watch: ConditionDocument): ConditionWatch {
   });
 }
 
-/**
- * Applies the defaults to a watched condition.
- *
- * @public
- */
+/** Applies the defaults to a watched condition. */
 export function toConditionWatch(
   watch: Omit<ConditionWatch, 'every' | 'timeout' | 'ttl'> &
     Partial<ConditionWatch>,

@@ -14,7 +14,6 @@ import { Path } from './path';
 import { DocumentReach, DocumentRegistry } from './registry';
 import { Report } from './Report';
 
-/** @public */
 export interface ParseGatesOptions {
   /** The registered condition sources. */
   registry: Pick<DocumentRegistry, 'conditionSources'>;
@@ -24,20 +23,12 @@ export interface ParseGatesOptions {
   path?: string;
 }
 
-/**
- * The result of parsing the gates of a policy.
- *
- * @public
- */
+/** The result of parsing the gates of a policy. */
 export type ParsedGates =
   | { gates: Gate[]; errors?: undefined }
   | { errors: DocumentError[]; gates?: undefined };
 
-/**
- * The result of parsing the windows of a freeze.
- *
- * @public
- */
+/** The result of parsing the windows of a freeze. */
 export type ParsedTimeWindows =
   | { windows: TimeWindow[]; errors?: undefined }
   | { errors: DocumentError[]; windows?: undefined };
@@ -57,8 +48,6 @@ const noPositions = { positionOf: () => ({ line: 0, column: 0 }) };
  * each gate needs a name and the stages of condition gates are not checked.
  *
  * @param value - JSON; null or undefined means no gates
- *
- * @public
  */
 export function parseGates(
   value: unknown,
@@ -84,8 +73,6 @@ export function parseGates(
  *
  * @param value - JSON
  * @param path - prefix of error paths
- *
- * @public
  */
 export function parseTimeWindows(
   value: unknown,

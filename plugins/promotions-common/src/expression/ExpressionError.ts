@@ -3,8 +3,6 @@ import { recognizeAcrossCopies } from '../lib/packageCopies';
 /**
  * Thrown when an expression or template cannot be parsed or evaluated, or is
  * too expensive. The message is written for the author of the document.
- *
- * @public
  */
 export class ExpressionError extends Error {
   static {

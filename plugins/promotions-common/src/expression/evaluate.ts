@@ -34,11 +34,7 @@ const TYPE_NAMES = new Set([
   'uint',
 ]);
 
-/**
- * Options for evaluating an expression.
- *
- * @public
- */
+/** Options for evaluating an expression. */
 export interface EvaluateOptions {
   /**
    * Custom functions by name. Arguments and results are JSON, and all
@@ -47,11 +43,7 @@ export interface EvaluateOptions {
   functions?: Record<string, (...args: unknown[]) => unknown>;
 }
 
-/**
- * The names that are available to an expression; see `checkExpression`.
- *
- * @public
- */
+/** The names that are available to an expression; see `checkExpression`. */
 export interface ExpressionScope {
   /** Available variables. Not checked if absent. */
   variables?: readonly string[];
@@ -86,8 +78,6 @@ export interface ExpressionScope {
  * @returns plain JSON
  * @throws ExpressionError if it cannot be parsed or evaluated, is too
  * expensive, or does not return JSON
- *
- * @public
  */
 export function evaluateExpression(
   expression: string,
@@ -156,8 +146,6 @@ function textEvaluator(
  * granted and only forwarded.
  *
  * @throws ExpressionError
- *
- * @public
  */
 export function checkExpression(
   expression: string,

@@ -20,8 +20,6 @@ import { UnreadableValue } from './values';
  *
  * @param freights - the promoted freight, followed by the stage's freight from
  * other origins; at least one
- *
- * @public
  */
 export function freightContext(
   freights: readonly Freight[],

@@ -29,8 +29,6 @@ import { markImmutable } from './values';
  *
  * @param input - the snapshot must not be modified afterwards, because derived
  * values are cached per snapshot
- *
- * @public
  */
 export function gateContext(input: {
   snapshot: PipelineSnapshot;
@@ -59,8 +57,6 @@ export function gateContext(input: {
 /**
  * Builds the `stage` variable of expressions: `name`, `description`, `labels`
  * and `targets` (`name`, `labels`).
- *
- * @public
  */
 export function stageContext(
   stage: Pick<Stage, 'name' | 'description' | 'labels' | 'targets'>,
@@ -74,11 +70,7 @@ export function stageContext(
   };
 }
 
-/**
- * Builds the `pipeline` variable of expressions: `id`, `name` and `entityRef`.
- *
- * @public
- */
+/** Builds the `pipeline` variable of expressions: `id`, `name` and `entityRef`. */
 export function pipelineContext(pipeline: {
   id: string;
   name: string;

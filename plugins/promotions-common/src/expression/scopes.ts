@@ -15,11 +15,7 @@ export const STAGE_FIELDS = ['name', 'description', 'labels', 'targets'];
 export const TARGET_FIELDS = ['name', 'labels'];
 export const PIPELINE_FIELDS = ['id', 'name', 'entityRef'];
 
-/**
- * The scope of a gate expression; see `gateContext`.
- *
- * @public
- */
+/** The scope of a gate expression; see `gateContext`. */
 export const gateScope: ExpressionScope = {
   variables: [
     'freight',
@@ -33,11 +29,7 @@ export const gateScope: ExpressionScope = {
   members: { [ORIGINS]: [] },
 };
 
-/**
- * The scope of `expect` in a `check` gate: the gate scope plus the response.
- *
- * @public
- */
+/** The scope of `expect` in a `check` gate: the gate scope plus the response. */
 export const checkScope: ExpressionScope = {
   ...gateScope,
   variables: ['response', 'status', ...(gateScope.variables ?? [])],
@@ -52,11 +44,7 @@ export const criteriaScope: ExpressionScope = {
   members: { freight: ['images', 'charts', 'commits', 'generic'] },
 };
 
-/**
- * The context that determines the scope of an expression in a promotion.
- *
- * @public
- */
+/** The context that determines the scope of an expression in a promotion. */
 export interface StepScopeOptions {
   /** Whether the steps run once per target. */
   target?: boolean;
@@ -72,11 +60,7 @@ export interface StepScopeOptions {
   secret?(name: string): string | undefined;
 }
 
-/**
- * Returns the scope of the expressions in a promotion's `vars`.
- *
- * @public
- */
+/** Returns the scope of the expressions in a promotion's `vars`. */
 export function varsScopeIn({
   target,
   origins,
@@ -90,8 +74,6 @@ export function varsScopeIn({
 /**
  * Returns the scope of the expressions in a step's `with`. It includes
  * `secrets`, because the rendered configuration is never stored.
- *
- * @public
  */
 export function stepScopeIn(stepContext: StepScopeOptions): ExpressionScope {
   const { variables, ...rest } = baseStepScope(stepContext);
@@ -102,11 +84,7 @@ export function stepScopeIn(stepContext: StepScopeOptions): ExpressionScope {
   };
 }
 
-/**
- * Returns the scope of a step's `if`.
- *
- * @public
- */
+/** Returns the scope of a step's `if`. */
 export function stepConditionScopeIn(
   stepContext: StepScopeOptions,
 ): ExpressionScope {

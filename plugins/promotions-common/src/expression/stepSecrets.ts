@@ -13,8 +13,6 @@ export type SecretParameters = ReadonlyMap<string, ReadonlySet<string>>;
  * Like a secret, a parameter that contains one can only be passed on unchanged.
  *
  * @throws ExpressionError if an expression transforms one.
- *
- * @public
  */
 export function stepSecrets(
   step: Pick<StepDefinition, 'with' | 'bundle'>,

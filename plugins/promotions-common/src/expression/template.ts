@@ -12,11 +12,7 @@ import { PARAMETERS, SECRETS, secretNames } from './secrets';
 import { parseExpression } from './syntax';
 import { parseTemplate } from './templateText';
 
-/**
- * A path of object keys and array indices within a value.
- *
- * @public
- */
+/** A path of object keys and array indices within a value. */
 export type TemplatePath = Array<string | number>;
 
 /**
@@ -30,8 +26,6 @@ export type TemplatePath = Array<string | number>;
  * @param value - JSON
  * @param context - the variables, as JSON
  * @throws ExpressionError with the path in its message
- *
- * @public
  */
 export function renderTemplate(
   value: unknown,
@@ -51,8 +45,6 @@ export function renderTemplate(
  * Returns all expressions in a value, with their paths.
  *
  * @throws ExpressionError if a `${{` is not closed
- *
- * @public
  */
 export function templateExpressions(
   value: unknown,
@@ -75,8 +67,6 @@ export function templateExpressions(
  * @throws ExpressionError if an expression with secrets cannot be parsed, or
  * does more than forward them
  * @param holding - bundle parameters that contain secrets
- *
- * @public
  */
 export function templateSecrets(
   value: unknown,
@@ -101,8 +91,6 @@ export function templateSecrets(
 /**
  * Validates the expressions in a value without evaluating them, and returns all
  * errors.
- *
- * @public
  */
 export function checkTemplate(
   value: unknown,

@@ -1,8 +1,4 @@
-/**
- * CSV rows, starting with the header.
- *
- * @public
- */
+/** CSV rows, starting with the header. */
 export type CsvRows = Array<Array<string | number | boolean | undefined>>;
 
 /** Matches text that a spreadsheet would run as a formula. */
@@ -11,8 +7,6 @@ const FORMULA = /^(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
 /**
  * Writes CSV as in RFC 4180. Text that looks like a formula gets a leading
  * apostrophe, so that it stays text.
- *
- * @public
  */
 export function toCsv(rows: CsvRows): string {
   return rows.map(row => `${row.map(field).join(',')}\r\n`).join('');

@@ -20,8 +20,6 @@ export function formatList(
  * Returns the short name of a user. Other refs are returned unchanged.
  *
  * @param ref - entity ref
- *
- * @public
  */
 export function personName(ref: string): string {
   return ref.replace(/^user:(default\/)?/, '');
@@ -32,11 +30,7 @@ export function entityName(ref: string): string {
   return ref.replace(/^[^:/]+:/, '').replace(/^default\//, '');
 }
 
-/**
- * Formats a timestamp in UTC to the minute, such as `2026-01-12 21:00 UTC`.
- *
- * @public
- */
+/** Formats a timestamp in UTC to the minute, such as `2026-01-12 21:00 UTC`. */
 export function instantName(instant: string): string {
   return `${instant.slice(0, 10)} ${instant.slice(11, 16)} UTC`;
 }

@@ -1,10 +1,6 @@
 import { Hold } from './stage';
 
-/**
- * The actor for actions that the engine takes itself.
- *
- * @public
- */
+/** The actor for actions that the engine takes itself. */
 export const ENGINE_ACTOR = 'promotions';
 
 export function policyActor(policy: string | undefined): string {

@@ -48,7 +48,6 @@ const warnings = z
     'Possible mistakes, such as a name that matches nothing. Only returned by the operations that list, create and replace rules.',
   );
 
-/** @public */
 export const gateSchema: Schema<Gate> = gates.gateSchema;
 
 /** The kinds of failure that a policy can roll back on. */
@@ -137,7 +136,6 @@ export const policyFields = {
  */
 export type Policy = Fields<typeof policyFields>;
 
-/** @public */
 export const policySchema: Schema<Policy> = z.object(policyFields);
 
 const timeWindow: Schema<TimeWindow> = gates.timeWindowSchema;
@@ -191,14 +189,9 @@ export const freezeFields = {
  */
 export type Freeze = Fields<typeof freezeFields>;
 
-/** @public */
 export const freezeSchema: Schema<Freeze> = z.object(freezeFields);
 
-/**
- * A gate that a policy adds to a stage.
- *
- * @public
- */
+/** A gate that a policy adds to a stage. */
 export interface MandatoryGate {
   policy: string;
   gate: Gate;

@@ -9,11 +9,7 @@ import {
 import { StageTask, TaskPlan } from './stage';
 import { TimelineEntry } from './timeline';
 
-/**
- * A promotion to be created, with its plan and steps.
- *
- * @public
- */
+/** A promotion to be created, with its plan and steps. */
 export interface NewPromotion {
   promotion: Promotion;
   plan: PromotionPlan;
@@ -24,22 +20,14 @@ export interface NewPromotion {
   idempotencyKey?: string;
 }
 
-/**
- * A task to be created, with its plan and steps.
- *
- * @public
- */
+/** A task to be created, with its plan and steps. */
 export interface NewTask {
   task: StageTask;
   plan: TaskPlan;
   steps: StepRecord[];
 }
 
-/**
- * The result of processing a deployment event.
- *
- * @public
- */
+/** The result of processing a deployment event. */
 export interface SettledEvent {
   sender: string;
   id: string;
@@ -47,11 +35,7 @@ export interface SettledEvent {
   message: string;
 }
 
-/**
- * A stay of freight in a stage that ended when other freight replaced it.
- *
- * @public
- */
+/** A stay of freight in a stage that ended when other freight replaced it. */
 export interface EndedStay {
   stage: string;
   origin: string;
@@ -62,11 +46,7 @@ export interface EndedStay {
   healthChecks?: ConditionWatch[];
 }
 
-/**
- * A change of a condition's status.
- *
- * @public
- */
+/** A change of a condition's status. */
 export interface NewTransition {
   /** The previous status. Absent for a new condition. */
   from?: string;
@@ -77,8 +57,6 @@ export interface NewTransition {
 /**
  * Records added to a snapshot since it was read. They are stored, but decisions
  * never read them.
- *
- * @public
  */
 export interface Appended {
   timeline: Array<Omit<TimelineEntry, 'id'>>;

@@ -62,7 +62,6 @@ export const approvalFields = {
  */
 export type Approval = Fields<typeof approvalFields>;
 
-/** @public */
 export const approvalSchema: Schema<Approval> = z.object(approvalFields);
 
 /** @public */
@@ -98,7 +97,6 @@ export const overrideFields = {
  */
 export type Override = Fields<typeof overrideFields>;
 
-/** @public */
 export const overrideSchema: Schema<Override> = z.object(overrideFields);
 
 /**
@@ -115,8 +113,6 @@ export interface StoredPlanPart {
 /**
  * A running step of a promotion or task that requests approval; see
  * `stepApprovals`.
- *
- * @public
  */
 export interface ApprovalStep {
   work: { kind: 'promotion' | 'task'; id: string };
@@ -128,11 +124,7 @@ export interface ApprovalStep {
   output?: Record<string, unknown>;
 }
 
-/**
- * A lock that a running promotion holds.
- *
- * @public
- */
+/** A lock that a running promotion holds. */
 export interface HeldLock {
   lock: string;
   pipelineId: string;
@@ -143,11 +135,7 @@ export interface HeldLock {
   since: string;
 }
 
-/**
- * The result of a `check` gate for one freight.
- *
- * @public
- */
+/** The result of a `check` gate for one freight. */
 export interface CheckAnswer {
   stage: string;
   freight: string;
@@ -183,11 +171,7 @@ export interface CheckAnswer {
   askAgainAt: string;
 }
 
-/**
- * The state of a stage in another entity's pipeline, for a `dependency` gate.
- *
- * @public
- */
+/** The state of a stage in another entity's pipeline, for a `dependency` gate. */
 export interface DependencyState {
   relation: string;
   /** The entity that the relation points to. */
@@ -223,8 +207,6 @@ export interface DependencyState {
 /**
  * The entity's owners and the members of the groups that gates refer to, from
  * the catalog. Entity refs are full and lowercase.
- *
- * @public
  */
 export interface PeopleDirectory {
   /** Users and groups that own the entity. */
@@ -246,8 +228,6 @@ export interface PeopleDirectory {
 /**
  * Something outside a pipeline that it is waiting for. Used to wake the
  * pipeline on changes and to build the inbox.
- *
- * @public
  */
 export interface Wait {
   kind: 'approval' | 'lock' | 'dependency';

@@ -135,7 +135,6 @@ export const conditionFields = {
  */
 export type Condition = Fields<typeof conditionFields>;
 
-/** @public */
 export const conditionSchema: Schema<Condition> = z.object(conditionFields);
 
 /** @public */
@@ -159,7 +158,6 @@ export const conditionTransitionFields = {
  */
 export type ConditionTransition = Fields<typeof conditionTransitionFields>;
 
-/** @public */
 export const conditionTransitionSchema: Schema<ConditionTransition> = z.object(
   conditionTransitionFields,
 );

@@ -12,8 +12,6 @@ export const EXPIRED = 'Expired';
  * this function.
  *
  * @param now - Epoch milliseconds.
- *
- * @public
  */
 export function conditionAt(condition: Condition, now: number): Condition {
   const {
@@ -42,8 +40,6 @@ export function conditionAt(condition: Condition, now: number): Condition {
 /**
  * Returns when the condition expires, in epoch milliseconds, or Infinity if it
  * never does.
- *
- * @public
  */
 export function expiryOf({ expiresAt }: Condition): number {
   return expiresAt === undefined ? Infinity : toMillis(expiresAt);

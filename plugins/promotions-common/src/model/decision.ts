@@ -274,7 +274,6 @@ export const decisionFields = {
  */
 export type Decision = Fields<typeof decisionFields>;
 
-/** @public */
 export const decisionSchema: Schema<Decision> = z.object(decisionFields);
 
 /** @public */

@@ -137,6 +137,5 @@ export const environmentFields = {
  */
 export type Environment = Fields<typeof environmentFields>;
 
-/** @public */
 export const environmentSchema: Schema<Environment> =
   z.object(environmentFields);

@@ -38,6 +38,5 @@ export const stageFailureFields = {
  */
 export type StageFailure = Fields<typeof stageFailureFields>;
 
-/** @public */
 export const stageFailureSchema: Schema<StageFailure> =
   z.object(stageFailureFields);

@@ -129,7 +129,6 @@ export type GenericArtifact = Fields<typeof genericArtifactFields>;
 export type Artifact =
   ImageArtifact | ChartArtifact | CommitArtifact | GenericArtifact;
 
-/** @public */
 export const artifactSchema: Schema<Artifact> = z.discriminatedUnion('kind', [
   z.object(imageArtifactFields),
   z.object(chartArtifactFields),
@@ -209,7 +208,6 @@ export const freightFields = {
  */
 export type Freight = Fields<typeof freightFields>;
 
-/** @public */
 export const freightSchema: Schema<Freight> = z.object(freightFields);
 
 /** @public */
@@ -349,7 +347,6 @@ export const freightWithStatusFields = {
 /** @public */
 export type FreightWithStatus = Fields<typeof freightWithStatusFields>;
 
-/** @public */
 export const freightWithStatusSchema: Schema<FreightWithStatus> = z.object(
   freightWithStatusFields,
 );

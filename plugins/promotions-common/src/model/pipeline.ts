@@ -104,7 +104,6 @@ export const freightRequestFields = {
  */
 export type FreightRequest = Fields<typeof freightRequestFields>;
 
-/** @public */
 export const freightRequestSchema: Schema<FreightRequest> =
   z.object(freightRequestFields);
 
@@ -155,7 +154,6 @@ export const conditionWatchFields = {
  */
 export type ConditionWatch = Fields<typeof conditionWatchFields>;
 
-/** @public */
 export const conditionWatchSchema: Schema<ConditionWatch> =
   z.object(conditionWatchFields);
 
@@ -355,8 +353,6 @@ export interface Pipeline {
 /**
  * Whether a stage has neither steps nor targets, so that freight only passes
  * through it.
- *
- * @public
  */
 export function isControlFlow(stage: Stage): boolean {
   return stage.promotion.steps.length === 0 && stage.targets.length === 0;

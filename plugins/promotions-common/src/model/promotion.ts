@@ -138,14 +138,9 @@ export const stepRecordFields = {
  */
 export type StepRecord = Fields<typeof stepRecordFields>;
 
-/** @public */
 export const stepRecordSchema: Schema<StepRecord> = z.object(stepRecordFields);
 
-/**
- * A revision that a promotion published for a stage or target.
- *
- * @public
- */
+/** A revision that a promotion published for a stage or target. */
 export interface PromotedRevision extends OutsideRevision {
   promotionId: string;
   stage: string;
@@ -275,14 +270,11 @@ export const promotionFields = {
  */
 export type Promotion = Fields<typeof promotionFields>;
 
-/** @public */
 export const promotionSchema: Schema<Promotion> = z.object(promotionFields);
 
 /**
  * The part of a pipeline that a promotion stores at its creation. It is
  * replaced if the requester confirms a newer plan, or as `planToRun` decides.
- *
- * @public
  */
 export interface PromotionPlan {
   /** Its `promotion.steps` has one definition for each step record. */
@@ -299,11 +291,7 @@ export interface PromotionPlan {
 /** Limited so that the ids of a set fit in one database index entry. */
 export const MAX_SET_SIZE = 20;
 
-/**
- * The inputs of a promotion's expressions.
- *
- * @public
- */
+/** The inputs of a promotion's expressions. */
 export interface PromotionFacts {
   pipeline: { id: string; name: string; entityRef: string };
   entity: Record<string, unknown>;

@@ -41,6 +41,5 @@ export const releaseOutcomeFields = {
  */
 export type ReleaseOutcome = Fields<typeof releaseOutcomeFields>;
 
-/** @public */
 export const releaseOutcomeSchema: Schema<ReleaseOutcome> =
   z.object(releaseOutcomeFields);

@@ -37,11 +37,7 @@ import {
 } from './stage';
 import { PendingEvent } from './event';
 
-/**
- * The automatic promotion setting of one stage, resolved from the policies.
- *
- * @public
- */
+/** The automatic promotion setting of one stage, resolved from the policies. */
 export interface AutoPromotion {
   enabled: boolean;
   /** Name of the deciding policy. Absent if none matched. */
@@ -56,11 +52,7 @@ export interface AutoPromotion {
   allowUnwatchedUpstream?: boolean;
 }
 
-/**
- * The automatic rollback setting of one stage, resolved from the policies.
- *
- * @public
- */
+/** The automatic rollback setting of one stage, resolved from the policies. */
 export interface AutoRollback extends Pick<
   AutoPromotion,
   'enabled' | 'policy'
@@ -71,11 +63,7 @@ export interface AutoRollback extends Pick<
   triggers?: Policy['rollbackOn'];
 }
 
-/**
- * All the state of one pipeline that a decision, board or pass needs.
- *
- * @public
- */
+/** All the state of one pipeline that a decision, board or pass needs. */
 export interface PipelineSnapshot {
   pipelineId: string;
   /** When the catalog stopped declaring the pipeline. */

@@ -157,7 +157,6 @@ export const targetStateFields = {
  */
 export type TargetState = Fields<typeof targetStateFields>;
 
-/** @public */
 export const targetStateSchema: Schema<TargetState> =
   z.object(targetStateFields);
 
@@ -261,7 +260,6 @@ export const stageRunFields = {
  */
 export type StageRun = Fields<typeof stageRunFields>;
 
-/** @public */
 export const stageRunSchema: Schema<StageRun> = z.object(stageRunFields);
 
 /** @public */
@@ -314,14 +312,9 @@ export const stageTaskFields = {
  */
 export type StageTask = Fields<typeof stageTaskFields>;
 
-/** @public */
 export const stageTaskSchema: Schema<StageTask> = z.object(stageTaskFields);
 
-/**
- * The part of a pipeline that a task stores at its creation.
- *
- * @public
- */
+/** The part of a pipeline that a task stores at its creation. */
 export interface TaskPlan {
   /**
    * Its `promotion.steps` has one definition for each step record of the task.
@@ -418,15 +411,10 @@ export const currentFreightFields = {
 /** Freight that a stage runs. @public */
 export type CurrentFreight = Fields<typeof currentFreightFields>;
 
-/** @public */
 export const currentFreightSchema: Schema<CurrentFreight> =
   z.object(currentFreightFields);
 
-/**
- * The longest earlier stay of freight in a stage where it is not yet verified.
- *
- * @public
- */
+/** The longest earlier stay of freight in a stage where it is not yet verified. */
 export interface EarlierStay {
   stage: string;
   freight: string;
@@ -466,5 +454,4 @@ export const holdFields = {
  */
 export type Hold = Fields<typeof holdFields>;
 
-/** @public */
 export const holdSchema: Schema<Hold> = z.object(holdFields);

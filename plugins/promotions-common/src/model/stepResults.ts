@@ -32,7 +32,6 @@ export interface MadeBySteps {
   changeRequests: StepChangeRequest[];
 }
 
-/** @public */
 export const madeByStepsSchema: Schema<MadeBySteps> = z.object({
   commits: z.array(z.object(stepCommitFields)),
   changeRequests: z.array(z.object(stepChangeRequestFields)),

@@ -25,6 +25,5 @@ export const timelineEntryFields = {
  */
 export type TimelineEntry = Fields<typeof timelineEntryFields>;
 
-/** @public */
 export const timelineEntrySchema: Schema<TimelineEntry> =
   z.object(timelineEntryFields);

@@ -32,11 +32,7 @@ import {
 } from './state';
 import { withClusterRollbacks } from './state/clusterRollbacks';
 
-/**
- * The changes that a pass writes, atomically.
- *
- * @public
- */
+/** The changes that a pass writes, atomically. */
 export interface UntypedPassChanges {
   freightCreated: Freight[];
   entered: Entry[];
@@ -87,16 +83,11 @@ export function mergeChanges(a: PassChanges, b: PassChanges): PassChanges {
   ) as unknown as PassChanges;
 }
 
-/** @public */
 export function isEmpty(changes: UntypedPassChanges): boolean {
   return Object.values(changes).every(list => list.length === 0);
 }
 
-/**
- * Returns the snapshot with the changes applied.
- *
- * @public
- */
+/** Returns the snapshot with the changes applied. */
 export function applyToSnapshot<S extends PipelineSnapshot>(
   snapshot: S,
   changes: UntypedPassChanges,

@@ -13,8 +13,6 @@ import { gateOf } from './gates';
 /**
  * A check to run. The pass's changes include the claim, so the worker that
  * commits them must run it.
- *
- * @public
  */
 export interface CheckRequest {
   stage: string;
@@ -28,11 +26,7 @@ export interface CheckRequest {
   askAgainAt: string;
 }
 
-/**
- * The input for running a check.
- *
- * @public
- */
+/** The input for running a check. */
 export interface CheckQuery {
   stage: Stage;
   freight: FreightWithStatus;
@@ -41,18 +35,12 @@ export interface CheckQuery {
   known: CheckAnswer;
 }
 
-/**
- * The response of an external system.
- *
- * @public
- */
+/** The response of an external system. */
 export type CheckReply = Omit<NonNullable<CheckAnswer['answer']>, 'at'>;
 
 /**
  * Returns the input for a check, or undefined if the gate has changed or
  * another worker has completed or reclaimed the check.
- *
- * @public
  */
 export function findCheckQuery(
   snapshot: PipelineSnapshot,
@@ -76,11 +64,7 @@ export function findCheckQuery(
     : undefined;
 }
 
-/**
- * Returns the record of a completed check. It is due again after its TTL.
- *
- * @public
- */
+/** Returns the record of a completed check. It is due again after its TTL. */
 export function completedCheck(
   { check, known }: Pick<CheckQuery, 'check' | 'known'>,
   reply: CheckReply,
@@ -103,8 +87,6 @@ const BACKOFF = { initialMs: 5_000, maxMs: 5 * 60_000 };
 /**
  * Returns the record of a check that got no response. It is retried with
  * backoff. The previous result stays valid until its TTL ends.
- *
- * @public
  */
 export function unreachableCheck(
   { known }: Pick<CheckQuery, 'known'>,

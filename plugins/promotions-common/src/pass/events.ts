@@ -13,8 +13,6 @@ import { planLateFailure } from './lateFailure';
 /**
  * Maximum number of events in a snapshot. If it is reached, more may be
  * waiting.
- *
- * @public
  */
 export const EVENTS_IN_SNAPSHOT = 500;
 

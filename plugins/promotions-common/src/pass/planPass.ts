@@ -64,7 +64,6 @@ const PLANNERS = [
   planRollback,
 ];
 
-/** @public */
 export interface Pass<
   S extends PipelineSnapshot = PipelineSnapshot,
 > extends Waking {
@@ -97,8 +96,6 @@ export interface Pass<
  * @param options - `newId` generates IDs for promotions and runs.
  * `takenAliases` holds aliases of freight that is too old for the snapshot.
  * With `deferStarts`, no promotion starts, and no policy requests one.
- *
- * @public
  */
 export function planPass<S extends PipelineSnapshot>(options: {
   snapshot: S;

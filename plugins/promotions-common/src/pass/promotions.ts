@@ -14,11 +14,7 @@ import {
 import { planDefinition } from '../rules/releasePlan/releasePlan';
 import { stepRecords } from './stepRecords';
 
-/**
- * Creates a pending promotion from the stage's current definition.
- *
- * @public
- */
+/** Creates a pending promotion from the stage's current definition. */
 export function newPromotion(options: {
   id: string;
   pipelineId: string;
@@ -92,8 +88,6 @@ export function plannedWork(stage: Stage): {
  * Returns the steps of a promotion to the stage. With `forEachTarget`, they are
  * repeated for each target in document order, with `@<target>` appended to
  * their IDs.
- *
- * @public
  */
 export function promotionSteps({
   promotion,

@@ -11,21 +11,13 @@ import { abortedBy } from '../execution/steps';
 import { UntypedPassChanges } from './changes';
 import { endUnfinished } from './tasks';
 
-/**
- * The changes that rerunning or aborting a run writes.
- *
- * @public
- */
+/** The changes that rerunning or aborting a run writes. */
 export type RunChanges = Pick<
   UntypedPassChanges,
   'runs' | 'tasksUpdated' | 'timeline'
 >;
 
-/**
- * A user's request to act on a run.
- *
- * @public
- */
+/** A user's request to act on a run. */
 export interface RunRequest {
   snapshot: PipelineSnapshot;
   run: StageRun;
@@ -37,8 +29,6 @@ export interface RunRequest {
 /**
  * Returns the changes that rerun a phase and the ones after it. Check
  * `canRerun` first.
- *
- * @public
  */
 export function rerunRun(
   options: RunRequest & { phase: TaskPhase },
@@ -72,8 +62,6 @@ export function rerunRun(
 /**
  * Returns the changes that abort a run: unfinished tasks are deprecated, and
  * their phase and the run fail. Check `canAbort` first.
- *
- * @public
  */
 export function abortRun(options: RunRequest): RunChanges {
   const { snapshot, run, actor, now } = options;

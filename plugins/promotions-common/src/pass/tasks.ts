@@ -111,8 +111,6 @@ const STATE_OF: Record<
  * follows in the same transaction updates the run.
  *
  * @param options - `phase` is the result of its steps, as for a promotion.
- *
- * @public
  */
 export function taskEnded(options: {
   snapshot: Pick<PipelineSnapshot, 'freight'>;

@@ -31,11 +31,7 @@ const SETUP_POLL_MS = 45_000;
 /** Poll interval for gates whose expression reads `observedAt`. */
 const OBSERVED_AT_POLL_MS = 60_000;
 
-/**
- * When a pipeline needs its next pass.
- *
- * @public
- */
+/** When a pipeline needs its next pass. */
 export interface Waking {
   /** ISO 8601. Null if nothing changes with time alone. */
   wakeAt: string | null;

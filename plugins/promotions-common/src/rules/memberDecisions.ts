@@ -1,10 +1,6 @@
 import type { Decision } from '../model';
 
-/**
- * Splits a joint decision into one decision per freight.
- *
- * @public
- */
+/** Splits a joint decision into one decision per freight. */
 export function memberDecisions({
   with: others = [],
   ...own

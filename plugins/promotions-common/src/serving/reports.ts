@@ -13,11 +13,7 @@ export function allReports<T extends Pick<TargetState, 'reports'>>(
   return [target, ...(target.reports ?? [])];
 }
 
-/**
- * Returns the target's current report for the freight, if it has one.
- *
- * @public
- */
+/** Returns the target's current report for the freight, if it has one. */
 export function reportAbout(
   target: TargetState,
   freight: string,

@@ -7,8 +7,6 @@ import { ADJECTIVES, NOUNS } from './words';
  * @param id - The id of the freight.
  * @param suffix - A number to append (`brisk-otter-2`) if the alias is already
  * in use.
- *
- * @public
  */
 export function generateAlias(id: string, suffix?: number): string {
   const hash = fnv1a(id);
@@ -22,8 +20,6 @@ export function generateAlias(id: string, suffix?: number): string {
  * Returns the first generated alias that is not in use.
  *
  * @param taken - the existing aliases of the pipeline
- *
- * @public
  */
 export function freeAlias(id: string, taken: ReadonlySet<string>): string {
   for (let tries = 1; ; tries++) {

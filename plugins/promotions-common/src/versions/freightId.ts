@@ -9,8 +9,6 @@ import { Artifact } from '../model';
  * job that report the same build produce the same freight.
  *
  * @returns SHA-256 in hex, 64 characters.
- *
- * @public
  */
 export function freightId(
   origin: string,

@@ -95,8 +95,6 @@ function isReference(pointer: string | undefined): boolean {
  * Returns the plain names (see `artifactRevisions`) that a reported revision
  * can refer to. Use them to find candidates, then compare with
  * `revisionLikeness`.
- *
- * @public
  */
 export function revisionNames(revision: string): string[] {
   const { names, versions } = parseRevision(revision);

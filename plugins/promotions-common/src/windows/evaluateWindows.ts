@@ -5,11 +5,7 @@ import { compileWindow } from './compile';
 import { findNextChange } from './findNextChange';
 import { chargeSearch } from './searchCost';
 
-/**
- * The combined state of time windows at one instant.
- *
- * @public
- */
+/** The combined state of time windows at one instant. */
 export interface WindowsState {
   /**
    * True if no deny window is open, and an allow window is open or there are
@@ -60,8 +56,6 @@ const cache = new LRUCache<string, CachedState[]>({ max: CACHE_SIZE });
  *
  * @param options - `now` is in epoch milliseconds.
  * @throws InputError if a schedule, time zone or timestamp is invalid
- *
- * @public
  */
 export function evaluateWindows(options: {
   allow: readonly TimeWindow[];

@@ -19,8 +19,6 @@ const DATE_LOOK_AHEAD = 11 * YEAR;
 /**
  * Returns the error message for an invalid schedule, or undefined. A schedule
  * that never fires is valid; see {@link neverOpens}.
- *
- * @public
  */
 export function scheduleProblem(schedule: string): string | undefined {
   try {
@@ -31,11 +29,7 @@ export function scheduleProblem(schedule: string): string | undefined {
   }
 }
 
-/**
- * Whether a schedule is a valid five-field cron expression.
- *
- * @public
- */
+/** Whether a schedule is a valid five-field cron expression. */
 export function isValidSchedule(schedule: string): boolean {
   return scheduleProblem(schedule) === undefined;
 }
@@ -45,8 +39,6 @@ export function isValidSchedule(schedule: string): boolean {
  * schedule names a date that does not exist.
  *
  * @throws InputError if a schedule, time zone or timestamp is invalid
- *
- * @public
  */
 export function neverOpens(window: TimeWindow): boolean {
   return compileWindow(window).neverOpens;
@@ -57,8 +49,6 @@ export function neverOpens(window: TimeWindow): boolean {
  * or a deny window always covers it.
  *
  * @throws InputError if a schedule, time zone or timestamp is invalid
- *
- * @public
  */
 export function neverAllows(windows: {
   allow: readonly TimeWindow[];

@@ -256,6 +256,7 @@ describeSqlite('a changed plan', databases => {
     });
     await old.stop();
     await knex('approvals').update({ plan: null });
+    await knex('data_upgrades').delete();
 
     const upgraded = await start('6.6.6');
     const { items } = await upgraded.client

@@ -20,11 +20,7 @@ import { validationOperations } from './validation';
 export type { Operation, OperationAccess, OperationTypes } from './operation';
 export type { PermissionCheck } from './PermissionCheck';
 
-/**
- * All REST API operations, keyed by id.
- *
- * @public
- */
+/** All REST API operations, keyed by id. */
 export const operations = {
   ...pipelineOperations,
   ...validationOperations,

@@ -7,16 +7,12 @@ import { PermissionCheck } from './PermissionCheck';
  * Authentication that an operation requires: `credentials` for a signed-in user
  * or a service, `signature` for a sender that signs the body, and `public` for
  * operations that return only public information.
- *
- * @public
  */
 export type OperationAccess = 'credentials' | 'signature' | 'public';
 
 /**
  * One REST API operation. The OpenAPI document, the router's validation and
  * authorization, and the client are all derived from these definitions.
- *
- * @public
  */
 export interface Operation<
   P extends z.ZodObject = z.ZodObject,
@@ -88,11 +84,7 @@ export function operation<
   };
 }
 
-/**
- * The request and response types of an operation.
- *
- * @public
- */
+/** The request and response types of an operation. */
 export type OperationTypes<O extends Operation> = {
   params: z.output<O['params']>;
   query: z.output<O['query']>;

@@ -151,7 +151,6 @@ export const policyRequestFields = {
  */
 export type PolicyRequest = Fields<typeof policyRequestFields>;
 
-/** @public */
 export const policyRequestSchema: Schema<PolicyRequest> =
   z.strictObject(policyRequestFields);
 
@@ -214,11 +213,7 @@ const selectionList = (value: z.ZodType<string, string>, max: number) =>
     .max(max, `must have at most ${max} entries. Create several freezes`)
     .optional();
 
-/**
- * Normalizes entity references to their full, lowercase form.
- *
- * @public
- */
+/** Normalizes entity references to their full, lowercase form. */
 export const freezeSelectionInputSchema: Schema<FreezeSelection> =
   z.strictObject({
     entityRefs: selectionList(fullRef, apiLimits.freezeEntities),
@@ -267,7 +262,6 @@ export const freezeRequestFields = {
  */
 export type FreezeRequest = Fields<typeof freezeRequestFields>;
 
-/** @public */
 export const freezeRequestSchema: Schema<FreezeRequest> =
   z.strictObject(freezeRequestFields);
 
@@ -315,6 +309,5 @@ export const environmentRequestFields = {
  */
 export type EnvironmentRequest = Fields<typeof environmentRequestFields>;
 
-/** @public */
 export const environmentRequestSchema: Schema<EnvironmentRequest> =
   z.strictObject(environmentRequestFields);

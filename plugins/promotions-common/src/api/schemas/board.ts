@@ -343,7 +343,6 @@ export const boardStageFields = {
 /** @public */
 export type BoardStage = Fields<typeof boardStageFields>;
 
-/** @public */
 export const boardStageSchema: Schema<BoardStage> = z.object(boardStageFields);
 
 const originNote: Schema<OriginNote> = z.object(originNoteFields);
@@ -403,5 +402,4 @@ export const boardFields = {
  */
 export type Board = Fields<typeof boardFields>;
 
-/** @public */
 export const boardSchema: Schema<Board> = z.object(boardFields);

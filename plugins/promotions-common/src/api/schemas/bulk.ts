@@ -75,7 +75,6 @@ export const versionHitFields = {
  */
 export type VersionHit = Fields<typeof versionHitFields>;
 
-/** @public */
 export const versionHitSchema: Schema<VersionHit> = z.object(versionHitFields);
 
 /** @public */
@@ -148,7 +147,6 @@ export const bulkRowFields = {
  */
 export type BulkRow = Fields<typeof bulkRowFields>;
 
-/** @public */
 export const bulkPlanSchema: Schema<{ items: BulkRow[] }> = z.object({
   items: z.array(z.object(bulkRowFields)),
 });

@@ -104,7 +104,6 @@ export const freightChangesFields = {
  */
 export type FreightChanges = Fields<typeof freightChangesFields>;
 
-/** @public */
 export const freightChangesSchema: Schema<FreightChanges> =
   z.object(freightChangesFields);
 
@@ -119,7 +118,6 @@ export const previewRequestFields = {
 /** @public */
 export type PreviewRequest = Fields<typeof previewRequestFields>;
 
-/** @public */
 export const previewRequestSchema: Schema<PreviewRequest> =
   z.strictObject(previewRequestFields);
 
@@ -164,7 +162,6 @@ export const previewFields = {
 /** The files that a promotion would change. @public */
 export type Preview = Fields<typeof previewFields>;
 
-/** @public */
 export const previewSchema: Schema<Preview> = z.object(previewFields);
 
 /**

@@ -35,7 +35,6 @@ export const approveFields = {
 /** @public */
 export type ApproveRequest = Fields<typeof approveFields>;
 
-/** @public */
 export const approveSchema: Schema<ApproveRequest> =
   z.strictObject(approveFields);
 
@@ -68,12 +67,10 @@ export const overrideRequestFields = {
 /** @public */
 export type OverrideRequest = Fields<typeof overrideRequestFields>;
 
-/** @public */
 export const overrideRequestSchema: Schema<OverrideRequest> = z.strictObject(
   overrideRequestFields,
 );
 
-/** @public */
 export const overridesSchema = z.array(overrideSchema);
 
 /** @public */
@@ -124,5 +121,4 @@ export const inboxItemFields = {
  */
 export type InboxItem = Fields<typeof inboxItemFields>;
 
-/** @public */
 export const inboxItemSchema: Schema<InboxItem> = z.object(inboxItemFields);

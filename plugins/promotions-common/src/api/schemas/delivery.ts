@@ -63,7 +63,6 @@ export const deploymentFields = {
  */
 export type Deployment = Fields<typeof deploymentFields>;
 
-/** @public */
 export const deploymentSchema: Schema<Deployment> = z.object(deploymentFields);
 
 /** @public */
@@ -185,7 +184,6 @@ export const deliveryMetricsFields = {
 /** @public */
 export type DeliveryMetrics = Fields<typeof deliveryMetricsFields>;
 
-/** @public */
 export const deliveryMetricsSchema: Schema<DeliveryMetrics> = z.object(
   deliveryMetricsFields,
 );

@@ -35,8 +35,6 @@ export type DeploymentEvent = Fields<typeof deploymentEventFields>;
 /**
  * Accepts a missing or empty revision and invalid stage or target names, so
  * that the engine can reject them with status 422.
- *
- * @public
  */
 export const deploymentEventSchema: Schema<IncomingDeployment> = z
   .strictObject({
@@ -48,5 +46,4 @@ export const deploymentEventSchema: Schema<IncomingDeployment> = z
     { message: 'must include an entityRef, a pipeline or both' },
   );
 
-/** @public */
 export const eventAnswerSchema = z.object({ message: z.string() });

@@ -119,7 +119,6 @@ export const createFreightFields = {
 /** @public */
 export type CreateFreightRequest = Fields<typeof createFreightFields>;
 
-/** @public */
 export const createFreightSchema: Schema<CreateFreightRequest> =
   z.strictObject(createFreightFields);
 
@@ -134,7 +133,6 @@ export const updateFreightFields = {
 /** @public */
 export type UpdateFreightRequest = Fields<typeof updateFreightFields>;
 
-/** @public */
 export const updateFreightSchema: Schema<UpdateFreightRequest> = z
   .strictObject(updateFreightFields)
   .refine(value => Object.values(value).some(field => field !== undefined), {
@@ -151,7 +149,6 @@ export const clearFreightFields = {
 /** @public */
 export type ClearFreightRequest = Fields<typeof clearFreightFields>;
 
-/** @public */
 export const clearFreightSchema: Schema<ClearFreightRequest> =
   z.strictObject(clearFreightFields);
 
@@ -165,6 +162,5 @@ export const rejectFreightFields = {
 /** @public */
 export type RejectFreightRequest = Fields<typeof rejectFreightFields>;
 
-/** @public */
 export const rejectFreightSchema: Schema<RejectFreightRequest> =
   z.strictObject(rejectFreightFields);

@@ -67,5 +67,4 @@ export const logPageFields = {
  */
 export type LogPage = Fields<typeof logPageFields>;
 
-/** @public */
 export const logPageSchema: Schema<LogPage> = z.object(logPageFields);

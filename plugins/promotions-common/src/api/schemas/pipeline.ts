@@ -48,11 +48,9 @@ export const pipelineNameFields = {
  */
 export type PipelineName = Fields<typeof pipelineNameFields>;
 
-/** @public */
 export const pipelineNameSchema: Schema<PipelineName> =
   z.object(pipelineNameFields);
 
-/** @public */
 export const pipelineStateSchema = z.enum(['Active', 'Broken', 'Archived']);
 
 /** @public */
@@ -75,7 +73,6 @@ export const pipelineSummaryFields = {
 /** @public */
 export type PipelineSummary = Fields<typeof pipelineSummaryFields>;
 
-/** @public */
 export const pipelineSummarySchema: Schema<PipelineSummary> = z.object(
   pipelineSummaryFields,
 );

@@ -89,7 +89,6 @@ export const createPromotionFields = {
 /** @public */
 export type CreatePromotionRequest = Fields<typeof createPromotionFields>;
 
-/** @public */
 export const createPromotionSchema: Schema<CreatePromotionRequest> =
   z.strictObject(createPromotionFields);
 
@@ -164,7 +163,6 @@ export type CreatePromotionResponse = Fields<
   typeof createPromotionResponseFields
 >;
 
-/** @public */
 export const createPromotionResponseSchema: Schema<CreatePromotionResponse> =
   z.object(createPromotionResponseFields);
 
@@ -231,7 +229,6 @@ export const promotionDetailsFields = {
 /** @public */
 export type PromotionDetails = Fields<typeof promotionDetailsFields>;
 
-/** @public */
 export const promotionDetailsSchema: Schema<PromotionDetails> = z.object(
   promotionDetailsFields,
 );

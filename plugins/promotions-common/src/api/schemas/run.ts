@@ -37,7 +37,6 @@ export const stageRunDetailsFields = {
  */
 export type StageRunDetails = Fields<typeof stageRunDetailsFields>;
 
-/** @public */
 export const stageRunDetailsSchema: Schema<StageRunDetails> = z.object(
   stageRunDetailsFields,
 );
@@ -56,7 +55,6 @@ export const taskDetailsFields = {
  */
 export type TaskDetails = Fields<typeof taskDetailsFields>;
 
-/** @public */
 export const taskDetailsSchema: Schema<TaskDetails> =
   z.object(taskDetailsFields);
 
@@ -73,6 +71,5 @@ export const rerunRequestFields = {
  */
 export type RerunRequest = Fields<typeof rerunRequestFields>;
 
-/** @public */
 export const rerunRequestSchema: Schema<RerunRequest> =
   z.strictObject(rerunRequestFields);

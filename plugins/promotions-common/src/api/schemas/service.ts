@@ -79,11 +79,9 @@ export const engineHealthFields = {
  */
 export type EngineHealth = Fields<typeof engineHealthFields>;
 
-/** @public */
 export const engineHealthSchema: Schema<EngineHealth> =
   z.object(engineHealthFields);
 
-/** @public */
 export const archivedKindSchema = z.enum([
   'promotion',
   'run',
@@ -110,6 +108,5 @@ export const archivedRecordFields = {
  */
 export type ArchivedRecord = Fields<typeof archivedRecordFields>;
 
-/** @public */
 export const archivedRecordSchema: Schema<ArchivedRecord> =
   z.object(archivedRecordFields);

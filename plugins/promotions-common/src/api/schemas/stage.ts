@@ -18,7 +18,6 @@ export const setHoldFields = { reason: prose(apiLimits.reason).optional() };
 /** @public */
 export type SetHoldRequest = Fields<typeof setHoldFields>;
 
-/** @public */
 export const setHoldSchema: Schema<SetHoldRequest> =
   z.strictObject(setHoldFields);
 
@@ -50,7 +49,6 @@ export const reportConditionFields = {
 /** @public */
 export type ReportConditionRequest = Fields<typeof reportConditionFields>;
 
-/** @public */
 export const reportConditionSchema: Schema<ReportConditionRequest> =
   z.strictObject(reportConditionFields);
 
@@ -64,5 +62,4 @@ export const decisionsFields = {
 /** @public */
 export type Decisions = Fields<typeof decisionsFields>;
 
-/** @public */
 export const decisionsSchema: Schema<Decisions> = z.object(decisionsFields);

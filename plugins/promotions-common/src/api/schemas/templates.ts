@@ -48,12 +48,10 @@ export const templateRolloutFields = {
   ),
 };
 
-/** @public */
 export const templateRolloutSchema: Schema<TemplateRollout> = z.strictObject(
   templateRolloutFields,
 );
 
-/** @public */
 export const publishTemplateSchema = z.strictObject({
   document: text
     .min(1)
@@ -75,7 +73,6 @@ export const templateVersionFields = {
 /** One version of a template. @public */
 export type TemplateVersion = Fields<typeof templateVersionFields>;
 
-/** @public */
 export const templateVersionSchema: Schema<TemplateVersion> = z.object(
   templateVersionFields,
 );
@@ -122,7 +119,6 @@ export const templatePreviewFields = {
  */
 export type TemplatePreview = Fields<typeof templatePreviewFields>;
 
-/** @public */
 export const templatePreviewSchema: Schema<TemplatePreview> = z.object(
   templatePreviewFields,
 );
@@ -156,11 +152,9 @@ export const templateSummaryFields = {
  */
 export type TemplateSummary = Fields<typeof templateSummaryFields>;
 
-/** @public */
 export const templateListSchema: Schema<{ items: TemplateSummary[] }> =
   z.object({ items: z.array(z.object(templateSummaryFields)) });
 
-/** @public */
 export const templateAssignmentsSchema: Schema<{
   items: TemplateAssignment[];
   generatedFor?: string[];

@@ -12,7 +12,6 @@ import { hasApplied, reportAbout, targetStatesOf } from '../../serving';
 import { healthTypes } from './health';
 import { PodEvidence } from './pods';
 
-/** @public */
 export interface DeployOutcome {
   state: TaskState;
   /** Describes the progress, failure or success. */
@@ -28,7 +27,6 @@ export interface DeployOutcome {
  * not deployed the freight yet do not have to be healthy.
  *
  * @param options - `since` is when the freight entered the stage
- * @public
  */
 export function evaluateDeploy(options: {
   stage: Stage;
@@ -105,8 +103,6 @@ export function lostTargets(
 /**
  * Evaluates the first part of the deploy phase: whether enough targets report
  * the freight.
- *
- * @public
  */
 export function evaluateTargets(options: {
   stage: Pick<Stage, 'name' | 'targets' | 'requiredTargets'>;

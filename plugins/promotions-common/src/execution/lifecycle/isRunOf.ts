@@ -3,8 +3,6 @@ import { CurrentFreight, StageRun } from '../../model';
 /**
  * Returns whether a run belongs to this stay. Freight that returns to a stage
  * gets a new run.
- *
- * @public
  */
 export function isRunOf(run: StageRun, entry: CurrentFreight): boolean {
   return (

@@ -1,10 +1,6 @@
 import { RunState, TaskState } from '../../model';
 
-/**
- * The part of a task that determines the state of its phase.
- *
- * @public
- */
+/** The part of a task that determines the state of its phase. */
 export interface TaskOutcome {
   state: TaskState;
   /** If false, a failure is only a warning. Defaults to true. */
@@ -17,8 +13,6 @@ export interface TaskOutcome {
  *
  * @param tasks - The existing tasks.
  * @param total - The expected number of tasks.
- *
- * @public
  */
 export function aggregatePhase(
   tasks: TaskOutcome[],
@@ -41,17 +35,12 @@ export function aggregatePhase(
   return states.includes('Warning') ? 'Warning' : 'Succeeded';
 }
 
-/** @public */
 export interface PhaseOutcome {
   name: string;
   state: TaskState;
 }
 
-/**
- * Returns whether a phase finished without failing.
- *
- * @public
- */
+/** Returns whether a phase finished without failing. */
 export function hasPassed(state: TaskState): boolean {
   return state === 'Succeeded' || state === 'Warning';
 }
@@ -59,8 +48,6 @@ export function hasPassed(state: TaskState): boolean {
 /**
  * Derives the state of a run from its ordered phases. A failed phase fails the
  * run and deprecates the later phases.
- *
- * @public
  */
 export function aggregateRun(phases: PhaseOutcome[]): {
   overall: Exclude<RunState, 'Superseded'>;

@@ -41,20 +41,12 @@ export function isReleaseInProgress(
   return IN_PROGRESS.includes(state);
 }
 
-/**
- * Returns the failed phase of a run, if any, even if the run was superseded.
- *
- * @public
- */
+/** Returns the failed phase of a run, if any, even if the run was superseded. */
 export function failedPhase(run: StageRun): 'deploy' | TaskPhase | undefined {
   return PHASES.find(phase => run[phase] === 'Failed');
 }
 
-/**
- * Returns the current phase of a run in progress.
- *
- * @public
- */
+/** Returns the current phase of a run in progress. */
 export function presentPhase(run: StageRun): 'deploy' | TaskPhase {
   return PHASES.find(phase => !hasPassed(run[phase])) ?? 'promotionTasks';
 }
@@ -104,8 +96,6 @@ function severity(run: StageRun): number {
 /**
  * Summarizes a promotion, its run and any rollback in one state. The worst
  * wins.
- *
- * @public
  */
 export function releaseOutcome(options: {
   promotion: Pick<

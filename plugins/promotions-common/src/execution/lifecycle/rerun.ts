@@ -3,11 +3,7 @@ import { hasPassed } from './phase';
 import { declaredTasks } from './run';
 import { isUnfinished } from './tasks';
 
-/**
- * Whether an action on a run is possible now.
- *
- * @public
- */
+/** Whether an action on a run is possible now. */
 export type Possible =
   | { possible: true; reason?: undefined }
   | {
@@ -31,8 +27,6 @@ const NAMES: Record<TaskPhase, string> = {
 /**
  * Returns whether a phase and the ones after it can be rerun. The freight must
  * be current in the stage, and no task may be running.
- *
- * @public
  */
 export function canRerun(options: {
   snapshot: Pick<PipelineSnapshot, 'pipeline' | 'current' | 'tasks'>;
@@ -79,8 +73,6 @@ export function canRerun(options: {
 /**
  * Resets a phase and the ones after it. The next pass creates their tasks from
  * the document at that time. The freight stays verified.
- *
- * @public
  */
 export function rerunOf(run: StageRun, phase: TaskPhase, now: Date): StageRun {
   const {
@@ -122,11 +114,7 @@ export function verificationFailedAt(run: StageRun): string | undefined {
   return hasPassed(run.verification) ? undefined : run.lastFailedAt;
 }
 
-/**
- * Returns whether the run can be aborted, which requires unfinished tasks.
- *
- * @public
- */
+/** Returns whether the run can be aborted, which requires unfinished tasks. */
 export function canAbort(options: {
   snapshot: Pick<PipelineSnapshot, 'tasks'>;
   run: StageRun;

@@ -22,11 +22,7 @@ import {
 } from './tasks';
 import { awaitRecovery, PodEvidence } from './pods';
 
-/**
- * The result of evaluating a run.
- *
- * @public
- */
+/** The result of evaluating a run. */
 export interface RunOutcome {
   run: StageRun;
   /**
@@ -50,8 +46,6 @@ export interface RunOutcome {
  * recovers only when it is rerun.
  *
  * @param options - `tasks` may include tasks of other runs.
- *
- * @public
  */
 export function evaluateRun(options: {
   run: StageRun;
@@ -204,8 +198,6 @@ function pauseOrResume(options: {
 /**
  * Returns whether a run is final unless it is rerun. A failed deployment is not
  * final, because it can still succeed.
- *
- * @public
  */
 export function isRunOver({ state, deploy }: StageRun): boolean {
   return (
@@ -221,8 +213,6 @@ export function isRunOver({ state, deploy }: StageRun): boolean {
  * superseded during a rerun and never verified, it had already failed.
  *
  * @param status - The freight's status.
- *
- * @public
  */
 export function hasRunFailed(run: StageRun, status: FreightStatus): boolean {
   return (
@@ -234,7 +224,7 @@ export function hasRunFailed(run: StageRun, status: FreightStatus): boolean {
   );
 }
 
-/** The tasks that a stage declares for a phase. @public */
+/** The tasks that a stage declares for a phase. */
 export function declaredTasks(
   stage: Stage,
   phase: TaskPhase,
@@ -246,11 +236,7 @@ export function declaredTasks(
   );
 }
 
-/**
- * Whether the freight is verified in the stage.
- *
- * @public
- */
+/** Whether the freight is verified in the stage. */
 export function isVerifiedIn(status: FreightStatus, stage: string): boolean {
   return Object.hasOwn(status.verifiedIn, stage);
 }

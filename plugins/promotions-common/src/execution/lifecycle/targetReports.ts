@@ -18,11 +18,7 @@ function deployedBy({ phase, freight, running }: TargetReport) {
   return phase === 'Succeeded' ? freight : running;
 }
 
-/**
- * Returns the report that shows the target's drift, if any.
- *
- * @public
- */
+/** Returns the report that shows the target's drift, if any. */
 export function driftOf(target: TargetState): TargetReport | undefined {
   return target.drift
     ? (target.reports?.find(({ drift }) => drift) ?? target)

@@ -4,11 +4,7 @@ import { formatDuration } from '../../lib/time';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import { aggregatePhase } from './phase';
 
-/**
- * The two task phases, in order.
- *
- * @public
- */
+/** The two task phases, in order. */
 export const TASK_PHASES = ['verification', 'promotionTasks'] as const;
 
 /** Names for use in messages. */
@@ -23,20 +19,12 @@ const UNFINISHED: ReadonlySet<TaskState> = new Set<TaskState>([
   'Unknown',
 ]);
 
-/**
- * Returns whether a task is pending, running or in an unknown state.
- *
- * @public
- */
+/** Returns whether a task is pending, running or in an unknown state. */
 export function isUnfinished({ state }: Pick<StageTask, 'state'>): boolean {
   return UNFINISHED.has(state);
 }
 
-/**
- * Returns the tasks of one phase in a run's current round, in document order.
- *
- * @public
- */
+/** Returns the tasks of one phase in a run's current round, in document order. */
 export function tasksOf(
   tasks: readonly StageTask[],
   run: { id: string; round: number },
@@ -170,8 +158,6 @@ export function nameOf({ title, name }: StageTask): string {
 /**
  * Returns when verification times out, according to the current document.
  * Undefined if it has no timeout or has not started.
- *
- * @public
  */
 export function verificationEndsAt(
   stage: Pick<Stage, 'verification'>,

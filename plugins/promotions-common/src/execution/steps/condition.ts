@@ -16,11 +16,7 @@ import { abortedAt } from './abortSteps';
 
 const EARLIER_FAILURE = 'An earlier step failed.';
 
-/**
- * Whether a step should start.
- *
- * @public
- */
+/** Whether a step should start. */
 export type StartDecision =
   | { start: true }
   | { start: false; state: 'Skipped' | 'Errored'; message: string };
@@ -36,8 +32,6 @@ export type StartDecision =
  *
  * The status functions are `always()`, `success()`, `failure()`, `aborted()` and
  * `status('id')`, which returns the state of an earlier step or bundle.
- *
- * @public
  */
 export function decideStart(work: StepWork, index: number): StartDecision {
   const definitions = definitionsOf(work);

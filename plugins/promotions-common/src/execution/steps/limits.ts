@@ -3,11 +3,7 @@ import { backoffDelay } from '../../lib/backoff';
 import { STEPS_THAT_WAIT_FOR_MERGE } from './phase';
 import { CONTROLLER_STEPS } from './superseding';
 
-/**
- * The retry and timeout limits of a step.
- *
- * @public
- */
+/** The retry and timeout limits of a step. */
 export interface StepLimits {
   /** Number of consecutive errors after which the step fails. */
   errorThreshold: number;
@@ -31,8 +27,6 @@ const BACKOFF = { initialMs: 1_000, maxMs: 60_000 };
 /**
  * Returns a step's limits. They default to its runner's, then to one error and
  * no timeout.
- *
- * @public
  */
 export function stepLimits(
   definition: Pick<StepDefinition, 'retry'> & { uses?: string },
@@ -55,8 +49,6 @@ export function stepLimits(
 /**
  * Returns the retry delay in milliseconds. It starts at 1 s and doubles with
  * each consecutive error, up to a minute.
- *
- * @public
  */
 export function retryDelay(consecutiveErrors: number): number {
   return backoffDelay(Math.max(0, consecutiveErrors - 1), BACKOFF);
@@ -80,8 +72,6 @@ export function pausesTimeout({
 /**
  * Returns when a step times out. Undefined if it has no timeout, has not
  * started, or an expected wait has paused its timeout.
- *
- * @public
  */
 export function timesOutAt(
   step: Pick<StepRecord, 'startedAt' | 'waitingFor' | 'windowWaitMs'> & {
@@ -101,8 +91,6 @@ export function timesOutAt(
 /**
  * Returns an error message if too many attempts of a step ended without a
  * result, so that it must not start again.
- *
- * @public
  */
 export function whyAbandoned(
   step: Pick<StepRecord, 'unanswered' | 'message'>,

@@ -49,8 +49,6 @@ export function withoutSealedOutput(step: StepRecord): StepRecord {
  *
  * Inside a bundle, its own step IDs shadow the outer ones. Steps of other
  * targets are not visible.
- *
- * @public
  */
 export function stepOutputs(
   definitions: readonly StepDefinition[],

@@ -32,20 +32,12 @@ export interface StepOutcome {
   failureIgnored: boolean;
 }
 
-/**
- * Returns whether a step is in a terminal state.
- *
- * @public
- */
+/** Returns whether a step is in a terminal state. */
 export function hasEnded(step: Pick<StepRecord, 'state'>): boolean {
   return TERMINAL_STATES.has(step.state);
 }
 
-/**
- * Returns the index of the first unfinished step, if any.
- *
- * @public
- */
+/** Returns the index of the first unfinished step, if any. */
 export function nextStep(
   steps: ReadonlyArray<Pick<StepRecord, 'state'>>,
 ): number | undefined {
@@ -118,11 +110,7 @@ export function waitsForMerge({
   return state === 'Running' && STEPS_THAT_WAIT_FOR_MERGE.includes(uses);
 }
 
-/**
- * Returns whether the step or an enclosing bundle has `continueOnError`.
- *
- * @public
- */
+/** Returns whether the step or an enclosing bundle has `continueOnError`. */
 export function continuesOnError(step: StepDefinition): boolean {
   return isFailureIgnoredAt(step, {});
 }
@@ -180,8 +168,6 @@ export function worstOf(
  * @param definitions - The steps of the plan.
  * @param records - One record per step.
  * @param requiredTargets - Optional. Defaults to all targets.
- *
- * @public
  */
 export function promotionPhase(
   definitions: readonly StepDefinition[],
@@ -252,11 +238,7 @@ function wasTargetSkipped(
   );
 }
 
-/**
- * The fields of a step that determine a promotion's phase.
- *
- * @public
- */
+/** The fields of a step that determine a promotion's phase. */
 export type TimedStep = Pick<StepRecord, 'state'> &
   Partial<Pick<StepRecord, 'startedAt' | 'finishedAt'>>;
 

@@ -1,10 +1,6 @@
 import { Promotion } from '../../model';
 
-/**
- * Sorts pending promotions in start order: by priority, then by age.
- *
- * @public
- */
+/** Sorts pending promotions in start order: by priority, then by age. */
 export function comparePending(a: Promotion, b: Promotion): number {
   return (
     b.priority - a.priority ||

@@ -3,11 +3,7 @@ import { StepRecord } from '../../model';
 import { pausesTimeout, retryDelay, StepLimits, timesOutAt } from './limits';
 import { CONTROLLER_STEPS } from './superseding';
 
-/**
- * The result of one attempt at a step, whether returned or thrown.
- *
- * @public
- */
+/** The result of one attempt at a step, whether returned or thrown. */
 export type AttemptResult =
   | {
       status: 'Succeeded' | 'Skipped' | 'Failed' | 'Errored';
@@ -33,8 +29,6 @@ const MAX_RETRY_AFTER_MS = 60 * 60_000;
  * Returns the record to store before a step's runner starts. If a crash or
  * shutdown interrupts the attempt, the step is started again, which counts as
  * an attempt but not as an error.
- *
- * @public
  */
 export function startAttempt(step: StepRecord, now: Date): StepRecord {
   const { wakeAt: _wakeAt, ...rest } = step;
@@ -51,8 +45,6 @@ export function startAttempt(step: StepRecord, now: Date): StepRecord {
  * Returns the record after an attempt. Every failure counts towards the error
  * threshold. Below it, the step stays Running and is retried at `wakeAt`,
  * unless the failure is terminal. Any other result resets the count.
- *
- * @public
  */
 export function endAttempt(
   step: StepRecord,
@@ -131,11 +123,7 @@ function waiting(
   };
 }
 
-/**
- * Ends a step outside an attempt, as skipped, aborted or errored.
- *
- * @public
- */
+/** Ends a step outside an attempt, as skipped, aborted or errored. */
 export function endStep(
   step: StepRecord,
   state: 'Skipped' | 'Aborted' | 'Errored',
@@ -168,8 +156,6 @@ export function resetStep(step: StepRecord): StepRecord {
 /**
  * Returns whether a step has reached its timeout, counted from its first
  * attempt.
- *
- * @public
  */
 export function isTimedOut(
   step: StepRecord,
@@ -183,8 +169,6 @@ export function isTimedOut(
 /**
  * Ends a step with a timeout error. If it was waiting for a sync window or a
  * paused rollout, the rollout has not failed, and is recorded as `pending`.
- *
- * @public
  */
 export function timeOut(
   step: StepRecord,

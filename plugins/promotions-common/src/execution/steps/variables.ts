@@ -29,11 +29,7 @@ import {
 import { secretParameters, stepSecrets } from '../../expression/stepSecrets';
 import { allowMissingDigests } from './missingDigests';
 
-/**
- * A promotion or task, with its step records and expression inputs.
- *
- * @public
- */
+/** A promotion or task, with its step records and expression inputs. */
 export interface StepWork {
   /** Unset for a task whose freight arrived through a deployment event. */
   promotion?: Promotion;
@@ -52,8 +48,6 @@ export function definitionsOf(work: Pick<StepWork, 'plan'>): StepDefinition[] {
  * for each origin), `stage`, `pipeline`, `entity`, `promotion` (`id`, `stage`,
  * `reason`, `trigger`, `requestedBy`, `createdAt`, `rollback`), and `target` if the steps
  * run for each target.
- *
- * @public
  */
 export function promotionVariables(
   { promotion, plan, facts }: StepWork,
@@ -98,8 +92,6 @@ function targetContext(stage: Stage, name: string) {
  *
  * @param secrets - Values of the secrets that `stepSecrets` lists.
  * @throws ExpressionError with the path in `vars` or the parameters.
- *
- * @public
  */
 export function stepVariables(
   work: StepWork,

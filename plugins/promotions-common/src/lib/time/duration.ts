@@ -56,8 +56,6 @@ const MAX_LENGTH = 64;
 /**
  * The maximum duration in milliseconds: 100 years of 365 days. Adding it to any
  * realistic date gives a valid date.
- *
- * @public
  */
 export const MAX_DURATION_MS = 36_500 * DAY;
 

@@ -7,11 +7,7 @@ import {
 import { impossibleDeployment } from './impossible';
 import { resolveReport } from './resolveReport';
 
-/**
- * The effect of a deployment event on its pipeline.
- *
- * @public
- */
+/** The effect of a deployment event on its pipeline. */
 export interface DeploymentOutcome {
   /** 202 if accepted, 422 if the event cannot apply to the pipeline. */
   status: 202 | 422;
@@ -30,8 +26,6 @@ export interface DeploymentOutcome {
  * events by `id`.
  *
  * @param options - `now` is the time of receipt.
- *
- * @public
  */
 export function acceptDeployment(options: {
   snapshot: PipelineSnapshot;

@@ -24,8 +24,6 @@ import { placeFirstSighting } from './sightings';
  *
  * @param options - `alias` names new freight. `receivedAt` is the time of
  * receipt.
- *
- * @public
  */
 export function deploymentChanges(options: {
   snapshot: PipelineSnapshot;

@@ -1,10 +1,6 @@
 import { IncomingDeployment } from '../../model';
 
-/**
- * The stages and targets that a pipeline accepts events for.
- *
- * @public
- */
+/** The stages and targets that a pipeline accepts events for. */
 export interface ReportedPlaces {
   stages: Array<{ name: string; targets: Array<{ name: string }> }>;
 }
@@ -12,8 +8,6 @@ export interface ReportedPlaces {
 /**
  * Returns why an event can never apply to the pipeline, or undefined if it can.
  * Does not consider freight.
- *
- * @public
  */
 export function impossibleDeployment(
   pipeline: ReportedPlaces,

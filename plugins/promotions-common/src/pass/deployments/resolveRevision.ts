@@ -50,8 +50,6 @@ export type ResolvedRevision =
 /**
  * A query for what a reported commit has: the version fields of the stage or,
  * if it has none, the promoted commits that it contains.
- *
- * @public
  */
 export interface HistoryLookup {
   /** Full hash. */

@@ -21,8 +21,6 @@ import { isWayBack } from './verifiedBefore';
  * version, the way back leads to the current freight, unless that has failed
  * too. The last resort is the baseline. A version that an approver has rejected
  * is offered only if there is no other, because an override can still release it.
- *
- * @public
  */
 export function suggestRollback(options: {
   snapshot: PipelineSnapshot;

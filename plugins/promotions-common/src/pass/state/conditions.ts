@@ -21,8 +21,6 @@ export function findCondition(
 /**
  * Returns the `Unknown` condition to store for an expired condition, or
  * undefined if it has not expired.
- *
- * @public
  */
 export function expiredCondition(
   condition: Condition,

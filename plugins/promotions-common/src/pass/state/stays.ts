@@ -16,11 +16,7 @@ import { isUnlisted } from '../../versions/isUnlisted';
 import { hasReturned, isRollbackPromotion } from '../../rules/rollbackMarks';
 import { compareFreight, requireAllFreight } from '../../versions';
 
-/**
- * Freight that enters a stage.
- *
- * @public
- */
+/** Freight that enters a stage. */
 export interface Entry extends CurrentFreight {
   /** Set for a control-flow stage, where existing freight is not replaced. */
   passing?: boolean;
@@ -30,7 +26,7 @@ export interface Entry extends CurrentFreight {
   again?: boolean;
 }
 
-/** Freight that is verified in a stage. @public */
+/** Freight that is verified in a stage. */
 export interface Verified {
   stage: string;
   freight: string;
@@ -45,11 +41,7 @@ export interface Verified {
   evidenceGap?: 'idle' | 'unwatched' | 'oldPods';
 }
 
-/**
- * Returns the status of freight that has not entered any stage.
- *
- * @public
- */
+/** Returns the status of freight that has not entered any stage. */
 export function emptyFreightStatus(): FreightStatus {
   return { currentlyIn: {}, verifiedIn: {}, clearedFor: {}, rejections: [] };
 }

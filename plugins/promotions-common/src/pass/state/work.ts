@@ -14,11 +14,7 @@ import { append } from './appended';
 import { withRollbackMarks } from '../../rules/rollbackMarks';
 import { put, updateEach } from './lists';
 
-/**
- * A partial update. Omitted and undefined fields are unchanged.
- *
- * @public
- */
+/** A partial update. Omitted and undefined fields are unchanged. */
 export type PromotionUpdate = Pick<Promotion, 'id'> &
   Partial<
     Pick<
@@ -41,7 +37,6 @@ export type PromotionUpdate = Pick<Promotion, 'id'> &
     locks?: string[];
   };
 
-/** @public */
 export type TaskUpdate = Pick<StageTask, 'id'> &
   Partial<
     Pick<

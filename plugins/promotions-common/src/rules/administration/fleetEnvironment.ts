@@ -1,8 +1,6 @@
 /**
  * Returns the environment under which fleet views list a stage. Defaults to the
  * stage's name.
- *
- * @public
  */
 export function fleetEnvironment(stage: {
   name: string;

@@ -24,11 +24,7 @@ const EVIDENCE_WAIVERS = [
 
 const DEFAULT_GRACE_PERIOD_MS = 60_000;
 
-/**
- * The policy settings and freezes that apply to one stage of one entity.
- *
- * @public
- */
+/** The policy settings and freezes that apply to one stage of one entity. */
 export interface StageRules {
   autoPromotion: AutoPromotion;
   autoRollback: AutoRollback;
@@ -36,7 +32,6 @@ export interface StageRules {
   freezes: Freeze[];
 }
 
-/** @public */
 export type RuledStage = Pick<
   Stage,
   'name' | 'labels' | 'environment' | 'formerNames'
@@ -50,8 +45,6 @@ export type RuledStage = Pick<
  *
  * @param options - `policies` in evaluation order; `entity` holds the stored
  * fields of the entity
- *
- * @public
  */
 export function rulesFor(options: {
   policies: readonly Policy[];
@@ -65,8 +58,6 @@ export function rulesFor(options: {
 /**
  * Like {@link rulesFor}, but evaluates the entity filters only once for all
  * stages of the entity.
- *
- * @public
  */
 export function rulesForEntity(options: {
   policies: readonly Policy[];
@@ -102,11 +93,7 @@ export function rulesForEntity(options: {
   };
 }
 
-/**
- * Returns the stages of the entity that the rule applies to.
- *
- * @public
- */
+/** Returns the stages of the entity that the rule applies to. */
 export function matchingStages<T extends RuledStage>(
   scope: FreezeScope,
   entity: Record<string, unknown>,

@@ -3,11 +3,7 @@ import { toInstant } from '../../lib/time/instant';
 import { assessAvailability } from './assess';
 import { availabilityRequirements } from './requirements';
 
-/**
- * Whether freight is available to a stage, and why.
- *
- * @public
- */
+/** Whether freight is available to a stage, and why. */
 export interface Availability {
   /**
    * The applicable requirements, in the order `origin`, `rejected`, `upstream`,
@@ -35,8 +31,6 @@ export interface Availability {
  *
  * @param options - The stage, the freight with its status, and the time of
  * evaluation.
- *
- * @public
  */
 export function evaluateAvailability(options: {
   stage: Stage;

@@ -11,8 +11,6 @@ const ROUNDING = 1e-9;
  *
  * @param strategy - The strategy of the stage's request.
  * @param count - The number of upstreams in the request.
- *
- * @public
  */
 export function requiredUpstreams(
   strategy: AvailabilityStrategy,

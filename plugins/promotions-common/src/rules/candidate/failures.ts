@@ -17,8 +17,6 @@ import { newestCreatedFirst } from './Selection';
  * Lists the snapshot's freight whose latest attempt in a stage failed or was
  * rolled back, newest first. Pending and aborted promotions do not count as
  * attempts, and a running one is not a failure.
- *
- * @public
  */
 export function stageFailures(
   snapshot: PipelineSnapshot,

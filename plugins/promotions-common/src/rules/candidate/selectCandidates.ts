@@ -23,11 +23,7 @@ import { Selection } from './Selection';
 import { nextTogether } from './together';
 import { whyNot } from './whyNot';
 
-/**
- * The outcome of automatic promotion for one origin of a stage.
- *
- * @public
- */
+/** The outcome of automatic promotion for one origin of a stage. */
 export interface Candidate {
   origin: string;
   /** ID of the freight to promote now. If null, `reason` explains why. */
@@ -53,8 +49,6 @@ export interface Candidate {
  * automatic promotion, the stage is on hold, a promotion is in flight, nothing
  * is eligible, the freight is already current, its last promotion did not
  * succeed, it failed in the stage afterwards, or it was rolled back.
- *
- * @public
  */
 export function selectCandidates(options: {
   snapshot: PipelineSnapshot;

@@ -22,11 +22,7 @@ import { Selection } from './Selection';
 import { nextTogether } from './together';
 import { upToDate, whyNot } from './whyNot';
 
-/**
- * The freight that a stage's Promote button suggests.
- *
- * @public
- */
+/** The freight that a stage's Promote button suggests. */
 export interface Suggestion {
   freight: FreightWithStatus;
   decision: Decision;
@@ -48,8 +44,6 @@ export interface Suggestion {
  * and rolled-back freight never is. Neither is freight that already runs without
  * a promotion, or is older than that. A stage with `together` suggests its next
  * set.
- *
- * @public
  */
 export function suggestFreight(options: {
   snapshot: PipelineSnapshot;

@@ -71,11 +71,7 @@ export function openRequirement({ requirements }: Decision): string {
   return open ? labeledRequirementMessage(open) : '';
 }
 
-/**
- * Returns a requirement's message, prefixed with its ID if it is a gate.
- *
- * @public
- */
+/** Returns a requirement's message, prefixed with its ID if it is a gate. */
 export function labeledRequirementMessage(requirement: Requirement): string {
   const message = localRequirementMessage(requirement);
   return UNLABELED.includes(requirement.kind)

@@ -5,8 +5,6 @@ import { nothingDeployed } from './nothingDeployed';
  * Returns the effective condition of a stage that may be empty. A health
  * condition cannot be `False` while nothing is deployed. An external stage can run
  * an unknown version, so it never counts as empty.
- *
- * @public
  */
 export function conditionWhileEmpty(
   { pipeline, current }: Pick<PipelineSnapshot, 'pipeline' | 'current'>,

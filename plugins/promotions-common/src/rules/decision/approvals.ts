@@ -18,11 +18,7 @@ export function approvalExpiry(
   return expiresAfter === undefined ? Infinity : toMillis(at) + expiresAfter;
 }
 
-/**
- * Returns whether an approval has expired. Rejections never expire.
- *
- * @public
- */
+/** Returns whether an approval has expired. Rejections never expire. */
 export function hasApprovalExpired(
   gate: Pick<ApprovalGate, 'expiresAfter'>,
   approval: Pick<Approval, 'decision' | 'at'>,
@@ -39,8 +35,6 @@ export function hasApprovalExpired(
  *
  * @param requestedBy - Entity ref of the user who requested the promotion, if
  * any.
- *
- * @public
  */
 export function isSelfApproval(
   gate: Pick<ApprovalGate, 'preventSelfApproval'>,
@@ -80,8 +74,6 @@ export function creatorOf(
  *
  * @param stage - Name of the stage.
  * @param freight - ID of the freight.
- *
- * @public
  */
 export function requesterOf(
   snapshot: PipelineSnapshot,

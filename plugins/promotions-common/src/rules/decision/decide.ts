@@ -15,11 +15,7 @@ import { overwrittenChange } from '../desired/outsideChanges';
 import { describeSetup, isSetupProblem } from '../gates/setup';
 import { objectionsTo, toWarnings } from '../objections';
 
-/**
- * Makes decisions for one snapshot at one time.
- *
- * @public
- */
+/** Makes decisions for one snapshot at one time. */
 export type Decider = (
   stage: Stage,
   freight: FreightWithStatus,
@@ -35,8 +31,6 @@ export type Decider = (
  * policies and the start of a promotion all use this decision.
  *
  * For many decisions on one snapshot, use {@link createDecider}.
- *
- * @public
  */
 export function decide(options: {
   snapshot: PipelineSnapshot;
@@ -53,8 +47,6 @@ export function decide(options: {
 /**
  * Creates a function that decides for many freight and stages of one snapshot.
  * Lookups are cached, so do not mutate the snapshot or the decisions.
- *
- * @public
  */
 export function createDecider(
   snapshot: PipelineSnapshot,

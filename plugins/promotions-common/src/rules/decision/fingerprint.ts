@@ -10,8 +10,6 @@ const fingerprints = new WeakMap<Gate, string>();
  * the gate changes.
  *
  * @returns The hex SHA-256 of its canonical JSON.
- *
- * @public
  */
 export function gateFingerprint(gate: Gate): string {
   let cached = fingerprints.get(gate);
@@ -26,8 +24,6 @@ export function gateFingerprint(gate: Gate): string {
  * Fingerprints the windows and scope of a freeze. Its text is not included.
  *
  * @returns A hex SHA-256.
- *
- * @public
  */
 export function freezeFingerprint(
   freeze: Pick<

@@ -21,8 +21,6 @@ function appliesTo(
 /**
  * Returns the overrides that apply to the stage now, even for gates that are
  * met without them. Given a full snapshot, it omits stale ones.
- *
- * @public
  */
 export function overridesInForce(
   snapshot:

@@ -6,8 +6,6 @@ import { describeAbsentComponent } from '../gates/dependency';
  * text that is stored or shown to anyone who can view the stage. Lock holders
  * and dependencies appear only in the decision, which is filtered by
  * permission.
- *
- * @public
  */
 export function localRequirementMessage(requirement: Requirement): string {
   const { kind, status, details = {}, message } = requirement;

@@ -20,11 +20,7 @@ import {
 import { own } from '../../lib/own';
 import { freezeFingerprint, gateFingerprint } from './fingerprint';
 
-/**
- * A gate or freeze of a stage, with the ID of its requirement.
- *
- * @public
- */
+/** A gate or freeze of a stage, with the ID of its requirement. */
 export interface StageGate {
   /** ID of the requirement. Unique within the stage. */
   readonly id: string;
@@ -59,8 +55,6 @@ const RESERVED = ['origin', 'rejected', 'upstream', 'soak'];
 /**
  * Returns a stage's gates in evaluation order. Within each class, the
  * document's gates come first, then those from policies, then freezes.
- *
- * @public
  */
 export function stageGates(
   snapshot: SetupSnapshot &

@@ -15,18 +15,12 @@ import { fingerprint } from './fingerprint';
 import { verdictOf } from './instants';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 
-/**
- * The kind of the step that requests approval.
- *
- * @public
- */
+/** The kind of the step that requests approval. */
 export const APPROVAL_STEP = 'wait-for-approval';
 
 /**
  * Stored in the step's output while it waits, so that readers of the pipeline
  * can see whose approval it needs.
- *
- * @public
  */
 export interface StepApprovalSpec {
   gate: Omit<ApprovalGate, 'kind' | 'name'>;
@@ -36,11 +30,7 @@ export interface StepApprovalSpec {
   requestedBy?: string;
 }
 
-/**
- * An approval that a step of a promotion or task is waiting for.
- *
- * @public
- */
+/** An approval that a step of a promotion or task is waiting for. */
 export interface StepApproval extends Pick<StepApprovalSpec, 'message'> {
   work: ApprovalStep['work'];
   step: string;
@@ -58,8 +48,6 @@ export interface StepApproval extends Pick<StepApprovalSpec, 'message'> {
  * gate or freeze, whose names have no colon.
  *
  * @param task - The task that contains the step. Omit for a promotion step.
- *
- * @public
  */
 export function stepApprovalId(
   step: string,
@@ -68,20 +56,12 @@ export function stepApprovalId(
   return task ? `task:${task.phase}/${task.name}/${step}` : `step:${step}`;
 }
 
-/**
- * Returns whether the ID refers to a step rather than a gate.
- *
- * @public
- */
+/** Returns whether the ID refers to a step rather than a gate. */
 export function isStepApprovalId(id: string): boolean {
   return /^(step|task):/.test(id);
 }
 
-/**
- * Returns the approvals that running steps are waiting for.
- *
- * @public
- */
+/** Returns the approvals that running steps are waiting for. */
 export function stepApprovals(
   snapshot: Pick<PipelineSnapshot, 'asking' | 'promotions' | 'tasks'>,
 ): StepApproval[] {
@@ -111,11 +91,7 @@ export function stepApprovals(
   });
 }
 
-/**
- * Finds a step approval by stage, freight ID and approval ID.
- *
- * @public
- */
+/** Finds a step approval by stage, freight ID and approval ID. */
 export function findStepApproval(
   snapshot: PipelineSnapshot,
   at: { stage: string; freight: string; gate: string },
@@ -129,8 +105,6 @@ export function findStepApproval(
 /**
  * Evaluates a step approval like an approval gate, counting only decisions made
  * since the step started.
- *
- * @public
  */
 export function evaluateStepApproval(
   snapshot: PipelineSnapshot,
@@ -169,11 +143,7 @@ export function evaluateStepApproval(
   };
 }
 
-/**
- * Evaluates a step approval and wraps the result in a decision.
- *
- * @public
- */
+/** Evaluates a step approval and wraps the result in a decision. */
 export function decideStepApproval(
   snapshot: PipelineSnapshot,
   approvalSpec: StepApproval,

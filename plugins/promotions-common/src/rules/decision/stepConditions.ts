@@ -19,11 +19,7 @@ import { parenthetical } from '../../lib/sentences';
 import { toMillis } from '../../lib/time/instant';
 import { SnapshotIndex } from '../lookup/SnapshotIndex';
 
-/**
- * The condition that a step waits for.
- *
- * @public
- */
+/** The condition that a step waits for. */
 export interface StepConditionQuery {
   /** The condition, expressed as a gate. */
   gate: ConditionGate;
@@ -35,7 +31,6 @@ export interface StepConditionQuery {
   freight: string;
 }
 
-/** @public */
 export interface StepConditionResult {
   status: 'Met' | 'Waiting' | 'Failed';
   /** Human-readable explanation. */
@@ -48,11 +43,7 @@ export interface StepConditionResult {
   waitingFor?: StepRecord['waitingFor'];
 }
 
-/**
- * Evaluates a step's condition like a condition gate.
- *
- * @public
- */
+/** Evaluates a step's condition like a condition gate. */
 export function evaluateStepCondition(
   snapshot: PipelineSnapshot,
   query: StepConditionQuery,

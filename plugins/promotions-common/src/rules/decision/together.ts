@@ -10,8 +10,6 @@ import { createDecider } from './decide';
  * Decides for a set of freight that is promoted atomically. Every member must
  * meet all requirements. Returns the decision of the member furthest from
  * eligible, with the others in `with`.
- *
- * @public
  */
 export function decideTogether(options: {
   snapshot: PipelineSnapshot;
@@ -37,11 +35,7 @@ export function decideTogether(options: {
   );
 }
 
-/**
- * Combines the decisions of a set's members. Requires at least one.
- *
- * @public
- */
+/** Combines the decisions of a set's members. Requires at least one. */
 export function jointDecision(decisions: readonly Decision[]): Decision {
   const [furthest, ...others] = [...decisions].sort(
     (a, b) => distance(b) - distance(a),

@@ -33,8 +33,6 @@ export const freezeRule: GateRule<Freeze> = {
 /**
  * Returns whether a freeze has no active or future window within the search
  * horizon. A freeze with invalid windows is never over.
- *
- * @public
  */
 export function isFreezeOver(
   { windows }: Pick<Freeze, 'windows'>,

@@ -6,11 +6,7 @@ import { compareText } from '../../lib/time/instant';
 /** Refers to the entity's owner in the `from` of an approval gate. */
 const OWNER = 'owner';
 
-/**
- * The users who can approve or reject at an approval gate.
- *
- * @public
- */
+/** The users who can approve or reject at an approval gate. */
 export interface Approvers {
   /**
    * True if the gate lists no approvers, so any user who may promote can
@@ -34,8 +30,6 @@ export interface Approvers {
  *
  * @param from - The gate's `from`. If empty, any user who may promote can
  * approve.
- *
- * @public
  */
 export function resolveApprovers(
   from: readonly string[],
@@ -78,8 +72,6 @@ export function resolveApprovers(
  * Returns whether the user's approval or rejection counts at the gate.
  *
  * @param user - Entity ref.
- *
- * @public
  */
 export function isApprover(approvers: Approvers, user: string): boolean {
   return approvers.anyone || approvers.users.has(normalizeRef(user));

@@ -7,11 +7,7 @@ import { formatList } from '../../../lib/sentences';
 const MAX_TEXT = 1_000;
 const MAX_PATTERN = 256;
 
-/**
- * The comparisons that a status can be tested with.
- *
- * @public
- */
+/** The comparisons that a status can be tested with. */
 export type Comparisons = Pick<
   ConditionGate,
   'equals' | 'notEquals' | 'in' | 'matches'
@@ -22,8 +18,6 @@ export type Comparisons = Pick<
  *
  * @throws Error if the pattern is invalid, or the pattern or status is too
  * long.
- *
- * @public
  */
 export function compares(status: string, comparisons: Comparisons): boolean {
   return (
