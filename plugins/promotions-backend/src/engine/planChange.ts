@@ -3,6 +3,7 @@ import {
   planArchived,
   planPass,
   withRequestsBound,
+  withRejectionsBound,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { ulid } from 'ulid';
 import { changesBetween } from '../database/snapshots/difference';
@@ -41,8 +42,9 @@ export async function planChange<T>(
   // Take the time after the read, which may have waited for the catalog, so
   // that nothing that expired meanwhile counts.
   const now = access.now();
-  const change = await decide(landed, now);
-  const { next = landed } = change;
+  const bound = withRejectionsBound(landed);
+  const change = await decide(bound, now);
+  const { next = bound } = change;
   const pass = next.archivedAt
     ? planArchived({ snapshot: next, now, newId: ulid })
     : await planWithRetries(access, before, next, { now, deferStarts });

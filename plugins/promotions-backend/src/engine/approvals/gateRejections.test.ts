@@ -55,6 +55,7 @@ describeSqlite('a rejection at a mandatory gate', databases => {
       .approve(id, { stage: 'prod', freight, gate, decision: 'reject' })
       .finally(before.stop);
     if (isUpgrade) {
+      await knex('data_upgrades').delete();
       await knex('approvals').update({ environment: null });
     }
 

@@ -1,3 +1,4 @@
+import { withRejectionsBound } from './rejections';
 import { isStepApprovalId } from '../decision/stepApprovals';
 import { Approval, PipelineSnapshot } from '../../model';
 import { PlanBound, planFor, withPlan } from './binding';
@@ -11,14 +12,12 @@ const NO_PLAN = 'none';
  * without a plan to the current one, and its rejections to their environments.
  */
 export function withMissingPlans<S extends PipelineSnapshot>(snapshot: S): S {
-  return withRequestsBound(withApprovalsBound(snapshot));
+  return withRequestsBound(withRejectionsBound(withApprovalsBound(snapshot)));
 }
 
 function withApprovalsBound<S extends PipelineSnapshot>(snapshot: S): S {
   const { approvals, overrides } = snapshot;
-  const isUnbound = (item: Approval) =>
-    needsPlan(item) || withEnvironment(snapshot, item) !== item;
-  if (!approvals.some(isUnbound) && !overrides.some(hasNoPlan)) {
+  if (!approvals.some(needsPlan) && !overrides.some(hasNoPlan)) {
     return snapshot;
   }
   let next = snapshot;
@@ -28,31 +27,10 @@ function withApprovalsBound<S extends PipelineSnapshot>(snapshot: S): S {
     return { ...unbound, plan: plan?.digest ?? NO_PLAN };
   };
   const bound = {
-    approvals: approvals.map(item =>
-      needsPlan(item) ? bind(item) : withEnvironment(snapshot, item),
-    ),
+    approvals: approvals.map(item => (needsPlan(item) ? bind(item) : item)),
     overrides: overrides.map(item => (hasNoPlan(item) ? bind(item) : item)),
   };
   return { ...next, ...bound };
-}
-
-/**
- * Binds a rejection at a mandatory gate to the stage's environment, so that it
- * outlasts a renamed stage. The document's own gates can simply be removed.
- */
-export function withEnvironment(
-  { pipeline }: PipelineSnapshot,
-  approval: Approval,
-): Approval {
-  const { decision, gate, stage } = approval;
-  // The ID of a mandatory gate is `<policy>/<gate>`.
-  const environment =
-    decision === 'reject' &&
-    approval.environment === undefined &&
-    gate.includes('/') &&
-    !isStepApprovalId(gate) &&
-    pipeline.stages.find(({ name }) => name === stage)?.environment;
-  return environment ? { ...approval, environment } : approval;
 }
 
 function hasNoPlan({ plan }: PlanBound): boolean {

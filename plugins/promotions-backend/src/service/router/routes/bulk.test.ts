@@ -84,6 +84,7 @@ describeEachDatabase('version search and bulk actions', databases => {
     await add('1', 'bad');
     await downTo(api.knex, '20261225000003_freight_terms.js');
     await Store.create(database);
+    await upgradeStoredData(api.access);
     expect(await where('proxy:bad')).toEqual(['1']);
 
     const steps = await api.knex.transaction(async tx => {
@@ -146,15 +147,6 @@ describeEachDatabase('version search and bulk actions', databases => {
       ...item(/^refused staging.*pending/),
       ...item(/^refused prod.*last reported by prod/),
     ]);
-  });
-
-  it('finds freight that was stored without search terms, after the upgrade', async () => {
-    const { api, add, where } = await setUp();
-    await add('1', 'bad');
-    await api.knex('freight_terms').delete();
-    await api.knex('freight').update({ has_terms: false });
-    await upgradeStoredData(api.access);
-    expect(await where('proxy:bad')).toEqual(['1']);
   });
 
   it('rejects versions beyond the freight limit', async () => {
