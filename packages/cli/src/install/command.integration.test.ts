@@ -248,8 +248,7 @@ describe('in a current app', () => {
       'api',
       checkout,
       '--merge-into',
-      // The file that version 1.3 created.
-      join(folders.root, 'app-config.promotions.yaml'),
+      join(folders.root, 'app-config.yaml'),
     );
 
     expect([known.code, added.code, outside.code]).toEqual([0, 0, 0]);

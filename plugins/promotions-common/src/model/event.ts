@@ -6,7 +6,7 @@ import { TargetPhase, TargetReport } from './stage';
  *
  * @ignore The public `IncomingDeployment` is derived from it.
  */
-export interface PendingEvent {
+export type PendingEvent = {
   /** Id assigned by the sender. */
   id: string;
   sender: string;
@@ -34,7 +34,7 @@ export interface PendingEvent {
   isRetry?: boolean;
   /** Set by the backend if it has stopped retrying. The event is only logged. */
   isExpired?: boolean;
-}
+};
 
 /**
  * A deployment event as received, which may lack a revision.

@@ -19,6 +19,7 @@ import {
   listFailing,
   listFailingAtDeparture,
   withFailures,
+  selectEarlier,
 } from './unrecoveredFailures';
 
 /**
@@ -86,7 +87,7 @@ export function withLanding<S extends PipelineSnapshot>(
     .filter(() => leftWith.length > 0 || !isScaledToZero(facts));
   return replaceLanding(
     withFailures(snapshot, stage, leaving, (stored = []) =>
-      leftWith.length > 0 ? leftWith : stored,
+      leftWith.length > 0 ? leftWith : selectEarlier(stored, steps.at),
     ),
     promotion.id,
     landing,

@@ -29,11 +29,17 @@ export function withExternalDeparture<S extends PipelineSnapshot>(
   const records = readStageRecords(snapshot, stage);
   const present = listFailingAtDeparture(records, at);
   return withFailures(snapshot, stage, [freight], stored => {
-    const all = present.length > 0 ? present : stored;
-    // A probe can report the new release before its commit is read, so only earlier failures count.
-    const earlier = all?.filter(({ since }) => toMillis(since) < toMillis(at));
-    return earlier?.length || stored?.length ? earlier : stored;
+    const earlier = selectEarlier(
+      present.length > 0 ? present : (stored ?? []),
+      at,
+    );
+    return earlier.length || stored?.length ? earlier : stored;
   });
+}
+
+/** A probe can report a release before its landing is known, so later failures may be that release's. */
+export function selectEarlier(failures: HealthFailure[], landedAt: string) {
+  return failures.filter(({ since }) => toMillis(since) < toMillis(landedAt));
 }
 
 /** Pods that crash need no grace period to count against the version that is replaced. */

@@ -23,12 +23,15 @@ export function makeMatrixStage(
   behind = 0,
 ): MatrixStage {
   const { state = 'verified', unhealthy } = given;
-  const kinds = [kind ?? state, ...(unhealthy ? ['unhealthy' as const] : [])];
+  const first = kind ?? (state as FindingKind);
+  const findings = [
+    { kind: first, tone: FINDINGS[first].tone },
+    ...(unhealthy ? [{ kind: 'unhealthy', tone: 'warning' as const }] : []),
+  ];
   return {
     name,
     state,
-    findings: kinds
-      .map(it => ({ kind: it, tone: FINDINGS[it as FindingKind].tone }))
+    findings: findings
       .sort(byUrgency)
       .map(it => ({ ...it, needs: isProblem(it) ? 'owners' : 'nobody' })),
     next: 'available',
