@@ -130,7 +130,7 @@ it('validates configuration like the source, with readers that no other command 
   const withReaders = [];
   for (const name of await readdir(bundle.folder)) {
     const text = await readFile(join(bundle.folder, name), 'utf8');
-    if (text.includes('promotions.autoPromotion')) {
+    if (text.includes('promotions.queue.listen')) {
       withReaders.push(name);
     }
   }

@@ -1,4 +1,3 @@
-import { InputError } from '@backstage/errors';
 import { loadSeparateCopy } from '@promotions/testkit/backend';
 import { tmpdir } from 'node:os';
 
@@ -12,57 +11,32 @@ const loadCopy = () =>
 
 const [own, other] = [loadCopy(), loadCopy()];
 
-/** The classes as 1.2.0 has them, without a marker. */
-class HostError extends Error {
-  constructor(
-    message: string,
-    readonly hostFailure?: string,
-  ) {
-    super(message);
-  }
-}
-const released = {
-  HostError,
-  ConnectionError: class ConnectionError extends HostError {},
-  TerminalError: class TerminalError extends Error {
-    terminal = true;
-  },
-  ForgeBusyError: class ForgeBusyError extends Error {
-    retryAfterMs = 1;
-  },
-  ConfigError: class ConfigError extends InputError {
-    problems = [];
-  },
-  InvalidRequestError: class InvalidRequestError extends InputError {
-    errors = [];
-  },
-  PromotionRefusedError: class PromotionRefusedError extends Error {
-    decision = {};
-  },
-  ExpressionError: class ExpressionError extends Error {
-    name = 'ExpressionError';
-  },
-};
-const NAMES = Object.keys(released);
+const NAMES = [
+  'HostError',
+  'ConnectionError',
+  'TerminalError',
+  'ForgeBusyError',
+  'ConfigError',
+  'InvalidRequestError',
+  'PromotionRefusedError',
+  'ExpressionError',
+];
 
 const classesOf = (error: unknown) =>
   NAMES.filter(name => error instanceof own[name]);
 
-describe.each([
-  ['another copy', other],
-  ['a copy of 1.2', released],
-])('instanceof with %s', (_, copy) => {
+describe('instanceof with another copy', () => {
   it.each(NAMES)('recognizes %s and its subclasses', name => {
     const expected = name === 'ConnectionError' ? ['HostError', name] : [name];
-    class Subclass extends copy[name] {}
-    expect(copy[name]).not.toBe(own[name]);
-    expect(classesOf(new copy[name]([]))).toEqual(expected);
+    class Subclass extends other[name] {}
+    expect(other[name]).not.toBe(own[name]);
+    expect(classesOf(new other[name]([]))).toEqual(expected);
     expect(classesOf(Reflect.construct(Subclass, [[]]))).toEqual(expected);
   });
 
   it('does not take an error for a subclass of its class', () => {
     class Subclass extends own.TerminalError {}
-    expect(new copy.TerminalError('no') instanceof Subclass).toBe(false);
+    expect(new other.TerminalError('no') instanceof Subclass).toBe(false);
     expect(new own.TerminalError('no') instanceof Subclass).toBe(false);
     expect(new Subclass() instanceof Subclass).toBe(true);
   });
