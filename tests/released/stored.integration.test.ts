@@ -22,6 +22,18 @@ const UNBLOCKED =
 const REJECTED =
   'GET /fleet/matrix?limit=100 items[13].cells[0].stages[0].promotable: true became nothing';
 
+/** 1.5.0 counted `wishlist` as behind a version that only crashed in staging. */
+const NOT_BEHIND =
+  /^GET \/fleet\/matrix\S+ items\[15\]\.cells\[1\]\.stages\[0\]\.(current\[0\]\.behind: 1 became 0|serving: .* became nothing)$/;
+
+/**
+ * These releases had no plans, so the upgrade writes to their pipelines. The matrix
+ * is then computed for that later time, when the recorded health checks have expired.
+ */
+const WITHOUT_PLANS = ['ec5b227', '17849c6'];
+const REWRITTEN =
+  /^GET (\/pipelines\S+ (items\[\w+\]\.)?(revision|updatedAt): |\/fleet\/matrix.*state: "verified" became "running"$)/;
+
 /** Its data passes through every migration, so CI also opens it on PostgreSQL. */
 const OLDEST = 'ec5b227';
 
@@ -53,6 +65,8 @@ describe.each(releases())('data stored by %s', release => {
           it =>
             it !== FIXED &&
             !(release === '802c373' && it === REJECTED) &&
+            !(release === '1.5.0' && NOT_BEHIND.test(it)) &&
+            !(WITHOUT_PLANS.includes(release) && REWRITTEN.test(it)) &&
             !REWORDED.test(it) &&
             !UNBLOCKED.test(it),
         ),

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 const COMPUTED_MESSAGE = /^asks\[\d+\]\.requirements\[[^\]]+\]\.message$/;
 
 /** Fields that were computed for each response, and repeated what others say. */
-const REMOVED_FIELDS = ['actual', 'situation', 'obsolete'];
+const REMOVED_FIELDS = ['actual', 'facts', 'situation', 'obsolete'];
 
 /**
  * Lists the data that a response has lost, with paths. New fields are allowed,
