@@ -35,17 +35,3 @@ export type PendingEvent = {
   /** Set by the backend if it has stopped retrying. The event is only logged. */
   isExpired?: boolean;
 };
-
-/**
- * A deployment event as received, which may lack a revision.
- *
- * @public
- */
-export type IncomingDeployment = Omit<
-  PendingEvent,
-  'sender' | 'receivedAt' | 'revision'
-> & {
-  entityRef?: string;
-  pipeline?: string;
-  revision?: string;
-};

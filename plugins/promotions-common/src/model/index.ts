@@ -7,6 +7,7 @@ export * from './decision';
 export * from './desiredState';
 export * from './environment';
 export * from './event';
+export * from './incomingDeployment';
 export type { Fields, Schema } from './fields';
 export * from './finding';
 export * from './findingActions';

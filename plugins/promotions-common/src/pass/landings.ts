@@ -86,8 +86,8 @@ export function withLanding<S extends PipelineSnapshot>(
     // A stage without pods does not show whether its version was healthy.
     .filter(() => leftWith.length > 0 || !isScaledToZero(facts));
   return replaceLanding(
-    withFailures(snapshot, stage, leaving, (stored = []) =>
-      leftWith.length > 0 ? leftWith : selectEarlier(stored, steps.at),
+    withFailures(snapshot, stage, leaving, (known = []) =>
+      leftWith.length > 0 ? leftWith : selectEarlier(known, steps.at),
     ),
     promotion.id,
     landing,

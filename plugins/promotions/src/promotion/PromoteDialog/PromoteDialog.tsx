@@ -21,7 +21,6 @@ import {
   chooseVerb,
   hasNothingToSubmit,
   PromoteDialogState,
-  DryRunAnswer,
 } from './promoteDialogState';
 import { PromotionAhead } from './PromotionAhead';
 import { SideEffects } from './SideEffects';
@@ -129,8 +128,7 @@ export function PromoteDialog(props: PromoteDialogProps) {
           promote={promote}
           move={move}
         />
-        {(sourceHead ||
-          (hasForm && offersHead(stage, move, promote.answer))) && (
+        {(sourceHead || offersHead(stage, move, promote)) && (
           <Checkbox
             isSelected={sourceHead}
             isDisabled={busy}
@@ -309,9 +307,10 @@ function OtherRequests(props: DraftDialogProps) {
 function offersHead(
   { upstreams }: DraftDialogProps['stage'],
   move: DraftMove,
-  { steps = [] }: DryRunAnswer,
+  { state, answer: { steps = [] } }: Promote,
 ): boolean {
   return (
+    !hasNothingToSubmit(state) &&
     (upstreams.length > 0 || rollsBack(move)) &&
     steps.some(it => it.clonesSource)
   );
