@@ -16,7 +16,11 @@ const ended = (changes: object) => ({
 });
 const landed = { id: 'p2', freight: ['v2'], finishedAt: at(30) };
 const rolledBack = { kind: 'rolledBack', at: at(25) };
-const failed = { phase: 'Failed', message: "Step 'step-3': HTTP 500." };
+const failed = {
+  phase: 'Failed',
+  message: "Step 'step-3': HTTP 500.",
+  cause: 'HTTP 500.',
+};
 const aborted = { phase: 'Aborted', message: 'Aborted by sam.' };
 const partway = (changes: object) => {
   const { lastAttempt } = ended({ ...changes, desiredState: 'Changed' });

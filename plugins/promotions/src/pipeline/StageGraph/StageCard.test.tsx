@@ -445,6 +445,7 @@ describe('promotion', () => {
       phase: 'Failed',
       finishedAt: ago(1),
       message: "Step 'git-push': The branch is protected.",
+      cause: 'The branch is protected.',
     });
     const api = apiWith({
       lastPromotion: failed,

@@ -15,6 +15,7 @@ async function open() {
       id: 'one',
       phase: 'Failed',
       message: "Step 'step-3': Request failed.",
+      cause: 'Request failed.',
       steps: [
         makeStep(0, 'repo', 'git-clone', { state: 'Succeeded', attempts: 1 }),
         makeStep(1, 'render', 'helm', { state: 'Succeeded', attempts: 1 }),
