@@ -83,6 +83,7 @@ export function listUnownedDestinations(
       return [];
     }
     // No stage can write to a URL that no grant names, so it may be a typo of this one.
+    // For example, production owns `acme/gitpos`, and the only grant is for `acme/gitops`.
     const findUngranted = ({ owns }: Environment) =>
       owns.repositories.find(it => !overlapsAnyGrant(it.url))?.url;
     const known = stricter.find(

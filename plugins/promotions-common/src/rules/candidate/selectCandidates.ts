@@ -91,7 +91,7 @@ function outcome(selection: Selection, origin: string): Outcome {
     (freight
       ? (currentOrFailed(selection, freight, message) ??
         verifying(selection, origin) ??
-        failsUpstream(selection, [freight]))
+        skipForUpstreamFailure(selection, [freight]))
       : { reason: 'none' as const, message });
   const candidate = freight?.id ?? null;
   return skipped
@@ -128,7 +128,7 @@ function outcomeOfSet(
     (tried.every(Boolean)
       ? tried[0]
       : (verifying(selection, members[0].origin) ??
-        failsUpstream(selection, members)));
+        skipForUpstreamFailure(selection, members)));
   return origin => {
     const id = members.find(member => member.origin === origin)?.id ?? null;
     const candidate = id ?? selection.current(origin)?.id ?? null;
@@ -233,7 +233,7 @@ function verifying(
 }
 
 /** A policy waits like a request does. The version stays its candidate, so that no older one takes its place. */
-function failsUpstream(
+function skipForUpstreamFailure(
   { index, stage }: Selection,
   members: FreightWithStatus[],
 ): Skipped | undefined {

@@ -22,9 +22,9 @@ const MET: GateResult = Object.freeze({
 /**
  * Met while the freight's latest run has failed in no direct upstream, even if
  * others have verified it. Waits while a run is repeated, and while an upstream
- * that has the freight has not recovered from bad health. A rollback in any earlier stage, however
- * far upstream, counts as a failure. As a mandatory gate, it counts failures and
- * rollbacks in all stages, and bad health in all earlier ones.
+ * that has the freight has not recovered from bad health. A rollback in any
+ * earlier stage, however far upstream, counts as a failure. As a mandatory gate,
+ * it counts failures and rollbacks in all stages, and bad health in all earlier ones.
  */
 export const noUpstreamFailureRule: GateRule<NoUpstreamFailureGate> = {
   class: 'state',

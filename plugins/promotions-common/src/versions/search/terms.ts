@@ -10,8 +10,9 @@ import { Artifact, ImageArtifact } from '../../model';
 
 /*
  * Terms are stored. Changing their format requires a migration that sets
- * `freight.has_terms` to false, and a new run of `upgradeStoredData`. Partial snapshots rely on them to find the
- * freight that an event names, and rejected freight with the same artifacts.
+ * `freight.has_terms` to false, and a new run of `upgradeStoredData`.
+ * Partial snapshots rely on them to find the freight that an event names, and
+ * rejected freight with the same artifacts.
  */
 
 /**
