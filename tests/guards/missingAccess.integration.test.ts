@@ -292,21 +292,29 @@ describe.each(PERMISSIONS)('with permissions %s', permissions => {
       );
     });
 
-    it("is refused production's file before its first promotion, if the URL in `owns` has a typo", async () => {
-      await company.restart(({ environments }) => {
-        for (const { owns } of environments) {
-          owns.repositories.forEach((it: Yaml) => (it.url += 'x'));
-        }
-      });
-      await declare({
-        name: 'qa',
-        promotion: { kustomize: { path: 'orders/prod' } },
-      });
+    it.each(['exact', 'a wildcard'])(
+      "is refused production's file before its first promotion, if the URL in `owns` has a typo and the grant's is %s",
+      async kind => {
+        await company.restart(({ environments, grants }) => {
+          for (const it of grants.flatMap(
+            (grant: Yaml) => grant.repositories ?? [],
+          )) {
+            it.url = kind === 'exact' ? it.url : new URL('/*', it.url).href;
+          }
+          for (const { owns } of environments) {
+            owns.repositories.forEach((it: Yaml) => (it.url += 'x'));
+          }
+        });
+        await declare({
+          name: 'qa',
+          promotion: { kustomize: { path: 'orders/prod' } },
+        });
 
-      expect(await refuse(company, 'qa', '1.1.0')).toMatch(
-        /rules of production would not apply.*x, which no grant names/,
-      );
-    });
+        expect(await refuse(company, 'qa', '1.1.0')).toMatch(
+          /rules of production would not apply.*x, which no grant names/,
+        );
+      },
+    );
 
     it("is refused production's file, even if no environment owns it", async () => {
       await company.restart(({ environments }) => {

@@ -34,7 +34,7 @@ import { checkedFetch } from './fetch';
 import { HostLimits } from './HostLimits';
 import { integrationCredentials } from './integrationCredentials';
 import { checkedAddresses, LookupAll, systemLookup } from './lookup';
-import { mayShareRepository } from './patterns';
+import { mayCoverRepository } from './patterns';
 import { Permission, Permissions, permissionsFor } from './permissions';
 import { isWrite, ReadOnlyGuard, readOnlyGuard } from './readOnlyGuard';
 
@@ -75,8 +75,8 @@ export interface Outbounds {
     /** Why the images of a repository, given by its URL, may not be read. */
     registry?(url: string): string | undefined;
   };
-  /** Whether any grant names a repository that the URL pattern may match. */
-  overlapsAnyGrant(pattern: string): boolean;
+  /** Whether the URL pattern covers the URL of a grant. A broader grant does not count. */
+  isNamedByGrant(pattern: string): boolean;
   /**
    * The granted name pattern under which a stage of the environment reports
    * deployments to the repository.
@@ -374,10 +374,13 @@ export function createOutbounds(options: {
         cluster: permissions.clusterRefusal,
       };
     },
-    overlapsAnyGrant: pattern =>
+    isNamedByGrant: pattern =>
       config.grants
         .flatMap(({ repositories }) => repositories)
-        .some(({ url }) => mayShareRepository(url, pattern)),
+        .some(
+          ({ url }) =>
+            URL.canParse(url) && mayCoverRepository(pattern, new URL(url)),
+        ),
     forgeEnvironment: (entity, environment, url) =>
       permissionsFor(entity, {
         ...config,

@@ -30,14 +30,6 @@ export function mayCoverRepository(pattern: string, repository: URL): boolean {
   );
 }
 
-/** Whether one of two repository patterns covers the other. */
-export function mayShareRepository(a: string, b: string): boolean {
-  return (
-    (URL.canParse(b) && mayCoverRepository(a, new URL(b))) ||
-    (URL.canParse(a) && mayCoverRepository(b, new URL(a)))
-  );
-}
-
 /** Whether a host pattern (`host`, `host:port` or `*.host`) matches a URL. */
 export function coversHost(pattern: string, url: URL): boolean {
   const [, name, port] = /^(.*?)(?::(\d+))?$/.exec(pattern.toLowerCase()) ?? [];

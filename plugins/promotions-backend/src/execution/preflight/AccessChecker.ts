@@ -24,14 +24,14 @@ import {
 import {
   describeUnowned,
   findUnwritten,
-  findWritingEnvironment,
+  findUndeclaredOwner,
   listUnownedDestinations,
   UnownedDestination,
 } from './newDestinations';
 import { listWrittenPlaces, WrittenPlace } from './writtenPlaces';
 
 interface Options extends Pick<Registry, 'steps'> {
-  outbounds: Pick<Outbounds, 'reachFor' | 'overlapsAnyGrant'>;
+  outbounds: Pick<Outbounds, 'reachFor' | 'isNamedByGrant'>;
   store: Pick<
     Store,
     | 'readWritingSteps'
@@ -89,7 +89,7 @@ export class AccessChecker {
       const unowned = listUnownedDestinations(subject, stage, placesOf, {
         rules,
         environments,
-        overlapsAnyGrant: this.options.outbounds.overlapsAnyGrant,
+        isNamedByGrant: this.options.outbounds.isNamedByGrant,
       });
       const problems: AccessProblem[] = [
         rule
@@ -206,10 +206,9 @@ export class AccessChecker {
       ? await this.options.store.listEnvironmentPushes(stricter)
       : [];
     const refused = unwritten
-      .map(it => ({
-        ...it,
-        beside: it.beside ?? findWritingEnvironment(it, pushes),
-      }))
+      .map(it =>
+        it.beside ? it : { ...it, ...findUndeclaredOwner(it, pushes) },
+      )
       .filter(it => it.beside);
     const problem =
       refused.length > 0

@@ -1,6 +1,6 @@
 import {
+  OwnedRepository,
   Stage,
-  Environment,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
   formatList,
@@ -17,12 +17,14 @@ import { groupBy } from '../../lib/groupBy';
 import { Environments } from '../../outbound/environments/Environments';
 import { Restrictions } from '../../outbound/environments/invalidRules';
 import {
+  mayCoverFile,
   mayOwnFile,
   ownsRepository,
   urlOf,
 } from '../../outbound/environments/ownership';
 import { redactUrl } from '../../outbound/urls';
 import { identifyField, WrittenPlace } from './writtenPlaces';
+import { mayCoverRepository } from '../../outbound/patterns';
 
 /** A destination that no environment owns, of a stage that is outside a protected environment. */
 export interface UnownedDestination extends WrittenPlace {
@@ -30,8 +32,13 @@ export interface UnownedDestination extends WrittenPlace {
   stricter: string[];
   /** The first of them that may deploy from the same repository. */
   beside?: string;
-  /** Set if that is only suspected, because it owns this URL, which no grant names. */
-  ungrantedUrl?: string;
+  /**
+   * The entries of those environments that would own the destination but for their URL,
+   * which nothing confirms. For example, production owns `prod/**` of `acme/gitpos`.
+   */
+  suspects: Array<{ environment: string; url: string }>;
+  /** Set if `beside` is only suspected, because of this URL. */
+  suspectUrl?: string;
 }
 
 /**
@@ -48,10 +55,10 @@ export function listUnownedDestinations(
   options: {
     rules: Restrictions;
     environments: Environments;
-    overlapsAnyGrant(pattern: string): boolean;
+    isNamedByGrant(pattern: string): boolean;
   },
 ): UnownedDestination[] {
-  const { rules, environments, overlapsAnyGrant } = options;
+  const { rules, environments, isNamedByGrant } = options;
   const { environment, reason } = memberships.get(stage.name) ?? {};
   const isProtected = (name: string) =>
     rules.reservedEnvironments?.includes(name) ||
@@ -72,6 +79,9 @@ export function listUnownedDestinations(
           .get(other)
           ?.some(it => it.fields.some(field => fields.includes(field))),
     );
+  const repositories = [...placesOf.values()].flat().map(it => it.repository);
+  const isConfirmed = (pattern: string) =>
+    isNamedByGrant(pattern) || coversAny(pattern, repositories);
   // Any editor can put a stage into `staging`, by setting `environment` or by
   // naming one of its resources. So that counts only if it is strict enough.
   const stricter = environments
@@ -82,16 +92,14 @@ export function listUnownedDestinations(
     if (!url || stricter.length === 0) {
       return [];
     }
-    // No stage can write to a URL that no grant names, so it may be a typo of this one.
-    // For example, production owns `acme/gitpos`, and the only grant is for `acme/gitops`.
-    const findUngranted = ({ owns }: Environment) =>
-      owns.repositories.find(it => !overlapsAnyGrant(it.url))?.url;
-    const known = stricter.find(
+    const beside = stricter.find(
       it => ownsRepository(it, url, 'part') || deploysFrom(it.name, place),
+    )?.name;
+    const suspects = stricter.flatMap(({ name, owns }) =>
+      owns.repositories
+        .filter(it => mayCoverPlace(it, place) && !isConfirmed(it.url))
+        .map(it => ({ environment: name, url: it.url })),
     );
-    const suspect = known ? undefined : stricter.find(findUngranted);
-    const beside = (known ?? suspect)?.name;
-    const ungrantedUrl = suspect && findUngranted(suspect);
     // The push itself is refused if another environment owns a file.
     const files = place.files.filter(
       ({ candidates }) =>
@@ -104,26 +112,44 @@ export function listUnownedDestinations(
     // If the files are unknown, they may be the resource that the environment owns.
     const isUnowned =
       place.files.length > 0 ? files.length > 0 : reason === undefined;
-    return isUnowned && (beside || place.fields.length > 0)
+    return isUnowned &&
+      (beside || suspects.length > 0 || place.fields.length > 0)
       ? {
           ...place,
           files,
           beside,
-          ungrantedUrl,
+          suspects,
           stricter: stricter.map(it => it.name),
         }
       : [];
   });
 }
 
+function mayCoverPlace(
+  owned: OwnedRepository,
+  { branch, files }: WrittenPlace,
+) {
+  const paths = files.flatMap(it => it.candidates);
+  return paths.length > 0
+    ? paths.some(path => mayCoverFile(owned, { branch, path }))
+    : mayCoverFile({ ...owned, paths: undefined }, { branch, path: '' });
+}
+
+function coversAny(pattern: string, repositories: string[]): boolean {
+  return repositories
+    .flatMap(it => urlOf(it) ?? [])
+    .some(url => mayCoverRepository(pattern, url));
+}
+
 /**
- * Finds the stricter environment whose promotions have written a field of the destination.
- * Its stage may be in another pipeline, and its `owns` may lack the file or have a typo.
+ * Finds the stricter environment that may deploy from the destination, although its `owns`
+ * does not say so. Its stage may be in another pipeline, and have written the same field.
+ * Or it has never promoted to the URL that it owns, which may then be a typo of this one.
  */
-export function findWritingEnvironment(
-  { stricter, fields }: UnownedDestination,
+export function findUndeclaredOwner(
+  { stricter, fields, suspects }: UnownedDestination,
   pushes: Array<PushRecord & { environment: string }>,
-): string | undefined {
+): Pick<UnownedDestination, 'beside' | 'suspectUrl'> {
   const hasWritten = ({ repository, branch, ...push }: PushRecord) =>
     push.fields
       .map(({ path, key, declaredKey }) => ({ path, key: declaredKey ?? key }))
@@ -131,9 +157,14 @@ export function findWritingEnvironment(
         [branch, undefined].map(on => identifyField(repository, on, it)),
       )
       .some(it => fields.includes(it));
-  return stricter.find(name =>
+  const beside = stricter.find(name =>
     pushes.some(it => it.environment === name && hasWritten(it)),
   );
+  const used = pushes.map(it => it.repository);
+  const suspect = suspects.find(it => !coversAny(it.url, used));
+  return beside
+    ? { beside }
+    : { beside: suspect?.environment, suspectUrl: suspect?.url };
 }
 
 /** Returns the part of the destination that none of the steps has written, if any. */
@@ -167,7 +198,7 @@ export function describeUnowned(
   { name }: Stage,
   destinations: UnownedDestination[],
 ): string {
-  const [{ repository, branch, beside, ungrantedUrl }] = destinations;
+  const [{ repository, branch, beside, suspectUrl }] = destinations;
   const url = redactUrl(new URL(repository));
   const paths = [
     ...new Set(
@@ -184,8 +215,8 @@ export function describeUnowned(
           'files',
           `the folder or branch that it writes, as in \`${formatInline(example)}\`,`,
         ];
-  const typo = ungrantedUrl
-    ? ` ${beside} also owns ${ungrantedUrl}, which no grant names. Correct or remove that URL.`
+  const typo = suspectUrl
+    ? ` ${beside} also owns ${suspectUrl}, which no grant names and no promotion has used. If that URL is a typo, correct it instead.`
     : '';
   return `${name} would write ${place} in ${url} for the first time, outside every environment, so the rules of ${beside} would not apply. Ask an administrator to add ${entry} to \`owns.repositories\` of the environment that it is part of, in \`promotions.environments\`.${typo}`;
 }

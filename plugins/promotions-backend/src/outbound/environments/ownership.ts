@@ -120,8 +120,18 @@ export function mayOwnFile(
   return owns.repositories.some(
     repository =>
       isOfRepository(repository, url) &&
-      (branch === undefined || coversBranch(repository, branch)) &&
-      (repository.paths?.some(pattern => coversPath(pattern, path)) ?? true),
+      mayCoverFile(repository, { branch, path }),
+  );
+}
+
+/** Whether the entry's branches and paths cover a file, whatever its URL is. */
+export function mayCoverFile(
+  repository: OwnedRepository,
+  { branch, path }: { branch?: string; path: string },
+): boolean {
+  return (
+    (branch === undefined || coversBranch(repository, branch)) &&
+    (repository.paths?.some(pattern => coversPath(pattern, path)) ?? true)
   );
 }
 
