@@ -408,6 +408,23 @@ describe('a stage with two origins', () => {
     ]);
   });
 
+  it("does not count another version's check if the start of the run arrives late", () => {
+    const finished = { announcesChanges: true, unchecked: 'No check.' };
+    const passed = { announcesChanges: true, checked: true };
+    const before = start();
+    const { snapshot } = pass({
+      ...before,
+      freight: [...before.freight, someFreight('a2', version('2.0.0'))],
+      events: events(
+        ['eu', '1.0.0', { at: minutesAgo(9), diagnosis: passed }],
+        ['eu', '2.0.0', { at: minutesAgo(1), diagnosis: finished }],
+        ['eu', '2.0.0', { at: minutesAgo(2), phase: 'Started' }],
+      ),
+    });
+    expect(snapshot.targets[0]).toMatchObject({ freight: 'a2' });
+    expect(snapshot.targets[0].diagnosis).toEqual(finished);
+  });
+
   it('orders reports per origin', () => {
     const { snapshot } = pass({
       ...start(),

@@ -35,14 +35,11 @@ export function withEarlierChecks<T extends Report>(
   const hasStarted = earlier && !earlier.diagnosis?.announcesChanges;
   const isVariable = isVersionVariable(snapshot, report.stage);
   // Flux reports a passed check only for a run that changes resources at a new
-  // revision, or after a failed check. Any other run, such as one for a changed
-  // variable, is silent with or without `wait`, so an earlier check still counts.
-  const isCheckDue =
-    isNew &&
-    freight !== '' &&
-    !isVariable &&
-    hasStarted &&
-    earlier.phase === 'Started';
+  // revision, or after a failed check. A run for a changed variable is silent with
+  // or without `wait`, so an earlier check still counts. A new revision needs its
+  // own: events arrive in any order, so the run may have changed resources even
+  // if no event has said so yet.
+  const isCheckDue = isNew && freight !== '' && !isVariable;
   const diagnosis =
     (checked || earlier?.unhealthySince) && !isCheckDue
       ? CHECKED
