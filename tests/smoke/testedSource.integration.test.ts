@@ -156,7 +156,7 @@ it('previews the commit that would be rendered', async () => {
   expect(await preview(true)).toContain('chart: fourth');
 });
 
-it('needs a new approval to render the head', async () => {
+it('needs a new approval for the head, and renders the commit that was approved', async () => {
   const target = { stage: 'live', freight: '3.0.0' };
   const approve = () =>
     backend
@@ -175,13 +175,21 @@ it('needs a new approval to render the head', async () => {
   });
   expect(promotion?.phase).toBe('Pending');
 
+  await changeChart('fifth');
+  const { files } = await backend.client.previewPromotion('shop', head);
+  expect(files[0].diff).toContain('chart: fourth');
+  await expect(
+    backend.client.createPromotion('shop', head),
+  ).rejects.toMatchObject({
+    cause: { message: expect.stringContaining('renders an earlier commit') },
+  });
+
   await approve();
   await until(
     async () => (await backend.client.getPromotion(promotion!.id)).finishedAt,
   );
   expect(await rendered.file('all.yaml', 'stage/live')).toContain('fourth');
 
-  await changeChart('fifth');
   await expect(backend.client.createPromotion('shop', head)).rejects.toThrow(
     'Waiting for 1 approval',
   );

@@ -23,7 +23,9 @@ type Context = StepContext<{ url: string; path: string; branch?: string }>;
  * Checks out the commit with which the version was tested, for a version that names
  * no commit of its source. The head may have changes that no stage has run.
  *
- * @returns undefined if there is no such commit, or the requester has chosen the head
+ * If the requester has chosen the head, it is the commit that was the head at the request.
+ *
+ * @returns undefined if there is no such commit
  * @throws TerminalError if the repository no longer has the commit, or a rollback has none
  */
 export async function cloneTestedCommit(
@@ -33,6 +35,12 @@ export async function cloneTestedCommit(
   const commit = await findTestedCommit(context, access);
   if (!commit) {
     return undefined;
+  }
+  if (context.promotion?.sourceHead) {
+    return {
+      ...(await cloner.revision({ commit })),
+      note: describeHead(context),
+    };
   }
   const cloned = await cloner.revision({ commit }).catch(error => {
     throw isTerminal(error)
@@ -76,7 +84,10 @@ async function findTestedCommit(context: Context, access: Access) {
       : checkCommit(String(lastOutput.commit));
   }
   if (promotion?.sourceHead) {
-    return undefined;
+    return (
+      promotion.sourceCommits &&
+      findRequestedHead(context, promotion.sourceCommits)
+    );
   }
   const own = promotion?.rollback && (await context.earlierOutput?.());
   const same = own ? [] : await listClonesOfSource(context, access);
@@ -90,6 +101,19 @@ async function findTestedCommit(context: Context, access: Access) {
     );
   }
   return output && checkCommit(String(output.commit));
+}
+
+function findRequestedHead(
+  { config }: Context,
+  commits: Record<string, string>,
+) {
+  const commit = commits[sourceKey(config.url, config.branch)];
+  if (!commit) {
+    throw new TerminalError(
+      `The head of ${repositoryName(config.url)} was not read at the request. Promote the version again.`,
+    );
+  }
+  return checkCommit(commit);
 }
 
 /** Identifies a repository and a branch among the outputs of other clones. */

@@ -219,6 +219,12 @@ export const promotionFields = {
     .describe(
       "Set if it renders the head of the source's branch, at its requester's choice.",
     ),
+  sourceCommits: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe(
+      'With `sourceHead`, the commits that it renders, by repository and branch. They were the heads at the request.',
+    ),
   retryOf: text.optional().describe('Id of the promotion that it retries.'),
   retryStart: retryStartSchema
     .optional()

@@ -166,7 +166,7 @@ export interface PipelineSnapshot {
    */
   promotions: Promotion[];
   /** The request that is being decided, if it has `sourceHead`. */
-  headRequest?: Pick<Promotion, 'stage' | 'freight'>;
+  headRequest?: Pick<Promotion, 'stage' | 'freight' | 'sourceCommits'>;
   /**
    * The latest revisions that promotions published, newest first. Omitted if no
    * report needs them.

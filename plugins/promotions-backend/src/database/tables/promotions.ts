@@ -33,6 +33,7 @@ export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
     rollbackOf: text('rollback_of'),
     rollback: json('rollback_details'),
     sourceHead: flag('source_head'),
+    sourceCommits: json('source_commits'),
     retryOf: text('retry_of'),
     retryStart: json('retry_start'),
     desiredState: text('desired_state'),

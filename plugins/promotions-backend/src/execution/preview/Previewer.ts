@@ -1,3 +1,4 @@
+import { ConflictError } from '@backstage/errors';
 import {
   FileDiff,
   Preview,
@@ -5,6 +6,7 @@ import {
   Stage,
 } from '@promotions/backstage-plugin-promotions-common';
 import {
+  GIT_STEP,
   classifyRequest,
   decideTogether,
   toGoal,
@@ -85,6 +87,45 @@ export class Previewer {
     request: PreviewRequest,
     actor: Actor,
   ): Promise<Preview> {
+    const { preview } = await this.#runRequest(pipelineId, request, snapshot =>
+      this.#plan(snapshot, request, actor),
+    );
+    return preview;
+  }
+
+  /**
+   * Returns the commits that the sources of the stage have now. See `Promotion.sourceCommits`.
+   *
+   * @throws ConflictError if the steps do not get as far as cloning a source
+   */
+  async readSourceHeads(
+    pipelineId: string,
+    request: PreviewRequest,
+    actor: Actor,
+  ): Promise<Record<string, string>> {
+    const { preview, seen } = await this.#runRequest(
+      pipelineId,
+      request,
+      snapshot => this.#plan(snapshot, request, actor, { ignoresOpen: true }),
+    );
+    const heads = seen.steps.flatMap(({ uses, output }) =>
+      uses === GIT_STEP.clone && output?.source
+        ? [[String(output.source), String(output.commit)]]
+        : [],
+    );
+    if (heads.length === 0 && preview.message) {
+      throw new ConflictError(
+        'Cannot read the head of the source. The preview of the promotion shows the cause.',
+      );
+    }
+    return Object.fromEntries(heads);
+  }
+
+  #runRequest(
+    pipelineId: string,
+    request: PreviewRequest,
+    plan: (snapshot: EngineSnapshot) => Work,
+  ) {
     const { access, registry, store } = this.options;
     // Plan after waiting: only a recent ID keeps the directory from being swept.
     return this.#limit(async () => {
@@ -95,13 +136,9 @@ export class Previewer {
           freight: namedIn(request),
           forDisplay: true,
         }),
-        snapshot => this.#plan(snapshot, request, actor),
+        plan,
       );
-      const { preview } = await this.#run(work, {
-        registry,
-        facts: () => readFacts(store, work),
-      });
-      return preview;
+      return this.#run(work, { registry, facts: () => readFacts(store, work) });
     });
   }
 
@@ -141,7 +178,12 @@ export class Previewer {
     });
   }
 
-  #plan(snapshot: EngineSnapshot, request: PreviewRequest, actor: Actor): Work {
+  #plan(
+    snapshot: EngineSnapshot,
+    request: PreviewRequest,
+    actor: Actor,
+    { ignoresOpen = false } = {},
+  ): Work {
     const now = this.options.access.now();
     const stage = findStage(snapshot, request.stage);
     const members = findMembers(snapshot, stage, request);
@@ -166,7 +208,21 @@ export class Previewer {
       now,
     });
     const { sourceHead } = request;
-    return { ...work, promotion: { ...work.promotion!, sourceHead } };
+    // An approver must see the commits of the request, although the head may have moved.
+    const open =
+      sourceHead && !ignoresOpen
+        ? snapshot.promotions.find(
+            it =>
+              !it.finishedAt &&
+              it.stage === stage.name &&
+              it.freight.includes(freight.id),
+          )
+        : undefined;
+    const sourceCommits = open?.sourceCommits;
+    return {
+      ...work,
+      promotion: { ...work.promotion!, sourceHead, sourceCommits },
+    };
   }
 
   async #run(

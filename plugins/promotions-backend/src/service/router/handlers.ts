@@ -27,7 +27,7 @@ export interface HandlerSources {
   fleet: Fleet;
   /** Computes the changes that freight introduces. */
   changes: ChangesAccess;
-  previewer: Pick<Previewer, 'preview'>;
+  previewer: Pick<Previewer, 'preview' | 'readSourceHeads'>;
   templates: Templates;
   validator: DocumentValidator;
   readiness: ReadinessChecker;

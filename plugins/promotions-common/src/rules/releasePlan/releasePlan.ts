@@ -2,13 +2,7 @@ import { mainOrigins } from '../../versions';
 import { fingerprint } from '../decision/fingerprint';
 import { freightById } from '../lookup/lists';
 import { stageContext } from '../../expression';
-import {
-  Freight,
-  PipelineSnapshot,
-  PromotionFacts,
-  Stage,
-  Promotion,
-} from '../../model';
+import { Freight, PipelineSnapshot, PromotionFacts, Stage } from '../../model';
 import { promotionVariables } from '../../execution/steps/variables';
 import { definitionOf } from './definition';
 import { InputPath, inputPathsOf, valuesAt } from './inputs';
@@ -108,15 +102,17 @@ export function currentPlan(
   freight: Freight,
 ): ReleasePlan {
   const plan = releasePlan(stage, currentFacts(snapshot, stage, [freight]));
-  if (!rendersHead(snapshot, stage, freight)) {
+  const open = snapshot.promotions.filter(it => !it.finishedAt);
+  const sourceHead = [snapshot.headRequest, ...open].find(
+    it =>
+      it?.sourceCommits &&
+      it.stage === stage.name &&
+      it.freight.includes(freight.id),
+  )?.sourceCommits;
+  if (!sourceHead) {
     return plan;
   }
-  // The head has changes that no stage has tested, and it moves. So each promotion
-  // of it needs its own approvals, which lapse when that promotion ends.
-  const previous = snapshot.promotions.find(
-    it => it.finishedAt && isOf(it, stage, freight),
-  );
-  const sourceHead = previous ? `after promotion ${previous.id}` : true;
+  // The head has changes that no stage has tested, so it needs its own approvals.
   const { definition } = plan;
   const inputs = partOf({ ...plan.inputs.content, sourceHead });
   return {
@@ -124,23 +120,6 @@ export function currentPlan(
     definition,
     inputs,
   };
-}
-
-function rendersHead(
-  { promotions, headRequest }: PipelineSnapshot,
-  stage: Stage,
-  freight: Freight,
-): boolean {
-  const open = promotions.filter(it => it.sourceHead && !it.finishedAt);
-  return [...open, headRequest].some(it => it && isOf(it, stage, freight));
-}
-
-function isOf(
-  request: Pick<Promotion, 'stage' | 'freight'>,
-  stage: Stage,
-  freight: Freight,
-): boolean {
-  return request.stage === stage.name && request.freight.includes(freight.id);
 }
 
 /** Returns what the steps would read if the members were promoted now. */

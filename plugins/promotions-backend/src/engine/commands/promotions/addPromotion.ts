@@ -57,6 +57,7 @@ export function addPromotion(submission: ResolvedSubmission) {
     });
     if (intent.sourceHead) {
       fresh.promotion.sourceHead = true;
+      fresh.promotion.sourceCommits = intent.sourceCommits;
     }
     const created =
       intent.goal.kind === 'retry'

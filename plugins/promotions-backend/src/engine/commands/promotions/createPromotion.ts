@@ -1,5 +1,4 @@
 import {
-  CreatePromotionRequest,
   CreatePromotionResponse,
   Decision,
   PromotionRefusedError,
@@ -9,7 +8,7 @@ import { changePipeline, PipelineAccess } from '../../changePipeline';
 import { namedIn } from '../../lookup';
 import { withOutcomes } from '../../queries/outcomes';
 import { decidePromotion } from './decidePromotion';
-import { PromotionIntent, toIntent } from './intent';
+import { PinnedRequest, PromotionIntent, toIntent } from './intent';
 import { Submission } from './submission';
 
 /**
@@ -26,7 +25,7 @@ import { Submission } from './submission';
 export function createPromotion(
   access: PipelineAccess,
   pipelineId: string,
-  request: CreatePromotionRequest,
+  request: PinnedRequest,
   actor: Actor,
   callerKey?: string,
 ): Promise<CreatePromotionResponse> {

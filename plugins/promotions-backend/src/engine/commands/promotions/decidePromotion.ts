@@ -64,8 +64,10 @@ function resolve(
   // Scope the key to the caller, so that callers cannot collide.
   const idempotencyKey =
     callerKey && !intent.dryRun ? `${actor.ref} ${callerKey}` : undefined;
-  const headRequest = { stage: stage.name, freight: members.map(it => it.id) };
-  const before = intent.sourceHead ? { ...stored, headRequest } : stored;
+  const { sourceCommits } = intent;
+  const freight = members.map(it => it.id);
+  const headRequest = { stage: stage.name, freight, sourceCommits };
+  const before = sourceCommits ? { ...stored, headRequest } : stored;
   return { access, before, now, intent, actor, stage, members, idempotencyKey };
 }
 

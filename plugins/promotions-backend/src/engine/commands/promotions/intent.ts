@@ -31,8 +31,12 @@ export type IfBlocked =
 type Flag =
   'rollback' | 'mark' | 'force' | 'request' | 'requestOverride' | 'override';
 
+/** A request of the API, with the commits that its `sourceHead` stands for. */
+export type PinnedRequest = CreatePromotionRequest &
+  Pick<Promotion, 'sourceCommits'>;
+
 /** A request for a promotion, with named cases in place of the API's flags. */
-export interface PromotionIntent extends Omit<CreatePromotionRequest, Flag> {
+export interface PromotionIntent extends Omit<PinnedRequest, Flag> {
   goal: PromotionGoal | RetryGoal;
   /**
    * The handling of a version that has to wait, such as for an approval or a window.
@@ -51,7 +55,7 @@ export function toIntent({
   requestOverride,
   override,
   ...fields
-}: CreatePromotionRequest): PromotionIntent {
+}: PinnedRequest): PromotionIntent {
   return {
     ...fields,
     goal: toGoal({ rollback, mark, force }),
@@ -77,6 +81,7 @@ export function toRetryIntent(
       freight,
       with: others.length > 0 ? others : undefined,
       sourceHead: failed.sourceHead,
+      sourceCommits: failed.sourceCommits,
       reason: request.reason ?? inherited,
     }),
     goal: { kind: 'retry', failed, acceptsWithdrawn: request.force === true },

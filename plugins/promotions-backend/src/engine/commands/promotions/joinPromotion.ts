@@ -7,6 +7,7 @@ import {
   setNameIn,
   whyNotJoin,
 } from '@promotions/backstage-plugin-promotions-common/engine';
+import { isDeepStrictEqual } from 'node:util';
 import { holdAfter } from '../holds/holds';
 import { acceptRequest } from './acceptance';
 import { confirmPlan } from './confirmPlan';
@@ -44,9 +45,12 @@ export function joinPromotion(submission: ResolvedSubmission, open: Promotion) {
       throw new ConflictError(renewal.message);
     }
     assertSameMarks(submission, open);
-    if (intent.sourceHead && !open.sourceHead) {
+    if (
+      intent.sourceHead &&
+      !isDeepStrictEqual(intent.sourceCommits, open.sourceCommits)
+    ) {
       throw new ConflictError(
-        `The open promotion of this version to ${open.stage} renders the tested commit. Abort it, and then promote with the head of the source.`,
+        `The open promotion of this version to ${open.stage} renders an earlier commit. Abort it, and then promote with the head of the source.`,
       );
     }
     const next =

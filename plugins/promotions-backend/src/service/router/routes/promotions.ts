@@ -47,9 +47,18 @@ export function promotionHandlers({
     async createPromotion({ pipeline, actor, headers, body }) {
       const request = await withFreightIds(store, pipeline.id, body);
       const key = headers['idempotency-key'];
+      // The head moves, and an approval must cover what is rendered.
+      const sourceCommits = request.sourceHead
+        ? await previewer.readSourceHeads(pipeline.id, request, actor)
+        : undefined;
       return narrowSubmission(
         pipeline,
-        engine.createPromotion(pipeline.id, request, actor, key),
+        engine.createPromotion(
+          pipeline.id,
+          { ...request, sourceCommits },
+          actor,
+          key,
+        ),
       );
     },
 
