@@ -2,15 +2,22 @@
  * Stryker configuration. scripts/mutation.mjs sets the directory and the files
  * to mutate.
  */
-import { createRequire } from 'node:module';
-
-const require = createRequire(import.meta.url);
+const tests = (process.env.MUTATION_TESTS ?? '').split(',');
 const report = process.env.MUTATION_REPORT ?? '.test-results/mutation';
 
 /** @type {import('@stryker-mutator/api/core').PartialStrykerOptions} */
 export default {
-  plugins: [require.resolve('./scripts/lib/pureTestRunner.mjs')],
-  testRunner: 'pure',
+  plugins: [import.meta.resolve('@stryker-mutator/jest-runner')],
+  testRunner: 'jest',
+  jest: {
+    enableFindRelatedTests: false,
+    config: {
+      testMatch: tests.map(it => `<rootDir>/src/${it}/**/*.test.ts`),
+      // Property tests would multiply the time of each mutant.
+      testPathIgnorePatterns: ['properties', '\\.integration\\.'],
+      transform: { '\\.ts$': '@swc/jest' },
+    },
+  },
   coverageAnalysis: 'perTest',
   concurrency: 1,
   // Generous, so that a busy machine causes no timeouts. Infinite loops are

@@ -7,12 +7,12 @@
 //
 // demo/README.md lists the other variables.
 import { rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ensureInstalled } from './lib/install.mjs';
 import { ensurePortsAreFree } from './lib/ports.mjs';
 import { prepareDemo } from './lib/prepareDemo.mjs';
 import { environment, history, processes, url } from './lib/processes.mjs';
 import { dataDir, fromRoot } from './lib/root.mjs';
-import { Supervisor } from './lib/supervisor.mjs';
 import { rememberTools, withTools } from './lib/tools.mjs';
 
 await ensurePortsAreFree(processes);
@@ -35,11 +35,12 @@ await prepareDemo(history, { ...process.env, ...environment }).catch(error => {
   process.exit(1);
 });
 
-const supervisor = new Supervisor(processes, environment);
-supervisor.start();
-supervisor.ready().then(ready => {
-  if (ready) {
-    console.log(`\nPromotions for Backstage is at ${url} (Ctrl-C ends it)\n`);
+// This imports a dependency, so it must follow the installation.
+const { runProcesses } = await import('./lib/runProcesses.mjs');
+void runProcesses(processes, environment).then(process.exit);
+for (const { ready } of processes) {
+  while (!(await ready())) {
+    await sleep(150);
   }
-});
-process.exit(await supervisor.ended());
+}
+console.log(`\nPromotions for Backstage is at ${url} (Ctrl-C ends it)\n`);

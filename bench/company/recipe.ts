@@ -39,7 +39,7 @@ export const tagOf = (version: number) => `1.${version}.0`;
 export const versionOf = (tag: string) => Number(tag.split('.')[1]);
 
 /** @param host - of the git server and the registry, with the port */
-export const imageOf = (host: string, component: string) =>
+const imageOf = (host: string, component: string) =>
   `${host}/acme/${component}`;
 
 export const annotationsOf = (target: { component: string; stage: Stage }) => ({

@@ -7,10 +7,10 @@ import { Knex } from 'knex';
 import { Store } from '@promotions/backstage-plugin-promotions-backend/internal';
 import { openStore, writeChanges } from '@promotions/testkit/fixtures';
 
-export const SOAK_MS = 60 * 60 * 1000;
+const SOAK_MS = 60 * 60 * 1000;
 
 /** Shared by all pipelines, so that one's statements can be replayed on another. */
-export const FREIGHT = 'f'.repeat(40);
+const FREIGHT = 'f'.repeat(40);
 
 /** Takes freight that has soaked in `dev`, with three steps that have no effect. */
 const PROD = {

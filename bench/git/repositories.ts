@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { developerEnvironment, Remote } from '@promotions/testkit/git';
 
 /** Number of files in the large repository, besides the one that promotions edit. */
-export const FILES = 2_000;
+const FILES = 2_000;
 const FILES_PER_FOLDER = 50;
 
 export const VALUES = 'values.yaml';

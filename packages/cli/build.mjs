@@ -66,7 +66,7 @@ const options = {
   splitting: true,
   format: 'esm',
   platform: 'node',
-  target: 'node20',
+  target: 'node22',
   // ES modules allow unused code to be removed.
   mainFields: ['module', 'main'],
   minifyWhitespace: true,

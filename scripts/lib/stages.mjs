@@ -160,7 +160,7 @@ const ALL_ON_POSTGRES = {
  *   output, or to one test.
  * - `summary()`: lines to print after the stage's output
  */
-export const suites = {
+const suites = {
   check: {
     lint: {
       command: tool(
@@ -179,6 +179,7 @@ export const suites = {
       ),
     },
     tsc: { command: tool('@typescript/native/bin/tsc') },
+    unused: { command: tool('knip/bin/knip.js', '--no-progress') },
     format: {
       command: tool(
         'prettier/bin/prettier.cjs',

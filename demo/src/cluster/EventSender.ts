@@ -2,7 +2,7 @@ import { signedEventHeaders } from '@promotions/testkit/http';
 import { ClusterEvent, ClusterState } from './state';
 
 /** Name of the demo's event sender in the backend's configuration. */
-export const SENDER = 'demo-cluster';
+const SENDER = 'demo-cluster';
 
 /** The backend rejects older events as possible replays. */
 const MAX_AGE_MS = 4 * 60 * 1000;

@@ -11,8 +11,9 @@ import {
 } from './responses';
 import { stateOf } from './statuses';
 
-export const { waiting, unattended, idle, retrySoon, impossible } =
-  mergeAnswers(({ iid }: GitlabRequest) => `Merge request !${iid}`);
+export const { waiting, idle, retrySoon, impossible } = mergeAnswers(
+  ({ iid }: GitlabRequest) => `Merge request !${iid}`,
+);
 
 /** Messages for the other values. Unknown values are shown verbatim. */
 const REASONS: Record<string, string> = {

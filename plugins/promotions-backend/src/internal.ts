@@ -177,7 +177,6 @@ export { runCheck } from './integrations/probes/checks';
 export { ReadinessChecker } from './service/readiness/ReadinessChecker';
 export { DocumentValidator } from './service/validation/DocumentValidator';
 /** @internal */
-export { decodeText } from './catalog/decodeText';
 /** @internal */
 export { projectDocument } from './fleet/scope/project';
 /** @internal */

@@ -79,3 +79,4 @@ export * from './webhookSecrets';
 export * from './packageVersions';
 export * from './withBranchHead';
 export type * from './withdrawal';
+export * from './timeouts';

@@ -7,8 +7,7 @@ const ENTRY_FILE =
 
 /**
  * Throws unless the backend plugin and this project's modules have the same
- * version, which the `/engine` entry points require. It inspects the loaded
- * packages, because those of 0.1.0 do not report their version. Other modules
+ * version, which the `/engine` entry points require. Other modules
  * use only the public API, and fit any version.
  */
 export function assertSameVersion(): void {

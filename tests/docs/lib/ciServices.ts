@@ -8,7 +8,7 @@ export interface Job {
 }
 
 /** The simulated API of a CI service. Sources: docs/contributing/assumptions.md. */
-export interface CiService {
+interface CiService {
   /** The origin in the recipe. */
   origin: string;
   isAuthorized(request: RecordedRequest, token: string): boolean;

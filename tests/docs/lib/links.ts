@@ -34,7 +34,7 @@ function anchorsOf(text: string): string[] {
 }
 
 /** Derives the anchor of a heading, as GitHub does. */
-export function anchorOf(heading: string): string {
+function anchorOf(heading: string): string {
   return heading
     .trim()
     .toLowerCase()

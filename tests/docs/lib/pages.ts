@@ -64,7 +64,7 @@ export function readPage(name: string): Page {
 }
 
 /** @throws Error for a fence that is never closed */
-export function blocksOf(page: string, text: string): Block[] {
+function blocksOf(page: string, text: string): Block[] {
   const blocks: Block[] = [];
   let open: { line: number; indent: string; language: string } | undefined;
   let lines: string[] = [];

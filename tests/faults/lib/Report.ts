@@ -2,7 +2,7 @@
  * The invariants that must hold after any fault. The report shows how often
  * each was checked.
  */
-export const INVARIANTS = {
+const INVARIANTS = {
   lost: 'no promotion is lost',
   ended: 'every stage run reaches its expected state',
   twice: 'no step runs on two replicas at once',

@@ -12,7 +12,7 @@ const REQUEST = 'http: ';
  * process cannot detect a pause between its last lease check and the request,
  * so the request arrives late; its idempotency key marks it as a duplicate.
  */
-export function inFlightAtPause(trace: TraceLine[]): Set<string> {
+function inFlightAtPause(trace: TraceLine[]): Set<string> {
   const pause = trace.find(({ fault }) => fault === 'pause');
   const before = trace.filter(
     ({ replica, at, label }) =>

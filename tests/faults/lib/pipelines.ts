@@ -23,7 +23,7 @@ export async function readPipeline(
 }
 
 /** Rereads a document, and returns its status. */
-export async function refresh(
+async function refresh(
   client: Client,
   id: string,
 ): Promise<{ state: string; errors: unknown[] }> {

@@ -53,7 +53,7 @@ function keyOf({ label, occurrence, moment }: Point): string {
 }
 
 /** A case that injects the fault once at the point. */
-export function caseAt(fault: PointFault, point: Point): Case {
+function caseAt(fault: PointFault, point: Point): Case {
   return {
     name: `${fault} ${keyOf(point)}`,
     async run(cluster, report) {

@@ -8,7 +8,7 @@ import {
 } from '../../../plugins/promotions-backend-module-gitlab/src/__testUtils__/FakeGitlab';
 
 /** Returns whether a fact is still invisible in this response. */
-export type IsLate = (fact: string) => boolean;
+type IsLate = (fact: string) => boolean;
 
 export type TestForge = Awaited<
   ReturnType<(typeof FORGES)[keyof typeof FORGES]>

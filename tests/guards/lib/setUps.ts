@@ -10,7 +10,7 @@ import { COMPONENTS, component, sourceUrl } from './teams';
 /** Parsed YAML, which tests edit freely. */
 export type Yaml = any;
 
-export interface Servers {
+interface Servers {
   /** An empty folder. */
   folder: string;
   /** The clone URL of the GitOps repository, and the folder that serves it. */
@@ -19,7 +19,7 @@ export interface Servers {
 }
 
 /** Produces the `promotions` configuration, and each component's document. */
-export type SetUp = (
+type SetUp = (
   servers: Servers,
 ) => Promise<{ promotions: Yaml; documents: Record<string, Yaml> }>;
 

@@ -1,7 +1,7 @@
 import { SimulatedRepository } from '@promotions/testkit/github';
 import { ImageRepository } from '@promotions/testkit/registry';
 
-export interface SourceCommit {
+interface SourceCommit {
   hash: string;
   subject: string;
 }

@@ -93,7 +93,7 @@ export interface Truth {
   frozenSince?: number;
 }
 
-export type Problem =
+type Problem =
   | 'failedPromotion'
   | 'partlyDeployed'
   | 'failedRun'
@@ -155,7 +155,7 @@ function controllerFault(truth: Truth) {
 }
 
 /** The faults that a health check can see. */
-export function visibleFaults(truth: Truth): Fault[] {
+function visibleFaults(truth: Truth): Fault[] {
   const fault = controllerFault(truth);
   return [
     ...(fault ? [fault] : []),
@@ -179,7 +179,7 @@ export function readings(truth: Truth): Record<string, Reading> {
 }
 
 /** Whether a person has put another version into git than the released one. */
-export function isChangedByHand({ git, released }: Truth): boolean {
+function isChangedByHand({ git, released }: Truth): boolean {
   return Boolean(git?.isByHand) && git?.version !== released;
 }
 

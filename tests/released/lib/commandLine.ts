@@ -1,7 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { cliProgram, withSubcommands } from '../../docs/lib/cli';
 import { ROOT } from '../../docs/lib/pages';
 
 /** A call with `--json`, and its result without the values that vary. */
@@ -23,23 +22,6 @@ const ULID = /\b[\dA-HJKMNP-TV-Z]{26}\b/g;
 const TIME = /\d{4}-\d\d-\d\dT[\d:.]+Z/g;
 const DIGEST = /\b[\da-f]{64}\b/g;
 const REVISION = /"revision": \d+/g;
-
-/** The commands with their arguments and flags, and the exit codes. */
-export function commandLineNames(): Record<string, string[]> {
-  const { ExitCode } = fromCli('./exitCodes');
-  const commands = withSubcommands(cliProgram());
-  return {
-    command: commands.map(command => command.name()),
-    'flag of the command line': commands.flatMap(command =>
-      command.options.flatMap(({ short, long, required }) =>
-        [short, long].flatMap(flag =>
-          flag ? `${command.name()} ${flag}${required ? ' <value>' : ''}` : [],
-        ),
-      ),
-    ),
-    'exit code': Object.entries(ExitCode).map(entry => entry.join(' ')),
-  };
-}
 
 /** Runs the calls in order, against a new backend with the pipeline `shop`. */
 export async function runCommands(

@@ -16,7 +16,7 @@ const fileSchema = z.strictObject({
 });
 
 /** One case of a file. `problem` is set if it is invalid. */
-export type VectorCase =
+type VectorCase =
   | { name: string; input: unknown; expect: unknown; problem?: undefined }
   | { name: string; problem: string };
 

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { instant } from './values';
 
 /** A held lock. By default, another pipeline holds it. */
-export const lockSchema = z.union([
+const lockSchema = z.union([
   z.string().transform(lock => ({ lock })),
   z
     .strictObject({

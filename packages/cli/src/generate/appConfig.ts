@@ -5,7 +5,7 @@ import { Io } from '../io';
 import { InputFile, readIfExists } from './readInputs';
 
 export const APP_CONFIG = 'app-config.yaml';
-export const OWN_CONFIG = 'app-config.promotions.yaml';
+const OWN_CONFIG = 'app-config.promotions.yaml';
 
 /** The comment with which `install` marks the file that gets generated configuration. */
 export const GENERATED_HERE =

@@ -34,7 +34,7 @@ export function nextSteps(steps: (string | false)[]): string[] {
   return ['Next steps:', ...numbered(steps.filter(step => step !== false))];
 }
 
-export function numbered(steps: string[]): string[] {
+function numbered(steps: string[]): string[] {
   return steps.map(
     (step, index) => `  ${index + 1}. ${step.replaceAll('\n', '\n     ')}`,
   );

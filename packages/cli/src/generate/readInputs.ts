@@ -1,3 +1,4 @@
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { CliError } from '../exitCodes';
@@ -26,7 +27,7 @@ export async function readInputs(
       checkSize(path, stats.size);
       inputs.set(absolute, {
         file: path,
-        text: decode(await readFile(absolute)),
+        text: legacyHookDecode(await readFile(absolute)),
       });
       return;
     }
@@ -87,7 +88,7 @@ async function readStream(stream: Io['stdin']): Promise<string> {
     size += chunk.length;
     checkSize('Standard input', size);
   }
-  return decode(Buffer.concat(chunks));
+  return legacyHookDecode(Buffer.concat(chunks));
 }
 
 function checkSize(name: string, size: number): void {
@@ -97,10 +98,4 @@ function checkSize(name: string, size: number): void {
       `${name} is larger than 32 MiB. Import only the files with pipeline resources.`,
     );
   }
-}
-
-/** Removes a byte order mark. Windows PowerShell redirects output as UTF-16. */
-function decode(bytes: Buffer): string {
-  const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
-  return new TextDecoder(isUtf16 ? 'utf-16le' : 'utf-8').decode(bytes);
 }

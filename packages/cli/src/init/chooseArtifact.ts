@@ -4,7 +4,7 @@ import {
   mentions,
   withoutEnvironment,
 } from '../generate/environmentNames';
-import { groupBy, unique } from '../generate/lists';
+import { unique } from '../generate/lists';
 import { toCandidates } from './candidates';
 import { IMAGE_PLACEHOLDER, lastSegment } from './imageValues';
 import { nameIn } from './Manifests';
@@ -182,7 +182,9 @@ function toChoices(places: Place[], search: Search) {
   const distinct = places.filter(
     it => it.repository ?? !keys.includes(`${it.key}`),
   );
-  return groupBy(distinct, search.family).map(it => toChoice(it, search));
+  return [...Map.groupBy(distinct, search.family).values()].map(it =>
+    toChoice(it, search),
+  );
 }
 
 /** Returns the artifact of these places, with all other places that have it. */

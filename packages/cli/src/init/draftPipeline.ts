@@ -1,5 +1,4 @@
 import { namesProduction, wordsOf } from '../generate/environmentNames';
-import { groupBy } from '../generate/lists';
 import { toName } from '../generate/names';
 import { Needs } from '../generate/Needs';
 import { branchOf, endsInProduction } from './branches';
@@ -49,7 +48,7 @@ export function draftPipeline(request: Request) {
 
 function notesAbout({ component, artifact, named, stages, checkout }: Draft) {
   const { chart, repository } = artifact;
-  const order = groupBy(stages, it => `${it.rank}`)
+  const order = [...Map.groupBy(stages, it => `${it.rank}`).values()]
     .map(group => group.map(it => it.name).join(' and '))
     .join(', then ');
   // Markers show which stages Flux writes, so the warning is for automation without any.

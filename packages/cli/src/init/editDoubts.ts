@@ -4,7 +4,7 @@ import {
   mentions,
   withoutEnvironment,
 } from '../generate/environmentNames';
-import { groupBy, unique } from '../generate/lists';
+import { unique } from '../generate/lists';
 import { withoutOverridden } from './candidates';
 import { isPlaceholder, lastSegment } from './imageValues';
 import { Place, Request, Stage } from './model';
@@ -80,13 +80,20 @@ export function editDoubts(stages: Stage[], all: Place[], request: Request) {
 
   const withFields = (fieldsOf: (fields: Place[], index: number) => Place[]) =>
     stages.map((it, index) => ({ ...it, fields: fieldsOf(it.fields, index) }));
-  const byTag = (fields: Place[]) => groupBy(fields, it => `${it.tag}`);
+  const byTag = (fields: Place[]) => [
+    ...Map.groupBy(fields, it => `${it.tag}`).values(),
+  ];
   const variants = mixed
     .flatMap(it => [...byTag(it.fields).keys()])
     .map(index => withFields(fields => byTag(fields)[index] ?? fields));
   // Only the component's image is copied to the registry of each stage.
-  const copies = groupBy(behind, it => `${it.repository} ${nameOf(it)}`);
-  if (behind[0] && copies.length === groupBy(behind, nameOf).length) {
+  const copies = [
+    ...Map.groupBy(behind, it => `${it.repository} ${nameOf(it)}`).values(),
+  ];
+  if (
+    behind[0] &&
+    copies.length === [...Map.groupBy(behind, nameOf).values()].length
+  ) {
     const together = withFields((fields, i) => [...fields, ...siblings[i]]);
     const services = servicesIn(together).map(nameOf);
     const companions = siblings.map(places =>
@@ -125,10 +132,12 @@ function findSiblings(stages: Stage[], all: Place[], request: Request) {
     it => it.tag && !it.chart && !it.isLoose && isVersion(it) && !isWritten(it),
   );
   const found = stages.map(({ fields: [own] }) =>
-    groupBy(
-      others.filter(it => it.tag === own.tag && isBeside(it, own)),
-      nameOf,
-    )
+    [
+      ...Map.groupBy(
+        others.filter(it => it.tag === own.tag && isBeside(it, own)),
+        nameOf,
+      ).values(),
+    ]
       .map(group =>
         group.map(field => ({ ...field, field, rank: 0, words: [] })),
       )

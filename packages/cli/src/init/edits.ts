@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { posix } from 'node:path';
 import { keyPath } from '../generate/keyPath';
-import { groupBy, unique } from '../generate/lists';
+import { unique } from '../generate/lists';
 import { lastSegment } from './imageValues';
 import { Manifest, nameIn, textAt } from './Manifests';
 import { Artifact, Checkout, Draft, Place, Stage } from './model';
@@ -45,7 +45,9 @@ export function lockedFiles({ file, chart }: Place, files: string[]) {
 
 /** Returns the steps that write a version, one for each document. */
 export function editsOf(stage: Stage, draft: Draft) {
-  return groupBy(stage.fields, documentOf).map(it => edit(it, stage, draft));
+  return [...Map.groupBy(stage.fields, documentOf).values()].map(it =>
+    edit(it, stage, draft),
+  );
 }
 
 /** Whether a promotion does more than the one edit of a strategy. */

@@ -1,6 +1,6 @@
 import { basename, dirname, join } from 'node:path/posix';
 import { environmentOf } from '../generate/environmentNames';
-import { groupBy, unique } from '../generate/lists';
+import { unique } from '../generate/lists';
 import { environmentIn } from './branches';
 import { Candidate, toCandidates, withoutOverridden } from './candidates';
 import { isNamedAfter } from './placeNames';
@@ -98,7 +98,9 @@ function propose(
   const missing = [...deployed, ...likely];
   const paths = pathsOf(chosen.map(it => it.field));
   if (findRivals(stages, component).length > 0) {
-    const separate = groupBy(chosen, it => `${it.parent}`).map(layout =>
+    const separate = [
+      ...Map.groupBy(chosen, it => `${it.parent}`).values(),
+    ].map(layout =>
       extend(
         toStages(layout),
         missing.filter(it => isInside(it, layout[0].parent!)),

@@ -5,7 +5,6 @@ import {
   mentions,
   withoutEnvironment,
 } from '../generate/environmentNames';
-import { groupBy } from '../generate/lists';
 import { gitIn } from './checkout';
 import { isPreview } from './deployers';
 import { imageValues } from './imageValues';
@@ -161,5 +160,5 @@ export async function findLeftOut(places: Place[], draft: Draft) {
       reason: "is like a stage's file, but has no readable version",
     }));
   const all: LeftOut[] = [...others, ...mentioning, ...unread];
-  return groupBy(all, it => it.path).map(([first]) => first);
+  return [...Map.groupBy(all, it => it.path).values()].map(([first]) => first);
 }

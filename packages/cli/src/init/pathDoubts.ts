@@ -6,7 +6,7 @@ import {
   rankOf,
   wordsOf,
 } from '../generate/environmentNames';
-import { groupBy, unique } from '../generate/lists';
+import { unique } from '../generate/lists';
 import { branchOf } from './branches';
 import { mayBeDeployed } from './deployers';
 import { inputsOf, otherPlaces, setsArtifact } from './leftOut';
@@ -97,7 +97,7 @@ export function findSuspects(stages: Stage[], request: Request) {
   const environments = stages
     .flatMap(it => pathsOf(it.fields))
     .flatMap(path => environmentOf(path, component) ?? []);
-  const main = groupBy(environments, it => it.parent).filter(
+  const main = [...Map.groupBy(environments, it => it.parent).values()].filter(
     group => unique(group.map(it => it.rank)).length > 1,
   );
   const isApart = (path: string) => {
@@ -130,7 +130,7 @@ export function findRivals(stages: Stage[], component: string): string[] {
       ),
     )
     .filter(it => it.rank >= 0);
-  const layouts = groupBy(environments, it => `${it.parent}`);
+  const layouts = [...Map.groupBy(environments, it => `${it.parent}`).values()];
   const ranks = layouts.flatMap(layout => unique(layout.map(it => it.rank)));
   return unique(ranks).length < ranks.length
     ? layouts.map(([it]) => it.parent || '.').sort()

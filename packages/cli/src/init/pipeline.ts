@@ -3,7 +3,6 @@ import {
   registryUrl,
   strategySteps,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { groupBy } from '../generate/lists';
 import { objectKeys } from './deployingObject';
 import { Draft, PipelineStage, Stage } from './model';
 import {
@@ -20,7 +19,7 @@ type Promotion = NonNullable<PipelineDocument['spec']['promotion']>;
 
 export function pipelineDocument(draft: Draft): PipelineDocument {
   const { name, checkout, stages } = draft;
-  const ranks = groupBy(stages, ({ rank }) => `${rank}`);
+  const ranks = [...Map.groupBy(stages, ({ rank }) => `${rank}`).values()];
   const usesStrategy = stages.some(it => !promotionOf(it, draft).steps);
   const isInherited = stages
     .map(it => promotionOf(it, draft))

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { FILLER, rankOf, wordsOf } from '../generate/environmentNames';
-import { groupBy, unique } from '../generate/lists';
+import { unique } from '../generate/lists';
 import { imageWithTagKey } from './imageValues';
 import { isInside, valueAt } from './Manifests';
 import { Place, Request } from './model';
@@ -41,10 +41,12 @@ export function repositoryOf(place: Place, { component, checkout }: Request) {
     const repository = imageWithTagKey(map, parent)?.repository;
     return repository ? [{ repository, folder: posix.dirname(file) }] : [];
   });
-  const [nearest = found] = groupBy(
-    found.filter(it => isInside(place.file, it.folder)),
-    it => it.folder,
-  ).sort(([a], [b]) => b.folder.length - a.folder.length);
+  const [nearest = found] = [
+    ...Map.groupBy(
+      found.filter(it => isInside(place.file, it.folder)),
+      it => it.folder,
+    ).values(),
+  ].sort(([a], [b]) => b.folder.length - a.folder.length);
   const repositories = unique(nearest.map(it => it.repository));
   return repositories.length === 1 ? repositories[0] : undefined;
 }

@@ -2,7 +2,7 @@ import { registryUrl } from '@promotions/backstage-plugin-promotions-common/engi
 import { isGrantableCluster } from '../generate/administration/grants';
 import { Controller } from './controllers';
 import { environmentOf, PRODUCTION_RANK } from '../generate/environmentNames';
-import { groupBy, nonEmpty, unique } from '../generate/lists';
+import { nonEmpty, unique } from '../generate/lists';
 import { otherRepositories } from './edits';
 import { isInside, joinPath, listAt, nameIn, textAt } from './Manifests';
 import { Checkout, Draft, PipelineStage, Place } from './model';
@@ -213,7 +213,7 @@ function toRepositories(
   checkout: Checkout,
   listPaths: (stage: PipelineStage) => string[],
 ) {
-  return groupBy(stages, it => it.branch).map(group => {
+  return [...Map.groupBy(stages, it => it.branch).values()].map(group => {
     const paths = unique(group.flatMap(listPaths));
     const [{ branch }] = group;
     const outermost = paths.filter(

@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import { CliError } from '../exitCodes';
 import { namesProduction, rankOf, wordsOf } from '../generate/environmentNames';
 import { keyPath } from '../generate/keyPath';
-import { groupBy, unique } from '../generate/lists';
+import { unique } from '../generate/lists';
 import { Io, print } from '../io';
 import { branchOf, endsInProduction } from './branches';
 import { IMAGE_PLACEHOLDER, lastSegment } from './imageValues';
@@ -46,7 +46,9 @@ export class Question extends Error {
 
   constructor(message: string, answers: Answer[]) {
     super(message);
-    const groups = groupBy(answers, it => JSON.stringify(it.options));
+    const groups = [
+      ...Map.groupBy(answers, it => JSON.stringify(it.options)).values(),
+    ];
     const distinct = groups.slice(0, MAX_ANSWERS).map(([first]) => first);
     this.answers = distinct.map(it => ({
       ...it,
@@ -149,10 +151,12 @@ function toHeading(
   const { label, options } = answer;
   const names = unique(options.stage.map(it => it.split('=')[0]));
   // Only stages that are found, not named, become parallel.
-  const peers = groupBy(
-    names.filter(it => rankOf(wordsOf(it)) >= 0),
-    it => `${rankOf(wordsOf(it))}`,
-  ).filter(group => group.length > 1);
+  const peers = [
+    ...Map.groupBy(
+      names.filter(it => rankOf(wordsOf(it)) >= 0),
+      it => `${rankOf(wordsOf(it))}`,
+    ).values(),
+  ].filter(group => group.length > 1);
   const last = names.pop();
   const isImplicit =
     last &&

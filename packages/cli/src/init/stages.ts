@@ -7,7 +7,7 @@ import {
   rankOf,
   wordsOf,
 } from '../generate/environmentNames';
-import { groupBy, unique } from '../generate/lists';
+import { unique } from '../generate/lists';
 import { toName } from '../generate/names';
 import { Candidate } from './candidates';
 import { NamedStage, Place, Stage } from './model';
@@ -24,7 +24,7 @@ export const endsEarly = (stages: Stage[]) =>
 
 /** Groups the fields into stages, upstream first. */
 export function toStages(candidates: Candidate[]): Stage[] {
-  return groupBy(candidates, it => stageName(it, candidates))
+  return [...Map.groupBy(candidates, it => stageName(it, candidates)).values()]
     .map(group => ({
       name: stageName(group[0], candidates),
       rank: group[0].rank,
@@ -68,7 +68,7 @@ export function proposeStages(
     known.some(
       it => wordsIn(it.path).includes(word) && !it.name.includes(word),
     );
-  for (const group of groupBy(paths, stageOf)) {
+  for (const group of Map.groupBy(paths, stageOf).values()) {
     // The name decides whether a stage is production, so it keeps the environment.
     const own = environmentOf(group[0], component)?.words ?? [];
     const isEnvironment = (word: string) =>

@@ -1,3 +1,4 @@
+import { diffArrays } from 'diff';
 import { posix } from 'node:path';
 import { AppFileEdit } from './App';
 import type { Insertion } from './Source';
@@ -20,20 +21,10 @@ export function describeChanges(changes: AppFileEdit[]): string[] {
   ];
 }
 
-/** Not minimal in general, but short for insertions and replaced lines. */
 function diff(before: string[], after: string[]): string[] {
-  const result: string[] = [];
-  const rest = [...after];
-  for (const line of before) {
-    const index = rest.indexOf(line);
-    if (index < 0) {
-      result.push(`  - ${line}`);
-    } else {
-      const added = rest.splice(0, index + 1).slice(0, -1);
-      result.push(...added.map(each => `  + ${each}`));
-    }
-  }
-  return [...result, ...rest.map(each => `  + ${each}`)];
+  return diffArrays(before, after)
+    .filter(it => it.added || it.removed)
+    .flatMap(it => it.value.map(line => `  ${it.added ? '+' : '-'} ${line}`));
 }
 
 /** Lists the insertions from the end of each file, so that the line numbers stay valid. */

@@ -1,4 +1,4 @@
-import { decodeText } from '@promotions/backstage-plugin-promotions-backend/internal';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { DocumentValidation } from '@promotions/backstage-plugin-promotions-common';
 import { createReadStream } from 'node:fs';
 import { basename, resolve } from 'node:path';
@@ -39,12 +39,9 @@ export async function run(
   const results = [];
   const readiness = [];
   for (const file of documents) {
-    const { text, error } = await readText(file, io);
-    const validation = error
-      ? { errors: [error], warnings: [] }
-      : await validate(text);
-    results.push(toFileResult(file, text ?? '', validation));
-    readiness.push(...(error ? [] : await checkReadiness(text, options, io)));
+    const text = await readText(file, io);
+    results.push(toFileResult(file, text, await validate(text)));
+    readiness.push(...(await checkReadiness(text, options, io)));
   }
   if (configFiles.length > 0) {
     results.push(await validateConfigFiles(configFiles, options, io));
@@ -156,5 +153,5 @@ async function readText(file: string, io: Io) {
     ];
     throw new CliError('usage', `Cannot read ${file}: ${cause ?? message}.`);
   }
-  return decodeText(Buffer.concat(chunks), length <= MAX_READ_BYTES);
+  return legacyHookDecode(Buffer.concat(chunks));
 }

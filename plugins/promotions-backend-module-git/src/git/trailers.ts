@@ -23,7 +23,7 @@ const WRITER_LINE = new RegExp(
   `^ *(${RENDERER}|${WRITER}): (\\S+) (\\S+)(?: (\\S+))?`,
   'gm',
 );
-/** Earlier releases named the stage and target only in the default subject. */
+/** A commit without these trailers can name the stage and target in the default subject. */
 const DEFAULT_SUBJECT = /^Promote .* to (\S+)(?: \(([^#)]+)\))?/;
 
 /** The pipeline that created a commit. */

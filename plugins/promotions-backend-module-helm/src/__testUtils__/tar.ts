@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 const BLOCK = 512;
 
 /** Builds a tar archive of files with short names. */
-export function tarOf(files: Record<string, string | Buffer>): Buffer {
+function tarOf(files: Record<string, string | Buffer>): Buffer {
   const entries = Object.entries(files).map(([name, content]) => {
     const bytes = Buffer.from(content);
     return Buffer.concat([

@@ -4,7 +4,7 @@ import { ControlPlane } from './ControlPlane';
 
 // Argo CD and Flux are simulated: tests write their statuses.
 
-export const NOON = '2026-01-10T12:00:00Z';
+const NOON = '2026-01-10T12:00:00Z';
 
 /**
  * Installs the CRDs with open schemas. As in the real ones, only Flux's have a

@@ -19,9 +19,7 @@ export const [example, { promotions }, role, binding, ownAccount] = blocksOf(
 export const gitopsRole = blocksOf('integrations/argo-cd-and-flux.md').find(
   ({ kind }) => kind === 'ClusterRole',
 );
-export const [workloadsExample, workloadsGrant, workloadsRole] = blocksOf(
-  'integrations/workloads.md',
-);
+export const [, , workloadsRole] = blocksOf('integrations/workloads.md');
 
 export const [, argoCdAccount, argoCdRole] = blocksOf(
   'integrations/argo-cd-api.md',

@@ -57,7 +57,7 @@ interface Operation extends Initiated {
   retry?: { refresh?: boolean };
 }
 
-export interface SyncResult extends Revisions, Sources {
+interface SyncResult extends Revisions, Sources {
   resources?: Array<{
     kind?: string;
     name?: string;

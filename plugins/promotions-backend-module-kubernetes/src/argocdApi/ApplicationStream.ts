@@ -1,6 +1,7 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { backoffDelay } from '@promotions/backstage-plugin-promotions-common/engine';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
 import { ClusterError } from '../cluster';
 import { CutCounter } from '../watch/CutMonitor';
 import { keyOf, ObjectName } from '../watch/ObjectIndex';
@@ -10,7 +11,6 @@ import { ApplicationEvent, ArgoCdClient } from './ArgoCdClient';
 import { CatchUp } from './CatchUp';
 import { ChangeFeed } from './ChangeFeed';
 import { streamStalled, toConnectionError } from './errors';
-import { waitAtMost } from '../watch/waitAtMost';
 
 export const STREAM_TIMING = {
   /** Argo CD sends a keep-alive every 15 seconds, but only after a stream's first event. */
@@ -155,7 +155,7 @@ export class ApplicationStream {
     const stream = feed.openFullStream();
     const done = Promise.race([loaded, stream.ended]).then(() => true);
     let before = catchUp.pending.size;
-    while (!(await waitAtMost(this.timing.maxSilenceMs, done))) {
+    while (!(await resultWithin(this.timing.maxSilenceMs, done))) {
       if (catchUp.pending.size === before) {
         throw streamStalled(this.api.instance.name);
       }

@@ -1,5 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { setMaxListeners } from 'node:events';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
 import { linkToApplication } from '../argocd/urls';
 import { CutMonitor } from '../watch/CutMonitor';
 import { ObjectName } from '../watch/ObjectIndex';
@@ -10,7 +11,6 @@ import { ArgoCdClient } from './ArgoCdClient';
 import { notVisible } from './errors';
 import { ApplicationInventory, SummaryFilter } from './inventory';
 import { InstanceSettings } from './settings';
-import { waitAtMost } from '../watch/waitAtMost';
 
 /** Images that take longer are reported as changes. */
 const MAX_IMAGES_WAIT_MS = 10_000;
@@ -59,7 +59,7 @@ export class ArgoCdInstance implements ApplicationInventory {
 
   async list(needsImages: SummaryFilter = () => true) {
     await this.stream.ready();
-    await waitAtMost(MAX_IMAGES_WAIT_MS, this.cache.loadImages(needsImages));
+    await resultWithin(MAX_IMAGES_WAIT_MS, this.cache.loadImages(needsImages));
     return this.cache.list();
   }
 

@@ -24,7 +24,7 @@ export function findResource<T extends ResourceRef>(
   );
 }
 
-export function listChildren(
+function listChildren(
   tree: TreeNode[],
   parent: ResourceRef,
   kind: string,

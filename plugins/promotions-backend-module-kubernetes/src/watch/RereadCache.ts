@@ -1,6 +1,8 @@
-import { WatchHandle } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  resultWithin,
+  WatchHandle,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import pLimit from 'p-limit';
-import { waitAtMost } from './waitAtMost';
 import { IDLE_TIMEOUT_MS } from './ObjectWatch';
 
 const MAX_CONCURRENT_READS = 4;
@@ -80,7 +82,7 @@ export class RereadCache<T> {
     watch: WatchHandle | undefined,
   ): Promise<T | undefined> {
     const pending = this.get(reading);
-    const fresh = await waitAtMost(MAX_WAIT_MS, pending);
+    const fresh = await resultWithin(MAX_WAIT_MS, pending);
     const { last, expiresAt } = this.#entries.get(reading.id) ?? {};
     if (watch && !(fresh && expiresAt === undefined)) {
       watch.onRead?.(false);

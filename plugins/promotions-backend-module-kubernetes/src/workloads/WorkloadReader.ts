@@ -271,7 +271,7 @@ export function toReported(
 }
 
 /** Names a right that the account lacks. It does not quote the cluster, whose text has the account's name. */
-export function describeMissingRight(
+function describeMissingRight(
   resources: string[],
   { cluster, namespace }: WorkloadQuery,
 ): string {

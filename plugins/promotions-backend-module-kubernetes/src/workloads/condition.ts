@@ -64,7 +64,7 @@ const schema = z
   .refine(...NAME_OR_SELECTOR)
   .refine(it => it.name || !it.kind, 'takes kind only with name');
 
-export type WorkloadsConfig = z.output<typeof schema>;
+type WorkloadsConfig = z.output<typeof schema>;
 
 type Context = SourceContext<WorkloadsConfig>;
 

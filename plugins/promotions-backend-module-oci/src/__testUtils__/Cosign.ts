@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-export const TRUSTED_ROOT =
+const TRUSTED_ROOT =
   'application/vnd.dev.sigstore.trustedroot+json;version=0.1';
 
 /** `bundle` is the default format of cosign 3, and `tag` that of cosign 2. */

@@ -1,6 +1,7 @@
 import type { TokenCredential } from '@azure/identity';
 import { Config } from '@backstage/config';
 import {
+  abortable,
   basicAuth,
   Login,
   networkFetch,
@@ -131,13 +132,4 @@ function azureLogin(credentials: CloudCredentials, send: typeof fetch): Login {
       );
     }
   };
-}
-
-/** Google's library takes no abort signal. */
-function abortable<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    promise.then(resolve, reject);
-    signal.throwIfAborted();
-    signal.addEventListener('abort', () => reject(signal.reason));
-  });
 }

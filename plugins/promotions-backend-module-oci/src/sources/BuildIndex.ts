@@ -35,7 +35,7 @@ export interface Progress {
   unfinished?: string[];
   /** The newest builds so far, while some tags are still unread. */
   waiting?: TaggedBuild[];
-  /** Tags that were read and do not qualify, oldest first. Since 1.2, selecting by time sets `kind`. */
+  /** Tags that were read and do not qualify, oldest first. Selecting by time sets `kind`. */
   skipped?: Array<LeftOut & { kind?: 'unusable' | 'undated' | 'earlier' }>;
   /** Explains an image without a later build time, until one has it. */
   undated?: string;

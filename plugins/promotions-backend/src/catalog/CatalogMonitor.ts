@@ -6,7 +6,7 @@ import {
 import { stringifyEntityRef } from '@backstage/catalog-model';
 import { EngineHealth } from '@promotions/backstage-plugin-promotions-common';
 import { CatalogUnavailableError } from '../lib/catalogOutage';
-import { Coalescer } from '../lib/Coalescer';
+import { KeyedBatcher } from '../lib/KeyedBatcher';
 import { retryOnLostConnection } from '../lib/lostConnections';
 import { messageOf } from '../lib/messageOf';
 import { withTimeout } from '../lib/timeout';
@@ -30,7 +30,7 @@ export interface CatalogMonitorOptions {
  * also fail for its filter or its user.
  */
 export class CatalogMonitor {
-  readonly #probes = new Coalescer(() => this.#probe());
+  readonly #probes = new KeyedBatcher(() => this.#probe());
   #outageStart?: Date;
 
   /** The catalog. During an outage, it throws {@link CatalogUnavailableError}. */
@@ -73,7 +73,7 @@ export class CatalogMonitor {
 
   /** Probes the catalog. Never rejects. */
   check(): Promise<void> {
-    return this.#probes.run();
+    return this.#probes.add('');
   }
 
   /** Probes the catalog after a failure, unless an outage is in progress. */

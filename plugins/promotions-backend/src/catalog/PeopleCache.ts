@@ -4,8 +4,11 @@ import {
   RELATION_PARENT_OF,
 } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
-import { resultWithin, withTimeoutMessage } from '../lib/timeout';
+import {
+  resultWithin,
+  Cache,
+} from '@promotions/backstage-plugin-promotions-node/engine';
+import { withTimeoutMessage } from '../lib/timeout';
 import type { CatalogPeopleOptions } from './people';
 
 /** A user, group or component that exists in the catalog. */

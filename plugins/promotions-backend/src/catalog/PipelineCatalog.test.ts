@@ -237,7 +237,7 @@ describeSqlite('PipelineCatalog', databases => {
     );
   });
 
-  it('accepts only the encodings of YAML', async () => {
+  it('accepts UTF-8, and UTF-16 with a byte order mark', async () => {
     const { web, entities, pipelines, list } = await setUp(databases);
     const text = validDocument('p').replace('name: p', 'name: p, title: Café');
     const files = {
@@ -267,14 +267,16 @@ describeSqlite('PipelineCatalog', databases => {
       utf8: 'Café',
       marked: 'Café',
       utf16: 'Café',
-      unmarked16: 'Café',
+      unmarked16: expect.objectContaining({
+        message: 'The file is not valid UTF-8. Save it as UTF-8.',
+      }),
       bigendian: 'Café',
       windows: {
         path: '',
         line: 4,
         column: 32,
-        message:
-          'The file is not valid UTF-8: found byte E9, possibly Windows-1252. Save it as UTF-8.',
+        excerpt: expect.stringContaining('title: Caf'),
+        message: 'The file is not valid UTF-8. Save it as UTF-8.',
       },
     });
   });

@@ -1,7 +1,9 @@
 import { AuthService, LoggerService } from '@backstage/backend-plugin-api';
-import { ResultCache } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  resultWithin,
+  ResultCache,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { Store } from '../database/Store';
-import { resultWithin } from '../lib/timeout';
 import { CatalogReader, findEntity } from './entities';
 import { GeneratedPipelines } from './generated/GeneratedPipelines';
 import { PipelineCatalog } from './PipelineCatalog';

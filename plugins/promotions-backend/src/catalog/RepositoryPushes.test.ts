@@ -1,6 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { DefaultEventsService } from '@backstage/plugin-events-node';
-import { setImmediate } from 'node:timers/promises';
 import { describeAnyDatabase } from '@promotions/testkit/databases';
 import { until } from '@promotions/testkit/engine';
 import {
@@ -143,7 +142,7 @@ describe('RepositoryPushes', () => {
       read: () => waiting,
     });
     const first = push({ url: 'https://github.com/team/shop' });
-    await setImmediate();
+    await until(() => read.length > 0);
     await Promise.all(
       Array.from({ length: 20 }, () =>
         push({ url: 'https://github.com/team/shop' }),
@@ -166,7 +165,7 @@ describe('RepositoryPushes', () => {
     await subject.listen(events, PUSH_TOPICS);
     const eventPayload = { url: 'https://github.com/team/shop' };
     await events.publish({ topic: 'promotions.push', eventPayload });
-    await setImmediate();
+    await until(() => read.length > 0);
     expect(read).toHaveLength(1);
   });
 

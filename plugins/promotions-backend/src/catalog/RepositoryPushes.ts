@@ -6,7 +6,7 @@ import {
   bitbucketServerPageUrl,
 } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Store } from '../database/Store';
-import { Coalescer } from '../lib/Coalescer';
+import { KeyedBatcher } from '../lib/KeyedBatcher';
 
 /**
  * Push topics of the events backend modules, and a generic topic whose payload
@@ -50,7 +50,7 @@ export interface RepositoryPushesOptions {
  * read is queued per entity.
  */
 export class RepositoryPushes {
-  readonly #reads = new Coalescer(entityRef =>
+  readonly #reads = new KeyedBatcher(entityRef =>
     this.options.read(entityRef).catch(error => {
       this.options.logger.warn(
         `Failed to read the documents of ${entityRef} after a push; retrying at the next interval`,
@@ -110,7 +110,7 @@ export class RepositoryPushes {
   /** Only the event that starts a series of reads waits for them. */
   async #read(entityRef: string): Promise<void> {
     const wasBusy = this.#reads.isBusy(entityRef);
-    void this.#reads.run(entityRef);
+    void this.#reads.add(entityRef);
     while (!wasBusy && this.#reads.isBusy(entityRef)) {
       await this.#reads.idle(entityRef);
     }

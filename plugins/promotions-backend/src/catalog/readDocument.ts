@@ -1,9 +1,9 @@
 import { UrlReaderService } from '@backstage/backend-plugin-api';
 import { NotModifiedError } from '@backstage/errors';
 import { DocumentError } from '@promotions/backstage-plugin-promotions-common';
-import { resultWithin } from '../lib/timeout';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
 import { messageOf } from '../lib/messageOf';
-import { decodeText } from './decodeText';
 
 export type ReadResult =
   | { kind: 'unchanged' }
@@ -94,7 +94,11 @@ async function read(
   let length = 0;
   const stream = response.stream?.();
   if (!stream) {
-    return decoded(await response.buffer(), true, etag);
+    return {
+      kind: 'read',
+      text: legacyHookDecode(await response.buffer()),
+      etag,
+    };
   }
   for await (const chunk of stream) {
     chunks.push(Buffer.from(chunk));
@@ -105,12 +109,7 @@ async function read(
       break;
     }
   }
-  return decoded(Buffer.concat(chunks), length <= options.maxBytes, etag);
-}
-
-function decoded(bytes: Buffer, isWhole: boolean, etag?: string): ReadResult {
-  const { text, error } = decodeText(bytes, isWhole);
-  return error ? { kind: 'failed', error } : { kind: 'read', text, etag };
+  return { kind: 'read', text: legacyHookDecode(Buffer.concat(chunks)), etag };
 }
 
 function failed(

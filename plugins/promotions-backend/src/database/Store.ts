@@ -54,7 +54,6 @@ import {
   readPromotionOutcomes,
   readRolledBackOrigins,
 } from './promotions/releases';
-import { reusePlans } from './sql/preparedStatements';
 import { retryOnConflict } from './sql/retry';
 import { inBatches, toMillis } from './sql/rows';
 import * as runs from './stageRuns/runs';
@@ -345,7 +344,6 @@ export class Store {
   readSnapshots(ids: string[], options: Partial<SnapshotOptions> = {}) {
     const resolved = this.withLimits(options);
     return this.database.read(async tx => {
-      await reusePlans(tx);
       const snapshots: StoredSnapshot[] = [];
       for (const row of await readDecisionRows(tx, ids)) {
         snapshots.push(await readSnapshot(tx, row, resolved));
@@ -444,7 +442,7 @@ export class Store {
   private withLimits(options: Partial<SnapshotOptions>): SnapshotOptions {
     const { freightLimit = this.limits.freight } = options;
     const { recentFreight = RECENT_FREIGHT } = this.limits;
-    // Few sizes, because each is another prepared statement.
+    // Few sizes, so that a cached snapshot serves most reads.
     const doublings = Math.log2((options.recent ?? 0) / recentFreight);
     const recent = recentFreight * 2 ** Math.max(0, Math.ceil(doublings));
     return { ...options, freightLimit, recent };

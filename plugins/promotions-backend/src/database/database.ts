@@ -8,27 +8,18 @@ import { takeDue } from './scheduling/due';
 import { withUrgency } from './scheduling/urgency';
 import { toStoreError } from './sql/errors';
 import { assertCompatibleSchema, migrate } from './migrations/migrate';
-import { PreparedStatements } from './sql/preparedStatements';
-import { cacheSqliteStatements } from './sql/sqliteStatements';
 import { EnvironmentsFrom, provideContext } from './transactionContext';
 import { Enqueue } from './types';
 import { listEnvironments } from './tables/environments';
 
 /** The plugin's database connection and its transaction helpers. */
 export class Database {
-  /** PostgreSQL only. */
-  readonly #prepared?: PreparedStatements;
-
   private constructor(
     private readonly knex: Knex,
     private readonly environmentsFrom: EnvironmentsFrom,
     private readonly runnerOf: DeclarationsOf,
     private readonly enqueue?: Enqueue,
-  ) {
-    if (isPostgres(knex)) {
-      this.#prepared = PreparedStatements.enable(knex);
-    }
-  }
+  ) {}
 
   /** Connects and runs migrations, unless they are disabled. */
   static async connect({
@@ -46,7 +37,6 @@ export class Database {
     assertSupported(knex);
     if (!isPostgres(knex)) {
       await enableWriteAheadLog(knex);
-      await cacheSqliteStatements(knex);
     }
     await assertCompatibleSchema(knex);
     if (!database.migrations?.skip) {
@@ -104,8 +94,7 @@ export class Database {
   ): Promise<T> {
     await this.yieldToEventLoop();
     try {
-      return await (this.#prepared?.transaction(this.knex, work, config) ??
-        this.knex.transaction(work, config));
+      return await this.knex.transaction(work, config);
     } catch (error) {
       throw toStoreError(error);
     }

@@ -1,7 +1,9 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { PipelineSummary } from '@promotions/backstage-plugin-promotions-common';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
-import { resultWithin } from '../lib/timeout';
+import {
+  resultWithin,
+  Cache,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 
 const MAX_AGE_MS = 60_000;
 /** After this time the caller continues with stored data, as in an outage. */

@@ -10,7 +10,7 @@ interface Batch<Item, Result> {
  * Runs one batch at a time for each key. An item never joins a batch that has
  * started, so a shared read is at least as recent as the call.
  */
-export class KeyedBatcher<Item, Result> {
+export class KeyedBatcher<Item = void, Result = void> {
   /** The last unfinished batch of each key. */
   readonly #last = new Map<string, Batch<Item, Result>>();
 
@@ -47,5 +47,14 @@ export class KeyedBatcher<Item, Result> {
     };
     this.#last.set(key, batch);
     return batch.result;
+  }
+
+  isBusy(key: string): boolean {
+    return this.#last.has(key);
+  }
+
+  /** Resolves when the batches requested so far have ended, even if they failed. */
+  async idle(key: string): Promise<void> {
+    await Promise.allSettled([this.#last.get(key)?.result]);
   }
 }

@@ -1,7 +1,7 @@
-import { abortable } from './abortable';
-
-/** Maximum timer delay. Node.js replaces longer delays with 1 ms. */
-export const MAX_TIMER_MS = 2 ** 31 - 1;
+import {
+  MAX_TIMER_MS,
+  abortable,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 
 /**
  * Aborts the work's signal on timeout or when `stopped` is aborted, and rejects
@@ -43,22 +43,4 @@ export function withTimeout<T>(
     work,
     stopped,
   );
-}
-
-/**
- * Returns the result, or undefined on timeout. The work continues either way.
- */
-export async function resultWithin<T>(
-  ms: number,
-  work: Promise<T>,
-): Promise<T | undefined> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<undefined>(resolve => {
-    timer = setTimeout(() => resolve(undefined), ms);
-  });
-  try {
-    return await Promise.race([work, timeout]);
-  } finally {
-    clearTimeout(timer);
-  }
 }

@@ -1,5 +1,5 @@
 import pLimit, { LimitFunction } from 'p-limit';
-import { abortable } from '../lib/abortable';
+import { abortable } from '@promotions/backstage-plugin-promotions-node/engine';
 
 /** Limits the number of concurrent calls per host. */
 export class HostLimits {

@@ -1,3 +1,4 @@
+import ipaddr from 'ipaddr.js';
 import { BlockList, isIP, isIPv6 } from 'node:net';
 
 /** Categories of restricted addresses. */
@@ -105,23 +106,10 @@ function embeddedIpv4(address: string): string | undefined {
   if (!found) {
     return undefined;
   }
-  const words = ipv6Words(address);
+  const words = ipaddr.IPv6.parse(address).parts;
   return [words[found.word], words[found.word + 1]]
     .flatMap(word => [Math.floor(word / 256), word % 256])
     .join('.');
-}
-
-/** Expands an IPv6 address to its eight 16-bit words. */
-function ipv6Words(address: string): number[] {
-  // The URL parser returns the canonical form, without dotted notation.
-  const canonical = new URL(`http://[${address}]/`).hostname.slice(1, -1);
-  const [head, tail] = canonical
-    .split('::')
-    .map(half => (half === '' ? [] : half.split(':')));
-  const words = tail
-    ? [...head, ...Array(8 - head.length - tail.length).fill('0'), ...tail]
-    : head;
-  return words.map(word => parseInt(word, 16));
 }
 
 function ipv6Range(network: string, prefix: number): BlockList {

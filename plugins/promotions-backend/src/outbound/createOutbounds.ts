@@ -118,7 +118,7 @@ export type ReachedBy = {
 );
 
 /** Names of the environments that the stages belong to. */
-export function environmentsOf(
+function environmentsOf(
   known: Environments,
   {
     pipeline,

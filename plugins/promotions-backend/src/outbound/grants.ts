@@ -2,7 +2,7 @@ import { ClusterPart } from '@promotions/backstage-plugin-promotions-common';
 import { EntityFilter } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** A granted repository, or all repositories below a path. */
-export interface GrantedRepositoryConfig {
+interface GrantedRepositoryConfig {
   url: string;
   /** Patterns of the files that git steps may change. Defaults to none. */
   paths?: string[];
@@ -16,7 +16,7 @@ export interface GrantedRepositoryConfig {
   credentials?: { username: string; password: string };
 }
 
-export interface GrantedHostConfig {
+interface GrantedHostConfig {
   host: string;
   allowLoopback: boolean;
 }

@@ -1,6 +1,6 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { WakeRef } from '../database/Store';
-import { Coalescer } from '../lib/Coalescer';
+import { KeyedBatcher } from '../lib/KeyedBatcher';
 import { DueWork } from './WorkQueue';
 
 const BATCH_SIZE = 1000;
@@ -16,7 +16,7 @@ export class DueWorkScanner {
   /** When the timer fires, in epoch milliseconds. */
   #timerAt = Infinity;
   #stopped = true;
-  readonly #scans = new Coalescer(() => this.#scan());
+  readonly #scans = new KeyedBatcher(() => this.#scan());
   #hasMore = false;
 
   constructor(
@@ -44,7 +44,7 @@ export class DueWorkScanner {
   async stop() {
     this.#stopped = true;
     clearTimeout(this.#timer);
-    await this.#scans.idle();
+    await this.#scans.idle('');
   }
 
   /** Returns whether the time is earlier than the current timer. */
@@ -67,7 +67,7 @@ export class DueWorkScanner {
   }
 
   scanNow() {
-    void this.#scans.run();
+    void this.#scans.add('');
   }
 
   /**

@@ -3,8 +3,8 @@ import { getTraits, isInGroup } from '../model/findingKinds';
 import { FindingTraits } from '../model/findingTraits';
 
 /*
- * Earlier versions had a separate vocabulary for each surface. Their values are
- * part of the API, and are derived from findings here.
+ * The API also has a `state` for each stage, and a `status` and `cause` for each
+ * reason. They are derived from findings here.
  */
 
 type Released = {

@@ -1,4 +1,5 @@
 import { RE2JS } from '@bufbuild/re2';
+import { LRUCache } from 'lru-cache';
 import { charge, MAX_WORK, oncePerBudget, Work } from './budget';
 
 const UNICODE_CLASS = /\\p(?:\{\^?\w*\}|\w)/gi;
@@ -6,9 +7,11 @@ const UNICODE_CLASS = /\\p(?:\{\^?\w*\}|\w)/gi;
 /** The library builds the table of a class on first use, from all code points. */
 const UNICODE_TABLE_COST = 30_000;
 
-/** Oldest first. Limited by cost, so that all patterns of one file fit. */
-const cache = new Map<string, { compiled: RE2JS; cost: number }>();
-let cachedCost = 0;
+/** Limited by cost, so that all patterns of one file fit. */
+const cache = new LRUCache<string, { compiled: RE2JS; cost: number }>({
+  maxSize: MAX_WORK,
+  sizeCalculation: ({ cost }) => Math.ceil(cost),
+});
 
 /**
  * Compiles an RE2 pattern, or returns it from a cache. It uses `@bufbuild/re2`
@@ -26,14 +29,6 @@ export function compilePattern(pattern: string): RE2JS {
       return cached.compiled;
     }
     const compiled = RE2JS.compile(pattern);
-    cachedCost += cost;
-    for (const [oldest, entry] of cache) {
-      if (cachedCost <= MAX_WORK) {
-        break;
-      }
-      cache.delete(oldest);
-      cachedCost -= entry.cost;
-    }
     cache.set(pattern, { compiled, cost });
     return compiled;
   });

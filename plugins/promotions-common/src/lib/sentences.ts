@@ -5,15 +5,18 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
+// British English has no comma before the last item.
+const LISTS = {
+  and: new Intl.ListFormat('en-GB'),
+  or: new Intl.ListFormat('en-GB', { type: 'disjunction' }),
+};
+
 /** Joins names as `a`, `a and b`, or `a, b and c`. */
 export function formatList(
   names: readonly string[],
   conjunction: 'and' | 'or' = 'and',
 ): string {
-  if (names.length < 2) {
-    return names.join('');
-  }
-  return `${names.slice(0, -1).join(', ')} ${conjunction} ${names.at(-1)}`;
+  return LISTS[conjunction].format(names);
 }
 
 /**

@@ -1,5 +1,7 @@
+import damerauLevenshtein from 'damerau-levenshtein';
 import { charge } from './budget';
 import { revealInvisible } from './characters';
+import { formatList } from './sentences';
 
 /**
  * Returns the closest known word within an edit distance of a third of the
@@ -54,12 +56,8 @@ export function unknownNameMessage(
 /** Formats words as `a`, `b` and `c` in code style, truncated after 30. */
 export function formatCodeList(words: Iterable<string>): string {
   const quoted = [...words].map(word => `\`${word}\``);
-  if (quoted.length > 30) {
-    return `${quoted.slice(0, 30).join(', ')} and ${quoted.length - 30} more`;
-  }
-  return quoted.length < 2
-    ? quoted.join('')
-    : `${quoted.slice(0, -1).join(', ')} and ${quoted[quoted.length - 1]}`;
+  const more = quoted.length > 30 ? [`${quoted.length - 30} more`] : [];
+  return formatList([...quoted.slice(0, 30), ...more]);
 }
 
 /**
@@ -74,26 +72,10 @@ export function formatValue(text: string): string {
 /** Longer words are not compared, to bound the cost. */
 const MAX_LENGTH = 64;
 
-/** Optimal string alignment distance. */
 function editDistance(a: string, b: string): number {
   if (a.length > MAX_LENGTH || b.length > MAX_LENGTH) {
     return a === b ? 0 : Infinity;
   }
   charge(1 + (a.length * b.length) / 50);
-  let beforeLast: number[] = [];
-  let last = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i++) {
-    const row = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const cost = a[i - 1] === b[j - 1] ? 0 : 1;
-      row[j] = Math.min(last[j] + 1, row[j - 1] + 1, last[j - 1] + cost);
-      const swapped = a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
-      if (i > 1 && j > 1 && swapped) {
-        row[j] = Math.min(row[j], beforeLast[j - 2] + 1);
-      }
-    }
-    beforeLast = last;
-    last = row;
-  }
-  return last[b.length];
+  return damerauLevenshtein(a, b).steps;
 }

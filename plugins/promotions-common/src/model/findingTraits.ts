@@ -125,7 +125,7 @@ export const WAITING = { ...NOTE, tone: 'waiting', cause: 'waiting' } as const;
 
 export const AT_REST = { ...NOTE, group: 'atRest', actions: [] } as const;
 
-export const BUSY = {
+const BUSY = {
   ...NOTE,
   tone: 'info',
   status: 'InProgress',

@@ -60,11 +60,10 @@ export function withHealthHistory(
 /** Returns when a check became unhealthy, unless it has been healthy since. */
 export function findUnhealthySince(condition: Condition): string | undefined {
   const { unhealthySince, downSince = '', lastTransitionAt } = condition;
-  // A replica of 1.3 neither sets nor clears the field.
-  if (unhealthySince && unhealthySince >= downSince) {
-    return unhealthySince;
-  }
-  return targetHealth(condition) === 'unhealthy'
-    ? [lastTransitionAt, downSince].sort()[1]
-    : undefined;
+  return (
+    unhealthySince ??
+    (targetHealth(condition) === 'unhealthy'
+      ? [lastTransitionAt, downSince].sort()[1]
+      : undefined)
+  );
 }

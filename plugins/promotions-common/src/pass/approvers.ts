@@ -1,4 +1,3 @@
-import { DatedWait } from '../findings/approvalFacts';
 import { Draft } from '../findings/Draft';
 import {
   approvalIncidentKey,
@@ -22,8 +21,6 @@ function storedOf({ waits, incidents }: PipelineSnapshot, wait: Wait) {
   return {
     incident,
     isSameWait: stored?.key === wait.key,
-    // Versions before 1.2 notified when a wait began, and stored no incident.
-    isFromUpgrade: stored !== undefined && !incident,
   };
 }
 
@@ -40,19 +37,6 @@ export function isBlockedApproval(
 
 function isObstacle({ key }: Wait): boolean {
   return APPROVAL_OBSTACLES.some(it => it === key);
-}
-
-/** Dates the waits, except those that an earlier version has begun. */
-export function datedWaits(
-  snapshot: PipelineSnapshot,
-  waits: readonly Wait[],
-  now: Date,
-): DatedWait[] {
-  return waits.map(wait =>
-    storedOf(snapshot, wait).isFromUpgrade
-      ? wait
-      : { ...wait, since: now.toISOString() },
-  );
 }
 
 /**
@@ -72,10 +56,9 @@ export function nextApprovalIncidents(
   );
   for (const wait of atGates) {
     const { freight } = wait;
-    const { incident, isSameWait, isFromUpgrade } = storedOf(snapshot, wait);
+    const { incident, isSameWait } = storedOf(snapshot, wait);
     const users = approversOf(snapshot, stage, wait);
-    const earlier = isFromUpgrade ? users : incident?.notified;
-    let notified = isSameWait ? earlier : undefined;
+    let notified = isSameWait ? incident?.notified : undefined;
     const finding =
       !isObstacle(wait) &&
       findings.find(

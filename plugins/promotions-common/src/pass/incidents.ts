@@ -15,7 +15,7 @@ import { describeRemoval } from '../rules/decision';
 import { isMuted } from '../rules/isMuted';
 import { collectAdviceFacts } from './adviceFacts';
 import { planChangeReading } from './changeReadings';
-import { datedWaits, nextApprovalIncidents } from './approvers';
+import { nextApprovalIncidents } from './approvers';
 
 /** A finding to notify, with the details that it explains. */
 export type FindingNotification = {
@@ -66,7 +66,8 @@ export function planIncidents<S extends PipelineSnapshot>(
     const startedAt = now.toISOString();
     incidents.push(muted ?? { stage: '', key: MUTED, freight: [], startedAt });
   }
-  const source = { ...snapshot, waits: datedWaits(snapshot, waits, now) };
+  const since = now.toISOString();
+  const source = { ...snapshot, waits: waits.map(it => ({ ...it, since })) };
   for (const stage of pipeline.stages) {
     const facts = stageFacts(source, stage);
     const findings = draftFindings(facts, now);

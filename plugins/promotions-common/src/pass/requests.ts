@@ -79,8 +79,8 @@ export function assessRequest(
   // Confirming a rejected request would not help.
   const { message, ...verdict } =
     suspended && decided.state !== 'rejected' ? suspended : decided;
-  // A request that an older backend stored has no state. It may have been in this
-  // state for days, so date it from its rejection or its creation, and not from now.
+  // A request without a stored state has had this one since its rejection or its
+  // creation.
   const since =
     stored?.state === verdict.state
       ? stored.since

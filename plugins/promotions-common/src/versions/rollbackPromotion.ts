@@ -2,7 +2,7 @@ import { Promotion } from '../model';
 
 /**
  * Returns the ids of the freight that a promotion rolls back; none if it is not
- * a rollback. Earlier releases stored only `rollbackOf`.
+ * a rollback. A stored promotion can have only `rollbackOf`.
  */
 export function rolledBackBy({ rollback, rollbackOf }: Promotion): string[] {
   return rollback?.from ?? (rollbackOf === undefined ? [] : [rollbackOf]);

@@ -2,7 +2,7 @@ import { Artifact, Freight } from '../model';
 import { readVersion, Version } from './version';
 
 /** In ascending order of size. */
-export const VERSION_CHANGES = ['none', 'patch', 'minor', 'major'] as const;
+const VERSION_CHANGES = ['none', 'patch', 'minor', 'major'] as const;
 
 export type VersionChange = (typeof VERSION_CHANGES)[number];
 

@@ -75,7 +75,7 @@ export function releaseLabel(status: ReleaseStatus, isRollback?: boolean) {
 
 export { isInProgress };
 
-/** Derives the outcome if the backend is too old to return it. */
+/** Adds the end of the release, and the outcome that a board's promotions lack. */
 export function releaseOf(
   promotion: Promotion,
   run?: StageRun,

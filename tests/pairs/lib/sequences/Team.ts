@@ -23,7 +23,7 @@ export interface Setup {
   verificationMs: number;
 }
 
-export const GRACE_MS = MINUTE;
+const GRACE_MS = MINUTE;
 
 /** Two connected stages, the builds for them, and the people who run them. */
 export class Team {

@@ -3,7 +3,7 @@ import {
   repositoryKey,
   resolvedPath,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { groupBy, nonEmpty, unique } from '../lists';
+import { nonEmpty, unique } from '../lists';
 import { GeneratedPipeline, UNKNOWN_FILE, WHOLE_REPOSITORY } from '../Needs';
 import { parseStages } from '../parseStages';
 import { isGrantable, isGrantableCluster } from './grants';
@@ -58,30 +58,38 @@ export function inferEnvironments(pipelines: GeneratedPipeline[]) {
       : [];
   });
 
-  const environments = groupBy(owners, ({ name }) => name).map(group => ({
+  const environments = [
+    ...Map.groupBy(owners, ({ name }) => name).values(),
+  ].map(group => ({
     name: group[0].name,
     owns: {
       repositories: nonEmpty([
-        ...groupBy(
-          group.flatMap(owner => owner.branches),
-          ({ url }) => url,
-        ).map(items => ({
+        ...[
+          ...Map.groupBy(
+            group.flatMap(owner => owner.branches),
+            ({ url }) => url,
+          ).values(),
+        ].map(items => ({
           url: items[0].url,
           branches: unique(items.map(({ branch }) => branch)),
         })),
-        ...groupBy(
-          group.flatMap(owner => owner.files),
-          ({ url }) => url,
-        ).map(items => ({
+        ...[
+          ...Map.groupBy(
+            group.flatMap(owner => owner.files),
+            ({ url }) => url,
+          ).values(),
+        ].map(items => ({
           url: items[0].url,
           paths: unique(items.map(({ path }) => path)),
         })),
       ]),
       clusters: nonEmpty(
-        groupBy(
-          group.flatMap(owner => owner.objects),
-          ({ cluster, namespace }) => `${cluster}/${namespace}`,
-        ).map(items => ({
+        [
+          ...Map.groupBy(
+            group.flatMap(owner => owner.objects),
+            ({ cluster, namespace }) => `${cluster}/${namespace}`,
+          ).values(),
+        ].map(items => ({
           cluster: items[0].cluster,
           namespaces: [items[0].namespace],
           names: unique(items.map(({ name }) => name)),

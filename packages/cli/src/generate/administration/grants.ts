@@ -2,7 +2,7 @@ import {
   grantedCluster,
   grantedHost,
 } from '@promotions/backstage-plugin-promotions-backend/internal';
-import { groupBy, nonEmpty, unique } from '../lists';
+import { nonEmpty, unique } from '../lists';
 import { Needs, WHOLE_REPOSITORY } from '../Needs';
 
 export const ALL_PATHS = '**';
@@ -69,7 +69,9 @@ export function grantedResources(needs: Needs) {
     ),
     secrets: nonEmpty(unique(needs.ofType('secret').map(({ name }) => name))),
     clusters: nonEmpty(
-      groupBy(clusters.filter(isGrantableCluster), placeOf).map(group => ({
+      [
+        ...Map.groupBy(clusters.filter(isGrantableCluster), placeOf).values(),
+      ].map(group => ({
         cluster: group[0].cluster,
         namespaces: [group[0].namespace],
         names: group.every(({ names }) => names)
@@ -103,7 +105,7 @@ export function jobAllowances(needs: Needs[]) {
     .flatMap(each => each.ofType('job'))
     .filter(isGrantableCluster)
     .filter(job => JOB_KEYS.some(key => job[key]?.length));
-  return groupBy(jobs, placeOf).map(group => ({
+  return [...Map.groupBy(jobs, placeOf).values()].map(group => ({
     cluster: group[0].cluster,
     namespaces: [group[0].namespace],
     ...Object.fromEntries(

@@ -1,6 +1,5 @@
 import { posix } from 'node:path';
 import { environmentOf } from '../../generate/environmentNames';
-import { groupBy } from '../../generate/lists';
 import { Controller } from '../controllers';
 import { Checkout, Draft, PipelineStage, Place, Stage } from '../model';
 import { likelyCharts } from '../versionFields';
@@ -23,7 +22,9 @@ export interface RenderTarget {
 /** Returns what shows the effect of a stage's edit. */
 export function targetsOf(stage: Stage, checkout: Checkout) {
   const targets = stage.fields.flatMap(it => innermost(it, stage, checkout));
-  return groupBy(targets, it => `${it.path} ${it.inputs}`).map(([it]) => it);
+  return [
+    ...Map.groupBy(targets, it => `${it.path} ${it.inputs}`).values(),
+  ].map(([it]) => it);
 }
 
 function innermost(

@@ -19,7 +19,7 @@ import {
 import { GeneratedStore } from '../../database/generated/GeneratedStore';
 import { toStoredEntity } from '../../database/pipelines/storedEntity';
 import { inBatches } from '../../database/sql/rows';
-import { Coalescer } from '../../lib/Coalescer';
+import { KeyedBatcher } from '../../lib/KeyedBatcher';
 import { eachInSlices, runInSlices } from '../../lib/timeSlices';
 import { SharedJobs } from '../../queue/SharedJobs';
 import {
@@ -76,7 +76,7 @@ export class GeneratedPipelines {
   #candidates?: Map<string, Entity>;
   #lastScan?: Promise<void>;
   #timer?: NodeJS.Timeout;
-  readonly #updates = new Coalescer(() => this.#update());
+  readonly #updates = new KeyedBatcher(() => this.#update());
   readonly #stopped = new AbortController();
 
   constructor(private readonly options: GeneratedPipelinesOptions) {
@@ -97,7 +97,7 @@ export class GeneratedPipelines {
     generator?.onChange(() => {
       this.#timer ??= setTimeout(() => {
         this.#timer = undefined;
-        this.#updates.run().catch(error => {
+        this.#updates.add('').catch(error => {
           logger.warn('Failed to update the generated pipelines', error);
         });
       }, CHANGE_DELAY_MS).unref();
@@ -109,7 +109,7 @@ export class GeneratedPipelines {
   async stop(): Promise<void> {
     clearTimeout(this.#timer);
     this.#stopped.abort();
-    await this.#updates.idle();
+    await this.#updates.idle('');
   }
 
   /** Scans the catalog, and syncs the pipelines of all components. */

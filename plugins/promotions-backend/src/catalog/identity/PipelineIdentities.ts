@@ -8,7 +8,7 @@ import { isLostRace } from '../../database/sql/errors';
 import { FingerprintStore } from '../../database/identity/FingerprintStore';
 import { IdentityStore } from '../../database/identity/IdentityStore';
 import { PipelineRecord } from '../../database/identity/records';
-import { Coalescer } from '../../lib/Coalescer';
+import { KeyedBatcher } from '../../lib/KeyedBatcher';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { renamesIn } from '../../database/identityMatching/renames';
 import {
@@ -48,7 +48,7 @@ interface Confirmation {
 export class PipelineIdentities {
   readonly store: IdentityStore;
   readonly #fingerprints: FingerprintStore;
-  readonly #comparisons = new Coalescer(() => this.#compare());
+  readonly #comparisons = new KeyedBatcher(() => this.#compare());
   /** Whether the next comparison also checks new pipelines. */
   #includesNew = false;
   #cooldownEnd = 0;
@@ -61,7 +61,7 @@ export class PipelineIdentities {
   /** Follows renames, then releases new and edited pipelines or marks them unconfirmed. */
   resolve(): Promise<void> {
     this.#includesNew = true;
-    return this.#comparisons.run();
+    return this.#comparisons.add('');
   }
 
   /**
@@ -73,7 +73,7 @@ export class PipelineIdentities {
       (await this.#fingerprints.hasUncheckedEdits()) &&
       this.options.now().getTime() >= this.#cooldownEnd
     ) {
-      await this.#comparisons.run();
+      await this.#comparisons.add('');
     }
   }
 

@@ -92,7 +92,7 @@ function externalOutcome(deployment: DeploymentRecord | undefined): Release {
   return { state: deployment?.liveAt ? 'Succeeded' : unfinished };
 }
 
-/** Earlier versions archived a release without storing its outcome. */
+/** Derives the state of a release that was archived without its outcome. */
 function archivedRelease(
   { outcome }: ChangeLogEntry,
   deployment: DeploymentRecord | undefined,

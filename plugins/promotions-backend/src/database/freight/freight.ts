@@ -103,10 +103,7 @@ async function createFreight(
   }
 }
 
-/**
- * Adds the search terms, and the revisions that `listFreightByVersion` reads.
- * Replicas of earlier releases match events by those revisions.
- */
+/** Adds the search terms, and the revisions that `listFreightByVersion` reads. */
 async function indexArtifacts(
   tx: Knex,
   pipelineId: string,

@@ -13,7 +13,7 @@ import { stays } from '../tables/stays';
 /** Freight in its new place. */
 export interface PlacedFreight {
   freight: Freight;
-  /** Its sort key in the earlier release. Empty if that had none. */
+  /** Its sort key before the upgrade step. Empty if it had none. */
   previousKey: string;
 }
 

@@ -101,12 +101,9 @@ export function toNotes(row: NotesRow): SubscriptionNotes {
   return {
     origin: row.origin,
     index: row.position,
-    // A replica of an earlier release clears only the error.
-    ...(row.error !== null && {
-      error: row.error,
-      failingSince: toOptionalIso(row.failing_since),
-      outage: optional(row.outage),
-    }),
+    error: optional(row.error),
+    failingSince: toOptionalIso(row.failing_since),
+    outage: optional(row.outage),
     message: optional(row.message),
     criteria: fromOptionalJson(row.criteria),
   };

@@ -131,8 +131,7 @@ export async function wakePipelines(
 
 /**
  * Wakes the pipelines that have a release in progress without a known problem.
- * Its deadline may have been planned with another configuration, or by a replica
- * of 1.0.0, which has none.
+ * Its deadline may have been planned with another configuration.
  */
 export async function wakeReleasesInProgress(tx: Knex, now: Date) {
   const rows = await tx('promotions')

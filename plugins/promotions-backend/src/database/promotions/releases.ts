@@ -102,7 +102,7 @@ interface RollbackRow {
 /**
  * For each promotion, selects the next one that replaced its freight in the
  * stage, if that was a rollback: either recorded as one, or a return that was
- * not recorded, by an earlier release or by a stage that follows its upstream.
+ * not recorded as one, as in a stage that follows its upstream.
  */
 function selectRollbacks(
   tx: Knex,

@@ -5,11 +5,9 @@ import { PipelineRow } from '../tables/pipelines';
 const MIN_RETRY_DELAY_MS = 1_000;
 const MAX_RETRY_DELAY_MS = 5 * 60_000;
 
-/**
- * SQL condition for a pipeline whose last pass has failed. A replica of 1.3 does
- * not clear the column, but its successful pass moves `wake_at` past it.
- */
-export const IS_FAILING = 'wake_at <= pass_failing_since';
+/** SQL condition for a pipeline whose last pass has failed, and that is still due. */
+export const IS_FAILING =
+  'pass_failing_since is not null and wake_at is not null';
 
 /** Selects the pipelines that are due for a pass, which needs a valid document. */
 export function selectDuePipelines(tx: Knex, now: Date): Knex.QueryBuilder {

@@ -10,7 +10,6 @@ import {
 import { toSummary } from '../pipelines/pipelines';
 import { readBatch } from '../sql/batchedReads';
 import { toLocks } from '../gates/locks';
-import { reusePlans } from '../sql/preparedStatements';
 import { toOptionalIso } from '../sql/rows';
 import {
   DeclaredRow,
@@ -82,7 +81,6 @@ export class SnapshotCache {
     id: string,
     options: SnapshotOptions,
   ): Promise<StoredSnapshot | undefined> {
-    await reusePlans(tx);
     const [row] = await readDecisionRows(tx, [id]);
     if (!row) {
       return undefined;

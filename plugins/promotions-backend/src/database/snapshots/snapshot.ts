@@ -104,7 +104,6 @@ function isDeclared(row: DecisionRow): row is DeclaredRow {
   return row.document !== null;
 }
 
-/** Call `reusePlans` first. */
 export async function readSnapshot(
   tx: Knex,
   row: DeclaredRow,

@@ -31,11 +31,6 @@ interface TableDefinition<Item> {
    * behind in an earlier pipeline.
    */
   liftPermission?: StagePermission;
-  /**
-   * Returns the properties that no longer apply to an item. A replica of an
-   * earlier release updates a row without clearing the columns it does not know.
-   */
-  staleProperties?(item: Item): ReadonlyArray<keyof Item>;
 }
 
 /**
@@ -50,7 +45,6 @@ export class Table<Item extends object> {
   readonly keyColumns: readonly string[];
   readonly #order: readonly string[];
   readonly #properties: ReadonlyArray<Property<Item>>;
-  readonly #staleProperties: TableDefinition<Item>['staleProperties'];
 
   constructor({
     name,
@@ -58,11 +52,9 @@ export class Table<Item extends object> {
     columns,
     order,
     liftPermission,
-    staleProperties,
   }: TableDefinition<Item>) {
     this.name = name;
     this.liftPermission = liftPermission;
-    this.#staleProperties = staleProperties;
     this.#key = key;
     this.#properties = Object.entries(columns) as Property<Item>[];
     this.keyColumns = key.map(property => columns[property].name);
@@ -92,9 +84,6 @@ export class Table<Item extends object> {
       if (stored !== null && stored !== undefined && stored !== absent) {
         item[property] = fromStored(stored) as Item[typeof property];
       }
-    }
-    for (const property of this.#staleProperties?.(item as Item) ?? []) {
-      delete item[property];
     }
     return item as Item;
   }

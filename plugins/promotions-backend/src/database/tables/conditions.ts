@@ -8,8 +8,6 @@ export const WHOLE_STAGE = '';
 export const conditions = new Table<Condition>({
   name: 'conditions',
   key: ['stage', 'target', 'type'],
-  staleProperties: ({ status }) =>
-    status === 'True' ? ['healthyUntil', 'downSince', 'unhealthySince'] : [],
   columns: {
     type: text('type'),
     stage: text('stage'),

@@ -5,7 +5,6 @@ import { Table } from './Table';
 export const desiredStates = new Table<StoredDesiredState>({
   name: 'desired_states',
   key: ['stage', 'target', 'repository', 'branch'],
-  staleProperties: ({ error }) => (error === undefined ? ['outage'] : []),
   columns: {
     stage: text('stage'),
     target: text('target', ''),

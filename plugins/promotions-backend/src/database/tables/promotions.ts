@@ -13,7 +13,6 @@ export const ATTEMPTED = "(started_at is not null or phase <> 'Aborted')";
 export const promotions = new Table<Omit<Promotion, 'outcome' | 'made'>>({
   name: 'promotions',
   key: ['id'],
-  staleProperties: ({ phase }) => (phase === 'Pending' ? [] : ['request']),
   columns: {
     id: text('id'),
     pipelineId: text('pipeline_id'),

@@ -5,10 +5,6 @@ import { Table } from './Table';
 export const targets = new Table<TargetState>({
   name: 'target_states',
   key: ['stage', 'target'],
-  staleProperties: ({ phase }) => [
-    ...(phase === 'Failed' ? [] : ['unhealthySince' as const]),
-    ...(phase === 'Succeeded' ? ['failedSince' as const] : []),
-  ],
   columns: {
     stage: text('stage'),
     target: text('target'),

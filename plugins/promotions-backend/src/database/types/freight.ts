@@ -15,7 +15,7 @@ export interface SubscriptionState {
   pipelineId: string;
   origin: string;
   index: number;
-  /** Absent in states written by earlier releases. */
+  /** Without it, the state belongs to the subscription at its index. */
   definition?: { uses: string; configHash: string };
   cursor?: unknown;
   /** The artifacts from the last poll that found any, newest first. */
@@ -28,7 +28,7 @@ export interface SubscriptionState {
   outage?: string;
   /** Explains why none of the available versions match. */
   message?: string;
-  /** Oldest first. Absent in states written by earlier releases. */
+  /** Oldest first. Without it, the origin's versions show what has been seen. */
   tracked?: TrackedArtifact[];
   excluded?: Array<Required<Exclusion>>;
   /**

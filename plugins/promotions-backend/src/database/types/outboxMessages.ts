@@ -28,8 +28,8 @@ const FORWARDED_FIELDS = {
 
 type Forwarded = typeof FORWARDED_FIELDS;
 
-/** Every field is optional, because an earlier release may have dropped it. */
-export type ForwardedData = {
+/** Every field is optional, because a stored message may lack it. */
+type ForwardedData = {
   [K in TimelineKind]: K extends keyof Forwarded
     ? | Partial<
           Pick<TimelineData[K], Forwarded[K][number] & keyof TimelineData[K]>
@@ -44,9 +44,9 @@ interface AlertData {
   'problem.resolved': undefined;
   'release.succeeded': undefined;
   'release.superseded': undefined;
-  /** Its `message` is the reason for the outcome. Version 1.3 sends it as an all-clear. */
+  /** Its `message` is the reason for the outcome. */
   'request.closed': undefined;
-  // Only versions before 1.2 write these five.
+  // Nothing writes these five, but a stored outbox can have them.
   'approval.asked': undefined;
   'stage.drifted': undefined;
   'stage.rolledBack': undefined;
@@ -56,7 +56,6 @@ interface AlertData {
   'system.unavailable': {
     notification: NotificationSendOptions;
     audiences: string[];
-    /** Absent before version 1.3. */
     system?: string;
   };
 }

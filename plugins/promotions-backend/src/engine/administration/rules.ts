@@ -124,7 +124,7 @@ export function administrationGates({
 }
 
 /** Returns the configured and the stored rules, with the current names of environments. */
-export function combineRules(
+function combineRules(
   configured: ConfiguredRules,
   stored: Pick<Restrictions, 'policies' | 'freezes'>,
   environments: Environments,

@@ -16,7 +16,7 @@ import { LeaseRef } from '../work/leaseRef';
 import { MAX_CONDITIONS } from './reportCondition';
 
 /** The leased work whose step reports conditions. */
-export interface ReportingWork extends LeaseRef {
+interface ReportingWork extends LeaseRef {
   pipelineId: string;
   stage: string;
   /** Freight IDs. */

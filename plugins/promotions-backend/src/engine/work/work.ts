@@ -62,7 +62,7 @@ export function ofPromotion({
   };
 }
 
-export function ofTask({
+function ofTask({
   task,
   pipelineId,
   plan,

@@ -7,7 +7,7 @@ import { withCurrentOrigins, Write } from './writes';
 /**
  * Completes the writes, so that each describes all origins of the stage. The
  * latest write of an origin is read from its commit if its step recorded
- * nothing, as custom steps and earlier releases do not.
+ * nothing, as custom steps do not.
  */
 export async function completeWrites(
   { snapshot, stage, declared, writes }: KnownPlace,

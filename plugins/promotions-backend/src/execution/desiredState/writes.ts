@@ -16,7 +16,7 @@ export interface Write extends Pick<
   WritingStep,
   'promotionId' | 'freight' | 'startedAt'
 > {
-  /** Absent if the step recorded none, as those of earlier releases did. */
+  /** Absent if the step recorded none. */
   values?: WrittenValues;
   /** The commit on the branch. Absent until it is known to be there. */
   commit?: string;

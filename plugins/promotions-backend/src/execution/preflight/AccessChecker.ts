@@ -12,7 +12,6 @@ import { hash } from 'node:crypto';
 import { Store } from '../../database/Store';
 import { AccessSubject } from '../../engine/administration/rules';
 import { Registry } from '../../engine/registry';
-import { groupBy } from '../../lib/groupBy';
 import { mapInSlices, runInSlices } from '../../lib/timeSlices';
 import { Outbounds } from '../../outbound';
 import { Environments } from '../../outbound/environments/Environments';
@@ -160,7 +159,9 @@ export class AccessChecker {
     const { steps, outbounds } = this.options;
     const places = listWrittenPlaces(uses => steps.get(uses), subject, stage);
     const reach = outbounds.reachFor(subject.entity, stage);
-    const refusals = groupBy(places, it => it.repository).flatMap(group => {
+    const refusals = [
+      ...Map.groupBy(places, it => it.repository).values(),
+    ].flatMap(group => {
       const [{ repository }] = group;
       const findRefusal = (selected: WrittenPlace[]) => {
         const denied = selected

@@ -1,8 +1,10 @@
 import { LoggerService } from '@backstage/backend-plugin-api';
 import { Stage } from '@promotions/backstage-plugin-promotions-common';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  resultWithin,
+  Cache,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { EngineSnapshot } from '../../engine/changePipeline';
-import { resultWithin } from '../../lib/timeout';
 import { findProblems, PreflightDependencies, Problems } from './findProblems';
 
 /** How long a result is reused. */

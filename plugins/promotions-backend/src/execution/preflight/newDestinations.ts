@@ -13,7 +13,6 @@ import {
 } from '../../database/promotions/versionFields';
 import { AccessSubject } from '../../engine/administration/rules';
 import { formatInline } from '../../lib/formatInline';
-import { groupBy } from '../../lib/groupBy';
 import { Environments } from '../../outbound/environments/Environments';
 import { Restrictions } from '../../outbound/environments/invalidRules';
 import {
@@ -176,7 +175,7 @@ export function findUnwritten(
     repositoryKey(it.repository ?? place.repository) ===
       repositoryKey(place.repository) &&
     it.branch === (place.branch ?? it.branch);
-  const promotions = groupBy(steps, it => it.promotionId);
+  const promotions = [...Map.groupBy(steps, it => it.promotionId).values()];
   // Only a push has a record of its files. A merge has none, and neither has a
   // promotion that a restore has adopted, which counts for its whole branch.
   const isAdopted = promotions.some(

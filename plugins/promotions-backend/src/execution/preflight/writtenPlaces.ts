@@ -23,7 +23,7 @@ import { pushesOf } from '../desiredState/destinations';
 const OTHER_WRITES = [GIT_STEP.tag, GIT_STEP.openRequest, GIT_STEP.merge];
 
 /** A file in which a step writes the version. */
-export interface WrittenFile {
+interface WrittenFile {
   /** The step changes one of these, such as `kustomization.yaml` or `kustomization.yml`. */
   candidates: string[];
   /**

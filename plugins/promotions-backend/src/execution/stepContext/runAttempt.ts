@@ -1,4 +1,7 @@
-import { resultWithin, MAX_TIMER_MS } from '../../lib/timeout';
+import {
+  MAX_TIMER_MS,
+  resultWithin,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { Halt, haltOf } from '../halt';
 import { resultOfError } from './result';
 import { ParsedStepResult } from '../ParsedStepResult';

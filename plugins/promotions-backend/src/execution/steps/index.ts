@@ -15,7 +15,7 @@ import { yamlMergeRunner } from './yaml-merge/yamlMerge';
 import { yamlParseRunner } from './yaml-parse/yamlParse';
 import { yamlUpdateRunner } from './yaml-update/yamlUpdate';
 
-/** Built-in steps whose names were free in 1.0.0, so that a module may use them. */
+/** Built-in steps that a module may replace with its own. */
 export const replaceableSteps: StepRunner[] = [
   ...formatUpdateRunners,
   tomlParseRunner,

@@ -1,9 +1,9 @@
 import { ServiceUnavailableError } from '@backstage/errors';
-import { Coalescer } from '../../lib/Coalescer';
+import { KeyedBatcher } from '../../lib/KeyedBatcher';
 
 /** Updates derived data in rounds that concurrent readers share. */
 export class CatchUp {
-  readonly #rounds = new Coalescer(() => this.#run());
+  readonly #rounds = new KeyedBatcher(() => this.#run());
   #busySince?: number;
   #stopped = false;
 
@@ -15,7 +15,7 @@ export class CatchUp {
    * round may have missed some, so callers share the next one.
    */
   catchUp(): Promise<void> {
-    return this.#rounds.run();
+    return this.#rounds.add('');
   }
 
   /**
@@ -35,7 +35,7 @@ export class CatchUp {
 
   async stop(): Promise<void> {
     this.#stopped = true;
-    await this.#rounds.idle();
+    await this.#rounds.idle('');
   }
 
   async #run(): Promise<void> {

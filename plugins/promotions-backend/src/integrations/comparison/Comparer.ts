@@ -5,8 +5,9 @@ import {
   isTerminal,
 } from '@promotions/backstage-plugin-promotions-node';
 import pLimit from 'p-limit';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Outbounds, stagesOf } from '../../outbound';
-import { resultWithin, withTimeout } from '../../lib/timeout';
+import { withTimeout } from '../../lib/timeout';
 import { messageOf } from '../../lib/messageOf';
 
 /** Maximum number of repositories that are read concurrently. */

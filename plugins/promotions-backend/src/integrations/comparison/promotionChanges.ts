@@ -57,7 +57,7 @@ export async function promotionChanges(
     .flatMap(
       ({ index, uses }) =>
         stored.committed.find(({ step }) => step === index) ??
-        // Earlier versions of the plugin stored no diffs.
+        // Not every promotion has stored diffs.
         (uses === GIT_STEP.commit ? { step: index } : []),
     );
   return { source, committed };

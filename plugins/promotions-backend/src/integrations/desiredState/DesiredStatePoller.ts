@@ -11,7 +11,6 @@ import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { hasVersionInGit } from '../../execution/desiredState/destinations';
 import { pathsOf } from '../../execution/desiredState/fieldValues';
-import { groupBy } from '../../lib/groupBy';
 import { messageOf } from '../../lib/messageOf';
 import { unaffectedStates } from './unaffectedStates';
 
@@ -81,8 +80,8 @@ export class DesiredStatePoller {
       [...this.#checked].filter(([key]) => keys.has(key)),
     );
     await Promise.all(
-      groupBy(rows, row => repositoryKey(row.repository)).map(group =>
-        this.#polls(() => this.#poll(group)),
+      [...Map.groupBy(rows, row => repositoryKey(row.repository)).values()].map(
+        group => this.#polls(() => this.#poll(group)),
       ),
     );
     const next = [...this.#postponed].slice(0, MAX_ROUTINE_OBSERVATIONS);
@@ -127,12 +126,14 @@ export class DesiredStatePoller {
       })),
     );
     await Promise.all(
-      groupBy(results, ({ row }) => row.pipelineId).map(async group => {
-        const isDue = group.some(it => it.isDue);
-        if (!isDue || (await this.#observe(group[0].row.pipelineId))) {
-          group.forEach(it => this.#checked.set(keyOf(it.row), it.outcome));
-        }
-      }),
+      [...Map.groupBy(results, ({ row }) => row.pipelineId).values()].map(
+        async group => {
+          const isDue = group.some(it => it.isDue);
+          if (!isDue || (await this.#observe(group[0].row.pipelineId))) {
+            group.forEach(it => this.#checked.set(keyOf(it.row), it.outcome));
+          }
+        },
+      ),
     );
   }
 
@@ -151,7 +152,7 @@ export class DesiredStatePoller {
         this.#checked.get(keyOf(row)) ??
         (row.error ? '' : (row.searchedCommit ?? ''));
       const results = [];
-      for (const onBranch of groupBy(rows, it => it.branch)) {
+      for (const onBranch of Map.groupBy(rows, it => it.branch).values()) {
         const [{ branch }] = onBranch;
         const head = heads.get(branch) ?? 'missing';
         const behind = onBranch.filter(
@@ -191,7 +192,7 @@ export class DesiredStatePoller {
     this.#observedEarlier ??= this.store.listDesiredStates().then(
       rows => {
         // The first reports must not wait for the next poll to load their files.
-        groupBy(rows, row => repositoryKey(row.repository))
+        [...Map.groupBy(rows, row => repositoryKey(row.repository)).values()]
           .filter(isShared)
           .forEach(([{ repository }]) => void this.pushed(repository));
         return new Set(rows.map(row => row.pipelineId));

@@ -3,9 +3,11 @@ import {
   deploysCommits,
   withoutScheme,
 } from '@promotions/backstage-plugin-promotions-common/engine';
-import { TagLookup } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  abortable,
+  TagLookup,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { LookupResults } from '../../engine/commands/freight/missingArtifacts';
-import { abortable } from '../../lib/abortable';
 import { DiscoveringPipeline, DiscoveryContext } from './pollSubscription';
 import { queryRegistry, RegistryTools } from './queryRegistry';
 

@@ -29,8 +29,8 @@ export async function readStates(
     index,
     definition: definitions[index],
   }));
-  // Earlier releases tracked nothing, but their freight lists its artifacts in
-  // the order of the subscriptions.
+  // A state without tracked artifacts takes them from the origin's freight, which
+  // lists its artifacts in the order of the subscriptions.
   const freight = states.every(({ tracked }) => tracked)
     ? []
     : (

@@ -9,8 +9,8 @@ import {
   DiscoveredArtifact,
   Outbound,
 } from '@promotions/backstage-plugin-promotions-node';
+import { abortable } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Mask } from '../../execution/secrets/Mask';
-import { abortable } from '../../lib/abortable';
 import { masking } from '../sources/masking';
 
 type Source = NonNullable<DiscoveredArtifact['builtFrom']>;

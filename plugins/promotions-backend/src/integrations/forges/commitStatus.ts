@@ -15,7 +15,7 @@ import {
 import { commitsOf } from './repositories';
 import { verdictOf } from './verdict';
 
-export const COMMIT_STATUS = 'commit-status';
+const COMMIT_STATUS = 'commit-status';
 
 const names = z.array(z.string().min(1).max(255)).min(1).max(100);
 

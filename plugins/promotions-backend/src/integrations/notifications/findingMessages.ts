@@ -44,7 +44,7 @@ const REQUEST_SCOPES: Partial<Record<string, string>> = {
 export function findingDraft(subject: Subject): MessageDraft | undefined {
   const { kind, entry, pipeline, promotion, environmentOwners = [] } = subject;
   const { finding, details, to } =
-    dataOf(entry, 'finding') ?? ofEarlierVersion(subject);
+    dataOf(entry, 'finding') ?? deriveFinding(subject);
   const { needs, cause, title, links = [] } = finding;
   const requester = promoter(promotion);
   // It has started or ended since.
@@ -167,8 +167,8 @@ function requested(promotion: Subject['promotion']): string | undefined {
   );
 }
 
-/** Before 1.2, the outbox had an event instead of the finding. */
-function ofEarlierVersion(subject: Subject) {
+/** Derives the finding of a message that has none, as for an archived pipeline. */
+function deriveFinding(subject: Subject) {
   const { entry, promotion } = subject;
   const { stage } = entry;
   const freight = versionOf(subject);

@@ -1,7 +1,6 @@
 import { MIN_ALERT_DELAY_MS } from '@promotions/backstage-plugin-promotions-common/engine';
 import { OutageFact } from '../../database/outages/outages';
 import { PipelineAccess } from '../../engine/changePipeline';
-import { groupBy } from '../../lib/groupBy';
 import { ownersOf } from '../../permissions/resources';
 import { Audience } from '../notifications/Audience';
 import { placeOf } from '../notifications/placeOf';
@@ -25,7 +24,9 @@ export class OutageMonitor {
   async check(): Promise<void> {
     const { store } = this.access;
     const now = this.access.now();
-    const outages = groupBy(await store.listOutageFacts(), it => it.system);
+    const outages = [
+      ...Map.groupBy(await store.listOutageFacts(), it => it.system).values(),
+    ];
     const systems = outages.map(([{ system }]) => system);
     const stored = await store.syncOutages(systems, now);
     for (const facts of outages) {

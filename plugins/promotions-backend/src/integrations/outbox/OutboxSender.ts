@@ -76,7 +76,7 @@ export interface OutboxSenderOptions {
   sent?: (kind: OutboxEntry['kind'], outcome: SendOutcome) => void;
 }
 
-export type SendOutcome = 'sent' | 'failed' | 'given-up';
+type SendOutcome = 'sent' | 'failed' | 'given-up';
 
 const BACKOFF = { initialMs: 1_000, maxMs: 5 * 60_000 };
 /**

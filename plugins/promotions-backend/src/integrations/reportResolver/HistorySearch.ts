@@ -9,15 +9,17 @@ import {
   HistoryQuery,
   isTerminal,
 } from '@promotions/backstage-plugin-promotions-node';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  resultWithin,
+  Cache,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { LRUCache } from 'lru-cache';
 import pLimit, { LimitFunction } from 'p-limit';
 import { Outbounds, stagesOf } from '../../outbound';
 import { Store } from '../../database/Store';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
 import { EngineSnapshot } from '../../engine/changePipeline';
-import { groupBy } from '../../lib/groupBy';
-import { resultWithin, withTimeoutMessage } from '../../lib/timeout';
+import { withTimeoutMessage } from '../../lib/timeout';
 
 /**
  * Maximum number of cached results per pipeline. Well above the usual number of
@@ -149,7 +151,9 @@ export class HistorySearch {
   ): Array<Promise<SearchResults>> {
     const keyOf = (it: HistoryLookup) => searchKey(pipelineId, it);
     const fresh = lookups.filter(it => !this.#running.has(keyOf(it)));
-    for (const group of groupBy(fresh, it => JSON.stringify(it.place))) {
+    for (const group of Map.groupBy(fresh, it =>
+      JSON.stringify(it.place),
+    ).values()) {
       const first = group.filter(it => !this.#startedAt.has(it.commit));
       first.forEach(({ commit }) => this.#startedAt.set(commit, Date.now()));
       const search = this.#enqueue(pipelineId, group, snapshot).finally(() => {
@@ -225,7 +229,7 @@ export class HistorySearch {
       place && this.options.readCommits(pipelineId, place, some, snapshot);
     const readings = await read(commits);
     const results: SearchResults = {};
-    for (const [lookup] of groupBy(lookups, lookupKey)) {
+    for (const [lookup] of Map.groupBy(lookups, lookupKey).values()) {
       const { commit, among } = lookup;
       let fields = readings?.get(commit);
       const { contains, isMissing } =

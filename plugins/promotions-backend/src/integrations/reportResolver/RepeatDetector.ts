@@ -10,14 +10,17 @@ import {
   StoredDesiredState,
 } from '@promotions/backstage-plugin-promotions-common/engine';
 import { Outbound } from '@promotions/backstage-plugin-promotions-node';
-import { Cache } from '@promotions/backstage-plugin-promotions-node/engine';
+import {
+  resultWithin,
+  Cache,
+} from '@promotions/backstage-plugin-promotions-node/engine';
 import { SeenRevisions, WatchedSnapshot } from '../../database/Store';
 import {
   haveSameValues,
   pathsOf,
 } from '../../execution/desiredState/fieldValues';
 import { StageReader } from '../../execution/desiredState/StageReader';
-import { resultWithin, withTimeout } from '../../lib/timeout';
+import { withTimeout } from '../../lib/timeout';
 import { matchImagesExactly } from './runningImages';
 
 /** How long a report waits for git. */

@@ -3,12 +3,12 @@ import { IncomingDeployment } from '@promotions/backstage-plugin-promotions-comm
 import { commitOf } from '@promotions/backstage-plugin-promotions-common/engine';
 import DataLoader from 'dataloader';
 import pLimit from 'p-limit';
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
 import { Resolution, SeenRevisions, StoredReport } from '../../database/Store';
 import { Repeat } from '../../database/events/repeats';
 import { EventOutcome, EventSender } from '../../engine/callers';
 import { PipelineAccess, queryPipeline } from '../../engine/changePipeline';
 import { DesiredStateObserver } from '../../execution/desiredState/DesiredStateObserver';
-import { resultWithin } from '../../lib/timeout';
 import { EventIntake, IntakeLimits } from './EventIntake';
 import { HistorySearch, HistorySearchOptions } from './HistorySearch';
 import { RepeatDetector } from './RepeatDetector';

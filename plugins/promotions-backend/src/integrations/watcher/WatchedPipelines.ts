@@ -4,7 +4,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common';
 import DataLoader from 'dataloader';
 import { StageHealthChecks, Store } from '../../database/Store';
-import { Coalescer } from '../../lib/Coalescer';
+import { KeyedBatcher } from '../../lib/KeyedBatcher';
 import { Watcher } from './Watcher';
 
 const PAGE_SIZE = 500;
@@ -25,7 +25,7 @@ interface Watched {
  */
 export class WatchedPipelines {
   readonly #watched = new Map<string, Watched>();
-  readonly #syncs = new Coalescer(() => this.#sync());
+  readonly #syncs = new KeyedBatcher(() => this.#sync());
   #syncedRevision?: string;
   /** Batches the reads of pipelines that change at about the same time. */
   readonly #checks = new DataLoader<string, StageHealthChecks[]>(
@@ -60,7 +60,7 @@ export class WatchedPipelines {
   ) {}
 
   sync(): Promise<void> {
-    return this.#syncs.run();
+    return this.#syncs.add('');
   }
 
   /**

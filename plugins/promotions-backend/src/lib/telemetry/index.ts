@@ -1,3 +1,3 @@
-export { COUNTERS, GAUGES, HISTOGRAMS, type Metric } from './metrics';
+export { GAUGES } from './metrics';
 export { Telemetry } from './Telemetry';
 export { metricsRef, tracingRef } from './services';

@@ -54,7 +54,7 @@ export class Created<T> {
 export type Result<O extends Operation> = OperationTypes<O>['result'];
 
 /** Returns the response body, redacted for the caller. */
-export type Handler<O extends Operation> = (
+type Handler<O extends Operation> = (
   call: AuthorizedCall<O>,
 ) => Promise<
   [Result<O>] extends [undefined] ? void : Result<O> | Created<Result<O>>

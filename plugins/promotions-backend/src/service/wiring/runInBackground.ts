@@ -1,5 +1,5 @@
+import { resultWithin } from '@promotions/backstage-plugin-promotions-node/engine';
 import { watchDeliveryMetrics } from '../../fleet/delivery/watchDeliveryMetrics';
-import { resultWithin } from '../../lib/timeout';
 import { dueWork } from '../../queue/dueWork';
 import { workHandlers } from './workHandlers';
 import { indexCommits } from '../../integrations/comparison/indexCommits';

@@ -55,7 +55,7 @@ export function configurationsOf(
 }
 
 /** Returns the configurations of the check gates among `gates`. */
-export function gateConfigurations(
+function gateConfigurations(
   gates: Cursor[],
   registry: Pick<DocumentRegistry, 'conditionSources'>,
 ): Configuration[] {

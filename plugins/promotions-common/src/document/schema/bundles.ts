@@ -21,7 +21,7 @@ const parameterSchema = z
   })
   .describe('A parameter of a bundle.');
 
-export const bundleSchema = z
+const bundleSchema = z
   .strictObject({
     description: z.string().describe('Human-readable description.').optional(),
     parameters: z

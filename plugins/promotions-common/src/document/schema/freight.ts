@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { durationField, nameField } from './fields';
 
-export const STRATEGIES = ['Any', 'OneOf', 'All', 'Majority'] as const;
+const STRATEGIES = ['Any', 'OneOf', 'All', 'Majority'] as const;
 
 const availabilityStrategySchema = z
   .union([

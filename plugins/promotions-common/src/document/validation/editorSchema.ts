@@ -54,7 +54,6 @@ class SchemaBuilder {
     );
   }
 
-  /** Keeps the names in `$defs` that earlier releases served. */
   pipeline(): JsonSchema {
     return this.#document(pipelineDocumentSchema, this.items, false);
   }

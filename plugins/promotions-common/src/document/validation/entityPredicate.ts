@@ -3,15 +3,20 @@ import { STORED_PATHS } from './storedPaths';
 
 /** A catalog filter predicate over the stored fields of an entity. */
 export const entityPredicate = createZodV4FilterPredicateSchema()
-  .superRefine((predicate, context) => {
-    const message =
-      typeof predicate === 'object'
-        ? predicateProblem(predicate)
-        : 'must be an object, such as `{ kind: Component }`';
-    if (message) {
-      context.addIssue({ code: 'custom', message });
-    }
-  })
+  .superRefine(
+    (predicate, context) => {
+      const message =
+        typeof predicate === 'object'
+          ? predicateProblem(predicate)
+          : 'must be an object, such as `{ kind: Component }`';
+      if (message) {
+        // Replaces the "Invalid input" of Backstage's schema.
+        context.issues.length = 0;
+        context.addIssue({ code: 'custom', message });
+      }
+    },
+    { when: () => true },
+  )
   .optional();
 
 /**

@@ -28,6 +28,14 @@ export function* readYaml(rawText: string, maxBytes: number): Work<ReadYaml> {
     const message = `The document exceeds the limit of ${maxBytes} bytes. Make it smaller, or ask an administrator to raise \`promotions.documents.maxBytes\`.`;
     return { documents: [], errors: [fileError(message)] };
   }
+  // Decoding replaces an invalid byte with U+FFFD, and UTF-16 without a byte order mark has zeros.
+  const undecoded = text.search(/[\ufffd\0]/);
+  if (undecoded >= 0) {
+    const before = text.slice(0, undecoded).split('\n');
+    const position = { line: before.length, column: before.at(-1)!.length + 1 };
+    const message = 'The file is not valid UTF-8. Save it as UTF-8.';
+    return { documents: [], errors: [{ path: '', ...position, message }] };
+  }
   const lines = new LineCounter();
   let composed: Document.Parsed[];
   try {

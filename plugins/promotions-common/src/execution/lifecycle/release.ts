@@ -147,7 +147,7 @@ function describeEarlierRun(run: StageRun): string {
   return `Nothing changed. Showing the ${phase} ${owner} (${instantName(at)}).`;
 }
 
-/** A replica of 1.0.0 ends a release without clearing its problem. */
+/** Shows what delays a release that is in progress. */
 function withProblem(
   plain: ReleaseOutcome,
   { problem }: Pick<StageRun, 'problem'>,

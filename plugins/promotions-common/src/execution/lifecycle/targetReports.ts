@@ -30,15 +30,7 @@ export function reportExpecting(
   target: TargetState | undefined,
   freight: string,
 ): TargetReport | undefined {
-  return (
-    target &&
-    allReports(target).find(
-      // A replica of 1.0.0 does not clear `expected` when the freight is back.
-      it =>
-        it.expected === freight &&
-        !(it.phase === 'Succeeded' && it.freight === freight),
-    )
-  );
+  return target && allReports(target).find(it => it.expected === freight);
 }
 
 /** The freight or the value that runs according to a report. */

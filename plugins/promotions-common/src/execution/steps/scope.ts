@@ -64,7 +64,7 @@ export function pathOf({ id, target }: StepDefinition): string[] {
   );
 }
 
-export function idPath(id: string): string[] {
+function idPath(id: string): string[] {
   return id.split('/');
 }
 

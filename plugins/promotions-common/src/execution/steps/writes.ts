@@ -1,8 +1,7 @@
 import { repositoryKey } from '../../lib/forges/addresses';
-import { OutsideRevision, StepRecord } from '../../model';
+import { OutsideRevision } from '../../model';
 import { commitOf } from '../../versions/revision';
 import { isProposal, PartialStep, proposingStep } from './effects';
-import { GIT_STEP } from '../../document/gitSteps';
 
 type Branch = Pick<OutsideRevision, 'repository' | 'branch'>;
 
@@ -22,9 +21,8 @@ export function writesOf<Step extends PartialStep>(
 ): StepWrite<Step>[] {
   return steps.flatMap((step): StepWrite<Step>[] => {
     const result = isProposal(step, steps) ? 'proposed' : 'landed';
-    const published = step.left ?? legacyPush(step);
-    if (published) {
-      return published.map(revision => ({
+    if (step.left) {
+      return step.left.map(revision => ({
         ...revision,
         step,
         result: revision.unchanged ? 'unchanged' : result,
@@ -59,13 +57,6 @@ export function isSameBranch(a: Branch, b: Branch): boolean {
     a.branch === b.branch &&
     repositoryKey(a.repository ?? '') === repositoryKey(b.repository ?? '')
   );
-}
-
-/** The first release stored only the output of a push. */
-function legacyPush({ uses, output }: PartialStep): StepRecord['left'] {
-  return uses === GIT_STEP.push && output?.pushed
-    ? [{ revision: String(output.commit), branch: String(output.branch) }]
-    : undefined;
 }
 
 /** Without `git-open-pr`, an `http` step opens the request for a proposal. */

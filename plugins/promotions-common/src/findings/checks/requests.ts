@@ -40,7 +40,7 @@ export const checkRequests: Check = facts =>
     const isAwaited = promotion.freight.some(id =>
       facts.awaitingApproval.includes(id),
     );
-    // A request of an earlier version has no state until the next pass.
+    // A request has no state until its first pass.
     const state =
       promotion.request?.state ?? (isAwaited ? 'needsApproval' : 'waiting');
     const finding = findingOf(promotion, state);

@@ -53,7 +53,7 @@ export interface FailedAttempt {
   promotion: Promotion;
   plan: PromotionPlan;
   steps: StepRecord[];
-  /** The inputs of its steps. Earlier versions did not store this. */
+  /** The inputs of its steps, if they are stored. */
   facts?: PromotionFacts;
   /** Whether another promotion has started in the stage since. */
   isFollowed: boolean;

@@ -53,6 +53,6 @@ function planAfterEdit(
   if (isIndependent || trigger === 'policy') {
     return 'current';
   }
-  // Earlier versions stored no digest, and always ran the requested plan.
+  // Without a stored digest, nothing shows that the plan has changed.
   return planDigest === undefined ? 'requested' : 'none';
 }

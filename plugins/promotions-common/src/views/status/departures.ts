@@ -9,7 +9,7 @@ const MAX_LISTED = 5;
 export interface Departure {
   freight: FreightWithStatus;
   leftAt: string;
-  /** `unknown` if no promotion of 1.3 or later replaced it. */
+  /** `unknown` if its health at that time is not stored. */
   state: 'healthy' | 'failing' | 'rolledBack' | 'unknown';
   /** The failure, or the reason for the rollback. */
   detail?: string;

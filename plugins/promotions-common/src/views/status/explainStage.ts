@@ -208,7 +208,6 @@ function explainVersion(subject: Subject): Outcome {
       ? []
       : openCauses({ ...subject, decision });
   const attempts = ids.flatMap(id => attemptIn(board, stage, id) ?? []);
-  // The board of an earlier backend has only the newest run.
   if (hasEntered && !ids.every(id => isVerified(subject, id))) {
     attempts.push(
       causeFrom(versionFinding(board, stage, 'deploying', { freight: ids })),

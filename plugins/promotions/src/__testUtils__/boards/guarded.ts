@@ -58,7 +58,7 @@ export function guardedBoard(
   );
 }
 
-export function waitingRequirements(): Requirement[] {
+function waitingRequirements(): Requirement[] {
   return [
     ...availability(),
     makeRequirement('office-hours', {

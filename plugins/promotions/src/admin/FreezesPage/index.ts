@@ -1,2 +1,1 @@
 export { FreezesPage } from './FreezesPage';
-export { NewFreezeDialog } from './NewFreezeDialog';

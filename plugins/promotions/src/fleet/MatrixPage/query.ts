@@ -15,7 +15,7 @@ export const DERIVED_STATES = [
   'abortedPartway',
   'stalled',
 ] as const;
-export const STATES = [...DERIVED_STATES, ...STAGE_STATUSES] as const;
+const STATES = [...DERIVED_STATES, ...STAGE_STATUSES] as const;
 /** URL fragment that scrolls to the matrix. */
 export const MATRIX_HASH = '#matrix';
 export const ORDERS = ['name', 'owner', 'system'] as const;

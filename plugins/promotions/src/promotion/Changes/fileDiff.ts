@@ -4,7 +4,7 @@ export interface DiffLine {
   text: string;
 }
 
-export interface DiffHunk {
+interface DiffHunk {
   /** Number of the first line in the new file. */
   line: number;
   lines: DiffLine[];

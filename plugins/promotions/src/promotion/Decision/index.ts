@@ -12,6 +12,5 @@ export { RequirementList } from './RequirementList';
 export { WhoList } from './WhoList';
 export { MemberRequirements } from './MemberRequirements';
 export { DecisionWarnings } from './DecisionWarnings';
-export { RequirementMessage } from './RequirementMessage';
 export { Verdict } from './Verdict';
 export { SupersededPromotion } from './SupersededPromotion';

@@ -1,4 +1,4 @@
-export { ActionButton, type ActionButtonProps } from './ActionButton';
+export { ActionButton } from './ActionButton';
 export { FindingButton } from './FindingButton';
 export { RetractForm } from './RetractForm';
 export { useActionDraft } from './useActionDraft';

@@ -37,7 +37,7 @@ export interface BreakGlass {
   submit(input: OverrideInput): Promise<void>;
 }
 
-export interface OverrideInput {
+interface OverrideInput {
   reason: string;
   /**
    * If set, creates an override for others to use. Otherwise promotes immediately.

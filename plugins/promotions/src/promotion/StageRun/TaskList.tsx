@@ -5,7 +5,7 @@ import { promotionsApiRef } from '../../api';
 import { useTask } from './useTask';
 import { useTexts } from '../../texts/useTexts';
 import { taskAnchor } from '../Steps/releaseFailure';
-import { stateInRun, taskMessage } from './stageRun';
+import { stateInRun } from './stageRun';
 import { Duration, LoadState, Sentence } from '../../ui';
 import { StepList } from '../Steps';
 import { MeasurementList } from './MeasurementList';
@@ -29,7 +29,7 @@ function TaskRow(props: { task: StageTask }) {
   const state = stateInRun(task);
   const [open, setOpen] = useState(state === 'Failed');
   const name = task.title ?? task.name;
-  const message = taskMessage(task);
+  const { message } = task;
   return (
     <li id={taskAnchor(task.id)} data-testid={`task-${task.name}`}>
       <div className={styles.taskHead}>

@@ -4,7 +4,6 @@ import {
   TaskPhase,
   TaskState,
 } from '@promotions/backstage-plugin-promotions-common';
-import { failureCause } from '@promotions/backstage-plugin-promotions-common/engine';
 
 export interface RunPhase {
   name: 'deploy' | TaskPhase;
@@ -83,16 +82,4 @@ export function stateInRun(
   task: Pick<StageTask, 'state' | 'blocking'>,
 ): TaskState {
   return task.state === 'Failed' && !task.blocking ? 'Warning' : task.state;
-}
-
-/**
- * Returns a task's message. Earlier releases named the step even if it was the
- * task's only one, which repeats the task's name.
- */
-export function taskMessage(
-  task: Pick<StageTask, 'message' | 'cause' | 'uses'>,
-): string | undefined {
-  return task.cause === undefined && task.uses.length === 1
-    ? failureCause(task)
-    : task.message;
 }

@@ -1,6 +1,5 @@
 import { PromotionDetails } from '@promotions/backstage-plugin-promotions-common';
 import { failedPhase } from '@promotions/backstage-plugin-promotions-common/engine';
-import { taskMessage } from '../StageRun/stageRun';
 import { stepName } from './stepProgress';
 
 export interface FailedPart {
@@ -60,7 +59,7 @@ export function releaseFailure({
       .map(task => ({
         name: task.title ?? task.name,
         href: `#${taskAnchor(task.id)}`,
-        message: taskMessage(task),
+        message: task.message,
       })),
   };
 }

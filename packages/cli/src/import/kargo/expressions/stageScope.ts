@@ -6,7 +6,7 @@ import { Untranslatable } from './Untranslatable';
 import { literal, missing, object, path, textPath, Value } from './Value';
 
 /** The translation of `ctx.targetFreight.name`. */
-export const FREIGHT_ID = textPath('freight', 'id');
+const FREIGHT_ID = textPath('freight', 'id');
 
 /** The names that promotions and verifications share, except `vars`. */
 export function stageScope(context: StageContext): Scope {

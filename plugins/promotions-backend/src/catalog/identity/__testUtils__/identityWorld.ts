@@ -47,7 +47,7 @@ export interface Declaration {
   annotations?: Record<string, string>;
 }
 
-export function entity({
+function entity({
   name = 'shop',
   namespace = 'default',
   owner = 'team',

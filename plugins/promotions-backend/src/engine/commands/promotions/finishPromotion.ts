@@ -26,7 +26,7 @@ import { checksAfter } from '../../healthChecks';
 import { endedEntry, EndPhase } from './endedEntry';
 
 /** The results of a promotion's steps. */
-export interface StepsReport
+interface StepsReport
   extends Pick<Promotion, 'message' | 'cause'>, Pick<Landing, 'rollout'> {
   /** Conditions to watch after success, while the freight is in the stage. */
   healthChecks?: ConditionWatch[];

@@ -11,7 +11,7 @@ import {
 } from '@promotions/backstage-plugin-promotions-common/engine';
 
 /** Repeats a failed promotion. It is a rollback only if that one was. */
-export interface RetryGoal {
+interface RetryGoal {
   kind: 'retry';
   failed: Promotion;
   /** Whether a rollback proceeds although the version was removed at its source. */
@@ -19,7 +19,7 @@ export interface RetryGoal {
 }
 
 /** The handling of gates and freezes that only an override can pass. */
-export type IfBlocked =
+type IfBlocked =
   | { kind: 'refuse' }
   /** Leaves the promotion pending, and notifies the users who may override. */
   | { kind: 'requestOverride' }

@@ -48,7 +48,7 @@ function parsesAs(
 }
 
 /** Formats a string on one line, in the previous quoting style if possible. */
-export function formatString(
+function formatString(
   text: string,
   { flow, quotes }: { flow: boolean; quotes?: Scalar['type'] },
 ): string {

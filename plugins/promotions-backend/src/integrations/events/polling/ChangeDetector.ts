@@ -1,5 +1,4 @@
 import { LatestReport, Store } from '../../../database/Store';
-import { groupBy } from '../../../lib/groupBy';
 import { isNews } from '../../reportResolver/observations';
 import { ReportResolver } from '../../reportResolver/ReportResolver';
 import { SentEvent } from '../formats';
@@ -36,7 +35,10 @@ export class ChangeDetector {
     polledAt: Date,
   ): AsyncGenerator<SentEvent[]> {
     const byTarget = new Map(
-      groupBy(polled, targetKey).map(all => [targetKey(all[0]), all]),
+      [...Map.groupBy(polled, targetKey).values()].map(all => [
+        targetKey(all[0]),
+        all,
+      ]),
     );
     for (let start = 0; start < polled.length; start += BATCH_SIZE) {
       const compared = await this.#compare(

@@ -8,7 +8,7 @@ import { releaseActions } from '../../../engine/__testUtils__/releaseActions';
 
 export const dev = stageAfter('dev', []);
 export const staging = stageAfter('staging', ['dev']);
-export const prod = stageAfter('prod', ['staging']);
+const prod = stageAfter('prod', ['staging']);
 
 /** Staging and production each own the target of the stage with that name. */
 export const ENVIRONMENTS = [

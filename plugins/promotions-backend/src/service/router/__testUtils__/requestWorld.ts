@@ -17,7 +17,7 @@ import { OutboxRecorder } from '../../../integrations/outbox/__testUtils__/Outbo
 
 export const EVE = 'user:default/eve';
 export const ADMIN = 'user:default/root';
-export const ADMINS = 'group:default/admins';
+const ADMINS = 'group:default/admins';
 
 /** `prod` has verified 1.0.0 and runs 1.1.0. Ada has also created 1.2.0. */
 export async function requestWorld(

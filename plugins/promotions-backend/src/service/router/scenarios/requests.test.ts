@@ -495,7 +495,7 @@ describeSqlite('the state of a request', databases => {
     });
   });
 
-  it('does not notify again of the requests of an earlier version', async () => {
+  it('reminds only the approvers of requests that were stored without a state', async () => {
     const world = await setUp();
     const { api, requireApproval, request, decide, notified, settle } = world;
     await requireApproval([BEN]);
@@ -517,7 +517,7 @@ describeSqlite('the state of a request', databases => {
     await settle();
 
     expect(await world.states()).toEqual(['needsOverride', 'needsApproval']);
-    expect(await notified()).toEqual([]);
+    expect(await notified()).toEqual([like(/^ben: /), like(/^ben: /)]);
     await decide('1.2.0', 'reject', BEN).expect(200);
     expect(await notified()).toEqual([like(/^ada: .* was rejected/)]);
   });

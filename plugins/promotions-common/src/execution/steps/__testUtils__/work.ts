@@ -6,7 +6,7 @@ import { StepWork } from '../variables';
 
 const at = '2026-01-10T12:00:00.000Z';
 
-export const promotion: Promotion = {
+const promotion: Promotion = {
   id: 'p1',
   pipelineId: 'x',
   stage: 'dev',
