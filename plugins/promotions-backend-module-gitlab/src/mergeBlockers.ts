@@ -11,9 +11,11 @@ import {
 } from './responses';
 import { stateOf } from './statuses';
 
-export const { waiting, idle, retrySoon, impossible } = mergeAnswers(
+const { waiting, unattended, idle, retrySoon, impossible } = mergeAnswers(
   ({ iid }: GitlabRequest) => `Merge request !${iid}`,
 );
+
+export { waiting, idle, retrySoon, impossible };
 
 /** Messages for the other values. Unknown values are shown verbatim. */
 const REASONS: Record<string, string> = {

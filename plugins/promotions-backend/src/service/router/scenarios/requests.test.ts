@@ -519,6 +519,9 @@ describeSqlite('the state of a request', databases => {
     expect(await world.states()).toEqual(['needsOverride', 'needsApproval']);
     expect(await notified()).toEqual([like(/^ben: /), like(/^ben: /)]);
     await decide('1.2.0', 'reject', BEN).expect(200);
-    expect(await notified()).toEqual([like(/^ada: .* was rejected/)]);
+    expect(await notified()).toEqual([
+      like(/^ben: .* was rejected/),
+      like(/^ada: .* was rejected/),
+    ]);
   });
 });
