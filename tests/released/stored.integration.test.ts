@@ -4,15 +4,21 @@ import {
   TestDatabases,
 } from '@promotions/testkit/databases';
 import { findLostData } from './lib/lostData';
-import { GROUPS, openStored, readStored, releases } from './lib/stored';
+import {
+  WITH_PULL_REQUEST,
+  GROUPS,
+  openStored,
+  readStored,
+  releases,
+} from './lib/stored';
 
 /** Before 1.2, the matrix offered `pricing` the version that prod had rolled back. */
 const FIXED =
   'GET /fleet/matrix?limit=100 items[14].cells[2].stages[0].promotable: true became nothing';
 
-/** Releases before 1.1 worded the same wait differently. */
+/** Earlier releases worded the same wait differently. */
 const REWORDED =
-  /^GET \/promotions\/\w+ message: "(Approved by|rita has approved|Waits for).*" became "Waiting for 1 (more )?approval from [^.]+\."$/;
+  /^GET \/promotions\/\w+ message: "(Approved by|rita has approved|Waits for|Waiting for 1 approval from anyone).*" became "Waiting for 1 (more )?approval from [^.]+\."$/;
 
 /** ec5b227 recorded this step as blocked, because its catalog had no groups. */
 const UNBLOCKED =
@@ -34,47 +40,51 @@ const WITHOUT_PLANS = ['ec5b227', '17849c6'];
 const REWRITTEN =
   /^GET (\/pipelines\S+ (items\[\w+\]\.)?(revision|updatedAt): |\/fleet\/matrix.*state: "verified" became "running"$)/;
 
-/** Its data passes through every migration, so CI also opens it on PostgreSQL. */
-const OLDEST = 'ec5b227';
+/** CI also opens these on PostgreSQL. The first passes through every migration. */
+const ON_BOTH_DATABASES = ['ec5b227', WITH_PULL_REQUEST];
 
-describe.each(releases())('data stored by %s', release => {
-  const stored = readStored(release);
+describe.each([...releases(), WITH_PULL_REQUEST])(
+  'data stored by %s',
+  release => {
+    const stored = readStored(release);
 
-  const tests = (databases: TestDatabases) => {
-    it('is complete, and the API returns the same responses', async () => {
-      const api = await openStored(
-        await databases.createEmpty(),
-        stored,
-        GROUPS,
-      );
-
-      const missing: string[] = [];
-      for (const { path, answer } of stored.said) {
-        const { status, body } = await api.call('get', path);
-        missing.push(
-          ...(status === 200
-            ? findLostData(answer, body)
-            : [`${status} ${JSON.stringify(body)}`]
-          ).map(what => `GET ${path} ${what}`),
+    const tests = (databases: TestDatabases) => {
+      it('is complete, and the API returns the same responses', async () => {
+        const api = await openStored(
+          await databases.createEmpty(),
+          stored,
+          GROUPS,
         );
-      }
 
-      expect(stored.said.length).toBeGreaterThan(0);
-      expect(
-        missing.filter(
-          it =>
-            it !== FIXED &&
-            !(release === '802c373' && it === REJECTED) &&
-            !(release === '1.5.0' && NOT_BEHIND.test(it)) &&
-            !(WITHOUT_PLANS.includes(release) && REWRITTEN.test(it)) &&
-            !REWORDED.test(it) &&
-            !UNBLOCKED.test(it),
-        ),
-      ).toEqual([]);
-    });
-  };
+        const missing: string[] = [];
+        for (const { path, answer } of stored.said) {
+          const { status, body } = await api.call('get', path);
+          missing.push(
+            ...(status === 200
+              ? findLostData(answer, body)
+              : [`${status} ${JSON.stringify(body)}`]
+            ).map(what => `GET ${path} ${what}`),
+          );
+        }
 
-  const describeDatabases =
-    release === OLDEST ? describeEachDatabase : describeAnyDatabase;
-  describeDatabases('today', tests);
-});
+        expect(stored.said.length).toBeGreaterThan(0);
+        expect(
+          missing.filter(
+            it =>
+              it !== FIXED &&
+              !(release === '802c373' && it === REJECTED) &&
+              !(release === '1.5.0' && NOT_BEHIND.test(it)) &&
+              !(WITHOUT_PLANS.includes(release) && REWRITTEN.test(it)) &&
+              !REWORDED.test(it) &&
+              !UNBLOCKED.test(it),
+          ),
+        ).toEqual([]);
+      });
+    };
+
+    const describeDatabases = ON_BOTH_DATABASES.includes(release)
+      ? describeEachDatabase
+      : describeAnyDatabase;
+    describeDatabases('today', tests);
+  },
+);

@@ -41,11 +41,14 @@ export interface Stored {
   said: Array<{ path: string; answer: unknown }>;
 }
 
+/** Stored data with an open pull request and a waiting request, which the demo lacks. */
+export const WITH_PULL_REQUEST = '1.5.0-pull-request';
+
 /** Names of the version folders. */
 export function releases(): string[] {
   return fs
     .readdirSync(FOLDER)
-    .filter(name => !CODE_FOLDERS.includes(name))
+    .filter(name => ![...CODE_FOLDERS, WITH_PULL_REQUEST].includes(name))
     .filter(name => fs.statSync(path.join(FOLDER, name)).isDirectory());
 }
 
