@@ -110,3 +110,4 @@ export * from './views/status/rootCauses';
 export * from './windows';
 export * from './versions/isUnlisted';
 export { entityPredicate } from './document/validation/entityPredicate';
+export { isOpen } from './model/decision';

@@ -8,7 +8,6 @@ import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { ADVISERS } from './advisers';
 import { findDoubt } from './assessment/assess';
 import { describeDoubt } from './assessment/describe';
-import { isOvertaken } from './checks/waits';
 import { currentIds, Draft } from './Draft';
 import { evaluateAction } from './dryRun';
 import { detailsOf } from './explanations';
@@ -22,6 +21,7 @@ import {
 import { abortForRollback } from './queuedRollback';
 import { StageFacts } from './stageFacts';
 import { adviseStuckWorkload, replaceWaiting } from './workloadAdvice';
+import { isOvertaken } from './factPredicates';
 
 /** Returns the actions that address the cause of a finding and work now, best first. */
 export function adviceFor(

@@ -15,9 +15,6 @@ import { isSetupProblem } from '../rules/gates/setup';
 import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { hasFailingPods, readServing } from '../serving';
 import { findCanaryRetry, forCanary } from './canaryAdvice';
-import { runsInFinalStage } from './checks/heldBack';
-import { findReadError } from './checks/sources';
-import { findMissingRules, hasInvalidRule, hasRecovered } from './checks/waits';
 import { Draft } from './Draft';
 import {
   afterFailedTasks,
@@ -28,8 +25,16 @@ import {
   duringRollout,
   whileDown,
 } from './failureAdvice';
-import { objectionIn, StageFacts } from './stageFacts';
+import { StageFacts } from './stageFacts';
 import { isPaused } from './workloadAdvice';
+import { objectionIn } from './recordedObjections';
+import {
+  findMissingRules,
+  hasInvalidRule,
+  hasRecovered,
+  findReadError,
+  runsInFinalStage,
+} from './factPredicates';
 
 type AdviserName = Extract<(typeof FINDINGS)[FindingKind]['actions'], string>;
 type Adviser = (finding: Draft, facts: StageFacts, all: Draft[]) => Candidates;

@@ -1,10 +1,10 @@
 import { listCanaries, StageCanary } from '../execution/releases';
 import { ActionKind, CANARY_ADVICE } from '../model';
 import { CanaryAction, isStoppable } from '../model/canary';
-import { classifyCanary } from './checks/canaries';
 import { Draft } from './Draft';
 import { afterFailure, Candidates } from './failureAdvice';
 import { StageFacts } from './stageFacts';
+import { classifyCanary } from './classifyCanary';
 
 /** The advice if only Argo CD can run an action. */
 const IN_ARGO_CD: Record<CanaryAction, ActionKind> = {

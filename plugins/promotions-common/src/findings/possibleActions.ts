@@ -8,7 +8,8 @@ import { isRollbackPromotion } from '../rules/rollbackMarks';
 import { compareFreight } from '../versions';
 import { isUnsynced, readServing } from '../serving';
 import { aboutPromotion, currentIds, Draft } from './Draft';
-import { objectionDuring, objectionIn, StageFacts } from './stageFacts';
+import { StageFacts } from './stageFacts';
+import { objectionDuring, objectionIn } from './recordedObjections';
 
 /** An action before it has its text. */
 export interface Advice extends Pick<

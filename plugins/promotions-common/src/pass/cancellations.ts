@@ -9,7 +9,6 @@ import {
 } from '../model';
 import { findCondition } from './state';
 import { listFailures } from '../execution/releases';
-import { stageFacts } from '../findings/stageFacts';
 import { rolledBackBy } from '../rules/rollbackMarks';
 import { supersedingActor } from '../execution/steps/superseding';
 import { own } from '../lib/own';
@@ -19,6 +18,7 @@ import { PassContext } from './context';
 import { findReplaced } from './rollback/cases';
 import { rollbackAtStart } from './rollback/rollbackAtStart';
 import { Ending, stopPromotion } from './stopPromotion';
+import { stageFacts } from '../findings/collectFacts';
 
 /**
  * Aborts pending promotions that are superseded or no longer needed, and all

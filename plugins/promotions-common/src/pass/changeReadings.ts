@@ -5,9 +5,10 @@ import {
   needsInvestigation,
   REREAD_MS,
 } from '../findings/changes/queries';
-import { StageFacts, stageFacts } from '../findings/stageFacts';
+import { StageFacts } from '../findings/stageFacts';
 import { toInstant, toMillis } from '../lib/time/instant';
 import { ChangeReading, PipelineSnapshot, Stage } from '../model';
+import { stageFacts } from '../findings/collectFacts';
 
 /**
  * Decides whether the backend must read the changes of a stage, and whether the

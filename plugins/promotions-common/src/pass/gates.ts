@@ -47,5 +47,3 @@ function gatesOf(snapshot: PipelineSnapshot, stage: Stage): GatesById {
   }
   return gates;
 }
-
-export { isOpen } from '../model/decision';

@@ -2,8 +2,7 @@ import { listOpenAlarms } from '../findings/alarms';
 import { Draft } from '../findings/Draft';
 import { detailsOf } from '../findings/explanations';
 import { nextIncidents } from '../findings/incidents';
-import { stageFacts } from '../findings/stageFacts';
-import { completeFinding, draftFindings } from '../findings/stageFindings';
+import { draftFindings } from '../findings/stageFindings';
 import {
   ChangeReading,
   PipelineSnapshot,
@@ -16,6 +15,8 @@ import { isMuted } from '../rules/isMuted';
 import { collectAdviceFacts } from './adviceFacts';
 import { planChangeReading } from './changeReadings';
 import { nextApprovalIncidents } from './approvers';
+import { completeFinding } from '../findings/completeFinding';
+import { stageFacts } from '../findings/collectFacts';
 
 /** A finding to notify, with the details that it explains. */
 export type FindingNotification = {

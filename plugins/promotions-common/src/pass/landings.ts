@@ -11,7 +11,7 @@ import {
 } from '../execution/releases';
 import { LandedSteps } from '../execution/steps/landing';
 import { followsRelease } from '../findings/assessment/assess';
-import { StageFacts, stageFacts } from '../findings/stageFacts';
+import { StageFacts } from '../findings/stageFacts';
 import { PipelineSnapshot, Landing, Promotion } from '../model';
 import { isScaledToZero } from '../rules/objections/upstreamHealth';
 import { readServing } from '../serving';
@@ -21,6 +21,7 @@ import {
   withFailures,
   selectEarlier,
 } from './unrecoveredFailures';
+import { stageFacts } from '../findings/collectFacts';
 
 /**
  * Stores how far a running promotion has landed. When it lands, this records

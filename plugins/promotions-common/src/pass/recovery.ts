@@ -1,11 +1,11 @@
 import { findProblemEnd } from '../findings/alarms';
 import { Draft } from '../findings/Draft';
-import { stageFacts } from '../findings/stageFacts';
 import { draftFindings } from '../findings/stageFindings';
 import { compareInstants } from '../lib/time/instant';
 import { PipelineSnapshot, Promotion, RequestStatus } from '../model';
 import { isInGroup } from '../model/findingKinds';
 import { isRollbackPromotion, rolledBackBy } from '../rules/rollbackMarks';
+import { stageFacts } from '../findings/collectFacts';
 
 /** Whether the problem can end by itself. */
 function isTransient(finding: Draft): boolean {

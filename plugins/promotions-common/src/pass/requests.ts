@@ -25,8 +25,8 @@ import { PlanToRun, planToRun } from '../rules/releasePlan/pending';
 import { isAutomaticPromotion } from '../rules/releasePlan/requests';
 import { promotionNoun } from '../rules/rollbackMarks';
 import { memberName } from '../versions/name';
-import { isOpen } from './gates';
 import { isOutdatedByRecovery, trackRecovery } from './recovery';
+import { isOpen } from '../model/decision';
 
 /** The `gate` of the wait for an override, which can concern several gates. */
 export const OVERRIDE_WAIT = '';

@@ -16,9 +16,9 @@ import {
 import { readsEditableFreight } from '../rules/releasePlan/inputs';
 import { currentFacts, planDefinition } from '../rules/releasePlan/releasePlan';
 import { put } from './state/lists';
-import { isOpen } from './gates';
 import { isExternalRun } from './isExternalRun';
 import { inputDigests } from './taskInputs';
+import { isOpen } from '../model/decision';
 
 const HOW_TO_AUTHORIZE =
   "To authorize it, get the stage's required approvals and rerun the tasks.";

@@ -3,9 +3,10 @@ import { Requirement, Stage, Wait } from '../model';
 import { approvalObstacle } from '../rules/gates/approval/obstacle';
 import { currentPlan } from '../rules/releasePlan/releasePlan';
 import { PassContext } from './context';
-import { gateOf, isOpen } from './gates';
+import { gateOf } from './gates';
 import { OVERRIDE_WAIT } from './requests';
 import { Watched } from './watched';
+import { isOpen } from '../model/decision';
 
 /**
  * Returns the external things that block watched freight: locks, stages of

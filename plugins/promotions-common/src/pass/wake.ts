@@ -13,10 +13,11 @@ import { scheduleArtifactLookups } from './artifactLookups';
 import { checkDueTimes } from './dueChecks';
 import { PassContext } from './context';
 import { hasNewFailure } from './deployments/unresolved';
-import { gateOf, isOpen } from './gates';
+import { gateOf } from './gates';
 import { gracePeriodEnds } from './rollback';
 import { historyLookups } from './targets';
 import { stagesAwaitingSetup, Watched } from './watched';
+import { isOpen } from '../model/decision';
 
 /** Retry interval while the catalog is unavailable, or lacks a dependency. */
 const CATALOG_RETRY_MS = 30_000;

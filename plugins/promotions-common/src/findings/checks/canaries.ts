@@ -1,10 +1,10 @@
 import { listCanaries, StageCanary } from '../../execution/releases';
 import { formatDuration } from '../../lib/time';
 import { toInstant, toMillis } from '../../lib/time/instant';
-import { FindingKind } from '../../model';
 import { describeCanary } from '../../model/canary';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
+import { classifyCanary } from '../classifyCanary';
 
 const MAX_DESCRIBED = 3;
 
@@ -34,21 +34,6 @@ export const checkCanaries: Check = (facts, now) => {
     return withDeadline(finding, alike, facts, now);
   });
 };
-
-/** Returns the kind of finding for a Rollout, or undefined if another check reports it. */
-export function classifyCanary({
-  state,
-  requiredAction: action,
-  release,
-}: StageCanary): FindingKind | undefined {
-  if (state === 'aborted') {
-    return 'canaryAborted';
-  }
-  if (action === 'finish' || action === 'continue') {
-    return action === 'finish' ? 'rollbackPaused' : 'canaryPaused';
-  }
-  return action || release?.isRollback ? undefined : 'canaryRunning';
-}
 
 function findStart(canaries: StageCanary[]): string {
   return canaries

@@ -7,7 +7,7 @@ import { displayVersion, mainOrigins } from '../../versions';
 import { freightMadeAt, latestTime } from '../../versions/compare';
 import { findNumberGap } from '../../versions/findMistakes';
 import { isUnlisted } from '../../versions/isUnlisted';
-import { Check, currentIds, Draft, draft } from '../Draft';
+import { Check, currentIds, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
 
 /** Number of an origin's highest versions that are compared. Every snapshot has them. */
@@ -78,16 +78,6 @@ function isBuiltAfter(freight: FreightWithStatus, other: FreightWithStatus) {
   const hasBuildTime = latestTime(freight.artifacts) !== undefined;
   const since = hasBuildTime ? freightMadeAt(other) : other.createdAt;
   return compareInstants(freightMadeAt(freight), since) > 0;
-}
-
-/** Whether a final stage runs the version of a finding, which prevents its retraction. */
-export function runsInFinalStage({ freight }: Draft, facts: StageFacts) {
-  const version = facts.freight.find(
-    (it): it is FreightWithStatus => it.id === freight[0] && 'status' in it,
-  );
-  return Object.keys(version?.status.currentlyIn ?? {}).some(stage =>
-    facts.finalStages?.includes(stage),
-  );
 }
 
 /** A version that no policy promotes is in the way only where it is current. */

@@ -8,11 +8,12 @@ import { findRollout, listReleases } from '../../execution/releases';
 import { targetHealth } from '../../model/targetHealth';
 import { Check, currentIds, draft } from '../Draft';
 import { nameInStage } from '../namesInStage';
-import { objectionIn, StageFacts } from '../stageFacts';
+import { StageFacts } from '../stageFacts';
 import { describeUnreached } from '../unreachedTargets';
 import { listFailingEdits } from '../../serving';
 import { isDeployedLate } from './promotions';
 import { awaitsParent } from './waits';
+import { objectionIn } from '../recordedObjections';
 
 /** Reports a commit that changed the version without a promotion. */
 export const checkGit: Check = facts => {

@@ -7,7 +7,8 @@ import { driftedTargets, outsideChangeIn } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { aboutPromotion, Check, currentIds, draft } from '../Draft';
-import { objectionDuring, StageFacts } from '../stageFacts';
+import { StageFacts } from '../stageFacts';
+import { objectionDuring } from '../recordedObjections';
 
 export const checkRunningPromotion: Check = ({ promotion, activity }) => {
   if (!promotion) {

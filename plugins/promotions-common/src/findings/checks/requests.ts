@@ -1,38 +1,12 @@
 import { listOpenReleases } from '../../execution/releases';
-import {
-  FindingKind,
-  isLiveRequest,
-  Promotion,
-  RequestState,
-} from '../../model';
+import { isLiveRequest, Promotion, RequestState } from '../../model';
 import { FINDINGS } from '../../model/findingKinds';
 import { memberDecisions } from '../../rules/decision';
 import { isRollbackPromotion } from '../../rules/rollbackMarks';
 import { aboutPromotion, Check, currentIds, Draft, draft } from '../Draft';
 import { awaitsUser, mayBeStuck } from '../possibleActions';
 import { findQueuedRollback } from '../queuedRollback';
-
-interface Row {
-  kind: FindingKind;
-  ofRollback?: FindingKind;
-}
-
-const BY_STATE: Record<RequestState, Row> = {
-  waiting: { kind: 'queued', ofRollback: 'rollbackRequested' },
-  needsApproval: {
-    kind: 'needsApproval',
-    ofRollback: 'rollbackNeedsApproval',
-  },
-  needsOverride: { kind: 'needsOverride' },
-  rejected: { kind: 'requestRejected' },
-  declined: { kind: 'requestDeclined' },
-  unattainable: { kind: 'requestUnattainable' },
-  outdated: { kind: 'requestOutdated' },
-};
-
-export function requestKind(state: RequestState): FindingKind {
-  return BY_STATE[state].kind;
-}
+import { requestKind, KINDS_BY_STATE } from '../requestKinds';
 
 /** Reports the state of each pending promotion. */
 export const checkRequests: Check = facts =>
@@ -53,7 +27,7 @@ export const checkRequests: Check = facts =>
   });
 
 function findingOf(promotion: Promotion, state: RequestState): Draft {
-  const { kind, ofRollback = kind } = BY_STATE[state];
+  const { kind, ofRollback = kind } = KINDS_BY_STATE[state];
   const { needs } = FINDINGS[kind];
   const { request, message, trigger } = promotion;
   const declined = state === 'declined' && request?.declined;

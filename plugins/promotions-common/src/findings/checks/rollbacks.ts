@@ -6,7 +6,7 @@ import { RollbackEvidence } from '../../model';
 import { isPresentRollback } from '../../model/conditionTypes';
 import { isRollbackPromotion, rolledBackBy } from '../../rules/rollbackMarks';
 import { aboutPromotion, Check, currentIds, draft } from '../Draft';
-import { objectionIn } from '../stageFacts';
+import { objectionIn } from '../recordedObjections';
 
 /** Reports an automatic rollback that waits for its grace period, or is not possible. */
 export const checkAutoRollback: Check = facts => {

@@ -6,7 +6,7 @@ import { formatList, parenthetical } from '../../lib/sentences';
 import { StageRun } from '../../model';
 import { unpromotedInGit } from '../../rules/desired';
 import { Check, currentIds, Draft, draft } from '../Draft';
-import { objectionIn, StageFacts } from '../stageFacts';
+import { StageFacts } from '../stageFacts';
 import {
   heldName,
   hasInitialMismatch,
@@ -15,6 +15,7 @@ import {
 } from '../../serving';
 import { describeUnreached, listUnreachedTargets } from '../unreachedTargets';
 import { describeWithoutVersion } from './external';
+import { objectionIn } from '../recordedObjections';
 
 const IN_PROGRESS = {
   deploy: 'deploying',

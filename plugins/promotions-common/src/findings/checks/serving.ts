@@ -10,7 +10,8 @@ import {
 } from '../../serving';
 import { listOpenReleases, listReleases } from '../../execution/releases';
 import { Check, draft } from '../Draft';
-import { objectionIn, StageFacts } from '../stageFacts';
+import { StageFacts } from '../stageFacts';
+import { objectionIn } from '../recordedObjections';
 
 /** Reports pods that crash or cannot start, before any deadline has failed their version. */
 export const checkFailingPods: Check = facts => {

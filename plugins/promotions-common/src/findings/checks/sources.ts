@@ -7,6 +7,7 @@ import {
 import { toMillis } from '../../lib/time/instant';
 import { Check, currentIds, Draft, draft } from '../Draft';
 import { StageFacts } from '../stageFacts';
+import { findReadError } from '../factPredicates';
 
 /** Reports each shared system that cannot be read, once. */
 export const checkOutages: Check = (facts, now) => {
@@ -56,10 +57,6 @@ export const checkManifests: Check = facts => {
       ]
     : [];
 };
-
-export function findReadError({ desired }: Pick<StageFacts, 'desired'>) {
-  return desired.find(it => it.error && !it.outage)?.error;
-}
 
 /** Reports origins from which no version arrives, in the stages that take them first. */
 export const checkOrigins: Check = (facts, now) =>

@@ -10,13 +10,18 @@ import {
 import { STEPS_THAT_WAIT_FOR_MERGE } from '../../execution/steps/phase';
 import { awaitsPerson } from '../../execution/steps/pullRequests';
 import { stallOf } from '../../model/problem';
-import { INVALID_RULE, MISSING_RULES } from '../../rules/decision';
 import { driftedTargets } from '../../rules/desired';
 import { stopReason } from '../../rules/objections';
-import { isRollbackPromotion } from '../../rules/rollbackMarks';
-import { Check, currentIds, draft } from '../Draft';
-import { objectionIn, objectionTo, StageFacts } from '../stageFacts';
+import { Check, draft } from '../Draft';
+import { StageFacts } from '../stageFacts';
 import { isOverridden, readServing } from '../../serving';
+import { objectionTo, objectionIn } from '../recordedObjections';
+import {
+  findMissingRules,
+  hasInvalidRule,
+  isOvertaken,
+  hasRecovered,
+} from '../factPredicates';
 
 const AWAITS_PARENT =
   'The version is in the manifest of the Application, which its parent has not synced yet';
@@ -106,43 +111,6 @@ export const checkPullRequests: Check = facts =>
     });
     return [wait, blocked].flat();
   });
-
-/** Returns the reason why the running promotion may write nothing more, if its stage has left its rules. */
-export function findMissingRules({ promotion }: StageFacts) {
-  return promotion?.progress?.mergeBlockers?.find(
-    it => it.gate === MISSING_RULES,
-  );
-}
-
-/** Whether a rule that cannot apply blocks the merge of the running promotion. */
-export function hasInvalidRule({ promotion }: StageFacts): boolean {
-  const blockers = promotion?.progress?.mergeBlockers ?? [];
-  return blockers.some(it => it.gate === INVALID_RULE);
-}
-
-/** Whether git and the targets have a new version whose pull request is still open. */
-export function isOvertaken(
-  { pullRequests, arrived, subject }: Release,
-  facts: StageFacts,
-): boolean {
-  return (
-    pullRequests.length > 0 &&
-    arrived.length >= Math.max(1, facts.targets.length) &&
-    !subject.freight.every(id => currentIds(facts).includes(id))
-  );
-}
-
-/** Whether the stage is healthy again with the version that the running rollback is to replace. */
-export function hasRecovered(facts: StageFacts): boolean {
-  const { promotion, lastDowntime, runs } = facts;
-  return (
-    isRollbackPromotion(promotion) &&
-    (lastDowntime?.endedAt ?? '') > promotion!.createdAt &&
-    runs.every(({ state }) => state !== 'Failed') &&
-    driftedTargets(facts).length === 0 &&
-    listOpenReleases(facts)[0].arrived.length === 0
-  );
-}
 
 /**
  * Warns the user who merges of an objection that does not stop the promotion, such

@@ -5,8 +5,8 @@ import {
   stageEvaluators,
 } from '../../rules/decision/evaluate';
 import { snapshotIndex } from '../../rules/lookup/SnapshotIndex';
-import { isOpen } from '../gates';
 import { ExternalRelease } from './releaseCommits';
+import { isOpen } from '../../model/decision';
 
 /**
  * Lists the rejection, freezes and mandatory approvals that would have stopped a

@@ -16,7 +16,6 @@ import {
 } from '../../model';
 import { stallOf } from '../../model/problem';
 import { isArtifactWait } from '../../rules/availability';
-import { isOpen } from '../gates';
 import { Watched } from '../watched';
 import { findLongestGrace, isObservedSince } from './gracePeriod';
 import {
@@ -25,6 +24,7 @@ import {
   milestoneOf,
   TrackedRelease,
 } from './stalled';
+import { isOpen } from '../../model/decision';
 
 /** Requirements that wait for another system, and so notify nobody themselves. */
 const EXTERNAL_KINDS = ['check', 'condition', 'expression'];

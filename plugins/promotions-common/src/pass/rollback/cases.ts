@@ -7,7 +7,7 @@ import {
   listReleases,
   Release,
 } from '../../execution/releases';
-import { StageFacts, stageFacts } from '../../findings/stageFacts';
+import { StageFacts } from '../../findings/stageFacts';
 import { parenthetical, sentence } from '../../lib/sentences';
 import { toInstant, toMillis } from '../../lib/time/instant';
 import {
@@ -19,6 +19,7 @@ import {
 } from '../../model';
 import { setNameIn } from '../../versions/name';
 import { findLongestGrace } from '../problems/gracePeriod';
+import { stageFacts } from '../../findings/collectFacts';
 
 /** A failure that a policy responds to, and what its rollback would replace. */
 export interface RollbackCase {

@@ -9,7 +9,6 @@ import {
 import { wasClosedUnmerged } from '../../execution/steps/pullRequests';
 import { supersededBy } from '../../execution/steps/superseding';
 import { followsRelease } from '../../findings/assessment/assess';
-import { stageFacts } from '../../findings/stageFacts';
 import { own } from '../../lib/own';
 import { toMillis } from '../../lib/time/instant';
 import {
@@ -31,6 +30,7 @@ import {
 import { compareFreight, originName } from '../../versions';
 import { appendTimeline, withoutHold } from '../state';
 import { rollbackAtStart } from './rollbackAtStart';
+import { stageFacts } from '../../findings/collectFacts';
 
 /**
  * Settles the marks of rollbacks that have changed nothing. One that was called

@@ -32,12 +32,12 @@ import {
 import { describeDoubt } from '../../findings/assessment/describe';
 import { compareInstants, toMillis } from '../../lib/time/instant';
 import { PassContext } from '../context';
-import { isOpen } from '../gates';
 import { readServing, readVersionFacts } from '../../serving';
 import { RollbackCase } from './cases';
 import { findEarlierRollback } from './lastRollback';
 import { releasedPlan } from './releasedPlan';
 import { findWayBack, wasReleased } from './findWayBack';
+import { isOpen } from '../../model/decision';
 
 /** The freight to roll back to, and the decision for it. */
 export interface RollbackTarget {

@@ -8,9 +8,9 @@ import {
 import { decideTogether, memberDecisions } from '../../rules/decision';
 import { isRejection } from '../../rules/gates/approval/obstacle';
 import { findEffect, objectionsTo } from '../../rules/objections';
-import { isOpen } from '../gates';
 import { findWayBack } from './findWayBack';
 import { isWayBack } from './verifiedBefore';
+import { isOpen } from '../../model/decision';
 
 /**
  * Returns the decision for the freight that a user would roll a stage back to:

@@ -15,7 +15,6 @@ import {
 } from '../../model';
 import { isAtRest } from '../../model/findingKinds';
 import { CauseKind, ExplanationStatus } from '../../model/findingTraits';
-import { isOpen } from '../../pass/gates';
 import { memberDecisions } from '../../rules/decision';
 import { failsUpstream } from '../../rules/decision/upstreamWait';
 import { unpromotedInGit } from '../../rules/desired';
@@ -38,6 +37,7 @@ import {
   newerVersionIn,
   versionFinding,
 } from './versionCause';
+import { isOpen } from '../../model/decision';
 
 /** A finding or a requirement that holds a version back, with its fix. */
 export interface ExplainedCause {

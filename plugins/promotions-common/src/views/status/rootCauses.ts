@@ -9,7 +9,6 @@ import {
   KnownFinding,
   Requirement,
 } from '../../model';
-import { isOpen } from '../../pass/gates';
 import { FindingsBoard, findingsOf } from './boardFindings';
 import {
   attemptIn,
@@ -20,6 +19,7 @@ import {
   VersionCause,
   versionFinding,
 } from './versionCause';
+import { isOpen } from '../../model/decision';
 
 /** The finding in another stage that explains why a requirement is not met. */
 export interface RootCause extends VersionCause {

@@ -1,15 +1,15 @@
 import type { BoardStage } from '../../api';
 import { Draft, draft } from '../../findings/Draft';
 import { released } from '../../findings/projections';
-import { completeFinding } from '../../findings/stageFindings';
 import { FindingKind, KnownFinding } from '../../model';
 import { ExplanationStatus, RootCauseKind } from '../../model/findingTraits';
-import { isOpen } from '../../pass/gates';
 import { driftedTargets } from '../../rules/desired';
 import { rolledBackBy } from '../../rules/rollbackMarks';
 import { compareFreight } from '../../versions';
 import { replacedVersion } from '../../serving';
 import { factsOnBoard, FindingsBoard, findingsOf } from './boardFindings';
+import { completeFinding } from '../../findings/completeFinding';
+import { isOpen } from '../../model/decision';
 
 /** The finding that says where one version stands in a stage. */
 export interface VersionCause {
